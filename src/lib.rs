@@ -13,6 +13,7 @@ pub mod lazy;
 pub mod lesson;
 pub mod playback;
 pub mod player;
+pub mod practice;
 pub mod protocols;
 pub mod scenario;
 

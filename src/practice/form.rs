@@ -1,0 +1,149 @@
+//! The ways in which a question can be answered.
+
+use super::words::list;
+use netsplit_text::t;
+use std::ops::RangeInclusive;
+
+/// An answer as plain numbers, so that it fits in a link. Each [`Form`] says what they mean.
+pub type Answer = Vec<u32>;
+
+/// How a question is answered. An option that has the name of something in a figure can also be chosen by clicking there.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Form {
+    /// Choose one option. The answer is its index.
+    One(Vec<String>),
+    /// Choose any number of options. The answer is their indices, ascending.
+    Many(Vec<String>),
+    /// Type a number for each label, such as the entries of a vector clock.
+    Numbers {
+        /// What each number stands for.
+        labels: Vec<String>,
+        /// The numbers that can be typed. The range must not hint at the answer.
+        range: RangeInclusive<u32>,
+    },
+    /// Put all the items in order. The answer is their indices in that order.
+    Order(Vec<String>),
+    /// Draw arrows between these nodes of a graph. The answer is indices into [`Form::arrows`], ascending.
+    Arrows(Vec<String>),
+    /// Drag a bar of a history or a node on a ring. The answer is its new position.
+    Drag(Drag),
+}
+
+/// Something in a figure that can be dragged.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Drag {
+    /// Its name in the figure.
+    pub name: String,
+    /// Which part of it moves.
+    pub handle: Handle,
+    /// Where the handle can go. It starts inside this range, at a position that isn't a right answer.
+    pub range: RangeInclusive<u32>,
+}
+
+/// The part of a thing that is dragged.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Handle {
+    /// All of it. The position of a bar is its start.
+    Whole,
+    /// The start of a bar.
+    Start,
+    /// The end of a bar.
+    End,
+}
+
+impl Form {
+    /// Every possible arrow between so many nodes, as the indices of its tail and its head.
+    pub fn arrows(nodes: usize) -> Vec<(usize, usize)> {
+        let pairs = (0..nodes).flat_map(|from| (0..nodes).map(move |to| (from, to)));
+        pairs.filter(|(from, to)| from != to).collect()
+    }
+
+    /// What the indices in an answer refer to. Empty if the answer is made of numbers.
+    pub fn options(&self) -> Vec<String> {
+        match self {
+            Form::One(options) | Form::Many(options) | Form::Order(options) => options.clone(),
+            Form::Arrows(nodes) => {
+                let name = |(from, to): (usize, usize)| format!("{} → {}", nodes[from], nodes[to]);
+                Form::arrows(nodes.len()).into_iter().map(name).collect()
+            }
+            Form::Numbers { .. } | Form::Drag(_) => Vec::new(),
+        }
+    }
+
+    /// Whether an answer is complete and possible, be it right or wrong.
+    pub fn fits(&self, answer: &Answer) -> bool {
+        let count = self.options().len() as u32;
+        let are_options = answer.iter().all(|index| *index < count);
+        match self {
+            Form::One(_) => are_options && answer.len() == 1,
+            Form::Many(_) | Form::Arrows(_) => are_options && answer.is_sorted_by(|a, b| a < b),
+            Form::Order(items) => {
+                answer.len() == items.len() && (0..count).all(|item| answer.contains(&item))
+            }
+            Form::Numbers { labels, range } => {
+                answer.len() == labels.len() && answer.iter().all(|number| range.contains(number))
+            }
+            Form::Drag(drag) => matches!(answer[..], [position] if drag.range.contains(&position)),
+        }
+    }
+
+    /// Every answer that fits.
+    pub fn answers(&self) -> Box<dyn Iterator<Item = Answer>> {
+        let count = self.options().len() as u32;
+        match self {
+            Form::One(_) => Box::new((0..count).map(|index| vec![index])),
+            Form::Many(_) | Form::Arrows(_) => Box::new(
+                (0..1_u64 << count)
+                    .map(move |set| (0..count).filter(|index| set >> index & 1 == 1).collect()),
+            ),
+            Form::Order(_) => Box::new((0..self.answer_count()).map(move |nth| permutation(count, nth))),
+            Form::Numbers { labels, range } => {
+                let (low, base, length) = (*range.start(), range.clone().count() as u64, labels.len() as u32);
+                let digit = move |nth: u64, place: u32| low + (nth / base.pow(place) % base) as u32;
+                let digits = move |nth| (0..length).rev().map(|place| digit(nth, place)).collect();
+                Box::new((0..self.answer_count()).map(digits))
+            }
+            Form::Drag(drag) => Box::new(drag.range.clone().map(|position| vec![position])),
+        }
+    }
+
+    /// How many answers fit.
+    pub fn answer_count(&self) -> u64 {
+        let count = self.options().len() as u64;
+        match self {
+            Form::One(_) => count,
+            Form::Many(_) | Form::Arrows(_) => 1 << count,
+            Form::Order(_) => (1..=count).product(),
+            Form::Numbers { labels, range } => (range.clone().count() as u64).pow(labels.len() as u32),
+            Form::Drag(drag) => drag.range.clone().count() as u64,
+        }
+    }
+
+    /// An answer that fits, in words.
+    pub fn describe(&self, answer: &Answer) -> String {
+        let options = self.options();
+        let chosen = answer.iter().filter_map(|index| options.get(*index as usize));
+        match self {
+            Form::Many(_) | Form::Arrows(_) if answer.is_empty() => t!("none of them").to_owned(),
+            Form::One(_) | Form::Many(_) | Form::Arrows(_) => list(chosen),
+            Form::Order(_) => chosen.cloned().collect::<Vec<_>>().join(", "),
+            Form::Numbers { labels, .. } if labels.len() > 1 => {
+                let pairs = labels.iter().zip(answer).map(|(label, number)| format!("{label} = {number}"));
+                pairs.collect::<Vec<_>>().join(", ")
+            }
+            Form::Numbers { .. } | Form::Drag(_) => list(answer),
+        }
+    }
+}
+
+/// The `nth` permutation of `0..count` in lexicographic order.
+fn permutation(count: u32, mut nth: u64) -> Answer {
+    let mut left: Vec<u32> = (0..count).collect();
+    let mut next = |rest: u64| {
+        let orders_of_rest: u64 = (1..=rest).product();
+        let index = nth / orders_of_rest;
+        nth %= orders_of_rest;
+        left.remove(index as usize)
+    };
+    (0..count.into()).rev().map(&mut next).collect()
+}

@@ -1,0 +1,101 @@
+//! A run that a generator plays, recorded so that any moment of it can become a link.
+
+use crate::labs::Lab;
+use crate::scenario::{CAPTION_MAX, Scenario, route};
+use crate::sim::{Input, Micros, NodeId, RunOutcome, Sim, TimedInput, Trace, Value, When};
+
+/// A run in progress. Cloning it branches it.
+pub struct Run {
+    scenario: Scenario,
+    world: Box<dyn Sim>,
+    trace: Trace,
+}
+
+impl Clone for Run {
+    fn clone(&self) -> Self {
+        Run { scenario: self.scenario.clone(), world: self.world.fork(), trace: self.trace.clone() }
+    }
+}
+
+impl Run {
+    /// Starts a lab with these stored values as its settings.
+    pub fn new(lab: &Lab, settings: &[(&str, i64)], seed: u64) -> Self {
+        let settings: Vec<_> = settings.iter().map(|(key, value)| ((*key).to_owned(), *value)).collect();
+        let world = lab.build(&settings, seed).expect("a generator chooses valid settings");
+        let scenario = Scenario { lab: lab.about.id.to_owned(), settings, seed, ..Scenario::default() };
+        let mut run = Run { scenario, world, trace: Trace::default() };
+        run.advance(0);
+        run
+    }
+
+    /// The simulation as it stands.
+    pub fn world(&self) -> &dyn Sim {
+        &*self.world
+    }
+
+    /// What has happened so far.
+    pub fn trace(&self) -> &Trace {
+        &self.trace
+    }
+
+    /// The name of a node.
+    pub fn name(&self, node: NodeId) -> &str {
+        &self.world.node_names()[node.index()]
+    }
+
+    /// What the inspector shows for a node under this name.
+    pub fn field(&self, node: NodeId, name: &str) -> Option<Value> {
+        let fields = self.world.inspect_node(node).fields;
+        fields.into_iter().find(|field| field.name == name).map(|field| field.value)
+    }
+
+    /// Applies a fault or a command now.
+    pub fn apply(&mut self, input: Input) {
+        let when = self.world.when();
+        self.world.apply_input(&input, Some(&mut self.trace)).expect("a generator chooses valid inputs");
+        self.scenario.inputs.push(TimedInput { when, input });
+    }
+
+    /// Lets so many µs pass, even if a property is violated on the way. With 0, handles whatever is due now.
+    pub fn advance(&mut self, duration: Micros) {
+        let until = When::after_all_events_at(self.world.when().at + duration);
+        while self.world.run(until, Some(&mut self.trace)) == RunOutcome::Violated {}
+    }
+
+    /// Goes on event by event until `is_done`, but for at most `limit` µs. Returns whether it got there.
+    pub fn advance_until(&mut self, limit: Micros, mut is_done: impl FnMut(&Run) -> bool) -> bool {
+        let end = self.world.when().at + limit;
+        while !is_done(self) {
+            let Some(at) = self.world.next_event_time().filter(|at| *at <= end) else { return false };
+            let events = self.world.when().events + 1;
+            self.world.run(When { at, events }, Some(&mut self.trace));
+        }
+        true
+    }
+
+    /// The address of this moment. The lab shows the caption beside it.
+    pub fn link(&self, caption: &str) -> String {
+        self.address(self.world.when(), Some(self.world.digest() as u32), caption)
+    }
+
+    /// The address of an earlier moment, from which the run plays on as it did here.
+    pub fn link_at(&self, when: When, caption: &str) -> String {
+        self.address(when, None, caption)
+    }
+
+    fn address(&self, shown: When, digest: Option<u32>, caption: &str) -> String {
+        route::address(&Scenario { shown, digest, caption: shortened(caption), ..self.scenario.clone() })
+    }
+}
+
+/// As many whole sentences as fit in a caption.
+fn shortened(text: &str) -> String {
+    let mut caption = String::new();
+    for sentence in text.split_inclusive(". ") {
+        if caption.chars().count() + sentence.chars().count() > CAPTION_MAX {
+            break;
+        }
+        caption += sentence;
+    }
+    caption.trim_end().to_owned()
+}

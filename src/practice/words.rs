@@ -1,0 +1,11 @@
+//! Wording that all kinds need.
+
+use netsplit_text::t;
+use std::fmt::Display;
+
+/// Names as a sentence lists them: `a`, `a and b`, `a, b and c`.
+pub fn list(items: impl IntoIterator<Item = impl Display>) -> String {
+    let mut items: Vec<String> = items.into_iter().map(|item| item.to_string()).collect();
+    let last = items.pop().unwrap_or_default();
+    if items.is_empty() { last } else { t!("{one} and {other}", one = items.join(", "), other = last) }
+}

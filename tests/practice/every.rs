@@ -1,0 +1,269 @@
+//! What holds for every kind at every level. `KINDS=elections,ring` limits the kinds, and `SEEDS=10000` sets the number of seeds.
+
+use super::transcript::{near_misses, question, transcript};
+use crate::effort::effort;
+use crate::kept;
+use netsplit::practice::{Answer, Exercise, Figure, Form, Handle, Kind, Level, Part, kinds};
+use netsplit::scenario::route::{self, Route};
+use netsplit::{languages, lesson};
+use std::collections::{BTreeMap, BTreeSet};
+
+fn chosen_kinds() -> impl Iterator<Item = &'static Kind> {
+    let only = std::env::var("KINDS").ok();
+    kinds::ALL
+        .iter()
+        .copied()
+        .filter(move |kind| only.as_ref().is_none_or(|ids| ids.split(',').any(|id| id == kind.id)))
+}
+
+fn kinds_and_levels() -> impl Iterator<Item = (&'static Kind, Level)> {
+    chosen_kinds().flat_map(|kind| Level::ALL.map(|level| (kind, level)))
+}
+
+fn exercise(kind: &Kind, level: Level, seed: u64) -> Exercise {
+    kind.exercise(level, seed)
+        .unwrap_or_else(|| panic!("{} {level:?} has no exercise for seed {seed}", kind.id))
+}
+
+#[test]
+fn exercises_are_sound_and_cannot_be_guessed() {
+    let seeds =
+        std::env::var("SEEDS").map_or(effort(60, 10_000), |seeds| seeds.parse().expect("SEEDS is a number"));
+    for (kind, level) in kinds_and_levels() {
+        let mut tally = Tally::default();
+        for seed in 0..seeds {
+            let exercise = exercise(kind, level, seed);
+            if let Err(why) = check(&exercise, seed) {
+                panic!("{} {level:?}, seed {seed}: {why}\n{}", kind.id, question(&exercise));
+            }
+            tally.add(&exercise);
+        }
+        println!("{} {level:?}: {}", kind.id, tally.summary());
+        tally.check().unwrap_or_else(|why| panic!("{} {level:?}: {why}: {}", kind.id, tally.summary()));
+    }
+}
+
+fn ensure(holds: bool, complaint: impl FnOnce() -> String) -> Result<(), String> {
+    if holds { Ok(()) } else { Err(complaint()) }
+}
+
+fn check(exercise: &Exercise, seed: u64) -> Result<(), String> {
+    ensure(!exercise.setting.is_empty() && !exercise.parts.is_empty(), || "it is empty".to_owned())?;
+    for figure in &exercise.figures {
+        ensure(is_legible(figure), || format!("this can't be drawn legibly: {figure:?}"))?;
+    }
+    for (number, part) in (1..).zip(&exercise.parts) {
+        let checked = check_key(part, &exercise.figures).and_then(|()| check_judge(part, seed));
+        checked.map_err(|why| format!("part {number}: {why}"))?;
+    }
+    Ok(())
+}
+
+/// The key is well-formed, and neither a guess nor the figure gives it away.
+fn check_key(part: &Part, figures: &[Figure]) -> Result<(), String> {
+    let (accepted, possible) = (part.accepted.len() as u64, part.form.answer_count());
+    ensure(accepted > 0 && 2 * accepted <= possible, || {
+        format!("{accepted} of {possible} answers are right")
+    })?;
+    ensure(part.accepted.iter().all(|answer| part.form.fits(answer)), || {
+        "a right answer doesn't fit".to_owned()
+    })?;
+    ensure(part.points > 0 && !part.reasoning.is_empty(), || "it can't be marked".to_owned())?;
+    let options = part.form.options();
+    ensure(BTreeSet::from_iter(&options).len() == options.len(), || "two options are the same".to_owned())?;
+    let names: Vec<&String> = figures.iter().flat_map(Figure::names).collect();
+    ensure(part.focus.iter().all(|name| names.contains(&name)), || {
+        format!("{:?} is in no figure", part.focus)
+    })?;
+    let untouched = match &part.form {
+        Form::Order(items) => Some((0..items.len() as u32).collect()),
+        Form::Drag(drag) => {
+            let start = figures.iter().find_map(|figure| position(figure, &drag.name, drag.handle));
+            Some(vec![start.filter(|at| drag.range.contains(at)).ok_or("there is nothing to drag")?])
+        }
+        _ => None,
+    };
+    ensure(untouched.is_none_or(|answer| !part.accepted.contains(&answer)), || "it starts solved".to_owned())
+}
+
+fn position(figure: &Figure, name: &str, handle: Handle) -> Option<u32> {
+    match figure {
+        Figure::History(history) => {
+            let bar = history.bars.iter().find(|bar| bar.name == name)?;
+            Some(if handle == Handle::End { bar.end } else { bar.start })
+        }
+        Figure::Ring(ring) => ring.nodes.iter().find(|node| node.0 == name).map(|node| node.1),
+        _ => None,
+    }
+}
+
+/// The run agrees with the key: on the model answer, and on further answers that change with the seed. On the first seeds, it
+/// agrees on every answer that is accepted or nearly right, and its links replay.
+fn check_judge(part: &Part, seed: u64) -> Result<(), String> {
+    let near = near_misses(part);
+    let nth = |answers: &[Answer]| answers.get(seed as usize % answers.len().max(1)).cloned();
+    let any = part.form.answers().nth((seed * 7_919 % part.form.answer_count().min(1_000)) as usize);
+    let mut answers: BTreeSet<Answer> =
+        [nth(&part.accepted), nth(&near), any].into_iter().flatten().collect();
+    answers.insert(part.model_answer().clone());
+    let is_early = seed < effort(2, 20);
+    if is_early {
+        answers.extend(part.accepted.iter().take(30).chain(&near).cloned());
+    }
+    for answer in answers {
+        let (verdict, is_accepted) = ((part.judge)(&answer), part.accepted.contains(&answer));
+        let said = || format!("{:?}: {}\n{}", part.form.describe(&answer), verdict.explanation, verdict.link);
+        ensure(verdict.is_right == is_accepted, || {
+            format!("the key says {is_accepted}, the run doesn't: {}", said())
+        })?;
+        ensure(verdict.explanation.ends_with('.'), || format!("no explanation: {}", said()))?;
+        if is_early {
+            replay(&verdict.link).map_err(|why| format!("{why}: {}", said()))?;
+        }
+    }
+    Ok(())
+}
+
+fn replay(link: &str) -> Result<(), String> {
+    match route::parse(link).map_err(|why| why.to_string())? {
+        Route::Lab(scenario) => {
+            let lab = scenario.check().map_err(|why| why.to_string())?;
+            let mut world = lab.build(&scenario.settings, scenario.seed).map_err(|why| why.to_string())?;
+            scenario.play(&mut *world, None);
+            let is_same = scenario.digest.is_none_or(|digest| digest == world.digest() as u32);
+            ensure(is_same && !scenario.caption.is_empty(), || "another run, or no caption".to_owned())
+        }
+        Route::Board(_) => Ok(()),
+        _ => Err("the link leads to no run".to_owned()),
+    }
+}
+
+/// Whether a figure keeps to the limits that its drawing relies on.
+fn is_legible(figure: &Figure) -> bool {
+    let fits = |text: &str, most: usize| text.chars().count() <= most;
+    let names = figure.names();
+    let are_unique = BTreeSet::from_iter(&names).len() == names.len();
+    match figure {
+        Figure::Table(table) => table.rows.iter().all(|(_, cells)| cells.len() + 1 == table.columns.len()),
+        Figure::SpaceTime(diagram) => {
+            let events = &diagram.events;
+            let places: BTreeSet<_> = events.iter().map(|event| (event.lane, event.column)).collect();
+            are_unique
+                && diagram.lanes.len() <= 4
+                && places.len() == events.len()
+                && events.is_sorted_by_key(|event| event.column)
+                && events
+                    .iter()
+                    .all(|event| event.column < 12 && fits(&event.name, 3) && fits(&event.note, 10))
+                && diagram.messages.iter().all(|(from, to)| events[*from].column < events[*to].column)
+        }
+        Figure::History(history) => {
+            let bars = &history.bars;
+            are_unique
+                && history.clients.len() <= 4
+                && history.ticks <= 24
+                && bars
+                    .iter()
+                    .all(|bar| bar.start + 3 <= bar.end && bar.end <= history.ticks && fits(&bar.label, 10))
+        }
+        Figure::Ring(ring) => {
+            let are_apart = |points: &[(String, u32)]| {
+                let gap = |a: u32, b: u32| a.abs_diff(b).min(ring.size - a.abs_diff(b));
+                points
+                    .iter()
+                    .enumerate()
+                    .all(|(i, a)| points[..i].iter().all(|b| gap(a.1, b.1) * 25 >= ring.size))
+            };
+            are_unique && are_apart(&ring.nodes) && are_apart(&ring.keys)
+        }
+        Figure::Graph(graph) => are_unique && graph.nodes.len() <= 5,
+    }
+}
+
+/// What the exercises of one kind and level have in common.
+#[derive(Default)]
+struct Tally {
+    count: u64,
+    questions: BTreeSet<String>,
+    shapes: BTreeSet<Vec<(String, u32)>>,
+    /// How often an answer was right in a part, by the part's index and the answer in words.
+    right_in_part: BTreeMap<(usize, String), u64>,
+    /// How often a whole list of model answers came up.
+    keys: BTreeMap<Vec<String>, u64>,
+}
+
+impl Tally {
+    fn add(&mut self, exercise: &Exercise) {
+        let parts = &exercise.parts;
+        self.count += 1;
+        self.questions.insert(question(exercise));
+        let shape = |part: &Part| (format!("{:?}", std::mem::discriminant(&part.form)), part.points);
+        self.shapes.insert(parts.iter().map(shape).collect());
+        for (index, part) in parts.iter().enumerate() {
+            for answer in part.accepted.iter().take(100) {
+                *self.right_in_part.entry((index, part.form.describe(answer))).or_default() += 1;
+            }
+        }
+        *self
+            .keys
+            .entry(parts.iter().map(|part| part.form.describe(part.model_answer())).collect())
+            .or_default() += 1;
+    }
+
+    /// How many of 100 exercises a reader gets right by always giving the same answer: in the easiest part, and in all parts.
+    fn guessing_percent(&self) -> (u64, u64) {
+        let percent = |most: Option<&u64>| 100 * most.unwrap_or(&0) / self.count;
+        (percent(self.right_in_part.values().max()), percent(self.keys.values().max()))
+    }
+
+    fn summary(&self) -> String {
+        let (different, count, (part, whole)) = (self.questions.len(), self.count, self.guessing_percent());
+        format!(
+            "{different} different in {count}; a fixed guess solves {part}% of one part and {whole}% of all"
+        )
+    }
+
+    fn check(&self) -> Result<(), String> {
+        let (part, whole) = self.guessing_percent();
+        ensure(self.shapes.len() == 1, || "its parts or points vary".to_owned())?;
+        ensure(self.questions.len() as u64 >= (self.count * 3 / 4).min(500), || {
+            "it repeats itself".to_owned()
+        })?;
+        ensure(part <= 70 && whole <= 25, || "it can be guessed".to_owned())
+    }
+}
+
+#[test]
+fn exercises_are_the_same_in_every_language() {
+    let keys = || {
+        let key = |(kind, level), seed| {
+            let exercise = exercise(kind, level, seed);
+            check(&exercise, seed).unwrap_or_else(|why| panic!("{} {level:?}, seed {seed}: {why}", kind.id));
+            exercise.parts.into_iter().map(|part| part.accepted).collect::<Vec<_>>()
+        };
+        kinds_and_levels()
+            .flat_map(|it| (100..effort(103, 150)).map(move |seed| key(it, seed)))
+            .collect::<Vec<_>>()
+    };
+    let english = keys();
+    for (code, _) in languages::names().skip(1) {
+        languages::learn_at_once(code);
+        assert!(keys() == english, "{code} has other exercises");
+    }
+}
+
+#[test]
+fn exercises_read_as_recorded() {
+    let difference = |kind: &Kind| {
+        kept::difference(&format!("tests/golden/practice/{}.txt", kind.id), &transcript(kind, 1))
+    };
+    kept::none(&chosen_kinds().filter_map(difference).collect::<Vec<_>>(), "practice");
+}
+
+#[test]
+fn kinds_name_lessons_that_exist() {
+    for kind in chosen_kinds() {
+        let exist = kind.lessons.iter().all(|id| lesson::ids().any(|known| known == *id));
+        assert!(exist && !kind.lessons.is_empty(), "{}: {:?}", kind.id, kind.lessons);
+    }
+}

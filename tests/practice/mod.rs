@@ -1,0 +1,4 @@
+//! Exercises: what holds for every kind, and what is built on them.
+
+mod every;
+mod transcript;
