@@ -81,6 +81,9 @@ pub static FIND: Texts = texts!(find);
 /// The words of every lab, with their definitions.
 pub static WORDS: Texts = texts!(words);
 
+/// What exercises and exams say.
+pub static PRACTICE: Texts = texts!(practice);
+
 /// Code and name of every language, English first.
 pub fn names() -> impl Iterator<Item = (&'static str, &'static str)> {
     let others = LANGUAGES.iter().map(|language| (language.catalogue.code, language.name));

@@ -11,18 +11,29 @@ const NAME = PREFIX + VERSION;
 // next version is being put in place meanwhile, nothing of it gets in here, and the browser tries again later.
 addEventListener("install", (event) => event.waitUntil(fetchAll()));
 
+// Exercises are large, so they are fetched only for readers who practise.
+const isOptional = (path) => path.includes("practice");
+
+async function practises() {
+  const open = await clients.matchAll({ type: "window", includeUncontrolled: true });
+  return open.some(({ url }) => /#\/(practice|exam)/.test(url)) || Boolean(await caches.match("practice.css", { ignoreVary: true }));
+}
+
 async function fetchAll() {
   const cache = await caches.open(NAME);
+  const wantsAll = await practises();
   try {
-    await Promise.all(Object.entries(FILES).map(async ([path, integrity]) => {
-      const response = await fetch(path, { integrity, cache: "no-cache", credentials: "same-origin" });
-      if (!response.ok) throw new Error(`${path}: ${response.status}`);
-      await cache.put(path, response);
-    }));
+    await Promise.all(Object.keys(FILES).filter((path) => wantsAll || !isOptional(path)).map((path) => fetchInto(cache, path)));
   } catch (error) {
     await caches.delete(NAME);
     throw error;
   }
+}
+
+async function fetchInto(cache, path) {
+  const response = await fetch(path, { integrity: FILES[path], cache: "no-cache", credentials: "same-origin" });
+  if (!response.ok) throw new Error(`${path}: ${response.status}`);
+  await cache.put(path, response);
 }
 
 // The browser puts a new version in force when no page of the old one is open any more: then its files can go.
@@ -50,8 +61,10 @@ function own({ method, mode, url }) {
 
 async function kept(path, request) {
   const cache = await caches.open(NAME);
+  const find = () => cache.match(path, { ignoreVary: true });
+  if (isOptional(path) && !(await find())) await fetchInto(cache, path).catch(() => {});
   // A browser short of room may have thrown it away.
-  return (await cache.match(path, { ignoreVary: true })) ?? fetch(request);
+  return (await find()) ?? fetch(request);
 }
 
 // What pages ask (static/boot.js).

@@ -14,19 +14,20 @@ const MAY_USE: &[(&str, &[&str])] = &[
     ("labs", &["sim", "kit", "protocols"]),
     ("scenario", &["sim", "kit", "labs"]),
     ("check", &["sim", "kit", "labs", "scenario"]),
+    ("practice", &["sim", "kit", "labs", "scenario", "check"]),
     ("player", &["sim", "kit", "labs", "scenario", "check"]),
     ("lesson", &["sim", "kit", "labs", "scenario", "player"]),
     ("playback", &["sim", "kit", "labs", "scenario", "check", "player", "lesson"]),
-    ("draw", &["sim", "kit", "labs", "scenario", "check", "player"]),
+    ("draw", &["sim", "kit", "labs", "scenario", "check", "practice", "player"]),
     ("platform", &[]),
     (
         "page",
-        &["sim", "kit", "labs", "scenario", "check", "player", "lesson", "playback", "draw", "platform"],
+        &["sim", "kit", "labs", "scenario", "check", "practice", "player", "lesson", "playback", "draw", "platform"],
     ),
 ];
 
 /// Layers whose code decides what happens in a run.
-const DETERMINISTIC: &[&str] = &["sim", "kit", "protocols", "check", "scenario", "lesson"];
+const DETERMINISTIC: &[&str] = &["sim", "kit", "protocols", "check", "scenario", "lesson", "practice"];
 
 /// Layers that must not know which protocol they run, record or show.
 const PROTOCOL_BLIND: &[&str] = &["sim", "player", "lesson", "playback", "draw", "page"];

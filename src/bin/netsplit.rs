@@ -4,6 +4,8 @@
 mod check;
 #[path = "netsplit/common.rs"]
 mod common;
+#[path = "netsplit/exam.rs"]
+mod exam;
 #[path = "netsplit/experiment.rs"]
 mod experiment;
 #[path = "netsplit/explore.rs"]
@@ -61,6 +63,8 @@ enum Verb {
     Check(check::Args),
     /// Prints a lesson as its reader meets it, with what happens when
     Lesson(lesson::Args),
+    /// Makes exams and worksheets with other numbers for every student; alone, lists the kinds of exercise
+    Exam(exam::Args),
     /// Draws an instant of a run as a figure for a book or slide (SVG)
     Render(render::Args),
 }
@@ -80,6 +84,7 @@ fn main() -> ExitCode {
         Verb::Explore(args) => explore::explore(&args),
         Verb::Split(args) => Ok(fine(split::split(&args))),
         Verb::Lesson(args) => lesson::lesson(&args).map(fine),
+        Verb::Exam(args) => exam::exam(&args).map(fine),
         Verb::Render(args) => render::render(&args).map(fine),
         Verb::Check(args) => check::check(&args),
         Verb::Judge(args) => judge::judge(&args),

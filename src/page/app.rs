@@ -4,10 +4,12 @@ use super::bench::BenchmarkPage;
 use super::catalogue::{LESSONS, MAP};
 use super::compare::ComparePage;
 use super::consistency_board::BOARD;
+use super::exam::EXAM;
 use super::glossary::GLOSSARY;
 use super::lab::LabPage;
 use super::lesson::{PRINT, SUMMARIES, poll_lesson_file_for_change};
 use super::partition_comparison::SPLIT;
+use super::practice::PRACTICE;
 use super::presentation::NOTES;
 use super::real_systems::SYSTEMS;
 use super::route_loader::{self, RouteLoadResult};
@@ -156,6 +158,8 @@ async fn load_page_renderer(route: &Route) -> Result<Draw, LoadError> {
         Route::Board(_) => BOARD.load().await,
         Route::Split(_) => SPLIT.load().await,
         Route::Systems(_) => SYSTEMS.load().await,
+        Route::Practice(_) => PRACTICE.load().await,
+        Route::Exam(_) => EXAM.load().await,
         Route::Notes(_) => NOTES.load().await,
         Route::Print(_) => PRINT.load().await,
         Route::Summaries(_) => SUMMARIES.load().await,

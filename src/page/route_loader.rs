@@ -1,6 +1,8 @@
 //! Reading an address, with all that is loaded for it.
 
+use super::exam::PREPARE_EXAM;
 use super::lesson::{LOAD_LESSON, OPEN_LESSON};
+use super::practice::PREPARE_PRACTICE;
 use netsplit::lazy::LoadError;
 use netsplit::scenario::route::{self, Route};
 use netsplit::{labs, languages};
@@ -44,6 +46,8 @@ async fn load_route_resources(route: &Route) -> Result<Option<String>, LoadError
             OPEN_LESSON.load().await?;
             LOAD_LESSON.load().await?(which.clone()).await
         }
+        Route::Practice(rest) => PREPARE_PRACTICE.load().await?(rest.clone()).await,
+        Route::Exam(query) => PREPARE_EXAM.load().await?(query.clone()).await,
         Route::Summaries(_) => {
             let _ = languages::load_lessons().await;
             Ok(None)

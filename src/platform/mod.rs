@@ -8,6 +8,7 @@ mod observe;
 mod panic;
 mod picture;
 mod save;
+mod style_sheet;
 mod work;
 mod workers;
 
@@ -20,6 +21,7 @@ pub use observe::{
 pub use panic::install as install_panic_card;
 pub use picture::{data_address, pixels, png};
 pub use save::{save, save_bytes, save_text};
+pub use style_sheet::load_style_sheet;
 pub use work::measure_frame;
 pub use workers::{Work, Worker, cores_to_spare, serve};
 
@@ -123,6 +125,11 @@ pub fn show_element(id: &str) {
 /// Milliseconds since the page was opened.
 pub fn now() -> f64 {
     window().performance().map_or(0.0, |performance| performance.now())
+}
+
+/// A seed that is different every time, with too many digits to guess.
+pub fn random_seed() -> u64 {
+    (js_sys::Math::random() * 1e9) as u64
 }
 
 /// Whether a media query holds.

@@ -50,9 +50,10 @@ pub struct Verdict {
 }
 
 impl Exercise {
-    /// The points of all its parts.
-    pub fn points(&self) -> u32 {
-        self.parts.iter().map(|part| part.points).sum()
+    /// Whether a reader would see no difference between the two.
+    pub fn asks_the_same_as(&self, other: &Exercise) -> bool {
+        let is_same = |(a, b): (&Part, &Part)| a.question == b.question && a.form == b.form;
+        self.figures == other.figures && self.setting == other.setting && self.parts.iter().zip(&other.parts).all(is_same)
     }
 }
 

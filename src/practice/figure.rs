@@ -1,5 +1,6 @@
 //! The figures of exercises, as data. `draw::practice` draws them.
 
+use super::form::{Answer, Drag, Form, Handle};
 use super::words::list;
 use netsplit_text::t;
 
@@ -123,6 +124,41 @@ impl Figure {
             Figure::History(history) => history.bars.iter().map(|bar| &bar.name).collect(),
             Figure::Ring(ring) => ring.nodes.iter().chain(&ring.keys).map(|point| &point.0).collect(),
             Figure::Graph(graph) => graph.nodes.iter().collect(),
+        }
+    }
+
+    /// Where the handle of something that can be dragged is, if it's in this figure.
+    pub fn position(&self, drag: &Drag) -> Option<u32> {
+        match self {
+            Figure::History(history) => {
+                let bar = history.bars.iter().find(|bar| bar.name == drag.name)?;
+                Some(if drag.handle == Handle::End { bar.end } else { bar.start })
+            }
+            Figure::Ring(ring) => ring.nodes.iter().find(|node| node.0 == drag.name).map(|node| node.1),
+            _ => None,
+        }
+    }
+
+    /// Shows an answer that is given in the figure: moves what was dragged, or draws the arrows.
+    pub fn show_answer(&mut self, form: &Form, answer: &Answer) {
+        match (self, form, &answer[..]) {
+            (Figure::History(history), Form::Drag(drag), &[to]) => {
+                for bar in history.bars.iter_mut().filter(|bar| bar.name == drag.name) {
+                    (bar.start, bar.end) = match drag.handle {
+                        Handle::Whole => (to, to + bar.end - bar.start),
+                        Handle::Start => (to, bar.end),
+                        Handle::End => (bar.start, to),
+                    };
+                }
+            }
+            (Figure::Ring(ring), Form::Drag(drag), &[to]) => {
+                ring.nodes.iter_mut().filter(|node| node.0 == drag.name).for_each(|node| node.1 = to);
+            }
+            (Figure::Graph(graph), Form::Arrows(nodes), _) if graph.nodes == *nodes => {
+                let all = Form::arrows(nodes.len());
+                graph.arrows = answer.iter().filter_map(|index| all.get(*index as usize)).copied().collect();
+            }
+            _ => {}
         }
     }
 

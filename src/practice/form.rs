@@ -70,6 +70,14 @@ impl Form {
         }
     }
 
+    /// The names that answer it when they are clicked in a figure.
+    pub fn clickable(&self) -> &[String] {
+        match self {
+            Form::One(names) | Form::Many(names) | Form::Order(names) | Form::Arrows(names) => names,
+            Form::Numbers { .. } | Form::Drag(_) => &[],
+        }
+    }
+
     /// Whether an answer is complete and possible, be it right or wrong.
     pub fn fits(&self, answer: &Answer) -> bool {
         let count = self.options().len() as u32;

@@ -28,6 +28,11 @@ impl Level {
         self as u32
     }
 
+    /// What the parts of an exercise at this level add up to.
+    pub fn points(self) -> u32 {
+        2 + 2 * self.number()
+    }
+
     /// The level with this number.
     pub fn parse(number: &str) -> Option<Level> {
         Level::ALL.into_iter().find(|level| number.parse() == Ok(level.number()))
@@ -75,5 +80,23 @@ impl Kind {
         let labs: Vec<_> = self.labs.iter().map(|id| labs::find(id)).collect::<Option<_>>()?;
         let mut dice = Dice::new(seed, &format!("{} {}", self.id, level.number()));
         (0..ATTEMPTS_MAX).find_map(|_| (self.generate)(&labs, level, &mut dice))
+    }
+}
+
+/// Everything that determines an exercise.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Task {
+    /// Its kind.
+    pub kind: &'static Kind,
+    /// Its level.
+    pub level: Level,
+    /// Its seed.
+    pub seed: u64,
+}
+
+impl Task {
+    /// See [`Kind::exercise`].
+    pub fn exercise(self) -> Option<Exercise> {
+        self.kind.exercise(self.level, self.seed)
     }
 }

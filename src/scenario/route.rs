@@ -28,6 +28,10 @@ pub enum Route {
     Summaries(Vec<String>),
     /// `#/systems`, `#/systems/kafka`: what is inside systems that people have heard of, or inside one.
     Systems(Option<String>),
+    /// `#/practice…`: exercises. The rest of the address is read by `practice::Address`, which is loaded only for them.
+    Practice(String),
+    /// `#/exam?…`: the page that makes exams, with its query.
+    Exam(String),
     /// A lab from its start, or at a moment.
     Lab(Box<Scenario>),
     /// Two runs side by side, from their starts or at a moment.
@@ -167,6 +171,10 @@ pub fn parse(hash: &str) -> Result<Route, RouteError> {
         "summaries" => {
             let lists = pairs(query)?.into_iter().filter(|(name, _)| *name == "topics");
             Ok(Route::Summaries(lists.flat_map(|(_, list)| list.split(',')).map(short).collect()))
+        }
+        "exam" => Ok(Route::Exam(query.to_owned())),
+        path if path == "practice" || path.starts_with("practice/") => {
+            Ok(Route::Practice(format!("{}?{query}", &path["practice".len()..])))
         }
         "systems" => Ok(Route::Systems(None)),
         path if path.starts_with("systems/") => Ok(Route::Systems(Some(short(&path["systems/".len()..])))),

@@ -3,7 +3,7 @@
 use super::transcript::{near_misses, question, transcript};
 use crate::effort::effort;
 use crate::kept;
-use netsplit::practice::{Answer, Exercise, Figure, Form, Handle, Kind, Level, Part, kinds};
+use netsplit::practice::{Answer, Exercise, Figure, Form, Kind, Level, Part, kinds};
 use netsplit::scenario::route::{self, Route};
 use netsplit::{languages, lesson};
 use std::collections::{BTreeMap, BTreeSet};
@@ -36,6 +36,7 @@ fn exercises_are_sound_and_cannot_be_guessed() {
             if let Err(why) = check(&exercise, seed) {
                 panic!("{} {level:?}, seed {seed}: {why}\n{}", kind.id, question(&exercise));
             }
+            assert_eq!(exercise.parts.iter().map(|part| part.points).sum::<u32>(), level.points(), "{}", kind.id);
             tally.add(&exercise);
         }
         println!("{} {level:?}: {}", kind.id, tally.summary());
@@ -78,23 +79,12 @@ fn check_key(part: &Part, figures: &[Figure]) -> Result<(), String> {
     let untouched = match &part.form {
         Form::Order(items) => Some((0..items.len() as u32).collect()),
         Form::Drag(drag) => {
-            let start = figures.iter().find_map(|figure| position(figure, &drag.name, drag.handle));
+            let start = figures.iter().find_map(|figure| figure.position(drag));
             Some(vec![start.filter(|at| drag.range.contains(at)).ok_or("there is nothing to drag")?])
         }
         _ => None,
     };
     ensure(untouched.is_none_or(|answer| !part.accepted.contains(&answer)), || "it starts solved".to_owned())
-}
-
-fn position(figure: &Figure, name: &str, handle: Handle) -> Option<u32> {
-    match figure {
-        Figure::History(history) => {
-            let bar = history.bars.iter().find(|bar| bar.name == name)?;
-            Some(if handle == Handle::End { bar.end } else { bar.start })
-        }
-        Figure::Ring(ring) => ring.nodes.iter().find(|node| node.0 == name).map(|node| node.1),
-        _ => None,
-    }
 }
 
 /// The run agrees with the key: on the model answer, and on further answers that change with the seed. On the first seeds, it

@@ -13,6 +13,8 @@ mod write;
 pub use ask::{FigureForm, time};
 pub use sketch::sketch;
 pub use still::still;
+pub(super) use style::TOKENS;
+pub(super) use write::escaped;
 
 use super::diagram::figure as diagram;
 use super::numbers::{fixed, px};
@@ -22,7 +24,7 @@ use crate::player::Player;
 use crate::sim::{FormattedMs, Micros, SWARM_THRESHOLD};
 use netsplit_text::{t, tn, tr};
 use style::{Element, Pairs, Sheet, get};
-use write::{Writer, escaped};
+use write::Writer;
 use yew::Html;
 
 /// What a figure shows.
@@ -161,6 +163,21 @@ fn head(player: &Player, how: &FigureOptions, (width, height): (f64, f64)) -> St
 fn title(player: &Player) -> String {
     let (lab, branch) = (tr(player.lab().about.title), &player.current_branch().name);
     t!("{lab}: {branch}, at {time}", lab, branch, time = FormattedMs(player.current_instant().at))
+}
+
+/// A drawing as a light picture of its own. `sheets` style it as an element of this `class`; `about` says what it shows.
+pub(super) fn picture(
+    drawing: Html,
+    (width, height): (f64, f64),
+    (class, sheets): (&'static str, &'static [&'static str]),
+    about: &str,
+) -> String {
+    let body = written(&Part { class, sheets, ground: "--panel", drawing, height }, false, (width, 0.0));
+    let (width, height, about) = (px(width), px(height), escaped(about));
+    format!(
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" version=\"1.1\" width=\"{width}\" height=\"{height}\" \
+         viewBox=\"0 0 {width} {height}\" role=\"img\">\n<desc>{about}</desc>\n{body}</svg>\n"
+    )
 }
 
 /// A part as it stands in the file, on its ground.

@@ -6,7 +6,8 @@
 use crate::draw::numbers::number;
 use simplecss::{AttributeOperator, PseudoClass, Selector};
 
-const TOKENS: &str = include_str!("../../../static/style.css");
+/// The colours and fonts that all other sheets use.
+pub const TOKENS: &str = include_str!("../../../static/style.css");
 /// The sheets that the stage is drawn with, in their order.
 pub const STAGE: [&str; 2] = [TOKENS, include_str!("../../../static/stage.css")];
 /// Those that the diagram is drawn with.

@@ -41,7 +41,10 @@ fn Lessons() -> Html {
                     { choice(true, t!("Quick exam revision")) }
                     <span class="minutes" role="status">{ t!("{n} lessons, {minutes} minutes", n = shown.len(), minutes) }</span>
                 </p>
-                <p class="buttons"><a href="#/summaries">{ t!("Summaries and exam questions to print") }</a></p>
+                <p class="buttons">
+                    <a class="btn" href="#/practice">{ t!("Practice") }</a>
+                    <a href="#/summaries">{ t!("Summaries and exam questions to print") }</a>
+                </p>
                 <ol class="lesson-list">{ for shown.iter().map(|heading| entry(heading, &all)) }</ol>
             </main>
         </div>

@@ -60,6 +60,7 @@ fn Map() -> Html {
                         <p class="buttons">
                             { begin() }
                             <a class="btn" href="#/lessons">{ tn!(lesson::ids().count() as u64, "See {n} lesson", "See all {n} lessons") }</a>
+                            <a class="btn" href="#/practice">{ t!("Practice") }</a>
                         </p>
                     </div>
                     <div class="hero-place"><HomePageDemo /></div>
@@ -70,6 +71,7 @@ fn Map() -> Html {
                     <a href="#/split">{ t!("One network partition, eleven ways to handle it") }</a>
                     <a href="#/systems">{ t!("What's inside the systems you use") }</a>
                     <a href="#/board">{ t!("Check a history for consistency") }</a>
+                    <a href="#/exam">{ t!("Make an exam") }</a>
                     <a href="#/bench">{ t!("Benchmark this browser") }</a>
                     // Once the browser has kept everything (static/boot.js).
                     <span class="kept">{ t!("Ready to use offline") }</span>

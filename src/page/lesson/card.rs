@@ -201,6 +201,7 @@ fn end(lesson: &LessonCardProps) -> Html {
     if !lesson.guide.summary().is_empty() {
         return html! {
             <p class="buttons to-print">
+                <a class="btn" href={format!("#/practice?lesson={}", lesson.id)}>{ t!("Practice") }</a>
                 <a class="btn" href={summaries::address_for(lesson.id)}>{ t!("More summaries") }</a>
                 <a class="btn" href={lesson.print.clone()}>{ t!("Print") }</a>
             </p>

@@ -1,9 +1,43 @@
 //! Every kind of exercise.
 
+mod atomic_commit;
+mod committed_entries;
+mod concurrency;
+mod consistency;
+mod elections;
+mod high_watermark;
+mod isolation;
+mod merges;
+mod quorums;
+mod ring;
+mod serializability;
+mod traitors;
+mod vector_clocks;
+
+// What several kinds share.
+mod logs;
+mod schedule;
+mod selection;
+mod space_time;
+
 use super::Kind;
 
 /// In the order of the lessons.
-pub static ALL: &[&Kind] = &[];
+pub static ALL: &[&Kind] = &[
+    &vector_clocks::KIND,
+    &concurrency::KIND,
+    &elections::KIND,
+    &committed_entries::KIND,
+    &traitors::KIND,
+    &isolation::KIND,
+    &serializability::KIND,
+    &atomic_commit::KIND,
+    &quorums::KIND,
+    &merges::KIND,
+    &consistency::KIND,
+    &high_watermark::KIND,
+    &ring::KIND,
+];
 
 /// The kind with this id.
 pub fn find(id: &str) -> Option<&'static Kind> {

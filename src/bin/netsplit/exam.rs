@@ -1,0 +1,131 @@
+//! `netsplit exam`: question sheets and solutions, with other numbers for every student.
+
+use netsplit::draw::practice::{Sheets, html, json, markdown, moodle};
+use netsplit::practice::plan::{self, POINTS, Plan, TITLE_MAX, VARIANTS};
+use netsplit::practice::{Exam, Level, kinds};
+use netsplit_text::tr;
+use std::fmt::Write;
+use std::path::{Path, PathBuf};
+
+#[derive(clap::Args)]
+pub struct Args {
+    /// The exercises, each as `KIND`, `KIND:LEVEL` or `KIND:LEVEL:POINTS`, separated by commas; `all` is every kind
+    #[arg(long, value_name = "LIST")]
+    kinds: Option<String>,
+    /// The levels of kinds that name none: 1 (recognise), 2 (apply), 3 (construct). Several give an exercise each
+    #[arg(long, visible_alias = "level", value_name = "LIST", value_delimiter = ',', default_value = "2", requires = "kinds")]
+    levels: Vec<String>,
+    /// The points of exercises that name none [default: 4, 6 and 8 for the three levels]
+    #[arg(long, value_name = "N", requires = "kinds")]
+    points: Option<String>,
+    /// How many different sheets to make
+    #[arg(long, value_name = "N", default_value = "1", requires = "kinds")]
+    variants: String,
+    /// Decides all the numbers. Keep it secret: anyone who knows it can print the solutions
+    #[arg(long, default_value_t = 1, requires = "kinds")]
+    seed: u64,
+    /// The heading of the sheets
+    #[arg(long, default_value = "", hide_default_value = true, requires = "kinds")]
+    title: String,
+    /// What to print
+    #[arg(long, value_enum, default_value = "markdown", conflicts_with_all = ["json", "output"], requires = "kinds")]
+    format: Format,
+    /// Short for `--format json`
+    #[arg(long, conflicts_with = "output", requires = "kinds")]
+    json: bool,
+    /// Prints only these sheets, as Markdown or HTML [default: the questions, then the solutions]
+    #[arg(long, value_enum, conflicts_with_all = ["json", "output"], requires = "kinds")]
+    only: Option<Only>,
+    /// Writes every format into this folder, with questions and solutions in separate files
+    #[arg(long, short, value_name = "FOLDER", requires = "kinds")]
+    output: Option<PathBuf>,
+    /// Where your students find Netsplit, for links to the online exercises
+    #[arg(long, value_name = "URL", default_value = "", hide_default_value = true, requires = "kinds")]
+    site: String,
+}
+
+#[derive(Clone, Copy, clap::ValueEnum)]
+enum Format {
+    Markdown,
+    /// A page to print from a browser
+    Html,
+    Json,
+    /// Moodle XML, for its question bank
+    Moodle,
+}
+
+#[derive(Clone, Copy, clap::ValueEnum)]
+enum Only {
+    Questions,
+    Solutions,
+}
+
+/// Makes the exam; without `--kinds`, lists the kinds.
+pub fn exam(args: &Args) -> Result<String, String> {
+    let Some(kinds) = &args.kinds else { return Ok(list()) };
+    let plan = read_plan(kinds, args).map_err(|why| why.to_string())?;
+    let exam = Exam::of(&plan).ok_or("no exercise was found for this seed. Try another seed")?;
+    let site = &args.site;
+    if let Some(folder) = &args.output {
+        return write_all(folder, &plan, &exam, site);
+    }
+    let sheets: &[Sheets] = match args.only {
+        None => &[Sheets::Questions, Sheets::Solutions],
+        Some(Only::Questions) => &[Sheets::Questions],
+        Some(Only::Solutions) => &[Sheets::Solutions],
+    };
+    match if args.json { Format::Json } else { args.format } {
+        Format::Markdown => Ok(markdown(&exam, sheets, site)),
+        Format::Html => Ok(html(&exam, sheets, site)),
+        _ if args.only.is_some() => {
+            Err("JSON and Moodle files always contain both questions and solutions. Leave out --only".to_owned())
+        }
+        Format::Json => Ok(json(&plan, &exam, site)),
+        Format::Moodle => Ok(moodle(&exam)),
+    }
+}
+
+fn read_plan(kinds: &str, args: &Args) -> Result<Plan, plan::PlanError> {
+    let levels: Vec<Level> = args.levels.iter().map(|level| plan::parse_level(level)).collect::<Result<_, _>>()?;
+    let points = args.points.as_ref().map(|points| plan::parse_number("--points", points, POINTS)).transpose()?;
+    let mut items = plan::parse_items(kinds, &levels)?;
+    for item in &mut items {
+        item.points = item.points.or(points);
+    }
+    let variants = plan::parse_number("--variants", &args.variants, VARIANTS)?;
+    Ok(Plan { title: args.title.chars().take(TITLE_MAX).collect(), items, variants, seed: args.seed })
+}
+
+fn write_all(folder: &Path, plan: &Plan, exam: &Exam, site: &str) -> Result<String, String> {
+    let files = [
+        ("questions.html", html(exam, &[Sheets::Questions], site)),
+        ("solutions.html", html(exam, &[Sheets::Solutions], site)),
+        ("questions.md", markdown(exam, &[Sheets::Questions], site)),
+        ("solutions.md", markdown(exam, &[Sheets::Solutions], site)),
+        ("exam.json", json(plan, exam, site)),
+        ("moodle.xml", moodle(exam)),
+    ];
+    let cannot = |path: &Path, why| format!("cannot write {}: {why}", path.display());
+    std::fs::create_dir_all(folder).map_err(|why| cannot(folder, why))?;
+    let mut out = String::new();
+    for (name, text) in files {
+        let path = folder.join(name);
+        std::fs::write(&path, text).map_err(|why| cannot(&path, why))?;
+        let _ = writeln!(out, "{}", path.display());
+    }
+    let _ = writeln!(out, "\nThis exam in the browser, with its solutions: {site}{}", plan.address());
+    let _ = writeln!(out, "Similar exercises for your class to practise: {site}{}", plan.mock_worksheet());
+    Ok(out)
+}
+
+fn list() -> String {
+    let mut out = String::new();
+    for kind in kinds::ALL {
+        let _ = writeln!(out, "{}: {}", kind.id, tr(kind.title));
+        for (level, about) in Level::ALL.into_iter().zip(kind.levels) {
+            let _ = writeln!(out, "  {}  {}", level.number(), tr(about));
+        }
+    }
+    let example: Vec<&str> = kinds::ALL.iter().take(2).map(|kind| kind.id).collect();
+    out + &format!("\nFor example: netsplit exam --kinds {} --variants 30 --seed 2027 --output exam\n", example.join(","))
+}

@@ -1,0 +1,38 @@
+//! An exam's sheets as a web page that needs no other file.
+
+use super::STYLES;
+use super::sheet::{Sheets, sheets_view};
+use crate::draw::export::escaped;
+use crate::practice::Exam;
+use yew::Html;
+use yew::virtual_dom::VNode;
+
+/// The sheets, one kind after the other, ready to print. `site` is the address of Netsplit, for links.
+pub fn html(exam: &Exam, sheets: &[Sheets], site: &str) -> String {
+    let body = sheets.iter().map(|sheets| markup(&sheets_view(exam, exam.variants.len(), *sheets, site)));
+    let (language, title) = (netsplit_text::spoken().code, escaped(&exam.title));
+    // tidy-ok: this is a file of its own, which has no Content-Security-Policy.
+    let styles = format!("<style>\n{}</style>", STYLES.concat());
+    format!(
+        "<!doctype html>\n<html lang=\"{language}\">\n<meta charset=\"utf-8\">\n<title>{title}</title>\n{styles}\n\
+         <body class=\"exam-file\">\n{}</body>\n</html>\n",
+        body.collect::<String>()
+    )
+}
+
+/// Elements and text as HTML.
+pub fn markup(node: &Html) -> String {
+    match node {
+        VNode::VTag(tag) => {
+            let attribute = |(name, value): (&str, &str)| format!(" {name}=\"{}\"", escaped(value));
+            let (name, attributes) = (tag.tag(), tag.attributes.iter().map(attribute).collect::<String>());
+            match name {
+                "img" | "br" => format!("<{name}{attributes}>"),
+                _ => format!("<{name}{attributes}>{}</{name}>", tag.children().map(markup).unwrap_or_default()),
+            }
+        }
+        VNode::VList(list) => list.iter().map(markup).collect(),
+        VNode::VText(text) => escaped(&text.text),
+        _ => String::new(),
+    }
+}

@@ -1,0 +1,102 @@
+//! An exam's sheets as Markdown.
+
+use super::figure::svg;
+use super::sheet::Sheets;
+use super::wording::{alternatives, blanks, instruction, part_letter, problem_name, total, variant_name};
+use crate::practice::figure::{Cell, Table};
+use crate::practice::{Address, Exam, Figure, Form, Part, Points, Problem};
+use base64::{Engine, engine::general_purpose::STANDARD};
+use netsplit_text::t;
+
+/// A document being written. Pictures are embedded at its end, where they don't get in an editor's way.
+#[derive(Default)]
+struct Document {
+    blocks: Vec<String>,
+    pictures: Vec<String>,
+}
+
+/// The sheets, one kind after the other. `site` is the address of Netsplit, for links.
+pub fn markdown(exam: &Exam, sheets: &[Sheets], site: &str) -> String {
+    let mut document = Document::default();
+    for sheets in sheets {
+        for (index, problems) in exam.variants.iter().enumerate() {
+            document.sheet(&exam.title, &variant_name(index), problems, *sheets, site);
+        }
+    }
+    [document.blocks, document.pictures].concat().join("\n\n") + "\n"
+}
+
+impl Document {
+    fn sheet(&mut self, title: &str, variant: &str, problems: &[Problem], sheets: Sheets, site: &str) {
+        let title = if sheets == Sheets::Questions { title.to_owned() } else { t!("Solutions: {title}", title) };
+        self.blocks.push(format!("# {} · {variant} · {}", escaped(&title), total(problems)));
+        if sheets == Sheets::Questions {
+            self.blocks.push(format!("{} {BLANK}{BLANK} {} {BLANK}", t!(person: "Name"), t!("Student number")));
+        }
+        for (index, problem) in problems.iter().enumerate() {
+            self.blocks.push(format!("## {} ({})", problem_name(index, problem), Points::total(&problem.points)));
+            if sheets == Sheets::Questions {
+                self.blocks.extend(problem.exercise.setting.iter().map(|text| escaped(text)));
+                problem.exercise.figures.iter().for_each(|figure| self.figure(figure));
+            }
+            for (index, (part, points)) in problem.exercise.parts.iter().zip(&problem.points).enumerate() {
+                self.blocks.push(format!("**{}** {} ({points})", part_letter(index), escaped(&part.question)));
+                self.blocks.extend(if sheets == Sheets::Questions { room_to_answer(&part.form) } else { solution(part) });
+            }
+            if sheets == Sheets::Solutions {
+                self.blocks.push(format!("{} `{site}{}`", t!("Online exercise:"), Address::from(problem.task)));
+            }
+        }
+    }
+
+    fn figure(&mut self, figure: &Figure) {
+        if let Figure::Table(table) = figure {
+            self.blocks.extend([escaped(&table.caption), table_text(table)]);
+        } else if let Some(svg) = svg(figure) {
+            let name = format!("figure-{}", self.pictures.len() + 1);
+            self.blocks.push(format!("![{}][{name}]", escaped(&figure.description().join(" "))));
+            self.pictures.push(format!("[{name}]: data:image/svg+xml;base64,{}", STANDARD.encode(svg)));
+        }
+    }
+}
+
+const BLANK: &str = "＿＿＿＿＿＿";
+
+fn room_to_answer(form: &Form) -> Vec<String> {
+    let option = |option: &String| format!("{} {}", if matches!(form, Form::Order(_)) { "＿" } else { "☐" }, escaped(option));
+    let lines: Vec<String> = match form {
+        Form::Arrows(_) => Vec::new(),
+        Form::Numbers { .. } | Form::Drag(_) => blanks(form).iter().map(|label| format!("{} {BLANK}", escaped(label))).collect(),
+        _ => form.options().iter().map(option).collect(),
+    };
+    instruction(form).map(|text| format!("*{text}*")).into_iter().chain(bullets(&lines)).collect()
+}
+
+fn solution(part: &Part) -> Vec<String> {
+    let answer = format!("**{}**", escaped(&part.form.describe(part.model_answer())));
+    let steps: Vec<String> = part.reasoning.iter().map(|step| escaped(step)).collect();
+    [Some(answer), alternatives(part).map(|text| escaped(&text)), bullets(&steps)].into_iter().flatten().collect()
+}
+
+fn bullets(lines: &[String]) -> Option<String> {
+    (!lines.is_empty()).then(|| format!("- {}", lines.join("\n- ")))
+}
+
+fn table_text(table: &Table) -> String {
+    let line = |cells: Vec<&String>| cells.iter().fold("|".to_owned(), |line, cell| format!("{line} {} |", escaped(cell)));
+    let head = [line(table.columns.iter().collect()), format!("|{}", "---|".repeat(table.columns.len()))];
+    let row = |(name, cells): &(String, Vec<Cell>)| line([name].into_iter().chain(cells.iter().map(|cell| &cell.text)).collect());
+    head.into_iter().chain(table.rows.iter().map(row)).collect::<Vec<_>>().join("\n")
+}
+
+/// Text that Markdown leaves as it is, on one line.
+fn escaped(text: &str) -> String {
+    let mut out = String::new();
+    for character in text.chars() {
+        if "\\`*_[]<>|&".contains(character) {
+            out.push('\\');
+        }
+        out.push(if character.is_control() { ' ' } else { character });
+    }
+    out
+}

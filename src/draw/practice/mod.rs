@@ -1,0 +1,19 @@
+//! Exercises and exams: their figures, their sheets, and the files that teachers take away.
+
+pub mod figure;
+mod html;
+mod json;
+mod markdown;
+mod moodle;
+mod sheet;
+mod wording;
+
+pub use html::html;
+pub use json::json;
+pub use markdown::markdown;
+pub use moodle::moodle;
+pub use sheet::{Sheets, sheets_view};
+pub use wording::{drag_label, part_letter};
+
+/// The style sheets of figures and of printed exams.
+const STYLES: [&str; 2] = [super::export::TOKENS, include_str!("../../../static/practice.css")];

@@ -1,0 +1,131 @@
+//! The page on which teachers make exams: the settings, and beside them the sheets as they will be printed.
+
+mod output;
+mod settings;
+
+use super::header::page_header;
+use super::practice::{Prepare, load_resources};
+use crate::platform;
+use gloo_timers::callback::Timeout;
+use netsplit::draw::practice::{Sheets, sheets_view};
+use netsplit::lazy::{Lazy, lazy};
+use netsplit::practice::plan::{Plan, PlanError};
+use netsplit::practice::{Exam, kinds};
+use netsplit::scenario::route::Route;
+use netsplit_text::t;
+use output::Download;
+use settings::Change;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// Draws the page of a route.
+type Draw = fn(u32, &Rc<Route>) -> Html;
+
+/// Loads the labs of all kinds.
+pub static PREPARE_EXAM: Lazy<Prepare> = lazy!(practice: Prepare = |query| Box::pin(async move {
+    load_resources(&kinds::ALL.iter().flat_map(|kind| kind.labs).copied().collect::<Vec<_>>()).await?;
+    Ok(Plan::parse(&query, 0).err().map(|why| why.to_string()))
+}));
+
+/// The page.
+pub static EXAM: Lazy<Draw> = lazy!(practice: Draw = |key, route| {
+    let Route::Exam(query) = &**route else { return Html::default() };
+    Plan::parse(query, platform::random_seed()).map(|plan| html! { <ExamPage {key} {plan} /> }).unwrap_or_default()
+});
+
+/// How long variants are made without letting the page respond, ms.
+const SLICE_MS: f64 = 40.0;
+
+#[derive(Properties, PartialEq)]
+struct Props {
+    plan: Plan,
+}
+
+enum Event {
+    Change(Change),
+    Show(Sheets),
+    Download(Download),
+    MakeVariants,
+}
+
+struct ExamPage {
+    plan: Plan,
+    /// The variants made so far.
+    exam: Exam,
+    sheets: Sheets,
+    /// Why the last change was refused.
+    error: Option<PlanError>,
+    next_slice: Option<Timeout>,
+}
+
+impl Component for ExamPage {
+    type Message = Event;
+    type Properties = Props;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        platform::set_title(&format!("{} · Netsplit", t!("Make an exam")));
+        let plan = ctx.props().plan.clone();
+        let mut page = ExamPage { exam: Exam::without_variants(&plan), plan, sheets: Sheets::Questions, error: None, next_slice: None };
+        page.restart(ctx);
+        page
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, event: Event) -> bool {
+        match event {
+            Event::Change(change) => {
+                self.error = change.apply(&mut self.plan).err();
+                self.restart(ctx);
+            }
+            Event::Show(sheets) => self.sheets = sheets,
+            Event::Download(download) => download.save(&self.plan, &self.exam, self.sheets),
+            Event::MakeVariants => self.make_variants(ctx),
+        }
+        true
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let link = ctx.link();
+        let shown = if self.is_complete() { self.exam.variants.len() } else { 1 };
+        html! {
+            <div class="catalogue practice exam" data-exam={self.is_complete().to_string()}>
+                { page_header(Html::default()) }
+                <main>
+                    <div class="exam-settings">
+                        <a href="#/practice">{ t!("Practice") }</a>
+                        <h1>{ t!("Make an exam") }</h1>
+                        { settings::view(&self.plan, self.error.as_ref(), &link.callback(Event::Change)) }
+                    </div>
+                    <div class="exam-output">
+                        if self.plan.items.is_empty() {
+                            <p class="empty">{ t!("Choose some exercises, and the sheets appear here, each with its solutions.") }</p>
+                        } else {
+                            { output::view(&self.plan, &self.exam, self.sheets, &link.callback(Event::Show), &link.callback(Event::Download)) }
+                            <div class="paper" data-theme="light">{ sheets_view(&self.exam, shown, self.sheets, &platform::full_address("")) }</div>
+                        }
+                    </div>
+                </main>
+            </div>
+        }
+    }
+}
+
+impl ExamPage {
+    fn is_complete(&self) -> bool {
+        self.exam.variants.len() == self.plan.variants as usize
+    }
+
+    fn restart(&mut self, ctx: &Context<Self>) {
+        platform::set_address(&self.plan.address());
+        self.exam = Exam::without_variants(&self.plan);
+        self.make_variants(ctx);
+    }
+
+    fn make_variants(&mut self, ctx: &Context<Self>) {
+        let until = platform::now() + SLICE_MS;
+        while !self.is_complete() && platform::now() < until {
+            self.exam.add_variant(&self.plan).expect("the labs are loaded");
+        }
+        let link = ctx.link().clone();
+        self.next_slice = (!self.is_complete()).then(|| Timeout::new(0, move || link.send_message(Event::MakeVariants)));
+    }
+}

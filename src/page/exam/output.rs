@@ -1,0 +1,80 @@
+//! What a teacher takes away: paper, files and links.
+
+use crate::platform;
+use netsplit::draw::practice::{Sheets, json, markdown, moodle};
+use netsplit::practice::plan::Plan;
+use netsplit::practice::{Address, Exam};
+use netsplit_text::{t, tn};
+use yew::prelude::*;
+
+/// A format to download.
+#[derive(Clone, Copy)]
+pub enum Download {
+    Markdown,
+    Json,
+    Moodle,
+}
+
+impl Download {
+    pub fn save(self, plan: &Plan, exam: &Exam, sheets: Sheets) {
+        let site = platform::full_address("");
+        let (name, media_type, text) = match self {
+            Download::Markdown => {
+                let name = if sheets == Sheets::Questions { "questions.md" } else { "solutions.md" };
+                (name, "text/markdown", markdown(exam, &[sheets], &site))
+            }
+            Download::Json => ("exam.json", "application/json", json(plan, exam, &site)),
+            Download::Moodle => ("moodle.xml", "application/xml", moodle(exam)),
+        };
+        // A browser that refuses says so itself.
+        let _ = platform::save_text(name, media_type, &text);
+    }
+}
+
+pub fn view(plan: &Plan, exam: &Exam, shown: Sheets, show: &Callback<Sheets>, download: &Callback<Download>) -> Html {
+    let (made, all) = (exam.variants.len(), plan.variants);
+    let disabled = made < all as usize;
+    let tab = |sheets: Sheets, label: &'static str| {
+        html! { <button type="button" class="btn" aria-pressed={(sheets == shown).to_string()} onclick={show.reform(move |_| sheets)}>{ label }</button> }
+    };
+    let file = |format: Download, label: &'static str| {
+        html! { <button type="button" class="btn" {disabled} onclick={download.reform(move |_| format)}>{ label }</button> }
+    };
+    let status = if disabled {
+        t!("Making variant {number} of {all}…", number = made + 1, all)
+    } else {
+        tn!(all.into(), "{n} variant is ready.", "{n} variants are ready.")
+    };
+    html! {
+        <div class="exam-tools">
+            <p class="buttons">
+                { tab(Sheets::Questions, t!("Question sheets")) }
+                { tab(Sheets::Solutions, t!("Solutions")) }
+                <button type="button" class="btn primary" {disabled} onclick={|_| platform::print()}>{ t!("Print") }</button>
+                <span role="status" aria-busy={disabled.to_string()}>{ status }</span>
+            </p>
+            <details>
+                <summary>{ t!("Files, and links for your class") }</summary>
+                <p class="buttons">
+                    { file(Download::Markdown, t!("Download Markdown")) }
+                    { file(Download::Json, t!("Download JSON")) }
+                    { file(Download::Moodle, t!("Download Moodle XML")) }
+                </p>
+                { link_view(t!("The same kinds with other numbers, to practise before the exam"), &plan.mock_worksheet()) }
+                { link_view(t!("Variant 1 as an online worksheet (this link reveals the seed)"), &plan.worksheet()) }
+            </details>
+            <p class="hint">{ t!("Bookmark this page to get the same exam again. Keep its address and seed secret: they lead to the solutions.") }</p>
+        </div>
+    }
+}
+
+fn link_view(label: &'static str, address: &Address) -> Html {
+    let address = platform::full_address(&address.to_string());
+    let copied = address.clone();
+    html! {
+        <p class="class-link">
+            <label><span>{ label }</span><input class="field" readonly=true value={address} /></label>
+            <button type="button" class="btn" onclick={move |_| platform::copy(&copied)}>{ t!("Copy link") }</button>
+        </p>
+    }
+}

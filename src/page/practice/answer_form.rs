@@ -1,0 +1,98 @@
+//! The controls with which a part is answered. Whatever can be done in a figure can also be done here, with keys or a screen reader.
+
+use netsplit::draw::class::class;
+use netsplit::draw::practice::drag_label;
+use netsplit::practice::{Draft, Form, Handle};
+use netsplit_text::t;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+/// A change to the answer.
+pub enum Edit {
+    Toggle(u32),
+    /// A click on the thing with this name in a figure.
+    Click(String),
+    /// New text in the box with this index.
+    Type(usize, String),
+    DragTo(i64),
+}
+
+/// The id of the control for the option or number with this index.
+pub fn control_id(index: usize) -> String {
+    format!("answer-{index}")
+}
+
+/// How to answer. `is_in_figure` says whether the options can be clicked in a figure.
+pub fn hint(form: &Form, is_in_figure: bool) -> Option<String> {
+    Some(match form {
+        Form::Numbers { .. } => return None,
+        Form::One(_) if !is_in_figure => return None,
+        Form::One(_) => t!("Choose one, here or in the figure.").to_owned(),
+        Form::Many(_) if is_in_figure => t!("Choose any number, here or in the figure.").to_owned(),
+        Form::Many(_) => t!("Choose any number.").to_owned(),
+        Form::Order(_) => t!("Pick the items from first to last. To take one back, pick it again.").to_owned(),
+        Form::Arrows(_) => t!("Tick the arrows, or draw each one by picking its two ends in the figure.").to_owned(),
+        Form::Drag(drag) if drag.handle == Handle::Whole => t!("Drag {name} in the figure, or use the slider.", name = drag.name),
+        Form::Drag(drag) => t!("Drag the handle of {name} in the figure, or use the slider.", name = drag.name),
+    })
+}
+
+pub fn controls_view(form: &Form, draft: &Draft, edit: &Callback<Edit>) -> Html {
+    let value = |event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value();
+    match form {
+        Form::One(_) => choices("radio", form, draft, edit),
+        Form::Many(_) | Form::Arrows(_) => choices("checkbox", form, draft, edit),
+        Form::Order(items) => order(items, draft, edit),
+        Form::Numbers { labels, .. } => {
+            let number = |(index, label): (usize, &String)| {
+                let oninput = edit.reform(move |event| Edit::Type(index, value(event)));
+                html! {
+                    <label class="number">
+                        <span>{ label }</span>
+                        <input id={control_id(index)} class="field" inputmode="numeric" autocomplete="off" value={draft.typed[index].clone()} {oninput} />
+                    </label>
+                }
+            };
+            labels.iter().enumerate().map(number).collect()
+        }
+        Form::Drag(drag) => {
+            let position = draft.answer.first().map(u32::to_string).unwrap_or_default();
+            let oninput = edit.reform(move |event| Edit::DragTo(value(event).parse().unwrap_or(0)));
+            html! {
+                <div class="slide">
+                    <label for={control_id(0)}>{ drag_label(drag) }</label>
+                    <input id={control_id(0)} type="range" min={drag.range.start().to_string()} max={drag.range.end().to_string()}
+                        value={position.clone()} {oninput} />
+                    <b aria-hidden="true">{ position }</b>
+                </div>
+            }
+        }
+    }
+}
+
+fn choices(kind: &'static str, form: &Form, draft: &Draft, edit: &Callback<Edit>) -> Html {
+    let choice = |(index, option): (u32, String)| {
+        let (checked, onchange) = (draft.answer.contains(&index), edit.reform(move |_| Edit::Toggle(index)));
+        html! {
+            <label class={class!("pick", checked.then_some("chosen"))}>
+                <input id={control_id(index as usize)} type={kind} name="answer" {checked} {onchange} />{ option }
+            </label>
+        }
+    };
+    (0..).zip(form.options()).map(choice).collect()
+}
+
+/// The items that have been placed, in their order, above those that haven't.
+fn order(items: &[String], draft: &Draft, edit: &Callback<Edit>) -> Html {
+    let waiting = (0..items.len() as u32).filter(|item| !draft.answer.contains(item));
+    let item = |(place, item): (usize, u32)| {
+        let (is_placed, onclick) = (place < draft.answer.len(), edit.reform(move |_| Edit::Toggle(item)));
+        html! {
+            <button key={item} id={control_id(item as usize)} type="button" class={class!("pick", "ranked", is_placed.then_some("chosen"))}
+                aria-pressed={is_placed.to_string()} {onclick}>
+                <b>{ for is_placed.then_some(place + 1) }</b>{ " " }{ &items[item as usize] }
+            </button>
+        }
+    };
+    draft.answer.iter().copied().chain(waiting).enumerate().map(item).collect()
+}

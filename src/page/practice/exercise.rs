@@ -1,0 +1,244 @@
+//! The page of one exercise.
+
+use super::answer_form::{Edit, control_id};
+use super::figures::{InteractiveFigure, PHONE, figures_with_work};
+use super::overview::{results_view, suggestion_view};
+use super::parts::{CURRENT, Editor, part_view};
+use super::storage;
+use crate::page::header::page_header;
+use crate::platform;
+use netsplit::draw::class::class;
+use netsplit::practice::plan::Plan;
+use netsplit::practice::progress::Progress;
+use netsplit::practice::{Address, Attempt, Draft, Figure, Form, Level, Selection, Task};
+use netsplit::scenario::route;
+use netsplit_text::{t, tr};
+use yew::prelude::*;
+
+/// The id of what is shown once all parts are finished.
+const END: &str = "exercise-end";
+
+/// What decides which exercise comes next.
+#[derive(Clone, PartialEq)]
+pub enum Sequence {
+    /// The reader's results do, among these kinds.
+    Adaptive(Selection),
+    /// A teacher's worksheet does.
+    Worksheet { plan: Plan, tasks: Vec<Task>, index: usize },
+}
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub task: Task,
+    pub sequence: Sequence,
+}
+
+pub enum Event {
+    Edit(Edit),
+    Check,
+    Reveal,
+    Resized,
+}
+
+pub struct ExercisePage {
+    task: Task,
+    attempt: Attempt,
+    draft: Draft,
+    complaint: Option<String>,
+    progress: Progress,
+    /// The id of what gets the focus once it's drawn.
+    to_focus: Option<String>,
+    _resize: Option<platform::Listener>,
+}
+
+impl Component for ExercisePage {
+    type Message = Event;
+    type Properties = Props;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        let Props { task, sequence } = ctx.props();
+        let attempt = storage::load_attempt(*task).expect("its labs are loaded");
+        platform::set_title(&format!("{} · Netsplit", tr(task.kind.title)));
+        if let Sequence::Adaptive(among) = sequence {
+            let Task { kind, level, seed } = *task;
+            platform::set_address(&Address::Exercise { kind, level, seed: Some(seed), among: among.clone() }.to_string());
+        }
+        let link = ctx.link().clone();
+        ExercisePage {
+            task: *task,
+            draft: resumed_draft(&attempt),
+            attempt,
+            complaint: None,
+            progress: storage::load_progress(),
+            to_focus: None,
+            _resize: platform::listen_media(PHONE, move |_| link.send_message(Event::Resized)),
+        }
+    }
+
+    fn update(&mut self, _: &Context<Self>, event: Event) -> bool {
+        let Some(form) = self.attempt.current().map(|part| part.form.clone()) else { return true };
+        self.complaint = None;
+        match event {
+            Event::Edit(edit) => self.edit(&form, edit),
+            Event::Check => match self.draft.finish(&form) {
+                Ok(answer) => self.answer(|attempt| attempt.submit(answer)),
+                Err(complaint) => self.complaint = Some(complaint),
+            },
+            Event::Reveal => self.answer(Attempt::reveal),
+            Event::Resized => {}
+        }
+        true
+    }
+
+    fn rendered(&mut self, _: &Context<Self>, _: bool) {
+        if let Some(id) = self.to_focus.take() {
+            platform::focus(&id);
+        }
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let (kind, exercise, link) = (self.task.kind, self.attempt.exercise(), ctx.link());
+        let (figures, marks) = figures_with_work(&self.attempt, &self.draft);
+        let editor = Editor {
+            draft: &self.draft,
+            complaint: self.complaint.as_deref(),
+            is_in_figure: figures.iter().flat_map(Figure::names).any(|name| marks.options.contains(name)),
+            edit: link.callback(Event::Edit),
+            check: link.callback(|event: SubmitEvent| {
+                event.prevent_default();
+                Event::Check
+            }),
+            reveal: link.callback(|_| Event::Reveal),
+        };
+        let figure = |figure: Figure| html! { <InteractiveFigure {figure} marks={marks.clone()} edit={editor.edit.clone()} /> };
+        let recent = self.attempt.reached().filter(|(_, state)| state.latest.is_some()).count();
+        let parts = self.attempt.reached().enumerate().map(|(i, (part, state))| part_view(i, part, state, i + 1 == recent, &editor));
+        html! {
+            <div class="catalogue practice" data-exercise={kind.id} data-level={self.task.level.number().to_string()}>
+                { page_header(Html::default()) }
+                <main>
+                    { self.heading_view(&ctx.props().sequence) }
+                    <div class="exercise">
+                        <div class="situation">
+                            { for exercise.setting.iter().map(|text| html! { <p>{ text }</p> }) }
+                            <div class="exercise-figures">{ for figures.into_iter().map(figure) }</div>
+                        </div>
+                        <div class="questions">
+                            <div>{ for parts }</div>
+                            { self.end_view(&ctx.props().sequence) }
+                            <details class="reminder">
+                                <summary>{ t!("Remind me of the rules") }</summary>
+                                <ul>{ for kind.rules.iter().map(|rule| html! { <li>{ tr(rule) }</li> }) }</ul>
+                                { for kind.lessons.first().map(|id| html! { <a href={route::lesson_address(id, 0)}>{ t!("Open the lesson") }</a> }) }
+                            </details>
+                        </div>
+                    </div>
+                </main>
+            </div>
+        }
+    }
+}
+
+/// An empty draft for the current part, or the wrong answer last given to it.
+fn resumed_draft(attempt: &Attempt) -> Draft {
+    let Some(part) = attempt.current() else { return Draft::default() };
+    let mut draft = Draft::new(&part.form, &attempt.exercise().figures);
+    if let Some((answer, _)) = attempt.reached().last().and_then(|(_, state)| state.latest.as_ref()) {
+        (draft.answer, draft.typed) = (answer.clone(), answer.iter().map(u32::to_string).collect());
+    }
+    draft
+}
+
+impl ExercisePage {
+    fn edit(&mut self, form: &Form, edit: Edit) {
+        match edit {
+            Edit::Toggle(option) => {
+                self.draft.toggle(form, option);
+                if let Form::Order(items) = form {
+                    // The item has moved, and the next one to place is the first of those left.
+                    let left = (0..items.len()).find(|item| !self.draft.answer.contains(&(*item as u32)));
+                    self.to_focus = Some(control_id(left.unwrap_or(option as usize)));
+                }
+            }
+            Edit::Click(name) => self.draft.click(form, &name),
+            Edit::Type(index, text) => self.draft.typed[index] = text,
+            Edit::DragTo(position) => self.draft.drag_to(form, position),
+        }
+    }
+
+    fn answer(&mut self, give: impl FnOnce(&mut Attempt)) {
+        let finished = |attempt: &Attempt| attempt.reached().filter(|(_, state)| state.right_answer().is_some()).count();
+        let before = finished(&self.attempt);
+        give(&mut self.attempt);
+        self.progress = storage::save_attempt(self.task, &self.attempt);
+        if finished(&self.attempt) > before {
+            self.draft = resumed_draft(&self.attempt);
+            self.to_focus = Some(match self.attempt.current() {
+                None => END.to_owned(),
+                // On a touch screen, the keyboard would cover the verdict.
+                Some(_) if platform::media("(pointer: coarse)") => CURRENT.to_owned(),
+                Some(_) => control_id(0),
+            });
+        }
+    }
+
+    fn heading_view(&self, sequence: &Sequence) -> Html {
+        let Task { kind, level: current, .. } = self.task;
+        let chip = |address: Address, is_current: bool, content: Html| {
+            html! { <a class={class!("btn", is_current.then_some("on"))} href={address.to_string()} aria-current={is_current.then_some("page")}>{ content }</a> }
+        };
+        let (among, name, chips): (_, _, Html) = match sequence {
+            Sequence::Adaptive(among) => {
+                let level = |level: Level| {
+                    let address = Address::Exercise { kind, level, seed: None, among: among.clone() };
+                    chip(address, level == current, html! { <>{ level.name() }{ results_view(&self.progress.results(kind, level)) }</> })
+                };
+                (among.clone(), t!("Levels"), Level::ALL.into_iter().map(level).collect())
+            }
+            Sequence::Worksheet { plan, tasks, index } => {
+                let exercise = |(i, task): (usize, &Task)| {
+                    let result = results_view(self.progress.result(*task).as_slice());
+                    chip(worksheet_address(plan, i), i == *index, html! { <>{ t!("Exercise {number}", number = i + 1) }{ result }</> })
+                };
+                (Selection::new(), t!("Worksheet"), tasks.iter().enumerate().map(exercise).collect())
+            }
+        };
+        html! {
+            <div class="exercise-head">
+                <div><a href={Address::Overview(among).to_string()}>{ t!("Practice") }</a><h1>{ tr(kind.title) }</h1></div>
+                <nav class="buttons" aria-label={name}>{ chips }</nav>
+            </div>
+        }
+    }
+
+    fn end_view(&self, sequence: &Sequence) -> Html {
+        let parts = self.attempt.exercise().parts.len();
+        if self.attempt.current().is_some() {
+            return html! { <p class="hint">{ t!("Part {number} of {parts}", number = self.attempt.reached().count(), parts) }</p> };
+        }
+        let flawless = self.attempt.reached().filter(|(_, state)| state.is_flawless()).count();
+        let next = match sequence {
+            Sequence::Adaptive(among) => suggestion_view(&self.progress, among, t!("Next exercise")),
+            Sequence::Worksheet { plan, tasks, index } if index + 1 < tasks.len() => {
+                html! { <p class="buttons"><a class="btn primary" href={worksheet_address(plan, index + 1).to_string()}>{ t!("Next exercise") }</a></p> }
+            }
+            Sequence::Worksheet { tasks, .. } => {
+                let mut among: Selection = tasks.iter().map(|task| task.kind).collect();
+                among.dedup();
+                suggestion_view(&self.progress, &among, t!("Keep practising"))
+            }
+        };
+        html! {
+            <section id={END} class="exercise-end" tabindex="-1" aria-labelledby="exercise-result" data-solved={(flawless == parts).to_string()}>
+                <h2 id="exercise-result">
+                    { if flawless == parts { t!("Solved at the first try").to_owned() } else { t!("Right at the first try: {flawless} of {parts}", flawless, parts) } }
+                </h2>
+                { next }
+            </section>
+        }
+    }
+}
+
+fn worksheet_address(plan: &Plan, index: usize) -> Address {
+    Address::Worksheet { items: plan.items.clone(), seed: plan.seed, index }
+}

@@ -1,0 +1,119 @@
+//! An exercise's figures, with the reader's work drawn in, and what pointing at them does.
+
+use super::answer_form::Edit;
+use crate::platform;
+use netsplit::draw::practice::figure::{Marks, WIDE, figure_view, position_at};
+use netsplit::practice::{Answer, Attempt, Draft, Figure, Form, Handle, Part};
+use netsplit_text::t;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// Screens on which figures are laid out for [`NARROW`] px.
+pub const PHONE: &str = "(max-width: 640px)";
+const NARROW: f64 = 350.0;
+
+/// The figures as the answers so far leave them.
+pub fn figures_with_work(attempt: &Attempt, draft: &Draft) -> (Vec<Figure>, Marks) {
+    let (mut figures, mut marks) = (attempt.exercise().figures.clone(), Marks::default());
+    let count = attempt.reached().count();
+    for (index, (part, state)) in attempt.reached().enumerate() {
+        let answer = state.right_answer().unwrap_or(&draft.answer);
+        let is_latest = index + 1 == count;
+        // Later parts are about the figure as it was printed.
+        if is_latest || !matches!(part.form, Form::Drag(_)) {
+            figures.iter_mut().for_each(|figure| figure.show_answer(&part.form, answer));
+        }
+        let typed = state.right_answer().map_or_else(|| draft.typed.clone(), |answer| answer.iter().map(u32::to_string).collect());
+        marks.notes.extend(written_numbers(part, &typed));
+        if is_latest {
+            mark_choices(part, answer, &mut marks);
+        }
+    }
+    if let Some(part) = attempt.current() {
+        marks.options = part.form.clickable().to_vec();
+        marks.chosen.extend(draft.tail.map(|node| marks.options[node].clone()));
+        marks.drag = if let Form::Drag(drag) = &part.form { Some(drag.clone()) } else { None };
+    }
+    (figures, marks)
+}
+
+/// Numbers that are asked about one thing are written beside it.
+fn written_numbers(part: &Part, typed: &[String]) -> Option<(String, String)> {
+    let (Form::Numbers { .. }, [name]) = (&part.form, &part.focus[..]) else { return None };
+    let entry = |text: &String| text.trim().parse::<u8>().map_or_else(|_| "?".to_owned(), |number| number.to_string());
+    let entries = typed.iter().map(entry).collect::<Vec<_>>().join(",");
+    Some((name.clone(), if typed.len() > 1 { format!("[{entries}]") } else { entries }))
+}
+
+fn mark_choices(part: &Part, answer: &Answer, marks: &mut Marks) {
+    marks.focus.clone_from(&part.focus);
+    if let Form::One(options) | Form::Many(options) | Form::Order(options) = &part.form {
+        marks.chosen = answer.iter().map(|index| options[*index as usize].clone()).collect();
+    }
+    if let Form::Order(_) = part.form {
+        marks.notes.extend(marks.chosen.iter().cloned().zip((1..).map(|place: u32| place.to_string())));
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub figure: Figure,
+    pub marks: Marks,
+    pub edit: Callback<Edit>,
+}
+
+/// A figure in which things can be clicked and dragged.
+#[component]
+pub fn InteractiveFigure(Props { figure, marks, edit }: &Props) -> Html {
+    let width = if platform::media(PHONE) { NARROW } else { WIDE };
+    let frame = use_node_ref();
+    // While something is dragged: how far its handle is from the pointer.
+    let grab = use_mut_ref(|| None::<f64>);
+    let pointed_at = {
+        let (frame, figure) = (frame.clone(), figure.clone());
+        move |event: &PointerEvent| {
+            let area = frame.cast::<Element>()?.first_element_child()?.get_bounding_client_rect();
+            let (x, y) = (f64::from(event.client_x()) - area.left(), f64::from(event.client_y()) - area.top());
+            position_at(&figure, width, (x / area.width(), y / area.height()))
+        }
+    };
+    let onpointerdown = {
+        let (frame, grab, pointed_at) = (frame.clone(), grab.clone(), pointed_at.clone());
+        let dragged = marks.drag.clone().and_then(|drag| Some((figure.position(&drag)?, drag)));
+        let is_ring = matches!(figure, Figure::Ring(_));
+        move |event: PointerEvent| {
+            let Some((position, drag)) = dragged.as_ref().filter(|(_, drag)| name_under(&event).as_ref() == Some(&drag.name)) else { return };
+            let keeps_distance = drag.handle == Handle::Whole && !is_ring;
+            *grab.borrow_mut() = pointed_at(&event).map(|at| if keeps_distance { f64::from(*position) - at } else { 0.0 });
+            let _ = frame.cast::<Element>().map(|frame| frame.set_pointer_capture(event.pointer_id()));
+        }
+    };
+    let onpointermove = {
+        let grab = grab.clone();
+        edit.filter_reform(move |event: PointerEvent| Some(Edit::DragTo(libm::round((*grab.borrow())? + pointed_at(&event)?) as i64)))
+    };
+    let onpointermove = move |event| _ = onpointermove.emit(event);
+    let release = Callback::from(move |_: PointerEvent| *grab.borrow_mut() = None);
+    let onclick = edit.filter_reform(|event: MouseEvent| name_under(&event).map(Edit::Click));
+    let is_table = matches!(figure, Figure::Table(_));
+    html! {
+        <figure>
+            // A wide table scrolls, which takes the focus for those who use keys.
+            <div ref={frame} class="figure-frame" tabindex={is_table.then_some("0")} onclick={move |event| _ = onclick.emit(event)}
+                {onpointerdown} {onpointermove} onpointerup={release.clone()} onpointercancel={release}>
+                { figure_view(figure, marks, width) }
+            </div>
+            if !is_table {
+                <details class="in-words">
+                    <summary>{ t!("The figure in words") }</summary>
+                    <ul>{ for figure.description().into_iter().map(|line| html! { <li>{ line }</li> }) }</ul>
+                </details>
+            }
+        </figure>
+    }
+}
+
+/// The name of the thing that an event happened on.
+fn name_under(event: &MouseEvent) -> Option<String> {
+    event.target_dyn_into::<Element>()?.closest("[data-name]").ok()??.get_attribute("data-name")
+}

@@ -1,0 +1,51 @@
+//! The practice pages: an overview of the kinds, and one exercise at a time.
+
+mod answer_form;
+mod exercise;
+mod figures;
+mod overview;
+mod parts;
+mod prepare;
+mod storage;
+
+pub use prepare::{Prepare, load_resources};
+
+use exercise::{ExercisePage, Sequence};
+use netsplit::lazy::{Lazy, lazy};
+use netsplit::practice::plan::Plan;
+use netsplit::practice::{Address, Exam, Task};
+use netsplit::scenario::route::Route;
+use overview::Overview;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// Draws the page of a route.
+type Draw = fn(u32, &Rc<Route>) -> Html;
+
+/// Loads what a practice address needs.
+pub static PREPARE_PRACTICE: Lazy<Prepare> = lazy!(practice: Prepare = |rest| Box::pin(async move {
+    let address = Address::parse(&rest);
+    load_resources(&address.as_ref().map(Address::labs).unwrap_or_default()).await?;
+    Ok(address.err().map(|why| why.to_string()))
+}));
+
+/// The page of a practice address.
+pub static PRACTICE: Lazy<Draw> = lazy!(practice: Draw = |key, route| {
+    let Route::Practice(rest) = &**route else { return Html::default() };
+    Address::parse(rest).ok().and_then(|address| page(key, address)).unwrap_or_default()
+});
+
+fn page(key: u32, address: Address) -> Option<Html> {
+    let (task, sequence) = match address {
+        Address::Overview(among) => return Some(html! { <Overview {key} {among} /> }),
+        Address::Exercise { kind, level, seed, among } => {
+            (Task { kind, level, seed: seed.unwrap_or_else(crate::platform::random_seed) }, Sequence::Adaptive(among))
+        }
+        Address::Worksheet { items, seed, index } => {
+            let plan = Plan { title: String::new(), items, variants: 1, seed };
+            let tasks: Vec<Task> = Exam::of(&plan)?.variants.iter().flatten().map(|problem| problem.task).collect();
+            (tasks[index], Sequence::Worksheet { plan, tasks, index })
+        }
+    };
+    Some(html! { <ExercisePage {key} {task} {sequence} /> })
+}

@@ -1,0 +1,143 @@
+//! The kinds of exercise, with the reader's results and what to do next.
+
+use super::storage;
+use crate::page::header::page_header;
+use crate::platform;
+use netsplit::practice::progress::{Progress, STREAK, Suggestion};
+use netsplit::practice::{Address, Kind, Level, Selection, kinds};
+use netsplit_text::{t, tr};
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub among: Selection,
+}
+
+#[component]
+pub fn Overview(props: &Props) -> Html {
+    use_effect_with((), |()| platform::set_title(&format!("{} · Netsplit", t!("Practice"))));
+    let progress = use_state(storage::load_progress);
+    let among = use_state(|| props.among.clone());
+    let card = |kind: &'static Kind| {
+        let toggled: Selection = kinds::ALL.iter().copied().filter(|other| among.contains(other) != (*other == kind)).collect();
+        let set = among.setter();
+        let onchange = move |_| {
+            platform::set_address(&Address::Overview(toggled.clone()).to_string());
+            set.set(toggled.clone());
+        };
+        html! {
+            <section key={kind.id} class="kind" data-kind={kind.id}>
+                <h2><label><input type="checkbox" checked={among.contains(&kind)} {onchange} />{ tr(kind.title) }</label></h2>
+                <ul>{ for Level::ALL.map(|level| level_view(kind, level, &progress, &among)) }</ul>
+            </section>
+        }
+    };
+    // Those that a link has chosen come first, but cards don't move when they are ticked.
+    let others = kinds::ALL.iter().filter(|kind| !props.among.contains(kind));
+    let start = if progress.is_empty() { t!("Start practising") } else { t!("Keep practising") };
+    let reset = {
+        let set = progress.setter();
+        Callback::from(move |()| {
+            storage::reset_progress();
+            set.set(Progress::default());
+        })
+    };
+    html! {
+        <div class="catalogue practice" data-practice="">
+            { page_header(Html::default()) }
+            <main>
+                <h1>{ t!("Practice") }</h1>
+                <p class="lede">
+                    { t!("Every exercise comes from a real run, with new numbers each time. If your answer is wrong, you can \
+                        watch the run that shows why.") }
+                </p>
+                { suggestion_view(&progress, &among, start) }
+                <p class="choose">{ t!("Tick the topics you want to concentrate on, or go straight to a level.") }</p>
+                <div class="kinds">{ for props.among.iter().chain(others).copied().map(card) }</div>
+                <footer>
+                    <div>
+                        <h2>{ t!("Your results") }</h2>
+                        <p>
+                            { t!("An exercise counts as solved if you get every part right at the first try. Solve {count} in a row to \
+                                master a level. Your results stay in this browser and aren't sent anywhere.", count = STREAK) }
+                        </p>
+                        <ResetButton is_empty={progress.is_empty()} {reset} />
+                    </div>
+                    <div>
+                        <h2>{ t!("For teachers") }</h2>
+                        <p>{ t!("Print an exam with other numbers for every student, or give your class a link to the same exercises.") }</p>
+                        <p class="buttons"><a class="btn" href="#/exam">{ t!("Make an exam") }</a></p>
+                    </div>
+                </footer>
+            </main>
+        </div>
+    }
+}
+
+fn level_view(kind: &'static Kind, level: Level, progress: &Progress, among: &Selection) -> Html {
+    // A kind that isn't among those chosen is practised by itself.
+    let among = if among.is_empty() || among.contains(&kind) { among.clone() } else { vec![kind] };
+    let is_mastered = progress.is_mastered(kind, level);
+    html! {
+        <li>
+            <a href={Address::Exercise { kind, level, seed: None, among }.to_string()} data-mastered={is_mastered.to_string()}>
+                <span class="level-name">
+                    <b>{ level.name() }</b>{ " " }{ results_view(&progress.results(kind, level)) }
+                    if is_mastered { <span class="mastered">{ t!("mastered") }</span> }
+                </span>
+                <span>{ tr(kind.levels[level.number() as usize - 1]) }</span>
+            </a>
+        </li>
+    }
+}
+
+/// A tick or a cross for each result.
+pub fn results_view(results: &[bool]) -> Html {
+    let result = |is_solved: &bool| {
+        let (class, mark, word) = if *is_solved { ("solved", "✓", t!("solved")) } else { ("missed", "✕", t!("not solved")) };
+        html! { <span {class} role="img" aria-label={word}>{ mark }</span> }
+    };
+    html! { if !results.is_empty() { <span class="results">{ for results.iter().map(result) }</span> } }
+}
+
+/// A button that leads to the exercise which should come next, and the reason for it.
+pub fn suggestion_view(progress: &Progress, among: &Selection, label: &'static str) -> Html {
+    let Suggestion { kind, level, reason } = progress.suggestion(if among.is_empty() { kinds::ALL } else { among });
+    let address = Address::Exercise { kind, level, seed: None, among: among.clone() };
+    html! {
+        <div class="suggestion">
+            <a class="btn primary" href={address.to_string()} aria-describedby="suggestion">{ label }</a>
+            <p id="suggestion"><b>{ format!("{} · {}", tr(kind.title), level.name()) }</b>{ " " }<span>{ reason.text() }</span></p>
+        </div>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct ResetProps {
+    is_empty: bool,
+    reset: Callback<()>,
+}
+
+/// Asks once more before the results are deleted.
+#[component]
+fn ResetButton(props: &ResetProps) -> Html {
+    let is_asking = use_state(|| false);
+    let onclick = {
+        let (is_asking, reset) = (is_asking.clone(), props.reset.clone());
+        move |_| {
+            if *is_asking {
+                reset.emit(());
+            }
+            is_asking.set(!*is_asking);
+        }
+    };
+    let cancel = is_asking.setter();
+    html! {
+        <p class="buttons">
+            <button type="button" class="btn" disabled={props.is_empty} {onclick}>
+                { if *is_asking { t!("Yes, delete all my results") } else { t!("Reset my results") } }
+            </button>
+            if *is_asking { <button type="button" class="btn ghost" onclick={move |_| cancel.set(false)}>{ t!("Cancel") }</button> }
+        </p>
+    }
+}

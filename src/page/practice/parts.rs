@@ -1,0 +1,88 @@
+//! The parts of an exercise: the question, the controls or the answer given, and the verdict.
+
+use super::answer_form::{Edit, controls_view, hint};
+use netsplit::draw::class::class;
+use netsplit::draw::practice::part_letter;
+use netsplit::practice::{Draft, Part, PartState};
+use netsplit_text::t;
+use yew::prelude::*;
+
+/// The id of the part that is being answered.
+pub const CURRENT: &str = "current-part";
+
+/// What the current part needs besides its question.
+pub struct Editor<'a> {
+    pub draft: &'a Draft,
+    /// What was missing when the reader last pressed *Check*.
+    pub complaint: Option<&'a str>,
+    /// Whether its options can be clicked in a figure.
+    pub is_in_figure: bool,
+    pub edit: Callback<Edit>,
+    pub check: Callback<SubmitEvent>,
+    pub reveal: Callback<MouseEvent>,
+}
+
+/// A part that has been reached. `is_recent` says whether its verdict is still news.
+pub fn part_view(index: usize, part: &Part, state: &PartState, is_recent: bool, editor: &Editor) -> Html {
+    let (answer, heading) = (state.right_answer(), format!("part-{index}"));
+    let standing = match (answer, &state.latest) {
+        (Some(_), _) if state.is_revealed => "shown",
+        (Some(_), _) => "right",
+        (None, Some(_)) => "wrong",
+        (None, None) => "open",
+    };
+    html! {
+        <section key={index} id={answer.is_none().then_some(CURRENT)} class={class!("exercise-part", standing)} tabindex="-1"
+            aria-labelledby={heading.clone()} data-part={standing}>
+            <h2 id={heading.clone()}><b>{ part_letter(index) }</b>{ " " }<span>{ &part.question }</span></h2>
+            if let Some(answer) = answer {
+                <p class="given">{ part.form.describe(answer) }</p>
+            } else {
+                { form_view(part, heading, editor) }
+            }
+            <div role="status">
+                if let Some(complaint) = editor.complaint.filter(|_| answer.is_none()) {
+                    <p class="said">{ complaint.to_owned() }</p>
+                } else if is_recent {
+                    { verdict_view(state) }
+                }
+            </div>
+            if answer.is_some() {
+                <details open={state.is_revealed && is_recent}>
+                    <summary>{ t!("Worked solution") }</summary>
+                    if part.accepted.len() > 1 {
+                        <p>{ t!("There are several right answers. Here is one: {answer}", answer = part.form.describe(part.model_answer())) }</p>
+                    }
+                    <ul>{ for part.reasoning.iter().map(|step| html! { <li>{ step }</li> }) }</ul>
+                </details>
+            }
+        </section>
+    }
+}
+
+fn form_view(part: &Part, heading: String, editor: &Editor) -> Html {
+    html! {
+        <form onsubmit={editor.check.clone()} novalidate=true>
+            { for hint(&part.form, editor.is_in_figure).map(|text| html! { <p class="hint">{ text }</p> }) }
+            <fieldset aria-labelledby={heading}>{ controls_view(&part.form, editor.draft, &editor.edit) }</fieldset>
+            <p class="buttons">
+                <button type="submit" class="btn primary">{ t!(verb: "Check") }</button>
+                <button type="button" class="btn ghost" onclick={editor.reveal.clone()}>{ t!("Show solution") }</button>
+            </p>
+        </form>
+    }
+}
+
+fn verdict_view(state: &PartState) -> Html {
+    let Some((_, verdict)) = &state.latest else { return Html::default() };
+    let (word, watch) = match verdict.is_right {
+        true => (t!("Right."), t!("See it in the run")),
+        false => (t!("Not quite."), t!("See where it goes wrong")),
+    };
+    html! {
+        <p class="said">
+            if !state.is_revealed { <strong>{ word }</strong>{ " " }{ &verdict.explanation }{ " " } }
+            <a href={verdict.link.clone()}>{ watch }</a>
+        </p>
+    }
+}

@@ -1,0 +1,82 @@
+//! An answer that the reader is still putting together.
+
+use super::figure::Figure;
+use super::form::{Answer, Form};
+use netsplit_text::t;
+
+/// An unfinished answer to one part.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Draft {
+    /// The options chosen so far, or the position dragged to.
+    pub answer: Answer,
+    /// What stands in each box for a number.
+    pub typed: Vec<String>,
+    /// The node at which an arrow has been started.
+    pub tail: Option<usize>,
+    /// Where the thing to drag was at first.
+    origin: Option<u32>,
+}
+
+impl Draft {
+    /// An empty answer.
+    pub fn new(form: &Form, figures: &[Figure]) -> Self {
+        match form {
+            Form::Numbers { labels, .. } => Draft { typed: vec![String::new(); labels.len()], ..Draft::default() },
+            Form::Drag(drag) => {
+                let origin = figures.iter().find_map(|figure| figure.position(drag));
+                Draft { answer: origin.into_iter().collect(), origin, ..Draft::default() }
+            }
+            _ => Draft::default(),
+        }
+    }
+
+    /// Chooses an option, or takes it back if it's chosen and the form allows that.
+    pub fn toggle(&mut self, form: &Form, option: u32) {
+        match (form, self.answer.iter().position(|chosen| *chosen == option)) {
+            (Form::One(_), _) => self.answer = vec![option],
+            (_, Some(index)) => _ = self.answer.remove(index),
+            (Form::Order(_), None) => self.answer.push(option),
+            (_, None) => self.answer.insert(self.answer.partition_point(|chosen| *chosen < option), option),
+        }
+    }
+
+    /// Handles a click on the thing with this name in a figure. An arrow takes two: its tail, then its head.
+    pub fn click(&mut self, form: &Form, name: &str) {
+        let Some(clicked) = form.clickable().iter().position(|known| known == name) else { return };
+        let Form::Arrows(nodes) = form else { return self.toggle(form, clicked as u32) };
+        let Some(tail) = self.tail.take() else { return self.tail = Some(clicked) };
+        if let Some(arrow) = Form::arrows(nodes.len()).iter().position(|arrow| *arrow == (tail, clicked)) {
+            self.toggle(form, arrow as u32);
+        }
+    }
+
+    /// Moves what is dragged as close to `position` as it may go.
+    pub fn drag_to(&mut self, form: &Form, position: i64) {
+        if let Form::Drag(drag) = form {
+            let (first, last) = (i64::from(*drag.range.start()), i64::from(*drag.range.end()));
+            self.answer = vec![position.max(first).min(last) as u32];
+        }
+    }
+
+    /// The finished answer.
+    ///
+    /// # Errors
+    /// Says what is still missing.
+    pub fn finish(&self, form: &Form) -> Result<Answer, String> {
+        let answer = match form {
+            Form::Numbers { .. } => self.typed.iter().filter_map(|text| text.trim().parse().ok()).collect(),
+            _ => self.answer.clone(),
+        };
+        if form.fits(&answer) && self.origin.is_none_or(|origin| answer != [origin]) {
+            return Ok(answer);
+        }
+        Err(match form {
+            Form::Numbers { range, .. } => {
+                t!("Type a whole number from {min} to {max} in each box.", min = range.start(), max = range.end())
+            }
+            Form::Order(_) => t!("Put every item in its place first.").to_owned(),
+            Form::Drag(drag) => t!("Move {name} first.", name = drag.name),
+            _ => t!("Choose an answer first.").to_owned(),
+        })
+    }
+}

@@ -1,0 +1,127 @@
+//! The variants of an exam.
+
+use super::dice::Dice;
+use super::exercise::Exercise;
+use super::kind::Task;
+use super::plan::{Item, Plan};
+use netsplit_text::{marked, t};
+use std::fmt;
+
+/// How often an exercise is drawn again because another sheet already has it.
+const REDRAWS_MAX: usize = 20;
+
+/// An exam in all its variants.
+pub struct Exam {
+    /// Its heading.
+    pub title: String,
+    /// The problems of each variant.
+    pub variants: Vec<Vec<Problem>>,
+}
+
+/// An exercise on a sheet.
+pub struct Problem {
+    /// What determines it.
+    pub task: Task,
+    /// The exercise.
+    pub exercise: Exercise,
+    /// What each of its parts is worth in this exam.
+    pub points: Vec<Points>,
+}
+
+/// Points, counted in halves.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Points {
+    /// Twice the points.
+    pub halves: u32,
+}
+
+impl Points {
+    /// The sum of several.
+    pub fn total<'a>(points: impl IntoIterator<Item = &'a Points>) -> Points {
+        Points { halves: points.into_iter().map(|points| points.halves).sum() }
+    }
+}
+
+impl fmt::Display for Points {
+    fn fmt(&self, out: &mut fmt::Formatter) -> fmt::Result {
+        let whole = self.halves / 2;
+        let points = if self.halves.is_multiple_of(2) { whole.to_string() } else { marked(format!("{whole}.5")) };
+        out.write_str(&if self.halves == 2 { t!("1 point").to_owned() } else { t!("{points} points", points) })
+    }
+}
+
+impl Exam {
+    /// The exam of a plan, or `None` if its labs aren't loaded.
+    pub fn of(plan: &Plan) -> Option<Exam> {
+        let mut exam = Exam::without_variants(plan);
+        (0..plan.variants).try_for_each(|_| exam.add_variant(plan))?;
+        Some(exam)
+    }
+
+    /// The beginning of the exam of a plan.
+    pub fn without_variants(plan: &Plan) -> Exam {
+        let title = if plan.title.is_empty() { t!("Distributed systems") } else { &plan.title };
+        Exam { title: title.to_owned(), variants: Vec::new() }
+    }
+
+    /// Adds the next variant, which doesn't depend on how many follow. Returns `None` if the labs aren't loaded.
+    pub fn add_variant(&mut self, plan: &Plan) -> Option<()> {
+        let mut problems = Vec::new();
+        for item in &plan.items {
+            let earlier = self.variants.iter().flatten().chain(&problems);
+            let taken: Vec<&Problem> = earlier.filter(|other| other.task.kind == item.kind).collect();
+            problems.push(Problem::draw(item, plan.seed, self.variants.len() + 1, &taken)?);
+        }
+        self.variants.push(problems);
+        Some(())
+    }
+}
+
+impl Problem {
+    fn draw(item: &Item, seed: u64, variant: usize, taken: &[&Problem]) -> Option<Problem> {
+        let Item { kind, level, points } = *item;
+        let mut dice = Dice::new(seed, &format!("{} {} in variant {variant}", kind.id, level.number()));
+        let mut draw = || {
+            let task = Task { kind, level, seed: dice.number(1..=999_999_999).into() };
+            Some((task, task.exercise()?))
+        };
+        let (mut task, mut exercise) = draw()?;
+        for _ in 0..REDRAWS_MAX {
+            if !taken.iter().any(|other| other.exercise.asks_the_same_as(&exercise)) {
+                break;
+            }
+            (task, exercise) = draw()?;
+        }
+        let weights: Vec<u32> = exercise.parts.iter().map(|part| part.points).collect();
+        let points = apportion(points.unwrap_or(level.points()), &weights);
+        Some(Problem { task, exercise, points })
+    }
+}
+
+/// Shares out points in proportion to the weights, by the Sainte-Laguë method, after giving each part its first half point.
+fn apportion(total: u32, weights: &[u32]) -> Vec<Points> {
+    let mut shares = vec![Points { halves: 1 }; weights.len()];
+    for _ in weights.len() as u32..2 * total {
+        let claim = |part: &usize| 1_000_000 * weights[*part] / (2 * shares[*part].halves + 1);
+        if let Some(part) = (0..weights.len()).max_by_key(claim) {
+            shares[part].halves += 1;
+        }
+    }
+    shares
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn points_keep_their_proportions_and_their_sum() {
+        let halves = |total, weights: &[u32]| apportion(total, weights).iter().map(|it| it.halves).collect::<Vec<_>>();
+        assert_eq!(halves(6, &[1, 2, 3]), [2, 4, 6]);
+        assert_eq!(halves(3, &[1, 2, 3]), [1, 2, 3]);
+        assert_eq!(halves(10, &[1, 2, 3]), [3, 7, 10]);
+        assert_eq!(halves(3, &[1, 1, 1, 1, 20]), [1, 1, 1, 1, 2]);
+        let said = [2, 3, 4].map(|halves| Points { halves }.to_string());
+        assert_eq!(said, ["1 point", "1.5 points", "2 points"]);
+    }
+}

@@ -1,0 +1,167 @@
+//! What does each bank do after the coordinator has crashed, in two-phase and in three-phase commit?
+
+mod construct;
+mod crash;
+mod predict;
+mod rule;
+
+use super::selection::sample;
+use crate::labs::Lab;
+use crate::practice::dice::Dice;
+use crate::practice::words::list;
+use crate::practice::{Exercise, Kind, Level, Part};
+use crash::Crash;
+use netsplit_text::{msg, t, tn};
+use rule::{Bank, Protocol, State, except, names};
+
+pub static KIND: Kind = Kind {
+    id: "atomic-commit",
+    title: msg!("Commit, abort or block"),
+    levels: [
+        msg!("Find the banks that are blocked when the coordinator of 2PC crashes."),
+        msg!("Apply the termination protocols of 2PC and 3PC after crashes and a partition."),
+        msg!("Choose the crashes that block 2PC, and a partition that breaks 3PC."),
+    ],
+    rules: &[
+        msg!(
+            "The coordinator commits only if every bank votes Yes, and it logs its decision before \
+             sending it. In 2PC, a coordinator that restarts and finds no decision in its log aborts."
+        ),
+        msg!(
+            "A bank that has voted Yes but doesn't know the decision is in doubt, or uncertain. In 2PC, \
+             it must not decide on its own, even after a restart."
+        ),
+        msg!(
+            "With cooperative termination, a bank in doubt asks the other banks. A bank that knows the \
+             decision passes it on, and a bank that hasn't voted Yes replies ABORT. If all are in doubt, \
+             they're blocked."
+        ),
+        msg!(
+            "In 3PC, the banks that can reach each other adopt any decision that one of them has made. \
+             Otherwise, they commit if at least one of them has received PRE-COMMIT, and abort if none \
+             has."
+        ),
+    ],
+    labs: &["two-phase-commit", "three-phase-commit"],
+    lessons: &["two-phase-commit", "three-phase-commit"],
+    generate,
+};
+
+fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exercise> {
+    match level {
+        Level::Recognise => recognise(labs[0], dice),
+        Level::Apply => apply(labs, dice),
+        Level::Construct => construct(labs, dice),
+    }
+}
+
+fn recognise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
+    let states = two_phase_states(dice.number(5..=6), dice.pick(&[0, 1, 2, 2, 3, 3])?, dice);
+    let crash = Crash::play(lab, Protocol::TwoPhase, &states);
+    let restarted = sample(&crash.banks, dice.number(1..=2), dice);
+    let setting = vec![
+        t!("The coordinator, tm, runs two-phase commit (2PC) for a transfer and crashes. Some messages \
+         might have been lost, and no more are on their way. The table shows each bank's vote and the \
+         last message that it has received from tm. There is no cooperative termination: the banks talk \
+         only to tm.")
+        .to_owned(),
+        tn!(
+            restarted.len() as u64,
+            "Then {banks} crashes too, but it restarts with its log intact.",
+            "Then {banks} crash too, but they restart with their logs intact.",
+            banks = list(names(&restarted))
+        ),
+    ];
+    let parts = vec![predict::blocked_banks(&crash, restarted), predict::possible_records(lab, &crash)];
+    Some(Exercise { setting, figures: vec![crash.table()], parts })
+}
+
+fn apply(labs: &[&'static Lab], dice: &mut Dice) -> Option<Exercise> {
+    let states = two_phase_states(5, dice.pick(&[0, 1, 1, 2, 2, 3])?, dice);
+    let two = Crash::play(labs[0], Protocol::Cooperative, &states);
+    let asker = least_informed(&two.banks, dice)?;
+    let hides_first = dice.chance(50);
+    let [down, down_instead] =
+        [hides_first, !hides_first].map(|hides| crashing(&two.banks, &asker, hides, dice));
+    if down == down_instead {
+        return None;
+    }
+    let three = Crash::play(labs[1], Protocol::ThreePhase, &three_phase_states(dice));
+    let survivor = least_informed(&three.banks, dice)?;
+    let parts = vec![
+        predict::after_crashes(&two, &asker, &down)?,
+        predict::after_crashes(&two, &asker, &down_instead)?,
+        predict::after_recovery(&two, &asker),
+        predict::after_crashes(&three, &survivor, &crashing(&three.banks, &survivor, dice.chance(50), dice))?,
+        predict::after_partition(&three, sample(&three.banks, 2, dice))?,
+    ];
+    Some(two_transfers(&two, &three, parts))
+}
+
+fn construct(labs: &[&'static Lab], dice: &mut Dice) -> Option<Exercise> {
+    let informed = dice.number(2..=3);
+    let two = Crash::play(labs[0], Protocol::Cooperative, &two_phase_states(6, informed, dice));
+    let committable = dice.number(2..=3);
+    let states = among(vec![State::Committable; committable as usize], State::Uncertain, 6, dice);
+    let three = Crash::play(labs[1], Protocol::ThreePhase, &states);
+    let down = dice.shuffled(&three.banks).into_iter().find(|bank| bank.state == State::Committable)?;
+    let parts = vec![
+        construct::blocking_crashes(&two, dice.number(1..=5 - informed)),
+        construct::splitting_partition(&three, down, dice.number(committable..=4))?,
+    ];
+    Some(two_transfers(&two, &three, parts))
+}
+
+fn two_transfers(two: &Crash, three: &Crash, parts: Vec<Part>) -> Exercise {
+    let setting =
+        t!("The coordinator, tm, crashes during each of two transfers. One uses 2PC with cooperative \
+         termination, and the other uses 3PC without quorums. The tables show each bank's vote and the \
+         last message that it has received from tm. No more messages are on their way. Each question \
+         starts afresh from its table. Unless it says otherwise, crashed nodes stay down and running \
+         nodes can reach each other.");
+    Exercise { setting: vec![setting.to_owned()], figures: vec![two.table(), three.table()], parts }
+}
+
+/// States that 2PC can leave behind, in which all but `informed` banks are in doubt.
+fn two_phase_states(banks: u32, informed: u32, dice: &mut Dice) -> Vec<State> {
+    let commits = dice.chance(45);
+    let state = |nth| match nth {
+        _ if commits => State::Committed,
+        1.. if dice.chance(40) => State::Aborted,
+        _ => withheld_yes(dice),
+    };
+    among((0..informed).map(state).collect(), State::Uncertain, banks, dice)
+}
+
+/// Mostly a crash between two PRE-COMMITs, where 3PC differs most from 2PC.
+fn three_phase_states(dice: &mut Dice) -> Vec<State> {
+    let told = dice.number(1..=2) as usize;
+    match dice.number(1..=10) {
+        1 => among(vec![withheld_yes(dice)], State::Uncertain, 5, dice),
+        2 => among(vec![State::Committed; told], State::Committable, 5, dice),
+        _ => among(vec![State::Committable; told], State::Uncertain, 5, dice),
+    }
+}
+
+fn withheld_yes(dice: &mut Dice) -> State {
+    if dice.chance(50) { State::VotedNo } else { State::NotVoted }
+}
+
+fn among(mut states: Vec<State>, rest: State, banks: u32, dice: &mut Dice) -> Vec<State> {
+    states.resize(banks as usize, rest);
+    dice.shuffled(states)
+}
+
+fn least_informed(banks: &[Bank], dice: &mut Dice) -> Option<Bank> {
+    dice.shuffled(banks).into_iter().max_by_key(|bank| bank.state).cloned()
+}
+
+/// Two banks other than the asker: the two that know most if the crash `hides` their knowledge, or else any
+/// but the first.
+fn crashing(banks: &[Bank], asker: &Bank, hides: bool, dice: &mut Dice) -> Vec<Bank> {
+    let mut others = dice.shuffled(except(banks, std::slice::from_ref(asker)));
+    others.sort_by_key(|bank| bank.state);
+    let mut down = sample(if hides { &others[..2] } else { &others[1..] }, 2, dice);
+    down.sort_by_key(|bank| bank.node);
+    down
+}

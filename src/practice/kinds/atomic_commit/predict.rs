@@ -1,0 +1,203 @@
+//! Questions about what follows from a crash.
+
+use super::crash::{Aftermath, COORDINATOR, Crash, crashes, partition, restarts};
+use super::rule::{self, Bank, Fate, Protocol, Record, State, except, names};
+use crate::kit::script::restart;
+use crate::labs::Lab;
+use crate::practice::kinds::selection::{first_mistake, select, verdict};
+use crate::practice::words::list;
+use crate::practice::{Form, Part};
+use netsplit_text::{t, tn};
+use std::rc::Rc;
+use std::slice::from_ref;
+
+const FATES: [Fate; 3] = [Fate::Commits, Fate::Aborts, Fate::Blocked];
+const RECORDS: [Record; 3] = [Record::Commit, Record::Abort, Record::Start];
+
+pub fn blocked_banks(crash: &Crash, restarted: Vec<Bank>) -> Part {
+    let (banks, aftermath) =
+        (crash.banks.clone(), crash.then(crashes(&restarted).chain(restarts(&restarted))));
+    let (in_doubt, free): (Vec<Bank>, Vec<Bank>) =
+        banks.iter().cloned().partition(|bank| bank.state == State::Uncertain);
+    let summary = t!(
+        "{banks} have voted Yes and don't know the decision, so they're in doubt and have to wait for tm.",
+        banks = list(names(&in_doubt))
+    );
+    let noteworthy = free.iter().chain(restarted.iter().filter(|bank| in_doubt.contains(bank)));
+    Part {
+        question: t!("Which banks are blocked for as long as tm is down?").to_owned(),
+        form: Form::Many(names(&banks)),
+        focus: Vec::new(),
+        points: 2,
+        accepted: vec![select(&banks, |bank| bank.state == State::Uncertain)],
+        reasoning: [summary.clone()]
+            .into_iter()
+            .chain(noteworthy.map(|bank| alone(bank, &restarted)))
+            .collect(),
+        judge: Rc::new(move |answer| {
+            let blocked = select(&banks, |bank| aftermath.fate(bank) == Some(Fate::Blocked));
+            match first_mistake(answer, &blocked).map(|index| &banks[index]) {
+                Some(bank) => {
+                    verdict(false, &[alone(bank, &restarted)], |text| aftermath.link(from_ref(bank), text))
+                }
+                None => verdict(true, from_ref(&summary), |text| aftermath.link(&banks, text)),
+            }
+        }),
+    }
+}
+
+/// Why a bank that can't ask any other process is blocked or not.
+fn alone(bank: &Bank, restarted: &[Bank]) -> String {
+    let (state, has_restarted, bank) = (bank.state, restarted.contains(bank), &bank.name);
+    match state {
+        State::Committed => t!("{bank} isn't blocked: it has received the decision and committed.", bank),
+        State::Aborted => t!("{bank} isn't blocked: it has received the decision and aborted.", bank),
+        State::VotedNo => t!("{bank} isn't blocked: it has voted No, so it can abort on its own.", bank),
+        State::NotVoted => t!("{bank} isn't blocked: it hasn't voted, so it hasn't promised anything.", bank),
+        _ if has_restarted => {
+            t!(
+                "After its restart, {bank} finds its Yes vote in its log but no decision, so it's still \
+                 blocked.",
+                bank
+            )
+        }
+        _ => t!(
+            "{bank} is blocked: it has voted Yes, so it must not decide on its own, however long it waits.",
+            bank
+        ),
+    }
+}
+
+/// The judge tries to reach the same table with each of the records in the coordinator's log.
+pub fn possible_records(lab: &'static Lab, crash: &Crash) -> Part {
+    let rulings = RECORDS.map(|record| rule::can_have_logged(record, &crash.banks));
+    let mut reasoning: Vec<String> = rulings.iter().map(|(_, reason)| reason.clone()).collect();
+    reasoning.dedup();
+    let (crash, states) = (crash.clone(), crash.states());
+    let witnesses = RECORDS.map(|record| {
+        let attempt = Crash::attempt(lab, crash.protocol, &states, record);
+        (attempt.record() == record && attempt.states() == states).then_some(attempt)
+    });
+    Part {
+        question: t!("Judging by the table, what might tm's log contain? Choose every possibility.")
+            .to_owned(),
+        form: Form::Many([t!("a commit"), t!("an abort"), t!("no decision")].map(str::to_owned).into()),
+        focus: Vec::new(),
+        points: 2,
+        accepted: vec![select(&rulings, |(is_possible, _)| *is_possible)],
+        reasoning: reasoning.clone(),
+        judge: Rc::new(move |answer| match first_mistake(answer, &select(&witnesses, Option::is_some)) {
+            Some(index) => {
+                let shown = witnesses[index].as_ref().unwrap_or(&crash);
+                verdict(false, from_ref(&rulings[index].1), |text| shown.run.link(text))
+            }
+            None => verdict(true, &reasoning, |text| crash.run.link(text)),
+        }),
+    }
+}
+
+pub fn after_crashes(crash: &Crash, asker: &Bank, down: &[Bank]) -> Option<Part> {
+    let protocol = if crash.protocol == Protocol::ThreePhase { t!("3PC") } else { t!("2PC") };
+    let question = t!(
+        "In {protocol}, suppose that {banks} crash as well. What does {bank} do?",
+        protocol,
+        banks = list(names(down)),
+        bank = asker.name
+    );
+    let running = except(&crash.banks, down);
+    let (fate, reason) = rule::terminate(crash.protocol, &running)?;
+    let reach = t!("Only {banks} are running, so only their states count.", banks = list(names(&running)));
+    Some(fate_of(asker, question, fate, [reach, reason], crash.then(crashes(down))))
+}
+
+pub fn after_recovery(crash: &Crash, asker: &Bank) -> Part {
+    let bank = &asker.name;
+    let question = if crash.record() == Record::Start {
+        t!(
+            "In 2PC, suppose that every bank except {bank} crashes. Then tm restarts and finds no \
+             decision in its log. What does {bank} do?",
+            bank
+        )
+    } else {
+        t!(
+            "In 2PC, suppose that every bank except {bank} crashes. Then tm restarts. What does {bank} do?",
+            bank
+        )
+    };
+    let (fate, reason) = rule::recover(&crash.banks);
+    let aftermath = crash.then(crashes(&except(&crash.banks, from_ref(asker))).chain([restart(COORDINATOR)]));
+    fate_of(asker, question, fate, [reason, t!("{bank} gets this decision from tm.", bank)], aftermath)
+}
+
+fn fate_of(asker: &Bank, question: String, fate: Fate, reasoning: [String; 2], aftermath: Aftermath) -> Part {
+    let asker = asker.clone();
+    Part {
+        question,
+        form: Form::One([t!("It commits"), t!("It aborts"), t!("It's blocked")].map(str::to_owned).into()),
+        focus: Vec::new(),
+        points: 1,
+        accepted: vec![select(&FATES, |option| *option == fate)],
+        reasoning: reasoning.to_vec(),
+        judge: Rc::new(move |answer| {
+            let (claimed, actual) = (FATES[answer[0] as usize], aftermath.fate(&asker));
+            let objection = actual.and_then(|actual| objection(&asker.name, claimed, actual));
+            let sentences: Vec<String> = objection.into_iter().chain(reasoning.clone()).collect();
+            verdict(actual == Some(claimed), &sentences, |text| aftermath.link(from_ref(&asker), text))
+        }),
+    }
+}
+
+fn objection(bank: &str, claimed: Fate, actual: Fate) -> Option<String> {
+    Some(match (claimed, actual) {
+        _ if claimed == actual => return None,
+        (Fate::Commits, Fate::Blocked) => {
+            t!("For all that {bank} knows, tm might have decided to abort.", bank)
+        }
+        (Fate::Aborts, Fate::Blocked) => {
+            t!("For all that {bank} knows, tm might have decided to commit.", bank)
+        }
+        (Fate::Commits, _) => t!("{bank} doesn't commit.", bank),
+        (Fate::Aborts, _) => t!("{bank} doesn't abort.", bank),
+        (Fate::Blocked, _) => t!("{bank} doesn't have to wait.", bank),
+    })
+}
+
+pub fn after_partition(crash: &Crash, side: Vec<Bank>) -> Option<Part> {
+    let banks = crash.banks.clone();
+    let rest = except(&banks, &side);
+    let sides = [side, rest];
+    let [(one, why_one), (other, why_other)] =
+        [rule::terminate(crash.protocol, &sides[0])?, rule::terminate(crash.protocol, &sides[1])?];
+    let (reasons, aftermath) = ([why_one, why_other], crash.then(partition(&sides)));
+    let premise = t!("Each side assumes that the other has crashed, and decides on its own.").to_owned();
+    Some(Part {
+        question: t!(
+            "In 3PC, suppose that a network partition separates {side} from the other banks. Which banks \
+             commit?",
+            side = list(names(&sides[0]))
+        ),
+        form: Form::Many(names(&banks)),
+        focus: Vec::new(),
+        points: 2,
+        accepted: vec![select(&banks, |bank| {
+            Fate::Commits == if sides[0].contains(bank) { one } else { other }
+        })],
+        reasoning: [premise].into_iter().chain(reasons.clone()).collect(),
+        judge: Rc::new(move |answer| {
+            let committed = select(&banks, |bank| aftermath.fate(bank) == Some(Fate::Commits));
+            let Some(bank) = first_mistake(answer, &committed).map(|index| &banks[index]) else {
+                return verdict(true, &reasons, |text| aftermath.link(&banks, text));
+            };
+            let side = usize::from(sides[1].contains(bank));
+            let neighbours = except(&sides[side], from_ref(bank));
+            let company = tn!(
+                neighbours.len() as u64,
+                "The only other bank on {bank}'s side is {banks}.",
+                "The other banks on {bank}'s side are {banks}.",
+                bank = bank.name,
+                banks = list(names(&neighbours))
+            );
+            verdict(false, &[company, reasons[side].clone()], |text| aftermath.link(from_ref(bank), text))
+        }),
+    })
+}

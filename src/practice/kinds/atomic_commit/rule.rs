@@ -1,0 +1,196 @@
+//! The textbook rules (Bernstein et al. 1987, §7.4 and §7.5), applied to a table of banks.
+
+use crate::practice::words::list;
+use crate::sim::NodeId;
+use netsplit_text::{t, tn};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Protocol {
+    /// A bank in doubt asks only the coordinator.
+    TwoPhase,
+    /// Two-phase commit with cooperative termination.
+    Cooperative,
+    ThreePhase,
+}
+
+/// How far a bank has got. In a termination protocol, the state that comes first here settles the outcome.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum State {
+    Committed,
+    Aborted,
+    VotedNo,
+    NotVoted,
+    Committable,
+    Uncertain,
+}
+
+impl State {
+    pub fn has_voted_yes(self) -> bool {
+        !matches!(self, State::VotedNo | State::NotVoted)
+    }
+
+    pub fn has_received_decision(self) -> bool {
+        matches!(self, State::Committed | State::Aborted)
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Bank {
+    pub node: NodeId,
+    pub name: String,
+    pub state: State,
+}
+
+pub fn names(banks: &[Bank]) -> Vec<String> {
+    banks.iter().map(|bank| bank.name.clone()).collect()
+}
+
+pub fn except(banks: &[Bank], those: &[Bank]) -> Vec<Bank> {
+    banks.iter().filter(|bank| !those.contains(bank)).cloned().collect()
+}
+
+/// What a bank ends up doing.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Fate {
+    Commits,
+    Aborts,
+    Blocked,
+}
+
+/// The coordinator's latest log record.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Record {
+    Commit,
+    Abort,
+    Start,
+}
+
+/// The termination protocol in a group of banks that can reach only each other: its outcome, and the reason.
+pub fn terminate(protocol: Protocol, group: &[Bank]) -> Option<(Fate, String)> {
+    let Bank { name: bank, state, .. } = group.iter().min_by_key(|bank| bank.state)?;
+    let (count, banks) = (group.len() as u64, list(names(group)));
+    Some(match state {
+        State::Committed => {
+            (Fate::Commits, t!("{bank} has received COMMIT, so every bank that can reach it commits.", bank))
+        }
+        State::Aborted => {
+            (Fate::Aborts, t!("{bank} has received ABORT, so every bank that can reach it aborts.", bank))
+        }
+        State::VotedNo => {
+            (Fate::Aborts, t!("{bank} has voted No, so every bank that can reach it aborts.", bank))
+        }
+        State::NotVoted => (
+            Fate::Aborts,
+            t!(
+                "{bank} hasn't voted, so it aborts when it's asked, and so does every bank that can \
+                 reach it.",
+                bank
+            ),
+        ),
+        State::Committable => (
+            Fate::Commits,
+            t!(
+                "{bank} has received PRE-COMMIT, so a new coordinator that can reach it decides to commit.",
+                bank
+            ),
+        ),
+        State::Uncertain if protocol == Protocol::ThreePhase => (
+            Fate::Aborts,
+            tn!(
+                count,
+                "{banks} is uncertain and can't reach any other bank, so it aborts.",
+                "{banks} are uncertain and can't reach any other bank, so they abort.",
+                banks
+            ),
+        ),
+        State::Uncertain => (
+            Fate::Blocked,
+            tn!(
+                count,
+                "{banks} is in doubt and can't reach any other bank, so it's blocked.",
+                "{banks} are in doubt and can't reach any other bank, so they're blocked.",
+                banks
+            ),
+        ),
+    })
+}
+
+/// What a bank in doubt learns from a 2PC coordinator that has restarted, and the reason.
+pub fn recover(banks: &[Bank]) -> (Fate, String) {
+    match banks.iter().find(|bank| bank.state.has_received_decision()) {
+        Some(bank) if bank.state == State::Committed => (Fate::Commits, logged_first(bank)),
+        Some(bank) => (Fate::Aborts, logged_first(bank)),
+        None => (
+            Fate::Aborts,
+            t!("With no decision in tm's log, no bank can have committed, so tm aborts whatever the votes \
+             were.")
+            .to_owned(),
+        ),
+    }
+}
+
+fn logged_first(Bank { name: bank, state, .. }: &Bank) -> String {
+    let decision = if *state == State::Committed { "COMMIT" } else { "ABORT" };
+    t!("{bank} has received {decision}, and tm logs its decision before sending it.", bank, decision)
+}
+
+/// Whether a 2PC coordinator can have crashed with this record as its latest, and the reason.
+pub fn can_have_logged(record: Record, banks: &[Bank]) -> (bool, String) {
+    if let Some(bank) = banks.iter().find(|bank| bank.state.has_received_decision()) {
+        let sent = if bank.state == State::Committed { Record::Commit } else { Record::Abort };
+        return (record == sent, logged_first(bank));
+    }
+    match (record, banks.iter().find(|bank| !bank.state.has_voted_yes())) {
+        (Record::Commit, Some(bank)) => (
+            false,
+            t!("A commit needs a Yes from every bank, and {bank} hasn't voted Yes.", bank = bank.name),
+        ),
+        (Record::Commit, None) => (
+            true,
+            t!("Every bank has voted Yes, so tm might have logged a commit just before it crashed.")
+                .to_owned(),
+        ),
+        (Record::Abort, Some(bank)) => {
+            (true, t!("Without a Yes from {bank}, tm might already have logged an abort.", bank = bank.name))
+        }
+        (Record::Abort, None) => (
+            true,
+            t!("If one of the Yes votes was lost, tm might have timed out and logged an abort.").to_owned(),
+        ),
+        (Record::Start, _) => (
+            true,
+            t!("No bank has received a decision, so tm might have crashed before making one.").to_owned(),
+        ),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::State::{Committable, Committed, NotVoted, Uncertain, VotedNo};
+    use super::*;
+
+    fn banks(states: &[State]) -> Vec<Bank> {
+        let bank = |(number, &state)| Bank { node: NodeId(number), name: format!("p{number}"), state };
+        (1..).zip(states).map(bank).collect()
+    }
+
+    #[test]
+    fn only_two_phase_commit_blocks() {
+        let fate = |protocol, states: &[State]| terminate(protocol, &banks(states)).unwrap().0;
+        assert_eq!(fate(Protocol::Cooperative, &[Uncertain, Uncertain]), Fate::Blocked);
+        assert_eq!(fate(Protocol::Cooperative, &[Uncertain, NotVoted]), Fate::Aborts);
+        assert_eq!(fate(Protocol::ThreePhase, &[Uncertain, Uncertain]), Fate::Aborts);
+        assert_eq!(fate(Protocol::ThreePhase, &[Uncertain, Uncertain, Committable]), Fate::Commits);
+    }
+
+    #[test]
+    fn yes_votes_alone_say_nothing_about_the_decision() {
+        let possible = |states: &[State]| {
+            [Record::Commit, Record::Abort, Record::Start]
+                .map(|record| can_have_logged(record, &banks(states)).0)
+        };
+        assert_eq!(possible(&[Uncertain, Uncertain]), [true, true, true]);
+        assert_eq!(possible(&[Uncertain, VotedNo]), [false, true, true]);
+        assert_eq!(possible(&[Uncertain, Committed]), [true, false, false]);
+    }
+}

@@ -1,0 +1,171 @@
+//! The two endings of Figure 8, for the last entry that a new leader has brought from an earlier term.
+
+use super::leadership::Leadership;
+use super::predict::explain_safe_index;
+use crate::practice::kinds::logs::options::{answer, chosen, names, subsets};
+use crate::practice::kinds::logs::raft::{Logs, MAJORITY, Server};
+use crate::practice::words::list;
+use crate::practice::{Answer, Form, Part, Verdict};
+use netsplit_text::t;
+use std::rc::Rc;
+
+/// Whether both questions have solutions, and few enough that they can't be guessed.
+pub fn is_worth_asking(logs: &Logs, leader: Server) -> bool {
+    (1..=6).contains(&unsafe_majorities(logs, leader).len()) && cheapest_majorities(logs, leader).len() <= 3
+}
+
+fn after_replicating(logs: &Logs, leader: Server, followers: &[Server]) -> Logs {
+    let mut logs = logs.clone();
+    logs.replicate(leader, followers);
+    logs
+}
+
+fn unsafe_majorities(logs: &Logs, leader: Server) -> Vec<Vec<Server>> {
+    let (mut solutions, index) = (subsets(&leader.others()), logs.last_index(leader));
+    solutions.retain(|followers| {
+        let logs = after_replicating(logs, leader, followers);
+        logs.majority_index(leader) == index && logs.safe_index(leader) < index
+    });
+    solutions
+}
+
+/// Figure 8(d).
+pub fn unsafe_majority(now: &Leadership) -> Part {
+    let (now, logs, leader) = (now.clone(), now.cluster.logs(), now.leader);
+    let (options, index, solutions) =
+        (leader.others(), logs.last_index(leader), unsafe_majorities(&logs, leader));
+    let after = after_replicating(&logs, leader, &solutions[0]);
+    let first_steps = vec![
+        t!(
+            "An answer is right if at least three servers then store entry {index}, and a server without it \
+             can still get three votes.",
+            index
+        ),
+        t!(
+            "If {leader} replicates its log to {followers}, the entry is stored on {replicas}.",
+            leader,
+            followers = list(&solutions[0]),
+            replicas = list(after.replicas(leader, index))
+        ),
+    ];
+    Part {
+        question: t!(
+            "{leader} replicates its log to some followers and then crashes for good. Choose the followers \
+             so that {leader}'s entry {index} is stored on a majority, counting {leader}, but the next \
+             leader could still overwrite it.",
+            leader,
+            index
+        ),
+        form: Form::Many(names(&options)),
+        focus: vec![leader.to_string(), index.to_string()],
+        points: 4,
+        accepted: solutions.iter().map(|followers| answer(&options, followers)).collect(),
+        reasoning: [first_steps, explain_safe_index(&after, leader)].concat(),
+        judge: Rc::new(move |answer| {
+            let then = now.after_replicating(&chosen(&options, answer));
+            if then.stored_on_majority() < index {
+                return then.cluster.verdict(false, then.explain_replicas(index));
+            }
+            let successions = then.successions();
+            successions.verdict(successions.can_overwrite(index), index)
+        }),
+    }
+}
+
+/// How many entries a follower lacks once the leader has appended one more.
+fn lacking(logs: &Logs, leader: Server, follower: Server) -> usize {
+    logs.last_index(leader) + 1 - logs.match_index(leader, follower)
+}
+
+fn cheapest_majorities(logs: &Logs, leader: Server) -> Vec<Vec<Server>> {
+    let cost = |followers: &Vec<Server>| followers.iter().map(|it| lacking(logs, leader, *it)).sum::<usize>();
+    let mut majorities = subsets(&leader.others());
+    majorities.retain(|followers| followers.len() + 1 >= MAJORITY);
+    let least = majorities.iter().map(cost).min();
+    majorities.retain(|followers| Some(cost(followers)) == least);
+    majorities
+}
+
+/// Figure 8(e).
+pub fn cheapest_commit(now: &Leadership) -> Part {
+    let (logs, leader, term) = (now.cluster.logs(), now.leader, now.term);
+    let (options, index) = (leader.others(), logs.last_index(leader));
+    let lacks = |follower: &Server| {
+        t!("{follower} lacks {count}", follower, count = lacking(&logs, leader, *follower))
+    };
+    let reasoning = vec![
+        t!("An answer is right if it names exactly two followers, and no other pair lacks fewer entries.")
+            .to_owned(),
+        t!(
+            "Entry {index} is from an earlier term, so it's committed only when the new entry from term \
+             {term} is on a majority: {leader} and two followers.",
+            index,
+            term,
+            leader
+        ),
+        t!(
+            "{leader} then has {count} entries, of which {lacks}.",
+            leader,
+            count = index + 1,
+            lacks = list(options.iter().map(lacks))
+        ),
+    ];
+    Part {
+        question: t!(
+            "Suppose instead that {leader} first appends a new entry and then replicates its log to some \
+             followers. Choose the followers so that {leader} commits entry {index} and they have to store \
+             as few additional entries as possible in total.",
+            leader,
+            index
+        ),
+        form: Form::Many(names(&options)),
+        focus: vec![leader.to_string(), index.to_string()],
+        points: 4,
+        accepted: cheapest_majorities(&logs, leader).iter().map(|it| answer(&options, it)).collect(),
+        reasoning,
+        judge: Rc::new(commit_judge(now.clone(), index)),
+    }
+}
+
+fn commit_judge(now: Leadership, index: usize) -> impl Fn(&Answer) -> Verdict {
+    let (leader, term, options) = (now.leader, now.term, now.leader.others());
+    let (before, after) = (now.cluster.commands(), now.after_appending(&options).cluster.commands());
+    let added =
+        move |server: &Server| after[server.0].iter().filter(|it| !before[server.0].contains(it)).count();
+    let cost = move |followers: &[Server]| followers.iter().map(&added).sum::<usize>();
+    let mut by_cost = subsets(&options);
+    by_cost.sort_by_key(|followers| cost(followers));
+    let least = by_cost.iter().find(|it| now.after_appending(it).commit_index() >= index).map(|it| cost(it));
+    move |answer| {
+        let followers = chosen(&options, answer);
+        let (then, count) = (now.after_appending(&followers), cost(&followers));
+        let is_cheapest = Some(count) == least;
+        let is_committed = then.commit_index() >= index;
+        let explanation = if !is_committed {
+            let rule = t!(
+                "{leader} can't commit entry {index} until an entry from term {term} is on a majority.",
+                leader,
+                index,
+                term
+            );
+            format!("{rule} {}", then.explain_replicas(index + 1))
+        } else if is_cheapest {
+            t!(
+                "The new entry is on a majority, which also commits entry {index}. {followers} store {count} \
+                 additional entries, and no majority needs fewer.",
+                index,
+                followers = list(&followers),
+                count
+            )
+        } else {
+            t!(
+                "Entry {index} is committed, but {followers} have to store {count} additional entries, and \
+                 another choice needs fewer.",
+                index,
+                followers = list(&followers),
+                count
+            )
+        };
+        then.cluster.verdict(is_committed && is_cheapest, explanation)
+    }
+}

@@ -1,0 +1,112 @@
+//! Which entries a Raft leader has committed, and which can still be overwritten (§5.3, §5.4.2 and Figure 8).
+
+mod construct;
+mod leadership;
+mod predict;
+
+use super::logs::history::History;
+use super::logs::raft::{MAJORITY, Server};
+use crate::labs::Lab;
+use crate::practice::dice::Dice;
+use crate::practice::{Exercise, Kind, Level};
+use leadership::Leadership;
+use netsplit_text::{msg, t};
+
+pub static KIND: Kind = Kind {
+    id: "committed-entries",
+    title: msg!("Which entries are committed?"),
+    levels: [
+        msg!("Count the replicas of each entry and give the leader's commit index."),
+        msg!("Give the commit index and find the entries that can still be overwritten."),
+        msg!("Get an entry onto a majority without making it safe, and then commit it."),
+    ],
+    rules: &[
+        msg!("Two logs have the same entry if they have the same term at the same index."),
+        msg!(
+            "A leader commits an entry from its own term once a majority has stored it. That also commits \
+             all earlier entries."
+        ),
+        msg!("A leader never commits an entry from an earlier term by counting its replicas."),
+        msg!("An entry can be overwritten if a server that lacks it can win an election."),
+    ],
+    labs: &["raft"],
+    lessons: &["log-replication"],
+    generate,
+};
+
+/// How many histories are sketched for one trap. Without such persistence, the trap that is easier to find would prevail.
+const SKETCHES_MAX: u32 = 200;
+
+fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exercise> {
+    if level == Level::Construct {
+        return Some(construction(&Leadership::new(labs[0], &before_figure_8(dice)?)));
+    }
+    let sketch = if dice.chance(55) { old_entry_on_majority } else { stale_entries_beside_new_ones };
+    let (history, follower) = (0..SKETCHES_MAX).find_map(|_| {
+        let (terms, longest) = if level == Level::Recognise { (2, 6) } else { (dice.number(2..=3), 7) };
+        sketch(History::random(dice, terms), dice).filter(|(history, _)| history.logs.longest() <= longest)
+    })?;
+    let now = Leadership::new(labs[0], &history);
+    let setting = t!(
+        "In a Raft cluster of five servers, {leader} is the leader of term {term}. When it was elected, its \
+         commit index was {index}. The table shows the logs now. {leader} has received an acknowledgement \
+         for every entry that it has replicated, and it appends no further entries. Each question starts \
+         from this state.",
+        leader = now.leader,
+        term = now.term,
+        index = now.inherited
+    );
+    let later = predict::commit_index_after(&now, follower);
+    let parts = match level {
+        Level::Recognise => vec![predict::majority_index(&now), predict::commit_index(&now, 1), later],
+        _ => vec![predict::commit_index(&now, 2), later, predict::overwritable(&now)],
+    };
+    Some(Exercise { setting: vec![setting], figures: vec![now.cluster.figure()], parts })
+}
+
+fn construction(now: &Leadership) -> Exercise {
+    let setting = t!(
+        "In a Raft cluster of five servers, {leader} has just been elected leader of term {term}, with a \
+         commit index of {index}. It doesn't append a no-op. When it replicates its log to a follower, the \
+         follower deletes any conflicting entries, stores the ones that it lacks and acknowledges them. Each \
+         question starts from the logs below.",
+        leader = now.leader,
+        term = now.term,
+        index = now.inherited
+    );
+    let parts = vec![construct::unsafe_majority(now), construct::cheapest_commit(now)];
+    Exercise { setting: vec![setting], figures: vec![now.cluster.figure()], parts }
+}
+
+/// Figure 8(c): a majority stores an entry that can still be overwritten. Also returns a follower that is behind.
+fn old_entry_on_majority(mut history: History, dice: &mut Dice) -> Option<(History, Server)> {
+    let reach = [2, usize::from(dice.chance(70)), 0][..2 + dice.index(2)].to_vec();
+    history.add_term(dice, reach);
+    let (logs, leader) = (&history.logs, history.leader());
+    let is_behind = |follower: &Server| logs.match_index(leader, *follower) < logs.last_index(leader);
+    let follower = dice.shuffled(leader.others()).into_iter().find(is_behind)?;
+    (logs.safe_index(leader) < logs.majority_index(leader)).then_some((history, follower))
+}
+
+/// The leader has committed an entry, and stale entries make a later one look as if a majority stored it. Also returns a
+/// follower that would complete that majority.
+fn stale_entries_beside_new_ones(mut history: History, dice: &mut Dice) -> Option<(History, Server)> {
+    let reach = [2, 2, 1, dice.index(2)][..3 + dice.index(2)].to_vec();
+    history.add_term(dice, reach);
+    let (logs, leader) = (&history.logs, history.leader());
+    let committed = logs.majority_index(leader);
+    let is_needed = |follower: &Server| logs.match_index(leader, *follower) <= committed;
+    let follower = dice.shuffled(leader.others()).into_iter().find(is_needed)?;
+    (logs.without_terms().majority_index(leader) > committed).then_some((history, follower))
+}
+
+/// A leader has just been elected. A minority stores its last entry, and a rival's log ends in a later term.
+fn before_figure_8(dice: &mut Dice) -> Option<History> {
+    let terms = dice.number(2..=4);
+    let mut history = History::random(dice, terms);
+    history.add_term(dice, vec![0]);
+    let (logs, leader) = (&history.logs, history.leader());
+    let is_promising =
+        logs.longest() <= 6 && logs.replicas(leader, logs.last_index(leader)).len() == MAJORITY - 1;
+    (is_promising && construct::is_worth_asking(logs, leader)).then_some(history)
+}

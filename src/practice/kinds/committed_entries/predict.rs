@@ -1,0 +1,159 @@
+//! Questions about a leader's log as it stands.
+
+use super::leadership::Leadership;
+use crate::practice::kinds::logs::options::{answer, first_mistake, names};
+use crate::practice::kinds::logs::positions;
+use crate::practice::kinds::logs::raft::{Logs, Server};
+use crate::practice::words::list;
+use crate::practice::{Form, Part, Verdict};
+use netsplit_text::t;
+use std::cmp::Ordering;
+use std::rc::Rc;
+
+pub fn majority_index(now: &Leadership) -> Part {
+    let (now, leader) = (now.clone(), now.leader);
+    let index = now.cluster.logs().majority_index(leader);
+    Part {
+        question: t!(
+            "Give the index of the last entry in {leader}'s log that is stored on a majority.",
+            leader
+        ),
+        form: positions([t!("Index")]),
+        focus: names([leader]),
+        points: 1,
+        accepted: vec![vec![index as u32]],
+        reasoning: vec![now.explain_replicas(index), now.explain_replicas(index + 1)],
+        judge: Rc::new(move |answer| {
+            let (given, stored) = (answer[0] as usize, now.stored_on_majority());
+            let telling = if given < stored { given + 1 } else { given };
+            now.cluster.verdict(given == stored, now.explain_replicas(telling))
+        }),
+    }
+}
+
+pub fn commit_index(now: &Leadership, points: u32) -> Part {
+    let question = t!("Give {leader}'s commit index now.", leader = now.leader);
+    Part { points, ..commit_index_part(question, &now.cluster.logs(), now.clone()) }
+}
+
+pub fn commit_index_after(now: &Leadership, follower: Server) -> Part {
+    let (mut logs, leader) = (now.cluster.logs(), now.leader);
+    logs.replicate(leader, &[follower]);
+    let question = t!(
+        "Suppose that {leader} replicates its whole log to {follower} and gets the acknowledgement. Give \
+         {leader}'s commit index afterwards.",
+        leader,
+        follower
+    );
+    let part = commit_index_part(question, &logs, now.after_replicating(&[follower]));
+    Part { focus: names([leader, follower]), ..part }
+}
+
+fn commit_index_part(question: String, logs: &Logs, then: Leadership) -> Part {
+    let Leadership { leader, term, inherited, .. } = then;
+    let (stored, committed) = (logs.majority_index(leader), logs.committed_in(term, leader));
+    let mut reasoning = vec![then.explain_replicas(stored), then.explain_replicas(stored + 1)];
+    reasoning.push(explain_commit_index(&then, committed.unwrap_or(inherited)));
+    Part {
+        question,
+        form: positions([t!("Commit index")]),
+        focus: names([leader]),
+        points: 2,
+        accepted: vec![vec![committed.unwrap_or(inherited) as u32]],
+        reasoning,
+        judge: Rc::new(move |answer| judge_commit_index(&then, answer[0] as usize)),
+    }
+}
+
+fn explain_commit_index(now: &Leadership, index: usize) -> String {
+    let Leadership { leader, term, inherited, .. } = *now;
+    if index == inherited {
+        t!(
+            "No entry from {leader}'s own term, {term}, is on a majority, so the commit index stays at \
+             {index}.",
+            leader,
+            term,
+            index
+        )
+    } else {
+        t!(
+            "Entry {index} is the last entry from {leader}'s own term that is on a majority, so {leader} \
+             commits it and all earlier entries.",
+            index,
+            leader
+        )
+    }
+}
+
+fn judge_commit_index(now: &Leadership, given: usize) -> Verdict {
+    let (Leadership { leader, term, inherited, .. }, actual) = (now, now.commit_index());
+    let explanation = match given.cmp(&actual) {
+        Ordering::Equal => explain_commit_index(now, given),
+        Ordering::Greater if given > now.stored_on_majority() => now.explain_replicas(given),
+        Ordering::Greater => t!(
+            "Entry {given} is on a majority, but it's from an earlier term. {leader} can commit it only \
+             together with an entry from term {term}.",
+            given,
+            leader,
+            term
+        ),
+        Ordering::Less if given < *inherited => t!(
+            "{leader}'s commit index was already {inherited} when it was elected, and it never decreases.",
+            leader,
+            inherited
+        ),
+        Ordering::Less => t!(
+            "Entry {next} is committed, too. A majority stores an entry from term {term} at that index or a \
+             later one, and that commits everything up to there.",
+            next = given + 1,
+            term
+        ),
+    };
+    now.cluster.verdict(given == actual, explanation)
+}
+
+pub fn overwritable(now: &Leadership) -> Part {
+    let (logs, leader, successions) = (now.cluster.logs(), now.leader, now.successions());
+    let (last, safe) = (logs.last_index(leader), logs.safe_index(leader));
+    let options: Vec<usize> = (1..=last).collect();
+    Part {
+        question: t!(
+            "Suppose instead that {leader} crashes now and stays down. Which entries of its log could be \
+             missing from the next leader's log? Choose their indexes.",
+            leader
+        ),
+        form: Form::Many(names(&options)),
+        focus: names([leader]),
+        points: 2,
+        accepted: vec![answer(&options, &options[safe..])],
+        reasoning: explain_safe_index(&logs, leader),
+        judge: Rc::new(move |answer| {
+            match first_mistake(&options, answer, |index| successions.can_overwrite(*index)) {
+                Some(index) => successions.verdict(false, *index),
+                None => {
+                    successions.verdict(true, answer.first().map_or(last, |first| options[*first as usize]))
+                }
+            }
+        }),
+    }
+}
+
+/// The steps that show how much of a crashed leader's log is certain to survive.
+pub fn explain_safe_index(logs: &Logs, leader: Server) -> Vec<String> {
+    let (ranking, winners) = (logs.ranking(&[leader]), list(logs.winners(&[leader])));
+    let safe = logs.safe_index(leader);
+    vec![
+        t!("By last term and then by length, the other logs rank {ranking}.", ranking),
+        t!("Without {leader}, only {winners} can get three votes.", leader, winners),
+        if safe == logs.last_index(leader) {
+            t!("Each of them has all of {leader}'s entries, so none can be lost.", leader)
+        } else {
+            t!(
+                "Each of them has {leader}'s log up to index {safe}, but at least one lacks everything after \
+                 that.",
+                leader,
+                safe
+            )
+        },
+    ]
+}

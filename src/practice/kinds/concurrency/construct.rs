@@ -1,0 +1,193 @@
+//! Questions that ask for a run in which events are ordered in a given way.
+
+use crate::labs::Lab;
+use crate::practice::dice::Dice;
+use crate::practice::kinds::space_time::{Diagram, Event, Message, PROCESSES, Played, extra_message};
+use crate::practice::words::list;
+use crate::practice::{Answer, Exercise, Form, Part, Verdict};
+use crate::sim::Causality::{After, Before, Concurrent};
+use netsplit_text::t;
+use std::rc::Rc;
+
+type Pair = (Event, Event);
+
+pub fn exercise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
+    let diagram = Diagram::random(dice, 4, 3)?;
+    let parts = vec![add_message(lab, &diagram, dice)?, linearize(lab, &diagram, dice)?];
+    let played = Played::new(lab, diagram);
+    Some(Exercise {
+        setting: vec![
+            super::setting(),
+            t!("Each question starts from the diagram as it is drawn.").to_owned(),
+        ],
+        figures: vec![played.diagram.figure(|event| played.clock(event).lamport.to_string())],
+        parts,
+    })
+}
+
+/// Every two of these events, in the order in which they are listed.
+fn pairs(events: &[Event]) -> impl Iterator<Item = Pair> {
+    (0..events.len())
+        .flat_map(move |first| events[first + 1..].iter().map(move |second| (events[first], *second)))
+}
+
+fn add_message(lab: &'static Lab, diagram: &Diagram, dice: &mut Dice) -> Option<Part> {
+    let mut concurrent = dice.shuffled(pairs(&diagram.events().collect::<Vec<_>>()));
+    concurrent.retain(|&(one, other)| diagram.relation(one, other) == Concurrent);
+    let orders = |message: Message, (from, to): Pair| diagram.with_message(message).chain(from, to).is_some();
+    let mut candidates = diagram.possible_messages();
+    let (a, b) = *concurrent.iter().find(|pair| !candidates.contains(pair))?;
+    candidates.retain(|message| orders(*message, (a, b)));
+    // The second condition has to rule out at least half of the messages that meet the first.
+    let ((c, d), solutions, failures) = concurrent.iter().find_map(|&pair| {
+        let (failures, solutions): (Vec<_>, Vec<_>) = candidates.iter().partition(|it| orders(**it, pair));
+        (1..=failures.len()).contains(&solutions.len()).then_some((pair, solutions, failures))
+    })?;
+    let [a_name, b_name, c_name, d_name] = [a, b, c, d].map(|event| diagram.name(event));
+    let example = |(from, to): Message, (first, last): Pair| {
+        (diagram.name(from), diagram.name(to), diagram.with_message((from, to)).chain_text(first, last))
+    };
+    let (good, bad) = (example(solutions[0], (a, b)), example(failures[0], (c, d)));
+    let task = t!(
+        "Add one message so that {a} → {b} holds, while {c} and {d} stay concurrent.",
+        a = a_name,
+        b = b_name,
+        c = c_name,
+        d = d_name
+    );
+    Some(Part {
+        question: format!("{task} {}", extra_message::instruction()),
+        form: extra_message::form(diagram),
+        points: 4,
+        accepted: extra_message::answers(diagram, &solutions),
+        reasoning: vec![
+            t!(
+                "A message is right if it completes a chain from {a} to {b}, but none between {c} and {d}.",
+                a = a_name,
+                b = b_name,
+                c = c_name,
+                d = d_name
+            ),
+            t!(
+                "A message from {from} to {to} does that: {chain}.",
+                from = good.0,
+                to = good.1,
+                chain = good.2
+            ),
+            t!(
+                "A message from {from} to {to} would be wrong, because it also completes {chain}.",
+                from = bad.0,
+                to = bad.1,
+                chain = bad.2
+            ),
+        ],
+        focus: vec![a_name, b_name, c_name, d_name],
+        judge: extra_message::judge(lab, diagram, move |played| judge_message(played, (a, b), (c, d))),
+    })
+}
+
+fn judge_message(played: &Played, (a, b): Pair, (c, d): Pair) -> Verdict {
+    let diagram = &played.diagram;
+    let (is_ordered, is_concurrent) = (played.relation(a, b) == Before, played.relation(c, d) == Concurrent);
+    let (wanted, unwanted) = (diagram.chain_text(a, b), diagram.chain_text(c, d));
+    let [a, b, c, d] = [a, b, c, d].map(|event| diagram.name(event));
+    let why = match (is_ordered, is_concurrent) {
+        (false, _) => t!("Even with this message, no chain leads from {a} to {b}.", a, b),
+        (true, false) => t!(
+            "Now {a} → {b}, but {c} and {d} are no longer concurrent: {chain}.",
+            a,
+            b,
+            c,
+            d,
+            chain = unwanted
+        ),
+        (true, true) => t!(
+            "This message completes the chain {chain}, and still no chain connects {c} and {d}.",
+            chain = wanted,
+            c,
+            d
+        ),
+    };
+    played.verdict(is_ordered && is_concurrent, why, &[])
+}
+
+/// Asks for an order that neither the diagram nor the Lamport timestamps suggest.
+fn linearize(lab: &'static Lab, diagram: &Diagram, dice: &mut Dice) -> Option<Part> {
+    let two_of = |process| dice.shuffled(diagram.events_of(process)).into_iter().take(2);
+    let mut events: Vec<Event> = (0..PROCESSES.len()).flat_map(two_of).collect();
+    events.sort_unstable();
+    let (ordered, concurrent): (Vec<Pair>, Vec<Pair>) =
+        pairs(&events).partition(|it| diagram.relation(it.0, it.1) == Before);
+    let clocks = diagram.clocks();
+    let (late, early) =
+        dice.shuffled(concurrent).into_iter().find(|it| clocks[it.0].lamport < clocks[it.1].lamport)?;
+    let across: Vec<Pair> =
+        ordered.iter().copied().filter(|it| diagram.processes[it.0] != diagram.processes[it.1]).collect();
+    // Moving one event to the front mustn't be enough: it has to take a cause on another process along.
+    across.iter().find(|&&(cause, effect)| effect == early && cause > late)?;
+    let form = Form::Order(diagram.names(&events));
+    let is_right = |answer: &Answer| {
+        let place = |event| answer.iter().position(|index| events[*index as usize] == event);
+        ordered.iter().chain([&(early, late)]).all(|(first, second)| place(*first) < place(*second))
+    };
+    let (first, second) = (diagram.name(early), diagram.name(late));
+    let arrows = list(across.iter().map(|it| diagram.names(&[it.0, it.1]).join(" → ")));
+    let diagram = diagram.clone();
+    Some(Part {
+        question: t!(
+            "In another run, each process has the same sequence of events and the messages are the same, but \
+             {first} occurs earlier than {second}. Put these events in an order in which they could occur in \
+             that run.",
+            first,
+            second
+        ),
+        accepted: form.answers().filter(is_right).collect(),
+        form,
+        points: 4,
+        reasoning: vec![
+            t!(
+                "An order is right if it has {first} before {second} and respects the happened-before \
+                 relation.",
+                first,
+                second
+            ),
+            t!("Each process keeps its own order, and the messages require {arrows}.", arrows),
+            t!(
+                "{first} and {second} are concurrent, so either can come first, whatever their Lamport \
+                 timestamps.",
+                first,
+                second
+            ),
+        ],
+        focus: vec![first, second],
+        judge: Rc::new(move |answer| {
+            let order: Vec<Event> = answer.iter().map(|index| events[*index as usize]).collect();
+            judge_order(lab, &diagram, &order, (early, late))
+        }),
+    })
+}
+
+fn judge_order(lab: &Lab, diagram: &Diagram, order: &[Event], (early, late): Pair) -> Verdict {
+    let drawn = Played::new(lab, diagram.clone());
+    if let Some((effect, cause)) = pairs(order).find(|it| drawn.relation(it.0, it.1) == After) {
+        let why = t!(
+            "{effect} can't occur before {cause} in any such run, because of the chain {chain}.",
+            effect = diagram.name(effect),
+            cause = diagram.name(cause),
+            chain = diagram.chain_text(cause, effect)
+        );
+        return drawn.verdict(false, why, &[effect]);
+    }
+    let (first, second) = (diagram.name(early), diagram.name(late));
+    let is_right = pairs(order).any(|pair| pair == (early, late));
+    let why = if is_right {
+        t!(
+            "Every cause comes before its effects in this order, and {first} occurs earlier than {second}.",
+            first,
+            second
+        )
+    } else {
+        t!("The events can occur in this order, but then {first} occurs later than {second}.", first, second)
+    };
+    Played::in_order(lab, diagram.clone(), order).verdict(is_right, why, &[])
+}

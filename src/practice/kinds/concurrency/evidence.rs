@@ -1,0 +1,173 @@
+//! The two ways to tell how events are related, and how each is put into words.
+
+use crate::practice::figure::{Figure, Table};
+use crate::practice::kinds::space_time::{Diagram, Event, PROCESSES, Played, vector_text};
+use crate::practice::words::list;
+use crate::sim::Causality;
+use netsplit_text::{t, tn};
+
+/// What the reader has to go by.
+#[derive(Clone, Copy)]
+pub enum Evidence {
+    Chains,
+    Vectors,
+}
+
+pub fn table(played: &Played, events: &[Event]) -> Figure {
+    let row = |&event: &Event| {
+        let clock = played.clock(event);
+        (
+            played.diagram.name(event),
+            vec![clock.lamport.to_string().into(), vector_text(&clock.vector).into()],
+        )
+    };
+    Figure::Table(Table {
+        caption: t!("Timestamps of the later events").to_owned(),
+        columns: [t!("Event"), t!("Lamport"), t!("Vector [A,B,C]")].map(String::from).into(),
+        rows: events.iter().map(row).collect(),
+    })
+}
+
+/// The first process in whose entry `one` has the larger vector.
+fn larger_entry(played: &Played, one: Event, other: Event) -> Option<&'static str> {
+    let [one, other] = [one, other].map(|event| played.clock(event).vector);
+    (0..PROCESSES.len()).find(|entry| one[*entry] > other[*entry]).map(|entry| PROCESSES[entry])
+}
+
+impl Evidence {
+    /// How two different events are related, going by this evidence alone. For vectors: Mattern 1988, Theorem
+    /// 10.
+    pub fn relation(self, played: &Played, one: Event, other: Event) -> Causality {
+        match self {
+            Evidence::Chains => played.diagram.relation(one, other),
+            Evidence::Vectors if larger_entry(played, one, other).is_none() => Causality::Before,
+            Evidence::Vectors if larger_entry(played, other, one).is_none() => Causality::After,
+            Evidence::Vectors => Causality::Concurrent,
+        }
+    }
+
+    /// How two events were related in the run, and how the reader could have seen that.
+    pub fn explain(self, played: &Played, one: Event, other: Event) -> String {
+        // Only the event with the smaller Lamport timestamp can have happened before the other.
+        let mut pair = [one, other];
+        pair.sort_by_key(|event| played.clock(*event).lamport);
+        let [a, b] = pair.map(|event| played.diagram.name(event));
+        let [u, v] = pair.map(|event| vector_text(&played.clock(event).vector));
+        let is_ordered = played.relation(one, other) != Causality::Concurrent;
+        let reason = match (self, is_ordered) {
+            (Evidence::Chains, true) => {
+                t!(
+                    "{a} happened before {b}: {chain}.",
+                    a,
+                    b,
+                    chain = played.diagram.chain_text(pair[0], pair[1])
+                )
+            }
+            (Evidence::Chains, false) => {
+                t!("{a} and {b} are concurrent: no chain leads from either one to the other.", a, b)
+            }
+            (Evidence::Vectors, true) => {
+                t!("{a} happened before {b}: {u} is not larger than {v} in any entry.", a, b, u, v)
+            }
+            (Evidence::Vectors, false) => t!(
+                "{a} and {b} are concurrent: {u} is larger in the entry for {first}, and {v} in the entry \
+                 for {second}.",
+                a,
+                b,
+                u,
+                v,
+                first = larger_entry(played, pair[0], pair[1]).unwrap_or_default(),
+                second = larger_entry(played, pair[1], pair[0]).unwrap_or_default()
+            ),
+        };
+        if is_ordered || played.clock(one).lamport == played.clock(other).lamport {
+            return reason;
+        }
+        format!(
+            "{reason} {}",
+            t!("{a} has the smaller Lamport timestamp, but that doesn't imply {a} → {b}.", a, b)
+        )
+    }
+
+    /// The steps that find those `options` which are related to `event` in this way.
+    pub fn steps(self, played: &Played, event: Event, options: &[Event], relation: Causality) -> Vec<String> {
+        let mut steps = Vec::new();
+        for side in [Causality::Before, Causality::After] {
+            let mut related = options.to_vec();
+            related.retain(|option| self.relation(played, *option, event) == side);
+            match self {
+                _ if relation != side && relation != Causality::Concurrent => {}
+                Evidence::Chains => steps.extend(chain_steps(&played.diagram, event, &related, side)),
+                Evidence::Vectors => steps.push(vector_step(played, event, &related, side)),
+            }
+        }
+        steps
+    }
+}
+
+/// For each other process, the chain between `event` and the nearest of the `related` events.
+fn chain_steps(diagram: &Diagram, event: Event, related: &[Event], side: Causality) -> Vec<String> {
+    let step = |lane: usize| {
+        let mut related = related.iter().copied().filter(|other| diagram.processes[*other] == lane);
+        let (process, name) = (PROCESSES[lane], diagram.name(event));
+        let nearest = if side == Causality::Before { related.next_back() } else { related.next() };
+        match (side, nearest) {
+            (Causality::Before, Some(cause)) => t!(
+                "The last event of {process} from which a chain leads to {event} is {cause}: {chain}.",
+                process,
+                cause = diagram.name(cause),
+                event = name,
+                chain = diagram.chain_text(cause, event)
+            ),
+            (Causality::Before, None) => {
+                t!("No chain leads from {process} to {event}.", process, event = name)
+            }
+            (_, Some(effect)) => t!(
+                "The first event of {process} that a chain from {event} reaches is {effect}: {chain}.",
+                event = name,
+                process,
+                effect = diagram.name(effect),
+                chain = diagram.chain_text(event, effect)
+            ),
+            (_, None) => t!("No chain leads from {event} to {process}.", event = name, process),
+        }
+    };
+    (0..PROCESSES.len()).filter(|lane| *lane != diagram.processes[event]).map(step).collect()
+}
+
+fn vector_step(played: &Played, event: Event, related: &[Event], side: Causality) -> String {
+    let (count, events) = (related.len() as u64, list(played.diagram.names(related)));
+    let (vector, event) = (vector_text(&played.clock(event).vector), played.diagram.name(event));
+    match (side, count) {
+        (Causality::Before, 0) => t!(
+            "On the other processes, every vector is larger than {event}'s {vector} in some entry.",
+            vector,
+            event
+        ),
+        (Causality::Before, _) => tn!(
+            count,
+            "The vector of {events} is at most {vector} in every entry, so this event happened before \
+             {event}.",
+            "The vectors of {events} are at most {vector} in every entry, so these events happened before \
+             {event}.",
+            events,
+            vector,
+            event
+        ),
+        (_, 0) => t!(
+            "On the other processes, every vector is smaller than {event}'s {vector} in some entry.",
+            vector,
+            event
+        ),
+        (_, _) => tn!(
+            count,
+            "The vector of {events} is at least {vector} in every entry, so {event} happened before this \
+             event.",
+            "The vectors of {events} are at least {vector} in every entry, so {event} happened before these \
+             events.",
+            events,
+            vector,
+            event
+        ),
+    }
+}

@@ -1,0 +1,103 @@
+//! Which events happened before which, and which are concurrent.
+
+mod construct;
+mod evidence;
+mod relate;
+
+use super::space_time::{Diagram, Event, Played};
+use crate::labs::Lab;
+use crate::practice::dice::Dice;
+use crate::practice::{Exercise, Kind, Level};
+use crate::sim::Causality;
+use evidence::Evidence;
+use netsplit_text::{msg, t};
+use relate::Question;
+use std::rc::Rc;
+
+pub static KIND: Kind = Kind {
+    id: "concurrency",
+    title: msg!("Happened before, or concurrent?"),
+    levels: [
+        msg!("Follow the chains in a small space-time diagram."),
+        msg!("Relate events in a diagram, then by their timestamps alone."),
+        msg!(
+            "Add a message that orders the right events, and find another order in which events could occur."
+        ),
+    ],
+    rules: &[
+        msg!(
+            "Event a happened before b (a → b) if a chain leads from a to b, forwards along processes and \
+             messages."
+        ),
+        msg!("Two events are concurrent if neither happened before the other."),
+        msg!("a → b exactly when a's vector timestamp is smaller than b's in some entry and larger in none."),
+        msg!("If a → b, then a has the smaller Lamport timestamp. The converse is false."),
+    ],
+    labs: &["clocks"],
+    lessons: &["before"],
+    generate,
+};
+
+fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exercise> {
+    match level {
+        Level::Recognise => recognise(labs[0], dice),
+        Level::Apply => apply(labs[0], dice),
+        Level::Construct => construct::exercise(labs[0], dice),
+    }
+}
+
+fn setting() -> String {
+    t!("Processes A, B and C communicate only by the messages in the diagram. Time runs to the right, and \
+        each event is labelled with its Lamport timestamp.")
+    .to_owned()
+}
+
+fn recognise(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
+    let diagram = Diagram::random(dice, 3, 3)?;
+    let events: Vec<Event> = diagram.events_by_name().collect();
+    let questions = Question::pair(&diagram, &events, Causality::Before, dice)?;
+    let played = Rc::new(Played::new(lab, diagram));
+    Some(Exercise {
+        setting: vec![setting()],
+        figures: vec![played.diagram.figure(|event| played.clock(event).lamport.to_string())],
+        parts: questions.map(|question| question.part(&played, Evidence::Chains, 2)).into(),
+    })
+}
+
+/// The diagram shows how the run begins, and a table has the timestamps of the rest.
+fn apply(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
+    let drawn = Diagram::random(dice, 4, 4)?;
+    let early: Vec<Event> = drawn.events_by_name().collect();
+    let [effects, concurrent] = Question::pair(&drawn, &early, Causality::After, dice)?;
+    if !effects.needs_third_process(&drawn) {
+        return None;
+    }
+    let whole = continued(&drawn, &Diagram::random(dice, 3, 3)?);
+    let late: Vec<Event> = whole.events_by_name().filter(|event| !early.contains(event)).collect();
+    let [late_causes, late_concurrent] = Question::pair(&whole, &late, Causality::Before, dice)?;
+    let played = Rc::new(Played::new(lab, whole));
+    let rest =
+        t!("The run then continues with messages that aren't drawn. The table gives the timestamps of \
+                   these later events.");
+    Some(Exercise {
+        setting: vec![setting(), rest.to_owned()],
+        figures: vec![
+            drawn.figure(|event| played.clock(event).lamport.to_string()),
+            evidence::table(&played, &late),
+        ],
+        parts: vec![
+            effects.part(&played, Evidence::Chains, 1),
+            concurrent.part(&played, Evidence::Chains, 2),
+            late_causes.part(&played, Evidence::Vectors, 1),
+            late_concurrent.part(&played, Evidence::Vectors, 2),
+        ],
+    })
+}
+
+fn continued(first: &Diagram, second: &Diagram) -> Diagram {
+    let offset = first.events().len();
+    let mut whole = first.clone();
+    whole.processes.extend(&second.processes);
+    whole.messages.extend(second.messages.iter().map(|(from, to)| (from + offset, to + offset)));
+    whole
+}

@@ -1,0 +1,155 @@
+//! What the board's checker says about a history, in the names of the exercise.
+
+use super::history::{CLIENTS, Operation};
+use crate::check::consistency_board::{
+    self, Board, BoardOperation, Consistency, Judged, OrderReason, Reason, Spot, Step,
+};
+use crate::practice::Verdict;
+use crate::practice::words::list;
+use netsplit_text::t;
+
+/// The checker's search limit, which seven operations never reach.
+const LIMIT: u32 = 100_000;
+/// A longer chain of reasons is easier to follow on the board.
+const REASONS_MAX: usize = 5;
+
+/// A history that has been checked against a model.
+pub struct Check {
+    history: Vec<Operation>,
+    board: Board,
+    model: Consistency,
+    judged: Judged,
+}
+
+impl Check {
+    pub fn new(history: &[Operation], model: Consistency) -> Self {
+        let board =
+            Board { clients: CLIENTS.map(Into::into).into(), bars: history.iter().map(bar).collect() };
+        let judged = consistency_board::judge(&board, model, LIMIT);
+        Check { history: history.to_vec(), board, model, judged }
+    }
+
+    pub fn linearizable(history: &[Operation]) -> Self {
+        Check::new(history, Consistency::Linearizable)
+    }
+
+    pub fn holds(&self) -> bool {
+        matches!(self.judged, Judged::Allowed(_))
+    }
+
+    /// Whether the model forbids the history, but for no reason that is short enough for an exam.
+    pub fn is_intricate(&self) -> bool {
+        let part = consistency_board::smallest_forbidden_part(&self.board, self.model, LIMIT);
+        part.is_some_and(|part| !(1..=REASONS_MAX).contains(&part.reasons.len()))
+    }
+
+    /// Why the model puts one operation before another, whatever they return. `None` if it doesn't.
+    pub fn constraint(&self, earlier: usize, later: usize) -> Option<String> {
+        let (first, second) = (&self.board.bars[earlier], &self.board.bars[later]);
+        let why = if first.client == second.client { OrderReason::Own } else { OrderReason::Time };
+        let binds = first.is_before(second) && (why == OrderReason::Own || self.model.respects_real_time());
+        let spot = |bar| Spot { bar, step: None };
+        binds.then(|| self.sentence(&Reason { earlier: spot(earlier), later: spot(later), why }, false))
+    }
+
+    /// A verdict that links to this history on the board.
+    pub fn verdict(&self, is_right: bool, explanation: String) -> Verdict {
+        let link =
+            format!("#/board?model={}&bars={}", self.model.id(), consistency_board::write(&self.board));
+        Verdict { is_right, explanation, link }
+    }
+
+    /// A claim about the history, followed by the order that shows it or by the contradiction that does.
+    pub fn explain(&self, claim: &str) -> String {
+        let evidence = match &self.judged {
+            Judged::Allowed(_) if self.model == Consistency::Causal => {
+                t!("Each client can explain its reads by an order of the writes that respects causality.")
+                    .to_owned()
+            }
+            Judged::Allowed(order) => {
+                let names: Vec<_> = order.iter().map(|spot| self.history[spot.bar].to_string()).collect();
+                t!("The operations can take effect in the order {order}.", order = names.join(", "))
+            }
+            _ => self.contradiction(),
+        };
+        format!("{claim} {evidence}")
+    }
+
+    fn contradiction(&self) -> String {
+        let part = consistency_board::smallest_forbidden_part(&self.board, self.model, LIMIT);
+        let (bars, reasons) = part.map(|part| (part.bars, part.reasons)).unwrap_or_default();
+        if !(1..=REASONS_MAX).contains(&reasons.len()) {
+            let operations = list(bars.iter().map(|bar| self.history[*bar]));
+            return t!("No permitted order of {operations} explains what these reads return.", operations);
+        }
+        let sentences = (1..).zip(&reasons).map(|(nth, reason)| self.sentence(reason, nth == reasons.len()));
+        sentences.collect::<Vec<_>>().join(" ")
+    }
+
+    fn sentence(&self, reason: &Reason, is_last: bool) -> String {
+        let earlier = self.history[reason.earlier.bar];
+        // Only in this case can the later spot be the initial value, which is no operation.
+        if let (OrderReason::Overwritten(read), true) = (reason.why, is_last) {
+            let read = self.history[read.bar];
+            return t!(
+                "So {earlier} has already overwritten the {value} that {read} returns.",
+                earlier,
+                value = read.value,
+                read
+            );
+        }
+        let later = self.history[reason.later.bar];
+        match reason.why {
+            OrderReason::Own => {
+                t!(
+                    "{client} issues {earlier} before {later}.",
+                    client = CLIENTS[later.client],
+                    earlier,
+                    later
+                )
+            }
+            OrderReason::Time => t!("{earlier} ends before {later} begins.", earlier, later),
+            OrderReason::Read => {
+                t!("{earlier} comes before {later}, which returns its value.", earlier, later)
+            }
+            OrderReason::Missed => {
+                t!(
+                    "{earlier} must come before {later}, which overwrites the {value} that it returns.",
+                    earlier,
+                    later,
+                    value = earlier.value
+                )
+            }
+            OrderReason::Overwritten(read) => t!(
+                "{read} follows {earlier} but returns {value}, so {earlier} comes before {later}.",
+                read = self.history[read.bar],
+                value = later.value,
+                earlier,
+                later
+            ),
+            // The other reasons concern transactions, or values that were never written.
+            _ => t!(
+                "{later} ends before {earlier} begins, so it can't return {value}.",
+                earlier,
+                later,
+                value = later.value
+            ),
+        }
+    }
+}
+
+/// On the board, a key starts without a value.
+fn bar(operation: &Operation) -> BoardOperation {
+    let (key, value) = (operation.key.into(), operation.value.to_string().into());
+    let step = if operation.is_write {
+        Step::Write(key, value)
+    } else {
+        Step::Read(key, (operation.value > 0).then_some(value))
+    };
+    BoardOperation {
+        client: operation.client,
+        from: operation.start,
+        to: Some(operation.end),
+        steps: vec![step],
+    }
+}

@@ -1,0 +1,156 @@
+//! Which consistency models allow a history, and which operations are to blame if one doesn't.
+
+mod checker;
+mod history;
+mod questions;
+mod repairs;
+mod rule;
+
+use crate::check::consistency_board::Consistency;
+use crate::labs::Lab;
+use crate::practice::dice::Dice;
+use crate::practice::{Exercise, Kind, Level};
+use checker::Check;
+use history::{Operation, Workload, figure};
+use netsplit_text::{msg, t};
+use repairs::Repair;
+
+pub static KIND: Kind = Kind {
+    id: "consistency",
+    title: msg!("Consistency models"),
+    levels: [
+        msg!("Find a linearization, and the values that a read can return."),
+        msg!("Find the strongest model that allows a history, and the reads that violate linearizability."),
+        msg!("Move operations until a history is linearizable."),
+    ],
+    rules: &[
+        msg!(
+            "A history is sequentially consistent if its operations fit into one sequence that keeps each \
+             client's order, and in which every read returns the latest value written to its key."
+        ),
+        msg!(
+            "It is linearizable if such a sequence also matches real time: an operation that ends before \
+             another begins comes first. Operations that overlap can take effect in either order."
+        ),
+        msg!(
+            "An operation causally precedes its client's later operations, a write causally precedes the \
+             reads that return its value, and this relation is transitive."
+        ),
+        msg!(
+            "In a causally consistent history, each client sees the writes in an order that respects \
+             causality. Different clients can see concurrent writes in different orders."
+        ),
+        msg!("Linearizability implies sequential consistency, which implies causal consistency."),
+    ],
+    labs: &["consistency"],
+    lessons: &["consistency", "partitions"],
+    generate,
+};
+
+/// From strongest to weakest. The last stands for none of the others: no finite history violates it.
+const MODELS: [Consistency; 4] =
+    [Consistency::Linearizable, Consistency::Sequential, Consistency::Causal, Consistency::Eventual];
+
+fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exercise> {
+    match level {
+        Level::Recognise => recognise(labs[0], dice),
+        Level::Apply => apply(labs[0], dice),
+        Level::Construct => construct(labs[0], dice),
+    }
+}
+
+fn recognise(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
+    let workload = Workload { model: Consistency::Linearizable, keys: &["x"], writes: 3, reads: 2 };
+    workload.find(lab, &[], dice, |history, dice| {
+        let hidden = dice.pick(&history::reads(history))?;
+        let others = history::without(history, hidden);
+        if rule::has_obvious_linearization(&others) {
+            return None;
+        }
+        Some(Exercise {
+            parts: vec![
+                questions::values(history, hidden)?,
+                questions::linearization(&others, &history[hidden]),
+            ],
+            setting: vec![
+                notation(),
+                t!(
+                    "The store is linearizable, and x starts at 0. The result of {read} isn't shown.",
+                    read = history[hidden]
+                ),
+            ],
+            figures: vec![figure(history, Some(hidden))],
+        })
+    })
+}
+
+/// Two histories, because asking for a sequential order would give away the strongest model of the same history.
+fn apply(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
+    let model = dice.pick(&MODELS)?;
+    let first =
+        Workload { model, keys: &["x", "y"], writes: 3, reads: 4 }.find(lab, &[], dice, |history, _| {
+            let is_intricate = |model: &Consistency| Check::new(history, *model).is_intricate();
+            let mut stronger = MODELS.iter().take_while(|other| **other != model);
+            (is_clear_case(history, model) && !stronger.any(is_intricate)).then(|| history.to_vec())
+        })?;
+    let culprits = dice.number(1..=2) as usize;
+    let workload = Workload { model: Consistency::Sequential, keys: &["x"], writes: 2, reads: 4 };
+    let second = workload.find(lab, &first, dice, |history, _| {
+        (!rule::is_linearizable(history) && rule::culprits(history).len() == culprits)
+            .then(|| history.to_vec())
+    })?;
+    Some(Exercise {
+        setting: vec![
+            notation(),
+            t!("The two histories come from different stores. In both, every key starts at 0.").to_owned(),
+        ],
+        figures: vec![figure(&first, None), figure(&second, None)],
+        parts: vec![
+            questions::strongest_model(&first),
+            questions::culprits(&second),
+            questions::sequential_order(&second),
+        ],
+    })
+}
+
+/// Whether `model` is the strongest that allows the history, under every common definition of causal consistency.
+fn is_clear_case(history: &[Operation], model: Consistency) -> bool {
+    match model {
+        Consistency::Linearizable => !rule::has_obvious_linearization(history),
+        // Every definition forbids this.
+        Consistency::Eventual => rule::misses_a_cause(history),
+        // The lab's causal store converges, and the rule asks for causal memory, so both variants hold.
+        _ => rule::strongest_model(history) == model,
+    }
+}
+
+fn construct(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
+    let workload = Workload { model: Consistency::Causal, keys: &["x"], writes: 3, reads: 3 };
+    workload.find(lab, &[], dice, |history, dice| {
+        if rule::is_linearizable(history) {
+            return None;
+        }
+        let candidates = dice.shuffled(0..history.len());
+        let extended = candidates.iter().find_map(|index| Repair::by_extending(history, *index))?;
+        let mut others = candidates.iter().filter(|index| **index != extended.index);
+        let moved = others.find_map(|index| Repair::by_moving(history, *index))?;
+        Some(Exercise {
+            setting: vec![
+                notation(),
+                t!(
+                    "The key x starts at 0, and this history isn't linearizable. Times are whole numbers. If \
+                    one operation ends at the very time that another begins, they don't overlap."
+                )
+                .to_owned(),
+            ],
+            figures: vec![figure(history, None)],
+            parts: vec![moved.move_question(), extended.extend_question()],
+        })
+    })
+}
+
+fn notation() -> String {
+    t!("Three clients use a replicated store. Each bar shows one operation from its call to its return, with \
+        the value that it wrote or read.")
+    .to_owned()
+}

@@ -1,0 +1,218 @@
+//! Questions about a history as it stands.
+
+use super::checker::Check;
+use super::history::{Operation, reads, replaced, without};
+use super::{MODELS, rule};
+use crate::check::consistency_board::Consistency;
+use crate::practice::words::list;
+use crate::practice::{Answer, Form, Judge, Part, Verdict};
+use netsplit_text::t;
+use std::rc::Rc;
+
+/// Marks a choice among options that are right if their check holds. It explains the first mistake, or else every chosen option.
+fn judge_choice(options: Vec<(Check, String)>) -> Judge {
+    Rc::new(move |answer| {
+        let mistake = (0..).zip(&options).find(|(nth, (check, _))| check.holds() != answer.contains(nth));
+        if let Some((_, (check, claim))) = mistake {
+            return check.verdict(false, check.explain(claim));
+        }
+        let claims: Vec<_> = answer.iter().map(|nth| options[*nth as usize].1.as_str()).collect();
+        let (check, _) = &options[answer.first().map_or(0, |nth| *nth as usize)];
+        check.verdict(true, claims.join(" "))
+    })
+}
+
+fn explained(options: &[(Check, String)]) -> Vec<String> {
+    options.iter().map(|(check, claim)| check.explain(claim)).collect()
+}
+
+/// `None` if the read can only return the value of the last write that ended before it, as a beginner expects.
+pub fn values(history: &[Operation], hidden: usize) -> Option<Part> {
+    let (read, writes) = (history[hidden], history.iter().filter(|operation| operation.is_write));
+    let largest = writes.clone().count() as u32;
+    let last_completed = writes.filter(|write| write.end <= read.start).max_by_key(|write| write.end)?;
+    let possible = rule::possible_values(history, hidden, largest);
+    if possible == [last_completed.value] {
+        return None;
+    }
+    let option = |value| {
+        let check = Check::linearizable(&replaced(history, hidden, Operation { value, ..read }));
+        let claim = if check.holds() {
+            t!("{read} can return {value}.", read, value)
+        } else {
+            t!("Suppose that {read} returns {value}.", read, value)
+        };
+        (check, claim)
+    };
+    let options: Vec<_> = (0..=largest).map(option).collect();
+    Some(Part {
+        question: t!("Which values can {read} return? Choose all that are possible.", read),
+        form: Form::Many((0..=largest).map(|value| value.to_string()).collect()),
+        focus: vec![read.to_string()],
+        points: 2,
+        accepted: vec![possible],
+        reasoning: explained(&options),
+        judge: judge_choice(options),
+    })
+}
+
+pub fn culprits(history: &[Operation]) -> Part {
+    let option = |index: usize| {
+        let (read, check) = (history[index], Check::linearizable(&without(history, index)));
+        let claim = if check.holds() {
+            t!("Without {read}, the history is linearizable.", read)
+        } else {
+            t!("Removing {read} isn't enough.", read)
+        };
+        (check, claim)
+    };
+    let options: Vec<_> = reads(history).into_iter().map(option).collect();
+    let mut reasoning = vec![Check::linearizable(history).explain(&claim(Consistency::Linearizable, false))];
+    reasoning
+        .extend(options.iter().filter(|(check, _)| check.holds()).map(|(check, claim)| check.explain(claim)));
+    reasoning.push(t!("If you remove any other read instead, a contradiction remains.").to_owned());
+    Part {
+        question: t!(
+            "The second history isn't linearizable, but removing a single read can make it so. Choose \
+                      every read for which this works."
+        )
+        .to_owned(),
+        form: Form::Many(reads(history).into_iter().map(|read| history[read].to_string()).collect()),
+        focus: Vec::new(),
+        points: 2,
+        accepted: vec![rule::culprits(history)],
+        reasoning,
+        judge: judge_choice(options),
+    }
+}
+
+pub fn strongest_model(history: &[Operation]) -> Part {
+    let strongest = rule::strongest_model(history);
+    let place = MODELS.iter().take_while(|model| **model != strongest).count();
+    let checks = MODELS.map(|model| Check::new(history, model));
+    let finding =
+        |checks: &[Check], place: usize| checks[place].explain(&claim(MODELS[place], checks[place].holds()));
+    let options =
+        [t!("linearizability"), t!("sequential consistency"), t!("causal consistency"), t!("none of these")];
+    Part {
+        question: t!("Which is the strongest consistency model that allows the first history?").to_owned(),
+        form: Form::One(options.map(String::from).into()),
+        focus: Vec::new(),
+        points: 2,
+        accepted: vec![vec![place as u32]],
+        // The model itself, unless it is "none of these", and the next stronger one.
+        reasoning: (place.saturating_sub(1)..=place.min(2)).map(|place| finding(&checks, place)).collect(),
+        judge: Rc::new(move |answer| {
+            let chosen = answer[0] as usize;
+            let stronger = chosen.checked_sub(1).filter(|_| checks[chosen].holds());
+            let is_right = checks[chosen].holds() && stronger.is_none_or(|place| !checks[place].holds());
+            let decisive = stronger.unwrap_or(chosen);
+            let mut explanation = finding(&checks, decisive);
+            if is_right && (1..=2).contains(&chosen) {
+                explanation = format!("{} {explanation}", claim(MODELS[chosen], true));
+            }
+            checks[decisive].verdict(is_right, explanation)
+        }),
+    }
+}
+
+fn claim(model: Consistency, holds: bool) -> String {
+    match (model, holds) {
+        (Consistency::Linearizable, true) => t!("The history is linearizable."),
+        (Consistency::Linearizable, false) => t!("The history isn't linearizable."),
+        (Consistency::Sequential, true) => t!("The history is sequentially consistent."),
+        (Consistency::Sequential, false) => t!("The history isn't sequentially consistent."),
+        (_, true) => t!("The history is causally consistent."),
+        (_, false) => t!("The history isn't causally consistent."),
+    }
+    .to_owned()
+}
+
+pub fn linearization(history: &[Operation], hidden: &Operation) -> Part {
+    let question = t!(
+        "Leave out {hidden}, and give a linearization of the other operations: an order in which they can \
+         have taken effect.",
+        hidden
+    );
+    let criterion = t!(
+        "An order is right if it matches real time and every read returns the latest value written before it."
+    );
+    order(history, Consistency::Linearizable, rule::linearizations(history), question, criterion)
+}
+
+pub fn sequential_order(history: &[Operation]) -> Part {
+    let question = t!(
+        "Put all the operations of the second history in an order that shows it to be sequentially consistent."
+    );
+    let criterion =
+        t!("An order is right if it keeps each client's own order and every read returns the latest value \
+                        written before it.");
+    order(history, Consistency::Sequential, rule::sequential_orders(history), question.to_owned(), criterion)
+}
+
+fn order(
+    history: &[Operation],
+    model: Consistency,
+    accepted: Vec<Answer>,
+    question: String,
+    criterion: &str,
+) -> Part {
+    let mut reasoning = vec![criterion.to_owned()];
+    reasoning.extend(placement_of_reads(history));
+    let history = history.to_vec();
+    Part {
+        question,
+        form: Form::Order(history.iter().map(Operation::to_string).collect()),
+        focus: Vec::new(),
+        points: 2,
+        accepted,
+        reasoning,
+        judge: Rc::new(move |answer| judge_order(&history, model, answer)),
+    }
+}
+
+/// Where the reads of each value belong, in a history with one key.
+fn placement_of_reads(history: &[Operation]) -> Vec<String> {
+    let readers = |value| list(history.iter().filter(|it| !it.is_write && it.value == value));
+    let of_initial = Some(readers(0)).filter(|reads| !reads.is_empty());
+    let of_write = |write: &Operation| {
+        let reads = Some(readers(write.value)).filter(|reads| !reads.is_empty())?;
+        Some(t!("{reads} must come after {write}, with no other write in between.", reads, write))
+    };
+    let first = of_initial.map(|reads| t!("{reads} must come before every write.", reads));
+    first.into_iter().chain(history.iter().filter(|it| it.is_write).filter_map(of_write)).collect()
+}
+
+/// Runs the operations one at a time in the reader's order, and stops at the first that is out of place.
+fn judge_order(history: &[Operation], model: Consistency, order: &Answer) -> Verdict {
+    let (original, mut serial) = (Check::new(history, model), Vec::new());
+    for (step, index) in (0..).zip(order) {
+        let (next, waiting) = (history[*index as usize], &order[step as usize..]);
+        if let Some(why) =
+            waiting.iter().find_map(|other| original.constraint(*other as usize, *index as usize))
+        {
+            return original
+                .verdict(false, format!("{} {why}", t!("{next} is too early in this order.", next)));
+        }
+        serial.push(Operation { start: 4 * step, end: 4 * step + 3, ..next });
+        let check = Check::linearizable(&serial);
+        if !check.holds() {
+            let latest = rule::latest_value(serial.iter(), next.key);
+            let why = t!(
+                "In this order, {next} would return {latest}, but it returned {value}.",
+                next,
+                latest,
+                value = next.value
+            );
+            return check.verdict(false, why);
+        }
+    }
+    let why = if model.respects_real_time() {
+        t!("This order matches real time, and every read returns the latest value written before it.")
+    } else {
+        t!(
+            "This order keeps each client's own order, and every read returns the latest value written before it."
+        )
+    };
+    Check::linearizable(&serial).verdict(true, why.to_owned())
+}

@@ -1,0 +1,150 @@
+//! Questions that ask the reader to make a history linearizable by changing when one operation runs.
+
+use super::checker::Check;
+use super::history::{Operation, replaced, ticks};
+use super::rule;
+use crate::practice::{Drag, Form, Handle, Part};
+use netsplit_text::t;
+use std::ops::RangeInclusive;
+use std::rc::Rc;
+
+/// An operation to drag, and the positions at which the history is linearizable.
+pub struct Repair {
+    history: Vec<Operation>,
+    pub index: usize,
+    handle: Handle,
+    range: RangeInclusive<u32>,
+    solutions: Vec<u32>,
+}
+
+impl Repair {
+    /// `None` unless the solutions form one window, with wrong positions on both sides.
+    pub fn by_moving(history: &[Operation], index: usize) -> Option<Self> {
+        let (operation, room) = (history[index], room(history, index));
+        let range = *room.start()..=room.end() - (operation.end - operation.start);
+        let repair = Repair::new(history, index, Handle::Whole, range.clone())?;
+        let [first, .., last] = repair.solutions[..] else { return None };
+        let count = repair.solutions.len();
+        let is_window = *range.start() < first && last < *range.end() && (first..=last).count() == count;
+        (is_window && 2 * count <= range.count()).then_some(repair)
+    }
+
+    /// `None` unless the earliest solution is neither the first step nor the last.
+    pub fn by_extending(history: &[Operation], index: usize) -> Option<Self> {
+        let (end, limit) = (history[index].end, *room(history, index).end());
+        let repair = Repair::new(history, index, Handle::End, end..=limit)?;
+        (end + 2..limit).contains(repair.solutions.first()?).then_some(repair)
+    }
+
+    fn new(history: &[Operation], index: usize, handle: Handle, range: RangeInclusive<u32>) -> Option<Self> {
+        // A shortcut: if the operation doesn't help when it fills all its room, no position will.
+        let (start, end) = room(history, index).into_inner();
+        let widest = replaced(history, index, Operation { start, end, ..history[index] });
+        if range.end() - range.start() < 3 || !rule::is_linearizable(&widest) {
+            return None;
+        }
+        let repair = Repair { history: history.to_vec(), index, handle, range, solutions: Vec::new() };
+        let solutions =
+            repair.range.clone().filter(|time| rule::is_linearizable(&repair.dragged(*time))).collect();
+        Some(Repair { solutions, ..repair })
+    }
+
+    fn dragged(&self, time: u32) -> Vec<Operation> {
+        let old = self.history[self.index];
+        let new = match self.handle {
+            Handle::End => Operation { end: time, ..old },
+            _ => Operation { start: time, end: time + old.end - old.start, ..old },
+        };
+        replaced(&self.history, self.index, new)
+    }
+
+    /// The check of the history with the handle at this time, and what it finds.
+    fn attempt(&self, time: u32) -> (Check, String) {
+        let history = self.dragged(time);
+        let (check, operation) = (Check::linearizable(&history), history[self.index]);
+        let Operation { start, end, .. } = operation;
+        let finding = check.explain(&if check.holds() {
+            t!(
+                "If {operation} runs from {start} to {end}, the history is linearizable.",
+                operation,
+                start,
+                end
+            )
+        } else {
+            t!(
+                "If {operation} runs from {start} to {end}, the history isn't linearizable.",
+                operation,
+                start,
+                end
+            )
+        });
+        (check, finding)
+    }
+
+    fn form(&self) -> Form {
+        let name = self.history[self.index].to_string();
+        Form::Drag(Drag { name, handle: self.handle, range: self.range.clone() })
+    }
+
+    pub fn move_question(self) -> Part {
+        let (first, last) = (self.solutions[0], self.solutions[self.solutions.len() - 1]);
+        let operation = self.history[self.index];
+        let mut reasoning = vec![t!("Any start from {first} to {last} is right.", first, last)];
+        reasoning.extend([first - 1, first, last + 1].map(|time| self.attempt(time).1));
+        Part {
+            question: t!(
+                "Move {operation}, without changing its length, so that the history becomes linearizable. Choose \
+                 a start from {earliest} to {latest}.",
+                operation,
+                earliest = self.range.start(),
+                latest = self.range.end()
+            ),
+            form: self.form(),
+            focus: vec![operation.to_string()],
+            points: 4,
+            accepted: self.solutions.iter().map(|time| vec![*time]).collect(),
+            reasoning,
+            judge: Rc::new(move |answer| {
+                let (check, finding) = self.attempt(answer[0]);
+                check.verdict(check.holds(), finding)
+            }),
+        }
+    }
+
+    pub fn extend_question(self) -> Part {
+        let (earliest, operation) = (self.solutions[0], self.history[self.index]);
+        Part {
+            question: t!(
+                "Go back to the original history, and let {operation} return later. Move its end to the \
+                 earliest time that makes the history linearizable.",
+                operation
+            ),
+            form: self.form(),
+            focus: vec![operation.to_string()],
+            points: 4,
+            accepted: vec![vec![earliest]],
+            reasoning: [earliest - 1, earliest].map(|time| self.attempt(time).1).into(),
+            judge: Rc::new(move |answer| {
+                let (check, finding) = self.attempt(answer[0]);
+                let sooner = Check::linearizable(&self.dragged(answer[0] - 1));
+                if sooner.holds() {
+                    let why = t!(
+                        "The history is already linearizable if {operation} ends at {end}.",
+                        operation,
+                        end = answer[0] - 1
+                    );
+                    return sooner.verdict(false, why);
+                }
+                check.verdict(check.holds(), finding)
+            }),
+        }
+    }
+}
+
+/// The times that an operation can occupy without touching another operation of its client.
+fn room(history: &[Operation], index: usize) -> RangeInclusive<u32> {
+    let is_own = |other: &&Operation| other.client == history[index].client;
+    let previous = history[..index].iter().rfind(is_own);
+    let next = history[index + 1..].iter().find(is_own);
+    previous.map_or(0, |previous| previous.end + 1)..=next.map_or(ticks(history), |next| next.start - 1)
+}

@@ -1,0 +1,163 @@
+//! The definitions of the models, applied by trying every order.
+
+use super::history::{CLIENTS, Operation, reads, replaced, without};
+use crate::check::consistency_board::Consistency;
+use crate::practice::Answer;
+
+/// What a read of `key` returns after these operations have run one at a time.
+pub fn latest_value<'a>(done: impl DoubleEndedIterator<Item = &'a Operation>, key: &str) -> u32 {
+    done.rev().find(|operation| operation.is_write && operation.key == key).map_or(0, |write| write.value)
+}
+
+type Precedes<'a> = &'a dyn Fn(&Operation, &Operation) -> bool;
+
+/// Every order that respects `precedes` and in which each read returns the latest value written to its key.
+fn legal_orders(history: &[Operation], precedes: Precedes) -> Vec<Answer> {
+    let mut orders = Vec::new();
+    complete(history, precedes, &mut Answer::new(), &mut orders);
+    orders
+}
+
+/// Adds every legal order that begins with `order`.
+fn complete(history: &[Operation], precedes: Precedes, order: &mut Answer, orders: &mut Vec<Answer>) {
+    if order.len() == history.len() {
+        return orders.push(order.clone());
+    }
+    for (index, next) in (0..).zip(history) {
+        let done = order.iter().map(|index| &history[*index as usize]);
+        let can_come_next = !order.contains(&index)
+            && (0..).zip(history).all(|(index, other)| !precedes(other, next) || order.contains(&index))
+            && (next.is_write || next.value == latest_value(done, next.key));
+        if can_come_next {
+            order.push(index);
+            complete(history, precedes, order, orders);
+            order.pop();
+        }
+    }
+}
+
+fn in_real_time(earlier: &Operation, later: &Operation) -> bool {
+    earlier.end <= later.start
+}
+
+fn in_program_order(earlier: &Operation, later: &Operation) -> bool {
+    earlier.client == later.client && in_real_time(earlier, later)
+}
+
+/// Herlihy and Wing 1990, §2.2.
+pub fn linearizations(history: &[Operation]) -> Vec<Answer> {
+    legal_orders(history, &in_real_time)
+}
+
+pub fn is_linearizable(history: &[Operation]) -> bool {
+    !linearizations(history).is_empty()
+}
+
+/// Lamport 1979.
+pub fn sequential_orders(history: &[Operation]) -> Vec<Answer> {
+    legal_orders(history, &in_program_order)
+}
+
+/// Ahamad et al. 1995, §4: the transitive closure of program order and of reading a write.
+fn causally_precedes(history: &[Operation], earlier: &Operation, later: &Operation) -> bool {
+    let is_read_by = |next: &Operation| earlier.is_write && !next.is_write && earlier.value == next.value;
+    let mut successors = history.iter().filter(|next| in_program_order(earlier, next) || is_read_by(next));
+    successors.any(|next| next == later || causally_precedes(history, next, later))
+}
+
+/// Causal memory (same section): each client can explain its own reads by an order that respects causality.
+fn is_causal(history: &[Operation]) -> bool {
+    (0..CLIENTS.len()).all(|client| {
+        let view: Vec<_> = history.iter().copied().filter(|it| it.is_write || it.client == client).collect();
+        !legal_orders(&view, &|earlier, later| causally_precedes(history, earlier, later)).is_empty()
+    })
+}
+
+/// Whether a read returns a value that was overwritten in its causal past (Bouajjani et al. 2017, the bad patterns of CC).
+pub fn misses_a_cause(history: &[Operation]) -> bool {
+    let writes = || history.iter().filter(|operation| operation.is_write);
+    history.iter().filter(|operation| !operation.is_write).any(|read| {
+        let source = writes().find(|write| write.value == read.value);
+        writes().filter(|write| write.key == read.key && write.value != read.value).any(|write| {
+            source.is_none_or(|source| causally_precedes(history, source, write))
+                && causally_precedes(history, write, read)
+        })
+    })
+}
+
+pub fn strongest_model(history: &[Operation]) -> Consistency {
+    if is_linearizable(history) {
+        Consistency::Linearizable
+    } else if !sequential_orders(history).is_empty() {
+        Consistency::Sequential
+    } else if is_causal(history) {
+        Consistency::Causal
+    } else {
+        Consistency::Eventual
+    }
+}
+
+/// Whether sorting by calls or by returns gives a linearization, which takes no understanding.
+pub fn has_obvious_linearization(history: &[Operation]) -> bool {
+    let is_obvious = |order: &Answer| {
+        let operations = || order.iter().map(|index| history[*index as usize]);
+        operations().is_sorted_by_key(|it| it.start) || operations().is_sorted_by_key(|it| it.end)
+    };
+    linearizations(history).iter().any(is_obvious)
+}
+
+/// Which of the values up to `largest` the read can return in a linearizable store.
+pub fn possible_values(history: &[Operation], read: usize, largest: u32) -> Answer {
+    let returning = |value| replaced(history, read, Operation { value, ..history[read] });
+    (0..=largest).filter(|value| is_linearizable(&returning(*value))).collect()
+}
+
+/// The reads whose removal alone leaves a linearizable history, counted among the reads.
+pub fn culprits(history: &[Operation]) -> Answer {
+    let numbered = (0..).zip(reads(history));
+    numbered.filter(|(_, read)| is_linearizable(&without(history, *read))).map(|(nth, _)| nth).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Operations that run one after another, each as its client, `w` or `r`, its key and its value.
+    fn in_turn(steps: &[(usize, char, &'static str, u32)]) -> Vec<Operation> {
+        let operation = |(number, &(client, kind, key, value)): (u32, _)| {
+            let (start, end) = (4 * number, 4 * number + 3);
+            Operation { is_write: kind == 'w', number, client, key, value, start, end }
+        };
+        (0..).zip(steps).map(operation).collect()
+    }
+
+    #[test]
+    fn the_lesson_s_examples_separate_the_models() {
+        let stale = in_turn(&[(0, 'w', "x", 1), (1, 'r', "x", 0)]);
+        assert_eq!(strongest_model(&stale), Consistency::Sequential);
+        assert_eq!(sequential_orders(&stale), [[1, 0]]);
+
+        let partitioned = in_turn(&[(0, 'w', "x", 1), (1, 'w', "y", 2), (0, 'r', "y", 0), (1, 'r', "x", 0)]);
+        assert_eq!(strongest_model(&partitioned), Consistency::Causal);
+        assert!(!misses_a_cause(&partitioned));
+
+        let effect_first = in_turn(&[
+            (0, 'w', "x", 1),
+            (1, 'r', "x", 1),
+            (1, 'w', "y", 2),
+            (2, 'r', "y", 2),
+            (2, 'r', "x", 0),
+        ]);
+        assert_eq!(strongest_model(&effect_first), Consistency::Eventual);
+        assert!(misses_a_cause(&effect_first));
+    }
+
+    #[test]
+    fn during_a_write_the_old_value_cannot_follow_the_new_one() {
+        let mut history = in_turn(&[(0, 'w', "x", 1), (1, 'r', "x", 1), (2, 'r', "x", 0)]);
+        history[0].end = 20;
+        assert_eq!(culprits(&history), [0, 1]);
+        assert_eq!(possible_values(&history, 1, 1), [0]);
+        assert_eq!(possible_values(&history, 2, 1), [1]);
+    }
+}

@@ -1,0 +1,188 @@
+//! Questions that name the servers that are to be electable. The judges play the reader's choice and then let every server try.
+
+use super::{count_votes, rank};
+use crate::practice::dice::Dice;
+use crate::practice::kinds::logs::cluster::{Cluster, Election};
+use crate::practice::kinds::logs::options::{answer, chosen, names, subsets};
+use crate::practice::kinds::logs::raft::{Logs, SERVERS, Server};
+use crate::practice::words::list;
+use crate::practice::{Answer, Form, Part, Verdict};
+use netsplit_text::{t, tn};
+use std::rc::Rc;
+
+/// Which servers have to crash so that only the `winners` can win?
+pub struct Crashes {
+    winners: Vec<Server>,
+}
+
+impl Crashes {
+    pub fn random(logs: &Logs, dice: &mut Dice) -> Option<Self> {
+        let down = &dice.shuffled(SERVERS)[..=dice.index(2)];
+        let goal = Crashes { winners: logs.winners(down) };
+        let is_misleading = goal.solutions(logs) != goal.solutions(&logs.without_terms());
+        (goal.winners.len() <= 2 && is_misleading).then_some(goal)
+    }
+
+    fn solutions(&self, logs: &Logs) -> Vec<Vec<Server>> {
+        subsets(&SERVERS).into_iter().filter(|down| logs.winners(down) == self.winners).collect()
+    }
+
+    pub fn part(self, cluster: &Cluster) -> Part {
+        let (logs, cluster) = (cluster.logs(), cluster.clone());
+        let (solutions, count, winners) =
+            (self.solutions(&logs), self.winners.len() as u64, list(&self.winners));
+        let down = &solutions[0];
+        let reasoning = vec![
+            tn!(
+                count,
+                "An answer is right if {winners} still gets three votes and no other server does.",
+                "An answer is right if {winners} each still get three votes and no other server does.",
+                winners
+            ),
+            rank(&logs, &[]),
+            tn!(
+                down.len() as u64,
+                "Suppose that {down} crashes.",
+                "Suppose that {down} crash.",
+                down = list(down)
+            ),
+            count_votes(&logs, down),
+        ];
+        Part {
+            question: tn!(
+                count,
+                "Choose servers to crash so that {winners} is the only server that can win an election.",
+                "Choose servers to crash so that {winners} can each win an election, but no other server \
+                 can.",
+                winners
+            ),
+            form: Form::Many(names(SERVERS)),
+            focus: names(&self.winners),
+            points: 4,
+            accepted: solutions.iter().map(|down| answer(&SERVERS, down)).collect(),
+            reasoning,
+            judge: Rc::new(move |answer| {
+                let mut cluster = cluster.clone();
+                cluster.crash(&chosen(&SERVERS, answer));
+                counterexample(&cluster, &self.winners)
+                    .map_or_else(|| confirmation(&cluster, &self.winners), |election| election.verdict(false))
+            }),
+        }
+    }
+}
+
+/// Which followers does the next leader have to reach before it crashes so that only the `winners` can succeed it?
+pub struct Replication {
+    leader: Server,
+    term: u32,
+    winners: Vec<Server>,
+}
+
+impl Replication {
+    pub fn random(logs: &Logs, term: u32, dice: &mut Dice) -> Option<Self> {
+        let leader = dice.pick(&logs.winners(&[]))?;
+        let mut goal = Replication { leader, term, winners: Vec::new() };
+        // Two followers with the new entry are the winners themselves, which is too easy to see to be the usual case.
+        let count = if dice.chance(15) { 2 } else { 1 };
+        let followers = &dice.shuffled(leader.others())[..count];
+        goal.winners = goal.logs_after(logs, followers).winners(&[leader]);
+        (goal.winners != logs.winners(&[leader])).then_some(goal)
+    }
+
+    fn logs_after(&self, logs: &Logs, followers: &[Server]) -> Logs {
+        let mut logs = logs.clone();
+        logs.append(self.leader, self.term);
+        logs.replicate(self.leader, followers);
+        logs
+    }
+
+    fn solutions(&self, logs: &Logs) -> Vec<Vec<Server>> {
+        let mut solutions = subsets(&self.leader.others());
+        solutions
+            .retain(|followers| self.logs_after(logs, followers).winners(&[self.leader]) == self.winners);
+        let fewest = solutions[0].len();
+        solutions.retain(|followers| followers.len() == fewest);
+        solutions
+    }
+
+    pub fn part(self, cluster: &Cluster) -> Part {
+        let (logs, mut cluster) = (cluster.logs(), cluster.clone());
+        let Replication { leader, term, .. } = self;
+        let (options, solutions, winners) = (leader.others(), self.solutions(&logs), list(&self.winners));
+        let (model, after) = (&solutions[0], self.logs_after(&logs, &solutions[0]));
+        cluster.elect(leader, &[]);
+        let reasoning = vec![
+            t!(
+                "An answer is right if only {winners} can get three votes afterwards, and no smaller choice \
+                 achieves that.",
+                winners
+            ),
+            tn!(
+                model.len() as u64,
+                "If {followers} receives the log, its last entry is from term {term}.",
+                "If {followers} receive the log, their last entries are from term {term}.",
+                followers = list(model),
+                term
+            ),
+            rank(&after, &[leader]),
+            count_votes(&after, &[leader]),
+        ];
+        Part {
+            question: t!(
+                "Suppose instead that {leader} wins term {term}, appends an entry, replicates its log to \
+                 some followers and then crashes for good. Choose as few followers as possible so that \
+                 {winners} can each win the next election, but no other server can.",
+                leader,
+                term,
+                winners
+            ),
+            form: Form::Many(names(&options)),
+            focus: names(&self.winners),
+            points: 4,
+            accepted: solutions.iter().map(|followers| answer(&options, followers)).collect(),
+            reasoning,
+            judge: Rc::new(move |answer| self.judge(&cluster, answer)),
+        }
+    }
+
+    fn judge(&self, elected: &Cluster, answer: &Answer) -> Verdict {
+        let play = |followers: &[Server]| {
+            let mut cluster = elected.clone();
+            cluster.append(self.leader, followers);
+            cluster.crash(&[self.leader]);
+            cluster
+        };
+        let followers = chosen(&self.leader.others(), answer);
+        let cluster = play(&followers);
+        if let Some(election) = counterexample(&cluster, &self.winners) {
+            return election.verdict(false);
+        }
+        let fewer = subsets(&self.leader.others()).into_iter().take_while(|it| it.len() < followers.len());
+        let Some(better) = fewer.map(|it| play(&it)).find(|it| counterexample(it, &self.winners).is_none())
+        else {
+            return confirmation(&cluster, &self.winners);
+        };
+        let explanation = t!(
+            "Only {winners} can win then, but fewer followers are enough. A server can also win without the \
+             new entry if two others vote for it.",
+            winners = list(&self.winners)
+        );
+        better.verdict(false, explanation)
+    }
+}
+
+/// An election that one of the `winners` loses, or that another server wins.
+fn counterexample(cluster: &Cluster, winners: &[Server]) -> Option<Election> {
+    let mut elections = SERVERS.into_iter().map(|candidate| cluster.election(candidate));
+    elections.find(|election| election.is_won != winners.contains(&election.candidate))
+}
+
+fn confirmation(cluster: &Cluster, winners: &[Server]) -> Verdict {
+    let explanation = tn!(
+        winners.len() as u64,
+        "{winners} then gets three votes, and no other server does.",
+        "{winners} then each get at least three votes, and no other server does.",
+        winners = list(winners)
+    );
+    cluster.election(winners[0]).cluster.verdict(true, explanation)
+}

@@ -1,0 +1,208 @@
+//! Questions that say where the high watermark is to end up, in terms of what consumers can read.
+
+use super::kafka::Kafka;
+use super::partition::{Acks, Broker, LEADER, Partition, Record};
+use super::predict::{explain_high_watermark, explain_loss, list_ends};
+use crate::practice::dice::Dice;
+use crate::practice::kinds::logs::options::{answer, chosen, names, subsets};
+use crate::practice::kinds::logs::positions;
+use crate::practice::words::list;
+use crate::practice::{Answer, Form, Part, Verdict};
+use netsplit_text::t;
+use std::cmp::Ordering;
+use std::rc::Rc;
+
+/// Which followers have to leave the ISR so that the high watermark moves to `watermark`?
+pub struct Shrink {
+    watermark: usize,
+}
+
+impl Shrink {
+    pub fn random(now: &Partition, dice: &mut Dice) -> Option<Self> {
+        let goal = Shrink { watermark: now.end(dice.pick(&now.in_sync_followers())?) };
+        let is_ahead = (now.high_watermark() + 1..now.end(LEADER)).contains(&goal.watermark);
+        (is_ahead && !goal.solutions(now).is_empty()).then_some(goal)
+    }
+
+    fn solutions(&self, now: &Partition) -> Vec<Vec<Broker>> {
+        let mut solutions = subsets(&now.in_sync_followers());
+        solutions.retain(|removed| {
+            let then = now.without(removed);
+            then.can_commit() && then.high_watermark() == self.watermark
+        });
+        solutions
+    }
+
+    pub fn part(self, kafka: &Kafka) -> Part {
+        let (now, kafka, watermark) = (kafka.partition(), kafka.clone(), self.watermark);
+        let (options, solutions) = (now.in_sync_followers(), self.solutions(&now));
+        let reasoning = vec![
+            t!(
+                "An answer is right if at least {count} replicas stay in the ISR, and the lowest log end \
+                 offset among them is {watermark}.",
+                count = now.min_isr,
+                watermark
+            ),
+            list_ends(&now),
+            t!(
+                "Removing {removed} leaves {isr}.",
+                removed = list(&solutions[0]),
+                isr = list(now.without(&solutions[0]).isr)
+            ),
+        ];
+        Part {
+            question: t!(
+                "Choose followers to remove from the ISR so that consumers can read record {last} but not \
+                 record {next}, and the leader still accepts writes with acks=all.",
+                last = Record(watermark - 1),
+                next = Record(watermark)
+            ),
+            form: Form::Many(names(&options)),
+            focus: Vec::new(),
+            points: 3,
+            accepted: solutions.iter().map(|removed| answer(&options, removed)).collect(),
+            reasoning,
+            judge: Rc::new(move |answer| self.judge(kafka.clone(), &chosen(&options, answer))),
+        }
+    }
+
+    fn judge(&self, mut kafka: Kafka, removed: &[Broker]) -> Verdict {
+        for follower in removed {
+            kafka.remove(*follower);
+        }
+        let (then, mut probe) = (kafka.partition(), kafka.clone());
+        probe.produce(Acks::All);
+        if probe.has_refused_a_write() {
+            let explanation = t!(
+                "That leaves only {isr} in the ISR. The leader refuses writes with acks=all, because \
+                 min.insync.replicas is {count}.",
+                isr = list(&then.isr),
+                count = then.min_isr
+            );
+            return probe.verdict(false, explanation);
+        }
+        kafka.verdict(kafka.records_read() == self.watermark, explain_reads(&kafka, self.watermark))
+    }
+}
+
+/// How far do the in-sync followers have to fetch so that the high watermark moves to `watermark`, and `successor` has every
+/// acknowledged record?
+pub struct Fetch {
+    watermark: usize,
+    successor: Broker,
+}
+
+impl Fetch {
+    /// It isn't enough for the successor to reach the high watermark: it needs a later record that was sent with acks=1.
+    pub fn random(now: &Partition, dice: &mut Dice) -> Option<Self> {
+        let last = now.acknowledged().last()?.0;
+        let watermark = dice.pick(&(now.high_watermark() + 1..=last).collect::<Vec<_>>())?;
+        let mut followers = dice.shuffled(now.in_sync_followers());
+        followers.retain(|follower| now.end(*follower) <= last);
+        let can_hold_back = |follower: &Broker| now.end(*follower) <= watermark;
+        followers[1..].iter().any(can_hold_back).then(|| Fetch { watermark, successor: followers[0] })
+    }
+
+    fn is_reached(&self, now: &Partition, ends: &Answer) -> bool {
+        after_fetching(now, ends).is_ok_and(|then| {
+            then.high_watermark() == self.watermark && then.lost_under(self.successor).is_empty()
+        })
+    }
+
+    pub fn part(self, kafka: &Kafka) -> Part {
+        let (now, kafka, Fetch { watermark, successor }) = (kafka.partition(), kafka.clone(), &self);
+        let (form, acknowledged) = (positions(now.in_sync_followers()), now.acknowledged());
+        let last = acknowledged[acknowledged.len() - 1];
+        let reasoning = vec![
+            t!(
+                "An answer is right if the lowest of its offsets is exactly {watermark}, {successor}'s is at \
+                 least {needed}, no log shrinks, and none is longer than the leader's.",
+                watermark,
+                successor,
+                needed = last.0 + 1
+            ),
+            t!(
+                "Record {record} has offset {offset}, so it's the last readable one when the high watermark \
+                 is {watermark}.",
+                record = Record(watermark - 1),
+                offset = watermark - 1,
+                watermark
+            ),
+            t!(
+                "Record {last} was sent with acks=1 and is already acknowledged, so {successor} needs it, \
+                 too.",
+                last,
+                successor
+            ),
+        ];
+        Part {
+            question: t!(
+                "Suppose instead that the ISR stays the same, and its followers fetch more records. Give a \
+                 log end offset for each of them so that consumers can read record {last} but not record \
+                 {next}, and no acknowledged record would be lost if {successor} then became the leader.",
+                last = Record(watermark - 1),
+                next = Record(*watermark),
+                successor
+            ),
+            focus: names([successor]),
+            points: 5,
+            accepted: form.answers().filter(|ends| self.is_reached(&now, ends)).collect(),
+            form,
+            reasoning,
+            judge: Rc::new(move |ends| match after_fetching(&now, ends) {
+                Ok(plan) => self.judge(&Kafka::play(kafka.lab, &plan)),
+                Err(follower) => kafka.verdict(false, explain_limits(&now, follower)),
+            }),
+        }
+    }
+
+    fn judge(&self, kafka: &Kafka) -> Verdict {
+        let reads = explain_reads(kafka, self.watermark);
+        if kafka.records_read() != self.watermark {
+            return kafka.verdict(false, reads);
+        }
+        let (then, later, successor) =
+            (kafka.partition(), kafka.after_failover(self.successor), self.successor);
+        match then.records().into_iter().find(|record| later.has_lost(*record)) {
+            Some(record) => later.verdict(false, explain_loss(&then, successor, record)),
+            None => kafka.verdict(
+                true,
+                format!("{reads} {}", t!("{successor} has every acknowledged record.", successor)),
+            ),
+        }
+    }
+}
+
+/// The partition with these log end offsets for its in-sync followers, or a follower that can't get there by fetching.
+fn after_fetching(now: &Partition, ends: &Answer) -> Result<Partition, Broker> {
+    let fetches = || now.isr[1..].iter().zip(ends).map(|(follower, end)| (*follower, *end as usize));
+    if let Some((follower, _)) = fetches().find(|(it, end)| !(now.end(*it)..=now.end(LEADER)).contains(end)) {
+        return Err(follower);
+    }
+    let mut then = now.clone();
+    for (follower, end) in fetches() {
+        then.ends[follower.0] = end;
+    }
+    Ok(then)
+}
+
+fn explain_limits(now: &Partition, follower: Broker) -> String {
+    t!(
+        "{follower}'s log end offset is {end} now. Fetching can't lower it, or raise it above the leader's, \
+         which is {most}.",
+        follower,
+        end = now.end(follower),
+        most = now.end(LEADER)
+    )
+}
+
+/// Compares what the consumer has read with the `wanted` high watermark.
+fn explain_reads(kafka: &Kafka, wanted: usize) -> String {
+    let (last, next) = (Record(wanted - 1), Record(wanted));
+    let consequence = match kafka.records_read().cmp(&wanted) {
+        Ordering::Less => t!("Record {last} isn't below it, so consumers can't read that record.", last),
+        Ordering::Equal => t!("Consumers can read up to record {last}.", last),
+        Ordering::Greater => t!("Consumers can therefore read record {next}, too.", next),
+    };
+    format!("{} {consequence}", explain_high_watermark(&kafka.partition()))
+}

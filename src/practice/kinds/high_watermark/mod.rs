@@ -1,0 +1,121 @@
+//! Kafka's high watermark: which records are committed, readable and acknowledged, and which an election can lose.
+
+mod construct;
+mod kafka;
+mod partition;
+mod predict;
+
+use crate::labs::Lab;
+use crate::practice::dice::Dice;
+use crate::practice::words::list;
+use crate::practice::{Exercise, Kind, Level};
+use kafka::Kafka;
+use netsplit_text::{msg, t};
+use partition::{Acks, Broker, LEADER, Partition};
+
+pub static KIND: Kind = Kind {
+    id: "high-watermark",
+    title: msg!("Where is the high watermark?"),
+    levels: [
+        msg!("Give the high watermark, and find the records that are readable or acknowledged."),
+        msg!("Work out what happens when the ISR shrinks or another broker becomes the leader."),
+        msg!("Shrink the ISR or let followers fetch so that the high watermark ends up in a given place."),
+    ],
+    rules: &[
+        msg!("A replica's log end offset is the offset that its next record will get."),
+        msg!(
+            "The high watermark is the lowest log end offset in the ISR. Consumers can read only the records \
+             below it."
+        ),
+        msg!(
+            "With acks=1, the leader acknowledges a record as soon as it has stored it. With acks=all, it \
+             waits until the record is below the high watermark."
+        ),
+        msg!(
+            "While the ISR is smaller than min.insync.replicas, the high watermark stops, and writes with \
+             acks=all are refused."
+        ),
+        msg!("After an election, every record that the new leader lacks is lost."),
+    ],
+    labs: &["isr"],
+    lessons: &["isr"],
+    generate,
+};
+
+fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exercise> {
+    let plan = sketch(level, dice)?;
+    let play = || Kafka::play(labs[0], &plan);
+    let (kafka, parts) = match level {
+        Level::Recognise => {
+            let kafka = play();
+            let parts = vec![
+                predict::high_watermark(&kafka),
+                predict::readable(&kafka),
+                predict::acknowledged(&kafka),
+            ];
+            (kafka, parts)
+        }
+        Level::Apply => {
+            let (clean, unclean) = (dice.pick(&plan.in_sync_followers())?, dice.pick(&plan.out_of_sync())?);
+            let kafka = play();
+            let parts = vec![
+                predict::high_watermark(&kafka),
+                predict::acknowledged(&kafka),
+                predict::high_watermark_without(&kafka, plan.slowest()),
+                predict::lost(&kafka, clean),
+                predict::lost(&kafka, unclean),
+            ];
+            (kafka, parts)
+        }
+        Level::Construct => {
+            let (shrink, fetch) =
+                (construct::Shrink::random(&plan, dice)?, construct::Fetch::random(&plan, dice)?);
+            let kafka = play();
+            let parts = vec![shrink.part(&kafka), fetch.part(&kafka)];
+            (kafka, parts)
+        }
+    };
+    Some(Exercise { setting: setting(&kafka.partition(), level), figures: vec![kafka.figure()], parts })
+}
+
+/// A partition with records of both kinds above the high watermark, and with the followers outside the ISR further behind.
+fn sketch(level: Level, dice: &mut Dice) -> Option<Partition> {
+    let (brokers, in_sync, records) = match level {
+        Level::Recognise => (4, 2 + dice.index(3), 5 + dice.index(2)),
+        Level::Apply => (5, 3 + dice.index(2), 6 + dice.index(2)),
+        Level::Construct => (5, 4, 6 + dice.index(2)),
+    };
+    let watermark = records - 2 - dice.index(3);
+    let acks: Vec<Acks> = (0..records).map(|_| if dice.chance(45) { Acks::One } else { Acks::All }).collect();
+    let mut ends = vec![records; brokers];
+    for (rank, follower) in (1..).zip(dice.shuffled(1..brokers)) {
+        ends[follower] = match rank {
+            1 => watermark,
+            _ if rank < in_sync => watermark + 1 + dice.index(records - watermark),
+            _ => dice.index(watermark),
+        };
+    }
+    let isr = (0..brokers).map(Broker).filter(|broker| ends[broker.0] >= watermark).collect();
+    let min_isr = if level == Level::Recognise { 1 } else { 2 + dice.index(2) };
+    let is_mixed = [Acks::One, Acks::All].iter().all(|kind| acks[watermark..].contains(kind));
+    is_mixed.then_some(Partition { acks, ends, isr, min_isr })
+}
+
+fn setting(partition: &Partition, level: Level) -> Vec<String> {
+    let mut paragraphs = vec![t!(
+        "A Kafka partition has the replicas below. {leader} is the leader, and the in-sync replicas (ISR) \
+         are {isr}. The leader knows how far each follower has fetched. The high watermark is the offset \
+         that follows the last committed record.",
+        leader = LEADER,
+        isr = list(&partition.isr)
+    )];
+    if level > Level::Recognise {
+        paragraphs.push(t!(
+            "The setting min.insync.replicas is {count}. As in recent Kafka versions, the high watermark \
+             advances only while the ISR is at least that large. Producers don't retry. Each question starts \
+             from this state.",
+            count = partition.min_isr
+        ));
+    }
+    paragraphs
+}

@@ -1,0 +1,231 @@
+//! Questions about a partition as it stands, or after one failure.
+
+use super::kafka::Kafka;
+use super::partition::{Acks, Broker, LEADER, Partition, Record};
+use crate::practice::kinds::logs::options::{answer, first_mistake, names};
+use crate::practice::kinds::logs::positions;
+use crate::practice::words::list;
+use crate::practice::{Form, Part, Verdict};
+use netsplit_text::t;
+use std::rc::Rc;
+
+pub fn high_watermark(kafka: &Kafka) -> Part {
+    let (now, kafka) = (kafka.partition(), kafka.clone());
+    Part {
+        question: t!("Give the high watermark.").to_owned(),
+        form: positions([t!("High watermark")]),
+        focus: Vec::new(),
+        points: 1,
+        accepted: vec![vec![now.high_watermark() as u32]],
+        reasoning: vec![list_ends(&now), explain_high_watermark(&now)],
+        judge: Rc::new(move |answer| judge_high_watermark(&kafka, answer[0] as usize)),
+    }
+}
+
+pub fn high_watermark_without(kafka: &Kafka, follower: Broker) -> Part {
+    let (now, mut kafka) = (kafka.partition(), kafka.clone());
+    let then = now.without(&[follower]);
+    kafka.remove(follower);
+    let watermark = if then.can_commit() { then.high_watermark() } else { now.high_watermark() };
+    Part {
+        question: t!(
+            "Suppose that {follower} is removed from the ISR. Give the high watermark afterwards.",
+            follower
+        ),
+        form: positions([t!("High watermark")]),
+        focus: names([follower]),
+        points: 1,
+        accepted: vec![vec![watermark as u32]],
+        reasoning: vec![list_ends(&then), explain_high_watermark(&then)],
+        judge: Rc::new(move |answer| judge_high_watermark(&kafka, answer[0] as usize)),
+    }
+}
+
+pub fn list_ends(partition: &Partition) -> String {
+    let end = |broker: &Broker| t!("{end} for {broker}", end = partition.end(*broker), broker);
+    t!("The log end offsets in the ISR are {ends}.", ends = list(partition.isr.iter().map(end)))
+}
+
+pub fn explain_high_watermark(partition: &Partition) -> String {
+    if partition.can_commit() {
+        t!(
+            "The high watermark is {end}: that's {slowest}'s log end offset, and no in-sync replica has a \
+             lower one.",
+            end = partition.high_watermark(),
+            slowest = partition.slowest()
+        )
+    } else {
+        t!(
+            "Only {isr} are left in the ISR, and min.insync.replicas is {count}, so the high watermark stays \
+             where it was.",
+            isr = list(&partition.isr),
+            count = partition.min_isr
+        )
+    }
+}
+
+fn judge_high_watermark(kafka: &Kafka, given: usize) -> Verdict {
+    let (partition, actual) = (kafka.partition(), kafka.high_watermark());
+    let explanation = if given == actual || !partition.can_commit() {
+        explain_high_watermark(&partition)
+    } else if given > partition.end(LEADER) {
+        t!(
+            "The high watermark can't be above the leader's log end offset, which is {end}.",
+            end = partition.end(LEADER)
+        )
+    } else {
+        let consequence = if given < actual {
+            t!("The high watermark is therefore above its offset, {given}.", given)
+        } else {
+            t!("With a high watermark of {given}, it would be.", given)
+        };
+        let record = Record(if given < actual { given } else { given - 1 });
+        format!("{} {consequence}", explain_commit(&partition, record))
+    };
+    kafka.verdict(given == actual, explanation)
+}
+
+fn explain_commit(partition: &Partition, record: Record) -> String {
+    let lagging = partition.out_of_sync().into_iter().find(|broker| partition.end(*broker) <= record.0);
+    match lagging {
+        _ if record.0 >= partition.high_watermark() => t!(
+            "{slowest} is in the ISR and lacks record {record}, so that record isn't committed.",
+            slowest = partition.slowest(),
+            record
+        ),
+        Some(lagging) => t!(
+            "Record {record} is committed: {lagging} lacks it, but every in-sync replica has it.",
+            record,
+            lagging
+        ),
+        None => t!("Record {record} is committed: every in-sync replica has it.", record),
+    }
+}
+
+/// A part in which the reader chooses records. `explain` says why one of them does or doesn't belong to the answer.
+fn records_part(
+    kafka: Kafka,
+    (question, key): (String, &[Record]),
+    reasoning: Vec<String>,
+    belongs: fn(&Kafka, Record) -> bool,
+    explain: impl Fn(Record) -> String + 'static,
+) -> Part {
+    let (options, conclusion) = (kafka.partition().records(), reasoning.join(" "));
+    Part {
+        question,
+        form: Form::Many(names(&options)),
+        focus: Vec::new(),
+        points: 1,
+        accepted: vec![answer(&options, key)],
+        reasoning,
+        judge: Rc::new(move |answer| match first_mistake(&options, answer, |it| belongs(&kafka, *it)) {
+            Some(record) => kafka.verdict(false, explain(*record)),
+            None => kafka.verdict(true, conclusion.clone()),
+        }),
+    }
+}
+
+pub fn readable(kafka: &Kafka) -> Part {
+    let now = kafka.partition();
+    let (question, watermark) = (t!("Which records can consumers read?").to_owned(), now.high_watermark());
+    let key = &now.records()[..watermark];
+    let reasoning = vec![t!(
+        "Consumers can read the records below the high watermark, {watermark}, whichever acks setting they \
+         were sent with.",
+        watermark
+    )];
+    let explain = move |record| {
+        format!(
+            "{} {}",
+            t!("Consumers can read exactly the committed records."),
+            explain_commit(&now, record)
+        )
+    };
+    records_part(kafka.clone(), (question, key), reasoning, |kafka, it| it.0 < kafka.records_read(), explain)
+}
+
+pub fn acknowledged(kafka: &Kafka) -> Part {
+    let now = kafka.partition();
+    let (question, key) = (t!("Which records has the leader acknowledged?").to_owned(), now.acknowledged());
+    let watermark = now.high_watermark();
+    let reasoning = vec![
+        t!("Every record below the high watermark, {watermark}, has been acknowledged.", watermark),
+        t!(
+            "Of the others, the leader has acknowledged only what was sent with acks=1: {records}.",
+            records = list(&key[watermark..])
+        ),
+    ];
+    let explain = move |record| explain_acknowledgement(&now, record);
+    Part {
+        points: 2,
+        ..records_part(kafka.clone(), (question, &key), reasoning, Kafka::has_acknowledged, explain)
+    }
+}
+
+fn explain_acknowledgement(partition: &Partition, record: Record) -> String {
+    match partition.acks[record.0] {
+        Acks::One => t!(
+            "Record {record} was sent with acks=1, so the leader acknowledged it as soon as it had stored \
+             it.",
+            record
+        ),
+        Acks::All if record.0 < partition.high_watermark() => t!(
+            "Record {record} was sent with acks=all, and every in-sync replica has it, so it has been \
+             acknowledged.",
+            record
+        ),
+        Acks::All => t!(
+            "Record {record} hasn't been acknowledged: it was sent with acks=all, and {slowest}, an in-sync \
+             replica, lacks it.",
+            record,
+            slowest = partition.slowest()
+        ),
+    }
+}
+
+pub fn lost(kafka: &Kafka, successor: Broker) -> Part {
+    let now = kafka.partition();
+    let question = if now.isr.contains(&successor) {
+        t!(
+            "Suppose instead that {leader} crashes, and {successor} becomes the leader. Which acknowledged \
+             records are lost, if any?",
+            leader = LEADER,
+            successor
+        )
+    } else {
+        t!(
+            "Suppose instead that all in-sync replicas crash, and {successor} becomes the leader in an \
+             unclean election. Which acknowledged records are lost, if any?",
+            successor
+        )
+    };
+    let key = now.lost_under(successor);
+    let reasoning = vec![
+        t!("The leader has acknowledged {records}.", records = list(now.acknowledged())),
+        if key.is_empty() {
+            t!("{successor} has all of them, so none is lost.", successor)
+        } else {
+            t!(
+                "Of these, {successor} lacks {records}, and the new leader's log is the one that counts.",
+                successor,
+                records = list(&key)
+            )
+        },
+    ];
+    let explain = move |record| explain_loss(&now, successor, record);
+    let part =
+        records_part(kafka.after_failover(successor), (question, &key), reasoning, Kafka::has_lost, explain);
+    Part { focus: names([successor]), ..part }
+}
+
+pub fn explain_loss(partition: &Partition, successor: Broker, record: Record) -> String {
+    if record.0 < partition.end(successor) {
+        return t!("Record {record} survives, because {successor} has it.", successor, record);
+    }
+    let consequence = if partition.acknowledged().contains(&record) {
+        t!("{successor} lacks it, so it's lost when {successor} becomes the leader.", successor)
+    } else {
+        t!("It disappears, but its producer was never told that it was stored.").to_owned()
+    };
+    format!("{} {consequence}", explain_acknowledgement(partition, record))
+}

@@ -1,0 +1,230 @@
+//! Level 2: one schedule of three transactions under read committed, snapshot isolation and repeatable read.
+
+use super::levels::{execute, first_blocked};
+use super::programs::any_row;
+use super::sentences::{self, name};
+use crate::kit::transactions::Level as Isolation;
+use crate::labs::Lab;
+use crate::practice::dice::Dice;
+use crate::practice::kinds::schedule::Statement::{Commit, Read, Write};
+use crate::practice::kinds::schedule::{
+    Effect, Setup, Statement, Step, Tx, choosing, first_mistake, interleave, names, search, table,
+    transactions,
+};
+use crate::practice::words::list;
+use crate::practice::{Answer, Exercise, Form, Part};
+use netsplit_text::t;
+use std::rc::Rc;
+
+pub fn exercise(lab: &'static Lab, balance: u32, dice: &mut Dice) -> Option<Exercise> {
+    let has_rollback = dice.chance(65);
+    let steps = search(dice, |dice| {
+        schedule(balance, dice).filter(|steps| is_instructive(steps, balance, has_rollback))
+    })?;
+    let under = |level| Setup { lab, level, balance };
+    let waiting = t!("A transaction that has to wait catches up as soon as it gets its lock.").to_owned();
+    Some(Exercise {
+        setting: [sentences::setting(&steps, balance), vec![waiting, sentences::snapshots()]].concat(),
+        figures: vec![table(t!("The steps, in the order in which they are submitted"), &steps, |step| {
+            step.statement.to_string()
+        })],
+        parts: vec![
+            values(under(Isolation::ReadCommitted), &steps),
+            values(under(Isolation::SnapshotIsolation), &steps),
+            rollbacks(under(Isolation::SnapshotIsolation), &steps),
+            first_wait(under(Isolation::RepeatableRead), &steps)?,
+        ],
+    })
+}
+
+/// Four reads and three writes. No transaction writes a row twice or reads it three times.
+fn schedule(balance: u32, dice: &mut Dice) -> Option<Vec<Step>> {
+    let values = [
+        balance - 10 * dice.number(1..=9),
+        balance + 10 * dice.number(1..=4),
+        balance + 10 * dice.number(5..=9),
+    ];
+    let mut statements = values.map(|value| Write(any_row(dice), value)).to_vec();
+    statements.extend([(); 4].map(|()| Read(any_row(dice))));
+    let statements = dice.shuffled(statements);
+    let programs = [&statements[..2], &statements[2..4], &statements[4..]];
+    let is_odd = |program: &&[Statement]| {
+        let rows: Vec<_> = program.iter().filter_map(|statement| statement.written()).collect();
+        (1..rows.len()).any(|at| rows[..at].contains(&rows[at]))
+            || matches!(program, [a, b, c] if a == b && b == c)
+    };
+    (!programs.iter().any(is_odd)).then(|| interleave(&programs.map(|it| [it, &[Commit]].concat()), dice))
+}
+
+/// Whether the reads depend on the level, and some snapshot is more than the initial state.
+fn is_instructive(steps: &[Step], balance: u32, has_rollback: bool) -> bool {
+    let (under, reads) = (|level| execute(steps, level, balance).effects, last_reads(steps));
+    let snapshot = under(Isolation::SnapshotIsolation);
+    let sees_commit = |at: &usize| snapshot[*at].value != Some(balance) && !reads_own_write(steps, *at);
+    if !reads.iter().any(sees_commit) || snapshot.iter().any(|it| it.loses_to.is_some()) != has_rollback {
+        return false;
+    }
+    let committed = under(Isolation::ReadCommitted);
+    // With two steps waiting, the values could depend on which of them gets its lock first.
+    committed.iter().filter(|effect| effect.blocked_by.is_some()).count() <= 1
+        && reads.iter().any(|at| committed[*at].value != snapshot[*at].value)
+        && reads.iter().filter(|at| reads_own_write(steps, **at)).count() <= 1
+}
+
+/// The positions of the reads that the questions ask about.
+fn last_reads(steps: &[Step]) -> Vec<usize> {
+    (0..steps.len()).filter(|at| matches!(steps[*at].statement, Read(_))).skip(1).collect()
+}
+
+fn reads_own_write(steps: &[Step], at: usize) -> bool {
+    steps[..at].iter().any(|it| it.tx == steps[at].tx && it.statement.written() == steps[at].statement.row())
+}
+
+fn values(setup: Setup, steps: &[Step]) -> Part {
+    let (level, reads) = (setup.level, last_reads(steps));
+    let (effects, played) = (execute(steps, level, setup.balance).effects, setup.play(steps));
+    let focus = names(reads.iter().map(|at| steps[*at].number));
+    let wait = first_blocked(&effects).and_then(|at| sentences::wait(level, steps, &effects, at));
+    Part {
+        question: t!(
+            "Under {level}, what do steps {steps} return, in euros?",
+            level = name(level),
+            steps = list(&focus)
+        ),
+        form: Form::Numbers {
+            labels: focus.iter().map(|step| t!("step {step}", step)).collect(),
+            range: 0..=999,
+        },
+        focus,
+        points: 2,
+        accepted: vec![reads.iter().filter_map(|at| effects[*at].value).collect()],
+        reasoning: wait
+            .into_iter()
+            .chain(reads.iter().map(|at| why_value(level, steps, &effects, *at)))
+            .collect(),
+        judge: Rc::new(move |answer: &Answer| {
+            let why = |at: &usize| why_value(level, &played.steps, &played.effects, *at);
+            match reads.iter().zip(answer).find(|(at, value)| played.effects[**at].value != Some(**value)) {
+                Some((at, _)) => played.verdict(false, why(at), played.answered(*at)),
+                None => played.verdict(true, reads.iter().map(why).collect::<Vec<_>>().join(" "), None),
+            }
+        }),
+    }
+}
+
+fn why_value(level: Isolation, steps: &[Step], effects: &[Effect], at: usize) -> String {
+    let Step { number: step, tx, statement } = steps[at];
+    let (row, value) = (statement.row().unwrap_or_default(), effects[at].value.unwrap_or_default());
+    let own = || (0..=at).filter(|at| steps[*at].tx == tx);
+    if reads_own_write(steps, at) {
+        t!("Step {step} returns €{value}, because {tx} sees its own write.", step, value, tx)
+    } else if level == Isolation::SnapshotIsolation {
+        t!(
+            "Step {step} returns €{value}, the committed value of {row} when {tx} took its snapshot in step {start}.",
+            step,
+            value,
+            row,
+            tx,
+            start = own().next().map_or(step, |at| steps[at].number)
+        )
+    } else if let Some(holder) =
+        own().find_map(|at| effects[at].blocked_by.filter(|it| is_open(steps, *it, step)))
+    {
+        t!(
+            "{tx} is waiting for {holder}, so step {step} runs only after {holder} has committed, and returns €{value}.",
+            tx,
+            holder,
+            step,
+            value
+        )
+    } else {
+        t!(
+            "Step {step} returns €{value}, the latest committed value of {row} at that point.",
+            step,
+            value,
+            row
+        )
+    }
+}
+
+/// Whether a transaction still has steps after the one with this number.
+fn is_open(steps: &[Step], tx: Tx, number: u32) -> bool {
+    steps.iter().any(|step| step.tx == tx && step.number > number)
+}
+
+fn rollbacks(setup: Setup, steps: &[Step]) -> Part {
+    let transactions = transactions(steps);
+    let commits: Vec<usize> =
+        transactions.iter().filter_map(|tx| steps.iter().rposition(|it| it.tx == *tx)).collect();
+    let (effects, played) = (execute(steps, setup.level, setup.balance).effects, setup.play(steps));
+    Part {
+        question: t!("Under snapshot isolation, which transactions are rolled back, if any?").to_owned(),
+        form: Form::Many(names(transactions)),
+        focus: Vec::new(),
+        points: 1,
+        accepted: vec![choosing(commits.iter().map(|at| effects[*at].loses_to.is_some()))],
+        reasoning: commits.iter().map(|at| why_outcome(steps, &effects, *at)).collect(),
+        judge: Rc::new(move |answer: &Answer| {
+            let mistake =
+                first_mistake(answer, commits.iter().map(|at| played.effects[*at].loses_to.is_some()));
+            let Some(at) = mistake.or(answer.first().map(|tx| *tx as usize)).map(|tx| commits[tx]) else {
+                let why = t!("No two concurrent transactions write the same row, so all three commit.");
+                return played.verdict(true, why.to_owned(), None);
+            };
+            played.verdict(
+                mistake.is_none(),
+                why_outcome(&played.steps, &played.effects, at),
+                played.answered(at),
+            )
+        }),
+    }
+}
+
+fn why_outcome(steps: &[Step], effects: &[Effect], commit: usize) -> String {
+    let tx = steps[commit].tx;
+    let rows: Vec<_> =
+        steps.iter().filter(|it| it.tx == tx).filter_map(|it| it.statement.written()).collect();
+    sentences::rollback(steps, effects, commit).unwrap_or_else(|| match rows[..] {
+        [] => t!("{tx} commits: it only reads, and only writes can conflict.", tx),
+        [row] => t!("{tx} commits: no other transaction has committed a change to {row} since {tx} took its snapshot.", tx, row),
+        _ => t!("{tx} commits: no other transaction has committed a change to either row since {tx} took its snapshot.", tx),
+    })
+}
+
+fn first_wait(setup: Setup, steps: &[Step]) -> Option<Part> {
+    let level = setup.level;
+    let options: Vec<usize> = (0..steps.len()).filter(|at| steps[*at].statement != Commit).collect();
+    let (effects, played) = (execute(steps, level, setup.balance).effects, setup.play(steps));
+    let (by_rule, in_lab) = (first_blocked(&effects)?, first_blocked(&played.effects));
+    let earlier = t!("No earlier step needs a lock that conflicts with one that another transaction holds.");
+    Some(Part {
+        question: t!("Under repeatable read, which step is the first that has to wait?").to_owned(),
+        form: Form::One(names(options.iter().map(|at| steps[*at].number))),
+        focus: Vec::new(),
+        points: 1,
+        accepted: vec![choosing(options.iter().map(|at| *at == by_rule))],
+        reasoning: vec![sentences::wait(level, steps, &effects, by_rule)?, earlier.to_owned()],
+        judge: Rc::new(move |answer: &Answer| {
+            let at = options[answer[0] as usize];
+            let row = |at: usize| played.steps[at].statement.row().unwrap_or_default();
+            let step = played.steps[at].number;
+            if let Some(first) = in_lab.filter(|first| *first < at) {
+                let why = t!(
+                    "A step before step {step} already has to wait. Check which locks are held on {row}.",
+                    step,
+                    row = row(first)
+                );
+                return played.verdict(false, why, played.first_wait());
+            }
+            if let Some(why) = sentences::wait(level, &played.steps, &played.effects, at) {
+                return played.verdict(true, why, played.first_wait());
+            }
+            let why = t!(
+                "Step {step} doesn't wait: at that point, no other transaction holds a conflicting lock on {row}.",
+                step,
+                row = row(at)
+            );
+            played.verdict(false, why, played.answered(at))
+        }),
+    })
+}

@@ -1,0 +1,224 @@
+//! Level 3: interleave two transactions to cause an anomaly at a weak level, and to cause or avoid waiting at a stronger one.
+
+use super::anomaly::Anomaly;
+use super::levels::{Execution, execute, first_blocked, is_undisturbed};
+use super::programs::{any_row, insert, prone_to};
+use super::sentences::{self, name};
+use crate::kit::transactions::Level as Isolation;
+use crate::labs::Lab;
+use crate::practice::dice::Dice;
+use crate::practice::kinds::schedule::Statement::{Read, Write};
+use crate::practice::kinds::schedule::{
+    Effect, Goal, Played, Setup, Step, interleavings, is_interleaved, order_part, reordered, search, serial,
+    table, with_commits,
+};
+use crate::practice::words::list;
+use crate::practice::{Answer, Exercise, Verdict};
+use netsplit_text::t;
+
+/// The orders that a reader tries without thinking: the transactions take turns.
+const ALTERNATING: [[u32; 6]; 2] = [[0, 3, 1, 4, 2, 5], [3, 0, 4, 1, 5, 2]];
+
+#[derive(Clone, Copy)]
+enum Aim {
+    /// The anomaly occurs, and no step waits.
+    Anomaly(Anomaly),
+    /// The transactions deadlock, and the step with this number waits first.
+    Deadlock(u32),
+    /// The transactions overlap, and no step waits.
+    Overlap,
+}
+
+#[derive(Clone, Copy)]
+struct Task {
+    aim: Aim,
+    setup: Setup,
+}
+
+pub fn exercise(lab: &'static Lab, balance: u32, dice: &mut Dice) -> Option<Exercise> {
+    // With two rows, write skew is no challenge: it occurs as soon as the transactions take turns.
+    let anomaly = dice.pick(&Anomaly::ALL).filter(|it| *it != Anomaly::WriteSkew)?;
+    let (weak, strong) = match anomaly {
+        Anomaly::DirtyRead => (Isolation::ReadUncommitted, Isolation::RepeatableRead),
+        Anomaly::Phantom => (Isolation::RepeatableRead, Isolation::Serializable),
+        _ => (Isolation::ReadCommitted, Isolation::RepeatableRead),
+    };
+    let task = |aim, level| Task { aim, setup: Setup { lab, level, balance } };
+    let wants_deadlock = dice.chance(60);
+    let mut orders = None;
+    let (steps, goals) = search(dice, |dice| {
+        let second = if wants_deadlock { Aim::Deadlock(dice.pick(&[2, 3, 5, 6])?) } else { Aim::Overlap };
+        let tasks = [task(Aim::Anomaly(anomaly), weak), task(second, strong)];
+        let steps = programs(anomaly, balance, dice)?;
+        if tasks.iter().any(|task| ALTERNATING.iter().any(|order| task.is_met(&steps, order))) {
+            return None;
+        }
+        let orders = orders.get_or_insert_with(|| interleavings(&steps));
+        let second = tasks[1].goal(&steps, orders)?;
+        let first = tasks[0].goal(&steps, orders)?;
+        let is_one_task = first.accepted.iter().any(|order| second.accepted.contains(order));
+        (!is_one_task).then_some((steps, [(tasks[0], first), (tasks[1], second)]))
+    })?;
+    let text = |step: &Step| step.statement.to_string();
+    let commits = t!(
+        "Each transaction runs its steps in order and commits right after the last one. If it has to wait, it \
+         catches up as soon as it gets its lock."
+    );
+    Some(Exercise {
+        setting: [sentences::setting(&steps, balance), vec![commits.to_owned()]].concat(),
+        figures: vec![table(t!("The steps of each transaction"), &steps, text)],
+        parts: goals
+            .map(|(task, goal)| order_part(task.setup, &steps, text, goal, move |it| task.judge(it)))
+            .into(),
+    })
+}
+
+/// The textbook case, with one more statement in each transaction to get in the way.
+fn programs(anomaly: Anomaly, balance: u32, dice: &mut Dice) -> Option<Vec<Step>> {
+    let mut programs = prone_to(anomaly, balance, dice);
+    for (program, value) in programs.iter_mut().zip([balance + 60, balance + 80]) {
+        let row = any_row(dice);
+        insert(program, if dice.chance(50) { Read(row) } else { Write(row, value) }, dice)?;
+    }
+    Some(serial(&dice.shuffled(programs)))
+}
+
+impl Task {
+    fn execute(self, steps: &[Step], order: &[u32]) -> (Vec<Step>, Execution) {
+        let steps = with_commits(&reordered(steps, order));
+        let execution = execute(&steps, self.setup.level, self.setup.balance);
+        (steps, execution)
+    }
+
+    fn is_met(self, steps: &[Step], order: &[u32]) -> bool {
+        let (steps, Execution { effects, is_deadlocked }) = self.execute(steps, order);
+        match self.aim {
+            Aim::Anomaly(anomaly) => is_undisturbed(&effects) && anomaly.find(&steps, &effects).is_some(),
+            Aim::Deadlock(first) => is_deadlocked && first_to_wait(&steps, &effects) == Some(first),
+            Aim::Overlap => is_undisturbed(&effects) && is_interleaved(&steps),
+        }
+    }
+
+    /// `None` if no order achieves the aim.
+    fn goal(self, steps: &[Step], orders: &[Answer]) -> Option<Goal> {
+        let accepted: Vec<Answer> =
+            orders.iter().filter(|order| self.is_met(steps, order)).cloned().collect();
+        let (model, execution) = self.execute(steps, accepted.first()?);
+        let numbers =
+            |order: &Answer| order.iter().map(|at| (at + 1).to_string()).collect::<Vec<_>>().join("–");
+        let all = t!("The orders that work: {orders}.", orders = list(accepted.iter().map(numbers)));
+        let reasoning =
+            [vec![self.criterion().to_owned()], self.how(&model, &execution.effects), vec![all]].concat();
+        Some(Goal { question: self.question(), accepted, reasoning })
+    }
+
+    fn question(self) -> String {
+        let level = name(self.setup.level);
+        match self.aim {
+            Aim::Anomaly(anomaly) => t!(
+                "Under {level}, order the steps so that none of them waits and this anomaly occurs: {anomaly}.",
+                level,
+                anomaly = anomaly.name()
+            ),
+            Aim::Deadlock(step) => t!(
+                "Under {level}, order the steps so that step {step} is the first to wait, and the transactions then deadlock.",
+                level,
+                step
+            ),
+            Aim::Overlap => t!(
+                "Under {level}, order the steps so that none of them waits, although each transaction starts before \
+                 the other commits.",
+                level
+            ),
+        }
+    }
+
+    fn criterion(self) -> &'static str {
+        match self.aim {
+            Aim::Anomaly(_) => t!(
+                "An order is right if it shows the anomaly and no step needs a lock that conflicts with one that the \
+                 other transaction still holds."
+            ),
+            Aim::Deadlock(_) => t!(
+                "An order is right if the given step waits first, and the other transaction then needs a lock \
+                 that the waiting one holds."
+            ),
+            Aim::Overlap => t!(
+                "An order is right if it isn't serial and, of any two conflicting steps, the second comes after the \
+                 first one's transaction has committed."
+            ),
+        }
+    }
+
+    /// How an order that achieves the aim does so.
+    fn how(self, steps: &[Step], effects: &[Effect]) -> Vec<String> {
+        match self.aim {
+            Aim::Anomaly(anomaly) => {
+                anomaly.find(steps, effects).map(|it| anomaly.explain(it)).into_iter().collect()
+            }
+            Aim::Deadlock(_) => {
+                let waits =
+                    (0..steps.len()).filter_map(|at| sentences::wait(self.setup.level, steps, effects, at));
+                waits.chain([t!("Each transaction waits for the other: a deadlock.").to_owned()]).collect()
+            }
+            Aim::Overlap => vec![t!(
+                "The transactions overlap, but until {tx} commits, no step of one conflicts with a step of the other.",
+                tx = sentences::other(steps[steps.len() - 1].tx)
+            )],
+        }
+    }
+
+    fn judge(self, played: &Played) -> Verdict {
+        let Played { steps, effects, .. } = played;
+        let right = |moment| played.verdict(true, self.how(steps, effects).join(" "), moment);
+        let wait =
+            first_blocked(effects).and_then(|at| sentences::wait(self.setup.level, steps, effects, at));
+        let (why, moment) = match (self.aim, wait) {
+            (Aim::Deadlock(step), Some(wait)) if first_to_wait(steps, effects) != Some(step) => (
+                format!("{wait} {}", t!("So step {step} isn't the first to wait.", step)),
+                played.first_wait(),
+            ),
+            (Aim::Deadlock(_), Some(wait)) => {
+                if let Some(report) = played.deadlock() {
+                    return right(Some(report.when));
+                }
+                let end = t!(
+                    "But the holder of that lock never has to wait, so it commits and there is no deadlock."
+                );
+                (format!("{wait} {end}"), played.first_wait())
+            }
+            (Aim::Deadlock(_), None) => {
+                (t!("In this order, no step has to wait, and both transactions commit.").to_owned(), None)
+            }
+            (_, Some(wait)) => (wait, played.first_wait()),
+            (Aim::Anomaly(anomaly), None) => match played.told(anomaly.story_id()) {
+                Some(report) => return right(Some(report.when)),
+                None => (format!("{} {}", values_read(steps, effects), anomaly.deny()), None),
+            },
+            (Aim::Overlap, None) if is_interleaved(steps) => return right(None),
+            (Aim::Overlap, None) => {
+                let (first, second) = (steps[0].tx, sentences::other(steps[0].tx));
+                (
+                    t!(
+                        "{first} commits before {second} starts, so the transactions don't overlap.",
+                        first,
+                        second
+                    ),
+                    None,
+                )
+            }
+        };
+        played.verdict(false, why, moment)
+    }
+}
+
+fn first_to_wait(steps: &[Step], effects: &[Effect]) -> Option<u32> {
+    first_blocked(effects).map(|at| steps[at].number)
+}
+
+fn values_read(steps: &[Step], effects: &[Effect]) -> String {
+    let read = |(step, effect): (&Step, &Effect)| {
+        Some(t!("€{value} in step {step}", value = effect.value?, step = step.number))
+    };
+    t!("In this order, the reads return {values}.", values = list(steps.iter().zip(effects).filter_map(read)))
+}

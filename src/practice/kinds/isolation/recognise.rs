@@ -1,0 +1,164 @@
+//! Level 1: a run with the values that were read. Which anomaly is it, and which levels allow it?
+
+use super::anomaly::Anomaly;
+use super::levels::{LEVELS, execute, is_undisturbed};
+use super::programs::{any_row, insert, prone_to};
+use super::sentences::{self, name};
+use crate::kit::transactions::Level as Isolation;
+use crate::labs::Lab;
+use crate::practice::dice::Dice;
+use crate::practice::kinds::schedule::Statement::{Abort, Commit, Read};
+use crate::practice::kinds::schedule::{
+    Effect, Played, Setup, Step, choosing, first_mistake, interleave, is_interleaved, names, search, table,
+};
+use crate::practice::words::list;
+use crate::practice::{Answer, Exercise, Form, Part};
+use netsplit_text::t;
+use std::rc::Rc;
+
+pub fn exercise(lab: &'static Lab, balance: u32, dice: &mut Dice) -> Option<Exercise> {
+    let anomaly = Anomaly::ALL.get(dice.index(Anomaly::ALL.len() + 2)).copied();
+    let level = match anomaly {
+        Some(Anomaly::DirtyRead) => Isolation::ReadUncommitted,
+        Some(Anomaly::WriteSkew) | None if dice.chance(60) => Isolation::SnapshotIsolation,
+        _ => Isolation::ReadCommitted,
+    };
+    let setup = Setup { lab, level, balance };
+    let shown = Rc::new(setup.play(&search(dice, |dice| schedule(anomaly, setup, dice))?));
+    let text = |step: &Step| match shown.effects[step.number as usize - 1].value {
+        Some(value) => format!("{} → €{value}", step.statement),
+        None => step.statement.to_string(),
+    };
+    Some(Exercise {
+        setting: [sentences::setting(&shown.steps, balance), vec![sentences::snapshots()]].concat(),
+        figures: vec![table(t!("A run, with the value that each read returns"), &shown.steps, text)],
+        parts: vec![which_anomaly(shown.clone()), which_levels(setup, shown)],
+    })
+}
+
+/// A schedule that shows this anomaly and no other, or one that only looks as if it might show one.
+fn schedule(anomaly: Option<Anomaly>, setup: Setup, dice: &mut Dice) -> Option<Vec<Step>> {
+    let mut programs = prone_to(anomaly.or_else(|| dice.pick(&Anomaly::ALL))?, setup.balance, dice);
+    let is_read_only = programs[0].iter().all(|statement| statement.written().is_none());
+    // A dirty read of half a transfer that goes on to commit could also be called read skew.
+    let aborts = is_read_only && anomaly.map_or_else(|| dice.chance(30), |it| it == Anomaly::DirtyRead);
+    for (program, end) in programs.iter_mut().zip([Commit, if aborts { Abort } else { Commit }]) {
+        if dice.chance(30) {
+            insert(program, Read(any_row(dice)), dice)?;
+        }
+        program.push(end);
+    }
+    let steps = interleave(&programs, dice);
+    let effects = execute(&steps, setup.level, setup.balance).effects;
+    let found = Anomaly::ALL.into_iter().filter(|it| it.find(&steps, &effects).is_some());
+    (is_interleaved(&steps) && is_undisturbed(&effects) && found.eq(anomaly)).then_some(steps)
+}
+
+fn which_anomaly(shown: Rc<Played>) -> Part {
+    let found = Anomaly::ALL.into_iter().find_map(|it| Some((it, it.find(&shown.steps, &shown.effects)?)));
+    let solution = found.map_or_else(
+        || t!("Every read returns what it would if the transactions had run one at a time, so there is no anomaly.").to_owned(),
+        |(anomaly, steps)| anomaly.explain(steps),
+    );
+    let hint = found.map(|(_, [a, b])| t!("Compare steps {a} and {b}.", a = a.number, b = b.number));
+    let reasoning = vec![solution.clone()];
+    let judge = Rc::new(move |answer: &Answer| {
+        let chosen = Anomaly::ALL.get(answer[0] as usize).copied();
+        let reported = Anomaly::ALL.into_iter().find_map(|it| Some((it, shown.told(it.story_id())?.when)));
+        let is_right = chosen == reported.map(|(anomaly, _)| anomaly);
+        let objection = chosen.map_or(t!("The transactions do interfere with each other."), Anomaly::deny);
+        let explanation = match &hint {
+            _ if is_right => solution.clone(),
+            Some(hint) => format!("{objection} {hint}"),
+            None => objection.to_owned(),
+        };
+        shown.verdict(is_right, explanation, reported.map(|(_, when)| when))
+    });
+    Part {
+        question: t!("Which anomaly actually occurs in this run?").to_owned(),
+        form: Form::One(names(Anomaly::ALL.map(Anomaly::name).into_iter().chain([t!("no anomaly")]))),
+        focus: Vec::new(),
+        points: 2,
+        accepted: vec![vec![found.map_or(Anomaly::ALL.len() as u32, |(anomaly, _)| anomaly as u32)]],
+        reasoning,
+        judge,
+    }
+}
+
+fn which_levels(setup: Setup, shown: Rc<Played>) -> Part {
+    let by_rule = LEVELS.map(|level| execute(&shown.steps, level, setup.balance).effects);
+    let accepted = vec![choosing(by_rule.iter().map(|effects| *effects == shown.effects))];
+    let reasoning =
+        LEVELS.iter().zip(&by_rule).map(|(level, effects)| compare(*level, &shown, effects)).collect();
+    let runs = LEVELS.map(|level| Setup { level, ..setup }.play(&shown.steps));
+    let judge = Rc::new(move |answer: &Answer| {
+        let Some(at) = first_mistake(answer, runs.iter().map(|run| run.effects == shown.effects)) else {
+            let levels = list(answer.iter().map(|at| name(LEVELS[*at as usize])));
+            let explanation =
+                t!("Under {levels}, every step runs without waiting and has the result shown.", levels);
+            return shown.verdict(true, explanation, None);
+        };
+        let run = &runs[at];
+        let moment = first_difference(&shown, &run.effects).and_then(|at| {
+            if run.effects[at].blocked_by.is_some() { run.first_wait() } else { run.answered(at) }
+        });
+        run.verdict(false, compare(LEVELS[at], &shown, &run.effects), moment)
+    });
+    Part {
+        question: t!(
+            "Which isolation levels allow exactly this run? No step waits, every commit succeeds, and every read \
+             returns the value shown."
+        )
+        .to_owned(),
+        form: Form::Many(names(LEVELS.map(name))),
+        focus: Vec::new(),
+        points: 2,
+        accepted,
+        reasoning,
+        judge,
+    }
+}
+
+fn first_difference(shown: &Played, effects: &[Effect]) -> Option<usize> {
+    effects.iter().zip(&shown.effects).position(|(effect, shown)| effect != shown)
+}
+
+/// Where the effects at a level first differ from those that are shown, or that they don't.
+fn compare(level: Isolation, shown: &Played, effects: &[Effect]) -> String {
+    let difference = |at| {
+        let disturbance = sentences::wait(level, &shown.steps, effects, at);
+        disturbance.or_else(|| sentences::rollback(&shown.steps, effects, at)).or_else(|| {
+            let (step, value, shown) = (shown.steps[at], effects[at].value?, shown.effects[at].value?);
+            Some(other_value(level, step, value, shown))
+        })
+    };
+    first_difference(shown, effects).and_then(difference).unwrap_or_else(|| {
+        t!("Under {levels}, every step runs without waiting and has the result shown.", levels = name(level))
+    })
+}
+
+fn other_value(level: Isolation, Step { number: step, tx, .. }: Step, value: u32, shown: u32) -> String {
+    let (other, is_snapshot) = (sentences::other(tx), level == Isolation::SnapshotIsolation);
+    if is_snapshot {
+        t!(
+            "Under snapshot isolation, step {step} returns €{value}, not €{shown}: {other}'s change wasn't committed \
+             when {tx} took its snapshot.",
+            step,
+            value,
+            shown,
+            other,
+            tx
+        )
+    } else {
+        t!(
+            "Under {level}, step {step} returns €{value}, not €{shown}: {tx} has no snapshot, so it sees {other}'s \
+             change.",
+            level = name(level),
+            step,
+            value,
+            shown,
+            tx,
+            other
+        )
+    }
+}

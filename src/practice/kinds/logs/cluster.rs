@@ -1,0 +1,180 @@
+//! Five servers in the Raft lab. No timeout expires by itself, and partitions decide which followers a leader reaches.
+
+use super::options::{except, names};
+use super::raft::{Logs, SERVERS, Server};
+use super::{DELAY, NEVER, cells, position, rows, settle, story, verdict};
+use crate::kit::script::{cut, heal, kill, restart, run_command};
+use crate::labs::Lab;
+use crate::practice::figure::Table;
+use crate::practice::run::Run;
+use crate::practice::words::list;
+use crate::practice::{Figure, Verdict};
+use crate::sim::{Micros, NodeId};
+use netsplit_text::{t, tn};
+
+/// Long enough to repair any log between two heartbeats.
+const HEARTBEAT: Micros = 20 * DELAY;
+
+#[derive(Clone)]
+pub struct Cluster {
+    run: Run,
+    /// The servers that a partition separates from the leader.
+    cut_off: Vec<Server>,
+    down: Vec<Server>,
+    writes: u32,
+}
+
+/// An election with a single candidate, at the moment when all replies have arrived.
+pub struct Election {
+    pub cluster: Cluster,
+    pub candidate: Server,
+    /// Including the candidate.
+    pub voters: Vec<Server>,
+    pub is_won: bool,
+}
+
+fn node(server: Server) -> NodeId {
+    server.0.into()
+}
+
+impl Cluster {
+    pub fn new(lab: &Lab) -> Self {
+        let settings = [
+            ("clients", 0),
+            ("noop", 0),
+            ("timeout_min", NEVER / 2),
+            ("timeout_max", NEVER),
+            ("heartbeat", HEARTBEAT as i64),
+            ("delay_max", DELAY as i64),
+        ];
+        Cluster { run: Run::new(lab, &settings, 1), cut_off: Vec::new(), down: Vec::new(), writes: 0 }
+    }
+
+    /// Lets a server win an election and bring these followers up to date.
+    pub fn elect(&mut self, leader: Server, followers: &[Server]) {
+        self.request_votes(leader);
+        self.connect(leader, followers);
+        settle(&mut self.run);
+    }
+
+    /// The leader appends an entry, and these followers get its whole log.
+    pub fn append(&mut self, leader: Server, followers: &[Server]) {
+        self.connect(leader, followers);
+        self.writes += 1;
+        let value = self.writes.to_string();
+        self.run.apply(run_command(node(leader), "write", &[("key", "x"), ("value", &value)]));
+        settle(&mut self.run);
+    }
+
+    /// The leader's next heartbeat reaches these followers, and they get its whole log.
+    pub fn replicate(&mut self, leader: Server, followers: &[Server]) {
+        self.connect(leader, followers);
+        let sent = self.run.world().message_count();
+        self.run.advance_until(HEARTBEAT, |run| run.world().message_count() > sent);
+        settle(&mut self.run);
+    }
+
+    pub fn crash(&mut self, servers: &[Server]) {
+        for server in servers {
+            self.run.apply(kill(node(*server)));
+        }
+        self.down.extend(servers);
+    }
+
+    pub fn restart(&mut self, server: Server) {
+        self.run.apply(restart(node(server)));
+        self.down.retain(|down| *down != server);
+    }
+
+    /// Holds an election in a branch of the run.
+    pub fn election(&self, candidate: Server) -> Election {
+        let (mut cluster, since) = (self.clone(), self.run.trace().story.len());
+        cluster.request_votes(candidate);
+        let says = |server, id| story(&cluster.run, since, id).any(|line| line.node == Some(node(server)));
+        let voters = SERVERS.into_iter().filter(|it| *it == candidate || says(*it, "raft.votes")).collect();
+        let is_won = says(candidate, "raft.elected");
+        Election { cluster, candidate, voters, is_won }
+    }
+
+    fn request_votes(&mut self, candidate: Server) {
+        self.connect(candidate, &candidate.others());
+        self.run.apply(run_command(node(candidate), "timeout-now", &[]));
+        self.run.advance(2 * DELAY);
+    }
+
+    fn connect(&mut self, leader: Server, followers: &[Server]) {
+        let cut_off = except(&leader.others(), followers);
+        if cut_off == self.cut_off {
+            return;
+        }
+        if !self.cut_off.is_empty() {
+            self.run.apply(heal());
+        }
+        if !cut_off.is_empty() {
+            let nodes = |side: &[Server]| side.iter().copied().map(node).collect::<Vec<_>>();
+            self.run.apply(cut(&[&nodes(&except(&SERVERS, &cut_off)), &nodes(&cut_off)]));
+        }
+        self.cut_off = cut_off;
+    }
+
+    pub fn commit_index(&self, server: Server) -> usize {
+        position(&self.run, node(server), "commitIndex")
+    }
+
+    /// The commands in each log. No two entries have the same one, so they can be compared without looking at terms.
+    pub fn commands(&self) -> Vec<Vec<String>> {
+        cells(&self.run).into_iter().map(|log| log.into_iter().map(|cell| cell.value).collect()).collect()
+    }
+
+    /// What the [figure](Cluster::figure) shows.
+    pub fn logs(&self) -> Logs {
+        let cells = cells(&self.run);
+        Logs(SERVERS.map(|server| cells[server.0].iter().map(|cell| cell.epoch as u32).collect()))
+    }
+
+    pub fn figure(&self) -> Figure {
+        let rows = rows(&self.run, SERVERS.len(), |cell| cell.epoch.to_string());
+        let columns = [vec![t!("Index").to_owned()], names(1..=rows[0].1.len())].concat();
+        let caption = t!("The servers' logs. Each cell shows the term of an entry.").to_owned();
+        Figure::Table(Table { caption, columns, rows })
+    }
+
+    pub fn verdict(&self, is_right: bool, explanation: String) -> Verdict {
+        verdict(&self.run, is_right, explanation)
+    }
+}
+
+impl Election {
+    /// A verdict that says how the election ended, and why.
+    pub fn verdict(&self, is_right: bool) -> Verdict {
+        self.cluster.verdict(is_right, self.explanation())
+    }
+
+    fn explanation(&self) -> String {
+        let Election { cluster, candidate, voters, is_won } = self;
+        if cluster.down.contains(candidate) {
+            return t!("{candidate} is down, so it can't win.", candidate);
+        }
+        if *is_won {
+            let voters = list(except(voters, &[*candidate]));
+            return t!(
+                "{candidate} wins: with its own vote and those of {voters}, it has a majority.",
+                candidate,
+                voters
+            );
+        }
+        let outcome = tn!(
+            voters.len() as u64,
+            "{candidate} gets only its own vote, and it needs three.",
+            "{candidate} gets only {n} votes, including its own, and it needs 3.",
+            candidate
+        );
+        // The refusal from the shortest log is the one that a reader is most likely to have missed.
+        let (logs, refusers) = (cluster.logs(), except(&except(&SERVERS, voters), &cluster.down));
+        let reason = match refusers.into_iter().min_by_key(|refuser| logs.last_index(*refuser)) {
+            Some(refuser) => logs.explain_vote(refuser, *candidate),
+            None => t!("Servers that are down don't vote, but a majority is still three of five.").to_owned(),
+        };
+        format!("{outcome} {reason}")
+    }
+}

@@ -1,0 +1,153 @@
+//! What replicas of a G-counter, an OR-set and an LWW register hold after they merge.
+
+mod counter;
+mod history;
+mod ordering;
+mod played;
+mod register;
+mod set;
+
+use crate::labs::Lab;
+use crate::practice::dice::Dice;
+use crate::practice::figure::{Figure, Table};
+use crate::practice::{Exercise, Kind, Level};
+use counter::Merge;
+use history::{DEVICES, Device, ITEMS, Step, TITLES, Update, replicas};
+use netsplit_text::{msg, t};
+
+pub static KIND: Kind = Kind {
+    id: "merges",
+    title: msg!("Merging CRDTs"),
+    levels: [
+        msg!("Merge two states of a G-counter and of an OR-set."),
+        msg!("Follow a counter, a set and a register through updates and syncs."),
+        msg!("Order updates and syncs, or choose a state, so that the merge has a given result."),
+    ],
+    rules: &[
+        msg!(
+            "G-counter: each replica increments only its own entry. A merge takes the maximum of each entry, \
+             and the value is the sum of the entries."
+        ),
+        msg!(
+            "OR-set: each addition gets a unique tag, and a removal deletes only the tags that its replica \
+             has seen. An item is in the set if it has a tag that hasn't been removed."
+        ),
+        msg!(
+            "LWW register: a merge keeps the write with the higher timestamp, which isn't always the later \
+             one."
+        ),
+    ],
+    labs: &["crdt"],
+    lessons: &["crdt"],
+    generate,
+};
+
+/// How often a part is drawn again before the parts that are already good are discarded with it.
+const REDRAWS: usize = 40;
+
+fn redraw<T>(mut draw: impl FnMut() -> Option<T>) -> Option<T> {
+    (0..REDRAWS).find_map(|_| draw())
+}
+
+fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exercise> {
+    match level {
+        Level::Recognise => recognise(labs[0], dice),
+        Level::Apply => apply(labs[0], dice),
+        Level::Construct => construct(labs[0], dice),
+    }
+}
+
+fn two_devices(dice: &mut Dice) -> [Device; 2] {
+    let devices = dice.shuffled(0..DEVICES.len());
+    [devices[0], devices[1]]
+}
+
+fn recognise(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
+    let pair = two_devices(dice);
+    let (counters, steps) = (counter::random_states(pair, dice)?, set::diverge(pair, dice)?);
+    let merge = Merge::new(lab, &counter::history(pair, counters), pair);
+    let [entries, value] = merge.parts_from_states();
+    let question = t!("Which items are in the merged set?").to_owned();
+    Some(Exercise {
+        setting: vec![t!(
+            "A laptop, a phone and a tablet replicate a grow-only counter (G-counter) and an observed-remove \
+             set (OR-set). The tables show the states of the {one} and the {other}, which now merge them.",
+            one = DEVICES[pair[0]],
+            other = DEVICES[pair[1]]
+        )],
+        figures: vec![merge.table(), set::table(&steps, pair)],
+        parts: vec![entries, value, set::contents(lab, question, &steps, pair[0], &ITEMS)],
+    })
+}
+
+fn setting() -> Vec<String> {
+    let devices = t!("A laptop, a phone and a tablet replicate a G-counter, an OR-set and an LWW register, \
+                      all initially empty. They communicate only when two of them sync: then each merges the \
+                      other's state.");
+    let metadata = t!("Additions are tagged by step: t1, t2 and so on. A device can only remove items that \
+                       it has. A write's timestamp is 1 more than the highest that its device has seen, or 1 \
+                       at first. In a tie, the alphabetically later device wins.");
+    vec![devices.to_owned(), metadata.to_owned()]
+}
+
+/// The three types share one outline of who acts when, but each is played in a run of its own.
+fn apply(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
+    let pair = two_devices(dice);
+    let (device, items) = (pair[0], &ITEMS[..3]);
+    let counts = redraw(|| outline(pair, dice))?;
+    let titles = register::fill(&counts, dice);
+    // The later write has to win sometimes, too, or readers would learn to bet against it.
+    if register::later_write_wins(&titles, pair) && dice.chance(85) {
+        return None;
+    }
+    let changes = redraw(|| set::fill(&counts, device, items, dice))?;
+    let question = t!("Which items are in the {device}'s set after the last step?", device = DEVICES[device]);
+    let mut contents = set::contents(lab, question, &changes, device, items);
+    contents.reasoning.splice(..0, set::removals(&changes));
+    let entries = Merge::new(lab, &counts[..counts.len() - 1], pair).part_from_history();
+    Some(Exercise {
+        setting: setting(),
+        figures: vec![table([&counts, &changes, &titles])],
+        parts: vec![entries, contents, register::title(lab, &titles, device)],
+    })
+}
+
+/// Increments and syncs. In the last sync, each device of the `pair` has news for the other, and one passes
+/// on news of the third.
+fn outline(pair: [Device; 2], dice: &mut Dice) -> Option<Vec<Step>> {
+    let mut steps = Vec::new();
+    for _ in TITLES {
+        steps.push(Step::At(dice.index(DEVICES.len()), Update::Increment(dice.number(1..=3))));
+    }
+    for place in [dice.number(4..=6), dice.number(2..=3)] {
+        let [one, other] = two_devices(dice);
+        steps.insert(place as usize, Step::Sync(one, other));
+    }
+    let states = pair.map(|device| replicas(&steps)[device].counter);
+    steps.push(Step::Sync(pair[0], pair[1]));
+    let fits = replicas(&steps)[pair[0]].counter.iter().all(|entry| (1..=9).contains(entry));
+    (fits && counter::overlap(states)).then_some(steps)
+}
+
+fn table(histories: [&[Step]; 3]) -> Figure {
+    let row = |(index, step): (usize, &Step)| {
+        let cells = [step.who()].into_iter().chain(histories.map(|history| history[index].what()));
+        ((index + 1).to_string(), cells.map(Into::into).collect())
+    };
+    Figure::Table(Table {
+        caption: t!("What the devices do, in order").to_owned(),
+        columns: [t!("Step"), t!("Device"), t!("Counter"), t!("Set"), t!("Register")]
+            .map(String::from)
+            .into(),
+        rows: histories[0].iter().enumerate().map(row).collect(),
+    })
+}
+
+fn construct(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
+    let parts = vec![
+        redraw(|| counter::construct(lab, two_devices(dice), dice))?,
+        redraw(|| set::construct(lab, two_devices(dice), dice))?,
+        redraw(|| register::construct(lab, two_devices(dice), dice))?,
+    ];
+    Some(Exercise { setting: setting(), figures: Vec::new(), parts })
+}

@@ -1,0 +1,246 @@
+//! Questions about an OR-set.
+
+use super::history::{DEVICES, Device, ITEMS, Step, Update, replicas, tag_names, tags};
+use super::ordering;
+use super::played::Played;
+use crate::labs::Lab;
+use crate::practice::dice::Dice;
+use crate::practice::figure::{Figure, Table};
+use crate::practice::words::list;
+use crate::practice::{Answer, Form, Part, Verdict};
+use netsplit_text::{t, tn};
+use std::rc::Rc;
+
+/// Two devices start with the same items and change them concurrently. Their merge drops an item that one of
+/// them has, and restores an item that one of them has removed.
+pub fn diverge(pair: [Device; 2], dice: &mut Dice) -> Option<Vec<Step>> {
+    let sync = Step::Sync(pair[0], pair[1]);
+    let mut steps: Vec<Step> = ITEMS.map(|item| Step::At(pair[0], Update::Add(item))).into();
+    steps.push(sync);
+    for (device, item) in dice.shuffled(pair.iter().flat_map(|device| ITEMS.map(|item| (*device, item)))) {
+        steps.extend(dice.chance(50).then_some(Step::At(device, Update::Remove(item))));
+        steps.extend(dice.chance(30).then_some(Step::At(device, Update::Add(item))));
+    }
+    let [one, other] = pair.map(|device| replicas(&steps)[device]);
+    let disputed = || ITEMS.iter().filter(|item| one.contains(&steps, item) != other.contains(&steps, item));
+    let ends_as = |is_present| disputed().any(|item| one.merge(other).contains(&steps, item) == is_present);
+    (ends_as(true) && ends_as(false)).then(|| [steps, vec![sync]].concat())
+}
+
+/// The states of two devices before the last step.
+pub fn table(steps: &[Step], pair: [Device; 2]) -> Figure {
+    let before = replicas(&steps[..steps.len() - 1]);
+    let row = |item: &'static str| {
+        let sets = pair.iter().flat_map(|device| [before[*device].added, before[*device].removed]);
+        (item.to_owned(), sets.map(|set| tag_names(set & tags(steps, item)).join(", ").into()).collect())
+    };
+    let headings = pair
+        .map(|it| DEVICES[it])
+        .map(|device| [t!("added ({device})", device), t!("removed ({device})", device)]);
+    Figure::Table(Table {
+        caption: t!("The OR-set, with the tags that each replica has recorded as added and as removed")
+            .to_owned(),
+        columns: [t!("Item").to_owned()].into_iter().chain(headings.into_iter().flatten()).collect(),
+        rows: ITEMS.map(row).into(),
+    })
+}
+
+/// Turns the updates of a history into additions and removals. Of the `items` whose last update to reach the
+/// `device` is a removal, one stays in its set and one doesn't.
+pub fn fill(outline: &[Step], device: Device, items: &[&'static str], dice: &mut Dice) -> Option<Vec<Step>> {
+    let mut steps = Vec::new();
+    for step in outline {
+        steps.push(match *step {
+            Step::At(author, _) => {
+                let item = dice.pick(items)?;
+                let is_removal = replicas(&steps)[author].contains(&steps, item) && dice.chance(85);
+                Step::At(author, if is_removal { Update::Remove(item) } else { Update::Add(item) })
+            }
+            sync @ Step::Sync(..) => sync,
+        });
+    }
+    let end = replicas(&steps)[device];
+    let ends_with_removal = |item: &'static str| {
+        let updates =
+            steps.iter().filter_map(|step| if let Step::At(_, it) = step { Some(*it) } else { None });
+        let last = updates.rev().find(|it| [Update::Add(item), Update::Remove(item)].contains(it));
+        last == Some(Update::Remove(item)) && end.removed & tags(&steps, item) != 0
+    };
+    let ends_as =
+        |is_present| items.iter().any(|it| ends_with_removal(it) && end.contains(&steps, it) == is_present);
+    (ends_as(true) && ends_as(false) && items.iter().all(|item| tags(&steps, item) != 0)).then_some(steps)
+}
+
+/// Which tags each removal deletes.
+pub fn removals(steps: &[Step]) -> Vec<String> {
+    let removal = |(index, step): (usize, &Step)| {
+        let Step::At(device, Update::Remove(item)) = *step else { return None };
+        let seen = tag_names(replicas(&steps[..index])[device].live_tags(steps, item));
+        Some(tn!(
+            seen.len() as u64,
+            "In step {number}, the {device} removes the only tag that it has for “{item}”, {tags}.",
+            "In step {number}, the {device} removes the tags that it has for “{item}”, {tags}.",
+            number = index + 1,
+            device = DEVICES[device],
+            item,
+            tags = list(&seen)
+        ))
+    };
+    steps.iter().enumerate().filter_map(removal).collect()
+}
+
+/// Why an item is or isn't in a device's set in the end.
+fn fate(steps: &[Step], device: Device, item: &'static str) -> String {
+    let end = replicas(steps)[device];
+    let (live, known) = (tag_names(end.live_tags(steps, item)), tag_names(end.added & tags(steps, item)));
+    let device = DEVICES[device];
+    if let Some(tag) = live.first() {
+        t!(
+            "The {device} ends up with “{item}”: it has the tag {tag} and knows of no removal of that tag.",
+            device,
+            item,
+            tag
+        )
+    } else if known.is_empty() {
+        t!(
+            "The {device} ends up without “{item}”: no addition of it ever reaches the {device}.",
+            device,
+            item
+        )
+    } else {
+        tn!(
+            known.len() as u64,
+            "The {device} ends up without “{item}”: the only tag that it knows for this item, {tags}, has \
+             been removed.",
+            "The {device} ends up without “{item}”: the tags that it knows for this item, {tags}, have been \
+             removed.",
+            device,
+            item,
+            tags = list(&known)
+        )
+    }
+}
+
+/// Asks which of the `items` are in a device's set after the `steps`.
+pub fn contents(
+    lab: &Lab,
+    question: String,
+    steps: &[Step],
+    device: Device,
+    items: &'static [&'static str],
+) -> Part {
+    let (end, played) = (replicas(steps)[device], Played::new(lab, steps));
+    let present = (0..).zip(items).filter(|(_, item)| end.contains(steps, item));
+    let survivors = list(present.clone().flat_map(|(_, item)| {
+        tag_names(end.live_tags(steps, item)).into_iter().take(1).map(move |tag| format!("“{item}” ({tag})"))
+    }));
+    let judge = move |answer: &Answer| match (0..)
+        .zip(items)
+        .find(|(index, item)| answer.contains(index) != played.contains(device, item))
+    {
+        Some((_, item)) => played.verdict(false, fate(&played.steps, device, item)),
+        None => played.verdict(
+            true,
+            t!(
+                "An item stays if it has a tag that hasn't been removed, and that leaves {survivors}.",
+                survivors
+            ),
+        ),
+    };
+    Part {
+        question,
+        form: Form::Many(items.iter().map(|item| (*item).to_owned()).collect()),
+        focus: Vec::new(),
+        points: 2,
+        accepted: vec![present.map(|(index, _)| index).collect()],
+        reasoning: items.iter().map(|item| fate(steps, device, item)).collect(),
+        judge: Rc::new(judge),
+    }
+}
+
+/// Which devices have an item in the end.
+type Holders = [bool; DEVICES.len()];
+
+/// Asks for an order in which an item is removed last, yet comes back to the device that removed it. Now and
+/// then, the item has to vanish everywhere instead.
+pub fn construct(lab: &'static Lab, adders: [Device; 2], dice: &mut Dice) -> Option<Part> {
+    let (item, remover) = (dice.pick(&ITEMS)?, dice.index(DEVICES.len()));
+    let removal = Step::At(remover, Update::Remove(item));
+    let [first, second] = adders.map(|device| Step::At(device, Update::Add(item)));
+    let steps = [first, second, removal, Step::Sync(0, 1), Step::Sync(0, 2), Step::Sync(1, 2)];
+    let goal: Holders = std::array::from_fn(|device| device == remover || dice.chance(60));
+    let goal = if dice.chance(20) { Holders::default() } else { goal };
+    let is_right = |steps: &[Step]| {
+        let (before, after) = split_at_removal(steps);
+        tags(after, item) == 0
+            && replicas(before)[remover].contains(before, item)
+            && replicas(steps).map(|replica| replica.contains(steps, item)) == goal
+    };
+    let reasoning = |steps: &[Step]| {
+        let criterion = t!(
+            "An order is right if the {remover} has “{item}” when it removes it, no addition follows, and \
+             each device ends up as required.",
+            remover = DEVICES[remover],
+            item
+        );
+        [
+            vec![criterion],
+            removals(steps),
+            (0..DEVICES.len()).map(|device| fate(steps, device, item)).collect(),
+        ]
+        .concat()
+    };
+    let task = t!("Order these steps on an OR-set so that the removal comes after both additions.");
+    let judge = move |steps: &[Step]| judge_order(lab, steps, remover, item, goal);
+    ordering::part(
+        format!("{task} {}", requirement(item, goal)),
+        dice.shuffled(steps),
+        is_right,
+        reasoning,
+        judge,
+    )
+}
+
+fn split_at_removal(steps: &[Step]) -> (&[Step], &[Step]) {
+    steps.split_at(steps.iter().take_while(|step| !matches!(step, Step::At(_, Update::Remove(_)))).count())
+}
+
+fn requirement(item: &str, goal: Holders) -> String {
+    let (with, without): (Vec<Device>, Vec<Device>) = (0..DEVICES.len()).partition(|device| goal[*device]);
+    match (&with[..], &without[..]) {
+        ([], _) => t!("In the end, “{item}” must be gone from all three devices.", item),
+        ([only], _) => t!(
+            "In the end, the {device} must be the only device that has “{item}”.",
+            device = DEVICES[*only],
+            item
+        ),
+        (_, [only]) => t!(
+            "In the end, the {device} must be the only device without “{item}”.",
+            device = DEVICES[*only],
+            item
+        ),
+        _ => t!("In the end, all three devices must have “{item}”.", item),
+    }
+}
+
+fn judge_order(lab: &Lab, steps: &[Step], remover: Device, item: &'static str, goal: Holders) -> Verdict {
+    let (before, after) = split_at_removal(steps);
+    let played = Played::new(lab, before);
+    if !played.contains(remover, item) {
+        let why = t!(
+            "The {device} can't remove “{item}” in step {number}, because no addition has reached it yet.",
+            device = DEVICES[remover],
+            item,
+            number = before.len() + 1
+        );
+        return played.verdict(false, why);
+    }
+    let played = after.iter().copied().fold(played, Played::then);
+    if tags(after, item) != 0 {
+        return played
+            .verdict(false, t!("In this order, one of the additions comes after the removal.").to_owned());
+    }
+    let wrong = (0..DEVICES.len()).find(|device| played.contains(*device, item) != goal[*device]);
+    let why = [removals(steps), vec![fate(steps, wrong.unwrap_or(remover), item)]].concat().join(" ");
+    played.verdict(wrong.is_none(), why)
+}

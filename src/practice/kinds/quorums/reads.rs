@@ -1,0 +1,243 @@
+//! Questions about single reads and their repair.
+
+use super::rule::{self, Replicas};
+use super::store::{Read, Store};
+use crate::practice::words::list;
+use crate::practice::{Answer, Form, Part, Verdict};
+use netsplit_text::t;
+use std::rc::Rc;
+
+/// Asks what a read can return from the store, whose replicas hold these `versions` as far as the reader can tell.
+pub fn possible_versions(store: &Store, versions: &[u32], question: &str) -> Part {
+    let (r, written) = (store.situation().quorums.r, 1..=store.situation().writes.len() as u32);
+    let possible = rule::possible_versions(versions, r);
+    let reads: Vec<_> = written.clone().map(|version| store.read(&store.quorum_for(version, r))).collect();
+    Part {
+        question: question.to_owned(),
+        form: Form::Many(written.map(|version| t!("version {version}", version)).collect()),
+        focus: Vec::new(),
+        points: 2,
+        accepted: vec![possible.iter().map(|version| version - 1).collect()],
+        reasoning: vec![
+            holdings(store, versions),
+            t!(
+                "Even the R = {r} replicas with the oldest versions include version {oldest}, so no read returns \
+                 anything older.",
+                r,
+                oldest = possible[0]
+            ),
+            t!("A read can return any newer version that a replica still holds, acknowledged or not.")
+                .to_owned(),
+        ],
+        judge: Rc::new(move |answer| judge_versions(&reads, answer)),
+    }
+}
+
+/// `reads` has the best attempt at returning each version.
+fn judge_versions(reads: &[Read], answer: &Answer) -> Verdict {
+    let is_mistake =
+        |(version, read): &(u32, &Read)| (read.version == *version) != answer.contains(&(version - 1));
+    let Some((version, read)) = (1..).zip(reads).find(is_mistake) else {
+        let examples: Vec<_> = answer.iter().map(|index| outcome(&reads[*index as usize])).collect();
+        return reads[0].store.verdict(true, examples.join(" "));
+    };
+    let why = if read.version == version && read.store.acknowledged().contains(&version) {
+        outcome(read)
+    } else if read.version == version {
+        format!("{} {}", outcome(read), unacknowledged())
+    } else if read.store.versions().contains(&version) {
+        t!(
+            "Every read quorum includes something newer than version {version}. Even if {replicas} \
+             reply, the read returns version {newer}.",
+            version,
+            replicas = read.replicas(),
+            newer = read.version
+        )
+    } else {
+        t!("No replica holds version {version} any more: it has been overwritten everywhere.", version)
+    };
+    read.store.verdict(false, why)
+}
+
+fn outcome(read: &Read) -> String {
+    t!(
+        "If {replicas} reply, the read returns version {version}.",
+        replicas = read.replicas(),
+        version = read.version
+    )
+}
+
+fn unacknowledged() -> &'static str {
+    t!("That write was never acknowledged, but it isn't rolled back.")
+}
+
+fn holdings(store: &Store, versions: &[u32]) -> String {
+    let last = store.name(versions.len() as u32 - 1);
+    t!(
+        "The replicas {first} to {last} hold the versions {versions}.",
+        first = store.name(0),
+        last,
+        versions = list(versions)
+    )
+}
+
+/// The steps that find the stale replicas.
+pub fn staleness(store: &Store) -> [String; 2] {
+    let situation = store.situation();
+    let (version, w) = (situation.acknowledged(), situation.quorums.w);
+    let stale = store.names(&situation.stale(&situation.versions()));
+    [
+        t!(
+            "Version {version} is the newest that reached W = {w} replicas, so it is the newest acknowledged one.",
+            version,
+            w
+        ),
+        t!("Only {stale} can reply with an older version.", stale),
+    ]
+}
+
+pub fn repaired_replicas(store: &Store, quorum: &Replicas) -> Part {
+    let (shown, replicas) = (store.situation().versions(), store.names(quorum));
+    let newest = rule::returned(&shown, quorum);
+    let behind: Replicas =
+        quorum.iter().copied().filter(|replica| shown[*replica as usize] < newest).collect();
+    let replies = list(quorum.iter().map(|replica| shown[*replica as usize]));
+    let (before, read) = (store.versions(), store.read(quorum));
+    let (version, quorum, repaired) = (read.version, quorum.clone(), read.repair());
+    let after = repaired.versions();
+    Part {
+        question: t!(
+            "With R = {r}, a read gets its replies from {replicas}. Which replicas does its read repair update?",
+            r = quorum.len(),
+            replicas
+        ),
+        form: Form::Many(store.replica_names()),
+        focus: quorum.iter().map(|replica| store.name(*replica)).collect(),
+        points: 1,
+        reasoning: vec![
+            t!(
+                "The replies carry the versions {replies}, so the read returns version {newest}.",
+                replies,
+                newest
+            ),
+            t!(
+                "Read repair updates each replica that has replied with an older version: {behind}.",
+                behind = store.names(&behind)
+            ),
+        ],
+        accepted: vec![behind],
+        judge: Rc::new(move |answer| {
+            let is_updated = |replica: u32| before[replica as usize] != after[replica as usize];
+            let mistake = (0..before.len() as u32).find(|it| is_updated(*it) != answer.contains(it));
+            let Some(replica) = mistake else {
+                let replicas = repaired.names(answer);
+                return repaired.verdict(
+                    true,
+                    t!("The read returns version {version} and sends it to {replicas}.", version, replicas),
+                );
+            };
+            let (name, old) = (repaired.name(replica), before[replica as usize]);
+            let why = if is_updated(replica) {
+                t!(
+                    "{name} replies with version {old}, but the read finds version {version}, so {name} is updated.",
+                    name,
+                    old,
+                    version
+                )
+            } else if quorum.contains(&replica) {
+                t!("{name} already holds version {version}, the newest among the replies.", name, version)
+            } else {
+                t!("{name} doesn't take part in this read, so read repair leaves it alone.", name)
+            };
+            repaired.verdict(false, why)
+        }),
+    }
+}
+
+pub fn stale_quorum(store: &Store) -> Part {
+    let (situation, versions) = (store.situation(), store.situation().versions());
+    let (r, stale) = (situation.quorums.r, store.names(&situation.stale(&versions)));
+    let is_right = |quorum: &[u32]| rule::returned(&versions, quorum) < situation.acknowledged();
+    let criterion = t!("A choice is right if it has {r} replicas, all from among {stale}.", r, stale);
+    let question = t!("Choose {r} replicas whose replies make a read stale.", r);
+    choose_quorum(store, question, 2, criterion, &is_right, |read| {
+        let acknowledged = read.store.acknowledged().last().unwrap_or(&0);
+        let why = if read.is_stale {
+            t!("That is stale, because version {acknowledged} has been acknowledged.", acknowledged)
+        } else {
+            t!("That isn't stale, because no newer version has been acknowledged.").to_owned()
+        };
+        read.store.verdict(read.is_stale, format!("{} {why}", outcome(&read)))
+    })
+}
+
+pub fn repairing_quorum(store: &Store) -> Part {
+    let (situation, versions) = (store.situation(), store.situation().versions());
+    let (r, version) = (situation.quorums.r, situation.acknowledged());
+    let is_right = |quorum: &[u32]| {
+        rule::returned(&versions, quorum) == version
+            && situation.stale_count(&rule::repaired(&versions, quorum)) < r
+    };
+    let criterion = t!(
+        "A choice of {r} replicas is right if the newest version among them is {version}, and it includes at \
+     least {needed} of {stale}, so that fewer than R stale replicas remain.",
+        r,
+        version,
+        needed = situation.stale_count(&versions) - r + 1,
+        stale = store.names(&situation.stale(&versions))
+    );
+    let question = t!(
+        "Instead, choose {r} replicas so that the read returns an acknowledged version and, after its \
+                   read repair, no later read can be stale.",
+        r
+    );
+    choose_quorum(store, question, 3, criterion, &is_right, |read| {
+        let (first, r) = (outcome(&read), read.quorum.len() as u32);
+        if !read.store.acknowledged().contains(&read.version) {
+            return read.store.verdict(false, format!("{first} {}", unacknowledged()));
+        }
+        let second = read.repair().oldest_read(r);
+        let (replicas, version) = (second.replicas(), second.version);
+        let why = if second.is_stale {
+            t!(
+                "After the repair, {replicas} can still answer a read with version {version}, which is stale.",
+                replicas,
+                version
+            )
+        } else {
+            t!("After the repair, every read returns at least version {version}, which isn't stale.", version)
+        };
+        second.store.verdict(!second.is_stale, format!("{first} {why}"))
+    })
+}
+
+/// Asks for a read quorum. The key applies `is_right` to all of them, and `judge` gets the read with the reader's.
+fn choose_quorum(
+    store: &Store,
+    question: String,
+    points: u32,
+    criterion: String,
+    is_right: &dyn Fn(&[u32]) -> bool,
+    judge: fn(Read) -> Verdict,
+) -> Part {
+    let (form, r) = (Form::Many(store.replica_names()), store.situation().quorums.r as usize);
+    let store = store.clone();
+    Part {
+        question,
+        accepted: form.answers().filter(|quorum| quorum.len() == r && is_right(quorum)).collect(),
+        form,
+        focus: Vec::new(),
+        points,
+        reasoning: [criterion, holdings(&store, &store.situation().versions())]
+            .into_iter()
+            .chain(staleness(&store))
+            .collect(),
+        judge: Rc::new(move |answer| match answer.len() {
+            count if count == r => judge(store.read(answer)),
+            count => store.verdict(
+                false,
+                t!("A read uses the replies of exactly R = {r} replicas, not {count}.", r, count),
+            ),
+        }),
+    }
+}

@@ -1,0 +1,188 @@
+//! Questions about how large quorums have to be, and how many crashes they tolerate.
+
+use super::reads::staleness;
+use super::rule::Quorums;
+use super::store::{Read, Store};
+use crate::practice::dice::Dice;
+use crate::practice::{Answer, Form, Part, Verdict};
+use netsplit_text::t;
+use std::rc::Rc;
+
+/// A new store whose second write has reached only W replicas. All such sets are alike, so one stands for them all.
+fn barely_acknowledged(store: &Store, quorums: Quorums) -> Store {
+    store.another(quorums, vec![(0..quorums.n).collect(), (0..quorums.w).collect()])
+}
+
+pub fn overlapping_r(store: &Store) -> Part {
+    let quorums @ Quorums { n, w, .. } = store.situation().quorums;
+    let question = t!(
+        "Keep W = {w}. What is the smallest R with which a read can never miss an acknowledged write, whichever \
+         replicas have stored it?",
+        w
+    );
+    let reasoning = vec![
+        t!("Every read quorum must overlap every write quorum, which requires R + W > N.").to_owned(),
+        t!("R + {w} > {n} first holds for R = {r}.", w, n, r = n - w + 1),
+    ];
+    smallest_r(barely_acknowledged(store, quorums), question, n - w + 1, reasoning)
+}
+
+pub fn fresh_r(store: &Store) -> Part {
+    let r = store.situation().stale_count(&store.situation().versions()) + 1;
+    let question = t!(
+        "With the replicas exactly as they are now, what is the smallest R with which no read could be stale?"
+    );
+    let mut reasoning = staleness(store).to_vec();
+    reasoning.push(t!("A quorum of {r} is the smallest that must include another replica.", r));
+    smallest_r(store.clone(), question.to_owned(), r, reasoning)
+}
+
+fn smallest_r(store: Store, question: String, smallest: u32, reasoning: Vec<String>) -> Part {
+    Part {
+        question,
+        form: Form::Numbers { labels: vec!["R".to_owned()], range: 1..=store.situation().quorums.n },
+        focus: Vec::new(),
+        points: 1,
+        accepted: vec![vec![smallest]],
+        reasoning,
+        judge: Rc::new(move |answer| judge_smallest_r(&store, answer[0])),
+    }
+}
+
+/// Some replica of the store is stale, so R = 1 never gets past the first read.
+fn judge_smallest_r(store: &Store, r: u32) -> Verdict {
+    let read = store.oldest_read(r);
+    if read.is_stale {
+        return read.store.verdict(false, missed_write(&read));
+    }
+    let smaller = store.oldest_read(r - 1);
+    let why = if smaller.is_stale {
+        format!(
+            "{} {}",
+            missed_write(&smaller),
+            t!("With R = {r}, every read reaches an up-to-date replica.", r)
+        )
+    } else {
+        t!(
+            "R = {smaller} is already enough: even the quorum with the oldest versions ({replicas}) includes an \
+             up-to-date replica.",
+            smaller = r - 1,
+            replicas = smaller.replicas()
+        )
+    };
+    smaller.store.verdict(smaller.is_stale, why)
+}
+
+fn missed_write(read: &Read) -> String {
+    let version = read.store.acknowledged().last().map_or(0, |version| *version as usize);
+    t!(
+        "With R = {r}, a read answered by {replicas} misses a write acknowledged by {writers}.",
+        r = read.quorum.len(),
+        replicas = read.replicas(),
+        writers = read.store.names(&read.store.situation().writes[version - 1])
+    )
+}
+
+pub fn tolerated_crashes(store: &Store) -> Part {
+    let (Quorums { n, r, w }, store) = (store.situation().quorums, store.clone());
+    Part {
+        question: t!(
+            "With R = {r} and W = {w}, at most how many replicas can be down if both reads and writes must still succeed?",
+            r,
+            w
+        ),
+        form: Form::Numbers { labels: vec![t!("Replicas down").to_owned()], range: 0..=n },
+        focus: Vec::new(),
+        points: 1,
+        accepted: vec![vec![n - r.max(w)]],
+        reasoning: vec![
+            t!(
+                "The number of replicas that can be down is N − R = {reads} for reads, and N − W = {writes} for writes.",
+                reads = n - r,
+                writes = n - w
+            ),
+            t!("Both must succeed, so the smaller number counts.").to_owned(),
+        ],
+        judge: Rc::new(move |answer| {
+            let failure = |down| failed_write(&store, down).or_else(|| failed_read(&store, down));
+            if let Some((store, why)) = failure(answer[0]) {
+                return store.verdict(false, why);
+            }
+            let down = answer[0] + 1;
+            if let Some((store, why)) = failure(down) {
+                return store.verdict(
+                    true,
+                    format!("{} {why}", t!("This is the most that leaves both quorums available.")),
+                );
+            }
+            let mut store = store.with_crashes(down);
+            store.write(0);
+            store.get(0);
+            store.verdict(
+                false,
+                t!(
+                    "Even with {down} of the {n} replicas down, enough are left for R = {r} and for W = {w}.",
+                    down,
+                    n,
+                    r,
+                    w
+                ),
+            )
+        }),
+    }
+}
+
+fn failed_write(store: &Store, down: u32) -> Option<(Store, String)> {
+    let (Quorums { n, w, .. }, mut store) = (store.situation().quorums, store.with_crashes(down));
+    let why =
+        || t!("With {down} of the {n} replicas down, a write can't reach its quorum of W = {w}.", down, n, w);
+    (!store.write(0)).then(|| (store, why()))
+}
+
+fn failed_read(store: &Store, down: u32) -> Option<(Store, String)> {
+    let (Quorums { n, r, .. }, mut store) = (store.situation().quorums, store.with_crashes(down));
+    let why =
+        || t!("With {down} of the {n} replicas down, a read can't reach its quorum of R = {r}.", down, n, r);
+    store.get(0).is_none().then(|| (store, why()))
+}
+
+pub fn design(store: &Store, dice: &mut Dice) -> Part {
+    let (n, store) = (store.situation().quorums.n, store.clone());
+    // Overlapping quorums tolerate at most N − 1 crashes between them.
+    let total = n - dice.number(1..=2);
+    let for_reads = dice.number(1..=total - 1);
+    let for_writes = total - for_reads;
+    let form = Form::Numbers { labels: vec!["R".to_owned(), "W".to_owned()], range: 1..=n };
+    let (r_max, w_max) = (n - for_reads, n - for_writes);
+    let is_right = |answer: &Answer| matches!(answer[..], [r, w] if r <= r_max && w <= w_max && r + w > n);
+    Part {
+        question: t!(
+            "Choose R and W for a new store with {n} replicas. Reads must never be stale, reads must succeed with \
+             {for_reads} of the replicas down, and writes must succeed with {for_writes} down.",
+            n, for_reads, for_writes
+        ),
+        accepted: form.answers().filter(is_right).collect(),
+        form,
+        focus: Vec::new(),
+        points: 3,
+        reasoning: vec![
+            t!("A choice is right if R ≤ {r_max}, W ≤ {w_max} and R + W > {n}.", r_max, w_max, n),
+            t!("A quorum can't be larger than the number of replicas that are still up, which gives the upper limits.").to_owned(),
+            t!("Every read quorum must overlap every write quorum, which requires R + W > N.").to_owned(),
+        ],
+        judge: Rc::new(move |answer| {
+            let (r, w) = (answer[0], answer[1]);
+            let store = barely_acknowledged(&store, Quorums { n, r, w });
+            if let Some((store, why)) = failed_read(&store, for_reads).or_else(|| failed_write(&store, for_writes)) {
+                return store.verdict(false, why);
+            }
+            let read = store.oldest_read(r);
+            let why = if read.is_stale {
+                missed_write(&read)
+            } else {
+                t!("Both quorums survive their crashes, and they always overlap, because {r} + {w} > {n}.", r, w, n)
+            };
+            read.store.verdict(!read.is_stale, why)
+        }),
+    }
+}

@@ -1,0 +1,97 @@
+//! The lab's cluster. Its positions are hashes, so an exercise varies by which of its nodes are members and
+//! which keys it shows.
+
+use super::rule::{Key, Point, Ring, SIZE, name};
+use crate::kit::script::run_command;
+use crate::labs::Lab;
+use crate::practice::run::Run;
+use crate::sim::{MS, Micros, NodeId, Value};
+
+/// The lab's first ten nodes are far enough apart to be drawn.
+const NODES: u16 = 10;
+const KEEPER: NodeId = NodeId(0);
+const CLIENT: NodeId = NodeId(NODES + 1);
+/// Long enough for every node to fetch the new map, and to repeat a transfer that arrived before it.
+const REBALANCING: Micros = 500 * MS;
+
+pub fn nodes() -> Vec<NodeId> {
+    (1..=NODES).map(NodeId).collect()
+}
+
+/// A run in which every key is where it belongs.
+#[derive(Clone)]
+pub struct Cluster {
+    run: Run,
+    members: Vec<NodeId>,
+}
+
+impl Cluster {
+    /// All the nodes, each with this number of points.
+    pub fn new(lab: &Lab, points: u32, replicas: usize) -> Self {
+        let settings = [
+            ("nodes", NODES.into()),
+            ("outside", 0),
+            ("points", points.into()),
+            ("replicas", replicas as i64),
+            ("clients", 1),
+            ("rate", 0),
+        ];
+        Cluster { run: Run::new(lab, &settings, 1), members: nodes() }
+    }
+
+    /// The ring with all the lab's keys, in clockwise order.
+    pub fn ring(&self) -> Ring {
+        let position = |hash: u32| ((u64::from(hash) * u64::from(SIZE)) >> 32) as u32;
+        let view = |node| self.run.world().inspect_node(node).hash_ring.unwrap_or_default();
+        let all = view(KEEPER).points;
+        let point = |&(hash, node): &(u32, NodeId)| {
+            let letter = match all.iter().find(|other| other.1 == node && other.0 != hash) {
+                Some((other, _)) if hash < *other => "a",
+                Some(_) => "b",
+                None => "",
+            };
+            Point { node, name: name(node) + letter, at: position(hash) }
+        };
+        let stored =
+            self.members.iter().flat_map(|node| self.keys(*node).into_iter().zip(view(*node).stored_keys));
+        let mut keys: Vec<Key> = stored.map(|(name, hash)| Key { name, at: position(hash) }).collect();
+        keys.sort_by_key(|key| key.at);
+        Ring { points: all.iter().map(point).collect(), members: self.members.clone(), keys }
+    }
+
+    /// Adds and removes nodes until these are the members, and lets the keys move.
+    pub fn with_members(&self, members: &[NodeId]) -> Cluster {
+        let mut run = self.run.clone();
+        for node in nodes().into_iter().filter(|node| members.contains(node) != self.members.contains(node)) {
+            let command = if members.contains(&node) { "take-in" } else { "take-out" };
+            run.apply(run_command(KEEPER, command, &[("node", &name(node))]));
+        }
+        run.advance(REBALANCING);
+        Cluster { run, members: members.to_vec() }
+    }
+
+    /// For each of the keys, the nodes that have it on disk.
+    pub fn holders(&self, keys: &[Key]) -> Vec<Vec<NodeId>> {
+        let disks: Vec<_> = nodes().into_iter().map(|node| (node, self.keys(node))).collect();
+        let holders =
+            |key: &Key| disks.iter().filter(|disk| disk.1.contains(&key.name)).map(|disk| disk.0).collect();
+        keys.iter().map(holders).collect()
+    }
+
+    fn keys(&self, node: NodeId) -> Vec<String> {
+        let Some(Value::List(keys)) = self.run.field(node, "keys") else { return Vec::new() };
+        keys.iter().map(|key| key.display_text(&[])).collect()
+    }
+
+    /// The address of the moment at which a client asks the right node for the key, which marks the key on
+    /// the lab's ring.
+    pub fn link(&self, key: &Key, caption: &str) -> String {
+        let mut run = self.run.clone();
+        run.apply(run_command(CLIENT, "read", &[("key", &key.name)]));
+        let latest = |run: &Run, id| {
+            run.trace().story.iter().rev().find(|told| told.line.id == id).map(|told| told.when)
+        };
+        run.advance_until(REBALANCING, |run| latest(run, "placement.reads").is_some());
+        run.link_at(latest(&run, "placement.asks").unwrap_or(run.world().when()), caption)
+    }
+}

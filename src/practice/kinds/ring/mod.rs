@@ -1,0 +1,176 @@
+//! Which node of a hash ring stores a key, and which keys move when a node joins or leaves?
+
+mod cluster;
+mod construct;
+mod predict;
+mod rule;
+
+use super::selection::sample;
+use crate::labs::Lab;
+use crate::practice::dice::Dice;
+use crate::practice::figure::{Cell, Figure, Table};
+use crate::practice::{Exercise, Kind, Level};
+use crate::sim::NodeId;
+use cluster::Cluster;
+use construct::Goals;
+use netsplit_text::{msg, t};
+use rule::{Key, Ring, SIZE, distance, names};
+
+pub static KIND: Kind = Kind {
+    id: "ring",
+    title: msg!("Keys on a hash ring"),
+    levels: [
+        msg!("Find the node that stores a key, and the keys that move when a node joins."),
+        msg!("Place keys and their replicas on a ring with virtual nodes, while nodes join and leave."),
+        msg!("Choose nodes to add so that certain keys move, or so that the load evens out."),
+    ],
+    rules: &[
+        msg!("A key belongs to the next node clockwise. After the last position, the ring wraps round to 0."),
+        msg!(
+            "A node that joins takes over the keys on the arc before it, back to the previous node. When \
+             a node leaves, each of its keys moves to the next node clockwise. No other keys move."
+        ),
+        msg!(
+            "A node stores the keys of all its virtual nodes. Further replicas go to the next distinct \
+             nodes."
+        ),
+    ],
+    labs: &["placement"],
+    lessons: &["placement", "chord"],
+    generate,
+};
+
+/// How far apart two nodes or two keys have to be in the figure.
+const GAP: u32 = SIZE / 25;
+const REPLICAS: usize = 3;
+
+fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exercise> {
+    let cluster = Cluster::new(labs[0], if level == Level::Apply { 2 } else { 1 }, 1);
+    let whole = cluster.ring();
+    // Drawing another ring costs far less than starting another run.
+    (0..20).find_map(|_| match level {
+        Level::Recognise => recognise(&cluster, &excerpt(&whole, 4, 7, dice)?, dice),
+        Level::Apply => apply(labs[0], &cluster, &excerpt(&whole, 4, 7, dice)?, dice),
+        Level::Construct => construct(&cluster, &excerpt(&whole, 3, 9, dice)?, dice),
+    })
+}
+
+fn recognise(cluster: &Cluster, ring: &Ring, dice: &mut Dice) -> Option<Exercise> {
+    let is_nearer_to_another = |key: &&Key| {
+        let points = ring.clockwise(key);
+        points.iter().any(|point| distance(point.at, key.at) < distance(points[0].at, key.at))
+    };
+    let key = dice.shuffled(&ring.keys).into_iter().find(is_nearer_to_another)?;
+    let is_other_owner = |node: &NodeId| *node != ring.owner(key) && !ring.keys_of(*node).is_empty();
+    let node = dice.shuffled(ring.members.clone()).into_iter().find(is_other_owner)?;
+    let newcomer = newcomer(ring, dice)?;
+    let cluster = cluster.with_members(&ring.members);
+    let parts = vec![
+        predict::owner(&cluster, ring, key),
+        predict::keys_of(&cluster, ring, node),
+        predict::join(&cluster, ring, newcomer),
+    ];
+    Some(Exercise { setting: vec![consistent_hashing()], figures: vec![ring.figure()], parts })
+}
+
+fn apply(lab: &Lab, cluster: &Cluster, ring: &Ring, dice: &mut Dice) -> Option<Exercise> {
+    let newcomer = newcomer(ring, dice)?;
+    let spreads_its_keys = |node: &NodeId| {
+        let after = ring.toggled(&[*node]);
+        let heirs: Vec<NodeId> = ring.keys_of(*node).into_iter().map(|key| after.owner(key)).collect();
+        heirs.iter().any(|heir| *heir != heirs[0])
+    };
+    let leaver = dice.shuffled(ring.members.clone()).into_iter().find(spreads_its_keys)?;
+    let meets_a_node_twice = |key: &&Key| {
+        !ring.clockwise(key)[..REPLICAS].iter().map(|point| point.node).eq(ring.replicas(key, REPLICAS))
+    };
+    let key = dice.shuffled(&ring.keys).into_iter().find(meets_a_node_twice)?;
+    let cluster = cluster.with_members(&ring.members);
+    let parts = vec![
+        predict::loads(&cluster, ring),
+        predict::join(&cluster, ring, newcomer),
+        predict::leave(&cluster, ring, leaver),
+        predict::replicas(Cluster::new(lab, 2, REPLICAS).with_members(&ring.members), ring, key),
+    ];
+    let virtual_nodes = t!(
+        "Each node has two virtual nodes: {node}a and {node}b both stand for {node}. Each question \
+         starts afresh from the figure. Unless it says otherwise, every key is stored only once.",
+        node = rule::name(ring.members[0])
+    );
+    Some(Exercise { setting: vec![consistent_hashing(), virtual_nodes], figures: vec![ring.figure()], parts })
+}
+
+fn construct(cluster: &Cluster, ring: &Ring, dice: &mut Dice) -> Option<Exercise> {
+    let spares = sample(&spares(ring), 6, dice);
+    let goals = Goals::new(ring, &spares, &sample(&spares, 2, dice))?;
+    let cluster = cluster.with_members(&ring.members);
+    let parts = vec![goals.move_exactly(&cluster), goals.balance(&cluster)];
+    let spare_nodes =
+        t!("The table lists spare nodes and the positions at which they would join. Each question starts \
+         afresh from the figure.");
+    let setting = vec![consistent_hashing(), spare_nodes.to_owned()];
+    Some(Exercise { setting, figures: vec![ring.figure(), table(ring, &spares)], parts })
+}
+
+fn consistent_hashing() -> String {
+    t!(
+        "A store uses consistent hashing on a ring with the positions 0 to {last}, which increase \
+         clockwise. The figure shows where the nodes and keys have been hashed to. Consider only these \
+         keys.",
+        last = SIZE - 1
+    )
+}
+
+fn table(ring: &Ring, spares: &[NodeId]) -> Figure {
+    let position = |node: &NodeId| ring.points.iter().find(|point| point.node == *node).map(|point| point.at);
+    let cells = spares.iter().filter_map(position).map(|at| Cell::from(at.to_string()));
+    Figure::Table(Table {
+        caption: t!("Spare nodes").to_owned(),
+        columns: [t!("Node").to_owned()].into_iter().chain(names(spares)).collect(),
+        rows: vec![(t!("Position").to_owned(), cells.collect())],
+    })
+}
+
+/// Some members and keys, far enough apart to be drawn. No key shares its rounded position with any node.
+fn excerpt(whole: &Ring, member_count: usize, key_count: usize, dice: &mut Dice) -> Option<Ring> {
+    let mut members = Vec::new();
+    for node in dice.shuffled(whole.members.clone()) {
+        if members.len() < member_count && gap(whole, node, &members) >= GAP {
+            members.push(node);
+        }
+    }
+    let mut keys: Vec<Key> = Vec::new();
+    for key in dice.shuffled(&whole.keys) {
+        let is_clear = whole.points.iter().all(|point| point.at != key.at);
+        if keys.len() < key_count && is_clear && keys.iter().all(|other| distance(key.at, other.at) >= GAP) {
+            keys.push(key.clone());
+        }
+    }
+    members.sort_unstable();
+    keys.sort_by_key(|key| key.at);
+    (members.len() == member_count && keys.len() == key_count).then(|| Ring {
+        points: whole.points.clone(),
+        members,
+        keys,
+    })
+}
+
+/// How close a node comes to any of the others.
+fn gap(ring: &Ring, node: NodeId, others: &[NodeId]) -> u32 {
+    let own = [node];
+    let distances =
+        ring.points_of(&own).flat_map(|one| ring.points_of(others).map(|other| distance(one.at, other.at)));
+    distances.min().unwrap_or(SIZE)
+}
+
+fn spares(ring: &Ring) -> Vec<NodeId> {
+    cluster::nodes().into_iter().filter(|node| gap(ring, *node, &ring.members) > 0).collect()
+}
+
+/// A node that would take some of another node's keys, but not all of them.
+fn newcomer(ring: &Ring, dice: &mut Dice) -> Option<NodeId> {
+    dice.shuffled(spares(ring)).into_iter().find(|node| {
+        let after = ring.toggled(&[*node]);
+        after.keys_of(*node).iter().any(|key| !after.keys_of(ring.owner(key)).is_empty())
+    })
+}

@@ -1,0 +1,268 @@
+//! Questions about where keys are, and where they go.
+
+use super::REPLICAS;
+use super::cluster::Cluster;
+use super::rule::{Key, Ring, key_names, name, names};
+use crate::practice::kinds::selection::{first_mistake, select, selected, verdict};
+use crate::practice::words::list;
+use crate::practice::{Answer, Form, Part, Verdict};
+use crate::sim::NodeId;
+use netsplit_text::{t, tn};
+use std::rc::Rc;
+use std::slice::from_ref;
+
+/// Where the lab has put the keys of a ring, before and after a change of members.
+pub struct Change {
+    pub ring: Ring,
+    pub cluster: Cluster,
+    before: Vec<Vec<NodeId>>,
+    after: Vec<Vec<NodeId>>,
+}
+
+impl Change {
+    /// These nodes join, or leave if they are members.
+    pub fn play(cluster: &Cluster, ring: &Ring, nodes: &[NodeId]) -> Self {
+        let (before, ring) = (cluster.holders(&ring.keys), ring.toggled(nodes));
+        let cluster = if nodes.is_empty() { cluster.clone() } else { cluster.with_members(&ring.members) };
+        Change { after: cluster.holders(&ring.keys), before, ring, cluster }
+    }
+
+    pub fn moved(&self) -> Answer {
+        let holders: Vec<_> = self.before.iter().zip(&self.after).collect();
+        select(&holders, |(before, after)| before != after)
+    }
+
+    pub fn stored_on(&self, node: NodeId) -> Answer {
+        select(&self.after, |holders| holders.contains(&node))
+    }
+
+    /// Explains why the key with this index has moved or stayed.
+    pub fn explain(&self, index: usize) -> Verdict {
+        let (key, [from, to]) =
+            (&self.ring.keys[index], [&self.before, &self.after].map(|it| list(names(&it[index]))));
+        let conclusion = if from == to {
+            t!("So {key} stays on {to}.", key = key.name, to)
+        } else {
+            t!("So {key} moves from {from} to {to}.", key = key.name, from, to)
+        };
+        self.verdict(false, &[self.ring.walk(key), conclusion], index)
+    }
+
+    /// A verdict that links to the key with this index.
+    pub fn verdict(&self, is_right: bool, sentences: &[String], index: usize) -> Verdict {
+        verdict(is_right, sentences, |text| self.cluster.link(&self.ring.keys[index], text))
+    }
+}
+
+/// The index of the first option in an answer, or 0.
+pub fn first(answer: &Answer) -> usize {
+    answer.first().map_or(0, |index| *index as usize)
+}
+
+/// Which keys a node stores.
+pub fn load(node: NodeId, keys: &[String]) -> String {
+    if keys.is_empty() {
+        return t!("{node} stores none of the keys.", node = name(node));
+    }
+    tn!(
+        keys.len() as u64,
+        "{node} stores one key: {keys}.",
+        "{node} stores {n} keys: {keys}.",
+        node = name(node),
+        keys = list(keys)
+    )
+}
+
+/// The arcs that belong to a node, a sentence each.
+fn arcs(ring: &Ring, node: NodeId) -> Vec<String> {
+    let points: Vec<_> = ring.points_of(&ring.members).collect();
+    let with_previous = points.iter().zip(points.iter().cycle().skip(points.len() - 1));
+    let own = with_previous.filter(|(point, _)| point.node == node);
+    own.map(|(point, previous)| {
+        t!(
+            "{point} is responsible for the arc that runs clockwise from {previous} at {from} to its own \
+             position, {to}.",
+            point = point.name,
+            previous = previous.name,
+            from = previous.at,
+            to = point.at
+        )
+    })
+    .collect()
+}
+
+pub fn owner(cluster: &Cluster, ring: &Ring, key: &Key) -> Part {
+    let (cluster, members, key, walk) = (cluster.clone(), ring.members.clone(), key.clone(), ring.walk(key));
+    let holders = cluster.holders(from_ref(&key)).concat();
+    Part {
+        question: t!("Which node stores {key}?", key = key.name),
+        form: Form::One(names(&members)),
+        focus: vec![key.name.clone()],
+        points: 1,
+        accepted: vec![select(&members, |node| *node == ring.owner(&key))],
+        reasoning: vec![walk.clone()],
+        judge: Rc::new(move |answer| {
+            let rule =
+                t!("A key belongs to the next node clockwise, even if another node is closer.").to_owned();
+            verdict(selected(&members, answer) == holders, &[rule, walk.clone()], |text| {
+                cluster.link(&key, text)
+            })
+        }),
+    }
+}
+
+pub fn keys_of(cluster: &Cluster, ring: &Ring, node: NodeId) -> Part {
+    let now = Change::play(cluster, ring, &[]);
+    let reasoning = [arcs(ring, node), vec![load(node, &key_names(ring.keys_of(node)))]].concat();
+    Part {
+        question: t!("Which keys does {node} store?", node = name(node)),
+        form: Form::Many(key_names(&ring.keys)),
+        focus: vec![name(node)],
+        points: 1,
+        accepted: vec![select(&ring.keys, |key| ring.owner(key) == node)],
+        reasoning: reasoning.clone(),
+        judge: Rc::new(move |answer| match first_mistake(answer, &now.stored_on(node)) {
+            Some(index) => now.verdict(false, &[now.ring.walk(&now.ring.keys[index])], index),
+            None => now.verdict(true, &reasoning, first(answer)),
+        }),
+    }
+}
+
+pub fn loads(cluster: &Cluster, ring: &Ring) -> Part {
+    let now = Change::play(cluster, ring, &[]);
+    let premise = t!("A key is stored on the node that has the next virtual node clockwise.").to_owned();
+    let loads = ring.members.iter().map(|node| load(*node, &key_names(ring.keys_of(*node))));
+    Part {
+        question: t!("How many keys does each node store?").to_owned(),
+        form: Form::Numbers { labels: names(&ring.members), range: 0..=ring.keys.len() as u32 },
+        focus: Vec::new(),
+        points: 2,
+        accepted: vec![ring.members.iter().map(|node| ring.keys_of(*node).len() as u32).collect()],
+        reasoning: [premise.clone()].into_iter().chain(loads).collect(),
+        judge: Rc::new(move |answer| {
+            let mut claims = now.ring.members.iter().zip(answer);
+            let mistake = claims.find(|(node, claimed)| now.stored_on(**node).len() != **claimed as usize);
+            let node = mistake.map_or(now.ring.members[0], |(node, _)| *node);
+            let stored = now.stored_on(node);
+            let load = load(node, &key_names(&selected(&now.ring.keys, &stored)));
+            now.verdict(mistake.is_none(), &[premise.clone(), load], first(&stored))
+        }),
+    }
+}
+
+pub fn join(cluster: &Cluster, ring: &Ring, node: NodeId) -> Part {
+    let (change, after) = (Change::play(cluster, ring, &[node]), ring.toggled(&[node]));
+    let positions: Vec<u32> = ring.points_of(&[node]).map(|point| point.at).collect();
+    let taken = key_names(after.keys_of(node));
+    let conclusion = tn!(
+        taken.len() as u64,
+        "So {keys} moves to {node}, and no other key moves.",
+        "So {keys} move to {node}, and no other key moves.",
+        keys = list(&taken),
+        node = name(node)
+    );
+    let reasoning = [arcs(&after, node), vec![conclusion]].concat();
+    Part {
+        question: tn!(
+            positions.len() as u64,
+            "A new node, {node}, joins at position {positions}. Which keys move?",
+            "A new node, {node}, joins with virtual nodes at {positions}. Which keys move?",
+            node = name(node),
+            positions = list(&positions)
+        ),
+        form: Form::Many(key_names(&ring.keys)),
+        focus: Vec::new(),
+        points: 2,
+        accepted: vec![select(&ring.keys, |key| after.owner(key) != ring.owner(key))],
+        reasoning: reasoning.clone(),
+        judge: Rc::new(move |answer| match first_mistake(answer, &change.moved()) {
+            Some(index) => change.explain(index),
+            None => change.verdict(true, &reasoning, first(answer)),
+        }),
+    }
+}
+
+pub fn leave(cluster: &Cluster, ring: &Ring, node: NodeId) -> Part {
+    let (change, after, orphans) =
+        (Change::play(cluster, ring, &[node]), ring.toggled(&[node]), ring.keys_of(node));
+    let inherited =
+        |heir: &NodeId| orphans.iter().copied().filter(|key| after.owner(key) == *heir).collect::<Vec<_>>();
+    let handover = |heir: &NodeId| {
+        let (keys, node, heir) = (key_names(inherited(heir)), name(node), name(*heir));
+        if keys.is_empty() {
+            t!("Once {node} has left, {heir} isn't the next node clockwise from any of its keys.", node, heir)
+        } else {
+            t!(
+                "Once {node} has left, {heir} is the next node clockwise from {keys}.",
+                node,
+                heir,
+                keys = list(keys)
+            )
+        }
+    };
+    let reasons: Vec<String> = after.members.iter().map(handover).collect();
+    let accepted = select(&after.members, |heir| !inherited(heir).is_empty());
+    let reasoning = [vec![load(node, &key_names(orphans.clone()))], selected(&reasons, &accepted)].concat();
+    Part {
+        question: t!("{node} leaves the ring. Which nodes take over its keys?", node = name(node)),
+        form: Form::Many(names(&after.members)),
+        focus: ring.points_of(&[node]).map(|point| point.name.clone()).collect(),
+        points: 1,
+        accepted: vec![accepted],
+        reasoning: reasoning.clone(),
+        judge: Rc::new(move |answer| {
+            let (moved, members) = (change.moved(), &change.ring.members);
+            let received =
+                |heir: NodeId| change.stored_on(heir).into_iter().find(|index| moved.contains(index));
+            match first_mistake(answer, &select(members, |heir| received(*heir).is_some())) {
+                Some(heir) => {
+                    let shown = received(members[heir]).map_or(first(&moved), |index| index as usize);
+                    change.verdict(false, &[reasoning[0].clone(), reasons[heir].clone()], shown)
+                }
+                None => change.verdict(true, &reasoning[1..], first(&moved)),
+            }
+        }),
+    }
+}
+
+pub fn replicas(cluster: Cluster, ring: &Ring, key: &Key) -> Part {
+    let (members, key, nodes) = (ring.members.clone(), key.clone(), ring.replicas(key, REPLICAS));
+    let holders = cluster.holders(from_ref(&key)).concat();
+    let points = ring.clockwise(&key);
+    let reached = points.iter().take_while(|point| point.node != nodes[REPLICAS - 1]).count() + 1;
+    let walk = t!(
+        "Clockwise from {key} at {at}, you reach {points}, in that order.",
+        key = key.name,
+        at = key.at,
+        points = list(points[..reached].iter().map(|point| &point.name))
+    );
+    let conclusion =
+        t!("The replicas go to the first three distinct nodes: {nodes}.", nodes = list(names(&nodes)));
+    Part {
+        question: t!(
+            "Now suppose that every key has three replicas. Which nodes store {key}?",
+            key = key.name
+        ),
+        form: Form::Many(names(&members)),
+        focus: vec![key.name.clone()],
+        points: 1,
+        accepted: vec![select(&members, |node| nodes.contains(node))],
+        reasoning: vec![walk.clone(), conclusion.clone()],
+        judge: Rc::new(move |answer| {
+            let mistake = first_mistake(answer, &select(&members, |node| holders.contains(node)));
+            let conclusion = match mistake.map(|index| members[index]) {
+                Some(node) if holders.contains(&node) => {
+                    t!(
+                        "{node} is one of the first three distinct nodes, so it gets a replica.",
+                        node = name(node)
+                    )
+                }
+                Some(node) => {
+                    t!("That makes three distinct nodes before you get to {node}.", node = name(node))
+                }
+                None => conclusion.clone(),
+            };
+            verdict(mistake.is_none(), &[walk.clone(), conclusion], |text| cluster.link(&key, text))
+        }),
+    }
+}

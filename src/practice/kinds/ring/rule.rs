@@ -1,0 +1,146 @@
+//! Consistent hashing by hand (Karger et al. 1997, §4), with replicas as in Dynamo (DeCandia et al. 2007,
+//! §4.3).
+
+use crate::practice::figure::{self, Figure};
+use crate::sim::NodeId;
+use netsplit_text::t;
+
+/// The number of positions.
+pub const SIZE: u32 = 100;
+
+/// A node's position, or that of one of its virtual nodes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Point {
+    pub node: NodeId,
+    pub name: String,
+    pub at: u32,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Key {
+    pub name: String,
+    pub at: u32,
+}
+
+/// The points of all nodes, the nodes that are on the ring, and the keys that the reader is shown.
+#[derive(Clone, Debug)]
+pub struct Ring {
+    pub points: Vec<Point>,
+    pub members: Vec<NodeId>,
+    pub keys: Vec<Key>,
+}
+
+impl Ring {
+    pub fn points_of(&self, nodes: &[NodeId]) -> impl Iterator<Item = &Point> {
+        self.points.iter().filter(|point| nodes.contains(&point.node))
+    }
+
+    /// The members' points in the order in which you reach them, going clockwise from a key.
+    pub fn clockwise(&self, key: &Key) -> Vec<&Point> {
+        let mut points: Vec<&Point> = self.points_of(&self.members).collect();
+        points.sort_by_key(|point| (point.at + SIZE - key.at) % SIZE);
+        points
+    }
+
+    pub fn owner(&self, key: &Key) -> NodeId {
+        let nearest = self.points_of(&self.members).min_by_key(|point| (point.at + SIZE - key.at) % SIZE);
+        nearest.expect("a ring has members").node
+    }
+
+    /// The first `count` distinct nodes clockwise from a key.
+    pub fn replicas(&self, key: &Key, count: usize) -> Vec<NodeId> {
+        let mut nodes = Vec::new();
+        for point in self.clockwise(key) {
+            if nodes.len() < count && !nodes.contains(&point.node) {
+                nodes.push(point.node);
+            }
+        }
+        nodes
+    }
+
+    pub fn keys_of(&self, node: NodeId) -> Vec<&Key> {
+        self.keys.iter().filter(|key| self.owner(key) == node).collect()
+    }
+
+    /// The ring after these nodes have joined, or left if they were members.
+    pub fn toggled(&self, nodes: &[NodeId]) -> Ring {
+        let all = self.members.iter().chain(nodes).copied();
+        let mut members: Vec<NodeId> =
+            all.filter(|node| self.members.contains(node) != nodes.contains(node)).collect();
+        members.sort_unstable();
+        Ring { members, ..self.clone() }
+    }
+
+    /// How to find a key's owner.
+    pub fn walk(&self, key: &Key) -> String {
+        let (Point { name: point, at: to, .. }, Key { name: key, at: from }) = (self.clockwise(key)[0], key);
+        if to < from {
+            t!(
+                "Clockwise from {key} at {from}, you wrap round past 0 and first reach {point} at {to}.",
+                key,
+                from,
+                point,
+                to
+            )
+        } else {
+            t!("Clockwise from {key} at {from}, you first reach {point} at {to}.", key, from, point, to)
+        }
+    }
+
+    pub fn figure(&self) -> Figure {
+        Figure::Ring(figure::Ring {
+            size: SIZE,
+            nodes: self.points_of(&self.members).map(|point| (point.name.clone(), point.at)).collect(),
+            keys: self.keys.iter().map(|key| (key.name.clone(), key.at)).collect(),
+        })
+    }
+}
+
+/// The shorter way round between two positions.
+pub fn distance(one: u32, other: u32) -> u32 {
+    one.abs_diff(other).min(SIZE - one.abs_diff(other))
+}
+
+/// The lab's name for a node.
+pub fn name(node: NodeId) -> String {
+    format!("n{}", node.0)
+}
+
+pub fn names(nodes: &[NodeId]) -> Vec<String> {
+    nodes.iter().copied().map(name).collect()
+}
+
+pub fn key_names<'a>(keys: impl IntoIterator<Item = &'a Key>) -> Vec<String> {
+    keys.into_iter().map(|key| key.name.clone()).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn ring(points: &[(u16, u32)]) -> Ring {
+        Ring {
+            points: points
+                .iter()
+                .map(|&(node, at)| Point { node: NodeId(node), name: String::new(), at })
+                .collect(),
+            members: [1, 2, 3].map(NodeId).into(),
+            keys: [25, 55, 90].map(|at| Key { name: String::new(), at }).into(),
+        }
+    }
+
+    /// The exam question of the lesson *One more server*.
+    #[test]
+    fn a_new_node_takes_over_the_arc_before_it() {
+        let owners = |ring: &Ring| ring.keys.iter().map(|key| ring.owner(key).0).collect::<Vec<_>>();
+        let before = ring(&[(1, 10), (2, 40), (3, 80), (4, 60)]);
+        assert_eq!(owners(&before), [2, 3, 1]);
+        assert_eq!(owners(&before.toggled(&[NodeId(4)])), [2, 4, 1]);
+    }
+
+    #[test]
+    fn replicas_skip_further_points_of_the_same_node() {
+        let ring = ring(&[(1, 10), (2, 40), (2, 50), (3, 80)]);
+        assert_eq!(ring.replicas(&ring.keys[0], 2), [2, 3].map(NodeId));
+    }
+}

@@ -1,0 +1,177 @@
+//! Plays a schedule in the ACID lab, with a client for each transaction, and reads what happened.
+
+use super::{Statement, Step, Tx, transactions};
+use crate::kit::script::run_command;
+use crate::kit::transactions::Level as Isolation;
+use crate::labs::Lab;
+use crate::practice::exercise::Verdict;
+use crate::practice::run::Run;
+use crate::sim::{Input, MS, Micros, NodeId, Operation, Outcome, Panel, StoryRecord, Value, When};
+
+/// How long every message takes.
+const DELAY: Micros = 20 * MS;
+
+/// The database that a schedule runs on.
+#[derive(Clone, Copy)]
+pub struct Setup {
+    pub lab: &'static Lab,
+    pub level: Isolation,
+    /// What alice and bob each hold at the start.
+    pub balance: u32,
+}
+
+/// What became of a step.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Effect {
+    /// What a read or a sum returned.
+    pub value: Option<u32>,
+    /// The transaction whose lock it had to wait for.
+    pub blocked_by: Option<Tx>,
+    /// For a commit that failed, the transaction that had committed first.
+    pub loses_to: Option<Tx>,
+}
+
+/// A schedule that the lab has played.
+pub struct Played {
+    run: Run,
+    pub steps: Vec<Step>,
+    /// One for each step.
+    pub effects: Vec<Effect>,
+}
+
+impl Setup {
+    /// Types the steps in order. After a deadlock it stops, because the victim's next step would begin a new transaction.
+    pub fn play(self, steps: &[Step]) -> Played {
+        let transactions = transactions(steps);
+        let run = Run::new(self.lab, &self.settings(transactions.len()), 1);
+        let mut played = Played { run, steps: steps.to_vec(), effects: Vec::new() };
+        // Beginning early makes no difference with locks, and gives each transaction its number whichever goes first.
+        if self.level != Isolation::SnapshotIsolation {
+            for tx in transactions {
+                played.enter(run_command(client(tx), "begin", &[]));
+            }
+        }
+        for step in steps {
+            if played.deadlock().is_none() {
+                played.enter(command(*step));
+            }
+        }
+        played.effects = (0..steps.len()).map(|at| played.effect(at).unwrap_or_default()).collect();
+        played
+    }
+
+    fn settings(self, clients: usize) -> [(&'static str, i64); 7] {
+        let isolation = match self.level {
+            Isolation::ReadUncommitted => 0,
+            Isolation::ReadCommitted => 1,
+            Isolation::RepeatableRead => 3,
+            Isolation::SnapshotIsolation => 4,
+            Isolation::Serializable | Isolation::StrictSerializable => 5,
+        };
+        [
+            ("isolation", isolation),
+            ("clients", clients as i64),
+            ("balance", self.balance.into()),
+            ("rate", 0),
+            ("write_after", 60_000 * MS as i64),
+            ("delay_min", DELAY as i64),
+            ("delay_max", DELAY as i64),
+        ]
+    }
+}
+
+impl Played {
+    /// Types a command and lets everything happen that follows from it.
+    fn enter(&mut self, command: Input) {
+        self.run.apply(command);
+        self.run.advance(2 * DELAY + 10 * MS);
+        while self.run.world().flight_count() > 0 {
+            self.run.advance(DELAY);
+        }
+    }
+
+    fn operation(&self, at: usize) -> Option<&Operation> {
+        let tx = self.steps[at].tx;
+        let earlier = self.steps[..at].iter().filter(|step| step.tx == tx).count();
+        let operations = self.run.world().client_operations().iter();
+        operations.filter(|operation| operation.client == client(tx) && operation.f != "begin").nth(earlier)
+    }
+
+    fn effect(&self, at: usize) -> Option<Effect> {
+        let operation = self.operation(at)?;
+        let during = operation.invoked..operation.ended.as_ref().map_or(Micros::MAX, |(end, _)| *end);
+        let opponent = |id: &str| {
+            let lines =
+                self.run.trace().story.iter().filter(|it| it.line.id == id && during.contains(&it.when.at));
+            let mut arguments = lines.map(|record| &record.line.args);
+            transaction(&arguments.find(|args| transaction(&args[1]) == Some(self.steps[at].tx))?[3])
+        };
+        let value = match (operation.f, &operation.ended) {
+            ("read" | "sum", Some((_, Outcome::Ok(Some(value))))) => value.parse().ok(),
+            _ => None,
+        };
+        Some(Effect { value, blocked_by: opponent("acid.waits"), loses_to: opponent("acid.too-late") })
+    }
+
+    /// The first line of the story with this id.
+    pub fn told(&self, id: &str) -> Option<&StoryRecord> {
+        self.run.trace().story.iter().find(|record| record.line.id == id)
+    }
+
+    pub fn deadlock(&self) -> Option<&StoryRecord> {
+        self.told("acid.deadlock")
+    }
+
+    /// The arrows of the lab's dependency graph, each with whether the lab marks it as part of a cycle.
+    pub fn dependencies(&self) -> Vec<((Tx, Tx), bool)> {
+        let mut arrows = Vec::new();
+        for panel in self.run.world().panels() {
+            let Panel::Graph(graph) = panel else { continue };
+            let node = |index: u16| named(&graph.nodes[usize::from(index)].0);
+            arrows.extend(
+                graph.edges.iter().filter_map(|it| Some(((node(it.ends.0)?, node(it.ends.1)?), it.lit))),
+            );
+        }
+        arrows
+    }
+
+    /// When the step at this position was answered.
+    pub fn answered(&self, at: usize) -> Option<When> {
+        Some(When::after_all_events_at(self.operation(at)?.ended.as_ref()?.0))
+    }
+
+    /// When a step first had to wait.
+    pub fn first_wait(&self) -> Option<When> {
+        self.told("acid.waits").map(|record| record.when)
+    }
+
+    /// A verdict that links to a moment, or else to the end of the run.
+    pub fn verdict(&self, is_right: bool, explanation: String, moment: Option<When>) -> Verdict {
+        let link = self.run.link_at(moment.unwrap_or(self.run.world().when()), &explanation);
+        Verdict { is_right, explanation, link }
+    }
+}
+
+/// The database is node 0.
+fn client(tx: Tx) -> NodeId {
+    NodeId::from(tx.0 as usize)
+}
+
+fn command(step: Step) -> Input {
+    let client = client(step.tx);
+    match step.statement {
+        Statement::Read(row) => run_command(client, "read", &[("row", row)]),
+        Statement::Write(row, value) => {
+            run_command(client, "write", &[("row", row), ("value", &value.to_string())])
+        }
+        other => run_command(client, &other.to_string(), &[]),
+    }
+}
+
+fn transaction(value: &Value) -> Option<Tx> {
+    if let Value::Text(name) = value { named(name) } else { None }
+}
+
+fn named(name: &str) -> Option<Tx> {
+    name.strip_prefix('T')?.parse().ok().map(Tx)
+}

@@ -1,0 +1,178 @@
+//! Schedules of transactions, which the exercises on isolation levels and on serializability share.
+
+mod lab;
+mod order;
+
+pub use lab::{Effect, Played, Setup};
+pub use order::{Goal, interleavings, order_part, reordered};
+
+use crate::practice::dice::Dice;
+use crate::practice::figure::{Cell, Figure, Table};
+use crate::practice::form::Answer;
+use netsplit_text::t;
+use std::fmt;
+
+/// The name of a row in the lab.
+pub type Row = &'static str;
+
+/// The lab starts with the first two. The third is inserted when it's first written.
+pub const ROWS: [Row; 3] = ["alice", "bob", "carol"];
+
+/// A transaction, numbered from 1.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Tx(pub u32);
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Statement {
+    Read(Row),
+    Write(Row, u32),
+    /// Adds up all rows.
+    Sum,
+    Commit,
+    Abort,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Step {
+    /// Its name in the figure, which it keeps when the reader reorders the steps.
+    pub number: u32,
+    pub tx: Tx,
+    pub statement: Statement,
+}
+
+impl fmt::Display for Tx {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "T{}", self.0)
+    }
+}
+
+/// As the lab's terminals show it, in every language.
+impl fmt::Display for Statement {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Statement::Read(row) => write!(f, "read {row}"),
+            Statement::Write(row, value) => write!(f, "write {row} €{value}"),
+            Statement::Sum => f.write_str("sum"),
+            Statement::Commit => f.write_str("commit"),
+            Statement::Abort => f.write_str("abort"),
+        }
+    }
+}
+
+impl Statement {
+    /// The one row that it names.
+    pub fn row(self) -> Option<Row> {
+        match self {
+            Statement::Read(row) | Statement::Write(row, _) => Some(row),
+            _ => None,
+        }
+    }
+
+    /// The row that it writes.
+    pub fn written(self) -> Option<Row> {
+        self.row().filter(|_| matches!(self, Statement::Write(..)))
+    }
+}
+
+/// Whether a transaction never repeats a statement, nor returns to a row that it has written.
+pub fn is_sensible(program: &[Statement]) -> bool {
+    let is_needless = |earlier: &Statement, later: &Statement| {
+        earlier == later || earlier.written().is_some_and(|row| later.row() == Some(row))
+    };
+    (0..program.len()).all(|at| !program[..at].iter().any(|earlier| is_needless(earlier, &program[at])))
+}
+
+/// The programs one after another.
+pub fn serial(programs: &[Vec<Statement>]) -> Vec<Step> {
+    let statements =
+        (1..).zip(programs).flat_map(|(tx, program)| program.iter().map(move |it| (Tx(tx), *it)));
+    (1..).zip(statements).map(|(number, (tx, statement))| Step { number, tx, statement }).collect()
+}
+
+/// A random interleaving. Its transactions are numbered as the lab numbers them: in the order in which they begin.
+pub fn interleave(programs: &[Vec<Statement>], dice: &mut Dice) -> Vec<Step> {
+    let turns =
+        dice.shuffled((0..programs.len()).flat_map(|index| programs[index].iter().map(move |_| index)));
+    let mut begun = Vec::new();
+    let step = |at: usize| {
+        let program = turns[at];
+        let done = turns[..at].iter().filter(|turn| **turn == program).count();
+        if done == 0 {
+            begun.push(program);
+        }
+        let tx = Tx(1 + begun.iter().take_while(|other| **other != program).count() as u32);
+        Step { number: at as u32 + 1, tx, statement: programs[program][done] }
+    };
+    (0..turns.len()).map(step).collect()
+}
+
+/// The steps, with a commit as part of each transaction's last one.
+pub fn with_commits(steps: &[Step]) -> Vec<Step> {
+    let mut all = Vec::with_capacity(2 * steps.len());
+    for (at, step) in steps.iter().enumerate() {
+        all.push(*step);
+        if steps[at + 1..].iter().all(|later| later.tx != step.tx) {
+            all.push(Step { statement: Statement::Commit, ..*step });
+        }
+    }
+    all
+}
+
+/// T1 up to the highest transaction that has a step.
+pub fn transactions(steps: &[Step]) -> Vec<Tx> {
+    (1..=steps.iter().map(|step| step.tx.0).max().unwrap_or(0)).map(Tx).collect()
+}
+
+/// Whether some transaction begins before another has ended.
+pub fn is_interleaved(steps: &[Step]) -> bool {
+    steps.chunk_by(|a, b| a.tx == b.tx).count() > transactions(steps).len()
+}
+
+/// A table with a row for each step and a column for each transaction.
+pub fn table(caption: &str, steps: &[Step], text: impl Fn(&Step) -> String) -> Figure {
+    let transactions = transactions(steps);
+    let row = |step: &Step| {
+        let cell = |tx: &Tx| {
+            if *tx == step.tx { Cell { text: text(step), shade: Some(tx.0) } } else { Cell::default() }
+        };
+        (step.number.to_string(), transactions.iter().map(cell).collect())
+    };
+    let columns = [t!("Step").to_owned()].into_iter().chain(names(&transactions)).collect();
+    Figure::Table(Table { caption: caption.to_owned(), columns, rows: steps.iter().map(row).collect() })
+}
+
+pub fn names(items: impl IntoIterator<Item = impl fmt::Display>) -> Vec<String> {
+    items.into_iter().map(|item| item.to_string()).collect()
+}
+
+/// The answer that chooses exactly the options that are true.
+pub fn choosing(options: impl IntoIterator<Item = bool>) -> Answer {
+    (0..).zip(options).filter_map(|(index, is_chosen)| is_chosen.then_some(index)).collect()
+}
+
+/// The first option that an answer should have chosen and didn't, or the other way round.
+pub fn first_mistake(answer: &Answer, options: impl IntoIterator<Item = bool>) -> Option<usize> {
+    (0..).zip(options).position(|(index, is_true)| answer.contains(&index) != is_true)
+}
+
+/// Draws schedules until one suits a case that was chosen beforehand, so that rare cases come up as often as common ones.
+pub fn search<T>(dice: &mut Dice, mut draw: impl FnMut(&mut Dice) -> Option<T>) -> Option<T> {
+    (0..1_000).find_map(|_| draw(dice))
+}
+
+/// Parses the notation of the literature: `r1x w2x=5 s1 c2 a1`, where x, y and z are the [`ROWS`].
+#[cfg(test)]
+pub fn parse(schedule: &str) -> Vec<Step> {
+    let step = |(number, word): (u32, &str)| {
+        let row = || ROWS[usize::from(word.as_bytes()[2] - b'x')];
+        let statement = match &word[..1] {
+            "r" => Statement::Read(row()),
+            "w" => Statement::Write(row(), word.get(4..).map_or(0, |value| value.parse().unwrap())),
+            "s" => Statement::Sum,
+            "c" => Statement::Commit,
+            _ => Statement::Abort,
+        };
+        Step { number, tx: Tx(word[1..2].parse().unwrap()), statement }
+    };
+    (1..).zip(schedule.split(' ')).map(step).collect()
+}

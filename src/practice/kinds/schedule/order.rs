@@ -1,0 +1,63 @@
+//! Questions in which the reader interleaves the steps of given transactions.
+
+use super::{Played, Setup, Step, with_commits};
+use crate::practice::exercise::{Part, Verdict};
+use crate::practice::form::{Answer, Form};
+use netsplit_text::t;
+use std::rc::Rc;
+
+/// What an interleaving is to achieve, and its key.
+pub struct Goal {
+    pub question: String,
+    pub accepted: Vec<Answer>,
+    pub reasoning: Vec<String>,
+}
+
+/// Every order of a serial schedule's steps that keeps the order within each transaction.
+pub fn interleavings(steps: &[Step]) -> Vec<Answer> {
+    let extend = |order: Answer| {
+        let is_next = |at: &u32| {
+            let is_first = *at == 0 || steps[*at as usize - 1].tx != steps[*at as usize].tx;
+            !order.contains(at) && (is_first || order.contains(&(at - 1)))
+        };
+        (0..steps.len() as u32).filter(is_next).map(|at| [&order[..], &[at]].concat()).collect::<Vec<_>>()
+    };
+    steps.iter().fold(vec![Vec::new()], |orders, _| orders.into_iter().flat_map(extend).collect())
+}
+
+pub fn reordered<T: Copy>(items: &[T], order: &[u32]) -> Vec<T> {
+    order.iter().map(|at| items[*at as usize]).collect()
+}
+
+/// A part that plays the reader's order, with each transaction committing right after its last step.
+pub fn order_part(
+    setup: Setup,
+    steps: &[Step],
+    text: fn(&Step) -> String,
+    Goal { question, accepted, reasoning }: Goal,
+    judge: impl Fn(&Played) -> Verdict + 'static,
+) -> Part {
+    let items = steps.iter().map(|step| format!("{} ({}: {})", step.number, step.tx, text(step))).collect();
+    let steps = steps.to_vec();
+    let judge = Rc::new(move |answer: &Answer| {
+        let order = reordered(&steps, answer);
+        let played = setup.play(&with_commits(&order));
+        match out_of_order(&order) {
+            Some(why) => played.verdict(false, why, None),
+            None => judge(&played),
+        }
+    });
+    Part { question, form: Form::Order(items), focus: Vec::new(), points: 4, accepted, reasoning, judge }
+}
+
+fn out_of_order(order: &[Step]) -> Option<String> {
+    order.iter().enumerate().find_map(|(at, step)| {
+        let skipped = order[at..].iter().find(|later| later.tx == step.tx && later.number < step.number)?;
+        Some(t!(
+            "{tx} runs its own steps in the given order, so step {first} must come before step {second}.",
+            tx = step.tx,
+            first = skipped.number,
+            second = step.number
+        ))
+    })
+}

@@ -1,0 +1,124 @@
+//! Conflict serializability: conflicts, the precedence graph and equivalent serial orders.
+//!
+//! The lab plays each schedule under read uncommitted, and the dependency graph that it builds marks the answers.
+
+mod apply;
+mod construct;
+mod precedence;
+mod recognise;
+
+use super::schedule::{self, Played, ROWS, Setup, Statement, Step, is_sensible, with_commits};
+use crate::kit::transactions::Level as Isolation;
+use crate::labs::Lab;
+use crate::practice::dice::Dice;
+use crate::practice::{Exercise, Figure, Kind, Level};
+use netsplit_text::{msg, t};
+use precedence::Arrow;
+
+pub static KIND: Kind = Kind {
+    id: "serializability",
+    title: msg!("Conflict serializability"),
+    levels: [
+        msg!(
+            "Find the conflicts between two transactions, and decide whether their schedule is serializable."
+        ),
+        msg!(
+            "Draw the precedence graph of four transactions, and find a cycle or an equivalent serial order."
+        ),
+        msg!("Interleave three transactions to match a given serial order, and to create a given cycle."),
+    ],
+    rules: &[
+        msg!(
+            "Two steps conflict if they belong to different transactions, use the same row, and at least one of them \
+             writes it."
+        ),
+        msg!(
+            "The precedence graph, or conflict graph, has an arrow from T1 to T2 if a step of T1 conflicts with any \
+             later step of T2."
+        ),
+        msg!(
+            "A schedule is conflict-serializable if and only if its graph has no cycle. It is then \
+             conflict-equivalent to every serial order in which all arrows point forwards."
+        ),
+    ],
+    labs: &["acid"],
+    lessons: &["acid"],
+    generate,
+};
+
+fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exercise> {
+    let setup = Setup { lab: labs[0], level: Isolation::ReadUncommitted, balance: 100 };
+    match level {
+        Level::Recognise => recognise::exercise(setup, dice),
+        Level::Apply => apply::exercise(setup, dice),
+        Level::Construct => construct::exercise(setup, dice),
+    }
+}
+
+/// A read or a write. In the lab, the value tells which transaction wrote it.
+fn access(row: schedule::Row, is_write: bool, program: usize) -> Statement {
+    if is_write { Statement::Write(row, 110 + 10 * program as u32) } else { Statement::Read(row) }
+}
+
+/// A random schedule of transactions with so many steps each, if the lab can show its whole graph.
+fn random_schedule(lengths: &[usize], dice: &mut Dice) -> Option<Vec<Step>> {
+    let mut program = |(index, length): (usize, &usize)| loop {
+        let program: Vec<_> =
+            (0..*length).map(|_| access(ROWS[dice.index(ROWS.len())], dice.chance(45), index)).collect();
+        if is_sensible(&program) {
+            return program;
+        }
+    };
+    let programs: Vec<_> = lengths.iter().enumerate().map(&mut program).collect();
+    let steps = schedule::interleave(&programs, dice);
+    (0..steps.len()).all(|at| suits_the_lab(&steps, at)).then_some(steps)
+}
+
+/// Even read uncommitted makes a write wait for an unfinished writer. And the lab draws an arrow to a read only from the last
+/// writer before it, whereas the precedence graph has one from each.
+fn suits_the_lab(steps: &[Step], at: usize) -> bool {
+    let mut writers = steps[..at].iter().filter(|it| it.statement.written() == steps[at].statement.row());
+    match steps[at].statement {
+        Statement::Write(..) => writers.all(|writer| steps[at..].iter().all(|later| later.tx != writer.tx)),
+        _ => writers.count() <= 1,
+    }
+}
+
+/// A step without its value, which doesn't matter here.
+fn text(step: &Step) -> String {
+    match step.statement {
+        Statement::Write(row, _) => format!("write {row}"),
+        other => other.to_string(),
+    }
+}
+
+fn setting() -> String {
+    t!(
+        "The transactions read and write the rows of one table. Every step takes effect immediately, and each \
+         transaction commits right after its last step."
+    )
+    .to_owned()
+}
+
+fn figure(steps: &[Step]) -> Figure {
+    schedule::table(t!("The schedule, from top to bottom"), steps, text)
+}
+
+/// A schedule's run, and the graph that the lab has built from it.
+struct Observed {
+    played: Played,
+    arrows: Vec<Arrow>,
+    /// The arrows that the lab marks as a cycle.
+    cycle: Vec<Arrow>,
+}
+
+impl Observed {
+    fn new(setup: Setup, steps: &[Step]) -> Self {
+        let played = setup.play(&with_commits(steps));
+        let dependencies = played.dependencies();
+        let arrows = precedence::distinct(dependencies.iter().map(|(arrow, _)| *arrow));
+        let cycle =
+            precedence::distinct(dependencies.iter().filter(|(_, is_lit)| *is_lit).map(|(arrow, _)| *arrow));
+        Observed { played, arrows, cycle }
+    }
+}

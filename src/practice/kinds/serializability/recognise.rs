@@ -1,0 +1,110 @@
+//! Level 1: the conflicts between two transactions, and the serial order that they allow.
+
+use super::precedence::{Arrow, conflict, conflicts, graph, shared_reads, whether_conflict, why, why_not};
+use super::{Observed, figure, random_schedule, setting};
+use crate::kit::transactions::Level as Isolation;
+use crate::practice::dice::Dice;
+use crate::practice::kinds::schedule::{Setup, Step, Tx, choosing, first_mistake, names, search};
+use crate::practice::{Answer, Exercise, Form, Part};
+use netsplit_text::t;
+use std::rc::Rc;
+
+const FORWARDS: Arrow = (Tx(1), Tx(2));
+const BACKWARDS: Arrow = (Tx(2), Tx(1));
+
+/// The graph that goes with each answer to the second question.
+const GRAPHS: [&[Arrow]; 3] = [&[FORWARDS], &[BACKWARDS], &[FORWARDS, BACKWARDS]];
+
+pub fn exercise(setup: Setup, dice: &mut Dice) -> Option<Exercise> {
+    let wanted = dice.pick(&GRAPHS)?;
+    let (steps, focus) = search(dice, |dice| {
+        let steps =
+            random_schedule(&[3, 4], dice).filter(|steps| graph(steps) == wanted && is_deceptive(steps))?;
+        let focus = dice.pick(&steps).filter(|step| is_worth_asking(&steps, *step))?;
+        Some((steps, focus))
+    })?;
+    Some(Exercise {
+        setting: vec![setting()],
+        figures: vec![figure(&steps)],
+        parts: vec![which_conflict(setup, &steps, focus), which_order(setup, &steps)],
+    })
+}
+
+/// Whether there is more than one conflict to check, and counting two reads as one would suggest a cycle.
+fn is_deceptive(steps: &[Step]) -> bool {
+    let is_opposed = |(a, b): (Step, Step)| conflicts(steps).any(|(c, d)| (c.tx, d.tx) == (b.tx, a.tx));
+    conflicts(steps).count() >= 2 && shared_reads(steps).any(is_opposed)
+}
+
+/// Whether some of the other steps on its row conflict with it, but not all.
+fn is_worth_asking(steps: &[Step], focus: Step) -> bool {
+    let on_row =
+        || steps.iter().filter(|step| **step != focus && step.statement.row() == focus.statement.row());
+    on_row().any(|step| conflict(*step, focus)) && !on_row().all(|step| conflict(*step, focus))
+}
+
+fn which_conflict(setup: Setup, steps: &[Step], focus: Step) -> Part {
+    let others: Vec<Step> = steps.iter().copied().filter(|step| *step != focus).collect();
+    let pair = |step: &Step| if step.number < focus.number { [*step, focus] } else { [focus, *step] };
+    let on_row = others.iter().filter(|step| step.statement.row() == focus.statement.row());
+    let row = focus.statement.row().unwrap_or_default();
+    let only = t!(
+        "Step {step} uses {row}, so only the steps on that row can conflict with it.",
+        step = focus.number,
+        row
+    );
+    let reasoning = [only].into_iter().chain(on_row.map(pair).map(|[a, b]| whether_conflict(a, b))).collect();
+    // Under two-phase locking, two steps conflict exactly if the second has to wait for the first.
+    let locking = Setup { level: Isolation::Serializable, ..setup };
+    let runs: Vec<_> = others.iter().map(|step| locking.play(&pair(step))).collect();
+    Part {
+        question: t!("Which steps conflict with step {step}?", step = focus.number),
+        form: Form::Many(names(others.iter().map(|step| step.number))),
+        focus: names([focus.number]),
+        points: 2,
+        accepted: vec![choosing(others.iter().map(|step| conflict(*step, focus)))],
+        reasoning,
+        judge: Rc::new(move |answer: &Answer| {
+            let mistake = first_mistake(answer, runs.iter().map(|run| run.first_wait().is_some()));
+            let about = mistake.map_or_else(|| answer.iter().map(|at| *at as usize).collect(), |at| vec![at]);
+            let explain = |at: &usize| whether_conflict(runs[*at].steps[0], runs[*at].steps[1]);
+            let explanation = about.iter().map(explain).collect::<Vec<_>>().join(" ");
+            runs[about.first().copied().unwrap_or(0)].verdict(mistake.is_none(), explanation, None)
+        }),
+    }
+}
+
+fn which_order(setup: Setup, steps: &[Step]) -> Part {
+    let (arrows, observed, steps) = (graph(steps), Observed::new(setup, steps), steps.to_vec());
+    let reasoning = solution(&steps, &arrows);
+    let options = [t!("yes, as T1 followed by T2"), t!("yes, as T2 followed by T1"), t!("no")];
+    Part {
+        question: t!("Is the schedule conflict-serializable? If so, in which order?").to_owned(),
+        form: Form::One(names(options)),
+        focus: Vec::new(),
+        points: 2,
+        accepted: vec![choosing(GRAPHS.map(|graph| graph == arrows))],
+        reasoning,
+        judge: Rc::new(move |answer: &Answer| {
+            let (claimed, actual) = (GRAPHS[answer[0] as usize], &observed.arrows);
+            let overlooked =
+                actual.iter().find(|arrow| !claimed.contains(arrow)).map(|arrow| why(&steps, *arrow));
+            let imagined =
+                claimed.iter().find(|arrow| !actual.contains(arrow)).map(|arrow| why_not(&steps, *arrow));
+            let explanation = overlooked.or(imagined).unwrap_or_else(|| solution(&steps, actual).join(" "));
+            observed.played.verdict(claimed == actual, explanation, None)
+        }),
+    }
+}
+
+fn solution(steps: &[Step], arrows: &[Arrow]) -> Vec<String> {
+    let conclusion = match arrows {
+        [(first, second)] => t!(
+            "Every other conflict has the same order, so the schedule is equivalent to {first} followed by {second}.",
+            first,
+            second
+        ),
+        _ => t!("No serial order satisfies both, so the schedule isn't conflict-serializable.").to_owned(),
+    };
+    arrows.iter().map(|arrow| why(steps, *arrow)).chain([conclusion]).collect()
+}

@@ -1,0 +1,81 @@
+//! A diagram, played in the lab.
+
+use super::{Clock, Diagram, Event};
+use crate::kit::script::run_command;
+use crate::labs::Lab;
+use crate::practice::Verdict;
+use crate::practice::run::Run;
+use crate::sim::{Causality, EventRecord, Input, MS, NodeId, When};
+
+/// No random events, messages wait to be delivered, and both clocks are shown.
+const SETTINGS: [(&str, i64); 3] = [("rate", 0), ("by_hand", 1), ("shown", 2)];
+
+pub struct Played {
+    pub diagram: Diagram,
+    run: Run,
+    /// The moment after each event, unless it never occurred.
+    moments: Vec<Option<When>>,
+}
+
+impl Played {
+    pub fn new(lab: &Lab, diagram: Diagram) -> Self {
+        Played::in_order(lab, diagram, &[])
+    }
+
+    /// Times the events so that those in `order` occur in that order.
+    pub fn in_order(lab: &Lab, diagram: Diagram, order: &[Event]) -> Self {
+        let schedule = diagram.schedule(order);
+        let moments = vec![None; diagram.processes.len()];
+        let mut played = Played { diagram, run: Run::new(lab, &SETTINGS, 1), moments };
+        for event in schedule {
+            played.run.advance(10 * MS);
+            played.run.apply(played.input(event));
+            played.run.advance(0);
+            played.moments[event] = Some(played.run.world().when());
+        }
+        played
+    }
+
+    fn input(&self, event: Event) -> Input {
+        let node = NodeId::from(self.diagram.processes[event]);
+        if let Some(sender) = self.diagram.sender(event) {
+            let sent = self.run.trace().messages_sent_by(self.moment(sender).events).next();
+            Input::Deliver(sent.expect("a message is sent before it is received").1.name)
+        } else if let Some(receiver) = self.diagram.receiver(event) {
+            run_command(node, "send", &[("to", self.diagram.process_name(receiver))])
+        } else {
+            run_command(node, "local", &[])
+        }
+    }
+
+    pub fn has_occurred(&self, event: Event) -> bool {
+        self.moments[event].is_some()
+    }
+
+    /// The moment after an event, or the end of the run if it never occurred.
+    fn moment(&self, event: Event) -> When {
+        self.moments[event].unwrap_or(self.run.world().when())
+    }
+
+    fn record(&self, event: Event) -> &EventRecord {
+        self.run.trace().event(self.moment(event).events).expect("the trace is complete")
+    }
+
+    /// The timestamps that the process gave an event.
+    pub fn clock(&self, event: Event) -> Clock {
+        let clock = self.record(event).displayed_logical_clock();
+        Clock { lamport: clock.lamport, vector: std::array::from_fn(|entry| clock.vector[entry]) }
+    }
+
+    /// How two events are related according to the simulator, which doesn't rely on the processes' clocks.
+    pub fn relation(&self, one: Event, other: Event) -> Causality {
+        self.record(one).clock.compare(&self.record(other).clock)
+    }
+
+    /// A verdict that links to the moment after the last of these events.
+    pub fn verdict(&self, is_right: bool, explanation: String, events: &[Event]) -> Verdict {
+        let last = events.iter().map(|event| self.moment(*event)).max_by_key(|when| when.events);
+        let link = self.run.link_at(last.unwrap_or(self.run.world().when()), &explanation);
+        Verdict { is_right, explanation, link }
+    }
+}

@@ -1,0 +1,300 @@
+//! Level 1: how many generals and rounds it takes.
+//!
+//! A run can prove that an army is unsafe, but never that it is safe. So an army that withstands the attacks
+//! below is called safe on the strength of the theorem, and the explanation says so. Armies too large for the
+//! lab are judged by the arguments behind the bounds, and their links say that they show a smaller case.
+
+use super::rule::{self, Army};
+use super::siege::{COMMANDER, Siege, Traitor, lieutenants};
+use crate::labs::Lab;
+use crate::practice::dice::Dice;
+use crate::practice::figure::{Cell, Figure, Table};
+use crate::practice::kinds::selection::{first_mistake, select, verdict};
+use crate::practice::{Exercise, Form, Part, Verdict};
+use crate::sim::NodeId;
+use netsplit_text::{t, tn};
+use std::rc::Rc;
+
+/// The armies' names. C is the commander's.
+const NAMES: [&str; 4] = ["W", "X", "Y", "Z"];
+
+const TOO_SMALL: Army = Army { generals: 3, traitors: 1, is_signed: false, rounds: 2 };
+const TOO_HASTY: Army = Army { generals: 7, traitors: 2, is_signed: false, rounds: 2 };
+const JUST_ENOUGH: Army = Army { rounds: 3, ..TOO_HASTY };
+
+pub fn exercise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
+    let armies = armies(dice)?;
+    let setting =
+        t!("A commander sends an order to the lieutenants in synchronous rounds. Any of the generals, \
+         including the commander, might be traitors, and traitors can collude. The loyal lieutenants need \
+         interactive consistency (IC1 and IC2). The armies in the table run OM with oral messages or SM \
+         with signed messages, for the given number of rounds. The commander counts as a general, and \
+         sending the order counts as a round.");
+    let parts = vec![
+        safe_armies(lab, &armies),
+        most_traitors(lab, 3 * dice.number(3..=12) + dice.pick(&[0, 0, 1, 2])?),
+        least_effort(lab, dice.number(3..=12)),
+    ];
+    // The answer to either of the last two parts must not be printed in the other.
+    let are_apart = parts[1].model_answer()[0] + 1 != parts[2].model_answer()[1];
+    are_apart.then(|| Exercise { setting: vec![setting.to_owned()], figures: vec![table(&armies)], parts })
+}
+
+/// Four different armies. One has a loyal majority but at most 3m generals, so it all depends on signatures.
+fn armies(dice: &mut Dice) -> Option<Vec<Army>> {
+    let (generals, traitors) = dice.pick(&[(3, 1), (5, 2), (6, 2)])?;
+    let mut armies = vec![Army { generals, traitors, is_signed: dice.chance(40), rounds: traitors + 1 }];
+    while armies.len() < NAMES.len() {
+        let traitors = dice.number(1..=2);
+        let (generals, rounds) = (dice.number(traitors + 2..=7), traitors + u32::from(dice.chance(70)));
+        let army = Army { generals, traitors, is_signed: dice.chance(50), rounds };
+        if !armies.contains(&army) {
+            armies.push(army);
+        }
+    }
+    (1..NAMES.len()).contains(&select(&armies, |army| army.is_safe()).len()).then(|| dice.shuffled(armies))
+}
+
+fn table(armies: &[Army]) -> Figure {
+    let row = |(name, army): (&str, &Army)| {
+        let messages = if army.is_signed { t!("signed") } else { t!("oral") };
+        let [generals, traitors, rounds] =
+            [army.generals, army.traitors, army.rounds].map(|it| it.to_string());
+        (name.to_owned(), [generals, traitors, messages.to_owned(), rounds].map(Cell::from).into())
+    };
+    Figure::Table(Table {
+        caption: t!("Four armies").to_owned(),
+        columns: [t!("Army"), t!("Generals"), t!("Traitors"), t!("Messages"), t!("Rounds")]
+            .map(str::to_owned)
+            .into(),
+        rows: NAMES.into_iter().zip(armies).map(row).collect(),
+    })
+}
+
+/// Plays the classic attack on too few generals and, if the army withstands it, the one on too few rounds.
+fn attack(lab: &Lab, army: Army) -> Siege {
+    let outvoted = Siege::play(lab, army, true, &lying_lieutenants(army));
+    if outvoted.is_consistent() { Siege::play(lab, army, true, &lying_commander(army)) } else { outvoted }
+}
+
+/// The commander is loyal, and the traitors lie to all the other lieutenants.
+fn lying_lieutenants(army: Army) -> Vec<Traitor> {
+    let all = lieutenants(army.generals);
+    let (loyal, traitors) = all.split_at(all.len() - army.traitors as usize);
+    traitors.iter().map(|traitor| (*traitor, loyal.to_vec())).collect()
+}
+
+/// The commander gives different orders, so that its accomplice, if it has one, can tip the balance at L1
+/// alone.
+fn lying_commander(army: Army) -> Vec<Traitor> {
+    let all = lieutenants(army.generals);
+    let (last, minority) = (all[all.len() - 1], ((all.len() - 1) / 2).max(1));
+    let deceived = if army.is_signed { vec![last] } else { all[..minority].to_vec() };
+    [(COMMANDER, deceived), (last, vec![NodeId(1)])].into_iter().take(army.traitors as usize).collect()
+}
+
+fn safe_armies(lab: &'static Lab, armies: &[Army]) -> Part {
+    let reasons: Vec<String> =
+        NAMES.into_iter().zip(armies).map(|(name, army)| assess(name, *army)).collect();
+    let sieges: Vec<Siege> = armies.iter().map(|army| attack(lab, *army)).collect();
+    Part {
+        question: t!("Which armies achieve interactive consistency, whatever their traitors do?").to_owned(),
+        form: Form::Many(NAMES.map(str::to_owned).into()),
+        focus: Vec::new(),
+        points: 2,
+        accepted: vec![select(armies, |army| army.is_safe())],
+        reasoning: reasons.clone(),
+        judge: Rc::new(move |answer| {
+            let mistake = first_mistake(answer, &select(&sieges, Siege::is_consistent));
+            let index =
+                mistake.or_else(|| sieges.iter().position(|siege| !siege.is_consistent())).unwrap_or(0);
+            let evidence = if sieges[index].is_consistent() {
+                t!("The run shows only one attack failing, but the algorithm is proven to withstand all \
+                     of them.")
+            } else {
+                t!("The run shows how the traitors can exploit that.")
+            };
+            let bounds = t!(
+                "Against m traitors, an army needs m + 1 rounds, and either signatures or 3m + 1 generals."
+            );
+            let sentences = [bounds, &reasons[index], evidence].map(str::to_owned);
+            verdict(mistake.is_none(), &sentences[usize::from(mistake.is_some())..], |text| {
+                sieges[index].link(text)
+            })
+        }),
+    }
+}
+
+fn assess(name: &str, army: Army) -> String {
+    let Army { generals, traitors, rounds, .. } = army;
+    if !army.has_enough_generals() {
+        t!(
+            "Army {name} has only {generals} generals, but oral messages take 3 × {traitors} + 1 = \
+             {needed}.",
+            name,
+            generals,
+            traitors,
+            needed = rule::generals_needed(traitors)
+        )
+    } else if !army.has_enough_rounds() {
+        tn!(
+            traitors.into(),
+            "Army {name} stops a round too early: one traitor takes {needed} rounds, with or without \
+             signatures.",
+            "Army {name} stops a round too early: {n} traitors take {needed} rounds, with or without \
+             signatures.",
+            name,
+            needed = rule::rounds_needed(traitors)
+        )
+    } else if army.is_signed {
+        t!(
+            "Army {name} is safe: it has {traitors} + 1 = {rounds} rounds, and with signatures, any \
+             number of generals will do.",
+            name,
+            traitors,
+            rounds
+        )
+    } else {
+        t!(
+            "Army {name} is safe: it has {traitors} + 1 = {rounds} rounds and at least 3 × {traitors} + \
+             1 generals.",
+            name,
+            traitors,
+            rounds
+        )
+    }
+}
+
+fn most_traitors(lab: &'static Lab, generals: u32) -> Part {
+    let most = rule::traitors_tolerated(generals);
+    Part {
+        question: t!(
+            "At most how many traitors can {generals} generals tolerate with oral messages?",
+            generals
+        ),
+        form: Form::Numbers { labels: vec![t!("traitors").to_owned()], range: 0..=50 },
+        focus: Vec::new(),
+        points: 1,
+        accepted: vec![vec![most]],
+        reasoning: vec![t!("The largest m with 3m + 1 ≤ {generals} is {most}.", generals, most)],
+        judge: Rc::new(move |answer| match answer[0] {
+            traitors if reduces_to_three(generals, traitors) => too_few_generals(lab, generals, traitors),
+            traitors if reduces_to_three(generals, traitors + 1) => {
+                enough(lab, true, outnumber(generals, traitors))
+            }
+            traitors => enough(
+                lab,
+                false,
+                t!(
+                    "The army can tolerate more traitors: {more} is still less than a third of {generals}.",
+                    generals,
+                    more = traitors + 1
+                ),
+            ),
+        }),
+    }
+}
+
+fn least_effort(lab: &'static Lab, traitors: u32) -> Part {
+    let (generals, rounds) = (rule::generals_needed(traitors), rule::rounds_needed(traitors));
+    Part {
+        question: t!(
+            "Give the smallest numbers of generals and rounds that it takes to tolerate {traitors} \
+             traitors with oral messages.",
+            traitors
+        ),
+        form: Form::Numbers {
+            labels: vec![t!("generals").to_owned(), t!("rounds").to_owned()],
+            range: 1..=50,
+        },
+        focus: Vec::new(),
+        points: 1,
+        accepted: vec![vec![generals, rounds]],
+        reasoning: vec![t!(
+            "It takes 3 × {traitors} + 1 = {generals} generals and {traitors} + 1 = {rounds} rounds.",
+            traitors,
+            generals,
+            rounds
+        )],
+        judge: Rc::new(move |answer| judge_effort(lab, traitors, answer[0], answer[1])),
+    }
+}
+
+fn judge_effort(lab: &Lab, traitors: u32, generals: u32, rounds: u32) -> Verdict {
+    if reduces_to_three(generals, traitors) {
+        return too_few_generals(lab, generals, traitors);
+    }
+    if !reduces_to_three(generals - 1, traitors) {
+        let reason = t!(
+            "You can do with fewer generals: {traitors} traitors would still be fewer than a third of \
+             {fewer}.",
+            traitors,
+            fewer = generals - 1
+        );
+        return enough(lab, false, reason);
+    }
+    // An order passes through a different general in each round, and at least one of them has to be loyal.
+    match rounds.saturating_sub(traitors) {
+        0 => {
+            let reason = t!(
+                "That's too few rounds: an order could pass through a different one of the {traitors} \
+                 traitors in every round, and never be relayed by a loyal general. The run shows a \
+                 smaller case: two traitors and two rounds.",
+                traitors
+            );
+            verdict(false, &[reason], |text| attack(lab, TOO_HASTY).link(text))
+        }
+        1 => enough(
+            lab,
+            true,
+            t!(
+                "With {generals} generals, {traitors} traitors are just under a third, and any chain of \
+                 {rounds} senders includes a loyal general.",
+                traitors,
+                generals,
+                rounds
+            ),
+        ),
+        _ => enough(
+            lab,
+            false,
+            t!(
+                "You can do with fewer rounds: even a chain of {fewer} senders always includes a loyal \
+                 general.",
+                fewer = rounds - 1
+            ),
+        ),
+    }
+}
+
+/// The impossibility proof (§2): if the generals form three groups, each of which could consist of traitors,
+/// then a solution would let three generals tolerate one traitor.
+fn reduces_to_three(generals: u32, traitors: u32) -> bool {
+    (0..3).all(|group| (group..generals).step_by(3).count() as u32 <= traitors)
+}
+
+fn too_few_generals(lab: &Lab, generals: u32, traitors: u32) -> Verdict {
+    let reason = t!(
+        "An army of {generals} fits into three groups of at most {traitors}, and any one group could be \
+         the traitors. So it's no better off than three generals with one traitor, who fail in this run.",
+        generals,
+        traitors
+    );
+    verdict(false, &[reason], |text| attack(lab, TOO_SMALL).link(text))
+}
+
+fn outnumber(generals: u32, traitors: u32) -> String {
+    t!(
+        "The traitors have to be fewer than a third of the {generals} generals. That's true of \
+         {traitors}, but not of {more}.",
+        traitors,
+        generals,
+        more = traitors + 1
+    )
+}
+
+fn enough(lab: &Lab, is_right: bool, reason: String) -> Verdict {
+    let evidence = t!("The run shows a smaller case: seven generals withstand two traitors in three rounds.");
+    let siege = Siege::play(lab, JUST_ENOUGH, true, &lying_lieutenants(JUST_ENOUGH));
+    verdict(is_right, &[reason, evidence.to_owned()], |text| siege.link(text))
+}

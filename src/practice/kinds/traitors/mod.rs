@@ -1,0 +1,52 @@
+//! How many traitors can the Byzantine generals tolerate, what does OM(1) decide, and how can two traitors
+//! defeat it?
+
+mod bounds;
+mod collusion;
+mod oral;
+mod rule;
+mod siege;
+
+use crate::labs::Lab;
+use crate::practice::dice::Dice;
+use crate::practice::{Exercise, Kind, Level};
+use netsplit_text::msg;
+
+pub static KIND: Kind = Kind {
+    id: "traitors",
+    title: msg!("Generals and traitors"),
+    levels: [
+        msg!("Work out how many generals and rounds it takes to tolerate the traitors."),
+        msg!("Work through OM(1), and check the conditions IC1 and IC2."),
+        msg!("Choose the messages with which two traitors divide the loyal lieutenants."),
+    ],
+    rules: &[
+        msg!(
+            "Interactive consistency has two conditions. IC1: all loyal lieutenants make the same \
+             decision. IC2: if the commander is loyal, every loyal lieutenant obeys its order."
+        ),
+        msg!(
+            "With oral messages, tolerating m traitors takes at least 3m + 1 generals. With signed \
+             messages, any number of generals will do. Both take m + 1 rounds."
+        ),
+        msg!(
+            "In OM(1), each lieutenant relays the commander's order to the other lieutenants. It then \
+             takes the majority of that order and their reports, and retreats on a tie."
+        ),
+        msg!(
+            "In SM(1), each lieutenant countersigns the commander's order and relays it. A lieutenant \
+             that ends up with two different orders retreats."
+        ),
+    ],
+    labs: &["generals"],
+    lessons: &["generals", "pbft"],
+    generate,
+};
+
+fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exercise> {
+    match level {
+        Level::Recognise => bounds::exercise(labs[0], dice),
+        Level::Apply => oral::exercise(labs[0], dice),
+        Level::Construct => collusion::exercise(labs[0], dice),
+    }
+}

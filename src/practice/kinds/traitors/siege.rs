@@ -1,0 +1,117 @@
+//! One order of the commander, played in the lab with traitors who lie as they're told.
+
+use super::rule::Army;
+use crate::kit::script::run_command;
+use crate::labs::Lab;
+use crate::practice::run::Run;
+use crate::practice::words::list;
+use crate::sim::{Input, MS, NodeId, Tone};
+use netsplit_text::t;
+
+pub const COMMANDER: NodeId = NodeId(0);
+
+/// A traitor, and the lieutenants that it lies to. Where it would have to forge a signature, it stays silent
+/// instead.
+pub type Traitor = (NodeId, Vec<NodeId>);
+
+pub fn lieutenants(generals: u32) -> Vec<NodeId> {
+    (1..generals as u16).map(NodeId).collect()
+}
+
+/// The lab's name for a general.
+pub fn name(general: NodeId) -> String {
+    if general == COMMANDER { "C".to_owned() } else { format!("L{}", general.0) }
+}
+
+pub fn names(generals: &[NodeId]) -> Vec<String> {
+    generals.iter().copied().map(name).collect()
+}
+
+/// A run in which the lieutenants have just decided.
+pub struct Siege(Run);
+
+impl Siege {
+    pub fn play(lab: &Lab, army: Army, orders_attack: bool, traitors: &[Traitor]) -> Self {
+        let settings = [
+            ("generals", army.generals.into()),
+            ("traitors", i64::from(army.rounds) - 1),
+            ("signed", army.is_signed.into()),
+            ("order", (!orders_attack).into()),
+            ("liar", 0),
+        ];
+        let mut run = Run::new(lab, &settings, 1);
+        let faults = run.world().byzantine_faults();
+        let as_told =
+            faults.iter().position(|fault| fault.id == "as-told").expect("traitors can lie on command");
+        for (traitor, victims) in traitors {
+            run.apply(Input::Byzantine(*traitor, as_told as u8 + 1));
+            for victim in victims {
+                run.apply(run_command(*traitor, "lie-to", &[("to", &name(*victim))]));
+            }
+        }
+        // The order goes out after 50 ms, and each round takes 100 ms.
+        run.advance(u64::from(60 + 100 * army.rounds) * MS);
+        Siege(run)
+    }
+
+    /// Every message to a lieutenant: its sender, and whether it says “attack”, which the lab marks by its
+    /// tone.
+    pub fn heard(&self, lieutenant: NodeId) -> impl Iterator<Item = (NodeId, bool)> {
+        let received = self.0.trace().messages.iter().filter(move |message| message.name.to == lieutenant);
+        received.map(|message| (message.name.from, message.style.tone == Tone::Bad))
+    }
+
+    pub fn attacks(&self, lieutenant: NodeId) -> bool {
+        self.0
+            .trace()
+            .story
+            .iter()
+            .any(|told| told.node == Some(lieutenant) && told.line.id == "generals.attacks")
+    }
+
+    /// Whether IC1 and IC2 hold, according to the lab's checker.
+    pub fn consistency(&self) -> [bool; 2] {
+        let verdicts = self.0.world().verdicts();
+        ["IC1", "IC2"]
+            .map(|id| !verdicts.iter().any(|it| it.property.label.id() == id && it.violation.is_some()))
+    }
+
+    pub fn is_consistent(&self) -> bool {
+        self.consistency() == [true, true]
+    }
+
+    /// What a lieutenant has heard in OM(1).
+    pub fn tally(&self, lieutenant: NodeId) -> String {
+        let senders: Vec<NodeId> = self.heard(lieutenant).filter(|told| told.1).map(|told| told.0).collect();
+        tally(lieutenant, &senders, self.heard(lieutenant).count() as u32)
+    }
+
+    /// What a lieutenant has heard in OM(1), and what it makes of that.
+    pub fn decision(&self, lieutenant: NodeId) -> Vec<String> {
+        let conclusion = if self.attacks(lieutenant) {
+            t!("That's a majority, so {lieutenant} attacks.", lieutenant = name(lieutenant))
+        } else {
+            t!("Without a majority for “attack”, {lieutenant} retreats.", lieutenant = name(lieutenant))
+        };
+        vec![self.tally(lieutenant), conclusion]
+    }
+
+    pub fn link(&self, caption: &str) -> String {
+        self.0.link(caption)
+    }
+}
+
+/// From which generals a lieutenant hears “attack”.
+pub fn tally(lieutenant: NodeId, senders: &[NodeId], values: u32) -> String {
+    let (lieutenant, count) = (name(lieutenant), senders.len());
+    if senders.is_empty() {
+        return t!("All {values} of {lieutenant}'s values are “retreat”.", lieutenant, values);
+    }
+    t!(
+        "{lieutenant} hears “attack” from {senders}, which makes {count} of its {values} values.",
+        lieutenant,
+        senders = list(names(senders)),
+        count,
+        values
+    )
+}

@@ -1,0 +1,201 @@
+//! Questions that ask for a run in which an event has given timestamps.
+
+use super::stamp::vector_flaw;
+use crate::labs::Lab;
+use crate::practice::dice::Dice;
+use crate::practice::kinds::space_time::{
+    Clock, Diagram, Event, Message, PROCESSES, Played, extra_message, vector_text,
+};
+use crate::practice::{Answer, Exercise, Form, Part, Verdict};
+use netsplit_text::t;
+use std::rc::Rc;
+
+pub fn exercise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
+    let diagram = Diagram::random(dice, 4, 3)?;
+    let reordering = reorder(lab, &diagram, dice)?;
+    Some(Exercise {
+        setting: vec![
+            super::setting(),
+            t!("Each question starts from the diagram as it is drawn. Messages can overtake each other.")
+                .to_owned(),
+        ],
+        figures: vec![diagram.figure(|_| String::new())],
+        parts: vec![add_message(lab, &diagram, dice)?, reordering],
+    })
+}
+
+/// Whether two entries differ, so that the reader has to follow a chain through all three processes.
+fn differs_twice(one: Clock, other: Clock) -> bool {
+    one.vector.iter().zip(other.vector).filter(|(one, other)| *one != other).count() == 2
+}
+
+/// Why an event has this vector: the chain from the latest event that it counts on each other process.
+fn chains(diagram: &Diagram, event: Event) -> impl Iterator<Item = String> {
+    let vector = diagram.clocks()[event].vector;
+    (0..PROCESSES.len()).filter(move |entry| *entry != diagram.processes[event]).map(move |entry| {
+        let (process, count) = (PROCESSES[entry], vector[entry]);
+        match diagram.events_of(entry).take(count as usize).last() {
+            Some(latest) => t!(
+                "The entry for {process} is then {count}, through the chain {chain}.",
+                process,
+                count,
+                chain = diagram.chain_text(latest, event)
+            ),
+            None => t!(
+                "The entry for {process} is then 0, because no chain leads from {process} to {event}.",
+                process,
+                event = diagram.name(event)
+            ),
+        }
+    })
+}
+
+fn add_message(lab: &'static Lab, diagram: &Diagram, dice: &mut Dice) -> Option<Part> {
+    let target = dice.pick(&diagram.last_events())?;
+    let outcome = |message: Message| (message, diagram.with_message(message).clocks()[target]);
+    let outcomes: Vec<_> = diagram.possible_messages().into_iter().map(outcome).collect();
+    let drawn = diagram.clocks()[target];
+    let (_, goal) = dice.shuffled(&outcomes).into_iter().find(|it| differs_twice(it.1, drawn)).copied()?;
+    let solutions: Vec<Message> =
+        outcomes.iter().filter(|it| it.1.vector == goal.vector).map(|it| it.0).collect();
+    let (event, vector) = (diagram.name(target), vector_text(&goal.vector));
+    let task = t!("Add one message so that {event} gets the vector timestamp {vector}.", event, vector);
+    let (from, to) = (diagram.name(solutions[0].0), diagram.name(solutions[0].1));
+    let mut reasoning = vec![
+        t!(
+            "A message is right if it changes the vector of {event} from {drawn} to {vector}.",
+            event,
+            drawn = vector_text(&drawn.vector),
+            vector
+        ),
+        t!("A message from {from} to {to} does that.", from, to),
+    ];
+    reasoning.extend(chains(&diagram.with_message(solutions[0]), target));
+    let check = move |played: &Played| {
+        let vector = vector_text(&played.clock(target).vector);
+        let outcome = t!("With this message, {event} gets the vector timestamp {vector}.", event, vector);
+        verdict(played, target, outcome, vector_flaw(played, target, &goal.vector))
+    };
+    Some(Part {
+        question: format!("{task} {}", extra_message::instruction()),
+        form: extra_message::form(diagram),
+        focus: vec![diagram.name(target)],
+        points: 4,
+        accepted: extra_message::answers(diagram, &solutions),
+        reasoning,
+        judge: extra_message::judge(lab, diagram, check),
+    })
+}
+
+fn verdict(played: &Played, target: Event, outcome: String, flaw: Option<String>) -> Verdict {
+    let is_right = flaw.is_none();
+    let reasons = flaw.map_or_else(|| chains(&played.diagram, target).collect(), |flaw| vec![flaw]);
+    played.verdict(is_right, [vec![outcome], reasons].concat().join(" "), &[target])
+}
+
+fn reorder(lab: &'static Lab, diagram: &Diagram, dice: &mut Dice) -> Option<Part> {
+    // Two internal events couldn't be told apart.
+    let is_busy =
+        |process: &usize| diagram.events_of(*process).filter(|it| diagram.is_internal(*it)).count() == 1;
+    let process = (0..PROCESSES.len()).find(is_busy)?;
+    let lane: Vec<Event> = diagram.events_of(process).collect();
+    let receivers: Vec<Event> = lane.iter().filter_map(|event| diagram.receiver(*event)).collect();
+    let target = dice.pick(&receivers)?;
+    let form = Form::Order(lane.iter().map(|event| action(diagram, *event)).collect());
+    let outcome = |order: Answer| {
+        let changed = reordered(diagram, &lane, &order);
+        let is_possible = changed.schedule(&[]).len() == changed.events().len();
+        is_possible.then(|| (order, changed.clocks()[target]))
+    };
+    let outcomes: Vec<_> = form.answers().filter_map(outcome).collect();
+    let drawn = diagram.clocks()[target];
+    let goal = dice.shuffled(&outcomes).into_iter().find(|it| differs_twice(it.1, drawn))?.1;
+    let accepted: Vec<Answer> = outcomes.into_iter().filter(|it| it.1 == goal).map(|it| it.0).collect();
+    let (event, process, diagram) = (diagram.name(target), PROCESSES[process], diagram.clone());
+    Some(Part {
+        question: t!(
+            "Put {process}'s events in a new order so that {event} gets the Lamport timestamp {lamport} and \
+             the vector timestamp {vector}. The other processes keep their order, but their events can move \
+             in time.",
+            process,
+            event,
+            lamport = goal.lamport,
+            vector = vector_text(&goal.vector)
+        ),
+        form,
+        focus: vec![event],
+        points: 4,
+        reasoning: reordering_steps(&reordered(&diagram, &lane, &accepted[0]), target),
+        accepted,
+        judge: Rc::new(move |order| {
+            judge_order(&Played::new(lab, reordered(&diagram, &lane, order)), &lane, target, goal)
+        }),
+    })
+}
+
+fn action(diagram: &Diagram, event: Event) -> String {
+    match (diagram.sender(event), diagram.receiver(event)) {
+        (Some(sender), _) => t!("receive from {event}", event = diagram.name(sender)),
+        (_, Some(receiver)) => t!("send to {event}", event = diagram.name(receiver)),
+        _ => t!("internal event").to_owned(),
+    }
+}
+
+/// The diagram in which the events of a lane do in this order what they did before.
+fn reordered(diagram: &Diagram, lane: &[Event], order: &Answer) -> Diagram {
+    let moved =
+        |event| order.iter().position(|old| lane[*old as usize] == event).map_or(event, |new| lane[new]);
+    let messages = diagram.messages.iter().map(|&(from, to)| (moved(from), moved(to))).collect();
+    Diagram { processes: diagram.processes.clone(), messages }
+}
+
+fn reordering_steps(solved: &Diagram, target: Event) -> Vec<String> {
+    let clocks = solved.clocks();
+    let [own, carried] = solved.inputs(target, |cause| clocks[cause]).map(|clock| clock.lamport);
+    let event = solved.name(target);
+    let criterion = t!(
+        "An order is right if every message can be sent before it is received, and {event} gets both \
+         timestamps. The events are numbered in their new order.",
+        event
+    );
+    let lamport = t!(
+        "The Lamport timestamp of {event} is max({own}, {carried}) + 1 = {result}.",
+        event,
+        own,
+        carried,
+        result = clocks[target].lamport
+    );
+    [criterion].into_iter().chain(chains(solved, target)).chain([lamport]).collect()
+}
+
+fn judge_order(played: &Played, lane: &[Event], target: Event, goal: Clock) -> Verdict {
+    let diagram = &played.diagram;
+    let stuck = lane.iter().find(|event| !played.has_occurred(**event));
+    if let Some(sender) = stuck.and_then(|event| diagram.sender(*event)) {
+        let why = t!(
+            "In this order, {process} waits forever for the message from {sender}, because {sender} depends \
+             on a message that {process} hasn't sent yet.",
+            process = diagram.process_name(lane[0]),
+            sender = diagram.name(sender)
+        );
+        return played.verdict(false, why, &[]);
+    }
+    let (Clock { lamport, vector }, event) = (played.clock(target), diagram.name(target));
+    let outcome = t!(
+        "In this order, {event} gets the timestamps {lamport} and {vector}.",
+        event,
+        lamport,
+        vector = vector_text(&vector)
+    );
+    let lamport_flaw = (lamport != goal.lamport).then(|| {
+        let [_, carried] = diagram.inputs(target, |cause| played.clock(cause));
+        t!(
+            "The vector fits, but the Lamport timestamp isn't {goal}, because the message to {event} carries \
+             {carried}.",
+            goal = goal.lamport,
+            event,
+            carried = carried.lamport
+        )
+    });
+    verdict(played, target, outcome, vector_flaw(played, target, &goal.vector).or(lamport_flaw))
+}

@@ -1,0 +1,116 @@
+//! Stamp the events of a space-time diagram with Lamport and vector clocks.
+
+mod construct;
+mod stamp;
+
+use super::space_time::{Clock, Diagram, Event, PROCESSES, Played, vector_text};
+use crate::labs::Lab;
+use crate::practice::dice::Dice;
+use crate::practice::{Exercise, Kind, Level};
+use netsplit_text::{msg, t};
+use std::cmp::Ordering;
+use std::rc::Rc;
+
+pub static KIND: Kind = Kind {
+    id: "vector-clocks",
+    title: msg!("Lamport and vector timestamps"),
+    levels: [
+        msg!("Work out the timestamps of two events that receive a message."),
+        msg!("Work out timestamps in a diagram that shows none."),
+        msg!("Change a run so that an event gets a given timestamp."),
+    ],
+    rules: &[
+        msg!(
+            "At every event, a process adds 1 to its Lamport clock and to its own entry in its vector clock. \
+             The results are the event's timestamps."
+        ),
+        msg!("A message carries the timestamps of the event that sent it."),
+        msg!(
+            "Before it adds 1, the receiver of a message takes the maximum of its clock and the message's \
+             timestamp. For vectors, it does so entry by entry."
+        ),
+    ],
+    labs: &["clocks"],
+    lessons: &["before"],
+    generate,
+};
+
+fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exercise> {
+    match level {
+        Level::Recognise => recognise(labs[0], dice),
+        Level::Apply => apply(labs[0], dice),
+        Level::Construct => construct::exercise(labs[0], dice),
+    }
+}
+
+fn setting() -> String {
+    t!("Processes A, B and C keep Lamport clocks and vector clocks, with the entries in the order [A,B,C]. \
+        All clocks start at 0. Every event counts, whether it is internal, sends a message or receives one.")
+    .to_owned()
+}
+
+/// Two receipts lack their timestamps. Both end their lanes, so that no later timestamp gives them away.
+fn recognise(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
+    let diagram = Diagram::random(dice, 3, 4)?;
+    let mut asked = dice.shuffled(diagram.last_events());
+    asked.retain(|event| diagram.sender(*event).is_some());
+    let asked = asked.get(..2)?;
+    let clocks = diagram.clocks();
+    if !needs_both_maxima(&diagram, asked) || clocks[asked[0]].lamport == clocks[asked[1]].lamport {
+        return None;
+    }
+    let played = Rc::new(Played::new(lab, diagram));
+    let note = |event| {
+        let Clock { lamport, vector } = played.clock(event);
+        if asked.contains(&event) { "?".to_owned() } else { format!("{lamport} {}", vector_text(&vector)) }
+    };
+    let labels = t!("The labels show an event's Lamport timestamp, followed by its vector timestamp.");
+    let vectors = asked.iter().map(|event| stamp::vector(&played, *event, &[*event]));
+    Some(Exercise {
+        setting: vec![setting(), labels.to_owned()],
+        figures: vec![played.diagram.figure(note)],
+        parts: [stamp::lamport(&played, asked, asked, 2)].into_iter().chain(vectors).collect(),
+    })
+}
+
+fn apply(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
+    let diagram = Diagram::random(dice, 4, 4)?;
+    let receipts: Vec<Event> = diagram.events().filter(|event| diagram.sender(*event).is_some()).collect();
+    let asked = &receipts[1..];
+    if !needs_both_maxima(&diagram, asked) || !asked.iter().any(|event| brings_hearsay(&diagram, *event)) {
+        return None;
+    }
+    let played = Rc::new(Played::new(lab, diagram));
+    let lamport = stamp::lamport(&played, &played.diagram.last_events(), &receipts, 3);
+    let vectors = asked.iter().map(|event| stamp::vector(&played, *event, &receipts));
+    Some(Exercise {
+        setting: vec![setting()],
+        figures: vec![played.diagram.figure(|_| String::new())],
+        parts: [lamport].into_iter().chain(vectors).collect(),
+    })
+}
+
+/// Whether these receipts catch a reader who always copies the message's timestamp, and one who ignores it.
+fn needs_both_maxima(diagram: &Diagram, receipts: &[Event]) -> bool {
+    let clocks = diagram.clocks();
+    let any = |holds: &dyn Fn(Event, Clock, Clock) -> bool| {
+        receipts.iter().any(|&event| {
+            let [own, carried] = diagram.inputs(event, |cause| clocks[cause]);
+            holds(event, own, carried)
+        })
+    };
+    let keeps_entry = |event: Event, own: Clock, carried: Clock| {
+        (0..PROCESSES.len()).any(|it| it != diagram.processes[event] && own.vector[it] > carried.vector[it])
+    };
+    [Ordering::Less, Ordering::Greater]
+        .iter()
+        .all(|order| any(&|_, own, carried| own.lamport.cmp(&carried.lamport) == *order))
+        && any(&keeps_entry)
+}
+
+/// Whether a message raises the entry of the third process as well as that of its sender.
+fn brings_hearsay(diagram: &Diagram, receipt: Event) -> bool {
+    let clocks = diagram.clocks();
+    let [own, carried] = diagram.inputs(receipt, |cause| clocks[cause]);
+    own.vector.iter().zip(carried.vector).filter(|(own, carried)| *own < carried).count() == 2
+}

@@ -1,0 +1,177 @@
+//! Questions that ask for timestamps.
+
+use crate::practice::kinds::space_time::{Event, PROCESSES, Played, vector_text};
+use crate::practice::words::list;
+use crate::practice::{Answer, Form, Part};
+use netsplit_text::t;
+use std::rc::Rc;
+
+/// Asks for the Lamport timestamps of `events`. The solution works through the `receipts`.
+pub fn lamport(played: &Rc<Played>, events: &[Event], receipts: &[Event], points: u32) -> Part {
+    let (diagram, clocks) = (&played.diagram, played.diagram.clocks());
+    let names = diagram.names(events);
+    let key: Answer = events.iter().map(|event| clocks[*event].lamport).collect();
+    let step = |&receipt: &Event| {
+        let [own, carried] = diagram.inputs(receipt, |cause| clocks[cause]).map(|clock| clock.lamport);
+        t!(
+            "At {event}, {process}'s clock is at {own} and the message carries {carried}, which gives \
+             max({own}, {carried}) + 1 = {result}.",
+            event = diagram.name(receipt),
+            process = diagram.process_name(receipt),
+            own,
+            carried,
+            result = clocks[receipt].lamport
+        )
+    };
+    let mut reasoning: Vec<String> = receipts.iter().map(step).collect();
+    if events != receipts {
+        reasoning.push(t!(
+            "An event that receives nothing only adds 1. The result is {stamps}.",
+            stamps = stamps(&names, &key)
+        ));
+    }
+    let (played, events) = (played.clone(), events.to_vec());
+    let judge = move |answer: &Answer| {
+        let mut claims = events.iter().copied().zip(answer.iter().copied());
+        if let Some((event, claim)) = claims.find(|(event, claim)| played.clock(*event).lamport != *claim) {
+            return played.verdict(false, lamport_flaw(&played, event, claim), &[event]);
+        }
+        let stamps = stamps(&played.diagram.names(&events), answer);
+        let why = t!(
+            "Each event gets 1 more than the highest timestamp that its process has seen: {stamps}.",
+            stamps
+        );
+        played.verdict(true, why, &events)
+    };
+    Part {
+        question: t!("Give the Lamport timestamps of {events}.", events = list(&names)),
+        form: Form::Numbers { labels: names.clone(), range: 1..=20 },
+        focus: names,
+        points,
+        accepted: vec![key],
+        reasoning,
+        judge: Rc::new(judge),
+    }
+}
+
+fn stamps(names: &[String], timestamps: &[u32]) -> String {
+    list(names.iter().zip(timestamps).map(|(name, timestamp)| format!("C({name}) = {timestamp}")))
+}
+
+fn lamport_flaw(played: &Played, event: Event, claim: u32) -> String {
+    let diagram = &played.diagram;
+    let [own, carried] = diagram.inputs(event, |cause| played.clock(cause)).map(|clock| clock.lamport);
+    let (sender, process, event) = (diagram.sender(event), diagram.process_name(event), diagram.name(event));
+    match sender {
+        Some(sender) if claim <= carried => t!(
+            "{event} needs a timestamp above {carried}, because the message from {sender} carries {carried}.",
+            event,
+            carried,
+            sender = diagram.name(sender)
+        ),
+        _ if claim <= own => t!(
+            "{event} needs a timestamp above {own}, because {process}'s clock is already at {own} before it.",
+            event,
+            own,
+            process
+        ),
+        Some(_) => t!(
+            "{claim} is too high for {event}: {process}'s clock is at {own}, the message carries {carried}, \
+             and {process} adds only 1 to the maximum.",
+            claim,
+            event,
+            process,
+            own,
+            carried
+        ),
+        None => t!(
+            "{claim} is too high for {event}: no message arrives there, so {process} only adds 1 to its \
+             clock, which is at {own}.",
+            claim,
+            event,
+            process,
+            own
+        ),
+    }
+}
+
+/// Asks for the vector timestamp of a receipt. The solution works through those `receipts` that lead to it.
+pub fn vector(played: &Rc<Played>, event: Event, receipts: &[Event]) -> Part {
+    let (diagram, clocks) = (&played.diagram, played.diagram.clocks());
+    let step = |&receipt: &Event| {
+        let [own, carried] = diagram.inputs(receipt, |cause| clocks[cause]).map(|it| vector_text(&it.vector));
+        t!(
+            "At {event}, {process} takes the maximum of its vector {own} and the message's {carried}, then \
+             adds 1 to its own entry: {result}.",
+            event = diagram.name(receipt),
+            process = diagram.process_name(receipt),
+            own,
+            carried,
+            result = vector_text(&clocks[receipt].vector)
+        )
+    };
+    let played = played.clone();
+    Part {
+        question: t!("Give the vector timestamp of {event}.", event = diagram.name(event)),
+        form: Form::Numbers { labels: PROCESSES.map(String::from).into(), range: 0..=9 },
+        focus: vec![diagram.name(event)],
+        points: 1,
+        accepted: vec![clocks[event].vector.into()],
+        reasoning: receipts.iter().filter(|it| diagram.chain(**it, event).is_some()).map(step).collect(),
+        judge: Rc::new(move |answer| {
+            if let Some(flaw) = vector_flaw(&played, event, answer) {
+                return played.verdict(false, flaw, &[event]);
+            }
+            let why = t!(
+                "For each process, {vector} counts the events that happened before {event}, plus {event} \
+                 itself.",
+                vector = vector_text(answer),
+                event = played.diagram.name(event)
+            );
+            played.verdict(true, why, &[event])
+        }),
+    }
+}
+
+/// Why the lab didn't give the event this vector, if it didn't.
+pub fn vector_flaw(played: &Played, event: Event, vector: &[u32]) -> Option<String> {
+    let (diagram, actual) = (&played.diagram, played.clock(event).vector);
+    let entry = (0..PROCESSES.len()).find(|entry| vector[*entry] != actual[*entry])?;
+    let (process, claim, name) = (PROCESSES[entry], vector[entry], diagram.name(event));
+    let lane: Vec<Event> = diagram.events_of(entry).collect();
+    Some(if entry == diagram.processes[event] {
+        t!(
+            "The entry for {process} isn't {claim}, because {process} adds 1 to it at each of its events, up \
+             to and including {event}.",
+            process,
+            claim,
+            event = name
+        )
+    } else if claim < actual[entry] {
+        let missed = lane[claim as usize];
+        t!(
+            "The entry for {process} isn't {claim}, because {missed} happened before {event}: {chain}.",
+            process,
+            claim,
+            missed = diagram.name(missed),
+            event = name,
+            chain = diagram.chain_text(missed, event)
+        )
+    } else if let Some(&unknown) = lane.get(claim as usize - 1) {
+        t!(
+            "The entry for {process} isn't {claim}, because no chain of events and messages leads from \
+             {unknown} to {event}.",
+            process,
+            claim,
+            unknown = diagram.name(unknown),
+            event = name
+        )
+    } else {
+        t!(
+            "The entry for {process} can't be {claim}, because {process} has only {count} events.",
+            process,
+            claim,
+            count = lane.len()
+        )
+    })
+}

@@ -1,0 +1,161 @@
+//! What a reader has solved, and what they should do next.
+
+use super::kind::{Kind, Level, Task};
+use super::kinds;
+use netsplit_text::t;
+
+/// How many exercises in a row have to be solved to master a level.
+pub const STREAK: usize = 2;
+/// How many other exercises come before one that went wrong comes back.
+const REVIEW_GAP: usize = 3;
+/// How many results are kept for each kind and level.
+const KEPT: usize = 5;
+
+/// A reader's latest results, oldest first.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Progress(Vec<(Task, bool)>);
+
+/// What to do next, and why.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Suggestion {
+    /// The kind of exercise.
+    pub kind: &'static Kind,
+    /// Its level.
+    pub level: Level,
+    /// Why this one.
+    pub reason: Reason,
+}
+
+/// Why an exercise is suggested.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Reason {
+    /// The reader hasn't tried this level yet.
+    New,
+    /// The last one went wrong.
+    Retry,
+    /// One of these went wrong a while ago.
+    Review,
+    /// The level above went wrong twice in a row.
+    StepBack,
+    /// The last one was solved, but the level isn't mastered yet.
+    Confirm,
+    /// Everything is mastered, and this was practised longest ago.
+    Refresh,
+}
+
+impl Reason {
+    /// The reason, in a sentence.
+    pub fn text(self) -> &'static str {
+        match self {
+            Reason::New => t!("You haven't tried this one yet."),
+            Reason::Retry => t!("Try the same kind again, with new numbers."),
+            Reason::Review => t!("You got one of these wrong earlier."),
+            Reason::StepBack => t!("The last two went wrong, so here is an easier one."),
+            Reason::Confirm => t!("Solve one more to master this level."),
+            Reason::Refresh => t!("You've mastered every level. This is the one you practised longest ago."),
+        }
+    }
+}
+
+impl Progress {
+    /// Reads what [`Progress::saved`] wrote, skipping what it doesn't understand.
+    pub fn load(saved: &str) -> Self {
+        let result = |line: &str| {
+            let [kind, level, seed, solved] = line.split(' ').collect::<Vec<_>>()[..] else { return None };
+            let task = Task { kind: kinds::find(kind)?, level: Level::parse(level)?, seed: seed.parse().ok()? };
+            Some((task, solved.parse().ok()?))
+        };
+        Progress(saved.lines().filter_map(result).collect())
+    }
+
+    /// The results as text.
+    pub fn saved(&self) -> String {
+        let line = |(task, solved): &(Task, bool)| {
+            format!("{} {} {} {solved}\n", task.kind.id, task.level.number(), task.seed)
+        };
+        self.0.iter().map(line).collect()
+    }
+
+    /// Whether nothing has been tried yet.
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// Whether this very exercise was solved, if it has been tried.
+    pub fn result(&self, task: Task) -> Option<bool> {
+        self.0.iter().find(|(known, _)| *known == task).map(|(_, solved)| *solved)
+    }
+
+    /// Adds a result. Only the first counts for each exercise, because after that the reader knows the answers.
+    pub fn record(&mut self, task: Task, is_solved: bool) {
+        if self.result(task).is_some() {
+            return;
+        }
+        self.0.push((task, is_solved));
+        let same: Vec<usize> = self.indices(task.kind, task.level).collect();
+        if same.len() > KEPT {
+            self.0.remove(same[0]);
+        }
+    }
+
+    fn indices(&self, kind: &Kind, level: Level) -> impl Iterator<Item = usize> {
+        (0..self.0.len()).filter(move |index| self.0[*index].0.kind == kind && self.0[*index].0.level == level)
+    }
+
+    /// Whether each of the latest exercises of a level was solved, oldest first.
+    pub fn results(&self, kind: &Kind, level: Level) -> Vec<bool> {
+        self.indices(kind, level).map(|index| self.0[index].1).collect()
+    }
+
+    /// Whether the last [`STREAK`] exercises of a level were solved.
+    pub fn is_mastered(&self, kind: &Kind, level: Level) -> bool {
+        self.results(kind, level).ends_with(&[true; STREAK])
+    }
+
+    /// What to do next among these kinds, of which there must be at least one. Old mistakes come first. Otherwise the reader stays
+    /// with a level until it's mastered, then moves up, and then on to the next kind.
+    pub fn suggestion(&self, among: &[&'static Kind]) -> Suggestion {
+        let latest = self.0.iter().rev().map(|(task, _)| *task).find(|task| among.contains(&task.kind));
+        let stay = || latest.and_then(|task| self.step_back(task).or_else(|| self.unmastered(task.kind, task.level)));
+        let first = among.iter().position(|kind| Some(*kind) == latest.map(|task| task.kind)).unwrap_or(0);
+        let move_on = || among[first..].iter().chain(among).find_map(|kind| self.unmastered(kind, Level::Recognise));
+        self.review(among).or_else(stay).or_else(move_on).unwrap_or_else(|| self.refresher(among))
+    }
+
+    /// The oldest mistake that hasn't been followed by another exercise of its level.
+    fn review(&self, among: &[&'static Kind]) -> Option<Suggestion> {
+        let old = self.0.iter().enumerate().take(self.0.len().saturating_sub(REVIEW_GAP));
+        let mut mistakes = old.filter(|(_, (task, solved))| !solved && among.contains(&task.kind));
+        let (_, (task, _)) = mistakes.find(|(index, (task, _))| self.indices(task.kind, task.level).last() == Some(*index))?;
+        Some(Suggestion { kind: task.kind, level: task.level, reason: Reason::Review })
+    }
+
+    fn step_back(&self, latest: Task) -> Option<Suggestion> {
+        let failed = |(task, solved): &(Task, bool)| (task.kind, task.level) == (latest.kind, latest.level) && !solved;
+        let has_failed_twice = self.0.last_chunk::<2>()?.iter().all(failed);
+        let level = Level::ALL.into_iter().rfind(|level| *level < latest.level).filter(|_| has_failed_twice)?;
+        Some(Suggestion { kind: latest.kind, level, reason: Reason::StepBack })
+    }
+
+    /// The first level from `from` on that is still to be learnt. Mastering a level makes those below it unnecessary, unless the
+    /// reader's last try there went wrong.
+    fn unmastered(&self, kind: &'static Kind, from: Level) -> Option<Suggestion> {
+        let is_open = |level: &Level| {
+            let is_surpassed = Level::ALL.iter().any(|above| above >= level && self.is_mastered(kind, *above));
+            *level >= from && (!is_surpassed || self.results(kind, *level).last() == Some(&false))
+        };
+        let level = Level::ALL.into_iter().find(is_open)?;
+        let reason = match self.results(kind, level).last() {
+            None => Reason::New,
+            Some(false) => Reason::Retry,
+            Some(true) => Reason::Confirm,
+        };
+        Some(Suggestion { kind, level, reason })
+    }
+
+    fn refresher(&self, among: &[&'static Kind]) -> Suggestion {
+        let last_practised = |kind: &&'static Kind| self.0.iter().rposition(|(task, _)| task.kind == *kind);
+        let kind = among.iter().copied().min_by_key(last_practised).expect("there is a kind to choose");
+        Suggestion { kind, level: Level::Construct, reason: Reason::Refresh }
+    }
+}

@@ -1,0 +1,155 @@
+//! What a reader does: answering, coming back, and being told what is next.
+
+use super::transcript::near_misses;
+use netsplit::practice::progress::{Progress, Reason};
+use netsplit::practice::{Address, Attempt, Draft, Form, Kind, Level, Task, kinds};
+use netsplit::scenario::route::{self, Route};
+
+fn kind(id: &str) -> &'static Kind {
+    kinds::find(id).expect("there is such a kind")
+}
+
+fn attempt(saved: &str) -> Attempt {
+    Attempt::resume(kind("vector-clocks").exercise(Level::Apply, 7).expect("it has an exercise"), saved)
+}
+
+fn answer_correctly(attempt: &mut Attempt) {
+    attempt.submit(attempt.current().expect("a part is open").model_answer().clone());
+}
+
+#[test]
+fn an_exercise_is_solved_only_if_every_part_is_right_at_the_first_try() {
+    let mut flawless = attempt("");
+    while flawless.current().is_some() {
+        assert_eq!(flawless.is_solved(), None);
+        answer_correctly(&mut flawless);
+    }
+    assert_eq!(flawless.is_solved(), Some(true));
+
+    let mut second_try = attempt("");
+    second_try.submit(near_misses(second_try.current().unwrap()).remove(0));
+    assert_eq!((second_try.is_solved(), second_try.reached().count()), (Some(false), 1));
+    answer_correctly(&mut second_try);
+    assert_eq!((second_try.is_solved(), second_try.reached().count()), (Some(false), 2));
+
+    let mut shown = attempt("");
+    shown.reveal();
+    assert_eq!((shown.is_solved(), shown.reached().count()), (Some(false), 2));
+}
+
+#[test]
+fn saved_answers_come_back_and_damaged_ones_are_skipped() {
+    let states = |attempt: &Attempt| attempt.reached().map(|(_, state)| state.clone()).collect::<Vec<_>>();
+    let mut first = attempt("");
+    answer_correctly(&mut first);
+    first.reveal();
+    first.submit(near_misses(first.current().unwrap()).remove(0));
+    assert_eq!(states(&attempt(&first.saved())), states(&first));
+    assert_eq!(states(&attempt("x;-1;99999999999;1 2 3 4 5 6 7;;")), states(&attempt("")));
+    assert!(attempt(&"?;".repeat(99)).current().is_none());
+}
+
+#[test]
+fn an_arrow_is_drawn_from_tail_to_head_and_drawing_it_again_removes_it() {
+    let form = Form::Arrows(["T1", "T2", "T3"].map(str::to_owned).into());
+    let mut draft = Draft::new(&form, &[]);
+    for name in ["T3", "T1", "T2", "T2", "T1", "nothing", "T2", "T2", "T3", "T2", "T3"] {
+        draft.click(&form, name);
+    }
+    assert_eq!(form.describe(&draft.finish(&form).unwrap()), "T1 → T2 and T3 → T1");
+}
+
+#[test]
+fn an_unfinished_answer_is_not_marked() {
+    let form = Form::Numbers { labels: vec!["R".into(), "W".into()], range: 1..=5 };
+    let typed = |texts: [&str; 2]| {
+        let mut draft = Draft::new(&form, &[]);
+        draft.typed = texts.map(str::to_owned).into();
+        draft.finish(&form)
+    };
+    assert_eq!(typed([" 2", "4 "]), Ok(vec![2, 4]));
+    for texts in [["2", ""], ["2", "6"], ["2", "x"], ["-1", "2"]] {
+        assert_eq!(typed(texts), Err("Type a whole number from 1 to 5 in each box.".to_owned()));
+    }
+}
+
+/// Follows the suggestions with these results, and notes each as its kind, level and reason.
+fn follow(progress: &mut Progress, among: &[&'static Kind], results: &[bool]) -> Vec<(&'static str, u32, Reason)> {
+    let first_seed = 100 * progress.saved().lines().count() as u64;
+    let step = |(seed, is_solved): (u64, &bool)| {
+        let next = progress.suggestion(among);
+        progress.record(Task { kind: next.kind, level: next.level, seed }, *is_solved);
+        (next.kind.id, next.level.number(), next.reason)
+    };
+    (first_seed..).zip(results).map(step).collect()
+}
+
+#[test]
+fn a_reader_who_gets_everything_right_goes_up_and_then_on() {
+    let path = follow(&mut Progress::default(), &[kind("elections"), kind("ring")], &[true; 14]);
+    let levels: Vec<_> = path.iter().map(|(id, level, _)| format!("{}{level}", &id[..1])).collect();
+    assert_eq!(levels.join(" "), "e1 e1 e2 e2 e3 e3 r1 r1 r2 r2 r3 r3 e3 r3");
+    assert_eq!([path[0].2, path[1].2, path[12].2], [Reason::New, Reason::Confirm, Reason::Refresh]);
+}
+
+#[test]
+fn two_mistakes_in_a_row_lead_one_level_down_and_back() {
+    let path = follow(&mut Progress::default(), &[kind("ring")], &[true, true, false, false, true, true]);
+    assert_eq!(path[3..], [("ring", 2, Reason::Retry), ("ring", 1, Reason::StepBack), ("ring", 2, Reason::Retry)]);
+}
+
+#[test]
+fn a_mistake_that_was_left_behind_comes_back() {
+    let mut progress = Progress::default();
+    progress.record(Task { kind: kind("ring"), level: Level::Apply, seed: 1 }, false);
+    follow(&mut progress, &[kind("elections")], &[true; 2]);
+    let path = follow(&mut progress, kinds::ALL, &[true; 3]);
+    assert_eq!(path, [("elections", 2, Reason::New), ("ring", 2, Reason::Review), ("ring", 2, Reason::Confirm)]);
+}
+
+#[test]
+fn only_the_first_result_of_an_exercise_counts_and_few_are_kept() {
+    let (mut progress, ring) = (Progress::default(), kind("ring"));
+    for (seed, is_solved) in [(1, false), (1, true), (2, true), (2, true)] {
+        progress.record(Task { kind: ring, level: Level::Apply, seed }, is_solved);
+    }
+    assert_eq!(progress.results(ring, Level::Apply), [false, true]);
+    assert!(!progress.is_mastered(ring, Level::Apply));
+    (3..99).for_each(|seed| progress.record(Task { kind: ring, level: Level::Apply, seed }, true));
+    assert_eq!(progress.saved().lines().count(), 5);
+    assert_eq!(Progress::load(&format!("gone 1 1 true\nring 9\n{}", progress.saved())), progress);
+}
+
+fn address(link: &str) -> Result<Address, String> {
+    let Ok(Route::Practice(rest)) = route::parse(link) else { panic!("{link} is no practice address") };
+    Address::parse(&rest).map_err(|why| why.to_string())
+}
+
+#[test]
+fn addresses_are_written_as_they_are_read() {
+    for link in [
+        "#/practice",
+        "#/practice?kinds=elections,ring",
+        "#/practice/ring?level=3",
+        "#/practice/ring?level=2&seed=7&kinds=elections,ring",
+        "#/practice?kinds=ring:1,elections:3:10&seed=2027&exercise=2",
+    ] {
+        assert_eq!(address(link).unwrap().to_string(), link);
+    }
+    assert_eq!(address("#/practice?lesson=before").unwrap().to_string(), "#/practice?kinds=vector-clocks,concurrency");
+}
+
+#[test]
+fn a_wrong_address_says_what_to_do() {
+    for (link, complaint) in [
+        ("#/practice/rings", "no kind of exercise called `rings`. Available kinds: vector-clocks, "),
+        ("#/practice/ring?level=4", "`4` isn't a level. Use 1"),
+        ("#/practice/ring?seed=x", "`x` isn't a valid value for `seed`"),
+        ("#/practice/ring?sed=1", "unknown setting `sed`. Available settings: level, seed"),
+        ("#/practice?seed=1", "Choose from 1 to 40"),
+        ("#/practice?kinds=ring&seed=1&exercise=2", "from 1 to 1"),
+    ] {
+        let why = address(link).unwrap_err();
+        assert!(why.contains(complaint), "{link}: {why}");
+    }
+}
