@@ -1,5 +1,6 @@
 //! Clock synchronisation: what its scenes claim, and by how much asymmetric delays mislead a clock.
 
+use crate::labs::leaders::scripted;
 use crate::labs::support::{Played, lab, measured, play_until, played, told_in_file, world};
 use netsplit::kit::experiment::PublishedFigure;
 use netsplit::sim::MS;
@@ -78,4 +79,16 @@ fn a_restarted_berkeley_master_is_obeyed() {
         "inputs": [{"at_ms": 4500, "do": "kill n1"}, {"at_ms": 4600, "do": "restart n1"}]}"#;
     let (_, slewed) = told_in_file(file, 7_000, "clock-sync.runs-slower");
     assert!(slewed.iter().any(|(at, facts)| *at > 4_600 && facts[0] == "n3"), "{slewed:?}");
+}
+
+#[test]
+fn the_servers_that_are_left_set_the_clock_if_they_are_a_majority() {
+    let three = [(0, "kill time1"), (0, "kill time2"), (0, "kill time3")];
+    for (sources, dead, is_set) in [(3, 1, true), (3, 2, false), (5, 2, true), (5, 3, false)] {
+        let settings = format!("method=several-servers computers=1 sources={sources}");
+        let played = scripted("clock-sync", &settings, 1, &three[..dead], 3_000);
+        assert_eq!(played.milestones("clock set") > 0, is_set, "{dead} of {sources}");
+        assert_eq!(played.milestones("no majority") == 0, is_set, "{dead} of {sources}");
+        assert!(played.violated().is_empty());
+    }
 }

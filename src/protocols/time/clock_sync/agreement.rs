@@ -21,8 +21,10 @@ pub fn largest_overlap(intervals: &[Interval]) -> Option<(usize, Interval)> {
 /// `all` clocks are wrong. `None` if too few have answered or agree.
 pub fn majority_offset(intervals: &[Interval], all: usize) -> Option<(i64, u64)> {
     let wrong = all.saturating_sub(1) / 2;
-    let right = intervals.len().checked_sub(wrong).filter(|right| *right > wrong)?;
-    let (count, (low, high)) = largest_overlap(intervals)?;
+    // Those that agree must outnumber the wrong clocks, so that at least one of them is right.
+    let (count, (low, high)) = largest_overlap(intervals).filter(|(count, _)| *count > wrong)?;
+    // The silent clocks might all be right, so every missing reply widens the error bound.
+    let right = intervals.len() - wrong;
     // The truth is contained in every correct interval, so it is somewhere where this many overlap.
     let holds = |point: &i64| holding(intervals, *point).count() >= right;
     let first = intervals.iter().map(|(low, _)| *low).filter(holds).min()?;
@@ -42,6 +44,14 @@ mod tests {
         assert_eq!(majority_offset(&[(7, 9)], 1), Some((8, 2)));
         assert_eq!(majority_offset(&[(7, 9)], 4), None);
         assert_eq!(majority_offset(&[], 0), None);
+    }
+
+    /// Either of the two might be the wrong one, so the bound covers both intervals.
+    #[test]
+    fn two_of_three_are_a_majority_if_they_agree() {
+        assert_eq!(majority_offset(&[(0, 10), (6, 30)], 3), Some((8, 23)));
+        assert_eq!(majority_offset(&[(0, 10), (400, 410)], 3), None);
+        assert_eq!(majority_offset(&[(0, 10), (0, 10), (400, 410)], 5), None);
     }
 
     /// One of three intervals is wrong, and overlaps with a wide one: the truth may be on either side.

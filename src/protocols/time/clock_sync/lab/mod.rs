@@ -52,6 +52,10 @@ pub static ABOUT: About = About {
              The lab leaves out three parts of NTP: the midpoint check, the cluster algorithm and the \
              combine algorithm."
         ),
+        msg!(
+            "With several servers, at least half of them must agree, however many \
+             are down. NTP needs only a majority of the servers that it can reach."
+        ),
     ],
     opening: Opening::plain("clock set"),
     scenes: scenes::SCENES,
