@@ -229,3 +229,51 @@ fn with_snapshots_a_writer_waits_for_a_row_that_is_locked_for_update() {
     let played = scripted("acid", "rate=0 isolation=snapshot", 1, &inputs, 600);
     assert_eq!(played.facts("acid.too-late"), [["db", "T2", "alice", "T1"]]);
 }
+
+/// T2 has ended before T3 begins, but T3 reaches it through T1. Transactions that do nothing must not hide that,
+/// and neither must so many others that the graph is rebuilt.
+#[test]
+fn a_cycle_is_found_through_a_transaction_that_ended_long_ago() {
+    let cycle = [
+        (50, "c1 read row=bob"),
+        (100, "c2 read row=carol"),
+        (150, "c2 write row=bob value=1"),
+        (200, "c2 commit"),
+        (250, "c3 read row=alice"),
+        (300, "c1 write row=alice value=2"),
+        (350, "c1 commit"),
+        (3_000, "c3 write row=carol value=3"),
+        (3_050, "c3 commit"),
+    ];
+    let busy = [(400, "c2 read row=bob"), (400, "c2 commit")].repeat(20);
+    for between in [&[][..], &[(400, "c2 begin")], &busy] {
+        for (setting, is_allowed) in [("two_phase=off", false), ("isolation=snapshot", true)] {
+            let inputs = [&cycle[..7], between, &cycle[7..]].concat();
+            let settings = format!("rate=0 delay_min=10 delay_max=10 clients=3 {setting}");
+            let played = scripted("acid", &settings, 1, &inputs, 3_200);
+            assert_eq!(played.milestones("serialization anomaly"), 1, "{setting}: {between:?}");
+            assert_eq!(played.violated().contains(&"Isolated"), !is_allowed, "{setting}: {between:?}");
+        }
+    }
+}
+
+/// Berenson et al. 1995, 4.1. Each history needs a row to change under a cursor.
+#[test]
+fn cursor_stability_is_violated_if_a_row_changes_under_a_cursor() {
+    let other = [(100, "c2 fetch row=bob"), (100, "c2 add row=alice more=30"), (100, "c2 commit")];
+    for rest in [
+        &[(300, "c1 write row=alice value=120")][..],
+        &[(300, "c1 fetch row=alice")],
+        &[(300, "c1 write row=bob value=120")],
+    ] {
+        let inputs = [&[(50, "c1 fetch row=alice")][..], &other, rest, &[(400, "c1 commit")]].concat();
+        for (settings, is_violated) in [
+            ("isolation=cursor-stability two_phase=off", true),
+            ("isolation=cursor-stability", false),
+            ("isolation=read-committed", false),
+        ] {
+            let played = scripted("acid", &format!("rate=0 {settings}"), 1, &inputs, 800);
+            assert_eq!(played.violated().contains(&"Isolated"), is_violated, "{settings}: {rest:?}");
+        }
+    }
+}

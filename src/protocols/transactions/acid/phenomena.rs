@@ -136,7 +136,7 @@ pub struct RowWrite {
 /// Follows the transactions' events, and reports phenomena as they happen.
 #[derive(Clone, Debug, Default)]
 pub struct PhenomenonDetector {
-    /// Open transactions, and those that ended after one of the open ones had begun.
+    /// Open transactions, and the committed ones that can still end up on a dependency cycle.
     known: Vec<WatchedTransaction>,
     /// For each row, the order of its versions' writers.
     order: [Vec<Tx>; Row::COUNT],
@@ -148,7 +148,7 @@ impl PhenomenonDetector {
         self.known.iter().find(|known| known.tx == tx)
     }
 
-    /// Other transactions that committed while this one was open.
+    /// The committed transactions that this one might form a cycle with.
     pub fn committed_beside(&self, tx: Tx) -> impl Iterator<Item = &WatchedTransaction> {
         self.known.iter().filter(move |known| known.committed && known.tx != tx)
     }
@@ -194,13 +194,31 @@ impl PhenomenonDetector {
         found
     }
 
-    fn begin(&mut self, tx: Tx) -> Vec<Occurrence> {
-        // Transactions that ended before all open ones began no longer matter.
+    /// Whether `to` has read or replaced a version that `from` wrote, or replaced one that `from` read.
+    fn precedes(&self, from: &WatchedTransaction, to: &WatchedTransaction) -> bool {
+        to.reads.iter().any(|read| read.by == Some(from.tx))
+            || from.writes.iter().any(|change| self.is_later(change.row, Some(from.tx), to.tx))
+            || from.reads.iter().any(|read| self.is_later(read.row, read.by, to.tx))
+    }
+
+    /// Forgets the transactions that no future cycle can pass through. A new dependency can lead to a
+    /// committed transaction only from one that overlapped with it, but from there a cycle can follow old
+    /// dependencies to transactions that ended long ago.
+    fn prune(&mut self) {
         let oldest = self.known.iter().filter(|known| !known.committed).map(|known| known.life.0).min();
         let oldest = oldest.unwrap_or(self.events);
-        self.known.retain(|known| !known.committed || known.life.1 > oldest);
-        let known = &self.known;
-        self.order.iter_mut().for_each(|order| order.retain(|by| known.iter().any(|known| known.tx == *by)));
+        let (mut reached, mut unreached): (Vec<_>, Vec<_>) =
+            self.known.iter().partition(|known| !known.committed || known.life.1 > oldest);
+        while let Some(from) = reached.pop() {
+            reached.extend(unreached.extract_if(.., |to| self.precedes(from, to)));
+        }
+        let forgotten: Vec<Tx> = unreached.iter().map(|known| known.tx).collect();
+        self.known.retain(|known| !forgotten.contains(&known.tx));
+        self.order.iter_mut().for_each(|order| order.retain(|by| !forgotten.contains(by)));
+    }
+
+    fn begin(&mut self, tx: Tx) -> Vec<Occurrence> {
+        self.prune();
         self.known.push(WatchedTransaction {
             tx,
             committed: false,
@@ -273,7 +291,10 @@ impl PhenomenonDetector {
             let seen =
                 |read: &&RowRead| read.row == row && read.by != Some(tx) && read.how != ReadMethod::Missed;
             let read = known.reads.iter().rfind(seen);
-            change.read = read.map(|read| (read.by, read.how));
+            // A cursor that is still on the row protects it, even if the row was last read in another way.
+            let cursor = ReadMethod::Cursor(change.cursor);
+            let stays = known.reads.iter().filter(seen).any(|read| read.how == cursor);
+            change.read = read.map(|read| (read.by, if stays { cursor } else { read.how }));
             change.from = read.map_or(change.from, |read| read.number);
             known.writes.push(change);
         }

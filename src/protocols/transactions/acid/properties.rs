@@ -3,7 +3,7 @@
 //! disturb each other more than their isolation level allows.
 //!
 //! Isolation is judged by the cycles in Adya's dependency graph (`kit::transactions`). Dirty reads and
-//! writes need no graph: they are detected immediately.
+//! writes need no graph, nor does what cursor stability rules out: the detector reports them directly.
 
 use super::deadlock::cycle_text;
 use super::history::{Action, HistoryEvent, ReadMethod};
@@ -204,7 +204,7 @@ impl Monitors {
         report.add_story_line(sentence.fill_placeholders([subject.into(), anomaly.describe().into()]));
     }
 
-    /// Dependencies on transactions that had ended before this one began.
+    /// Dependencies on transactions that the detector has forgotten.
     fn earlier(&self, known: &WatchedTransaction) -> Vec<Edge> {
         let reads = known.reads.iter().filter(|read| read.how != ReadMethod::Missed);
         let reads = reads.filter_map(|read| Some((read.by?, Dependency::WriteRead, read.row)));
@@ -243,8 +243,8 @@ fn edge(from: Tx, to: Tx, how: Dependency, row: Row) -> Edge {
     Edge { from: from.0, to: to.0, how, key: row.name().to_owned() }
 }
 
-/// The level by whose definition a history is judged. Cursor stability has no definition of its own: it
-/// only adds to read committed for reads through cursors.
+/// The level by whose definition a cycle is judged. The graph doesn't know about cursors, so
+/// `narrate_phenomenon` checks what cursor stability adds to read committed.
 fn definition_of(level: Level) -> transactions::Level {
     match level {
         Level::ReadUncommitted => transactions::Level::ReadUncommitted,
@@ -256,7 +256,8 @@ fn definition_of(level: Level) -> transactions::Level {
 }
 
 /// Adds a phenomenon to the story. No level allows dirty writes, and only read uncommitted allows dirty
-/// reads.
+/// reads. Cursor stability also rules out whatever needs a row to change under a cursor (Berenson et al.
+/// 1995, 4.1).
 fn narrate_phenomenon(found: &Occurrence, level: Level, report: &mut PropertyReport) {
     let Occurrence { phenomenon, variant, tx, other, row } = *found;
     let line = || {
@@ -267,10 +268,14 @@ fn narrate_phenomenon(found: &Occurrence, level: Level, report: &mut PropertyRep
         ])
     };
     let excluded = match phenomenon {
+        // It is also reported as a lost update.
         Phenomenon::CursorLostUpdate => return,
         Phenomenon::DirtyWrite => true,
         Phenomenon::DirtyRead => level != Level::ReadUncommitted,
-        _ => false,
+        Phenomenon::LostUpdate | Phenomenon::FuzzyRead | Phenomenon::WriteSkew => {
+            variant == Variant::Cursor && level == Level::CursorStability
+        }
+        Phenomenon::Phantom | Phenomenon::ReadSkew => false,
     };
     report.add_story_line(line());
     if excluded {

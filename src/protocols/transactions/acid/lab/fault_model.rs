@@ -20,7 +20,8 @@ fn command(participants: &Participants, rng: &mut RandomStream) -> Option<Input>
     let row = ["alice", "bob", "carol"][rng.random_in_range(0, 2) as usize];
     let amount = (rng.random_in_range(0, 30) as i64 * 10 - 150).to_string();
     Some(match rng.random_in_range(0, 10) {
-        0 | 1 => run_command(client, "read", &[("row", row)]),
+        0 => run_command(client, "read", &[("row", row)]),
+        1 => run_command(client, "fetch", &[("row", row)]),
         2 => run_command(client, "sum", &[]),
         3..=5 => run_command(client, "add", &[("row", row), ("more", &amount)]),
         6 => run_command(client, "write", &[("row", row), ("value", "70")]),
