@@ -1,5 +1,6 @@
 //! Distributed files: what its scenes claim.
 
+use crate::labs::leaders::scripted;
 use crate::labs::support::{Played, lab, played, run, told_in_file, world};
 use netsplit::kit::script::{kill, restart, run_command};
 use netsplit::sim::{MS, NodeId, Outcome, Trace};
@@ -84,4 +85,22 @@ fn a_new_chunk_avoids_dead_servers() {
     run(&mut *world, 2_400 * MS, &mut trace);
     let mut operations = world.client_operations().iter();
     assert!(operations.any(|append| matches!(append.ended, Some((_, Outcome::Ok(_))))));
+}
+
+const NFS: &str = "rate=0 delay_min=10 delay_max=10 system=one-server";
+
+#[test]
+fn an_nfs_client_retransmits_its_write_at_the_same_offset() {
+    let inputs = [(50, "ann append"), (85, "cut ann | server"), (200, "heal"), (1_000, "ben read")];
+    let played = scripted("dfs", NFS, 1, &inputs, 3_000);
+    assert_eq!(played.milestones("tried again"), 1);
+    assert_eq!(played.facts("dfs.reads"), [["ben", "ann 1"]]);
+}
+
+/// The first reply, which says that the file is empty, arrives while ann is appending her second line.
+#[test]
+fn an_nfs_client_ignores_a_late_reply_to_an_earlier_operation() {
+    let inputs =
+        [(50, "ann append"), (65, "delay server>ann#1 1940"), (2_000, "ann append"), (2_500, "ben read")];
+    assert_eq!(scripted("dfs", NFS, 1, &inputs, 3_000).facts("dfs.reads"), [["ben", "ann 1, ann 2"]]);
 }

@@ -34,6 +34,8 @@ pub struct ActiveOperation {
     pub record: Record,
     pub step: Step,
     pub at: Option<ChunkLocation>,
+    /// NFS: where the line goes, once the client knows the size of the file.
+    pub offset: Option<u32>,
 }
 
 #[derive(Clone, Debug, Default, Serialize)]
@@ -86,23 +88,29 @@ impl Client {
             Command::Read => cx.begin_operation("read", "file", None),
         };
         let record = Record { by: cx.me, serial: cx.disk.lines };
-        self.active = Some(ActiveOperation { operation, command, record, step: Step::Locating, at: None });
+        self.active = Some(ActiveOperation {
+            operation,
+            command,
+            record,
+            step: Step::Locating,
+            at: None,
+            offset: None,
+        });
         self.begin(None, cx);
     }
 
     fn begin(&mut self, full: Option<u32>, cx: &mut Context) {
         let Some(active) = &mut self.active else { return };
-        (active.step, active.at) = (Step::Locating, None);
-        let operation = active.operation;
         cx.set_timer(Timer::Retry, cx.config.patience);
         if cx.config.is_nfs() {
-            nfs::begin(self, cx);
+            nfs::send_request(self, cx);
         } else {
-            cx.send(MASTER, Message::Locate { operation, full });
+            (active.step, active.at) = (Step::Locating, None);
+            cx.send(MASTER, Message::Locate { operation: active.operation, full });
         }
     }
 
-    /// No reply arrived in time: starts again.
+    /// No reply arrived in time: a GFS client starts again, and an NFS client retransmits its request.
     pub fn on_timeout(&mut self, cx: &mut Context) {
         if let Some(active) = &self.active {
             if active.command == Command::Append && active.step == Step::Appending {

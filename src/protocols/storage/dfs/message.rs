@@ -125,8 +125,12 @@ pub enum Message {
         version: u32,
     },
     /// NFS: asks for the number of lines.
-    Size,
+    Size {
+        /// Matches the reply to the request, like the transaction id of an RPC.
+        operation: u32,
+    },
     SizeIs {
+        operation: u32,
         lines: u32,
     },
     /// NFS: writes a line at this offset.
@@ -138,8 +142,11 @@ pub enum Message {
         record: Record,
     },
     /// NFS: reads the whole file.
-    Fetch,
+    Fetch {
+        operation: u32,
+    },
     File {
+        operation: u32,
         lines: Vec<Record>,
     },
 }

@@ -2,9 +2,9 @@
 //! whether it has changed (RFC 1813, §4.11).
 //!
 //! There is no *append*: a client that wants to add a line writes it at the offset where it believes the
-//! file ends.
+//! file ends. Such a write is idempotent, so it can be retransmitted without duplicating the line.
 
-use super::client::{Client, Step};
+use super::client::{ActiveOperation, Client, Step};
 use super::disk::Record;
 use super::message::Message;
 use super::{Command, Context, MASTER, story};
@@ -27,8 +27,12 @@ pub struct Cache {
 impl NfsServer {
     pub fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context) {
         match *message {
-            Message::Size => cx.send(from, Message::SizeIs { lines: cx.disk.file.len() as u32 }),
-            Message::Fetch => cx.send(from, Message::File { lines: cx.disk.file.clone() }),
+            Message::Size { operation } => {
+                cx.send(from, Message::SizeIs { operation, lines: cx.disk.file.len() as u32 })
+            }
+            Message::Fetch { operation } => {
+                cx.send(from, Message::File { operation, lines: cx.disk.file.clone() })
+            }
             Message::WriteAt { offset, record } => {
                 let offset = (offset as usize).min(cx.disk.file.len());
                 if let Some(old) = cx.disk.file.get_mut(offset) {
@@ -48,32 +52,36 @@ impl NfsServer {
     }
 }
 
-pub fn begin(client: &mut Client, cx: &mut Context) {
-    let Some(active) = &client.active else { return };
-    match active.command {
-        Command::Append => cx.send(MASTER, Message::Size),
+/// Sends the request that the client's operation has got to, for the first time or after a timeout.
+pub fn send_request(client: &mut Client, cx: &mut Context) {
+    let Some(ActiveOperation { operation, command, record, offset, .. }) = client.active else { return };
+    match command {
+        Command::Append => match offset {
+            Some(offset) => cx.send(MASTER, Message::WriteAt { offset, record }),
+            None => cx.send(MASTER, Message::Size { operation }),
+        },
         Command::Read if cx.now < client.cache.until => {
             narrate!(cx, story::REMEMBERS);
             let lines = client.cache.lines.clone();
             client.on_read(0, lines, cx);
         }
-        Command::Read => cx.send(MASTER, Message::Fetch),
+        Command::Read => cx.send(MASTER, Message::Fetch { operation }),
     }
 }
 
 pub fn on_client(client: &mut Client, message: Message, cx: &mut Context) {
     let Some(active) = &mut client.active else { return };
     match message {
-        Message::SizeIs { lines } if active.step == Step::Locating && active.command == Command::Append => {
-            active.step = Step::Appending;
-            cx.send(MASTER, Message::WriteAt { offset: lines, record: active.record });
+        Message::SizeIs { operation, lines } if operation == active.operation && active.offset.is_none() => {
+            (active.step, active.offset) = (Step::Appending, Some(lines));
+            send_request(client, cx);
         }
         Message::Written { record } if record == active.record && active.command == Command::Append => {
             // A client always sees its own writes.
             client.cache = Cache::default();
             client.on_appended(0, record, cx);
         }
-        Message::File { lines } if active.command == Command::Read => {
+        Message::File { operation, lines } if operation == active.operation => {
             client.cache = Cache { lines: lines.clone(), until: cx.now + cx.config.cache };
             client.on_read(0, lines, cx);
         }

@@ -34,8 +34,8 @@ pub static GLOSSARY: &[Word] = &[
     ),
     (
         "version number",
-        "A counter that the master raises when it gives a chunk a new lease. A replica that was unreachable \
-         at the time keeps the old number, which shows that it is stale.",
+        "A counter that the master raises when a chunk's servers change (in GFS, with every new lease). A \
+         replica that was unreachable at the time keeps the old number, which shows that it is stale.",
     ),
     glossary::REPLICA,
     glossary::PRIMARY,

@@ -22,7 +22,9 @@ impl netsplit_sim::Message for Message {
                 (label!("Failed"), MessageRole::Rejection, Tone::Bad)
             }
             Message::Full { .. } => (label!("Full"), MessageRole::Rejection, Tone::Client),
-            Message::Read { .. } | Message::Fetch => (label!("Read"), MessageRole::Request, Tone::Client),
+            Message::Read { .. } | Message::Fetch { .. } => {
+                (label!("Read"), MessageRole::Request, Tone::Client)
+            }
             Message::Contents { .. } | Message::File { .. } => {
                 (label!("Contents"), MessageRole::Reply, Tone::Good)
             }
@@ -34,7 +36,7 @@ impl netsplit_sim::Message for Message {
             Message::Create { .. } => (label!("Create"), MessageRole::Request, Tone::Candidate),
             Message::Stored { .. } => (label!("Stored"), MessageRole::Reply, Tone::Good),
             Message::Discard { .. } => (label!("Discard" => "Delete"), MessageRole::Request, Tone::Bad),
-            Message::Size => (label!("Size"), MessageRole::Request, Tone::Client),
+            Message::Size { .. } => (label!("Size"), MessageRole::Request, Tone::Client),
             Message::SizeIs { .. } => (label!("Size"), MessageRole::Reply, Tone::Follow),
         };
         let routine = matches!(
@@ -65,9 +67,9 @@ impl netsplit_sim::Message for Message {
             Message::Written { .. } => t!("written").to_owned(),
             Message::Full { chunk, .. } => t!("chunk {chunk} is full", chunk = chunk + 1),
             Message::Read { chunk, .. } => t!("read chunk {chunk}", chunk = chunk + 1),
-            Message::Fetch => t!("read the file").to_owned(),
+            Message::Fetch { .. } => t!("read the file").to_owned(),
             Message::Contents { records, .. } => lines(records.iter().flatten().count()),
-            Message::File { lines: file } => lines(file.len()),
+            Message::File { lines: file, .. } => lines(file.len()),
             Message::Heartbeat { .. } => t!("I'm alive").to_owned(),
             Message::HeartbeatAck { .. } => t!("heartbeat received").to_owned(),
             Message::Lease(Grant { at, .. }) => t!("lease on chunk {chunk}", chunk = at.chunk + 1),
@@ -76,8 +78,8 @@ impl netsplit_sim::Message for Message {
             Message::Create { chunk, .. } => t!("create chunk {chunk}", chunk = chunk + 1),
             Message::Stored { chunk, .. } => t!("chunk {chunk} stored", chunk = chunk + 1),
             Message::Discard { chunk, .. } => t!("delete stale chunk {chunk}", chunk = chunk + 1),
-            Message::Size => t!("how many lines?").to_owned(),
-            Message::SizeIs { lines: count } => lines(*count as usize),
+            Message::Size { .. } => t!("how many lines?").to_owned(),
+            Message::SizeIs { lines: count, .. } => lines(*count as usize),
         }
     }
 
@@ -122,11 +124,14 @@ impl netsplit_sim::Message for Message {
                 vec![(msg!("chunk leases"), Value::List(chunks))]
             }
             Message::WriteAt { offset, record } => vec![(msg!("offset"), (*offset).into()), line(record)],
-            Message::File { lines } => {
+            Message::File { lines, .. } => {
                 vec![(msg!("lines"), Value::List(lines.iter().map(|line| name(*line).into()).collect()))]
             }
-            Message::SizeIs { lines } => vec![(msg!("lines"), (*lines).into())],
-            Message::Locate { .. } | Message::Heartbeat { .. } | Message::Fetch | Message::Size => Vec::new(),
+            Message::SizeIs { lines, .. } => vec![(msg!("lines"), (*lines).into())],
+            Message::Locate { .. }
+            | Message::Heartbeat { .. }
+            | Message::Fetch { .. }
+            | Message::Size { .. } => Vec::new(),
         };
         pairs.into_iter().map(|(name, value)| InspectorField { name, value, disk: false }).collect()
     }

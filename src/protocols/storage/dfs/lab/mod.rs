@@ -44,6 +44,14 @@ pub static ABOUT: About = About {
             "The master stores the replicas' locations on disk. In GFS, it asks the chunkservers for them \
              when it starts."
         ),
+        msg!(
+            "The master raises a chunk's version number only when it changes the chunk's servers or picks \
+             another primary. In GFS, it does so with every new lease."
+        ),
+        msg!(
+            "The master never rebalances. If all replicas of a chunk end up on one rack during an outage, \
+             they stay there when the other racks return. GFS and HDFS would spread them out again."
+        ),
     ],
     opening: Opening::scene("rack-burns", "copied anew"),
     scenes: scenes::SCENES,
