@@ -1,6 +1,6 @@
 //! A swarm: what it saves, and that nobody needs the seed once all pieces are out.
 
-use crate::labs::support::{Played, lab, measured, played, scripted, world};
+use crate::labs::support::{Played, lab, measured, played, scripted};
 use netsplit::kit::experiment::PublishedFigure;
 use netsplit::kit::script::set;
 use netsplit::sim::{NodeId, Panel, Value};
@@ -44,6 +44,7 @@ fn tit_for_tat_rewards_only_uploaders() {
         assert!(pieces.iter().any(|piece| piece[0] == reward[0] && piece[2] == reward[1]), "{reward:?}");
     }
     assert!(played.facts("swarm.unchokes-at-random").iter().any(|facts| facts[1] == "p5"));
+    assert_eq!(played.facts("swarm.has-all")[0], ["p5"], "the scenario says that it finishes first");
     let panels = played.world.panels();
     let Some(Panel::Table { rows, .. }) = panels.last() else { panic!("the uploads are a table") };
     let rider = Value::Node(NodeId(5));
@@ -65,6 +66,9 @@ fn timers_left_from_a_long_interval_refute_nothing() {
 }
 
 #[test]
-fn pieces_that_outlast_the_choking_interval_get_a_warning() {
-    assert_eq!(world(lab("swarm"), &[("upload", 700_000)], 1).setting_warnings().len(), 1);
+fn pieces_that_outlast_the_choking_interval_arrive() {
+    for upload in [590_000, 600_000, 2_000_000] {
+        let played = scripted(lab("swarm"), &[("upload", upload)], 1, &[], 90_000);
+        assert_eq!(played.milestones("has it all"), 5, "{upload}");
+    }
 }

@@ -51,10 +51,6 @@ impl Config {
     pub fn warnings(&self) -> Vec<String> {
         let none = (self.riders >= self.peers && self.together)
             .then(|| t!("If all peers are free riders, only the seed uploads.").to_owned());
-        let slow = (self.upload >= self.period).then(|| {
-            t!("A piece takes at least a whole choking interval, so uploads are often cut off and start again.")
-                .to_owned()
-        });
-        none.into_iter().chain(slow).collect()
+        none.into_iter().collect()
     }
 }

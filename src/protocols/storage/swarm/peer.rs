@@ -212,7 +212,9 @@ impl Peer {
                 narrate_choice(*node, now, cx);
             }
         }
-        self.uploads.retain(|(to, _)| chosen.contains(to));
+        // The piece that is being sent is finished, or one that outlasts a turn would never arrive.
+        let sending = self.uploads.front().copied();
+        self.uploads.retain(|upload| Some(*upload) == sending || chosen.contains(&upload.0));
         if cx.config.again {
             let (now, timeout) = (cx.now, 2 * cx.config.period);
             self.asked.retain(|_, (_, since)| *since + timeout > now);

@@ -23,9 +23,9 @@ pub static CHALLENGES: &[Challenge] = &[
             disappear from the swarm.",
         settings: &EVEN,
         seed: 1,
-        script: || vec![(2_100 * MS, kill(SEED))],
+        script: || vec![(1_900 * MS, kill(SEED))],
         aim: Aim::Reach("piece gone"),
-        solution: || vec![(2_110 * MS, kill(NodeId(2))), (2_110 * MS, kill(NodeId(4)))],
+        solution: || vec![(1_910 * MS, kill(NodeId(2))), (1_910 * MS, kill(NodeId(3)))],
     },
 ];
 

@@ -37,12 +37,21 @@ pub static ABOUT: About = About {
              piece, anti-snubbing and endgame mode are left out."
         ),
         msg!(
+            "An uploader finishes the piece that it's sending, even if it chokes the receiver. In \
+             BitTorrent, it would stop, and the receiver would keep the sub-pieces that had arrived."
+        ),
+        msg!(
             "The optimistic unchoke is chosen afresh in every choking interval. BitTorrent changes it only \
              once every three intervals."
         ),
         msg!(
             "A peer that has the whole file serves the others in turn. In the paper, it prefers the peers \
              that it can upload to fastest."
+        ),
+        msg!(
+            "The default swarm is too small and short-lived for tit-for-tat to pay off, so a free rider often \
+             finishes first. It falls behind with 20 peers, 100 pieces, 4 upload slots and a choking \
+             interval of 2 s."
         ),
     ],
     opening: Opening::plain("peer uploads"),

@@ -77,8 +77,8 @@ pub static SCENES: &[Scene] = &[
         id: "free-rider",
         title: "A free rider gets the file, too",
         about: "p5 never uploads, so no peer unchokes it in return. But it still gets pieces from peers \
-            that have the whole file and through optimistic unchokes, and hardly waits longer than the \
-            others. Real swarms share this weakness.",
+            that have the whole file and through optimistic unchokes. Real swarms share this \
+            weakness. In a swarm this small, p5 even finishes first.",
         settings: &[EVEN[0], EVEN[1], ("riders", 1)],
         seed: 2,
         script: Vec::new,
