@@ -1,6 +1,6 @@
 //! Retries: what its scenes claim, and Brooker's figure.
 
-use crate::labs::support::{Played, lab, measured, played, scripted};
+use crate::labs::support::{Played, lab, measured, played, scripted, told_in_file};
 use netsplit::kit::script::set;
 use netsplit::sim::{Input, NodeId, Panel, PropertyStatus};
 
@@ -119,4 +119,30 @@ fn a_shrinking_backlog_is_no_metastable_failure() {
         scripted(lab("retries"), &[("budget", budget)], 1, &stall, 33_000).world.verdicts()[0].standing
     };
     assert_eq!([1, 0].map(verdict), [PropertyStatus::Holds, PropertyStatus::Violated]);
+}
+
+/// At 40% load, three attempts are only just too many, so the growing queue often dips.
+#[test]
+fn a_dip_in_the_queue_is_no_recovery() {
+    let storm = include_str!("../cases/retries-slowly-growing-storm.json");
+    for seconds in [20, 30, 40, 60, 120] {
+        let (world, _) = told_in_file(storm, seconds * 1_000, "");
+        assert_eq!(world.verdicts()[0].standing, PropertyStatus::Violated, "after {seconds} s");
+    }
+}
+
+/// The queue takes far longer than the deadline to get back to where it was before the storm.
+#[test]
+fn a_budget_ends_a_storm_that_is_under_way() {
+    let inputs = [(400, Input::Pause(PAYMENT)), (1_400, Input::Resume(PAYMENT)), (30_000, set("budget", 1))];
+    let played = scripted(lab("retries"), &[("budget", 0)], 1, &inputs, 45_000);
+    assert_eq!(played.milestones("in time again"), 0);
+    assert_eq!(played.world.verdicts()[0].standing, PropertyStatus::Holds);
+}
+
+/// Every reply takes longer than the timeout, but not as long as the backoff.
+#[test]
+fn a_reply_during_the_backoff_is_late() {
+    let settings = [("load", 1_000), ("patience", 10_000), ("wait", 1), ("base", 200_000)];
+    assert!(curve(&scripted(lab("retries"), &settings, 1, &[], 3_000), "goodput", 0.0).iter().all(|rate| *rate == 0.0));
 }

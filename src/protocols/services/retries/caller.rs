@@ -79,18 +79,16 @@ impl Caller {
         None
     }
 
-    /// Ignores replies to earlier attempts: the caller has given up on them.
+    /// Ignores the reply to an attempt that has timed out, even if the next one hasn't been sent yet.
     pub fn on_answer(&mut self, number: u32, attempt: u32, cx: &mut Context) -> FinishedCall {
-        let Some(call) = self.open.get(&number).filter(|call| call.attempt == attempt) else {
+        let call = self.open.get(&number).filter(|call| call.attempt == attempt);
+        let Some(permit) = call.and_then(|call| call.permit) else {
             self.late += 1;
             return None;
         };
         self.timely += 1;
         cx.cancel_timer(Timer::Timeout(number));
-        cx.cancel_timer(Timer::Again(number));
-        if let Some(permit) = call.permit {
-            self.breaker.on_success(permit, cx);
-        }
+        self.breaker.on_success(permit, cx);
         self.budget.earn();
         self.finish(number, true)
     }

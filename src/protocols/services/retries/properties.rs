@@ -5,14 +5,14 @@ use super::traffic::Traffic;
 use super::{Config, Crowd, Layer, Retries, last_service, story};
 use netsplit_kit::load::ResponseTimes;
 use netsplit_sim::{
-    MS, Micros, MonitorContext, NetworkConfig, NodeState, Properties, PropertyDescription, PropertyReport,
-    Value,
+    Health, MS, Micros, MonitorContext, NetworkConfig, NodeState, Properties, PropertyDescription,
+    PropertyReport, Value,
 };
 
 /// After the last fault, the service must not go this long without a sign of recovery, µs.
 const WITHIN: Micros = 10_000 * MS;
-/// The queue's length is compared over this interval, which evens out random arrivals, µs.
-const TREND: Micros = 2_000 * MS;
+/// The backlog has to shrink by this much work, µs, to count as a sign of recovery.
+const PROGRESS: Micros = 500 * MS;
 
 netsplit_sim::properties! {
     COMES_DOWN "Load Comes Down":
@@ -25,12 +25,23 @@ netsplit_sim::properties! {
 pub struct Monitors {
     pub waits: ResponseTimes,
     pub traffic: Traffic,
-    /// Since when the service has been busy without a timely reply or a shrinking queue, µs.
-    behind_since: Option<Micros>,
-    /// When the queue was last measured, µs, and its length.
-    checkpoint: (Micros, u64),
+    backlog: Backlog,
     /// How many clients have changed the row.
     done: u32,
+}
+
+/// Tells a backlog that is being cleared from a retry storm. The queue also dips during a storm, because
+/// calls arrive at random, but only a service that is catching up keeps reaching new lows.
+#[derive(Clone, Debug, Default)]
+struct Backlog {
+    /// Since when the service has been busy without a timely reply or a new low, µs.
+    behind_since: Option<Micros>,
+    /// The queue's length at its latest low since `disturbed_at`.
+    low: u64,
+    /// When the service last stopped or came back, or a setting changed, µs.
+    disturbed_at: Micros,
+    is_up: bool,
+    config: Config,
 }
 
 impl Properties for Retries {
@@ -40,8 +51,9 @@ impl Properties for Retries {
 
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         monitors.waits.watch(seen.when.at, &seen.operations);
-        if !seen.config.contend && monitors.traffic.observe(seen, report) {
-            monitors.behind_since = None;
+        if !seen.config.contend {
+            let is_timely = monitors.traffic.observe(seen, report);
+            monitors.backlog.watch(is_timely, seen);
         }
         match &seen.nodes[seen.node.index()].state {
             Some(Retries::Crowd(Crowd { caller, .. }) | Retries::Layer(Layer { caller })) => {
@@ -53,8 +65,6 @@ impl Properties for Retries {
                     );
                 }
             }
-            Some(Retries::Service(service)) => monitors.watch_queue(seen.when.at, service.queue.len() as u64),
-            None if seen.node == last_service(seen.config) => monitors.watch_queue(seen.when.at, 0),
             Some(Retries::Contender(contender)) if contender.done => monitors.count_done(seen, report),
             _ => {}
         }
@@ -73,22 +83,32 @@ impl Properties for Retries {
     }
 
     fn waiting_since(_: usize, monitors: &Monitors) -> Option<Micros> {
-        monitors.behind_since
+        monitors.backlog.behind_since
+    }
+}
+
+impl Backlog {
+    fn watch(&mut self, is_timely: bool, seen: &MonitorContext<Retries>) {
+        let (now, slot) = (seen.when.at, &seen.nodes[last_service(seen.config).index()]);
+        let length = match &slot.state {
+            Some(Retries::Service(service)) => service.queue.len() as u64,
+            _ => 0,
+        };
+        let is_up = slot.health == Health::Up;
+        if is_up != self.is_up || *seen.config != self.config {
+            (self.disturbed_at, self.is_up, self.config) = (now, is_up, seen.config.clone());
+        }
+        let is_new_low = self.low.saturating_sub(length) * seen.config.work >= PROGRESS;
+        // A service that resumes receives all the calls of its stall at the same instant.
+        if is_timely || length == 0 || is_new_low || now == self.disturbed_at {
+            (self.low, self.behind_since) = (length, None);
+        } else {
+            self.behind_since.get_or_insert(now);
+        }
     }
 }
 
 impl Monitors {
-    /// A long stall leaves a backlog that takes long to clear, so a shrinking queue counts as recovery.
-    fn watch_queue(&mut self, now: Micros, length: u64) {
-        let (measured_at, before) = self.checkpoint;
-        let is_due = now >= measured_at + TREND;
-        if is_due {
-            self.checkpoint = (now, length);
-        }
-        let recovers = length == 0 || (is_due && length < before);
-        self.behind_since = if recovers { None } else { self.behind_since.or(Some(now)) };
-    }
-
     fn count_done(&mut self, seen: &MonitorContext<Retries>, report: &mut PropertyReport) {
         let is_done =
             |slot: &&NodeState<Retries>| matches!(&slot.state, Some(Retries::Contender(it)) if it.done);
