@@ -1,9 +1,9 @@
 //! Deployment: which requests fail under each strategy, and what a canary analysis concludes.
 
-use crate::labs::support::{Played, lab, measured, played, scripted};
+use crate::labs::support::{Played, lab, measured, plan, played, run, schedule, scripted, told_in_file, world};
 use netsplit::kit::experiment::PublishedFigure;
 use netsplit::kit::script::{delay, kill, run_command, set};
-use netsplit::sim::NodeId;
+use netsplit::sim::{MS, NodeId, Sim, Trace};
 
 fn scene(id: &str) -> Played {
     played(lab("deployment"), id)
@@ -112,4 +112,39 @@ fn only_added_errors_make_a_version_bad() {
         !scripted(lab("deployment"), &settings, 1, &[], 4_000).violated().is_empty()
     };
     assert_eq!([0, 3_000].map(is_bad), [true, false]);
+}
+
+const RECREATE: (&str, i64) = ("strategy", 0);
+
+#[test]
+fn recreate_waits_for_a_paused_server() {
+    let case = include_str!("../cases/deployment-recreate-paused-server.json");
+    let (world, starts) = told_in_file(case, 5_000, "deployment.starts-all");
+    assert!(matches!(starts[..], [(1_300.., _)]), "{starts:?}");
+    assert_eq!(world.violation_count(), 0);
+}
+
+/// Slow requests make the servers stop at different times; the schedules add faults and rollbacks.
+#[test]
+fn recreate_never_runs_both_versions() {
+    let runs = |world: &dyn Sim, version| {
+        world.frame().nodes.iter().any(|node| {
+            node.glyph.role.id() != "terminated" && node.glyph.epoch.is_some_and(|epoch| epoch.number == version)
+        })
+    };
+    let mut upgraded = 0;
+    for seed in 1..=30 {
+        let mut world = world(lab("deployment"), &[RECREATE, ("work", 2_000_000)], seed);
+        let inputs = schedule(&plan(lab("deployment"), &*world, 6_000 * MS, 600 * MS), seed);
+        let (mut inputs, mut trace) = (inputs.into_iter().peekable(), Trace::default());
+        for now in (1..=200).map(|step| step * 50 * MS) {
+            run(&mut *world, now, &mut trace);
+            while let Some((_, input)) = inputs.next_if(|(at, _)| *at <= now) {
+                world.apply_input(&input, Some(&mut trace)).expect("the input is valid");
+            }
+            assert!(!(runs(&*world, 1) && runs(&*world, 2)), "seed {seed} at {now} µs");
+        }
+        upgraded += u32::from(runs(&*world, 2));
+    }
+    assert!(upgraded > 0);
 }

@@ -51,6 +51,11 @@ impl Balancer {
                 }
                 cx.send(PEOPLE, Message::Answer { serial, done });
             }
+            Message::Stopped(revision) => {
+                let mut rollout = std::mem::take(&mut cx.disk.rollout);
+                rollout.on_stopped(from, revision, cx);
+                cx.disk.rollout = rollout;
+            }
             Message::Ready(revision) => {
                 let runs = cx.disk.rollout.servers.get_mut(&from);
                 if let Some(runs) = runs.filter(|runs| runs.revision == revision && !runs.ready) {
@@ -99,9 +104,9 @@ impl Balancer {
 
     pub fn on_check(&mut self, cx: &mut Context) {
         cx.set_timer(Timer::Check, CHECK_EVERY);
-        // An install command, or its reply, might have been lost.
+        // A command, or its reply, might have been lost.
         let rollout = std::mem::take(&mut cx.disk.rollout);
-        rollout.resend_install(cx);
+        rollout.resend_commands(cx);
         cx.disk.rollout = rollout;
         advance(cx);
     }

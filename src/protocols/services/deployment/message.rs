@@ -28,6 +28,14 @@ pub enum Message {
         done: bool,
         by: Version,
     },
+    /// Recreate: shut down, and stay down until this revision is installed.
+    Stop {
+        revision: Revision,
+        /// Whether the command has been sent before.
+        repeated: bool,
+    },
+    /// The server has shut down to make way for this revision.
+    Stopped(Revision),
     Install {
         revision: Revision,
         /// Whether the command has been sent before.

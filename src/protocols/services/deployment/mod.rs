@@ -4,7 +4,7 @@
 //!
 //! | source | here |
 //! |---|---|
-//! | Kubernetes' documentation, *Deployments*: rolling updates, readiness, graceful termination | `rollout`, `server` |
+//! | Kubernetes' documentation, *Deployments*: recreate, rolling updates, readiness, graceful termination | `rollout`, `server` |
 //! | Humble and Farley 2010, *Continuous Delivery*, chapter 10: blue-green deployments, canary releasing | `strategy`, `rollout` |
 //! | Beyer et al. 2018, *The Site Reliability Workbook*, chapter 16: a canary and its control group | `analysis` |
 //! | Hodgson 2017, *Feature Toggles* | `strategy`, `rollout` |
@@ -100,6 +100,8 @@ impl Default for Revision {
 pub struct Disk {
     /// A server: what is installed.
     pub installed: Revision,
+    /// A server: the revision for which it has been stopped. A reboot mustn't bring the old version back.
+    pub stopped: Option<Revision>,
     /// The database: in which version's format each customer's record is.
     pub records: SortedMap<u8, Version>,
     /// The balancer: the progress of the rollout.

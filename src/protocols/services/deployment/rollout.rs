@@ -1,6 +1,7 @@
 //! The rollout: which servers run which version next.
 //!
-//! As in Kubernetes, the next old server is only replaced when a new one is ready.
+//! As in Kubernetes, the next old server is only replaced when a new one is ready, and recreate starts no
+//! new server until all the old ones have stopped.
 
 use super::{Analysis, Context, FIRST_SERVER, Message, Revision, Strategy, Verdict, Version, story};
 use netsplit_sim::{Micros, NodeId, SortedMap, Value, narrate};
@@ -33,6 +34,8 @@ pub struct Rollout {
     pub number: u32,
     pub stage: Stage,
     pub servers: SortedMap<NodeId, ServerVersion>,
+    /// Recreate: the servers that have yet to confirm that they have stopped.
+    pub stopping: Vec<NodeId>,
     /// Whether the new version did well while it was watched.
     pub approved: bool,
     /// Whether the new feature is on for all users.
@@ -77,6 +80,38 @@ impl Rollout {
         if leaves_green {
             narrate!(cx, story::SWITCHES);
         }
+        if cx.config.strategy == Strategy::AllAtOnce {
+            self.stop_all(cx);
+        }
+    }
+
+    fn revision(&self) -> Revision {
+        Revision { number: self.number, version: self.target }
+    }
+
+    /// Recreate, first step.
+    fn stop_all(&mut self, cx: &mut Context) {
+        let revision = self.revision();
+        self.stopping = self.servers.iter().map(|(node, _)| *node).collect();
+        narrate!(cx, story::STOPS_ALL);
+        for node in &self.stopping {
+            self.servers.insert(*node, ServerVersion { revision, ready: false });
+            cx.send(*node, Message::Stop { revision, repeated: false });
+        }
+    }
+
+    /// Recreate, second step: starts the servers once the last one has stopped.
+    pub fn on_stopped(&mut self, server: NodeId, revision: Revision, cx: &mut Context) {
+        if revision != self.revision() || !self.stopping.contains(&server) {
+            return;
+        }
+        self.stopping.retain(|node| *node != server);
+        if self.stopping.is_empty() {
+            narrate!(cx, story::STARTS_ALL, Value::from(u32::from(self.target)));
+            for (node, _) in &self.servers {
+                cx.send(*node, Message::Install { revision, repeated: false });
+            }
+        }
     }
 
     /// Takes the next step, if one is due.
@@ -113,7 +148,7 @@ impl Rollout {
             if cx.config.ready { strategy.max_unavailable(cx.config.servers).saturating_sub(out) } else { 1 };
         let next = mine.iter().filter(|(_, runs)| !has(runs)).map(|(node, _)| *node);
         let next: Vec<NodeId> = next.take(free.min(wanted - having.min(wanted)) as usize).collect();
-        let revision = Revision { number: self.number, version: self.target };
+        let revision = self.revision();
         for node in next {
             self.servers.insert(node, ServerVersion { revision, ready: false });
             narrate!(cx, story::REPLACES, node, Value::from(u32::from(self.target)));
@@ -202,8 +237,14 @@ impl Rollout {
         }
     }
 
-    /// Tells servers again what to install if they have not confirmed it.
-    pub fn resend_install(&self, cx: &mut Context) {
+    /// Repeats the commands that servers have not confirmed.
+    pub fn resend_commands(&self, cx: &mut Context) {
+        if !self.stopping.is_empty() {
+            for node in &self.stopping {
+                cx.send(*node, Message::Stop { revision: self.revision(), repeated: true });
+            }
+            return;
+        }
         for (node, runs) in self.servers.iter().filter(|(_, runs)| !runs.ready) {
             cx.send(*node, Message::Install { revision: runs.revision, repeated: true });
         }

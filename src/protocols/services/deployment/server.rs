@@ -1,7 +1,7 @@
 //! A server: reads a customer's record, executes the request, and writes the record. To run another version
 //! it has to restart.
 
-use super::{BALANCER, Context, DATABASE, Job, Message, Revision, Timer, Version, story};
+use super::{BALANCER, Context, DATABASE, Job, Message, Revision, Strategy, Timer, Version, story};
 use netsplit_sim::{MS, Micros, Probability, SortedMap, Value, narrate};
 use serde::Serialize;
 
@@ -34,13 +34,15 @@ pub struct Server {
 impl Server {
     /// Tells the balancer which version it runs.
     pub fn start(cx: &mut Context) -> Self {
-        cx.send(BALANCER, Message::Ready(cx.disk.installed));
+        if cx.disk.stopped.is_none() {
+            cx.send(BALANCER, Message::Ready(cx.disk.installed));
+        }
         Server::default()
     }
 
     pub fn on_message(&mut self, message: Message, cx: &mut Context) {
         match message {
-            Message::Work(job) if self.booting => {
+            Message::Work(job) if self.booting || cx.disk.stopped.is_some() => {
                 self.missed = Some(job.serial);
                 narrate!(cx, story::MISSES, job.serial);
             }
@@ -51,6 +53,7 @@ impl Server {
                 cx.set_timer(Timer::Served(job.serial), RECORD_TIMEOUT);
             }
             Message::Record { job, format } => self.on_record(job, format, cx),
+            Message::Stop { revision, .. } => self.on_stop(revision, cx),
             Message::Install { revision, .. } => self.on_install(revision, cx),
             _ => {}
         }
@@ -87,8 +90,28 @@ impl Server {
         self.restart_if_idle(cx);
     }
 
+    /// The newest revision that it has been told about. Commands for older ones have been delayed.
+    fn newest(&self, cx: &Context) -> Revision {
+        self.next.or(cx.disk.stopped).unwrap_or(cx.disk.installed)
+    }
+
+    fn on_stop(&mut self, wanted: Revision, cx: &mut Context) {
+        if self.booting || wanted < self.newest(cx) || wanted == cx.disk.installed {
+            return;
+        }
+        if cx.disk.stopped.is_some() {
+            stop(wanted, cx);
+        } else {
+            self.begin_shutdown(wanted, cx);
+        }
+    }
+
     fn on_install(&mut self, wanted: Revision, cx: &mut Context) {
-        if self.booting || wanted < self.next.unwrap_or(cx.disk.installed) {
+        if self.booting || wanted < self.newest(cx) {
+            return;
+        }
+        if cx.disk.stopped.take().is_some() {
+            self.boot(wanted, cx);
             return;
         }
         if wanted.version == cx.disk.installed.version {
@@ -96,7 +119,11 @@ impl Server {
             cx.send(BALANCER, Message::Ready(wanted));
             return;
         }
-        // This command might have overtaken a request. In Kubernetes, a `preStop` hook provides the delay.
+        self.begin_shutdown(wanted, cx);
+    }
+
+    fn begin_shutdown(&mut self, wanted: Revision, cx: &mut Context) {
+        // The command might have overtaken a request. In Kubernetes, a `preStop` hook provides the delay.
         if self.next.replace(wanted).is_none() && cx.config.linger {
             self.lingering = true;
             cx.set_timer(Timer::Shutdown, cx.config.grace);
@@ -109,14 +136,24 @@ impl Server {
         self.restart_if_idle(cx);
     }
 
-    /// Restarts with the next version, if there is one, as soon as no request is left.
+    /// Restarts with the next version, if there is one, as soon as no request is left. With recreate, it
+    /// only stops, because other servers might still be running the old version.
     fn restart_if_idle(&mut self, cx: &mut Context) {
         let can_stop = !self.lingering && (self.tasks.is_empty() || !cx.config.drain);
         let Some(next) = self.next.filter(|_| can_stop) else { return };
         self.aborted += self.tasks.len() as u32;
         self.tasks = SortedMap::default();
-        (self.next, self.booting) = (None, true);
-        cx.disk.installed = next;
+        self.next = None;
+        if cx.config.strategy == Strategy::AllAtOnce {
+            stop(next, cx);
+        } else {
+            self.boot(next, cx);
+        }
+    }
+
+    fn boot(&mut self, revision: Revision, cx: &mut Context) {
+        self.booting = true;
+        cx.disk.installed = revision;
         cx.set_timer(Timer::Booted, cx.config.boot);
     }
 
@@ -124,4 +161,9 @@ impl Server {
         self.booting = false;
         cx.send(BALANCER, Message::Ready(cx.disk.installed));
     }
+}
+
+fn stop(next: Revision, cx: &mut Context) {
+    cx.disk.stopped = Some(next);
+    cx.send(BALANCER, Message::Stopped(next));
 }

@@ -4,6 +4,8 @@ netsplit_sim::story! {
     BUSY "deployment.busy" "The {0} can't start another rollout: the current one isn't finished.";
     GOES_BACK "deployment.goes-back" "The {0} rolls back to version 1." => "goes back" => "rolling back";
     REPLACES "deployment.replaces" "The {0} tells {1} to restart with version {2}.";
+    STOPS_ALL "deployment.stops-all" "The {0} tells all servers to stop.";
+    STARTS_ALL "deployment.starts-all" "All servers have stopped, so the {0} starts them with version {1}.";
     IS_READY "deployment.is-ready" "{0} is running version {1} and is ready for requests.";
     WATCHES "deployment.watches" "The {0} will watch the new version for at least {1} before all users get it." => "watched" => "watching";
     DOES_WELL "deployment.does-well" "With the new version, {1} of {2} requests have failed; with the old one, {3} of {4}. That's good enough, so the {0} promotes the new version." => "does well" => "promoted";

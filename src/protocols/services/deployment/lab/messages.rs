@@ -9,7 +9,11 @@ impl Message {
                 Some(*serial)
             }
             Message::Work(job) | Message::Read(job) | Message::Record { job, .. } => Some(job.serial),
-            Message::Install { .. } | Message::Ready(_) | Message::Write { .. } => None,
+            Message::Stop { .. }
+            | Message::Stopped(_)
+            | Message::Install { .. }
+            | Message::Ready(_)
+            | Message::Write { .. } => None,
         }
     }
 }
@@ -26,6 +30,8 @@ impl netsplit_sim::Message for Message {
             Message::Answer { .. } | Message::Result { .. } => {
                 (label!("Failure" => "Error"), MessageRole::Rejection, Tone::Bad)
             }
+            Message::Stop { .. } => (label!("Shut down"), MessageRole::Request, Tone::Lead),
+            Message::Stopped(_) => (label!("Terminated"), MessageRole::Reply, Tone::Lead),
             Message::Install { .. } => (label!("Install"), MessageRole::Request, Tone::Lead),
             Message::Ready(_) => (label!("Ready"), MessageRole::Reply, Tone::Lead),
             Message::Read(_) => (label!("Read"), MessageRole::Request, Tone::Follow),
@@ -33,7 +39,8 @@ impl netsplit_sim::Message for Message {
             Message::Write { .. } => (label!("Write"), MessageRole::Request, Tone::Follow),
         };
         // Playback slows down only for the steps of the rollout. Requests are a stream.
-        let routine = !matches!(self, Message::Install { repeated: false, .. });
+        let routine =
+            !matches!(self, Message::Stop { repeated: false, .. } | Message::Install { repeated: false, .. });
         MessageStyle { kind, form, tone, routine }
     }
 
@@ -43,6 +50,8 @@ impl netsplit_sim::Message for Message {
             Message::Answer { done: true, .. } | Message::Result { done: true, .. } => t!("done").to_owned(),
             Message::Answer { .. } | Message::Result { .. } => t!("failed").to_owned(),
             Message::Work(job) => t!("Request {serial}", serial = job.serial),
+            Message::Stop { .. } => t!("Shut down").to_owned(),
+            Message::Stopped(_) => t!("Terminated").to_owned(),
             Message::Install { revision, .. } => t!("Install version {version}", version = revision.version),
             Message::Ready(revision) => t!("Running version {version}", version = revision.version),
             Message::Read(_) => t!("Read a record").to_owned(),
@@ -59,6 +68,9 @@ impl netsplit_sim::Message for Message {
             Message::Result { by, .. } => pairs.push((msg!("server version"), number(by))),
             Message::Install { revision, .. } | Message::Ready(revision) => {
                 pairs.push((msg!("version"), number(&revision.version)));
+                pairs.push((msg!("rollout number"), revision.number.into()));
+            }
+            Message::Stop { revision, .. } | Message::Stopped(revision) => {
                 pairs.push((msg!("rollout number"), revision.number.into()));
             }
             Message::Record { format, .. } | Message::Write { format, .. } => {

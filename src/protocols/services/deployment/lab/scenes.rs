@@ -24,7 +24,7 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "all-at-once",
         title: "Recreate",
-        about: "All four servers restart with the new version at the same time. Until the first one is \
+        about: "All four servers stop, and only then start with the new version. Until the first one is \
             ready, every new request fails. That's downtime.",
         settings: &[("strategy", 0)],
         seed: 1,

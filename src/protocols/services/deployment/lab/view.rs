@@ -34,6 +34,9 @@ impl ProtocolView for Deployment {
             (Kind::Server, Some(Deployment::Server(server))) if server.booting => {
                 (label!("starting"), GlyphShape::Plain, Tone::Client)
             }
+            (Kind::Server, _) if node.disk.stopped.is_some() => {
+                (label!("terminated"), GlyphShape::Plain, Tone::Client)
+            }
             (Kind::Server, _) => {
                 (label!("server"), GlyphShape::Plain, if new { Tone::Good } else { Tone::Follow })
             }
