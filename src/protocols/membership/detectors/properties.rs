@@ -10,11 +10,18 @@ use netsplit_sim::{
 /// How long a suspicion can last once all faults are over, µs.
 const WITHIN: Micros = 12_000_000;
 
+/// Random probing has no deadline, but the chance that it misses a member for this many times the deadline of
+/// round-robin probing is below e⁻³⁰.
+const RANDOM_PROBING_FACTOR: u64 = 15;
+
 netsplit_sim::properties! {
     COMPLETE "Strong Completeness":
         "Every crashed member is eventually suspected by every member that is running.";
     ACCURATE "Eventual Accuracy": "Once all faults are over, every false suspicion eventually \
         ends.", eventually WITHIN;
+    BOUNDED "Time-Bounded Completeness":
+        "In SWIM, every running member suspects a crashed member within about two rounds of pings. Random \
+         probing also finds every crash eventually, but it can't guarantee a deadline. (§4.3)";
 }
 
 /// What the monitors remember.
@@ -84,14 +91,25 @@ impl Properties for Member {
             let last = peer.heard.max(since).max(*crashed);
             if peer.opinion == Opinion::Trusted && now > last + monitors.detection_time {
                 let args = [node.into(), (*dead).into(), Value::Time(now - crashed)];
-                report.add_violation(COMPLETE, &[node, *dead], story::STILL_TRUSTED.fill_placeholders(args));
+                let line = story::STILL_TRUSTED.fill_placeholders(args);
+                let is_swim = seen.config.method == Method::Swim;
+                if is_swim {
+                    report.add_violation(BOUNDED, &[node, *dead], line.clone());
+                }
+                if !is_swim || now > last + RANDOM_PROBING_FACTOR * monitors.detection_time {
+                    report.add_violation(COMPLETE, &[node, *dead], line);
+                }
             }
         }
         monitors.narrate(node, member, seen, report);
     }
 
     fn is_property_enabled(property: usize, config: &Config) -> bool {
-        property != ACCURATE || config.method != Method::Timeout || config.timeout >= 2 * config.every
+        match property {
+            ACCURATE => config.method != Method::Timeout || config.timeout >= 2 * config.every,
+            BOUNDED => config.method == Method::Swim,
+            _ => true,
+        }
     }
 
     /// With long periods or many members, a correct detector can need longer than `WITHIN` to end a suspicion.
