@@ -4,11 +4,21 @@ mod faults;
 mod figures;
 mod scenes;
 
-use crate::labs::support::{lab, scripted};
+use crate::labs::support::{lab, scripted, world};
 
 /// With half of the calls wasted, 30 rounds of anti-entropy are too few for 500 running nodes.
 #[test]
 fn too_few_rounds_of_anti_entropy_refute_nothing() {
     let settings = [("nodes", 1_000), ("dead", 5_000), ("spread", 2), ("feedback", 1)];
     assert!(scripted(lab("gossip"), &settings, 1, &[], 30_200).violated().is_empty());
+}
+
+/// Rumours leave a residue, and anti-entropy has no rumours that could end.
+#[test]
+fn only_what_the_method_promises_is_judged() {
+    let judged = |spread| {
+        let verdicts = world(lab("gossip"), &[("spread", spread)], 1).verdicts();
+        ["Reaches Everybody", "Rumours End"].map(|id| verdicts.iter().any(|verdict| verdict.property.label.id() == id))
+    };
+    assert_eq!([0, 1, 2].map(judged), [[false, true], [true, false], [true, true]]);
 }

@@ -61,6 +61,14 @@ impl Properties for Gossip {
         }
     }
 
+    fn is_property_enabled(property: usize, config: &Config) -> bool {
+        match property {
+            REACHES_EVERYBODY => config.anti_entropy(),
+            RUMOURS_END | REMOVED_IS_FINAL => config.rumours(),
+            _ => true,
+        }
+    }
+
     /// The deadline must leave anti-entropy enough rounds, although calls to nodes that are down are wasted.
     fn do_liveness_assumptions_hold(_: &[NodeState<Self>], config: &Config, _: &NetworkConfig) -> bool {
         let cycles_per_round = if config.rumours() { config.compare_every } else { 1 };
@@ -75,12 +83,12 @@ impl Properties for Gossip {
             // Nodes whose clocks differ discard a certificate at different times.
             let can_expire = config.retention > 0 && newest.is_some_and(|update| update.is_certificate);
             let agrees = |held: Option<Update>| held == newest || can_expire && held.is_none();
-            !config.anti_entropy() || running().all(|slot| agrees(slot.disk.update()))
+            running().all(|slot| agrees(slot.disk.update()))
         } else {
             let spreads = |slot: &NodeState<Self>| {
                 slot.state.as_ref().is_some_and(|node| node.phase == Phase::Infective)
             };
-            !config.rumours() || !running().any(spreads)
+            !running().any(spreads)
         }
     }
 }
