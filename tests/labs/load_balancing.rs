@@ -3,7 +3,7 @@
 use crate::labs::support::{Played, lab, measured, played, scripted};
 use netsplit::kit::experiment::PublishedFigure;
 use netsplit::kit::script::{kill, restart, set};
-use netsplit::sim::{NodeId, Outcome};
+use netsplit::sim::{Input, NodeId, Outcome};
 
 fn scene(id: &str) -> Played {
     played(lab("load-balancing"), id)
@@ -70,4 +70,14 @@ fn a_standby_server_that_crashes_doesnt_stop_autoscaling() {
     let played = scripted(lab("load-balancing"), &[("load", 12_000), ("reserve", 2)], 1, &inputs, 4_000);
     assert_eq!(played.facts("balancing.helps"), [["balancer", "shop6"]]);
     assert_eq!(played.field(0, "servers in use"), "6");
+}
+
+/// shop1 answers the check at 1 s after 300 ms: long after the timeout, but long before the next check.
+#[test]
+fn a_health_check_fails_at_its_timeout() {
+    let settings = [("check", 1_000_000), ("patience", 150_000), ("load", 0)];
+    let stall = [(900, Input::Pause(NodeId(1))), (1_300, Input::Resume(NodeId(1)))];
+    let played = scripted(lab("load-balancing"), &settings, 1, &stall, 2_500);
+    assert!(matches!(played.told("balancing.takes-out")[..], [(1_150, _)]));
+    assert!(matches!(played.told("balancing.takes-back")[..], [(2_000.., _)]));
 }

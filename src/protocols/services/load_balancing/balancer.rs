@@ -42,7 +42,7 @@ impl Balancer {
                 self.rotation.count_reply(from, reply, cx);
                 self.on_done(job, reply, cx);
             }
-            Message::Healthy => self.rotation.on_healthy(from, cx),
+            Message::Healthy(round) => self.rotation.on_healthy(from, round, cx),
             Message::Closed => self.on_closed(from, cx),
             _ => {}
         }
@@ -88,11 +88,13 @@ impl Balancer {
 
     pub fn on_check(&mut self, cx: &mut Context) {
         cx.set_timer(Timer::Check, cx.config.check);
-        // Slow servers keep their requests. If others executed them too, there would be twice as much work,
-        // and those would be slow next.
-        for server in self.rotation.check(cx) {
-            self.rotation.take_out(server, cx);
-        }
+        self.rotation.check(cx);
+    }
+
+    /// A slow server keeps its requests. If others executed them too, there would be twice as much work, and
+    /// those would be slow next.
+    pub fn on_overdue(&mut self, server: NodeId, cx: &mut Context) {
+        self.rotation.take_out(server, cx);
     }
 
     /// The link to a node broke. A client that is gone has given up.

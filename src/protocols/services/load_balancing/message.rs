@@ -24,8 +24,10 @@ pub enum Message {
     Answer(Job, Reply),
     Work(Job),
     Done(Job, Reply),
-    Check,
-    Healthy,
+    /// A health check, with the number of its round.
+    Check(u32),
+    /// The reply to the health check of this round, or to `Start`.
+    Healthy(Option<u32>),
     Start,
     Closed,
 }

@@ -57,6 +57,8 @@ pub enum Timer {
     Arrival,
     /// Time for health checks.
     Check,
+    /// This server hasn't answered its health check in time.
+    Overdue(NodeId),
     /// This worker has finished its request.
     Served(u8),
     Started,
@@ -132,6 +134,7 @@ impl Protocol for Balancing {
                 }
             }
             (Balancing::Client(client), _) => client.on_arrival(cx),
+            (Balancing::Balancer(balancer), Timer::Overdue(server)) => balancer.on_overdue(server, cx),
             (Balancing::Balancer(balancer), _) => balancer.on_check(cx),
             (Balancing::Server(server), Timer::Served(worker)) => server.on_served(worker, cx),
             (Balancing::Server(server), _) => server.on_started(cx),

@@ -1,7 +1,7 @@
 //! Which servers are in rotation. Health checks remove servers that answer too slowly, outlier detection
 //! ejects servers that keep returning errors, and standby servers are started when the others are overloaded.
 
-use super::{BALANCER, Context, Message, Reply, story};
+use super::{BALANCER, Context, Message, Reply, Timer, story};
 use netsplit_sim::{MS, Micros, NodeId, Value, narrate};
 use serde::Serialize;
 
@@ -26,8 +26,8 @@ pub struct Backend {
     pub status: Status,
     /// How many open requests it has.
     pub open: u32,
-    /// Since when it owes the reply to a health check, µs.
-    pub asked: Option<Micros>,
+    /// The round of the health check that it has yet to answer.
+    pub asked: Option<u32>,
     /// Errors in a row.
     pub errors: u32,
     /// Until when it's ejected as an outlier, µs.
@@ -40,6 +40,8 @@ pub struct Rotation {
     pub used: Vec<NodeId>,
     /// The position in `used` of the server whose turn it was last.
     pub turn: u32,
+    /// How many rounds of health checks there have been.
+    pub round: u32,
 }
 
 impl Rotation {
@@ -49,7 +51,7 @@ impl Rotation {
             .map(|_| backend(Status::Healthy))
             .chain((0..cx.config.reserve).map(|_| backend(Status::Reserve)))
             .collect();
-        let mut rotation = Rotation { all, used: Vec::new(), turn: u32::MAX - 1 };
+        let mut rotation = Rotation { all, used: Vec::new(), turn: u32::MAX - 1, round: 0 };
         rotation.update_used(cx);
         rotation
     }
@@ -92,6 +94,7 @@ impl Rotation {
     }
 
     pub fn take_out(&mut self, server: NodeId, cx: &mut Context) {
+        cx.cancel_timer(Timer::Overdue(server));
         let backend = self.backend_mut(server);
         backend.asked = None;
         if backend.status == Status::Healthy {
@@ -124,9 +127,13 @@ impl Rotation {
         }
     }
 
-    /// A server answers a health check, or has started.
-    pub fn on_healthy(&mut self, server: NodeId, cx: &mut Context) {
+    /// A server answers a health check, or has started. A check that has timed out stays failed.
+    pub fn on_healthy(&mut self, server: NodeId, round: Option<u32>, cx: &mut Context) {
         let backend = self.backend_mut(server);
+        if round.is_some() && round != backend.asked {
+            return;
+        }
+        cx.cancel_timer(Timer::Overdue(server));
         backend.asked = None;
         if backend.status != Status::Healthy && cx.now >= backend.ejected_until {
             let started = backend.status == Status::Starting;
@@ -140,22 +147,19 @@ impl Rotation {
         }
     }
 
-    /// Sends health checks to all servers; returns those whose reply is overdue.
-    pub fn check(&mut self, cx: &mut Context) -> Vec<NodeId> {
-        let (now, patience) = (cx.now, cx.config.patience);
-        let mut silent = Vec::new();
+    /// Sends a health check to every server that doesn't already have one to answer.
+    pub fn check(&mut self, cx: &mut Context) {
+        self.round += 1;
+        let round = self.round;
         for server in self.with_status(&[Status::Healthy, Status::Unhealthy]) {
-            match self.backend_mut(server).asked {
-                Some(asked) if now.saturating_sub(asked) >= patience => silent.push(server),
-                Some(_) => {}
-                None => {
-                    self.backend_mut(server).asked = Some(now);
-                    cx.send(server, Message::Check);
-                }
+            let backend = self.backend_mut(server);
+            if backend.asked.is_none() {
+                backend.asked = Some(round);
+                cx.send(server, Message::Check(round));
+                cx.set_timer(Timer::Overdue(server), cx.config.patience);
             }
         }
         self.start_reserve(cx);
-        silent
     }
 
     /// Starts one standby server if the others are overloaded, and waits until it runs before starting

@@ -12,7 +12,7 @@ use std::collections::VecDeque;
 enum Task {
     Work(Job),
     /// Takes no time once it has reached a worker.
-    Check,
+    Check(Option<u32>),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -47,8 +47,9 @@ impl Server {
     pub fn on_message(&mut self, message: Message, cx: &mut Context) {
         match message {
             Message::Work(job) => self.queue.push_back(Task::Work(job)),
+            Message::Check(round) => self.queue.push_back(Task::Check(Some(round))),
             // A balancer that has restarted might tell a running server to start.
-            Message::Check | Message::Start => self.queue.push_back(Task::Check),
+            Message::Start => self.queue.push_back(Task::Check(None)),
             Message::Closed => return self.on_closed(),
             _ => return,
         }
@@ -79,7 +80,7 @@ impl Server {
             match self.queue.pop_front() {
                 None => return,
                 // The check is shallow: a server that fails every request still passes it.
-                Some(Task::Check) => cx.send(BALANCER, Message::Healthy),
+                Some(Task::Check(round)) => cx.send(BALANCER, Message::Healthy(round)),
                 Some(Task::Work(job)) if cx.config.broken && cx.me == FIRST_SERVER => {
                     self.errors += 1;
                     narrate!(cx, story::FAILS_FAST, job.client);
@@ -110,7 +111,7 @@ impl Server {
     pub fn waiting(&self) -> impl Iterator<Item = &Job> {
         self.queue.iter().filter_map(|task| match task {
             Task::Work(job) => Some(job),
-            Task::Check => None,
+            Task::Check(_) => None,
         })
     }
 

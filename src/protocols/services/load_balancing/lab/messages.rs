@@ -8,7 +8,7 @@ impl Message {
             Message::Ask(job) | Message::Answer(job, _) | Message::Work(job) | Message::Done(job, _) => {
                 Some(job)
             }
-            Message::Check | Message::Healthy | Message::Start | Message::Closed => None,
+            Message::Check(_) | Message::Healthy(_) | Message::Start | Message::Closed => None,
         }
     }
 }
@@ -26,8 +26,8 @@ impl netsplit_sim::Message for Message {
             Message::Answer(..) => (label!("Refused"), MessageRole::Rejection, Tone::Bad),
             Message::Work(_) => (label!("Work"), MessageRole::Request, Tone::Lead),
             Message::Done(..) => (label!("Done"), MessageRole::Reply, Tone::Good),
-            Message::Check => (label!("Health check"), MessageRole::Request, Tone::Follow),
-            Message::Healthy => (label!("I am there" => "I'm alive"), MessageRole::Reply, Tone::Follow),
+            Message::Check(_) => (label!("Health check"), MessageRole::Request, Tone::Follow),
+            Message::Healthy(_) => (label!("I am there" => "I'm alive"), MessageRole::Reply, Tone::Follow),
             Message::Start => (label!("Start"), MessageRole::Request, Tone::Candidate),
             Message::Closed => (label!("Connection closed"), MessageRole::Rejection, Tone::Bad),
         };
@@ -46,8 +46,8 @@ impl netsplit_sim::Message for Message {
             }
             Message::Answer(job, _) => t!("Refused: {serial}", serial = job.serial),
             Message::Done(job, _) => t!("Done: {serial}", serial = job.serial),
-            Message::Check => t!("Are you alive?").to_owned(),
-            Message::Healthy => t!("Yes, I am").to_owned(),
+            Message::Check(_) => t!("Are you alive?").to_owned(),
+            Message::Healthy(_) => t!("Yes, I am").to_owned(),
             Message::Start => t!("Start up").to_owned(),
             Message::Closed => t!("closed").to_owned(),
         }

@@ -19,6 +19,7 @@ impl ProtocolView for Balancing {
         match timer {
             Timer::Arrival => msg!("next request"),
             Timer::Check => msg!("health check"),
+            Timer::Overdue(_) => msg!("health check timeout"),
             Timer::Served(_) => msg!("done"),
             Timer::Started => msg!("startup"),
             Timer::Broken(_) => msg!("report lost connection"),
