@@ -123,3 +123,13 @@ fn faults_of_any_kind_include_one_liar_too_many() {
     };
     assert_eq!((liars("pbft", false), liars("pbft", true), liars("raft", true)), (1, 2, 0));
 }
+
+#[test]
+fn shrinking_keeps_the_settings_that_were_given() {
+    let given = scenario(&[("strategy", 0), ("servers", 5), ("careful", 0)]);
+    let run = Scenario { lab: "deployment".to_owned(), ..given };
+    let search = Search::new(&question(&run)).expect("a question");
+    let found = find(&search, 1_000).expect("after a rollback, the old version meets new records");
+    let short = link::decode(&shortest(&search, &found).link).expect("a link of ours");
+    assert!(run.settings.iter().all(|setting| short.settings.contains(setting)), "{:?}", short.settings);
+}

@@ -51,6 +51,8 @@ pub struct Search {
     ground: SearchBase,
     /// What runs are drawn from, and the settings they begin with: they take these in turn.
     casts: Vec<(Plan, Settings)>,
+    /// The settings that the question came with.
+    given: Settings,
     assumed: Settings,
     openings: Vec<Prologue>,
     lacks_a_rule: bool,
@@ -112,11 +114,12 @@ impl Search {
         };
         if question.from_shown {
             let moment = moment_of(&scenario, build(&scenario.settings)?);
-            let casts = vec![(plan(&*moment.world), scenario.settings)];
+            let casts = vec![(plan(&*moment.world), scenario.settings.clone())];
             let ground = SearchBase::new(lab, &*moment.world.fork(), Some(moment));
             return Ok(Search {
                 ground,
                 casts,
+                given: scenario.settings,
                 assumed: Vec::new(),
                 openings: Vec::new(),
                 lacks_a_rule,
@@ -142,12 +145,25 @@ impl Search {
         let ground = SearchBase::new(lab, &*world, None);
         let off = attack.prologues.iter().filter(|(rule, _)| is_off(&scenario.settings, lab, rule));
         let openings = off.map(|(_, opening)| *opening).collect();
-        Ok(Search { ground, casts, assumed, openings, lacks_a_rule, seed: question.seed })
+        Ok(Search {
+            ground,
+            casts,
+            given: scenario.settings,
+            assumed,
+            openings,
+            lacks_a_rule,
+            seed: question.seed,
+        })
     }
 
     /// Settings that the search adds because without them a rule's absence cannot show.
     pub fn assumed(&self) -> &Settings {
         &self.assumed
+    }
+
+    /// Whether the question came with this setting, rather than the search having chosen it.
+    pub(super) fn is_given(&self, key: &str) -> bool {
+        self.given.iter().any(|(given, _)| given == key)
     }
 
     /// The lab that is searched.

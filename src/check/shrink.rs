@@ -239,20 +239,21 @@ impl Shrinker {
         Next::Try(Candidate { seed, ..self.without(place..place + 1) })
     }
 
-    /// Drops a setting, or takes fewer of something that the run is built of.
+    /// Drops a setting, or takes fewer of something that the run is built of. Settings that the user gave
+    /// stay: without them, the run would answer another question.
     fn smaller_setting(&self, number: usize) -> Next {
         if self.ground.moment.is_some() {
             return Next::End;
         }
         if let Some((key, _)) = self.best.settings.get(number) {
-            let rule = self.ground.lab.param(key).is_ok_and(|param| param.rule);
+            let stays = self.search.is_given(key) || self.ground.lab.param(key).is_ok_and(|param| param.rule);
             let mut trial = self.best.clone();
             trial.settings.remove(number);
-            return (!rule).then(|| self.recast(trial)).flatten().into();
+            return (!stays).then(|| self.recast(trial)).flatten().into();
         }
         let number = number - self.best.settings.len();
         let counts = self.ground.lab.params().filter(|param| param.unit == Unit::Count && !param.live);
-        let mut smaller = counts.flat_map(|param| {
+        let mut smaller = counts.filter(|param| !self.search.is_given(param.key)).flat_map(|param| {
             let set = self.best.settings.iter().find(|(key, _)| key == param.key);
             let now = set.map_or(param.default, |(_, value)| *value);
             (param.min..now.min(param.min + 16)).map(move |value| (param.key, value))
