@@ -10,7 +10,7 @@ use netsplit_sim::{
 netsplit_sim::properties! {
     WITHIN "Children Within Parents":
         "In true time, a child span starts after its parent starts and ends before its parent ends, unless \
-         the parent has given up waiting for it.";
+         the parent has given up waiting for it or the parent's service has crashed.";
     TOGETHER "Recorded Together":
         "All spans of an order share one sampling decision: either all of them are sampled, or none are.";
     ONE "One Order, One Trace": "All spans of an order have the same trace ID.";
