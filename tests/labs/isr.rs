@@ -176,6 +176,37 @@ fn lowering_min_insync_replicas_clears_the_eligible_replicas() {
     assert!(world.client_operations().last().is_some_and(|produce| produce.ended.is_some()));
 }
 
+/// KIP-903.
+#[test]
+fn a_fetch_from_before_a_crash_gets_no_broker_into_the_isr() {
+    let case = include_str!("../cases/isr-fetch-from-before-a-crash.json");
+    let (mut world, refusals) = told_in_file(case, 3_000, "isr.stale-joiner");
+    assert_eq!(refusals[0].1, ["ctrl", "b2"]);
+    assert!(support::play_on(&mut *world, &[]).is_empty());
+    assert_eq!(told_in_file(case, 3_000, "isr.elects").1[0].1, ["ctrl", "b3", "2"]);
+    // Without the pause, b1 stays the leader and asks again once b2 really has caught up.
+    let (_, joins) = told_in_file(&case.replace("pause b1", "heal"), 3_000, "isr.expands");
+    assert!(joins[0].0 > refusals[0].0 && joins[0].1[1] == "b2", "{joins:?}");
+}
+
+#[test]
+fn the_story_tells_of_a_broker_that_restarts_within_its_session() {
+    let case = include_str!("../cases/isr-fetch-from-before-a-crash.json");
+    assert_eq!(told_in_file(case, 500, "isr.restarted").1[0].1, ["ctrl", "b2"]);
+    assert_eq!(told_in_file(case, 500, "isr.shrinks").1[0].1[1], "b2");
+}
+
+#[test]
+fn min_insync_replicas_is_capped_at_the_replication_factor() {
+    let settings = [("brokers", 2), ("producers", 1), ("rate", 0), ("min_insync_replicas", 3)];
+    let mut world = world(lab("isr"), &settings, 1);
+    let produce = |value| run_command(NodeId(2), "produce", &[("value", value)]);
+    let inputs = [(100, produce("x")), (600, kill(NodeId(1))), (1_000, produce("y")), (2_000, Input::ClearRules)];
+    assert!(support::play_on(&mut *world, &inputs.map(|(ms, input)| (ms * MS, input))).is_empty());
+    let acknowledged: Vec<_> = world.client_operations().iter().map(|produce| produce.ended.is_some()).collect();
+    assert_eq!(acknowledged, [true, false]);
+}
+
 /// With acks=0 a producer does not wait, with 1 for the leader, with all for two more messages.
 #[test]
 fn acks_costs_what_the_protocol_says() {

@@ -47,9 +47,14 @@ impl Broker {
     /// Handles a message.
     pub fn on_message(&mut self, from: NodeId, message: Message, cx: &mut Context) {
         match message {
-            Message::LeaderAndIsr { incarnation, partition, .. }
-            | Message::AlterPartitionResponse { incarnation, partition, .. } => {
+            Message::LeaderAndIsr { incarnation, partition, .. } => {
                 self.on_leader_and_isr(incarnation, partition, cx);
+            }
+            Message::AlterPartitionResponse { refusal, incarnation, partition } => {
+                self.on_leader_and_isr(incarnation, partition, cx);
+                if let Some(Refusal::Ineligible(joiner)) = refusal {
+                    self.on_ineligible(joiner, cx);
+                }
             }
             Message::Produce { acks, record } => self.on_produce(acks, record, cx),
             Message::Fetch(fetch) => self.on_fetch(from, fetch, cx),

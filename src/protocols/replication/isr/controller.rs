@@ -1,7 +1,7 @@
 //! The controller tracks the live brokers and owns the partition's state.
 
 use super::election::{Grounds, adopt_min_isr, elect, install, on_unclean_shutdown};
-use super::message::{Message, Refusal};
+use super::message::{Joiner, Message, Refusal};
 use super::partition::Partition;
 use super::{Config, Context, Timer, story};
 use netsplit_kit::quorum::Tally;
@@ -41,6 +41,10 @@ impl Cluster {
         };
         Cluster { partition, incarnations: vec![1; config.brokers as usize], last_leader: leader }
     }
+
+    fn incarnation_of(&self, broker: NodeId) -> u32 {
+        self.incarnations.get(broker.index()).copied().unwrap_or(0)
+    }
 }
 
 impl Controller {
@@ -58,8 +62,8 @@ impl Controller {
             Message::BrokerHeartbeat { incarnation, partition_epoch } => {
                 self.on_heartbeat(from, *incarnation, *partition_epoch, cx);
             }
-            Message::AlterPartition { leader_epoch, partition_epoch, isr } => {
-                self.on_alter_partition(from, (*leader_epoch, *partition_epoch), *isr, cx);
+            Message::AlterPartition { leader_epoch, partition_epoch, isr, joiner } => {
+                self.on_alter_partition(from, (*leader_epoch, *partition_epoch), *isr, *joiner, cx);
             }
             _ => {}
         }
@@ -87,7 +91,11 @@ impl Controller {
         let has_restarted = std::mem::replace(known, incarnation) < incarnation;
         adopt_min_isr(cx);
         if has_restarted {
+            if before.live.contains(from) {
+                narrate!(cx, story::RESTARTED, from);
+            }
             fence(from, cx);
+            narrate_shrinking(before, cx);
             on_unclean_shutdown(from, cx);
         }
         cx.set_timer(Timer::Session(from), cx.config.session_timeout);
@@ -108,15 +116,28 @@ impl Controller {
     }
 
     /// A leader asks to change the ISR. It must still be the leader and know the current state, which stops a
-    /// former leader that hasn't heard of its successor.
-    fn on_alter_partition(&mut self, from: NodeId, epochs: (u64, u64), isr: Tally, cx: &mut Context) {
+    /// former leader that hasn't heard of its successor. A new member must not have restarted since it caught up,
+    /// because the crash might have cost it records (KIP-903).
+    fn on_alter_partition(
+        &mut self,
+        from: NodeId,
+        epochs: (u64, u64),
+        isr: Tally,
+        joiner: Option<Joiner>,
+        cx: &mut Context,
+    ) {
         let before = cx.disk.cluster.partition;
         let current = (before.leader_epoch, before.partition_epoch);
-        let refused = cx.config.fencing && (before.leader != Some(from) || epochs != current);
-        if refused {
+        let stale =
+            joiner.filter(|joiner| joiner.incarnation < cx.disk.cluster.incarnation_of(joiner.broker));
+        let refusal = if cx.config.fencing && (before.leader != Some(from) || epochs != current) {
             if epochs.0 < before.leader_epoch {
                 narrate!(cx, story::FENCES_LEADER, from, epochs.0, before.leader_epoch);
             }
+            Some(Refusal::Fenced)
+        } else if let Some(joiner) = stale {
+            narrate!(cx, story::STALE_JOINER, joiner.broker);
+            Some(Refusal::Ineligible(joiner))
         } else {
             cx.disk.cluster.partition.set_isr(isr);
             narrate_shrinking(before, cx);
@@ -125,10 +146,9 @@ impl Controller {
                 narrate!(cx, story::EXPANDS, joins, isr);
             }
             self.publish(before, Some(from), cx);
-        }
-        let Cluster { partition, incarnations, .. } = &cx.disk.cluster;
-        let (partition, incarnation) = (*partition, incarnations.get(from.index()).copied().unwrap_or(0));
-        let refusal = refused.then_some(Refusal::Fenced);
+            None
+        };
+        let (partition, incarnation) = (cx.disk.cluster.partition, cx.disk.cluster.incarnation_of(from));
         cx.send(from, Message::AlterPartitionResponse { refusal, incarnation, partition });
     }
 

@@ -52,8 +52,14 @@ impl Fetcher {
                 Message::OffsetsForLeaderEpoch { correlation_id, current_leader_epoch, leader_epoch }
             }
             Step::Fetching => {
-                let fetch_offset = cx.disk.log_end_offset();
-                Message::Fetch(Fetch { correlation_id, current_leader_epoch, fetch_offset, confirms })
+                let (incarnation, fetch_offset) = (cx.disk.boots, cx.disk.log_end_offset());
+                Message::Fetch(Fetch {
+                    correlation_id,
+                    current_leader_epoch,
+                    incarnation,
+                    fetch_offset,
+                    confirms,
+                })
             }
         };
         cx.send(self.leader, question);

@@ -24,12 +24,16 @@ impl Broker {
             return cx.send(from, Message::FetchResponse { correlation_id, result: Err(refusal) });
         }
         let Role::Leader(leader) = &mut self.role else { return };
+        let Fetch { incarnation, fetch_offset, .. } = fetch;
+        // A late request from before a crash can claim records that the follower has since lost (KIP-903).
+        if incarnation < leader.incarnation_of(from) {
+            return;
+        }
         leader.held.retain(|(waits, _)| *waits != from);
-        let fetch_offset = fetch.fetch_offset;
         leader.held.push((from, fetch));
         cx.set_timer(Timer::Wait(from), cx.config.fetch_wait_max);
         if cx.config.is_broker(from) {
-            leader.note(from, fetch_offset, cx);
+            leader.note(from, incarnation, fetch_offset, cx);
             self.add_to_isr_if_caught_up(from, cx);
         }
         self.advance_high_watermark(cx);
@@ -61,7 +65,7 @@ impl Broker {
 impl Leader {
     /// Records a replica's progress. It counts as caught up now if it has the whole log, or as of its
     /// previous fetch if it has everything that the log held then.
-    fn note(&mut self, broker: NodeId, fetch_offset: u64, cx: &Context) {
+    fn note(&mut self, broker: NodeId, incarnation: u32, fetch_offset: u64, cx: &Context) {
         let (end, now) = (cx.disk.log_end_offset(), cx.now);
         let Some(replica) = self.replicas.get_mut(broker.index()) else { return };
         if fetch_offset >= end {
@@ -69,6 +73,7 @@ impl Leader {
         } else if fetch_offset >= replica.last_fetch.1 {
             replica.caught_up = replica.caught_up.max(replica.last_fetch.0);
         }
+        replica.incarnation = incarnation;
         replica.log_end_offset = Some(fetch_offset);
         replica.last_fetch = (now, end);
     }

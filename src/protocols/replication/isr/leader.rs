@@ -2,7 +2,7 @@
 
 use super::broker::{Broker, Role};
 use super::disk::{Entry, Log, Record};
-use super::message::{Fetch, Message, Refusal};
+use super::message::{Fetch, Joiner, Message, Refusal};
 use super::parameters::Acks;
 use super::{Context, Timer, story};
 use netsplit_kit::quorum::Tally;
@@ -18,6 +18,8 @@ pub struct Leader {
     pub replicas: Vec<Replica>,
     /// The ISR that it has requested from the controller.
     pub asked_isr: Option<Tally>,
+    /// The replica that this request adds, if any.
+    pub joiner: Option<Joiner>,
     /// Records whose producers wait until they are committed.
     pub pending: Vec<Pending>,
     /// Fetch requests that are waiting for new records.
@@ -29,6 +31,8 @@ pub struct Leader {
 /// A replica, as the leader knows it.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Replica {
+    /// The latest incarnation that has fetched in this epoch, or 0.
+    pub incarnation: u32,
     /// The offset of its last fetch request in this epoch, if any. It has every record before that.
     pub log_end_offset: Option<u64>,
     /// When it last had the leader's whole log, by the leader's clock, µs.
@@ -61,12 +65,14 @@ impl Broker {
     pub(super) fn become_leader(&mut self, cx: &mut Context) {
         self.resign(cx);
         let (end, now) = (cx.disk.log_end_offset(), cx.now);
-        let replica = Replica { log_end_offset: None, caught_up: now, last_fetch: (now, end) };
+        let replica =
+            Replica { incarnation: 0, log_end_offset: None, caught_up: now, last_fetch: (now, end) };
         narrate!(cx, story::LEADS, self.partition.leader_epoch, end);
         self.role = Role::Leader(Leader {
             start_offset: end,
             replicas: vec![replica; cx.config.brokers as usize],
             asked_isr: None,
+            joiner: None,
             pending: Vec::new(),
             held: Vec::new(),
             is_stalled: false,
@@ -118,7 +124,7 @@ impl Broker {
     fn store(&self, record: &Record, acks: Acks, cx: &mut Context) -> Result<Option<u64>, Refusal> {
         // Only records with acks=all are refused (§4.8). Others are appended, but might not be committed.
         let in_sync = self.partition.isr.count();
-        if acks == Acks::All && in_sync < cx.config.min_insync_replicas {
+        if acks == Acks::All && in_sync < cx.config.effective_min_isr() {
             let value = Value::from(&*record.value);
             narrate!(cx, story::TOO_FEW, value, in_sync, cx.config.min_insync_replicas);
             return Err(Refusal::NotEnough);
@@ -167,7 +173,7 @@ impl Broker {
     fn acknowledge(&mut self, cx: &mut Context) {
         let Role::Leader(leader) = &mut self.role else { return };
         let high_watermark = cx.disk.high_watermark;
-        let enough = self.partition.isr.count() >= cx.config.min_insync_replicas;
+        let enough = self.partition.isr.count() >= cx.config.effective_min_isr();
         leader.pending.retain(|pending| {
             if pending.offset >= high_watermark {
                 return true;
@@ -183,8 +189,16 @@ impl Broker {
     /// one.
     pub(super) fn on_new_isr(&mut self, cx: &mut Context) {
         let Role::Leader(leader) = &mut self.role else { return };
-        leader.asked_isr = None;
+        (leader.asked_isr, leader.joiner) = (None, None);
         self.advance_high_watermark(cx);
+    }
+
+    /// The controller will never add this incarnation, so the leader stops waiting for it. A late refusal must not
+    /// cancel a newer request, which might still succeed.
+    pub(super) fn on_ineligible(&mut self, joiner: Joiner, cx: &mut Context) {
+        if matches!(&self.role, Role::Leader(leader) if leader.joiner == Some(joiner)) {
+            self.on_new_isr(cx);
+        }
     }
 
     /// Asks for a smaller in-sync set if a follower has not had the whole log for `replica.lag.time.max.ms` (§4.8). The
@@ -194,14 +208,14 @@ impl Broker {
         cx.set_timer(Timer::Lag, cx.config.lag_time_max / 2);
         if let Some(isr) = leader.asked_isr {
             // The last request got no response.
-            return self.alter(isr, cx);
+            return self.alter(isr, leader.joiner, cx);
         }
         let (end, isr) = (cx.disk.log_end_offset(), self.partition.isr);
         let is_behind = |broker: &NodeId| leader.is_behind(*broker, end, cx.now, cx.config.lag_time_max);
         let behind = isr.without(cx.me).iter().filter(is_behind).fold(Tally::default(), Tally::with);
         if behind.count() > 0 {
             narrate!(cx, story::BEHIND, behind, Value::Time(cx.config.lag_time_max));
-            self.alter(isr.except(behind), cx);
+            self.alter(isr.except(behind), None, cx);
         }
     }
 
@@ -213,20 +227,27 @@ impl Broker {
         let needed = cx.disk.high_watermark.max(leader.start_offset);
         if may_join && leader.asked_isr.is_none() && leader.end_of(broker) >= needed {
             narrate!(cx, story::CAUGHT_UP, broker);
-            self.alter(self.partition.isr.with(broker), cx);
+            let joiner = Joiner { broker, incarnation: leader.incarnation_of(broker) };
+            self.alter(self.partition.isr.with(broker), Some(joiner), cx);
         }
     }
 
     /// Asks the controller to change the ISR.
-    fn alter(&mut self, isr: Tally, cx: &mut Context) {
+    fn alter(&mut self, isr: Tally, joiner: Option<Joiner>, cx: &mut Context) {
         let Role::Leader(leader) = &mut self.role else { return };
-        leader.asked_isr = Some(isr);
+        (leader.asked_isr, leader.joiner) = (Some(isr), joiner);
         let (leader_epoch, partition_epoch) = (self.partition.leader_epoch, self.partition.partition_epoch);
-        cx.send(cx.config.controller(), Message::AlterPartition { leader_epoch, partition_epoch, isr });
+        let request = Message::AlterPartition { leader_epoch, partition_epoch, isr, joiner };
+        cx.send(cx.config.controller(), request);
     }
 }
 
 impl Leader {
+    /// A replica's incarnation, as far as the leader knows; 0 for a consumer.
+    pub(super) fn incarnation_of(&self, node: NodeId) -> u32 {
+        self.replicas.get(node.index()).map_or(0, |replica| replica.incarnation)
+    }
+
     /// A replica's log end offset, as far as the leader knows.
     fn end_of(&self, broker: NodeId) -> u64 {
         self.replicas.get(broker.index()).and_then(|replica| replica.log_end_offset).unwrap_or(0)

@@ -22,6 +22,17 @@ pub enum Refusal {
     NotEnough,
     /// `NOT_ENOUGH_REPLICAS_AFTER_APPEND`: the same, but the record is in the log by now.
     NotEnoughAfter,
+    /// `INELIGIBLE_REPLICA`: this replica has restarted since it caught up.
+    Ineligible(Joiner),
+}
+
+/// A replica that a leader wants to add to the ISR.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+pub struct Joiner {
+    /// The replica.
+    pub broker: NodeId,
+    /// The incarnation that has caught up.
+    pub incarnation: u32,
 }
 
 /// Asks a leader for records.
@@ -31,6 +42,8 @@ pub struct Fetch {
     pub correlation_id: u32,
     /// The epoch of the leader that it is meant for.
     pub current_leader_epoch: u64,
+    /// A follower's incarnation, which stands for Kafka's broker epoch (KIP-903); 0 from a consumer.
+    pub incarnation: u32,
     /// From which offset on. So a follower also says that it has everything before it.
     pub fetch_offset: u64,
     /// The record that the fetcher has just stored. It's only used in the message's label.
@@ -75,6 +88,8 @@ pub enum Message {
         partition_epoch: u64,
         /// The new ISR.
         isr: Tally,
+        /// The new member, if the ISR expands.
+        joiner: Option<Joiner>,
     },
     /// The controller's decision, with the current state.
     AlterPartitionResponse {

@@ -8,6 +8,7 @@
 //! - `epochs`: KIP-101 and KIP-279: a follower truncates its log by leader epoch, not by its high watermark.
 //!   KIP-320 fences requests from other epochs; that is in `broker` and `controller`.
 //! - `controller`: sessions and `AlterPartition`. KIP-380: messages for a broker's earlier incarnation are ignored.
+//!   KIP-903: what an earlier incarnation has fetched doesn't get a broker into the ISR.
 //! - `election`: the choice of a leader, with KIP-966's eligible leader replicas.
 //! - `properties`: the invariants of Jason Gustafson's TLA+ specification `kafka-specification`, and of Jack
 //!   Vanlightly's `kafka-tlaplus`, whose `maximal_isr` is in `leader`.
@@ -42,7 +43,7 @@ pub use disk::{Disk, Entry, Log, Record};
 pub use epochs::EpochEnd;
 pub use fetcher::{Fetcher, Step};
 pub use leader::{Leader, Pending, Replica};
-pub use message::{Batch, Fetch, Message, Refusal};
+pub use message::{Batch, Fetch, Joiner, Message, Refusal};
 pub use metadata::Metadata;
 pub use parameters::{Acks, Config};
 pub use partition::Partition;

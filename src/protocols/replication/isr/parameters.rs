@@ -72,7 +72,7 @@ netsplit_sim::config! {
 }
 
 impl Config {
-    /// `min.insync.replicas`, capped at the number of replicas.
+    /// `min.insync.replicas`, capped at the number of replicas, as in Kafka since 3.7.
     pub fn effective_min_isr(&self) -> u64 {
         self.min_insync_replicas.min(self.brokers)
     }

@@ -16,6 +16,8 @@ netsplit_sim::story! {
     SHRINKS "isr.shrinks" "{0} removes {1} from the ISR, which is now {2}." => "in-sync set shrinks" => "ISR shrinks";
     EXPANDS "isr.expands" "{0} adds {1} to the ISR, which is now {2}." => "in-sync set grows" => "ISR expands";
     SESSION_EXPIRES "isr.session-over" "{1}'s session expires: {0} has had no heartbeat from it for {2}." => "broker dead" => "session expired";
+    RESTARTED "isr.restarted" "{1} has restarted and might have lost records, so {0} ends its old session.";
+    STALE_JOINER "isr.stale-joiner" "{0} refuses to add {1} to the ISR: {1} has restarted since it caught up, so it might have lost records.";
     REGISTERS "isr.registers" "{1} registers with {0}.";
     ELECTS "isr.elects" "{0} elects {1}, which is in the ISR. Leader epoch {2} begins." => "leader elected";
     ELECTS_UNCLEANLY "isr.elects-uncleanly" "{0} elects {1} for leader epoch {2}, although {1} isn't in the ISR. This unclean leader election can lose records." => "unclean election";

@@ -17,6 +17,7 @@ fn code(refusal: Refusal) -> &'static str {
         Refusal::Unknown => "UNKNOWN_LEADER_EPOCH",
         Refusal::NotEnough => "NOT_ENOUGH_REPLICAS",
         Refusal::NotEnoughAfter => "NOT_ENOUGH_REPLICAS_AFTER_APPEND",
+        Refusal::Ineligible(_) => "INELIGIBLE_REPLICA",
     }
 }
 
@@ -27,6 +28,7 @@ fn why(refusal: Refusal) -> &'static str {
         Refusal::Fenced => t!("stale epoch"),
         Refusal::Unknown => t!("unknown epoch"),
         Refusal::NotEnough | Refusal::NotEnoughAfter => t!("not enough replicas"),
+        Refusal::Ineligible(_) => t!("replica has restarted"),
     }
 }
 
@@ -160,11 +162,15 @@ impl netsplit_sim::Message for Message {
                 vec![("incarnationId", (*incarnation).into()), ("partitionEpoch", (*partition_epoch).into())]
             }
             Message::LeaderAndIsr { partition, .. } => partition_fields(partition),
-            Message::AlterPartition { leader_epoch, partition_epoch, isr } => vec![
-                ("leaderEpoch", epoch(*leader_epoch)),
-                ("newIsr", (*isr).into()),
-                ("partitionEpoch", (*partition_epoch).into()),
-            ],
+            Message::AlterPartition { leader_epoch, partition_epoch, isr, joiner } => {
+                let mut fields = vec![
+                    ("leaderEpoch", epoch(*leader_epoch)),
+                    ("newIsr", (*isr).into()),
+                    ("partitionEpoch", (*partition_epoch).into()),
+                ];
+                fields.extend(joiner.map(|joiner| ("brokerEpoch", joiner.incarnation.into())));
+                fields
+            }
             Message::AlterPartitionResponse { refusal, partition, .. } => {
                 let error = refusal.map(|refusal| ("errorCode", Value::from(code(refusal))));
                 error.into_iter().chain(partition_fields(partition)).collect()
@@ -177,10 +183,14 @@ impl netsplit_sim::Message for Message {
             Message::ProduceResponse { result, .. } => {
                 result_fields(result, |offset| vec![("baseOffset", (*offset).into())])
             }
-            Message::Fetch(fetch) => vec![
-                ("currentLeaderEpoch", epoch(fetch.current_leader_epoch)),
-                ("fetchOffset", fetch.fetch_offset.into()),
-            ],
+            Message::Fetch(fetch) => {
+                let mut fields = vec![
+                    ("currentLeaderEpoch", epoch(fetch.current_leader_epoch)),
+                    ("fetchOffset", fetch.fetch_offset.into()),
+                ];
+                fields.extend((fetch.incarnation > 0).then(|| ("replicaEpoch", fetch.incarnation.into())));
+                fields
+            }
             Message::FetchResponse { result, .. } => result_fields(result, |batch| {
                 vec![("highWatermark", batch.high_watermark.into()), (msg!("records"), values(batch).into())]
             }),

@@ -9,8 +9,9 @@ pub fn warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
     let mut warnings = Vec::new();
     if config.min_insync_replicas > config.brokers {
         warnings.push(t!(
-            "min.insync.replicas ({least}) is greater than the number of brokers ({brokers}). Every record \
-             sent with acks=all will be refused.",
+            "min.insync.replicas ({least}) is greater than the number of brokers ({brokers}). Since \
+             version 3.7, Kafka uses the smaller number, so a record can be acknowledged with fewer copies \
+             than you asked for.",
             least = config.min_insync_replicas,
             brokers = config.brokers,
         ));
