@@ -74,6 +74,18 @@ fn a_write_is_hidden_until_a_backup_has_it() {
 }
 
 #[test]
+fn neither_an_equal_value_nor_a_later_read_hides_a_dirty_read() {
+    for case in [
+        include_str!("../cases/primary-backup-dirty-read-same-value.json"),
+        include_str!("../cases/primary-backup-dirty-read-then-another.json"),
+    ] {
+        let violated = |case: &str| Vec::from_iter(play_on(&mut *told_in_file(case, 3_000, "").0, &[]));
+        assert_eq!(violated(case), ["No Dirty Read"]);
+        assert!(violated(&case.replace(r#""committed_reads": "off""#, r#""committed_reads": "on""#)).is_empty());
+    }
+}
+
+#[test]
 fn a_new_primary_holds_reads_until_its_adopted_log_is_committed() {
     let [n1, n2, n3, c1, c2] = [0, 1, 2, 3, 4].map(NodeId);
     let settings = [("rate", 0), ("delay_min", 20_000), ("delay_max", 20_000)];

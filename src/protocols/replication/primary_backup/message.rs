@@ -60,6 +60,9 @@ pub enum Message {
         origin: RequestId,
         /// The result, or a redirection.
         answer: Answer,
+        /// The write whose value a read returns. It's only there for the monitors.
+        #[serde(skip)]
+        source: Option<RequestId>,
     },
 }
 

@@ -32,7 +32,7 @@ pub use properties::Monitors;
 pub use server::{Role, Server};
 pub use take_over::Candidate;
 
-use netsplit_kit::kv::Op;
+use netsplit_kit::kv::{Op, RequestId};
 use netsplit_sim::{NodeId, NodeSpec, Protocol, StagePosition};
 use netsplit_text::noun;
 use serde::Serialize;
@@ -42,8 +42,8 @@ use serde::Serialize;
 pub enum PrimaryBackup {
     /// Stores a replica of the data.
     Server(Server),
-    /// Sends requests.
-    Client(Client),
+    /// Sends requests. For the monitors, it notes which write the last reply returned.
+    Client(Client, #[serde(skip)] Option<RequestId>),
 }
 
 /// Kinds of node.
@@ -118,31 +118,32 @@ impl Protocol for PrimaryBackup {
     fn start(kind: Kind, cx: &mut Context) -> Self {
         match kind {
             Kind::Server => PrimaryBackup::Server(Server::start(cx)),
-            Kind::Client => PrimaryBackup::Client(Client::start(cx)),
+            Kind::Client => PrimaryBackup::Client(Client::start(cx), None),
         }
     }
 
     fn on_message(&mut self, from: NodeId, message: Message, cx: &mut Context) {
         match (self, message) {
             (PrimaryBackup::Server(server), message) => server.on_message(from, message, cx),
-            (PrimaryBackup::Client(client), Message::ClientReply { origin, answer }) => {
+            (PrimaryBackup::Client(client, read), Message::ClientReply { origin, answer, source }) => {
+                *read = source;
                 client.on_answer(from, origin, answer, cx);
             }
-            (PrimaryBackup::Client(_), _) => {}
+            (PrimaryBackup::Client(..), _) => {}
         }
     }
 
     fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
         match self {
             PrimaryBackup::Server(server) => server.on_timer(timer, cx),
-            PrimaryBackup::Client(client) => client.on_timer(timer, cx),
+            PrimaryBackup::Client(client, _) => client.on_timer(timer, cx),
         }
     }
 
     fn on_command(&mut self, command: Command, cx: &mut Context) {
         match (self, command) {
             (PrimaryBackup::Server(server), Command::TakeOver) => server.on_switchover(cx),
-            (PrimaryBackup::Client(client), Command::Request { to, op }) => client.on_command(to, op, cx),
+            (PrimaryBackup::Client(client, _), Command::Request { to, op }) => client.on_command(to, op, cx),
             _ => {}
         }
     }

@@ -47,7 +47,8 @@ impl Server {
         }
         if self.store.answered(origin).is_some() {
             narrate!(cx, client::TWICE, origin.client);
-            return cx.send(origin.client, Message::ClientReply { origin, answer: Answer::Done(None) });
+            let answer = Answer::Done(None);
+            return cx.send(origin.client, Message::ClientReply { origin, answer, source: None });
         }
         primary.waiting.insert(origin, cx.now);
         let (view, entry) = (cx.disk.view, Entry { term: cx.disk.view, command: Update { origin, op } });
@@ -90,7 +91,10 @@ impl Server {
             let have = 1 + confirmed.iter().filter(|other| **other >= index).count() as u64;
             narrate!(cx, story::ANSWERS, command.origin.client, command.to_string(), have, cx.config.servers);
             let answer = Answer::Done(None);
-            cx.send(command.origin.client, Message::ClientReply { origin: command.origin, answer });
+            cx.send(
+                command.origin.client,
+                Message::ClientReply { origin: command.origin, answer, source: None },
+            );
         }
         cx.disk.committed = cx.disk.committed.max(primary.acknowledged);
         primary.set_fallback_timer(cx);

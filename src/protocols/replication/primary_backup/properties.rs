@@ -1,13 +1,12 @@
 //! The guarantees of primary-backup replication, checked after every event.
 
 use super::{Log, PrimaryBackup, Role, Server, story};
-use netsplit_kit::kv::Op;
+use netsplit_kit::kv::{Op, RequestId, Update};
 use netsplit_kit::model::Model;
 use netsplit_sim::{
     MonitorContext, NodeId, NodeState, Operation, Outcome, Properties, PropertyDescription, PropertyReport,
-    SortedMap, Value,
+    SharedVec, Value,
 };
-use std::rc::Rc;
 
 /// How clients see the servers.
 pub const MODEL: Model = Model::KeyValue;
@@ -46,8 +45,8 @@ pub struct Monitors {
     answered: Snapshot,
     /// For each server, the last view that it was the primary of, and how far it had acknowledged.
     progress: Vec<(u64, u64)>,
-    /// The write that each client last read under each key.
-    read: SortedMap<(NodeId, Rc<str>), Op>,
+    /// For each entry of the latest primary's log, a client that has read it.
+    readers: SharedVec<Option<NodeId>>,
     /// The longest log of the latest view.
     longest: Snapshot,
 }
@@ -58,14 +57,15 @@ impl Properties for PrimaryBackup {
     const PROPERTIES: &'static [PropertyDescription] = PROPERTIES;
 
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
+        let slot = &seen.nodes[seen.node.index()];
         if u64::from(seen.node.0) >= seen.config.servers {
+            let Some(PrimaryBackup::Client(_, Some(source))) = &slot.state else { return };
             let ended = seen.operations.ended.iter();
             for operation in ended.filter_map(|number| seen.operations.operation_by_number(*number)) {
-                monitors.on_reply(operation, report);
+                monitors.on_reply(operation, *source, report);
             }
             return;
         }
-        let slot = &seen.nodes[seen.node.index()];
         monitors.same_order(seen.node, slot, report);
         if let Some(PrimaryBackup::Server(Server { role: Role::Primary(primary), .. })) = &slot.state {
             monitors.progress.resize(seen.config.servers as usize, (0, 0));
@@ -87,12 +87,12 @@ impl Monitors {
         let (view, log) = (slot.disk.view, &slot.disk.log);
         if view >= self.current.view {
             let is_new = view > self.current.view;
-            self.current = Snapshot { view, node, log: log.clone() };
-            if is_new {
+            let former = std::mem::replace(&mut self.current, Snapshot { view, node, log: log.clone() }).log;
+            let kept = former.common_prefix(log);
+            // Without stable storage, a log can also lose entries within a view.
+            if is_new || kept < former.last_index() {
                 self.compare(report);
-                for ((client, _), write) in &self.read {
-                    self.no_dirty_read(*client, write, report);
-                }
+                self.recheck_reads(&former, kept, report);
             }
         }
         if let Some(last) = acknowledged.filter(|last| log.term(*last) == Some(view)) {
@@ -121,24 +121,39 @@ impl Monitors {
         }
     }
 
-    fn on_reply(&mut self, operation: &Operation, report: &mut PropertyReport) {
+    fn on_reply(&mut self, operation: &Operation, origin: RequestId, report: &mut PropertyReport) {
         let Some((_, Outcome::Ok(Some(value)))) = &operation.ended else { return };
-        let write = Op::write(&operation.key, value);
+        let write = Update { origin, op: Op::write(&operation.key, value) };
         self.no_dirty_read(operation.client, &write, report);
-        self.read.insert((operation.client, write.key.clone()), write);
     }
 
-    /// Searches backwards, because clients mostly read recent writes.
-    fn no_dirty_read(&self, client: NodeId, write: &Op, report: &mut PropertyReport) {
+    /// The current log shares only its first `kept` entries with the `former` one. Any later entry that a client
+    /// has read must still be in it somewhere.
+    fn recheck_reads(&mut self, former: &Log, kept: u64, report: &mut PropertyReport) {
+        let readers: Vec<_> = self.readers.iter_from(kept as usize).copied().collect();
+        self.readers.truncate(kept as usize);
+        for (reader, entry) in readers.into_iter().zip(former.from(kept + 1)) {
+            if let Some(client) = reader {
+                self.no_dirty_read(client, &entry.command, report);
+            }
+        }
+    }
+
+    /// Finds the write in the latest primary's log and notes its reader. Searches backwards, because clients mostly
+    /// read recent writes.
+    fn no_dirty_read(&mut self, client: NodeId, write: &Update, report: &mut PropertyReport) {
         let Snapshot { node: primary, log, .. } = &self.current;
-        let mut entries = (1..=log.last_index()).rev().filter_map(|index| log.get(index));
-        if !entries.any(|entry| entry.command.op == *write) {
+        let is_write = |index: &u64| log.get(*index).is_some_and(|entry| entry.command == *write);
+        let Some(index) = (1..=log.last_index()).rev().find(is_write) else {
             let args = [(*primary).into(), Value::Text(write.to_string()), client.into()];
-            report.add_violation(
-                NO_DIRTY_READ,
-                &[*primary, client],
-                story::ROLLED_BACK.fill_placeholders(args),
-            );
+            let line = story::ROLLED_BACK.fill_placeholders(args);
+            return report.add_violation(NO_DIRTY_READ, &[*primary, client], line);
+        };
+        while self.readers.len() < index as usize {
+            self.readers.push(None);
+        }
+        if let Some(reader) = self.readers.get_mut(index as usize - 1) {
+            *reader = Some(client);
         }
     }
 

@@ -6,7 +6,7 @@ use super::message::Message;
 use super::server::{Role, Server};
 use super::{Context, story};
 use netsplit_kit::client::Answer;
-use netsplit_kit::kv::{RequestId, Store};
+use netsplit_kit::kv::{Op, RequestId, Store};
 use netsplit_sim::narrate;
 use std::rc::Rc;
 
@@ -47,7 +47,14 @@ impl Server {
             (Role::Primary(_), Some(write)) => narrate!(cx, story::SHOWS, client, write),
             _ => narrate!(cx, story::READS_COPY, client, &*key, value.as_deref()),
         }
-        cx.send(client, Message::ClientReply { origin, answer: Answer::Done(value) });
+        let source = value.as_deref().and_then(|value| self.source_of(&Op::write(&key, value), cx));
+        cx.send(client, Message::ClientReply { origin, answer: Answer::Done(value), source });
+    }
+
+    /// The last applied request that made this write. Several requests can write the same value.
+    fn source_of(&self, write: &Op, cx: &Context) -> Option<RequestId> {
+        let mut applied = (1..=self.applied).rev().filter_map(|index| cx.disk.log.get(index));
+        applied.find(|entry| entry.command.op == *write).map(|entry| entry.command.origin)
     }
 
     pub(super) fn answer_waiting_reads(&mut self, cx: &mut Context) {

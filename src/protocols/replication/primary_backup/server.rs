@@ -125,6 +125,9 @@ impl Server {
             Some(primary) => narrate!(cx, story::REDIRECTS, client, primary),
             None => narrate!(cx, story::NO_PRIMARY, client),
         }
-        cx.send(client, Message::ClientReply { origin, answer: Answer::NotLeader(self.primary) });
+        cx.send(
+            client,
+            Message::ClientReply { origin, answer: Answer::NotLeader(self.primary), source: None },
+        );
     }
 }

@@ -68,7 +68,7 @@ impl netsplit_sim::Message for Message {
                 ]
             }
             Message::ClientRequest { origin, op } => request_fields(*origin, op),
-            Message::ClientReply { origin, answer } => answer.fields(*origin),
+            Message::ClientReply { origin, answer, .. } => answer.fields(*origin),
         };
         pairs.into_iter().map(|(name, value)| InspectorField { name, value, disk: false }).collect()
     }

@@ -49,7 +49,7 @@ impl ProtocolView for PrimaryBackup {
             view_disk(node.disk, acknowledged(node.state), out);
         }
         match node.state {
-            Some(PrimaryBackup::Client(client)) => client.view(out),
+            Some(PrimaryBackup::Client(client, _)) => client.view(out),
             Some(PrimaryBackup::Server(server)) => view_server(server, node, out),
             None => {}
         }
