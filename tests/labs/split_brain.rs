@@ -187,3 +187,11 @@ fn a_grant_to_a_former_life_counts_for_nothing() {
         scenario.inputs.into_iter().map(|stamped| (stamped.when.at, stamped.input)).collect();
     assert_eq!(play_until(&mut *world, &inputs, SECOND), None);
 }
+
+#[test]
+fn a_resumed_worker_is_a_holder_if_its_clock_says_so() {
+    let violated = |case| support::play_on(&mut *support::told_in_file(case, 3_000, "").0, &[]);
+    assert!(violated(include_str!("../cases/split-resumed-slow-clock-writes.json")).contains(ONE_HOLDER));
+    assert!(violated(include_str!("../cases/split-resumed-slow-clock-works.json")).contains(ONE_HOLDER));
+    assert!(violated(include_str!("../cases/split-resumed-lease-expired.json")).is_empty());
+}

@@ -12,8 +12,8 @@ use netsplit_sim::{
 
 netsplit_sim::properties! {
     ONE_HOLDER "One Holder":
-        "Two workers never hold the lease at the same time. Paused workers don't count: they check their \
-         lease as soon as they resume.";
+        "Two workers never hold the lease at the same time. A paused worker doesn't count until it \
+         resumes and finds that, by its own clock, its lease is still valid.";
     ONE_WRITER "One Effective Writer":
         "Once the storage has executed a request made under a newer lease, no write made under an older \
          lease takes effect.";
@@ -32,11 +32,21 @@ pub struct Held {
     pub right: FencingToken,
 }
 
+/// A node, as One Holder sees it.
+#[derive(Clone, Copy, Debug, Default)]
+struct Holder {
+    /// The token of its lease, or 0.
+    token: u64,
+    /// From when it counts, simulated time, µs. A worker that resumes has that instant to notice that its lease
+    /// has expired.
+    counts_from: Micros,
+}
+
 /// What the monitors remember.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
-    /// The token of each node's lease, or 0.
-    tokens: Vec<u64>,
+    /// Each node's lease.
+    holders: Vec<Holder>,
     /// The newest lease that the storage has served.
     newest: Option<FencingToken>,
     /// How many requests they have seen.
@@ -50,40 +60,47 @@ impl Properties for SplitBrain {
 
     const PROPERTIES: &'static [PropertyDescription] = PROPERTIES;
 
-    /// Judges a worker that has just got the lease, and a request that the storage has just executed.
+    /// Judges who holds the lease, and a request that the storage has just executed.
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
-        match &seen.nodes[seen.node.index()].disk {
-            Disk::Worker { .. } => monitors.one_holder(seen, report),
-            Disk::Storage(account) => {
-                if let Some(entry) = monitors.just_done(account) {
-                    monitors.one_effective_writer(entry, seen.node, report);
-                    balance(account, seen.node, report);
-                }
-            }
-            Disk::Replica(_) | Disk::Power => {}
+        // Monitors aren't told when a worker resumes, so they look for a second holder after every event.
+        monitors.one_holder(seen, report);
+        if let Disk::Storage(account) = &seen.nodes[seen.node.index()].disk
+            && let Some(entry) = monitors.just_done(account)
+        {
+            monitors.one_effective_writer(entry, seen.node, report);
+            balance(account, seen.node, report);
         }
     }
 }
 
 impl Monitors {
     fn one_holder(&mut self, seen: &MonitorContext<SplitBrain>, report: &mut PropertyReport) {
-        self.tokens.resize(seen.nodes.len(), 0);
-        let (node, token) = (seen.node, token_of(&seen.nodes[seen.node.index()]));
-        if std::mem::replace(&mut self.tokens[node.index()], token) == token || token == 0 {
-            return;
+        let (node, now, token) = (seen.node, seen.when.at, token_of(&seen.nodes[seen.node.index()]));
+        self.holders.resize(seen.nodes.len(), Holder::default());
+        for (holder, slot) in self.holders.iter_mut().zip(seen.nodes) {
+            let is_up = slot.health == Health::Up;
+            holder.counts_from = if is_up { holder.counts_from.min(now + 1) } else { Micros::MAX };
         }
-        if self.leases.len() == REMEMBERED {
-            self.leases.remove(0);
+        let is_new = token != 0 && token != self.holders[node.index()].token;
+        if is_new {
+            self.holders[node.index()] = Holder { token, counts_from: now };
+            if self.leases.len() == REMEMBERED {
+                self.leases.remove(0);
+            }
+            self.leases.push(Held { at: now, right: FencingToken { token, holder: node } });
         }
-        self.leases.push(Held { at: seen.when.at, right: FencingToken { token, holder: node } });
-        let other = |(i, slot): (usize, &NodeState<SplitBrain>)| {
-            let its = token_of(slot);
-            (i != node.index() && its != 0 && slot.health == Health::Up).then(|| (NodeId::from(i), its))
-        };
-        if let Some((other, its)) = seen.nodes.iter().enumerate().find_map(other) {
-            let args = [node.into(), token.into(), other.into(), its.into()];
-            report.add_violation(ONE_HOLDER, &[node, other], story::TWO_HOLDERS.fill_placeholders(args));
+        let all = self.holders.iter().enumerate().map(|(i, holder)| (NodeId::from(i), holder));
+        let mut running = all.filter(|(_, holder)| holder.token != 0 && holder.counts_from <= now);
+        if let Some((last, its)) =
+            running.clone().max_by_key(|(id, holder)| (holder.counts_from, *id == node))
+            && let Some((other, others)) = running.find(|(id, _)| *id != last)
+        {
+            let how = if is_new { &story::TWO_HOLDERS } else { &story::RESUMED_HOLDER };
+            let args = [last.into(), its.token.into(), other.into(), others.token.into()];
+            report.add_violation(ONE_HOLDER, &[last, other], how.fill_placeholders(args));
         }
+        // A lease that ends in this event was held until now, so it's forgotten only after the check.
+        self.holders[node.index()].token = token;
     }
 
     /// The request that the storage has just executed, if any.

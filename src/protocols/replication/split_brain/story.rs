@@ -31,6 +31,7 @@ netsplit_sim::story! {
 // Violated properties.
 netsplit_sim::story! {
     TWO_HOLDERS "split.two-holders" "{0} gets the lease with token {1}, while {2} still holds it with token {3}.";
+    RESUMED_HOLDER "split.resumed-holder" "{0} has resumed, and by its own clock its lease with token {1} is still valid. But {2} holds the lease with token {3}.";
     OLD_WRITE "split.old-write" "{0}'s write with token {1} takes effect, although the storage has already executed a request from {2} with token {3}.";
     MONEY_LOST "split.money-lost" "The balance is €{0}, but the acknowledged deposits add up to €{1}.";
 }
