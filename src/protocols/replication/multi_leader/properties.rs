@@ -24,7 +24,8 @@ netsplit_sim::properties! {
          destroyed its only copy.", eventually EVERYWHERE_WITHIN;
     DURABILITY "Acknowledged Writes Survive":
         "After a data centre fails, clients can still read the writes that it has acknowledged. Asynchronous \
-         replication doesn't guarantee this, so a crash or a fire can violate it even with all rules on.";
+         replication doesn't guarantee this, so a crash or a fire can violate it even with all rules on. \
+         It counts as violated only once a client's read misses such a write.";
 }
 
 /// What the monitors remember.

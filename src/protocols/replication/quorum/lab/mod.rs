@@ -44,6 +44,11 @@ pub static ABOUT: About = About {
             "The Dynamo paper doesn't describe deletes, so tombstones and their grace period follow \
              Cassandra. Here, an expired tombstone is purged promptly; Cassandra waits for a compaction."
         ),
+        msg!(
+            "Read repair runs after the client has its reply, as in Dynamo. By default, Cassandra repairs \
+             before it replies (blocking read repair), so a quorum read never returns an older value than \
+             the previous one did. Here, it can."
+        ),
         msg!("The client history shows a delete as a write without a value."),
     ],
     opening: Opening::plain("quorum.enough-answers"),
