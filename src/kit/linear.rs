@@ -256,6 +256,11 @@ impl Object {
     /// All configurations that open operations other than `number` can lead to, where it has not taken effect yet.
     fn reach(&self, number: u32) -> Option<Vec<Configuration>> {
         let mut reached = self.configurations.clone();
+        // Only configurations with the same state can replace each other, and comparing all pairs is slow.
+        let mut groups = Vec::new();
+        for (place, known) in reached.iter().enumerate() {
+            group_of(&known.state, &mut groups).push(place);
+        }
         let mut next = 0;
         while next < reached.len() {
             let from = reached[next].clone();
@@ -265,7 +270,9 @@ impl Object {
             }
             for open in &self.open {
                 let Some(to) = from.after(open).filter(|_| open.number != number) else { continue };
-                if !reached.iter().any(|known| self.no_better(&to, known)) {
+                let group = group_of(&to.state, &mut groups);
+                if !group.iter().any(|known| self.no_better(&to, &reached[*known])) {
+                    group.push(reached.len());
                     reached.push(to);
                 }
             }
@@ -319,6 +326,15 @@ impl Configuration {
         done.insert(done.partition_point(|(other, _)| *other < open.number), (open.number, answer));
         Some(Configuration { state, done })
     }
+}
+
+/// The places of the configurations that have this state.
+fn group_of<'a>(state: &State, groups: &'a mut Vec<(State, Vec<usize>)>) -> &'a mut Vec<usize> {
+    let place = groups.iter().position(|(known, _)| known == state).unwrap_or_else(|| {
+        groups.push((state.clone(), Vec::new()));
+        groups.len() - 1
+    });
+    &mut groups[place].1
 }
 
 /// What an outcome says about an operation.
