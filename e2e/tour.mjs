@@ -19,6 +19,7 @@ const PAGES = [
   ["#/gossip?nodes=1000", "canvas"],
   ["#/split", "table[aria-busy=false]"],
   ["#/systems", "[data-system]"],
+  ["#/practice/consistency?level=3&seed=1", "[data-part] input"],
   ["#/m/nothing", "[role=alert]"],
 ];
 

@@ -19,6 +19,9 @@ const PAGES = [
   ["one split", "#/split"],
   ["systems", "#/systems"],
   ["refusal", "#/m/nothing"],
+  ["exercise", "#/practice/elections?level=2&seed=1"],
+  ["practice", "#/practice"],
+  ["exam", "#/exam?kinds=ring&seed=1"],
 ];
 
 // What is opened in a lab, and how: there is not room for every button everywhere.

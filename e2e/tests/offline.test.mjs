@@ -78,6 +78,23 @@ offlineTest("after one visit all is there without a server", { base: SUB_PATH },
   await page.getByRole("img", { name: "Preview of the picture" }).waitFor();
 });
 
+offlineTest("exercises are kept only once the reader has practised", {}, async ({ context, page, server, base }) => {
+  const keptForPractice = () => page.evaluate(async () => {
+    const requests = await (await globalThis.caches.open((await globalThis.caches.keys())[0])).keys();
+    return requests.filter(({ url }) => url.includes("practice")).length;
+  });
+  await open(page, `${base}#/lessons`);
+  await kept(page);
+  assert.equal(await keptForPractice(), 0);
+  await page.getByRole("link", { name: "Practice" }).click();
+  await page.getByRole("link", { name: "Start practising" }).waitFor();
+  await server.close();
+  await context.setOffline(true);
+  await page.goto("about:blank");
+  await open(page, `${base}#/practice/ring`);
+  await button(page, "Check").waitFor();
+});
+
 // Once a new version is there and the page says so. To fetch it whole keeps a slow machine busy for as long as it takes.
 async function said(page) {
   await page.evaluate(async () => {

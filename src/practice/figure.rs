@@ -65,7 +65,7 @@ pub struct Event {
     pub lane: usize,
     /// Its place in time, from 0. A message arrives in a later column than it was sent.
     pub column: u32,
-    /// Up to ten characters to print beside it, such as a clock or an operation.
+    /// Up to ten characters to print beside it, such as its clocks. Each word gets a line.
     pub note: String,
 }
 
@@ -127,16 +127,11 @@ impl Figure {
         }
     }
 
-    /// Where the handle of something that can be dragged is, if it's in this figure.
+    /// The tick at which the handle of a bar is, if the bar is in this figure.
     pub fn position(&self, drag: &Drag) -> Option<u32> {
-        match self {
-            Figure::History(history) => {
-                let bar = history.bars.iter().find(|bar| bar.name == drag.name)?;
-                Some(if drag.handle == Handle::End { bar.end } else { bar.start })
-            }
-            Figure::Ring(ring) => ring.nodes.iter().find(|node| node.0 == drag.name).map(|node| node.1),
-            _ => None,
-        }
+        let Figure::History(history) = self else { return None };
+        let bar = history.bars.iter().find(|bar| bar.name == drag.name)?;
+        Some(if drag.handle == Handle::End { bar.end } else { bar.start })
     }
 
     /// Shows an answer that is given in the figure: moves what was dragged, or draws the arrows.
@@ -146,13 +141,9 @@ impl Figure {
                 for bar in history.bars.iter_mut().filter(|bar| bar.name == drag.name) {
                     (bar.start, bar.end) = match drag.handle {
                         Handle::Whole => (to, to + bar.end - bar.start),
-                        Handle::Start => (to, bar.end),
                         Handle::End => (bar.start, to),
                     };
                 }
-            }
-            (Figure::Ring(ring), Form::Drag(drag), &[to]) => {
-                ring.nodes.iter_mut().filter(|node| node.0 == drag.name).for_each(|node| node.1 = to);
             }
             (Figure::Graph(graph), Form::Arrows(nodes), _) if graph.nodes == *nodes => {
                 let all = Form::arrows(nodes.len());

@@ -25,11 +25,11 @@ pub enum Form {
     Order(Vec<String>),
     /// Draw arrows between these nodes of a graph. The answer is indices into [`Form::arrows`], ascending.
     Arrows(Vec<String>),
-    /// Drag a bar of a history or a node on a ring. The answer is its new position.
+    /// Drag a bar of a history. The answer is the tick at which its handle ends up.
     Drag(Drag),
 }
 
-/// Something in a figure that can be dragged.
+/// A bar that can be dragged.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Drag {
     /// Its name in the figure.
@@ -40,14 +40,12 @@ pub struct Drag {
     pub range: RangeInclusive<u32>,
 }
 
-/// The part of a thing that is dragged.
+/// The part of a bar that is dragged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Handle {
-    /// All of it. The position of a bar is its start.
+    /// All of it, by its start.
     Whole,
-    /// The start of a bar.
-    Start,
-    /// The end of a bar.
+    /// Its end.
     End,
 }
 

@@ -2,7 +2,7 @@
 
 use super::figure::svg;
 use super::sheet::Sheets;
-use super::wording::{alternatives, blanks, instruction, part_letter, problem_name, total, variant_name};
+use super::wording::{alternatives, blanks, boxes, instruction, part_letter, problem_name, total, variant_name};
 use crate::practice::figure::{Cell, Table};
 use crate::practice::{Address, Exam, Figure, Form, Part, Points, Problem};
 use base64::{Engine, engine::general_purpose::STANDARD};
@@ -64,11 +64,8 @@ const BLANK: &str = "＿＿＿＿＿＿";
 
 fn room_to_answer(form: &Form) -> Vec<String> {
     let option = |option: &String| format!("{} {}", if matches!(form, Form::Order(_)) { "＿" } else { "☐" }, escaped(option));
-    let lines: Vec<String> = match form {
-        Form::Arrows(_) => Vec::new(),
-        Form::Numbers { .. } | Form::Drag(_) => blanks(form).iter().map(|label| format!("{} {BLANK}", escaped(label))).collect(),
-        _ => form.options().iter().map(option).collect(),
-    };
+    let blank = |label: &String| format!("{} {BLANK}", escaped(label));
+    let lines: Vec<String> = boxes(form).iter().map(option).chain(blanks(form).iter().map(blank)).collect();
     instruction(form).map(|text| format!("*{text}*")).into_iter().chain(bullets(&lines)).collect()
 }
 

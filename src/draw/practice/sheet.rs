@@ -1,7 +1,7 @@
 //! An exam's sheets, for printing.
 
 use super::figure::{Marks, WIDE, figure_view};
-use super::wording::{alternatives, blanks, instruction, part_letter, problem_name, total, variant_name};
+use super::wording::{alternatives, blanks, boxes, instruction, part_letter, problem_name, total, variant_name};
 use crate::practice::{Address, Exam, Form, Part, Points, Problem};
 use netsplit_text::t;
 use yew::prelude::*;
@@ -57,7 +57,6 @@ fn parts(problem: &Problem, body: impl Fn(&Part) -> Html) -> Html {
 fn questions(problem: &Problem) -> Html {
     let exercise = &problem.exercise;
     let question = |part: &Part| {
-        let options = if matches!(part.form, Form::Arrows(_)) { Vec::new() } else { part.form.options() };
         let class = match part.form {
             Form::One(_) => "tick-box one",
             Form::Order(_) => "tick-box rank",
@@ -67,7 +66,7 @@ fn questions(problem: &Problem) -> Html {
             <>
                 <p>{ &part.question }{ " " }{ for instruction(&part.form).map(|text| html! { <i>{ text }</i> }) }</p>
                 <p class="boxes">
-                    { for options.iter().map(|option| html! { <span {class}>{ option }</span> }) }
+                    { for boxes(&part.form).iter().map(|option| html! { <span {class}>{ option }</span> }) }
                     { for blanks(&part.form).iter().map(|label| html! { <span class="blank">{ label }</span> }) }
                 </p>
             </>

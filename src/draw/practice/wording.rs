@@ -14,8 +14,7 @@ pub fn part_letter(index: usize) -> String {
 /// What the number is that dragging changes.
 pub fn drag_label(Drag { name, handle, .. }: &Drag) -> String {
     match handle {
-        Handle::Whole => t!("New position of {name}", name),
-        Handle::Start => t!("New start of {name}", name),
+        Handle::Whole => t!("New start of {name}", name),
         Handle::End => t!("New end of {name}", name),
     }
 }
@@ -36,10 +35,19 @@ pub fn total(problems: &[Problem]) -> Points {
 pub fn instruction(form: &Form) -> Option<&'static str> {
     match form {
         Form::One(_) => Some(t!("Tick one.")),
-        Form::Many(_) => Some(t!("Tick one box for each that you choose.")),
+        Form::Many(_) => Some(t!("Tick all that apply.")),
         Form::Order(_) => Some(t!("Number the boxes, starting with 1.")),
         Form::Arrows(_) => Some(t!("Draw the arrows in the figure.")),
         Form::Numbers { .. } | Form::Drag(_) => None,
+    }
+}
+
+/// The boxes to tick or number. Choosing nothing has a box too, so that it can be told from a missing answer.
+pub fn boxes(form: &Form) -> Vec<String> {
+    match form {
+        Form::Many(options) => options.iter().cloned().chain([form.describe(&Vec::new())]).collect(),
+        Form::Arrows(_) => Vec::new(),
+        _ => form.options(),
     }
 }
 

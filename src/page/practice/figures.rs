@@ -2,7 +2,7 @@
 
 use super::answer_form::Edit;
 use crate::platform;
-use netsplit::draw::practice::figure::{Marks, WIDE, figure_view, position_at};
+use netsplit::draw::practice::figure::{Marks, NARROW, WIDE, figure_view, tick_at};
 use netsplit::practice::{Answer, Attempt, Draft, Figure, Form, Handle, Part};
 use netsplit_text::t;
 use web_sys::Element;
@@ -10,7 +10,6 @@ use yew::prelude::*;
 
 /// Screens on which figures are laid out for [`NARROW`] px.
 pub const PHONE: &str = "(max-width: 640px)";
-const NARROW: f64 = 350.0;
 
 /// The figures as the answers so far leave them.
 pub fn figures_with_work(attempt: &Attempt, draft: &Draft) -> (Vec<Figure>, Marks) {
@@ -37,12 +36,15 @@ pub fn figures_with_work(attempt: &Attempt, draft: &Draft) -> (Vec<Figure>, Mark
     (figures, marks)
 }
 
-/// Numbers that are asked about one thing are written beside it.
-fn written_numbers(part: &Part, typed: &[String]) -> Option<(String, String)> {
-    let (Form::Numbers { .. }, [name]) = (&part.form, &part.focus[..]) else { return None };
+/// Numbers are written beside the things they belong to: each at the thing it's labelled with, or all as a vector at the one in focus.
+fn written_numbers(part: &Part, typed: &[String]) -> Vec<(String, String)> {
+    let Form::Numbers { labels, .. } = &part.form else { return Vec::new() };
     let entry = |text: &String| text.trim().parse::<u8>().map_or_else(|_| "?".to_owned(), |number| number.to_string());
-    let entries = typed.iter().map(entry).collect::<Vec<_>>().join(",");
-    Some((name.clone(), if typed.len() > 1 { format!("[{entries}]") } else { entries }))
+    let entries: Vec<String> = typed.iter().map(entry).collect();
+    match &part.focus[..] {
+        [name] if labels.len() > 1 => vec![(name.clone(), format!("[{}]", entries.join(",")))],
+        _ => labels.iter().cloned().zip(entries).collect(),
+    }
 }
 
 fn mark_choices(part: &Part, answer: &Answer, marks: &mut Marks) {
@@ -74,16 +76,15 @@ pub fn InteractiveFigure(Props { figure, marks, edit }: &Props) -> Html {
         move |event: &PointerEvent| {
             let area = frame.cast::<Element>()?.first_element_child()?.get_bounding_client_rect();
             let (x, y) = (f64::from(event.client_x()) - area.left(), f64::from(event.client_y()) - area.top());
-            position_at(&figure, width, (x / area.width(), y / area.height()))
+            tick_at(&figure, width, (x / area.width(), y / area.height()))
         }
     };
     let onpointerdown = {
         let (frame, grab, pointed_at) = (frame.clone(), grab.clone(), pointed_at.clone());
         let dragged = marks.drag.clone().and_then(|drag| Some((figure.position(&drag)?, drag)));
-        let is_ring = matches!(figure, Figure::Ring(_));
         move |event: PointerEvent| {
             let Some((position, drag)) = dragged.as_ref().filter(|(_, drag)| name_under(&event).as_ref() == Some(&drag.name)) else { return };
-            let keeps_distance = drag.handle == Handle::Whole && !is_ring;
+            let keeps_distance = drag.handle == Handle::Whole;
             *grab.borrow_mut() = pointed_at(&event).map(|at| if keeps_distance { f64::from(*position) - at } else { 0.0 });
             let _ = frame.cast::<Element>().map(|frame| frame.set_pointer_capture(event.pointer_id()));
         }

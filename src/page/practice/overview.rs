@@ -46,7 +46,10 @@ pub fn Overview(props: &Props) -> Html {
         <div class="catalogue practice" data-practice="">
             { page_header(Html::default()) }
             <main>
-                <h1>{ t!("Practice") }</h1>
+                <div class="exercise-head">
+                    <h1>{ t!("Practice") }</h1>
+                    <a class="btn" href="#/exam">{ t!("For teachers: make an exam") }</a>
+                </div>
                 <p class="lede">
                     { t!("Every exercise comes from a real run, with new numbers each time. If your answer is wrong, you can \
                         watch the run that shows why.") }
@@ -55,19 +58,12 @@ pub fn Overview(props: &Props) -> Html {
                 <p class="choose">{ t!("Tick the topics you want to concentrate on, or go straight to a level.") }</p>
                 <div class="kinds">{ for props.among.iter().chain(others).copied().map(card) }</div>
                 <footer>
-                    <div>
-                        <h2>{ t!("Your results") }</h2>
-                        <p>
-                            { t!("An exercise counts as solved if you get every part right at the first try. Solve {count} in a row to \
-                                master a level. Your results stay in this browser and aren't sent anywhere.", count = STREAK) }
-                        </p>
-                        <ResetButton is_empty={progress.is_empty()} {reset} />
-                    </div>
-                    <div>
-                        <h2>{ t!("For teachers") }</h2>
-                        <p>{ t!("Print an exam with other numbers for every student, or give your class a link to the same exercises.") }</p>
-                        <p class="buttons"><a class="btn" href="#/exam">{ t!("Make an exam") }</a></p>
-                    </div>
+                    <h2>{ t!("Your results") }</h2>
+                    <p>
+                        { t!("An exercise counts as solved if you get every part right at the first try. Solve {count} in a row to \
+                            master a level. Your results stay in this browser and aren't sent anywhere.", count = STREAK) }
+                    </p>
+                    <ResetButton is_empty={progress.is_empty()} {reset} />
                 </footer>
             </main>
         </div>

@@ -1,6 +1,7 @@
 //! A directed graph, with its nodes on a circle.
 
-use super::{Marks, Point, arrow, disc, on_circle};
+use super::arrow::Arrow;
+use super::{Marks, Point, disc, on_circle};
 use crate::practice::figure::Graph;
 use yew::prelude::*;
 
@@ -11,8 +12,8 @@ pub fn drawing(graph: &Graph, marks: &Marks) -> (Point, Html) {
     let count = graph.nodes.len() as f64;
     let at = |node: usize| on_circle((SIDE / 2.0, SIDE / 2.0), SIDE / 2.0 - RADIUS - 3.0, (node as f64 - 0.5) / count);
     let edge = |(from, to): &(usize, usize)| {
-        let aside = if graph.arrows.contains(&(*to, *from)) { 6.0 } else { 0.0 };
-        arrow(at(*from), at(*to), RADIUS + 1.0, aside)
+        let bend = if graph.arrows.contains(&(*to, *from)) { 22.0 } else { 0.0 };
+        Arrow::new(at(*from), at(*to), RADIUS + 1.0, bend).view("arrow")
     };
     let node = |(index, name): (usize, &String)| {
         html! { <g class={marks.class("node", name)} data-name={name.clone()}>{ disc(name, at(index), RADIUS) }</g> }

@@ -12,17 +12,13 @@ const STEP_MIN: f64 = 24.0;
 /// Room for the numbers of the ticks, px.
 const NUMBERS: f64 = 24.0;
 
-fn axes(history: &History, width: f64) -> Axes {
+pub fn axes(history: &History, width: f64) -> Axes {
     let (lanes, length) = (history.clients.len(), f64::from(history.ticks) + 0.5);
     let step = Axes::widest_step(width, length).min(36.0);
     if step >= STEP_MIN {
         return Axes { is_vertical: false, step, pitch: 58.0, margin: NUMBERS, lanes, length };
     }
     Axes { is_vertical: true, step: 16.0, pitch: ((width - NUMBERS) / lanes as f64).min(110.0), margin: NUMBERS, lanes, length }
-}
-
-pub fn tick_at(history: &History, width: f64, point: Point) -> f64 {
-    axes(history, width).time_at(point)
 }
 
 pub fn drawing(history: &History, marks: &Marks, width: f64) -> (Point, Html) {
@@ -49,18 +45,14 @@ fn bar_view(bar: &Bar, axes: &Axes, marks: &Marks) -> Html {
     let (x, y) = axes.point(start, bar.client, -half);
     let (width, height) = axes.turned(((end - start) * axes.step, 2.0 * half));
     let middle = (x + width / 2.0, y + height / 2.0);
-    let grip = marks.drag_of(&bar.name).and_then(|drag| match drag.handle {
-        Handle::Whole => None,
-        Handle::Start => Some(start),
-        Handle::End => Some(end),
-    });
-    let name = marks.note(&bar.name).map_or_else(|| bar.name.clone(), |note| format!("{} ({note})", bar.name));
+    let has_grip = marks.drag_of(&bar.name).is_some_and(|drag| drag.handle == Handle::End);
+    let name = marks.notes_at(&bar.name).last().map_or_else(|| bar.name.clone(), |note| format!("{} ({note})", bar.name));
     html! {
         <g class={marks.class("bar", &bar.name)} data-name={bar.name.clone()}>
             <rect class="shape" x={px(x)} y={px(y)} width={px(width)} height={px(height)} rx="5" />
             { label("name", (middle.0, middle.1 - 8.0), &name) }
             { label("operation", (middle.0, middle.1 + 8.0), &bar.label) }
-            { for grip.map(|time| line("grip", axes.point(time, bar.client, -half / 2.0), axes.point(time, bar.client, half / 2.0))) }
+            if has_grip { { line("grip", axes.point(end, bar.client, -half / 2.0), axes.point(end, bar.client, half / 2.0)) } }
         </g>
     }
 }

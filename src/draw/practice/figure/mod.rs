@@ -1,5 +1,6 @@
 //! Drawings of an exercise's figures. They handle no events: each thing carries its name in `data-name`, for the page to look up.
 
+mod arrow;
 mod axes;
 mod graph;
 mod history;
@@ -15,6 +16,8 @@ use yew::prelude::*;
 
 /// The width that figures have on paper and on large screens, px.
 pub const WIDE: f64 = 640.0;
+/// The width that they have on a phone, px.
+pub const NARROW: f64 = 350.0;
 /// The class of every drawing.
 const CLASS: &str = "exercise-figure";
 
@@ -43,8 +46,8 @@ impl Marks {
         class!(kind, if_in(&self.focus, "focus"), if_in(&self.options, "option"), if_in(&self.chosen, "chosen"), draggable)
     }
 
-    fn note(&self, name: &str) -> Option<&str> {
-        self.notes.iter().rfind(|(known, _)| known == name).map(|(_, note)| note.as_str())
+    fn notes_at(&self, name: &str) -> impl Iterator<Item = &str> {
+        self.notes.iter().filter(move |(known, _)| known == name).map(|(_, note)| note.as_str())
     }
 
     fn drag_of(&self, name: &str) -> Option<&Drag> {
@@ -83,13 +86,10 @@ pub(super) fn svg(figure: &Figure) -> Option<String> {
     Some(picture(elements, size, (CLASS, &super::STYLES), &figure.description().join(" ")))
 }
 
-/// The tick or ring position under a point of a figure, which is given as fractions of its width and height.
-pub fn position_at(figure: &Figure, width: f64, point: Point) -> Option<f64> {
-    match figure {
-        Figure::History(history) => Some(history::tick_at(history, width, point)),
-        Figure::Ring(ring) => Some(ring::position_at(ring, point)),
-        _ => None,
-    }
+/// The tick under a point of a history, which is given as fractions of the figure's width and height.
+pub fn tick_at(figure: &Figure, width: f64, point: Point) -> Option<f64> {
+    let Figure::History(history) = figure else { return None };
+    Some(history::axes(history, width).time_at(point))
 }
 
 /// Text whose middle is at this height. Where it starts depends on its class.
@@ -104,16 +104,6 @@ fn line(class: &'static str, from: Point, to: Point) -> Html {
 /// A circle with a name in it.
 fn disc(name: &str, (x, y): Point, radius: f64) -> Html {
     html! { <><circle class="shape" cx={px(x)} cy={px(y)} r={px(radius)} />{ label("name", (x, y), name) }</> }
-}
-
-/// An arrow that stops `gap` px short of both points, `aside` px to the right of the line between them.
-fn arrow(from: Point, to: Point, gap: f64, aside: f64) -> Html {
-    let length = libm::hypot(to.0 - from.0, to.1 - from.1);
-    let (dx, dy) = ((to.0 - from.0) / length, (to.1 - from.1) / length);
-    let at = |along: f64, across: f64| (from.0 + along * dx - (across + aside) * dy, from.1 + along * dy + (across + aside) * dx);
-    let tip = length - gap;
-    let head = [at(tip, 0.0), at(tip - 9.0, 4.0), at(tip - 9.0, -4.0)].map(|(x, y)| format!("{} {}", px(x), px(y)));
-    html! { <>{ line("arrow", at(gap, 0.0), at(tip - 8.0, 0.0)) }<path class="arrowhead" d={format!("M{}Z", head.join("L"))} /></> }
 }
 
 /// The point so far from `centre`, at this fraction of a clockwise turn from the top.

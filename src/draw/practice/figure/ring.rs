@@ -10,11 +10,6 @@ const SIDE: f64 = 390.0;
 const CENTRE: Point = (SIDE / 2.0, SIDE / 2.0);
 const RADIUS: f64 = 146.0;
 
-pub fn position_at(ring: &Ring, (x, y): Point) -> f64 {
-    let turn = libm::atan2(0.5 - x, y - 0.5) / std::f64::consts::TAU + 0.5;
-    turn * f64::from(ring.size)
-}
-
 pub fn drawing(ring: &Ring, marks: &Marks) -> (Point, Html) {
     let point = |kind: &str, (name, position): &(String, u32), distance: f64, radius: f64| {
         let turn = f64::from(*position) / f64::from(ring.size);
@@ -36,7 +31,7 @@ pub fn drawing(ring: &Ring, marks: &Marks) -> (Point, Html) {
             { label("tick", (CENTRE.0, CENTRE.1 - 8.0), &t!("Positions 0 to {last}", last = ring.size - 1)) }
             { label("tick", (CENTRE.0, CENTRE.1 + 8.0), t!("clockwise from the top")) }
             { for ring.keys.iter().map(|key| point("key", key, -25.0, 15.0)) }
-            { for ring.nodes.iter().map(|node| point("node", node, 28.0, 18.0)) }
+            { for ring.nodes.iter().map(|node| point("node", node, 28.0, 19.0)) }
         </>
     };
     ((SIDE, SIDE), elements)

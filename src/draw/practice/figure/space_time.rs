@@ -1,62 +1,98 @@
 //! A space-time diagram.
 
+use super::arrow::Arrow;
 use super::axes::Axes;
-use super::{Marks, Point, arrow, disc, label, line};
+use super::{Marks, Point, disc, label};
 use crate::practice::figure::{Event, SpaceTime};
 use yew::prelude::*;
 
 const RADIUS: f64 = 14.0;
 /// The narrowest column in which an event can still be tapped, px.
 const STEP_MIN: f64 = 44.0;
-/// The width of a character in a note, px.
-const CHARACTER: f64 = 7.3;
+/// The height of a line in a note, px.
+const LINE: f64 = 14.0;
 
 fn axes(diagram: &SpaceTime, width: f64) -> Axes {
-    let events = &diagram.events;
-    let (lanes, length) = (diagram.lanes.len(), f64::from(events.last().map_or(1, |event| event.column + 1)) + 0.25);
+    let (lanes, length) = (diagram.lanes.len(), f64::from(diagram.events.last().map_or(1, |event| event.column + 1)) + 0.3);
     let step = Axes::widest_step(width, length).min(76.0);
-    let half_note = |event: &Event| event.note.chars().count() as f64 * CHARACTER / 2.0;
-    let collide = |a: &Event, b: &Event| {
-        a.lane == b.lane && a.column < b.column && half_note(a) + half_note(b) + 4.0 > f64::from(b.column - a.column) * step
-    };
-    if step >= STEP_MIN && !events.iter().any(|a| events.iter().any(|b| collide(a, b))) {
-        return Axes { is_vertical: false, step, pitch: 80.0, margin: 0.0, lanes, length };
+    if step >= STEP_MIN {
+        return Axes { is_vertical: false, step, pitch: 92.0, margin: 0.0, lanes, length };
     }
     // Notes stand to the right of their events, so the lanes move to the left.
-    let pitch = (width / lanes as f64).min(140.0);
-    Axes { is_vertical: true, step: 36.0, pitch, margin: RADIUS + 6.0 - pitch / 2.0, lanes, length }
+    Axes { is_vertical: true, step: 38.0, pitch: width / lanes as f64, margin: -16.0, lanes, length }
+}
+
+fn place(event: &Event, axes: &Axes) -> Point {
+    axes.point(f64::from(event.column) + 0.5, event.lane, 0.0)
+}
+
+/// The arrow of each message, with the other events. It bends around them, so that it can't seem to begin or end at one.
+fn arrows(diagram: &SpaceTime, axes: &Axes) -> Vec<(Arrow, Vec<Point>)> {
+    let places: Vec<Point> = diagram.events.iter().map(|event| place(event, axes)).collect();
+    let arrow = |(from, to): &(usize, usize)| {
+        let (from, to) = (places[*from], places[*to]);
+        let others: Vec<Point> = places.iter().copied().filter(|other| ![from, to].contains(other)).collect();
+        (Arrow::around(from, to, RADIUS + 1.0, &others, RADIUS + 10.0), others)
+    };
+    diagram.messages.iter().map(arrow).collect()
 }
 
 pub fn drawing(diagram: &SpaceTime, marks: &Marks, width: f64) -> (Point, Html) {
     let axes = axes(diagram, width);
-    let at = |event: &Event| axes.point(f64::from(event.column) + 0.5, event.lane, 0.0);
     let lane = |(index, name): (usize, &String)| {
-        html! { <>{ label("lane", axes.name_point(index), name) }{ line("axis", axes.point(0.0, index, 0.0), axes.point(axes.length, index, 0.0)) }</> }
+        let time = Arrow::new(axes.point(0.0, index, 0.0), axes.point(axes.length, index, 0.0), 0.0, 0.0);
+        html! { <>{ label("lane", axes.name_point(index), name) }{ time.view("time") }</> }
     };
-    let message = |(from, to): &(usize, usize)| arrow(at(&diagram.events[*from]), at(&diagram.events[*to]), RADIUS + 1.0, 0.0);
     let event = |event: &Event| {
-        let (x, y) = at(event);
-        let (note, written) = if axes.is_vertical {
-            let (x, below) = (x + RADIUS + 5.0, if event.note.is_empty() { 0.0 } else { 14.0 });
-            (label("note beside", (x, y), &event.note), ("note written beside", (x, y + below)))
-        } else {
-            (label("note", (x, y - RADIUS - 10.0), &event.note), ("note written", (x, y + RADIUS + 11.0)))
-        };
         html! {
             <g class={marks.class("event", &event.name)} data-name={event.name.clone()}>
-                { disc(&event.name, (x, y), RADIUS) }
-                if !event.note.is_empty() { { note } }
-                { for marks.note(&event.name).map(|text| label(written.0, written.1, text)) }
+                { disc(&event.name, place(event, &axes), RADIUS) }
+                { notes(event, marks, &axes) }
             </g>
         }
     };
     let elements = html! {
         <>
             { for diagram.lanes.iter().enumerate().map(lane) }
-            { for diagram.messages.iter().map(message) }
+            { for arrows(diagram, &axes).iter().map(|(arrow, _)| arrow.view("arrow")) }
             { for diagram.events.iter().map(event) }
         </>
     };
     let (width, height) = axes.size();
     ((if axes.is_vertical { width - axes.margin } else { width }, height), elements)
+}
+
+/// What the reader has written at an event, or else its own note, a word to a line.
+fn notes(event: &Event, marks: &Marks, axes: &Axes) -> Html {
+    let written: Vec<&str> = marks.notes_at(&event.name).collect();
+    let (class, lines) = if written.is_empty() { ("note", event.note.split_whitespace().collect()) } else { ("note written", written) };
+    let ((x, y), height) = (place(event, axes), (lines.len() as f64 - 1.0) * LINE);
+    let (x, top) = match (axes.is_vertical, event.lane + 1 == axes.lanes) {
+        (true, _) => (x + RADIUS + 5.0, y - height / 2.0),
+        (false, true) => (x, y + RADIUS + 10.0),
+        (false, false) => (x, y - RADIUS - 10.0 - height),
+    };
+    let line = |(index, text): (u32, &str)| label(class, (x, top + f64::from(index) * LINE), text);
+    html! { <g class={axes.is_vertical.then_some("beside")}>{ for (0..).zip(lines).map(line) }</g> }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::draw::practice::figure::{NARROW, WIDE};
+    use crate::practice::{Figure, Level, kinds};
+
+    #[test]
+    fn no_arrow_touches_an_event_that_it_only_passes() {
+        let exercises = (0..200).filter_map(|seed| kinds::ALL[seed % 2].exercise(Level::ALL[seed % 3], seed as u64));
+        let mut checked = 0;
+        for figure in exercises.flat_map(|exercise| exercise.figures) {
+            let Figure::SpaceTime(diagram) = figure else { continue };
+            for (arrow, others) in [WIDE, NARROW].into_iter().flat_map(|width| arrows(&diagram, &axes(&diagram, width))) {
+                assert!(arrow.clearance(&others) > RADIUS + 3.0, "{diagram:?}");
+                checked += 1;
+            }
+        }
+        assert!(checked > 500);
+    }
 }

@@ -1,0 +1,159 @@
+// Exercises and exams. The right answers come from the command line, so these tests also show that both make the same exercises.
+import { readFileSync } from "node:fs";
+import { DOWNLOADS, assert, axe, pageTest, sample } from "../lib.mjs";
+import { button, eventually, go, lab } from "../lab.mjs";
+import { native, nativeText } from "../native.mjs";
+
+const exercises = (...args) => native("exam", "--seed", "2027", "--kinds", ...args).variants[0].exercises;
+const link = (page, name) => page.getByRole("link", { name, exact: true });
+const current = (page) => page.locator("[data-part=open], [data-part=wrong]");
+const parts = (page, state, count) => page.locator(`[data-part=${state}]`).nth(count - 1).waitFor();
+const inFigure = (page, name) => page.locator(`svg [data-name="${name}"]`);
+
+async function show(page, url, exercise) {
+  await go(page, url(exercise.link));
+  await page.locator(`[data-exercise="${exercise.kind}"][data-level="${exercise.level}"]`).waitFor();
+}
+
+// Gives an answer with the controls below the question.
+async function enter(page, { form }, answer) {
+  const named = (role, name) => current(page).getByRole(role, { name, exact: true });
+  for (const [index, number] of answer.entries()) {
+    if (form.type === "numbers") await current(page).getByLabel(form.labels[index], { exact: true }).fill(String(number));
+    else await named({ one: "radio", many: "checkbox", order: "button" }[form.type], form.options[number]).click();
+  }
+}
+
+async function solve(page, exercise, from = 0) {
+  for (const [index, part] of [...exercise.parts.entries()].slice(from)) {
+    await current(page).getByText(part.question, { exact: true }).waitFor();
+    await enter(page, part, part.accepted.at(-1));
+    await button(page, "Check").click();
+    await parts(page, "right", index + 1);
+  }
+}
+
+pageTest("every kind can be solved with the key from the command line", { route: "#/practice" }, async ({ page, url }) => {
+  // Every fourth is each level in turn, of three kinds in four.
+  for (const exercise of sample(exercises("all", "--levels", "1,2,3"), 4)) {
+    await show(page, url, exercise);
+    await solve(page, exercise);
+    await page.getByRole("heading", { name: "Solved at the first try" }).waitFor();
+  }
+});
+
+pageTest("a wrong answer leads to its run and back, and decides what comes next", { route: "#/practice", fresh: true }, async ({ page, url }) => {
+  await link(page, "Start practising").waitFor();
+  assert.deepEqual(await axe(page), []);
+  const [exercise] = exercises("vector-clocks:2");
+  const [first] = exercise.parts;
+  await show(page, url, exercise);
+  await button(page, "Check").click();
+  await current(page).getByText("Type a whole number").waitFor();
+  await enter(page, first, first.accepted[0].map((number) => number + 1));
+  await page.keyboard.press("Enter");
+  const said = await page.locator("[data-part=wrong] [role=status]").innerText();
+  assert.deepEqual(await axe(page, { bothThemes: true }), []);
+  await link(page, "See where it goes wrong").click();
+  await lab(page).getByText(said.replace("Not quite. ", "").slice(0, 30)).first().waitFor();
+  await page.goBack();
+  await parts(page, "wrong", 1);
+  await solve(page, exercise);
+  await page.getByText("Try the same kind again").waitFor();
+  await link(page, "Next exercise").click();
+  await parts(page, "open", 1);
+  assert.match(page.url(), /#\/practice\/vector-clocks\?level=2&seed=\d+$/);
+  assert.ok(!page.url().endsWith(exercise.link));
+
+  await page.getByRole("main").getByRole("link", { name: "Practice", exact: true }).click();
+  await page.locator("[data-kind=vector-clocks]").getByRole("img", { name: "not solved" }).waitFor();
+  await button(page, "Reset my results").click();
+  await button(page, "Yes, delete all my results").click();
+  await page.reload();
+  await link(page, "Start practising").waitFor();
+});
+
+pageTest("on a phone, events are tapped, arrows drawn and bars dragged", { route: "#/practice", size: "phone", touch: true, chromium: "only Chromium can be told to drag a finger" }, async ({ page, context, url }) => {
+  const [events, graph, history] = exercises("concurrency:1,serializability:2,consistency:3");
+  for (const [exercise, names] of [[events, (option) => [option]], [graph, (option) => option.split(" → ")]]) {
+    await show(page, url, exercise);
+    const [{ form, accepted }] = exercise.parts;
+    for (const name of accepted[0].flatMap((index) => names(form.options[index]))) await inFigure(page, name).getByText(name, { exact: true }).tap();
+    await button(page, "Check").tap();
+    await parts(page, "right", 1);
+  }
+
+  await show(page, url, history);
+  const slider = current(page).getByRole("slider");
+  const bar = page.locator("svg .draggable rect");
+  await bar.scrollIntoViewIfNeeded();
+  const [{ x, y, width, height }, zero, one] = await Promise.all([bar, ...[0, 1].map((n) => page.locator("svg .tick").nth(n))].map((it) => it.boundingBox()));
+  const from = { x: x + width / 2, y: y + height / 2 };
+  const to = { x: from.x, y: from.y + (history.parts[0].accepted[0][0] - (await slider.inputValue())) * (one.y - zero.y) };
+  const screen = await context.newCDPSession(page);
+  for (const [type, touchPoints] of [["touchStart", [from]], ["touchMove", [to]], ["touchEnd", []]]) await screen.send("Input.dispatchTouchEvent", { type, touchPoints });
+  await page.waitForFunction((wanted) => document.querySelector("[type=range]").value === wanted, String(history.parts[0].accepted[0][0]));
+  await button(page, "Check").tap();
+  await parts(page, "right", 1);
+  assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), "nothing sticks out");
+});
+
+pageTest("a worksheet is answered with keys alone", { route: "#/practice?kinds=serializability:3,elections:1&seed=2027" }, async ({ page }) => {
+  const [schedule, election] = exercises("serializability:3,elections:1");
+  await current(page).getByRole("button").first().focus();
+  for (const [index, { form, accepted }] of schedule.parts.entries()) {
+    const left = form.options.map((_, item) => item);
+    for (const item of accepted[0]) {
+      await page.waitForFunction((id) => document.activeElement.id === id, `answer-${left[0]}`);
+      for (let skipped = 0; skipped < left.indexOf(item); skipped++) await page.keyboard.press("Tab");
+      await page.keyboard.press("Space");
+      left.splice(left.indexOf(item), 1);
+    }
+    await current(page).getByRole("button", { pressed: true }).nth(form.options.length - 1).waitFor();
+    for (const key of ["Tab", "Enter"]) await page.keyboard.press(key);
+    await parts(page, "right", index + 1);
+  }
+  for (const key of ["Tab", "Enter"]) await page.keyboard.press(key);
+  await current(page).getByText(election.parts[0].question).waitFor();
+  await button(page, "Show solution").click();
+  await page.locator("[data-part=shown]").getByText(election.parts[0].marking_points[0]).waitFor();
+  assert.deepEqual(await axe(page), []);
+});
+
+pageTest("a teacher makes thirty variants, and gets what the command line makes", { route: "#/exam?seed=2027", chromium: DOWNLOADS }, async ({ page, url }) => {
+  const boxes = page.getByRole("row").getByRole("checkbox");
+  for (const index of [1, 7]) await boxes.nth(index).check();
+  const variants = page.getByRole("textbox", { name: "Variants" });
+  await variants.fill("3000");
+  await variants.press("Enter");
+  await page.getByRole("alert").getByText("from 1 to 300").waitFor();
+  assert.deepEqual(await axe(page), []);
+  await variants.fill("30");
+  await variants.press("Enter");
+  await page.getByText("30 variants are ready.").waitFor();
+  assert.equal(await page.locator("[data-variant]").count(), 30);
+  assert.ok(page.url().endsWith("#/exam?kinds=vector-clocks:2,elections:2&variants=30&seed=2027"), page.url());
+
+  await page.getByText("Files, and links for your class").click();
+  const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Download JSON").click()]);
+  const wanted = nativeText("exam", "--kinds", "vector-clocks,elections", "--variants", "30", "--seed", "2027", "--site", url(""), "--json");
+  assert.equal(readFileSync(await download.path(), "utf8"), wanted);
+
+  await page.emulateMedia({ media: "print" });
+  assert.doesNotMatch(await page.locator("body").innerText(), /2027|Make an exam|Solutions/);
+});
+
+pageTest("a lesson ends with its exercises, and downloads nothing of them before", { route: "#/lesson/before?step=999", fresh: true }, async ({ page }) => {
+  const practice = link(page, "Practice");
+  await page.getByRole("region", { name: "Lesson" }).waitFor();
+  await eventually("the summary", async () => (await practice.isVisible()) || page.keyboard.press("PageDown"));
+  const fetched = await page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name));
+  assert.deepEqual(fetched.filter((name) => name.includes("practice")), []);
+  await practice.click();
+  await link(page, "Start practising").click();
+  await page.locator("[data-exercise=vector-clocks]").waitFor();
+});
+
+pageTest("an address with a kind that doesn't exist lists those that do", { route: "#/practice/election" }, async ({ page }) => {
+  await page.getByRole("alert").getByText("Available kinds: vector-clocks").waitFor();
+});
