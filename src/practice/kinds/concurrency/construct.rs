@@ -2,6 +2,7 @@
 
 use crate::labs::Lab;
 use crate::practice::dice::Dice;
+use crate::practice::kinds::selection::selected;
 use crate::practice::kinds::space_time::{Diagram, Event, Message, PROCESSES, Played, extra_message};
 use crate::practice::words::list;
 use crate::practice::{Answer, Exercise, Form, Part, Verdict};
@@ -18,7 +19,8 @@ pub fn exercise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     Some(Exercise {
         setting: vec![
             super::setting(),
-            t!("Each question starts from the diagram as it is drawn.").to_owned(),
+            t!("Each question starts from the diagram as drawn. Messages can overtake each other.")
+                .to_owned(),
         ],
         figures: vec![played.diagram.figure(|event| played.clock(event).lamport.to_string())],
         parts,
@@ -33,10 +35,11 @@ fn pairs(events: &[Event]) -> impl Iterator<Item = Pair> {
 
 fn add_message(lab: &'static Lab, diagram: &Diagram, dice: &mut Dice) -> Option<Part> {
     let mut concurrent = dice.shuffled(pairs(&diagram.events().collect::<Vec<_>>()));
-    concurrent.retain(|&(one, other)| diagram.relation(one, other) == Concurrent);
-    let orders = |message: Message, (from, to): Pair| diagram.with_message(message).chain(from, to).is_some();
     let mut candidates = diagram.possible_messages();
-    let (a, b) = *concurrent.iter().find(|pair| !candidates.contains(pair))?;
+    // If one message could join the two events directly, there would be no chain to follow.
+    concurrent.retain(|pair| diagram.relation(pair.0, pair.1) == Concurrent && !candidates.contains(pair));
+    let orders = |message: Message, (from, to): Pair| diagram.with_message(message).chain(from, to).is_some();
+    let (a, b) = *concurrent.first()?;
     candidates.retain(|message| orders(*message, (a, b)));
     // The second condition has to rule out at least half of the messages that meet the first.
     let ((c, d), solutions, failures) = concurrent.iter().find_map(|&pair| {
@@ -49,7 +52,7 @@ fn add_message(lab: &'static Lab, diagram: &Diagram, dice: &mut Dice) -> Option<
     };
     let (good, bad) = (example(solutions[0], (a, b)), example(failures[0], (c, d)));
     let task = t!(
-        "Add one message so that {a} → {b} holds, while {c} and {d} stay concurrent.",
+        "Add one message so that {a} → {b}, but {c} and {d} remain concurrent.",
         a = a_name,
         b = b_name,
         c = c_name,
@@ -61,21 +64,15 @@ fn add_message(lab: &'static Lab, diagram: &Diagram, dice: &mut Dice) -> Option<
         points: 4,
         accepted: extra_message::answers(diagram, &solutions),
         reasoning: vec![
+            extra_message::criterion(diagram, &solutions),
             t!(
-                "A message is right if it completes a chain from {a} to {b}, but none between {c} and {d}.",
-                a = a_name,
-                b = b_name,
-                c = c_name,
-                d = d_name
-            ),
-            t!(
-                "A message from {from} to {to} does that: {chain}.",
+                "A message from {from} to {to} completes the chain {chain}.",
                 from = good.0,
                 to = good.1,
                 chain = good.2
             ),
             t!(
-                "A message from {from} to {to} would be wrong, because it also completes {chain}.",
+                "A message from {from} to {to} is wrong, because it also completes the chain {chain}.",
                 from = bad.0,
                 to = bad.1,
                 chain = bad.2
@@ -94,7 +91,7 @@ fn judge_message(played: &Played, (a, b): Pair, (c, d): Pair) -> Verdict {
     let why = match (is_ordered, is_concurrent) {
         (false, _) => t!("Even with this message, no chain leads from {a} to {b}.", a, b),
         (true, false) => t!(
-            "Now {a} → {b}, but {c} and {d} are no longer concurrent: {chain}.",
+            "Now {a} → {b}, but {c} and {d} are no longer concurrent, because of the chain {chain}.",
             a,
             b,
             c,
@@ -131,13 +128,16 @@ fn linearize(lab: &'static Lab, diagram: &Diagram, dice: &mut Dice) -> Option<Pa
         ordered.iter().chain([&(early, late)]).all(|(first, second)| place(*first) < place(*second))
     };
     let (first, second) = (diagram.name(early), diagram.name(late));
-    let arrows = list(across.iter().map(|it| diagram.names(&[it.0, it.1]).join(" → ")));
+    let is_implied = |&(cause, effect): &Pair| {
+        events.iter().any(|via| ordered.contains(&(cause, *via)) && ordered.contains(&(*via, effect)))
+    };
+    let arrows = list(across.iter().filter(|it| !is_implied(it)).map(|it| diagram.arrow_text(*it)));
     let diagram = diagram.clone();
     Some(Part {
         question: t!(
-            "In another run, each process has the same sequence of events and the messages are the same, but \
-             {first} occurs earlier than {second}. Put these events in an order in which they could occur in \
-             that run.",
+            "Suppose that only the timing changes, so that {first} occurs earlier than {second}. Each \
+             process still goes through all its events in the same order, with the same messages. Put these \
+             six events in an order in which they could now occur.",
             first,
             second
         ),
@@ -151,7 +151,7 @@ fn linearize(lab: &'static Lab, diagram: &Diagram, dice: &mut Dice) -> Option<Pa
                 first,
                 second
             ),
-            t!("Each process keeps its own order, and the messages require {arrows}.", arrows),
+            t!("Each process's events stay in order, and the messages require {arrows}.", arrows),
             t!(
                 "{first} and {second} are concurrent, so either can come first, whatever their Lamport \
                  timestamps.",
@@ -160,10 +160,7 @@ fn linearize(lab: &'static Lab, diagram: &Diagram, dice: &mut Dice) -> Option<Pa
             ),
         ],
         focus: vec![first, second],
-        judge: Rc::new(move |answer| {
-            let order: Vec<Event> = answer.iter().map(|index| events[*index as usize]).collect();
-            judge_order(lab, &diagram, &order, (early, late))
-        }),
+        judge: Rc::new(move |answer| judge_order(lab, &diagram, &selected(&events, answer), (early, late))),
     })
 }
 
@@ -171,7 +168,7 @@ fn judge_order(lab: &Lab, diagram: &Diagram, order: &[Event], (early, late): Pai
     let drawn = Played::new(lab, diagram.clone());
     if let Some((effect, cause)) = pairs(order).find(|it| drawn.relation(it.0, it.1) == After) {
         let why = t!(
-            "{effect} can't occur before {cause} in any such run, because of the chain {chain}.",
+            "{effect} can't occur earlier than {cause}, whatever the timing, because of the chain {chain}.",
             effect = diagram.name(effect),
             cause = diagram.name(cause),
             chain = diagram.chain_text(cause, effect)
@@ -182,7 +179,7 @@ fn judge_order(lab: &Lab, diagram: &Diagram, order: &[Event], (early, late): Pai
     let is_right = pairs(order).any(|pair| pair == (early, late));
     let why = if is_right {
         t!(
-            "Every cause comes before its effects in this order, and {first} occurs earlier than {second}.",
+            "This order respects the happened-before relation, and {first} occurs earlier than {second}.",
             first,
             second
         )

@@ -2,9 +2,8 @@
 
 use crate::practice::figure::{Figure, Table};
 use crate::practice::kinds::space_time::{Diagram, Event, PROCESSES, Played, vector_text};
-use crate::practice::words::list;
 use crate::sim::Causality;
-use netsplit_text::{t, tn};
+use netsplit_text::t;
 
 /// What the reader has to go by.
 #[derive(Clone, Copy)]
@@ -57,7 +56,7 @@ impl Evidence {
         let reason = match (self, is_ordered) {
             (Evidence::Chains, true) => {
                 t!(
-                    "{a} happened before {b}: {chain}.",
+                    "{a} happened before {b}, through the chain {chain}.",
                     a,
                     b,
                     chain = played.diagram.chain_text(pair[0], pair[1])
@@ -67,11 +66,17 @@ impl Evidence {
                 t!("{a} and {b} are concurrent: no chain leads from either one to the other.", a, b)
             }
             (Evidence::Vectors, true) => {
-                t!("{a} happened before {b}: {u} is not larger than {v} in any entry.", a, b, u, v)
+                t!(
+                    "{a} happened before {b}: no entry of {u} is larger than the same entry of {v}.",
+                    a,
+                    b,
+                    u,
+                    v
+                )
             }
             (Evidence::Vectors, false) => t!(
-                "{a} and {b} are concurrent: {u} is larger in the entry for {first}, and {v} in the entry \
-                 for {second}.",
+                "{a} and {b} are concurrent: {u} has the larger entry for {first}, and {v} has the larger \
+                 entry for {second}.",
                 a,
                 b,
                 u,
@@ -88,86 +93,36 @@ impl Evidence {
             t!("{a} has the smaller Lamport timestamp, but that doesn't imply {a} → {b}.", a, b)
         )
     }
-
-    /// The steps that find those `options` which are related to `event` in this way.
-    pub fn steps(self, played: &Played, event: Event, options: &[Event], relation: Causality) -> Vec<String> {
-        let mut steps = Vec::new();
-        for side in [Causality::Before, Causality::After] {
-            let mut related = options.to_vec();
-            related.retain(|option| self.relation(played, *option, event) == side);
-            match self {
-                _ if relation != side && relation != Causality::Concurrent => {}
-                Evidence::Chains => steps.extend(chain_steps(&played.diagram, event, &related, side)),
-                Evidence::Vectors => steps.push(vector_step(played, event, &related, side)),
-            }
-        }
-        steps
-    }
 }
 
-/// For each other process, the chain between `event` and the nearest of the `related` events.
-fn chain_steps(diagram: &Diagram, event: Event, related: &[Event], side: Causality) -> Vec<String> {
+/// For each other process, the chain between `event` and the nearest event on this `side` of it.
+pub fn chain_steps(diagram: &Diagram, event: Event, options: &[Event], side: Causality) -> Vec<String> {
     let step = |lane: usize| {
-        let mut related = related.iter().copied().filter(|other| diagram.processes[*other] == lane);
+        let mut related =
+            diagram.events_of(lane).filter(|it| options.contains(it) && diagram.relation(*it, event) == side);
         let (process, name) = (PROCESSES[lane], diagram.name(event));
         let nearest = if side == Causality::Before { related.next_back() } else { related.next() };
         match (side, nearest) {
             (Causality::Before, Some(cause)) => t!(
-                "The last event of {process} from which a chain leads to {event} is {cause}: {chain}.",
+                "The last event on {process} that happened before {event} is {cause}, through the chain \
+                 {chain}.",
                 process,
                 cause = diagram.name(cause),
                 event = name,
                 chain = diagram.chain_text(cause, event)
             ),
             (Causality::Before, None) => {
-                t!("No chain leads from {process} to {event}.", process, event = name)
+                t!("No chain leads from any event on {process} to {event}.", process, event = name)
             }
             (_, Some(effect)) => t!(
-                "The first event of {process} that a chain from {event} reaches is {effect}: {chain}.",
+                "The first event on {process} that {event} leads to is {effect}, through the chain {chain}.",
                 event = name,
                 process,
                 effect = diagram.name(effect),
                 chain = diagram.chain_text(event, effect)
             ),
-            (_, None) => t!("No chain leads from {event} to {process}.", event = name, process),
+            (_, None) => t!("No chain leads from {event} to any event on {process}.", event = name, process),
         }
     };
     (0..PROCESSES.len()).filter(|lane| *lane != diagram.processes[event]).map(step).collect()
-}
-
-fn vector_step(played: &Played, event: Event, related: &[Event], side: Causality) -> String {
-    let (count, events) = (related.len() as u64, list(played.diagram.names(related)));
-    let (vector, event) = (vector_text(&played.clock(event).vector), played.diagram.name(event));
-    match (side, count) {
-        (Causality::Before, 0) => t!(
-            "On the other processes, every vector is larger than {event}'s {vector} in some entry.",
-            vector,
-            event
-        ),
-        (Causality::Before, _) => tn!(
-            count,
-            "The vector of {events} is at most {vector} in every entry, so this event happened before \
-             {event}.",
-            "The vectors of {events} are at most {vector} in every entry, so these events happened before \
-             {event}.",
-            events,
-            vector,
-            event
-        ),
-        (_, 0) => t!(
-            "On the other processes, every vector is smaller than {event}'s {vector} in some entry.",
-            vector,
-            event
-        ),
-        (_, _) => tn!(
-            count,
-            "The vector of {events} is at least {vector} in every entry, so {event} happened before this \
-             event.",
-            "The vectors of {events} are at least {vector} in every entry, so {event} happened before these \
-             events.",
-            events,
-            vector,
-            event
-        ),
-    }
 }

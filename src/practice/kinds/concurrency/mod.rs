@@ -16,21 +16,22 @@ use std::rc::Rc;
 
 pub static KIND: Kind = Kind {
     id: "concurrency",
-    title: msg!("Happened before, or concurrent?"),
+    title: msg!("The happened-before relation"),
     levels: [
-        msg!("Follow the chains in a small space-time diagram."),
-        msg!("Relate events in a diagram, then by their timestamps alone."),
-        msg!(
-            "Add a message that orders the right events, and find another order in which events could occur."
-        ),
+        msg!("Find ordered and concurrent events in a small space-time diagram."),
+        msg!("Find ordered and concurrent events, first in a diagram and then from timestamps alone."),
+        msg!("Add a message that orders two events, and find another order in which a run could unfold."),
     ],
     rules: &[
         msg!(
-            "Event a happened before b (a → b) if a chain leads from a to b, forwards along processes and \
-             messages."
+            "Event a happened before event b (a → b) if a chain leads from a to b. A chain goes forwards \
+             along a process, or from the sending of a message to its receipt."
         ),
         msg!("Two events are concurrent if neither happened before the other."),
-        msg!("a → b exactly when a's vector timestamp is smaller than b's in some entry and larger in none."),
+        msg!(
+            "With vector clocks, a → b if and only if a's timestamp is smaller than b's in at least one \
+             entry and larger in none."
+        ),
         msg!("If a → b, then a has the smaller Lamport timestamp. The converse is false."),
     ],
     labs: &["clocks"],
@@ -47,8 +48,9 @@ fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exer
 }
 
 fn setting() -> String {
-    t!("Processes A, B and C communicate only by the messages in the diagram. Time runs to the right, and \
-        each event is labelled with its Lamport timestamp.")
+    t!("The diagram shows three processes and the messages between them. Time runs from left to right, and \
+         each event is labelled with its Lamport timestamp. “Happened before” (→) and “concurrent” refer to \
+         Lamport's relation, not to real time.")
     .to_owned()
 }
 
@@ -77,8 +79,8 @@ fn apply(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
     let [late_causes, late_concurrent] = Question::pair(&whole, &late, Causality::Before, dice)?;
     let played = Rc::new(Played::new(lab, whole));
     let rest =
-        t!("The run then continues with messages that aren't drawn. The table gives the timestamps of \
-                   these later events.");
+        t!("The run continues beyond the diagram, with further messages. The table gives the timestamps of \
+             the later events.");
     Some(Exercise {
         setting: vec![setting(), rest.to_owned()],
         figures: vec![

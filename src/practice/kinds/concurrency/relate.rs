@@ -1,8 +1,9 @@
 //! Questions that ask which events are related to a given one.
 
-use super::evidence::Evidence;
+use super::evidence::{Evidence, chain_steps};
 use crate::practice::dice::Dice;
-use crate::practice::kinds::space_time::{Clock, Diagram, Event, PROCESSES, Played};
+use crate::practice::kinds::selection::{first_mistake, select, selected};
+use crate::practice::kinds::space_time::{Clock, Diagram, Event, PROCESSES, Played, vector_text};
 use crate::practice::words::list;
 use crate::practice::{Answer, Form, Part, Verdict};
 use crate::sim::Causality;
@@ -64,35 +65,39 @@ impl Question {
     }
 
     fn select(&self, relation: impl Fn(&Event) -> Causality) -> Answer {
-        (0..)
-            .zip(&self.options)
-            .filter(|(_, option)| relation(option) == self.relation)
-            .map(|it| it.0)
-            .collect()
+        select(&self.options, |option| relation(option) == self.relation)
     }
 
     pub fn part(self, played: &Rc<Played>, evidence: Evidence, points: u32) -> Part {
         let (event, options) = (played.diagram.name(self.event), played.diagram.names(&self.options));
         let others = list(PROCESSES.iter().filter(|it| **it != played.diagram.process_name(self.event)));
         let key = self.select(|option| evidence.relation(played, *option, self.event));
-        let mut reasoning = evidence.steps(played, self.event, &self.options, self.relation);
-        reasoning.push(self.conclusion(&played.diagram, &key));
+        let sides: &[Causality] = match (evidence, self.relation) {
+            (Evidence::Vectors, _) => &[],
+            (_, Causality::Concurrent) => &[Causality::Before, Causality::After],
+            _ => &[self.relation],
+        };
+        let steps =
+            sides.iter().flat_map(|side| chain_steps(&played.diagram, self.event, &self.options, *side));
+        let reasoning = steps.chain([self.conclusion(played, evidence, &key)]).collect();
         let played = played.clone();
         Part {
             question: match (evidence, self.relation) {
                 (Evidence::Chains, Causality::Before) => {
-                    t!("Which events of {others} happened before {event}?", others, event)
+                    t!("Which events on {others} happened before {event}?", others, event)
                 }
                 (Evidence::Chains, Causality::After) => {
-                    t!("For which events e of {others} in the diagram does {event} → e hold?", others, event)
+                    t!("In the diagram, which events e on {others} satisfy {event} → e?", others, event)
                 }
                 (Evidence::Chains, _) => {
-                    t!("Which events in the diagram are concurrent with {event}?", event)
+                    t!("In the diagram, which events are concurrent with {event}?", event)
                 }
                 (Evidence::Vectors, Causality::Before) => {
-                    t!("Which events of {others} in the table happened before {event}?", others, event)
+                    t!("In the table, which events on {others} happened before {event}?", others, event)
                 }
-                (Evidence::Vectors, _) => t!("Which events in the table are concurrent with {event}?", event),
+                (Evidence::Vectors, _) => {
+                    t!("In the table, which events are concurrent with {event}?", event)
+                }
             },
             form: Form::Many(options),
             focus: vec![event],
@@ -103,36 +108,52 @@ impl Question {
         }
     }
 
-    fn conclusion(&self, diagram: &Diagram, answer: &Answer) -> String {
-        let events = list(answer.iter().map(|index| diagram.name(self.options[*index as usize])));
-        let event = diagram.name(self.event);
-        match self.relation {
-            Causality::Before => {
-                t!("Of these events, only {events} could have influenced {event}.", events, event)
+    fn conclusion(&self, played: &Played, evidence: Evidence, answer: &Answer) -> String {
+        let events = list(played.diagram.names(&selected(&self.options, answer)));
+        let (event, vector) =
+            (played.diagram.name(self.event), vector_text(&played.clock(self.event).vector));
+        match (evidence, self.relation) {
+            (Evidence::Chains, Causality::Before) => {
+                t!("Chains lead to {event} from {events}, but not from the other options.", event, events)
             }
-            Causality::After => {
-                t!("Of these events, {event} could have influenced only {events}.", event, events)
+            (Evidence::Chains, Causality::After) => {
+                t!("Chains lead from {event} to {events}, but not to the other options.", event, events)
             }
-            _ => t!(
-                "{events} are concurrent with {event}: they can't have influenced it, and it can't have \
-                 influenced them.",
+            (Evidence::Chains, _) => {
+                t!(
+                    "{events} are concurrent with {event}, because no chain connects them to it in either \
+                     direction.",
+                    events,
+                    event
+                )
+            }
+            (Evidence::Vectors, Causality::Before) => t!(
+                "{events} happened before {event}, because none of their vectors exceeds {vector} in any \
+                 entry.",
                 events,
-                event
+                event,
+                vector
+            ),
+            (Evidence::Vectors, _) => t!(
+                "{events} are concurrent with {event}, because each of their vectors is larger than \
+                 {vector} in one entry and smaller in another.",
+                events,
+                event,
+                vector
             ),
         }
     }
 
     fn judge(&self, played: &Played, evidence: Evidence, answer: &Answer) -> Verdict {
         let right = self.select(|option| played.relation(*option, self.event));
-        match (0..).zip(&self.options).find(|(index, _)| answer.contains(index) != right.contains(index)) {
-            Some((_, &option)) => {
-                played.verdict(false, evidence.explain(played, option, self.event), &[option, self.event])
-            }
-            None => played.verdict(
-                true,
-                self.conclusion(&played.diagram, answer),
-                &[&self.options[..], &[self.event]].concat(),
-            ),
+        if let Some(option) = first_mistake(answer, &right).map(|index| self.options[index]) {
+            return played.verdict(
+                false,
+                evidence.explain(played, option, self.event),
+                &[option, self.event],
+            );
         }
+        let events = [&self.options[..], &[self.event]].concat();
+        played.verdict(true, self.conclusion(played, evidence, answer), &events)
     }
 }

@@ -77,10 +77,10 @@ impl Merge {
     pub fn table(&self) -> Figure {
         let row = |side: usize| {
             let entries = self.states[side].map(|entry| entry.to_string().into());
-            (t!("on the {device}", device = DEVICES[self.pair[side]]), entries.into())
+            (t!("{device}'s state", device = DEVICES[self.pair[side]]), entries.into())
         };
         Figure::Table(Table {
-            caption: t!("The G-counter, with an entry for each device").to_owned(),
+            caption: t!("The G-counter: each state has one entry per device").to_owned(),
             columns: [t!("Replica")].into_iter().chain(DEVICES).map(String::from).collect(),
             rows: vec![row(0), row(1)],
         })
@@ -149,8 +149,8 @@ impl Merge {
             return self.after.verdict(true, merge_step(self.states));
         };
         let why = t!(
-            "The entry for the {device} isn't {claim}. Just before they merge, the {one} has {first} there \
-             and the {other} has {second}, and the merge takes the maximum.",
+            "Just before the merge, the entry for the {device} is {first} on the {one} and {second} on the \
+             {other}. The merge takes the maximum, which isn't {claim}.",
             device = DEVICES[entry],
             claim = answer[entry],
             one = DEVICES[self.pair[0]],
@@ -194,8 +194,8 @@ impl Merge {
         let why = if let Some(side) = stale {
             let owner = self.pair[side];
             t!(
-                "The {other} can't have {claim} in the {owner}'s entry while the {owner} itself has only \
-                 {actual}: only the {owner} increments that entry.",
+                "The entry for the {owner} can't be {claim} on the {other} while it is {actual} on the \
+                 {owner} itself, because only the {owner} increments that entry.",
                 other = DEVICES[self.pair[1 - side]],
                 claim = wanted[1 - side][owner],
                 owner = DEVICES[owner],
@@ -235,8 +235,9 @@ pub fn construct(lab: &'static Lab, pair: [Device; 2], dice: &mut Dice) -> Optio
     let accepted: Vec<Answer> = entries_form().answers().filter(is_right).collect();
     let ([one, other], model) = (pair.map(|device| DEVICES[device]), state(&accepted[0]));
     let criterion = t!(
-        "A state is right if its entries add up to {own} and exceed those of {given} by a total of {gain}. \
-         Its entry for the {one} must be at most {most}, and its entry for the {other} at least {least}.",
+        "A state is right if its entries add up to {own}, and those that are larger than in {given} are \
+         larger by {gain} in total. No device can be behind on its own entry, so the entry for the {one} \
+         must be at most {most}, and the entry for the {other} at least {least}.",
         own = goal[0],
         given = text(given),
         gain = goal[1] - value(given),
@@ -247,9 +248,9 @@ pub fn construct(lab: &'static Lab, pair: [Device; 2], dice: &mut Dice) -> Optio
     );
     Some(Part {
         question: t!(
-            "The {one}'s G-counter is {given}, in the order laptop, phone, tablet. At the same moment, the \
-             {other}'s counter has the value {own}. Give entries that it could have if merging the two gives \
-             the value {merged}.",
+            "The {one}'s G-counter has the entries {given}, for laptop, phone and tablet. At the same \
+             moment, the {other}'s counter has the value {own}. Merging the two would give the value \
+             {merged}. Give entries that the {other}'s counter could have in such a run.",
             one,
             given = text(given),
             other,

@@ -17,7 +17,7 @@ use netsplit_text::{msg, t};
 
 pub static KIND: Kind = Kind {
     id: "merges",
-    title: msg!("Merging CRDTs"),
+    title: msg!("State-based CRDTs"),
     levels: [
         msg!("Merge two states of a G-counter and of an OR-set."),
         msg!("Follow a counter, a set and a register through updates and syncs."),
@@ -25,16 +25,17 @@ pub static KIND: Kind = Kind {
     ],
     rules: &[
         msg!(
-            "G-counter: each replica increments only its own entry. A merge takes the maximum of each entry, \
-             and the value is the sum of the entries."
+            "In a G-counter, each replica increments only its own entry. A merge takes the maximum of each \
+             entry, and the value is the sum of the entries."
         ),
         msg!(
-            "OR-set: each addition gets a unique tag, and a removal deletes only the tags that its replica \
-             has seen. An item is in the set if it has a tag that hasn't been removed."
+            "In an OR-set, each addition gets a unique tag, and a removal affects only the tags that its \
+             replica has seen. A merge keeps all additions and removals. An item is in the set if it has a \
+             tag that hasn't been removed."
         ),
         msg!(
-            "LWW register: a merge keeps the write with the higher timestamp, which isn't always the later \
-             one."
+            "In an LWW register, a merge keeps the write with the higher timestamp, even if the other write \
+             came later in real time."
         ),
     ],
     labs: &["crdt"],
@@ -70,8 +71,9 @@ fn recognise(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
     let question = t!("Which items are in the merged set?").to_owned();
     Some(Exercise {
         setting: vec![t!(
-            "A laptop, a phone and a tablet replicate a grow-only counter (G-counter) and an observed-remove \
-             set (OR-set). The tables show the states of the {one} and the {other}, which now merge them.",
+            "A laptop, a phone and a tablet replicate a grow-only counter (G-counter) and an \
+             observed-remove set (OR-set). The {one} and the {other} are about to merge the states shown in \
+             the tables.",
             one = DEVICES[pair[0]],
             other = DEVICES[pair[1]]
         )],
@@ -80,14 +82,17 @@ fn recognise(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
     })
 }
 
-fn setting() -> Vec<String> {
-    let devices = t!("A laptop, a phone and a tablet replicate a G-counter, an OR-set and an LWW register, \
-                      all initially empty. They communicate only when two of them sync: then each merges the \
-                      other's state.");
-    let metadata = t!("Additions are tagged by step: t1, t2 and so on. A device can only remove items that \
-                       it has. A write's timestamp is 1 more than the highest that its device has seen, or 1 \
-                       at first. In a tie, the alphabetically later device wins.");
-    vec![devices.to_owned(), metadata.to_owned()]
+fn setting(scope: &str) -> Vec<String> {
+    let devices =
+        t!("A laptop, a phone and a tablet replicate a G-counter, an OR-set and a last-writer-wins (LWW) \
+         register, all initially empty. They communicate only in syncs, in which two devices merge each \
+         other's states.");
+    let metadata = t!(
+        "An addition in step 1 gets the tag t1, and so on. A write's timestamp is 1 more than that of the \
+         value it overwrites, or 1 if there is none. In a tie, the tablet beats the phone, and both beat \
+         the laptop."
+    );
+    [devices, metadata, scope].map(String::from).into()
 }
 
 /// The three types share one outline of who acts when, but each is played in a run of its own.
@@ -106,7 +111,9 @@ fn apply(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
     contents.reasoning.splice(..0, set::removals(&changes));
     let entries = Merge::new(lab, &counts[..counts.len() - 1], pair).part_from_history();
     Some(Exercise {
-        setting: setting(),
+        setting: setting(t!(
+            "In each step, either two devices sync or one device updates all three objects."
+        )),
         figures: vec![table([&counts, &changes, &titles])],
         parts: vec![entries, contents, register::title(lab, &titles, device)],
     })
@@ -135,7 +142,7 @@ fn table(histories: [&[Step]; 3]) -> Figure {
         ((index + 1).to_string(), cells.map(Into::into).collect())
     };
     Figure::Table(Table {
-        caption: t!("What the devices do, in order").to_owned(),
+        caption: t!("The steps, in the order in which they occur").to_owned(),
         columns: [t!("Step"), t!("Device"), t!("Counter"), t!("Set"), t!("Register")]
             .map(String::from)
             .into(),
@@ -149,5 +156,9 @@ fn construct(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
         redraw(|| set::construct(lab, two_devices(dice), dice))?,
         redraw(|| register::construct(lab, two_devices(dice), dice))?,
     ];
-    Some(Exercise { setting: setting(), figures: Vec::new(), parts })
+    let scope = t!(
+        "Each question is about a separate run. A device can remove an item only if it is in that device's \
+         set."
+    );
+    Some(Exercise { setting: setting(scope), figures: Vec::new(), parts })
 }

@@ -1,6 +1,7 @@
 //! Questions that ask for an order of steps.
 
 use super::history::Step;
+use crate::practice::kinds::selection::selected;
 use crate::practice::{Answer, Form, Part, Verdict};
 use std::rc::Rc;
 
@@ -19,8 +20,7 @@ pub fn part(
         return None;
     }
     let form = Form::Order(steps.iter().map(|step| format!("{}: {}", step.who(), step.what())).collect());
-    let ordered =
-        move |answer: &Answer| answer.iter().map(|index| steps[*index as usize]).collect::<Vec<_>>();
+    let ordered = move |answer: &Answer| selected(&steps, answer);
     let accepted: Vec<Answer> = form.answers().filter(|answer| is_right(&ordered(answer))).collect();
     let reasoning = reasoning(&ordered(accepted.first()?));
     let judge = Rc::new(move |answer: &Answer| judge(&ordered(answer)));

@@ -5,6 +5,7 @@ use super::ordering;
 use super::played::Played;
 use crate::labs::Lab;
 use crate::practice::dice::Dice;
+use crate::practice::kinds::selection::select;
 use crate::practice::words::list;
 use crate::practice::{Answer, Form, Part, Verdict};
 use netsplit_text::t;
@@ -36,8 +37,8 @@ fn timestamps(steps: &[Step]) -> String {
 fn outcome(steps: &[Step], device: Device) -> String {
     let Write { title, timestamp, device: author } = replicas(steps)[device].register;
     t!(
-        "The {device} ends up with “{title}”, which the {author} wrote with timestamp {timestamp}. No write \
-         that reaches the {device} beats it.",
+        "Of the writes that reach the {device}, “{title}” ranks highest, by timestamp and then by device: \
+         the {author} wrote it with timestamp {timestamp}.",
         device = DEVICES[device],
         title,
         author = DEVICES[author],
@@ -69,7 +70,7 @@ fn judge_title(played: &Played, device: Device, title: &str) -> Verdict {
         )
     } else {
         t!(
-            "“{title}” gets timestamp {low}, but the {device} also sees a write with timestamp {high}.",
+            "“{title}” gets timestamp {low}, so at the {device} it loses to a write with timestamp {high}.",
             title,
             low = loser.timestamp,
             device = DEVICES[device],
@@ -84,13 +85,13 @@ pub fn title(lab: &Lab, steps: &[Step], device: Device) -> Part {
     let (winner, played) = (replicas(steps)[device].register.title, Played::new(lab, steps));
     Part {
         question: t!(
-            "Which title is in the {device}'s register after the last step?",
+            "Which value is in the {device}'s register after the last step?",
             device = DEVICES[device]
         ),
         form: Form::One(TITLES.map(String::from).into()),
         focus: Vec::new(),
         points: 2,
-        accepted: (0..).zip(TITLES).filter(|it| it.1 == winner).map(|it| vec![it.0]).collect(),
+        accepted: vec![select(&TITLES, |title| *title == winner)],
         reasoning: vec![timestamps(steps), outcome(steps, device)],
         judge: Rc::new(move |answer: &Answer| judge_title(&played, device, TITLES[answer[0] as usize])),
     }
@@ -109,8 +110,8 @@ pub fn construct(lab: &'static Lab, [loser, winner]: [Device; 2], dice: &mut Dic
     let is_right = |steps: &[Step]| writes_last(steps) && replicas(steps)[loser].register.title == goal;
     let reasoning = |steps: &[Step]| {
         let criterion = t!(
-            "An order is right if no write follows “{last}”, and “{goal}” reaches the {device} and beats all \
-             other writes that it has seen.",
+            "An order is right if “{last}” is the last write, and “{goal}” reaches the {device} and beats \
+             every other write that reaches it.",
             last,
             goal,
             device
@@ -125,8 +126,8 @@ pub fn construct(lab: &'static Lab, [loser, winner]: [Device; 2], dice: &mut Dic
         played.verdict(false, t!("In this order, another write comes after “{last}”.", last))
     };
     let question = t!(
-        "Order these steps on an LWW register so that “{last}” is the last title to be written, and yet the \
-         {device} ends up with “{goal}”.",
+        "Order these steps on the LWW register so that “{last}” is written last, but the {device} ends up \
+         with “{goal}”.",
         last,
         device,
         goal

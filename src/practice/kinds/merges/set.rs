@@ -6,9 +6,10 @@ use super::played::Played;
 use crate::labs::Lab;
 use crate::practice::dice::Dice;
 use crate::practice::figure::{Figure, Table};
+use crate::practice::kinds::selection::{first_mistake, select};
 use crate::practice::words::list;
 use crate::practice::{Answer, Form, Part, Verdict};
-use netsplit_text::{t, tn};
+use netsplit_text::t;
 use std::rc::Rc;
 
 /// Two devices start with the same items and change them concurrently. Their merge drops an item that one of
@@ -38,8 +39,7 @@ pub fn table(steps: &[Step], pair: [Device; 2]) -> Figure {
         .map(|it| DEVICES[it])
         .map(|device| [t!("added ({device})", device), t!("removed ({device})", device)]);
     Figure::Table(Table {
-        caption: t!("The OR-set, with the tags that each replica has recorded as added and as removed")
-            .to_owned(),
+        caption: t!("The OR-set: the tags that each device has recorded as added and as removed").to_owned(),
         columns: [t!("Item").to_owned()].into_iter().chain(headings.into_iter().flatten()).collect(),
         rows: ITEMS.map(row).into(),
     })
@@ -76,14 +76,12 @@ pub fn removals(steps: &[Step]) -> Vec<String> {
     let removal = |(index, step): (usize, &Step)| {
         let Step::At(device, Update::Remove(item)) = *step else { return None };
         let seen = tag_names(replicas(&steps[..index])[device].live_tags(steps, item));
-        Some(tn!(
-            seen.len() as u64,
-            "In step {number}, the {device} removes the only tag that it has for “{item}”, {tags}.",
-            "In step {number}, the {device} removes the tags that it has for “{item}”, {tags}.",
+        Some(t!(
+            "When the {device} removes “{item}” in step {number}, it removes only {tags}.",
+            item,
             number = index + 1,
             device = DEVICES[device],
-            item,
-            tags = list(&seen)
+            tags = list(seen)
         ))
     };
     steps.iter().enumerate().filter_map(removal).collect()
@@ -94,29 +92,27 @@ fn fate(steps: &[Step], device: Device, item: &'static str) -> String {
     let end = replicas(steps)[device];
     let (live, known) = (tag_names(end.live_tags(steps, item)), tag_names(end.added & tags(steps, item)));
     let device = DEVICES[device];
-    if let Some(tag) = live.first() {
+    if !live.is_empty() {
         t!(
-            "The {device} ends up with “{item}”: it has the tag {tag} and knows of no removal of that tag.",
+            "The {device} ends up with “{item}”, because it has seen that item added as {tags}, and has \
+             seen no matching removal.",
             device,
             item,
-            tag
+            tags = list(live)
         )
     } else if known.is_empty() {
         t!(
-            "The {device} ends up without “{item}”: no addition of it ever reaches the {device}.",
+            "The {device} ends up without “{item}”, because no addition of that item reaches it.",
             device,
             item
         )
     } else {
-        tn!(
-            known.len() as u64,
-            "The {device} ends up without “{item}”: the only tag that it knows for this item, {tags}, has \
-             been removed.",
-            "The {device} ends up without “{item}”: the tags that it knows for this item, {tags}, have been \
-             removed.",
+        t!(
+            "The {device} ends up without “{item}”, because every tag that it has seen for that item \
+             ({tags}) has been removed.",
             device,
             item,
-            tags = list(&known)
+            tags = list(known)
         )
     }
 }
@@ -130,29 +126,27 @@ pub fn contents(
     items: &'static [&'static str],
 ) -> Part {
     let (end, played) = (replicas(steps)[device], Played::new(lab, steps));
-    let present = (0..).zip(items).filter(|(_, item)| end.contains(steps, item));
-    let survivors = list(present.clone().flat_map(|(_, item)| {
-        tag_names(end.live_tags(steps, item)).into_iter().take(1).map(move |tag| format!("“{item}” ({tag})"))
-    }));
-    let judge = move |answer: &Answer| match (0..)
-        .zip(items)
-        .find(|(index, item)| answer.contains(index) != played.contains(device, item))
-    {
-        Some((_, item)) => played.verdict(false, fate(&played.steps, device, item)),
-        None => played.verdict(
-            true,
-            t!(
-                "An item stays if it has a tag that hasn't been removed, and that leaves {survivors}.",
+    let survivors = items.iter().filter(|item| end.contains(steps, item));
+    let survivors = list(
+        survivors.map(|item| format!("“{item}” ({})", tag_names(end.live_tags(steps, item)).join(", "))),
+    );
+    let judge = move |answer: &Answer| {
+        let mistake = first_mistake(answer, &select(items, |item| played.contains(device, item)));
+        let why = match mistake {
+            Some(index) => fate(&played.steps, device, items[index]),
+            None => t!(
+                "An item is in the set if it has a tag that hasn't been removed. That leaves {survivors}.",
                 survivors
             ),
-        ),
+        };
+        played.verdict(mistake.is_none(), why)
     };
     Part {
         question,
         form: Form::Many(items.iter().map(|item| (*item).to_owned()).collect()),
         focus: Vec::new(),
         points: 2,
-        accepted: vec![present.map(|(index, _)| index).collect()],
+        accepted: vec![select(items, |item| end.contains(steps, item))],
         reasoning: items.iter().map(|item| fate(steps, device, item)).collect(),
         judge: Rc::new(judge),
     }
@@ -178,8 +172,8 @@ pub fn construct(lab: &'static Lab, adders: [Device; 2], dice: &mut Dice) -> Opt
     };
     let reasoning = |steps: &[Step]| {
         let criterion = t!(
-            "An order is right if the {remover} has “{item}” when it removes it, no addition follows, and \
-             each device ends up as required.",
+            "An order is right if the removal follows both additions, the {remover} has “{item}” at that \
+             point, and each device ends up as required.",
             remover = DEVICES[remover],
             item
         );
@@ -190,36 +184,39 @@ pub fn construct(lab: &'static Lab, adders: [Device; 2], dice: &mut Dice) -> Opt
         ]
         .concat()
     };
-    let task = t!("Order these steps on an OR-set so that the removal comes after both additions.");
     let judge = move |steps: &[Step]| judge_order(lab, steps, remover, item, goal);
-    ordering::part(
-        format!("{task} {}", requirement(item, goal)),
-        dice.shuffled(steps),
-        is_right,
-        reasoning,
-        judge,
-    )
+    ordering::part(question(item, goal), dice.shuffled(steps), is_right, reasoning, judge)
 }
 
 fn split_at_removal(steps: &[Step]) -> (&[Step], &[Step]) {
     steps.split_at(steps.iter().take_while(|step| !matches!(step, Step::At(_, Update::Remove(_)))).count())
 }
 
-fn requirement(item: &str, goal: Holders) -> String {
+fn question(item: &str, goal: Holders) -> String {
     let (with, without): (Vec<Device>, Vec<Device>) = (0..DEVICES.len()).partition(|device| goal[*device]);
     match (&with[..], &without[..]) {
-        ([], _) => t!("In the end, “{item}” must be gone from all three devices.", item),
+        ([], _) => t!(
+            "Order these steps on the OR-set so that the removal comes after both additions, and no device \
+             ends up with “{item}”.",
+            item
+        ),
         ([only], _) => t!(
-            "In the end, the {device} must be the only device that has “{item}”.",
+            "Order these steps on the OR-set so that the removal comes after both additions, and only the \
+             {device} ends up with “{item}”.",
             device = DEVICES[*only],
             item
         ),
         (_, [only]) => t!(
-            "In the end, the {device} must be the only device without “{item}”.",
+            "Order these steps on the OR-set so that the removal comes after both additions, and every \
+             device except the {device} ends up with “{item}”.",
             device = DEVICES[*only],
             item
         ),
-        _ => t!("In the end, all three devices must have “{item}”.", item),
+        _ => t!(
+            "Order these steps on the OR-set so that the removal comes after both additions, and all three \
+             devices end up with “{item}”.",
+            item
+        ),
     }
 }
 

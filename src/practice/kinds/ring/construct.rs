@@ -56,10 +56,10 @@ impl Goals {
     pub fn move_exactly(&self, cluster: &Cluster) -> Part {
         let (cluster, ring, spares) = (cluster.clone(), self.ring.clone(), self.spares.clone());
         let wanted = select(&ring.keys, |key| self.moving.contains(key));
-        let premise = t!("A new node takes over the keys between the previous node and itself.").to_owned();
+        let premise = t!("A new node takes over the keys between its predecessor and itself.").to_owned();
         Part {
             question: t!(
-                "Choose two spare nodes to add so that {keys} move, and no other key does.",
+                "Add exactly two of the spare nodes so that {keys} move, and no other key does.",
                 keys = list(key_names(&self.moving))
             ),
             form: Form::Many(names(&spares)),
@@ -71,10 +71,8 @@ impl Goals {
                 let joining = selected(&spares, answer);
                 let change = Change::play(&cluster, &ring, &joining);
                 match first_mistake(&change.moved(), &wanted) {
+                    _ if joining.len() != 2 => change.verdict(false, &[miscount(&joining)], first(&wanted)),
                     Some(index) => change.explain(index),
-                    None if joining.len() != 2 => {
-                        change.verdict(false, &[miscount(&joining)], first(&wanted))
-                    }
                     None => change.verdict(true, &takeovers(&change.ring, &joining), first(&wanted)),
                 }
             }),
@@ -86,11 +84,16 @@ impl Goals {
             (cluster.clone(), self.ring.clone(), self.spares.clone(), self.limit);
         let loads = ring.members.iter().map(|node| (name(*node), ring.keys_of(*node).len()));
         let overloads = loads.filter(|(_, count)| *count > limit).map(|(node, count)| {
-            t!("At first, {node} stores {count} keys, so its arc has to be split.", node, count)
+            t!(
+                "Before any node joins, {node} stores {count} keys, so a new node has to split its arc.",
+                node,
+                count
+            )
         });
         Part {
             question: t!(
-                "Choose two spare nodes to add so that no node stores more than {limit} keys.",
+                "Add exactly two of the spare nodes so that no node, old or new, stores more than {limit} \
+                 keys.",
                 limit
             ),
             form: Form::Many(names(&spares)),

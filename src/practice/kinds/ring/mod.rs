@@ -18,21 +18,24 @@ use rule::{Key, Ring, SIZE, distance, names};
 
 pub static KIND: Kind = Kind {
     id: "ring",
-    title: msg!("Keys on a hash ring"),
+    title: msg!("Consistent hashing"),
     levels: [
         msg!("Find the node that stores a key, and the keys that move when a node joins."),
         msg!("Place keys and their replicas on a ring with virtual nodes, while nodes join and leave."),
         msg!("Choose nodes to add so that certain keys move, or so that the load evens out."),
     ],
     rules: &[
-        msg!("A key belongs to the next node clockwise. After the last position, the ring wraps round to 0."),
         msg!(
-            "A node that joins takes over the keys on the arc before it, back to the previous node. When \
-             a node leaves, each of its keys moves to the next node clockwise. No other keys move."
+            "A key is stored on its successor, the next node clockwise. After the last position, the ring \
+             wraps round to 0."
         ),
         msg!(
-            "A node stores the keys of all its virtual nodes. Further replicas go to the next distinct \
-             nodes."
+            "A node that joins takes over the keys between its predecessor and itself. When a node leaves, \
+             its keys move to its successor. No other keys move."
+        ),
+        msg!(
+            "A node stores the keys of all its virtual nodes. To place further replicas, continue clockwise \
+             and skip any node that already has one."
         ),
     ],
     labs: &["placement"],
@@ -93,8 +96,8 @@ fn apply(lab: &Lab, cluster: &Cluster, ring: &Ring, dice: &mut Dice) -> Option<E
         predict::replicas(Cluster::new(lab, 2, REPLICAS).with_members(&ring.members), ring, key),
     ];
     let virtual_nodes = t!(
-        "Each node has two virtual nodes: {node}a and {node}b both stand for {node}. Each question \
-         starts afresh from the figure. Unless it says otherwise, every key is stored only once.",
+        "Each node has two virtual nodes: for example, {node}a and {node}b belong to {node}. Each question \
+         starts from the ring as drawn. Keys are not replicated unless the question says so.",
         node = rule::name(ring.members[0])
     );
     Some(Exercise { setting: vec![consistent_hashing(), virtual_nodes], figures: vec![ring.figure()], parts })
@@ -107,16 +110,16 @@ fn construct(cluster: &Cluster, ring: &Ring, dice: &mut Dice) -> Option<Exercise
     let parts = vec![goals.move_exactly(&cluster), goals.balance(&cluster)];
     let spare_nodes =
         t!("The table lists spare nodes and the positions at which they would join. Each question starts \
-         afresh from the figure.");
+             from the ring as drawn.");
     let setting = vec![consistent_hashing(), spare_nodes.to_owned()];
     Some(Exercise { setting, figures: vec![ring.figure(), table(ring, &spares)], parts })
 }
 
 fn consistent_hashing() -> String {
     t!(
-        "A store uses consistent hashing on a ring with the positions 0 to {last}, which increase \
-         clockwise. The figure shows where the nodes and keys have been hashed to. Consider only these \
-         keys.",
+        "A key-value store uses consistent hashing: each key is stored on its successor on the ring. \
+         Positions run clockwise from 0 to {last}. The numbers in the names of nodes and keys are not \
+         positions. Consider only the keys shown.",
         last = SIZE - 1
     )
 }
@@ -167,10 +170,11 @@ fn spares(ring: &Ring) -> Vec<NodeId> {
     cluster::nodes().into_iter().filter(|node| gap(ring, *node, &ring.members) > 0).collect()
 }
 
-/// A node that would take some of another node's keys, but not all of them.
+/// A node that would take several keys, yet leave one of their owners with some.
 fn newcomer(ring: &Ring, dice: &mut Dice) -> Option<NodeId> {
     dice.shuffled(spares(ring)).into_iter().find(|node| {
         let after = ring.toggled(&[*node]);
-        after.keys_of(*node).iter().any(|key| !after.keys_of(ring.owner(key)).is_empty())
+        let taken = after.keys_of(*node);
+        taken.len() > 1 && taken.iter().any(|key| !after.keys_of(ring.owner(key)).is_empty())
     })
 }

@@ -80,8 +80,8 @@ fn arcs(ring: &Ring, node: NodeId) -> Vec<String> {
     let own = with_previous.filter(|(point, _)| point.node == node);
     own.map(|(point, previous)| {
         t!(
-            "{point} is responsible for the arc that runs clockwise from {previous} at {from} to its own \
-             position, {to}.",
+            "{point} at {to} is responsible for the arc from its predecessor, {previous} at {from}, up to \
+             itself.",
             point = point.name,
             previous = previous.name,
             from = previous.at,
@@ -102,11 +102,19 @@ pub fn owner(cluster: &Cluster, ring: &Ring, key: &Key) -> Part {
         accepted: vec![select(&members, |node| *node == ring.owner(&key))],
         reasoning: vec![walk.clone()],
         judge: Rc::new(move |answer| {
-            let rule =
-                t!("A key belongs to the next node clockwise, even if another node is closer.").to_owned();
-            verdict(selected(&members, answer) == holders, &[rule, walk.clone()], |text| {
-                cluster.link(&key, text)
-            })
+            let chosen = members[first(answer)];
+            let is_right = holders == [chosen];
+            let why = if is_right {
+                walk.clone()
+            } else {
+                t!(
+                    "Going clockwise from {key} at {at}, you reach another node before {node}.",
+                    key = key.name,
+                    at = key.at,
+                    node = name(chosen)
+                )
+            };
+            verdict(is_right, &[why], |text| cluster.link(&key, text))
         }),
     }
 }
@@ -130,7 +138,8 @@ pub fn keys_of(cluster: &Cluster, ring: &Ring, node: NodeId) -> Part {
 
 pub fn loads(cluster: &Cluster, ring: &Ring) -> Part {
     let now = Change::play(cluster, ring, &[]);
-    let premise = t!("A key is stored on the node that has the next virtual node clockwise.").to_owned();
+    let premise =
+        t!("Each key counts towards the node that owns the next virtual node clockwise.").to_owned();
     let loads = ring.members.iter().map(|node| load(*node, &key_names(ring.keys_of(*node))));
     Part {
         question: t!("How many keys does each node store?").to_owned(),
@@ -142,10 +151,9 @@ pub fn loads(cluster: &Cluster, ring: &Ring) -> Part {
         judge: Rc::new(move |answer| {
             let mut claims = now.ring.members.iter().zip(answer);
             let mistake = claims.find(|(node, claimed)| now.stored_on(**node).len() != **claimed as usize);
-            let node = mistake.map_or(now.ring.members[0], |(node, _)| *node);
-            let stored = now.stored_on(node);
-            let load = load(node, &key_names(&selected(&now.ring.keys, &stored)));
-            now.verdict(mistake.is_none(), &[premise.clone(), load], first(&stored))
+            let Some((&node, claimed)) = mistake else { return now.verdict(true, from_ref(&premise), 0) };
+            let count = t!("The number of keys on these two arcs isn't {claimed}.", claimed);
+            now.verdict(false, &[arcs(&now.ring, node), vec![count]].concat(), first(&now.stored_on(node)))
         }),
     }
 }
@@ -153,20 +161,15 @@ pub fn loads(cluster: &Cluster, ring: &Ring) -> Part {
 pub fn join(cluster: &Cluster, ring: &Ring, node: NodeId) -> Part {
     let (change, after) = (Change::play(cluster, ring, &[node]), ring.toggled(&[node]));
     let positions: Vec<u32> = ring.points_of(&[node]).map(|point| point.at).collect();
-    let taken = key_names(after.keys_of(node));
-    let conclusion = tn!(
-        taken.len() as u64,
-        "So {keys} moves to {node}, and no other key moves.",
-        "So {keys} move to {node}, and no other key moves.",
-        keys = list(&taken),
-        node = name(node)
-    );
+    let keys = list(key_names(after.keys_of(node)));
+    let conclusion = t!("So {keys} move to {node}, and no other key moves.", keys, node = name(node));
     let reasoning = [arcs(&after, node), vec![conclusion]].concat();
     Part {
         question: tn!(
             positions.len() as u64,
-            "A new node, {node}, joins at position {positions}. Which keys move?",
-            "A new node, {node}, joins with virtual nodes at {positions}. Which keys move?",
+            "Suppose that a new node, {node}, joins at position {positions}. Which keys move?",
+            "Suppose that a new node, {node}, joins with virtual nodes at positions {positions}. Which keys \
+             move?",
             node = name(node),
             positions = list(&positions)
         ),
@@ -204,7 +207,10 @@ pub fn leave(cluster: &Cluster, ring: &Ring, node: NodeId) -> Part {
     let accepted = select(&after.members, |heir| !inherited(heir).is_empty());
     let reasoning = [vec![load(node, &key_names(orphans.clone()))], selected(&reasons, &accepted)].concat();
     Part {
-        question: t!("{node} leaves the ring. Which nodes take over its keys?", node = name(node)),
+        question: t!(
+            "Suppose that {node} leaves the ring. Which nodes take over at least one of its keys?",
+            node = name(node)
+        ),
         form: Form::Many(names(&after.members)),
         focus: ring.points_of(&[node]).map(|point| point.name.clone()).collect(),
         points: 1,
@@ -231,7 +237,7 @@ pub fn replicas(cluster: Cluster, ring: &Ring, key: &Key) -> Part {
     let points = ring.clockwise(&key);
     let reached = points.iter().take_while(|point| point.node != nodes[REPLICAS - 1]).count() + 1;
     let walk = t!(
-        "Clockwise from {key} at {at}, you reach {points}, in that order.",
+        "Going clockwise from {key} at {at}, you reach {points}, in that order.",
         key = key.name,
         at = key.at,
         points = list(points[..reached].iter().map(|point| &point.name))
@@ -240,7 +246,8 @@ pub fn replicas(cluster: Cluster, ring: &Ring, key: &Key) -> Part {
         t!("The replicas go to the first three distinct nodes: {nodes}.", nodes = list(names(&nodes)));
     Part {
         question: t!(
-            "Now suppose that every key has three replicas. Which nodes store {key}?",
+            "Suppose that each key is stored on three different nodes, found by continuing clockwise. Which \
+             nodes store {key}?",
             key = key.name
         ),
         form: Form::Many(names(&members)),
@@ -258,7 +265,10 @@ pub fn replicas(cluster: Cluster, ring: &Ring, key: &Key) -> Part {
                     )
                 }
                 Some(node) => {
-                    t!("That makes three distinct nodes before you get to {node}.", node = name(node))
+                    t!(
+                        "That makes three distinct nodes before you get to {node}, so it gets no replica.",
+                        node = name(node)
+                    )
                 }
                 None => conclusion.clone(),
             };

@@ -1,5 +1,5 @@
-//! Consistent hashing by hand (Karger et al. 1997, §4), with replicas as in Dynamo (DeCandia et al. 2007,
-//! §4.3).
+//! Consistent hashing by hand, with successors, virtual nodes and replicas as in Dynamo (DeCandia et al. 2007,
+//! §4.2 and §4.3).
 
 use crate::practice::figure::{self, Figure};
 use crate::sim::NodeId;
@@ -76,14 +76,14 @@ impl Ring {
         let (Point { name: point, at: to, .. }, Key { name: key, at: from }) = (self.clockwise(key)[0], key);
         if to < from {
             t!(
-                "Clockwise from {key} at {from}, you wrap round past 0 and first reach {point} at {to}.",
+                "Going clockwise from {key} at {from}, you pass 0 and reach {point} at {to} first.",
                 key,
                 from,
                 point,
                 to
             )
         } else {
-            t!("Clockwise from {key} at {from}, you first reach {point} at {to}.", key, from, point, to)
+            t!("Going clockwise from {key} at {from}, you reach {point} at {to} first.", key, from, point, to)
         }
     }
 

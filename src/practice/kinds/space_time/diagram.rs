@@ -118,6 +118,10 @@ impl Diagram {
         events.iter().map(|event| self.name(*event)).collect()
     }
 
+    pub fn arrow_text(&self, (from, to): (Event, Event)) -> String {
+        self.names(&[from, to]).join(" → ")
+    }
+
     pub fn figure(&self, note: impl Fn(Event) -> String) -> Figure {
         let event = |event| figure::Event {
             name: self.name(event),

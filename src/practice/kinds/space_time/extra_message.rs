@@ -2,14 +2,15 @@
 
 use super::{Diagram, Event, Message, Played};
 use crate::labs::Lab;
+use crate::practice::kinds::selection::{select, selected};
+use crate::practice::words::list;
 use crate::practice::{Answer, Form, Judge, Verdict};
-use netsplit_text::t;
+use netsplit_text::{t, tn};
 use std::rc::Rc;
 
-/// How the reader is told to answer.
 pub fn instruction() -> &'static str {
-    t!("Choose two internal events on different processes: the earlier one sends the message, and the later \
-        one receives it.")
+    t!("Choose two internal events (those without an arrow) on different processes. The one further to the \
+         left sends the message, and the other receives it.")
 }
 
 fn options(diagram: &Diagram) -> Vec<Event> {
@@ -23,30 +24,33 @@ pub fn form(diagram: &Diagram) -> Form {
 /// The answers that stand for these messages.
 pub fn answers(diagram: &Diagram, messages: &[Message]) -> Vec<Answer> {
     let options = options(diagram);
-    let answer = |&(from, to): &Message| {
-        (0..).zip(&options).filter(|(_, event)| [from, to].contains(event)).map(|(index, _)| index).collect()
-    };
-    messages.iter().map(answer).collect()
+    messages.iter().map(|&(from, to)| select(&options, |event| [from, to].contains(event))).collect()
+}
+
+/// The marking point that lists every right answer.
+pub fn criterion(diagram: &Diagram, messages: &[Message]) -> String {
+    tn!(
+        messages.len() as u64,
+        "The only message that works is {messages}.",
+        "The messages that work are {messages}.",
+        messages = list(messages.iter().map(|message| diagram.arrow_text(*message)))
+    )
 }
 
 /// Plays the diagram with the reader's message, and lets `check` mark that run.
 pub fn judge(lab: &'static Lab, diagram: &Diagram, check: impl Fn(&Played) -> Verdict + 'static) -> Judge {
     let (diagram, options) = (diagram.clone(), options(diagram));
     Rc::new(move |answer| {
-        let chosen: Vec<Event> = answer.iter().map(|index| options[*index as usize]).collect();
-        let flaw = match chosen[..] {
+        let flaw = match selected(&options, answer)[..] {
             [one, other] if diagram.processes[one] != diagram.processes[other] => {
                 return check(&Played::new(lab, diagram.with_message((one.min(other), one.max(other)))));
             }
             [one, other] => t!(
-                "{one} and {other} are on the same process, so a message between them would tell it nothing \
-                 new.",
+                "{one} and {other} are on the same process, but the message has to go to another process.",
                 one = diagram.name(one),
                 other = diagram.name(other)
             ),
-            _ => {
-                t!("A message joins exactly two events: one sends it, and the other receives it.").to_owned()
-            }
+            _ => t!("Choose exactly two events: one to send the message and one to receive it.").to_owned(),
         };
         Played::new(lab, diagram.clone()).verdict(false, flaw, &[])
     })

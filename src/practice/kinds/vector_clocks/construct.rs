@@ -1,6 +1,5 @@
 //! Questions that ask for a run in which an event has given timestamps.
 
-use super::stamp::vector_flaw;
 use crate::labs::Lab;
 use crate::practice::dice::Dice;
 use crate::practice::kinds::space_time::{
@@ -16,7 +15,7 @@ pub fn exercise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     Some(Exercise {
         setting: vec![
             super::setting(),
-            t!("Each question starts from the diagram as it is drawn. Messages can overtake each other.")
+            t!("Each question starts from the diagram as drawn. Messages can overtake each other.")
                 .to_owned(),
         ],
         figures: vec![diagram.figure(|_| String::new())],
@@ -36,13 +35,13 @@ fn chains(diagram: &Diagram, event: Event) -> impl Iterator<Item = String> {
         let (process, count) = (PROCESSES[entry], vector[entry]);
         match diagram.events_of(entry).take(count as usize).last() {
             Some(latest) => t!(
-                "The entry for {process} is then {count}, through the chain {chain}.",
+                "The entry for {process} is {count}, because of the chain {chain}.",
                 process,
                 count,
                 chain = diagram.chain_text(latest, event)
             ),
             None => t!(
-                "The entry for {process} is then 0, because no chain leads from {process} to {event}.",
+                "The entry for {process} is 0, because no chain leads from {process} to {event}.",
                 process,
                 event = diagram.name(event)
             ),
@@ -62,19 +61,25 @@ fn add_message(lab: &'static Lab, diagram: &Diagram, dice: &mut Dice) -> Option<
     let task = t!("Add one message so that {event} gets the vector timestamp {vector}.", event, vector);
     let (from, to) = (diagram.name(solutions[0].0), diagram.name(solutions[0].1));
     let mut reasoning = vec![
+        extra_message::criterion(diagram, &solutions),
         t!(
-            "A message is right if it changes the vector of {event} from {drawn} to {vector}.",
+            "A message from {from} to {to} changes the vector of {event} from {drawn} to {vector}.",
+            from,
+            to,
             event,
             drawn = vector_text(&drawn.vector),
             vector
         ),
-        t!("A message from {from} to {to} does that.", from, to),
     ];
     reasoning.extend(chains(&diagram.with_message(solutions[0]), target));
     let check = move |played: &Played| {
-        let vector = vector_text(&played.clock(target).vector);
-        let outcome = t!("With this message, {event} gets the vector timestamp {vector}.", event, vector);
-        verdict(played, target, outcome, vector_flaw(played, target, &goal.vector))
+        let actual = played.clock(target).vector;
+        let outcome = t!(
+            "With this message, {event} gets the vector timestamp {vector}.",
+            event,
+            vector = vector_text(&actual)
+        );
+        verdict(played, target, actual == goal.vector, outcome)
     };
     Some(Part {
         question: format!("{task} {}", extra_message::instruction()),
@@ -87,10 +92,9 @@ fn add_message(lab: &'static Lab, diagram: &Diagram, dice: &mut Dice) -> Option<
     })
 }
 
-fn verdict(played: &Played, target: Event, outcome: String, flaw: Option<String>) -> Verdict {
-    let is_right = flaw.is_none();
-    let reasons = flaw.map_or_else(|| chains(&played.diagram, target).collect(), |flaw| vec![flaw]);
-    played.verdict(is_right, [vec![outcome], reasons].concat().join(" "), &[target])
+fn verdict(played: &Played, target: Event, is_right: bool, outcome: String) -> Verdict {
+    let sentences: Vec<String> = [outcome].into_iter().chain(chains(&played.diagram, target)).collect();
+    played.verdict(is_right, sentences.join(" "), &[target])
 }
 
 fn reorder(lab: &'static Lab, diagram: &Diagram, dice: &mut Dice) -> Option<Part> {
@@ -111,12 +115,16 @@ fn reorder(lab: &'static Lab, diagram: &Diagram, dice: &mut Dice) -> Option<Part
     let drawn = diagram.clocks()[target];
     let goal = dice.shuffled(&outcomes).into_iter().find(|it| differs_twice(it.1, drawn))?.1;
     let accepted: Vec<Answer> = outcomes.into_iter().filter(|it| it.1 == goal).map(|it| it.0).collect();
+    // With more solutions, it's enough to move the send to one end.
+    if accepted.len() > 2 {
+        return None;
+    }
     let (event, process, diagram) = (diagram.name(target), PROCESSES[process], diagram.clone());
     Some(Part {
         question: t!(
-            "Put {process}'s events in a new order so that {event} gets the Lamport timestamp {lamport} and \
-             the vector timestamp {vector}. The other processes keep their order, but their events can move \
-             in time.",
+            "Reorder {process}'s four events so that {event} gets the Lamport timestamp {lamport} and the \
+             vector timestamp {vector}. Events on the other processes keep their order, but can occur \
+             earlier or later than drawn.",
             process,
             event,
             lamport = goal.lamport,
@@ -155,7 +163,7 @@ fn reordering_steps(solved: &Diagram, target: Event) -> Vec<String> {
     let event = solved.name(target);
     let criterion = t!(
         "An order is right if every message can be sent before it is received, and {event} gets both \
-         timestamps. The events are numbered in their new order.",
+         timestamps. The next steps renumber the events in the order of the model answer.",
         event
     );
     let lamport = t!(
@@ -173,29 +181,32 @@ fn judge_order(played: &Played, lane: &[Event], target: Event, goal: Clock) -> V
     let stuck = lane.iter().find(|event| !played.has_occurred(**event));
     if let Some(sender) = stuck.and_then(|event| diagram.sender(*event)) {
         let why = t!(
-            "In this order, {process} waits forever for the message from {sender}, because {sender} depends \
-             on a message that {process} hasn't sent yet.",
+            "In this order, {process} waits forever for the message from {sender}, because {sender} can't \
+             occur until {process} has sent a message of its own.",
             process = diagram.process_name(lane[0]),
             sender = diagram.name(sender)
         );
         return played.verdict(false, why, &[]);
     }
-    let (Clock { lamport, vector }, event) = (played.clock(target), diagram.name(target));
-    let outcome = t!(
-        "In this order, {event} gets the timestamps {lamport} and {vector}.",
-        event,
-        lamport,
-        vector = vector_text(&vector)
-    );
-    let lamport_flaw = (lamport != goal.lamport).then(|| {
+    let (actual, event) = (played.clock(target), diagram.name(target));
+    if actual.vector == goal.vector && actual.lamport != goal.lamport {
         let [_, carried] = diagram.inputs(target, |cause| played.clock(cause));
-        t!(
-            "The vector fits, but the Lamport timestamp isn't {goal}, because the message to {event} carries \
-             {carried}.",
-            goal = goal.lamport,
+        let why = t!(
+            "The vector is right, but the message to {event} now carries the Lamport timestamp {carried}, \
+             so {event} gets {lamport}.",
             event,
-            carried = carried.lamport
-        )
-    });
-    verdict(played, target, outcome, vector_flaw(played, target, &goal.vector).or(lamport_flaw))
+            carried = carried.lamport,
+            lamport = actual.lamport
+        );
+        return played.verdict(false, why, &[target]);
+    }
+    let outcome = t!(
+        "With {process}'s events renumbered in this order, {event} gets the timestamps {lamport} and \
+         {vector}.",
+        process = diagram.process_name(lane[0]),
+        event,
+        lamport = actual.lamport,
+        vector = vector_text(&actual.vector)
+    );
+    verdict(played, target, actual == goal, outcome)
 }

@@ -3,6 +3,7 @@
 mod construct;
 mod stamp;
 
+use super::selection::sample;
 use super::space_time::{Clock, Diagram, Event, PROCESSES, Played, vector_text};
 use crate::labs::Lab;
 use crate::practice::dice::Dice;
@@ -13,10 +14,10 @@ use std::rc::Rc;
 
 pub static KIND: Kind = Kind {
     id: "vector-clocks",
-    title: msg!("Lamport and vector timestamps"),
+    title: msg!("Lamport clocks and vector clocks"),
     levels: [
         msg!("Work out the timestamps of two events that receive a message."),
-        msg!("Work out timestamps in a diagram that shows none."),
+        msg!("Work out timestamps from an unlabelled space-time diagram."),
         msg!("Change a run so that an event gets a given timestamp."),
     ],
     rules: &[
@@ -26,8 +27,8 @@ pub static KIND: Kind = Kind {
         ),
         msg!("A message carries the timestamps of the event that sent it."),
         msg!(
-            "Before it adds 1, the receiver of a message takes the maximum of its clock and the message's \
-             timestamp. For vectors, it does so entry by entry."
+            "When a process receives a message, it first takes the maximum of its clock and the message's \
+             timestamp, and then adds 1. For vectors, the maximum is taken entry by entry."
         ),
     ],
     labs: &["clocks"],
@@ -44,19 +45,23 @@ fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exer
 }
 
 fn setting() -> String {
-    t!("Processes A, B and C keep Lamport clocks and vector clocks, with the entries in the order [A,B,C]. \
-        All clocks start at 0. Every event counts, whether it is internal, sends a message or receives one.")
+    t!("Processes A, B and C each keep a Lamport clock and a vector clock [A,B,C]. All clocks start at 0 \
+         and tick by 1 at every event: internal, send or receive. An event is timestamped after the tick. \
+         In the diagram, time runs from left to right.")
     .to_owned()
 }
 
 /// Two receipts lack their timestamps. Both end their lanes, so that no later timestamp gives them away.
 fn recognise(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
     let diagram = Diagram::random(dice, 3, 4)?;
-    let mut asked = dice.shuffled(diagram.last_events());
+    let mut asked = diagram.last_events();
     asked.retain(|event| diagram.sender(*event).is_some());
-    let asked = asked.get(..2)?;
+    let asked = &sample(&asked, 2, dice)[..];
     let clocks = diagram.clocks();
-    if !needs_both_maxima(&diagram, asked) || clocks[asked[0]].lamport == clocks[asked[1]].lamport {
+    if asked.len() < 2
+        || !needs_both_maxima(&diagram, asked)
+        || clocks[asked[0]].lamport == clocks[asked[1]].lamport
+    {
         return None;
     }
     let played = Rc::new(Played::new(lab, diagram));
@@ -64,7 +69,7 @@ fn recognise(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
         let Clock { lamport, vector } = played.clock(event);
         if asked.contains(&event) { "?".to_owned() } else { format!("{lamport} {}", vector_text(&vector)) }
     };
-    let labels = t!("The labels show an event's Lamport timestamp, followed by its vector timestamp.");
+    let labels = t!("Each label gives the event's Lamport timestamp and then its vector timestamp.");
     let vectors = asked.iter().map(|event| stamp::vector(&played, *event, &[*event]));
     Some(Exercise {
         setting: vec![setting(), labels.to_owned()],
@@ -81,7 +86,7 @@ fn apply(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
         return None;
     }
     let played = Rc::new(Played::new(lab, diagram));
-    let lamport = stamp::lamport(&played, &played.diagram.last_events(), &receipts, 3);
+    let lamport = stamp::lamport(&played, asked, &receipts, 3);
     let vectors = asked.iter().map(|event| stamp::vector(&played, *event, &receipts));
     Some(Exercise {
         setting: vec![setting()],

@@ -6,7 +6,7 @@ use crate::practice::{Answer, Form, Part};
 use netsplit_text::t;
 use std::rc::Rc;
 
-/// Asks for the Lamport timestamps of `events`. The solution works through the `receipts`.
+/// Asks for the Lamport timestamps of `events`, which are among the `receipts` that the solution works through.
 pub fn lamport(played: &Rc<Played>, events: &[Event], receipts: &[Event], points: u32) -> Part {
     let (diagram, clocks) = (&played.diagram, played.diagram.clocks());
     let names = diagram.names(events);
@@ -23,25 +23,17 @@ pub fn lamport(played: &Rc<Played>, events: &[Event], receipts: &[Event], points
             result = clocks[receipt].lamport
         )
     };
-    let mut reasoning: Vec<String> = receipts.iter().map(step).collect();
-    if events != receipts {
-        reasoning.push(t!(
-            "An event that receives nothing only adds 1. The result is {stamps}.",
-            stamps = stamps(&names, &key)
-        ));
-    }
+    let reasoning = receipts.iter().map(step).collect();
     let (played, events) = (played.clone(), events.to_vec());
     let judge = move |answer: &Answer| {
         let mut claims = events.iter().copied().zip(answer.iter().copied());
         if let Some((event, claim)) = claims.find(|(event, claim)| played.clock(*event).lamport != *claim) {
             return played.verdict(false, lamport_flaw(&played, event, claim), &[event]);
         }
-        let stamps = stamps(&played.diagram.names(&events), answer);
-        let why = t!(
-            "Each event gets 1 more than the highest timestamp that its process has seen: {stamps}.",
-            stamps
-        );
-        played.verdict(true, why, &events)
+        let why =
+            t!("At each of these events, the process takes the maximum of its own clock and the message's \
+             timestamp, and adds 1.");
+        played.verdict(true, why.to_owned(), &events)
     };
     Part {
         question: t!("Give the Lamport timestamps of {events}.", events = list(&names)),
@@ -54,28 +46,27 @@ pub fn lamport(played: &Rc<Played>, events: &[Event], receipts: &[Event], points
     }
 }
 
-fn stamps(names: &[String], timestamps: &[u32]) -> String {
-    list(names.iter().zip(timestamps).map(|(name, timestamp)| format!("C({name}) = {timestamp}")))
-}
-
-fn lamport_flaw(played: &Played, event: Event, claim: u32) -> String {
+fn lamport_flaw(played: &Played, receipt: Event, claim: u32) -> String {
     let diagram = &played.diagram;
-    let [own, carried] = diagram.inputs(event, |cause| played.clock(cause)).map(|clock| clock.lamport);
-    let (sender, process, event) = (diagram.sender(event), diagram.process_name(event), diagram.name(event));
-    match sender {
-        Some(sender) if claim <= carried => t!(
-            "{event} needs a timestamp above {carried}, because the message from {sender} carries {carried}.",
+    let [own, carried] = diagram.inputs(receipt, |cause| played.clock(cause)).map(|clock| clock.lamport);
+    let (process, event) = (diagram.process_name(receipt), diagram.name(receipt));
+    if claim <= carried {
+        t!(
+            "{claim} is too low for {event}: the message that it receives carries {carried}.",
+            claim,
             event,
-            carried,
-            sender = diagram.name(sender)
-        ),
-        _ if claim <= own => t!(
-            "{event} needs a timestamp above {own}, because {process}'s clock is already at {own} before it.",
+            carried
+        )
+    } else if claim <= own {
+        t!(
+            "{claim} is too low for {event}: {process}'s clock is already at {own} when the message arrives.",
+            claim,
             event,
-            own,
-            process
-        ),
-        Some(_) => t!(
+            process,
+            own
+        )
+    } else {
+        t!(
             "{claim} is too high for {event}: {process}'s clock is at {own}, the message carries {carried}, \
              and {process} adds only 1 to the maximum.",
             claim,
@@ -83,15 +74,7 @@ fn lamport_flaw(played: &Played, event: Event, claim: u32) -> String {
             process,
             own,
             carried
-        ),
-        None => t!(
-            "{claim} is too high for {event}: no message arrives there, so {process} only adds 1 to its \
-             clock, which is at {own}.",
-            claim,
-            event,
-            process,
-            own
-        ),
+        )
     }
 }
 
@@ -123,8 +106,8 @@ pub fn vector(played: &Rc<Played>, event: Event, receipts: &[Event]) -> Part {
                 return played.verdict(false, flaw, &[event]);
             }
             let why = t!(
-                "For each process, {vector} counts the events that happened before {event}, plus {event} \
-                 itself.",
+                "Each entry of {vector} counts the events on one process that happened before {event}. The \
+                 entry for its own process includes {event} itself.",
                 vector = vector_text(answer),
                 event = played.diagram.name(event)
             );
@@ -134,15 +117,15 @@ pub fn vector(played: &Rc<Played>, event: Event, receipts: &[Event]) -> Part {
 }
 
 /// Why the lab didn't give the event this vector, if it didn't.
-pub fn vector_flaw(played: &Played, event: Event, vector: &[u32]) -> Option<String> {
+fn vector_flaw(played: &Played, event: Event, vector: &[u32]) -> Option<String> {
     let (diagram, actual) = (&played.diagram, played.clock(event).vector);
     let entry = (0..PROCESSES.len()).find(|entry| vector[*entry] != actual[*entry])?;
     let (process, claim, name) = (PROCESSES[entry], vector[entry], diagram.name(event));
     let lane: Vec<Event> = diagram.events_of(entry).collect();
     Some(if entry == diagram.processes[event] {
         t!(
-            "The entry for {process} isn't {claim}, because {process} adds 1 to it at each of its events, up \
-             to and including {event}.",
+            "The entry for {process} isn't {claim}: it counts {process}'s own events, up to and including \
+             {event}.",
             process,
             claim,
             event = name
@@ -150,7 +133,8 @@ pub fn vector_flaw(played: &Played, event: Event, vector: &[u32]) -> Option<Stri
     } else if claim < actual[entry] {
         let missed = lane[claim as usize];
         t!(
-            "The entry for {process} isn't {claim}, because {missed} happened before {event}: {chain}.",
+            "{claim} is too low for {process}'s entry, because {missed} happened before {event}, through \
+             the chain {chain}.",
             process,
             claim,
             missed = diagram.name(missed),
@@ -159,7 +143,7 @@ pub fn vector_flaw(played: &Played, event: Event, vector: &[u32]) -> Option<Stri
         )
     } else if let Some(&unknown) = lane.get(claim as usize - 1) {
         t!(
-            "The entry for {process} isn't {claim}, because no chain of events and messages leads from \
+            "{claim} is too high for {process}'s entry, because no chain of events and messages leads from \
              {unknown} to {event}.",
             process,
             claim,
@@ -168,7 +152,7 @@ pub fn vector_flaw(played: &Played, event: Event, vector: &[u32]) -> Option<Stri
         )
     } else {
         t!(
-            "The entry for {process} can't be {claim}, because {process} has only {count} events.",
+            "{claim} is too high for {process}'s entry, because {process} has only {count} events.",
             process,
             claim,
             count = lane.len()
