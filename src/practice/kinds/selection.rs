@@ -3,9 +3,19 @@
 use crate::practice::dice::Dice;
 use crate::practice::{Answer, Verdict};
 
+/// What the reader sees of each item.
+pub fn names(items: impl IntoIterator<Item = impl ToString>) -> Vec<String> {
+    items.into_iter().map(|item| item.to_string()).collect()
+}
+
 /// The answer that selects the items that pass the test.
 pub fn select<T>(items: &[T], test: impl Fn(&T) -> bool) -> Answer {
     (0..).zip(items).filter(|(_, item)| test(item)).map(|(index, _)| index).collect()
+}
+
+/// The answer that selects these options.
+pub fn answer<T: PartialEq>(options: &[T], chosen: &[T]) -> Answer {
+    select(options, |option| chosen.contains(option))
 }
 
 /// The items that an answer selects.
@@ -17,6 +27,19 @@ pub fn selected<T: Clone>(items: &[T], answer: &Answer) -> Vec<T> {
 pub fn first_mistake(answer: &Answer, right: &Answer) -> Option<usize> {
     let differs = |index: &&u32| answer.contains(index) != right.contains(index);
     answer.iter().chain(right).filter(differs).min().map(|index| *index as usize)
+}
+
+/// The items that aren't among `left_out`.
+pub fn except<T: Clone + PartialEq>(items: &[T], left_out: &[T]) -> Vec<T> {
+    items.iter().filter(|item| !left_out.contains(item)).cloned().collect()
+}
+
+/// Every choice among the options, the smallest first.
+pub fn subsets<T: Copy>(options: &[T]) -> Vec<Vec<T>> {
+    let members = |set: u32| (0..options.len()).filter(|i| set >> i & 1 == 1).map(|i| options[i]).collect();
+    let mut subsets: Vec<Vec<T>> = (0..1 << options.len()).map(members).collect();
+    subsets.sort_by_key(Vec::len);
+    subsets
 }
 
 /// A random choice of `count` items, kept in their order.

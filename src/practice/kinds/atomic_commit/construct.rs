@@ -1,8 +1,8 @@
 //! Questions in which the reader chooses the faults.
 
 use super::crash::{Crash, crashes, partition};
-use super::rule::{self, Bank, Fate, Protocol, State, except, names};
-use crate::practice::kinds::selection::{selected, verdict};
+use super::rule::{self, Bank, Fate, Protocol, State};
+use crate::practice::kinds::selection::{except, names, selected, verdict};
 use crate::practice::words::list;
 use crate::practice::{Answer, Form, Part};
 use netsplit_text::{t, tn};
@@ -15,13 +15,12 @@ pub fn blocking_crashes(crash: &Crash, wanted: u32) -> Part {
         let running = except(&crash.banks, &selected(&crash.banks, answer));
         running.len() == wanted as usize && running.iter().all(|bank| bank.state == State::Uncertain)
     };
-    let informed = crash.banks.iter().filter(|bank| bank.state != State::Uncertain);
-    let informed = list(informed.map(|bank| &bank.name));
+    let informed = list(crash.banks.iter().filter(|bank| bank.state != State::Uncertain));
     let reasoning = vec![
         tn!(
             wanted.into(),
-            "A choice is right if it includes {informed} and leaves exactly one bank running.",
-            "A choice is right if it includes {informed} and leaves exactly {n} banks running.",
+            "An answer is right if it includes {informed} and leaves exactly one bank running.",
+            "An answer is right if it includes {informed} and leaves exactly {n} banks running.",
             informed
         ),
         t!("{informed} aren't in doubt, so any one of them could tell the others how to decide.", informed),
@@ -31,8 +30,8 @@ pub fn blocking_crashes(crash: &Crash, wanted: u32) -> Part {
     Part {
         question: tn!(
             wanted.into(),
-            "In 2PC, choose banks that crash as well, so that exactly one running bank is blocked.",
-            "In 2PC, choose banks that crash as well, so that exactly {n} running banks are blocked."
+            "In 2PC, choose which banks to crash so that exactly one running bank is blocked.",
+            "In 2PC, choose which banks to crash so that exactly {n} running banks are blocked."
         ),
         form,
         focus: Vec::new(),
@@ -46,7 +45,7 @@ pub fn blocking_crashes(crash: &Crash, wanted: u32) -> Part {
             let mut sentences = Vec::from_iter(rule::terminate(crash.protocol, &running).map(|(_, why)| why));
             if blocked != wanted {
                 sentences.push(t!(
-                    "So the number of blocked banks is {blocked}, not {wanted}.",
+                    "The number of blocked banks is therefore {blocked}, not {wanted}.",
                     blocked,
                     wanted
                 ));
@@ -69,21 +68,21 @@ pub fn splitting_partition(crash: &Crash, down: &Bank, wanted: u32) -> Option<Pa
     let committable = running.iter().filter(|bank| bank.state == State::Committable);
     let mut reasoning = vec![
         t!(
-            "A partition is right if one side has exactly {wanted} running banks, including {banks}. It \
+            "An answer is right if one side has exactly {wanted} running banks, including {banks}. It \
              doesn't matter which of the two sides is named.",
             wanted,
-            banks = list(committable.map(|bank| &bank.name))
+            banks = list(committable)
         ),
-        t!("{bank} is down, so its PRE-COMMIT doesn't count.", bank = down.name),
+        t!("{bank} is down, so its PRE-COMMIT doesn't count.", bank = down),
     ];
     reasoning.extend(reasons(&sides(&running, accepted.first()?)));
     let (crash, down) = (crash.clone(), down.clone());
     Some(Part {
         question: t!(
-            "In 3PC, {bank} crashes as well, and a network partition splits the running banks into two \
-             sides. Choose the banks on one side so that exactly {wanted} banks commit and the other \
-             running banks abort.",
-            bank = down.name,
+            "In 3PC, suppose that {bank} crashes as well. Find a network partition of the running banks \
+             into two sides such that exactly {wanted} banks commit and the rest abort. Choose all the \
+             banks on one side.",
+            bank = down,
             wanted
         ),
         form,
@@ -102,7 +101,7 @@ pub fn splitting_partition(crash: &Crash, down: &Bank, wanted: u32) -> Option<Pa
             }
             if committed != wanted {
                 sentences.push(t!(
-                    "So the number of banks that commit is {committed}, not {wanted}.",
+                    "The number of banks that commit is therefore {committed}, not {wanted}.",
                     committed,
                     wanted
                 ));

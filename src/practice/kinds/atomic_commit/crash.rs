@@ -1,7 +1,7 @@
 //! A transfer whose coordinator crashes, played in the lab, and what becomes of the banks.
 
 use super::rule::{Bank, Fate, Protocol, Record, State};
-use crate::kit::script::{cut, kill, restart, run_command};
+use crate::kit::script::{cut, kill, run_command};
 use crate::labs::Lab;
 use crate::practice::figure::{Cell, Figure, Table};
 use crate::practice::run::Run;
@@ -101,7 +101,7 @@ impl Crash {
     pub fn table(&self) -> Figure {
         let row = |bank: &Bank| {
             let (vote, received) = match bank.state {
-                State::NotVoted => ("–", "–"),
+                State::NotVoted => (t!(vote: "none"), t!(message: "none")),
                 State::VotedNo => (t!(vote: "No"), "VOTE-REQ"),
                 State::Uncertain => (t!(vote: "Yes"), "VOTE-REQ"),
                 State::Committable => (t!(vote: "Yes"), "PRE-COMMIT"),
@@ -116,7 +116,7 @@ impl Crash {
         };
         Figure::Table(Table {
             caption: caption.to_owned(),
-            columns: [t!("Bank"), t!(noun: "Vote"), t!("Last message from tm")].map(str::to_owned).into(),
+            columns: [t!("Bank"), t!("Vote sent"), t!("Last message from tm")].map(str::to_owned).into(),
             rows: self.banks.iter().map(row).collect(),
         })
     }
@@ -160,10 +160,6 @@ impl Aftermath {
 
 pub fn crashes(banks: &[Bank]) -> impl Iterator<Item = Input> {
     banks.iter().map(|bank| kill(bank.node))
-}
-
-pub fn restarts(banks: &[Bank]) -> impl Iterator<Item = Input> {
-    banks.iter().map(|bank| restart(bank.node))
 }
 
 /// `None` if a side is empty.

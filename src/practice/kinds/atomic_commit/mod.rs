@@ -5,18 +5,18 @@ mod crash;
 mod predict;
 mod rule;
 
-use super::selection::sample;
+use super::selection::{except, sample};
 use crate::labs::Lab;
 use crate::practice::dice::Dice;
 use crate::practice::words::list;
 use crate::practice::{Exercise, Kind, Level, Part};
 use crash::Crash;
-use netsplit_text::{msg, t, tn};
-use rule::{Bank, Protocol, State, except, names};
+use netsplit_text::{msg, t};
+use rule::{Bank, Protocol, State};
 
 pub static KIND: Kind = Kind {
     id: "atomic-commit",
-    title: msg!("Commit, abort or block"),
+    title: msg!("Two-phase and three-phase commit"),
     levels: [
         msg!("Find the banks that are blocked when the coordinator of 2PC crashes."),
         msg!("Apply the termination protocols of 2PC and 3PC after crashes and a partition."),
@@ -24,22 +24,21 @@ pub static KIND: Kind = Kind {
     ],
     rules: &[
         msg!(
-            "The coordinator commits only if every bank votes Yes, and it logs its decision before \
-             sending it. In 2PC, a coordinator that restarts and finds no decision in its log aborts."
+            "The coordinator commits only if every bank votes Yes, and it logs its decision before sending \
+             it. In 2PC, a coordinator that restarts and finds no decision in its log aborts."
         ),
         msg!(
-            "A bank that has voted Yes but doesn't know the decision is in doubt, or uncertain. In 2PC, \
-             it must not decide on its own, even after a restart."
+            "A bank that has voted Yes but doesn't know the decision is in doubt (uncertain). In 2PC, it \
+             must not decide on its own, even after a restart."
         ),
         msg!(
             "With cooperative termination, a bank in doubt asks the other banks. A bank that knows the \
-             decision passes it on, and a bank that hasn't voted Yes replies ABORT. If all are in doubt, \
-             they're blocked."
+             decision passes it on, and a bank that hasn't voted Yes replies ABORT. If every bank that it \
+             can reach is in doubt too, it's blocked."
         ),
         msg!(
             "In 3PC, the banks that can reach each other adopt any decision that one of them has made. \
-             Otherwise, they commit if at least one of them has received PRE-COMMIT, and abort if none \
-             has."
+             Otherwise, they commit if at least one of them has received PRE-COMMIT, and abort if none has."
         ),
     ],
     labs: &["two-phase-commit", "three-phase-commit"],
@@ -58,18 +57,18 @@ fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exer
 fn recognise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     let states = two_phase_states(dice.number(5..=6), dice.pick(&[0, 1, 2, 2, 3, 3])?, dice);
     let crash = Crash::play(lab, Protocol::TwoPhase, &states);
-    let restarted = sample(&crash.banks, dice.number(1..=2), dice);
+    let restarted = sample(&crash.banks, 2, dice);
+    if restarted.iter().all(|bank| bank.state != State::Uncertain) {
+        return None;
+    }
     let setting = vec![
-        t!("The coordinator, tm, runs two-phase commit (2PC) for a transfer and crashes. Some messages \
-         might have been lost, and no more are on their way. The table shows each bank's vote and the \
-         last message that it has received from tm. There is no cooperative termination: the banks talk \
-         only to tm.")
+        t!("Several banks take part in a transfer that uses two-phase commit (2PC). The coordinator, tm, \
+             logs every decision before sending it, and the banks talk only to tm. Messages can be lost.")
         .to_owned(),
-        tn!(
-            restarted.len() as u64,
-            "Then {banks} crashes too, but it restarts with its log intact.",
-            "Then {banks} crash too, but they restart with their logs intact.",
-            banks = list(names(&restarted))
+        t!(
+            "During the transfer, tm crashes. The table shows the state once no messages are left in \
+             transit. Then {banks} crash too, but they restart with their logs intact.",
+            banks = list(&restarted)
         ),
     ];
     let parts = vec![predict::blocked_banks(&crash, restarted), predict::possible_records(lab, &crash)];
@@ -77,7 +76,7 @@ fn recognise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
 }
 
 fn apply(labs: &[&'static Lab], dice: &mut Dice) -> Option<Exercise> {
-    let states = two_phase_states(5, dice.pick(&[0, 1, 1, 2, 2, 3])?, dice);
+    let states = two_phase_states(5, dice.pick(&[0, 1, 1, 2, 2])?, dice);
     let two = Crash::play(labs[0], Protocol::Cooperative, &states);
     let asker = least_informed(&two.banks, dice)?;
     let hides_first = dice.chance(50);
@@ -86,7 +85,7 @@ fn apply(labs: &[&'static Lab], dice: &mut Dice) -> Option<Exercise> {
     if down == down_instead {
         return None;
     }
-    let three = Crash::play(labs[1], Protocol::ThreePhase, &three_phase_states(dice));
+    let three = Crash::play(labs[1], Protocol::ThreePhase, &three_phase_states(5, dice.number(1..=2), dice));
     let survivor = least_informed(&three.banks, dice)?;
     let parts = vec![
         predict::after_crashes(&two, &asker, &down)?,
@@ -102,8 +101,7 @@ fn construct(labs: &[&'static Lab], dice: &mut Dice) -> Option<Exercise> {
     let informed = dice.number(2..=3);
     let two = Crash::play(labs[0], Protocol::Cooperative, &two_phase_states(6, informed, dice));
     let committable = dice.number(2..=3);
-    let states = among(vec![State::Committable; committable as usize], State::Uncertain, 6, dice);
-    let three = Crash::play(labs[1], Protocol::ThreePhase, &states);
+    let three = Crash::play(labs[1], Protocol::ThreePhase, &three_phase_states(6, committable, dice));
     let down = dice.shuffled(&three.banks).into_iter().find(|bank| bank.state == State::Committable)?;
     let parts = vec![
         construct::blocking_crashes(&two, dice.number(1..=5 - informed)),
@@ -113,13 +111,17 @@ fn construct(labs: &[&'static Lab], dice: &mut Dice) -> Option<Exercise> {
 }
 
 fn two_transfers(two: &Crash, three: &Crash, parts: Vec<Part>) -> Exercise {
-    let setting =
-        t!("The coordinator, tm, crashes during each of two transfers. One uses 2PC with cooperative \
-         termination, and the other uses 3PC without quorums. The tables show each bank's vote and the \
-         last message that it has received from tm. No more messages are on their way. Each question \
-         starts afresh from its table. Unless it says otherwise, crashed nodes stay down and running \
-         nodes can reach each other.");
-    Exercise { setting: vec![setting.to_owned()], figures: vec![two.table(), three.table()], parts }
+    let setting = vec![
+        t!("The coordinator, tm, crashes during each of two transfers between banks. One uses 2PC with \
+             cooperative termination. The other uses 3PC without quorums, in which unreachable banks are \
+             assumed to have crashed.")
+        .to_owned(),
+        t!("Each question starts from its protocol's table, with no messages in transit. Any further \
+             failures happen before the banks start the termination protocol. Crashed nodes stay down \
+             unless the question says otherwise.")
+        .to_owned(),
+    ];
+    Exercise { setting, figures: vec![two.table(), three.table()], parts }
 }
 
 /// States that 2PC can leave behind, in which all but `informed` banks are in doubt.
@@ -128,27 +130,19 @@ fn two_phase_states(banks: u32, informed: u32, dice: &mut Dice) -> Vec<State> {
     let state = |nth| match nth {
         _ if commits => State::Committed,
         1.. if dice.chance(40) => State::Aborted,
-        _ => withheld_yes(dice),
+        _ if dice.chance(50) => State::VotedNo,
+        _ => State::NotVoted,
     };
-    among((0..informed).map(state).collect(), State::Uncertain, banks, dice)
+    among_uncertain((0..informed).map(state).collect(), banks, dice)
 }
 
-/// Mostly a crash between two PRE-COMMITs, where 3PC differs most from 2PC.
-fn three_phase_states(dice: &mut Dice) -> Vec<State> {
-    let told = dice.number(1..=2) as usize;
-    match dice.number(1..=10) {
-        1 => among(vec![withheld_yes(dice)], State::Uncertain, 5, dice),
-        2 => among(vec![State::Committed; told], State::Committable, 5, dice),
-        _ => among(vec![State::Committable; told], State::Uncertain, 5, dice),
-    }
+/// A crash between two PRE-COMMITs, where 3PC differs most from 2PC.
+fn three_phase_states(banks: u32, committable: u32, dice: &mut Dice) -> Vec<State> {
+    among_uncertain(vec![State::Committable; committable as usize], banks, dice)
 }
 
-fn withheld_yes(dice: &mut Dice) -> State {
-    if dice.chance(50) { State::VotedNo } else { State::NotVoted }
-}
-
-fn among(mut states: Vec<State>, rest: State, banks: u32, dice: &mut Dice) -> Vec<State> {
-    states.resize(banks as usize, rest);
+fn among_uncertain(mut states: Vec<State>, banks: u32, dice: &mut Dice) -> Vec<State> {
+    states.resize(banks as usize, State::Uncertain);
     dice.shuffled(states)
 }
 

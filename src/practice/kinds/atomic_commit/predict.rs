@@ -1,13 +1,13 @@
 //! Questions about what follows from a crash.
 
-use super::crash::{Aftermath, COORDINATOR, Crash, crashes, partition, restarts};
-use super::rule::{self, Bank, Fate, Protocol, Record, State, except, names};
+use super::crash::{Aftermath, COORDINATOR, Crash, crashes, partition};
+use super::rule::{self, Bank, Fate, Protocol, Record, State};
 use crate::kit::script::restart;
 use crate::labs::Lab;
-use crate::practice::kinds::selection::{first_mistake, select, verdict};
+use crate::practice::kinds::selection::{except, first_mistake, names, select, verdict};
 use crate::practice::words::list;
 use crate::practice::{Form, Part};
-use netsplit_text::{t, tn};
+use netsplit_text::t;
 use std::rc::Rc;
 use std::slice::from_ref;
 
@@ -15,17 +15,17 @@ const FATES: [Fate; 3] = [Fate::Commits, Fate::Aborts, Fate::Blocked];
 const RECORDS: [Record; 3] = [Record::Commit, Record::Abort, Record::Start];
 
 pub fn blocked_banks(crash: &Crash, restarted: Vec<Bank>) -> Part {
-    let (banks, aftermath) =
-        (crash.banks.clone(), crash.then(crashes(&restarted).chain(restarts(&restarted))));
+    let restarts = restarted.iter().map(|bank| restart(bank.node));
+    let (banks, aftermath) = (crash.banks.clone(), crash.then(crashes(&restarted).chain(restarts)));
     let (in_doubt, free): (Vec<Bank>, Vec<Bank>) =
         banks.iter().cloned().partition(|bank| bank.state == State::Uncertain);
     let summary = t!(
         "{banks} have voted Yes and don't know the decision, so they're in doubt and have to wait for tm.",
-        banks = list(names(&in_doubt))
+        banks = list(&in_doubt)
     );
     let noteworthy = free.iter().chain(restarted.iter().filter(|bank| in_doubt.contains(bank)));
     Part {
-        question: t!("Which banks are blocked for as long as tm is down?").to_owned(),
+        question: t!("Which banks are blocked until tm recovers?").to_owned(),
         form: Form::Many(names(&banks)),
         focus: Vec::new(),
         points: 2,
@@ -48,13 +48,14 @@ pub fn blocked_banks(crash: &Crash, restarted: Vec<Bank>) -> Part {
 
 /// Why a bank that can't ask any other process is blocked or not.
 fn alone(bank: &Bank, restarted: &[Bank]) -> String {
-    let (state, has_restarted, bank) = (bank.state, restarted.contains(bank), &bank.name);
-    match state {
+    match bank.state {
         State::Committed => t!("{bank} isn't blocked: it has received the decision and committed.", bank),
         State::Aborted => t!("{bank} isn't blocked: it has received the decision and aborted.", bank),
         State::VotedNo => t!("{bank} isn't blocked: it has voted No, so it can abort on its own.", bank),
-        State::NotVoted => t!("{bank} isn't blocked: it hasn't voted, so it hasn't promised anything.", bank),
-        _ if has_restarted => {
+        State::NotVoted => {
+            t!("{bank} isn't blocked: it hasn't voted, so it's free to abort on its own.", bank)
+        }
+        _ if restarted.contains(bank) => {
             t!(
                 "After its restart, {bank} finds its Yes vote in its log but no decision, so it's still \
                  blocked.",
@@ -79,9 +80,12 @@ pub fn possible_records(lab: &'static Lab, crash: &Crash) -> Part {
         (attempt.record() == record && attempt.states() == states).then_some(attempt)
     });
     Part {
-        question: t!("Judging by the table, what might tm's log contain? Choose every possibility.")
-            .to_owned(),
-        form: Form::Many([t!("a commit"), t!("an abort"), t!("no decision")].map(str::to_owned).into()),
+        question: t!(
+            "Which decision might tm have logged before it crashed? Choose every option that is consistent \
+             with the table."
+        )
+        .to_owned(),
+        form: Form::Many(names(["COMMIT", "ABORT", t!("no decision")])),
         focus: Vec::new(),
         points: 2,
         accepted: vec![select(&rulings, |(is_possible, _)| *is_possible)],
@@ -101,12 +105,12 @@ pub fn after_crashes(crash: &Crash, asker: &Bank, down: &[Bank]) -> Option<Part>
     let question = t!(
         "In {protocol}, suppose that {banks} crash as well. What does {bank} do?",
         protocol,
-        banks = list(names(down)),
-        bank = asker.name
+        banks = list(down),
+        bank = asker
     );
     let running = except(&crash.banks, down);
     let (fate, reason) = rule::terminate(crash.protocol, &running)?;
-    let reach = t!("Only {banks} are running, so only their states count.", banks = list(names(&running)));
+    let reach = t!("{banks} are down, so they can't be asked.", banks = list(down));
     Some(fate_of(asker, question, fate, [reach, reason], crash.then(crashes(down))))
 }
 
@@ -114,8 +118,8 @@ pub fn after_recovery(crash: &Crash, asker: &Bank) -> Part {
     let bank = &asker.name;
     let question = if crash.record() == Record::Start {
         t!(
-            "In 2PC, suppose that every bank except {bank} crashes. Then tm restarts and finds no \
-             decision in its log. What does {bank} do?",
+            "In 2PC, suppose that every bank except {bank} crashes. Then tm restarts and finds no decision \
+             in its log. What does {bank} do?",
             bank
         )
     } else {
@@ -126,40 +130,23 @@ pub fn after_recovery(crash: &Crash, asker: &Bank) -> Part {
     };
     let (fate, reason) = rule::recover(&crash.banks);
     let aftermath = crash.then(crashes(&except(&crash.banks, from_ref(asker))).chain([restart(COORDINATOR)]));
-    fate_of(asker, question, fate, [reason, t!("{bank} gets this decision from tm.", bank)], aftermath)
+    fate_of(asker, question, fate, [reason, t!("{bank} learns this decision from tm.", bank)], aftermath)
 }
 
 fn fate_of(asker: &Bank, question: String, fate: Fate, reasoning: [String; 2], aftermath: Aftermath) -> Part {
     let asker = asker.clone();
     Part {
         question,
-        form: Form::One([t!("It commits"), t!("It aborts"), t!("It's blocked")].map(str::to_owned).into()),
+        form: Form::One(names([t!("It commits"), t!("It aborts"), t!("It's blocked")])),
         focus: Vec::new(),
         points: 1,
         accepted: vec![select(&FATES, |option| *option == fate)],
         reasoning: reasoning.to_vec(),
         judge: Rc::new(move |answer| {
-            let (claimed, actual) = (FATES[answer[0] as usize], aftermath.fate(&asker));
-            let objection = actual.and_then(|actual| objection(&asker.name, claimed, actual));
-            let sentences: Vec<String> = objection.into_iter().chain(reasoning.clone()).collect();
-            verdict(actual == Some(claimed), &sentences, |text| aftermath.link(from_ref(&asker), text))
+            let is_right = aftermath.fate(&asker) == Some(FATES[answer[0] as usize]);
+            verdict(is_right, &reasoning, |text| aftermath.link(from_ref(&asker), text))
         }),
     }
-}
-
-fn objection(bank: &str, claimed: Fate, actual: Fate) -> Option<String> {
-    Some(match (claimed, actual) {
-        _ if claimed == actual => return None,
-        (Fate::Commits, Fate::Blocked) => {
-            t!("For all that {bank} knows, tm might have decided to abort.", bank)
-        }
-        (Fate::Aborts, Fate::Blocked) => {
-            t!("For all that {bank} knows, tm might have decided to commit.", bank)
-        }
-        (Fate::Commits, _) => t!("{bank} doesn't commit.", bank),
-        (Fate::Aborts, _) => t!("{bank} doesn't abort.", bank),
-        (Fate::Blocked, _) => t!("{bank} doesn't have to wait.", bank),
-    })
 }
 
 pub fn after_partition(crash: &Crash, side: Vec<Bank>) -> Option<Part> {
@@ -169,12 +156,13 @@ pub fn after_partition(crash: &Crash, side: Vec<Bank>) -> Option<Part> {
     let [(one, why_one), (other, why_other)] =
         [rule::terminate(crash.protocol, &sides[0])?, rule::terminate(crash.protocol, &sides[1])?];
     let (reasons, aftermath) = ([why_one, why_other], crash.then(partition(&sides)));
-    let premise = t!("Each side assumes that the other has crashed, and decides on its own.").to_owned();
+    let premise =
+        t!("Each side decides on its own, because it assumes that the other has crashed.").to_owned();
     Some(Part {
         question: t!(
             "In 3PC, suppose that a network partition separates {side} from the other banks. Which banks \
-             commit?",
-            side = list(names(&sides[0]))
+             commit, if any?",
+            side = list(&sides[0])
         ),
         form: Form::Many(names(&banks)),
         focus: Vec::new(),
@@ -189,14 +177,7 @@ pub fn after_partition(crash: &Crash, side: Vec<Bank>) -> Option<Part> {
                 return verdict(true, &reasons, |text| aftermath.link(&banks, text));
             };
             let side = usize::from(sides[1].contains(bank));
-            let neighbours = except(&sides[side], from_ref(bank));
-            let company = tn!(
-                neighbours.len() as u64,
-                "The only other bank on {bank}'s side is {banks}.",
-                "The other banks on {bank}'s side are {banks}.",
-                bank = bank.name,
-                banks = list(names(&neighbours))
-            );
+            let company = t!("{banks} are on the same side.", banks = list(&sides[side]));
             verdict(false, &[company, reasons[side].clone()], |text| aftermath.link(from_ref(bank), text))
         }),
     })

@@ -3,6 +3,7 @@
 use crate::practice::words::list;
 use crate::sim::NodeId;
 use netsplit_text::{t, tn};
+use std::fmt;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Protocol {
@@ -41,12 +42,10 @@ pub struct Bank {
     pub state: State,
 }
 
-pub fn names(banks: &[Bank]) -> Vec<String> {
-    banks.iter().map(|bank| bank.name.clone()).collect()
-}
-
-pub fn except(banks: &[Bank], those: &[Bank]) -> Vec<Bank> {
-    banks.iter().filter(|bank| !those.contains(bank)).cloned().collect()
+impl fmt::Display for Bank {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.name)
+    }
 }
 
 /// What a bank ends up doing.
@@ -68,7 +67,7 @@ pub enum Record {
 /// The termination protocol in a group of banks that can reach only each other: its outcome, and the reason.
 pub fn terminate(protocol: Protocol, group: &[Bank]) -> Option<(Fate, String)> {
     let Bank { name: bank, state, .. } = group.iter().min_by_key(|bank| bank.state)?;
-    let (count, banks) = (group.len() as u64, list(names(group)));
+    let (count, banks) = (group.len() as u64, list(group));
     Some(match state {
         State::Committed => {
             (Fate::Commits, t!("{bank} has received COMMIT, so every bank that can reach it commits.", bank))
@@ -82,15 +81,16 @@ pub fn terminate(protocol: Protocol, group: &[Bank]) -> Option<(Fate, String)> {
         State::NotVoted => (
             Fate::Aborts,
             t!(
-                "{bank} hasn't voted, so it aborts when it's asked, and so does every bank that can \
-                 reach it.",
+                "{bank} hasn't voted, so it aborts when it's asked, and so does every bank that can reach \
+                 it.",
                 bank
             ),
         ),
         State::Committable => (
             Fate::Commits,
             t!(
-                "{bank} has received PRE-COMMIT, so a new coordinator that can reach it decides to commit.",
+                "{bank} has received PRE-COMMIT, so the banks that can reach it elect a new coordinator and \
+                 commit.",
                 bank
             ),
         ),
@@ -98,8 +98,8 @@ pub fn terminate(protocol: Protocol, group: &[Bank]) -> Option<(Fate, String)> {
             Fate::Aborts,
             tn!(
                 count,
-                "{banks} is uncertain and can't reach any other bank, so it aborts.",
-                "{banks} are uncertain and can't reach any other bank, so they abort.",
+                "{banks} hasn't received PRE-COMMIT and can't reach any other bank, so it aborts.",
+                "{banks} can reach only each other, and none of them has received PRE-COMMIT, so they abort.",
                 banks
             ),
         ),
@@ -107,8 +107,10 @@ pub fn terminate(protocol: Protocol, group: &[Bank]) -> Option<(Fate, String)> {
             Fate::Blocked,
             tn!(
                 count,
-                "{banks} is in doubt and can't reach any other bank, so it's blocked.",
-                "{banks} are in doubt and can't reach any other bank, so they're blocked.",
+                "{banks} is in doubt and can't reach any other bank. It can't rule out either decision, so \
+                 it's blocked.",
+                "{banks} are in doubt and can reach only each other. They can't rule out either decision, \
+                 so they're blocked.",
                 banks
             ),
         ),
@@ -122,8 +124,8 @@ pub fn recover(banks: &[Bank]) -> (Fate, String) {
         Some(bank) => (Fate::Aborts, logged_first(bank)),
         None => (
             Fate::Aborts,
-            t!("With no decision in tm's log, no bank can have committed, so tm aborts whatever the votes \
-             were.")
+            t!("With no decision in tm's log, no bank can have committed, so tm aborts, regardless of the \
+                 votes.")
             .to_owned(),
         ),
     }
@@ -141,21 +143,21 @@ pub fn can_have_logged(record: Record, banks: &[Bank]) -> (bool, String) {
         return (record == sent, logged_first(bank));
     }
     match (record, banks.iter().find(|bank| !bank.state.has_voted_yes())) {
-        (Record::Commit, Some(bank)) => (
-            false,
-            t!("A commit needs a Yes from every bank, and {bank} hasn't voted Yes.", bank = bank.name),
-        ),
+        (Record::Commit, Some(bank)) => {
+            (false, t!("{bank} hasn't voted Yes, so tm can't have logged COMMIT.", bank))
+        }
         (Record::Commit, None) => (
             true,
-            t!("Every bank has voted Yes, so tm might have logged a commit just before it crashed.")
-                .to_owned(),
+            t!("Every bank has voted Yes, so tm might have logged COMMIT just before it crashed.").to_owned(),
         ),
         (Record::Abort, Some(bank)) => {
-            (true, t!("Without a Yes from {bank}, tm might already have logged an abort.", bank = bank.name))
+            (true, t!("Without a Yes from {bank}, tm might already have logged ABORT.", bank))
         }
         (Record::Abort, None) => (
             true,
-            t!("If one of the Yes votes was lost, tm might have timed out and logged an abort.").to_owned(),
+            t!("One of the Yes votes might have been lost, in which case tm could have timed out and \
+                 logged ABORT.")
+            .to_owned(),
         ),
         (Record::Start, _) => (
             true,

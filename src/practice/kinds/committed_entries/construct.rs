@@ -2,8 +2,9 @@
 
 use super::leadership::Leadership;
 use super::predict::explain_safe_index;
-use crate::practice::kinds::logs::options::{answer, chosen, names, subsets};
+use crate::practice::kinds::logs::each;
 use crate::practice::kinds::logs::raft::{Logs, MAJORITY, Server};
+use crate::practice::kinds::selection::{answer, names, selected, subsets};
 use crate::practice::words::list;
 use crate::practice::{Answer, Form, Part, Verdict};
 use netsplit_text::t;
@@ -50,9 +51,9 @@ pub fn unsafe_majority(now: &Leadership) -> Part {
     ];
     Part {
         question: t!(
-            "{leader} replicates its log to some followers and then crashes for good. Choose the followers \
-             so that {leader}'s entry {index} is stored on a majority, counting {leader}, but the next \
-             leader could still overwrite it.",
+            "{leader} replicates its log to the followers that you choose, then crashes and stays down. \
+             Choose them so that {leader}'s entry {index} is stored on a majority (counting {leader}) but \
+             could still be overwritten by the next leader.",
             leader,
             index
         ),
@@ -62,7 +63,7 @@ pub fn unsafe_majority(now: &Leadership) -> Part {
         accepted: solutions.iter().map(|followers| answer(&options, followers)).collect(),
         reasoning: [first_steps, explain_safe_index(&after, leader)].concat(),
         judge: Rc::new(move |answer| {
-            let then = now.after_replicating(&chosen(&options, answer));
+            let then = now.after_replicating(&selected(&options, answer));
             if then.stored_on_majority() < index {
                 return then.cluster.verdict(false, then.explain_replicas(index));
             }
@@ -90,31 +91,28 @@ fn cheapest_majorities(logs: &Logs, leader: Server) -> Vec<Vec<Server>> {
 pub fn cheapest_commit(now: &Leadership) -> Part {
     let (logs, leader, term) = (now.cluster.logs(), now.leader, now.term);
     let (options, index) = (leader.others(), logs.last_index(leader));
-    let lacks = |follower: &Server| {
-        t!("{follower} lacks {count}", follower, count = lacking(&logs, leader, *follower))
-    };
     let reasoning = vec![
         t!("An answer is right if it names exactly two followers, and no other pair lacks fewer entries.")
             .to_owned(),
         t!(
-            "Entry {index} is from an earlier term, so it's committed only when the new entry from term \
-             {term} is on a majority: {leader} and two followers.",
+            "Entry {index} is from an earlier term, so it isn't committed until {leader} and two followers \
+             store the new entry from term {term}.",
             index,
             term,
             leader
         ),
         t!(
-            "{leader} then has {count} entries, of which {lacks}.",
+            "Each follower lacks every entry after the last one that it shares with {leader}, including the \
+             new one ({counts}).",
             leader,
-            count = index + 1,
-            lacks = list(options.iter().map(lacks))
+            counts = each(&options, |follower| lacking(&logs, leader, follower))
         ),
     ];
     Part {
         question: t!(
-            "Suppose instead that {leader} first appends a new entry and then replicates its log to some \
-             followers. Choose the followers so that {leader} commits entry {index} and they have to store \
-             as few additional entries as possible in total.",
+            "Suppose instead that {leader} appends one new entry and then replicates its log to the \
+             followers that you choose. Choose them so that {leader} commits entry {index} while sending as \
+             few entries as possible in total.",
             leader,
             index
         ),
@@ -137,13 +135,14 @@ fn commit_judge(now: Leadership, index: usize) -> impl Fn(&Answer) -> Verdict {
     by_cost.sort_by_key(|followers| cost(followers));
     let least = by_cost.iter().find(|it| now.after_appending(it).commit_index() >= index).map(|it| cost(it));
     move |answer| {
-        let followers = chosen(&options, answer);
+        let followers = selected(&options, answer);
         let (then, count) = (now.after_appending(&followers), cost(&followers));
         let is_cheapest = Some(count) == least;
         let is_committed = then.commit_index() >= index;
         let explanation = if !is_committed {
             let rule = t!(
-                "{leader} can't commit entry {index} until an entry from term {term} is on a majority.",
+                "{leader} can't commit entry {index} until an entry from term {term} is stored on a \
+                 majority.",
                 leader,
                 index,
                 term
@@ -151,16 +150,16 @@ fn commit_judge(now: Leadership, index: usize) -> impl Fn(&Answer) -> Verdict {
             format!("{rule} {}", then.explain_replicas(index + 1))
         } else if is_cheapest {
             t!(
-                "The new entry is on a majority, which also commits entry {index}. {followers} store {count} \
-                 additional entries, and no majority needs fewer.",
+                "A majority stores the new entry, which also commits entry {index}. {followers} need \
+                 {count} entries in total, and no other choice needs fewer.",
                 index,
                 followers = list(&followers),
                 count
             )
         } else {
             t!(
-                "Entry {index} is committed, but {followers} have to store {count} additional entries, and \
-                 another choice needs fewer.",
+                "Entry {index} is committed, but {followers} need {count} entries in total. Another choice \
+                 needs fewer.",
                 index,
                 followers = list(&followers),
                 count

@@ -4,8 +4,8 @@ use crate::labs::Lab;
 use crate::practice::Verdict;
 use crate::practice::kinds::logs::cluster::Cluster;
 use crate::practice::kinds::logs::history::History;
-use crate::practice::kinds::logs::options::except;
 use crate::practice::kinds::logs::raft::{MAJORITY, SERVERS, Server};
+use crate::practice::kinds::selection::except;
 use crate::practice::words::list;
 use netsplit_text::t;
 
@@ -73,8 +73,8 @@ impl Leadership {
             t!("Entry {index}, from term {term}, is stored on a majority: {replicas}.", index, term, replicas)
         } else if has_other_entry {
             t!(
-                "Entry {index}, from term {term}, is stored only on {replicas}. An entry from another term \
-                 at the same index doesn't count.",
+                "Entry {index}, from term {term}, is stored only on {replicas}. An entry with the same \
+                 index but another term is a different entry.",
                 index,
                 term,
                 replicas
@@ -119,8 +119,8 @@ impl Successions {
             return self.0[0].cluster.verdict(is_right, explanation);
         };
         let explanation = t!(
-            "{successor} lacks entry {index}, but it can win with the votes of {voters}. As the leader, it \
-             then overwrites that entry in the other logs.",
+            "{successor} lacks entry {index}, but it can win with the votes of {voters}. It can then \
+             overwrite that entry on the other servers.",
             successor,
             index,
             voters = list(voters)

@@ -14,11 +14,14 @@ use netsplit_text::{msg, t};
 
 pub static KIND: Kind = Kind {
     id: "committed-entries",
-    title: msg!("Which entries are committed?"),
+    title: msg!("Committing entries in Raft"),
     levels: [
         msg!("Count the replicas of each entry and give the leader's commit index."),
         msg!("Give the commit index and find the entries that can still be overwritten."),
-        msg!("Get an entry onto a majority without making it safe, and then commit it."),
+        msg!(
+            "Replicate an entry to a majority so that it can still be lost, and then find a way to commit \
+             it."
+        ),
     ],
     rules: &[
         msg!("Two logs have the same entry if they have the same term at the same index."),
@@ -48,10 +51,9 @@ fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exer
     })?;
     let now = Leadership::new(labs[0], &history);
     let setting = t!(
-        "In a Raft cluster of five servers, {leader} is the leader of term {term}. When it was elected, its \
-         commit index was {index}. The table shows the logs now. {leader} has received an acknowledgement \
-         for every entry that it has replicated, and it appends no further entries. Each question starts \
-         from this state.",
+        "A Raft cluster has five servers with the logs below. {leader} is the leader in term {term}, and \
+         its commit index was {index} when it was elected. It knows which of its entries each follower has \
+         stored, and it appends no more. Each question starts from this state.",
         leader = now.leader,
         term = now.term,
         index = now.inherited
@@ -66,10 +68,10 @@ fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exer
 
 fn construction(now: &Leadership) -> Exercise {
     let setting = t!(
-        "In a Raft cluster of five servers, {leader} has just been elected leader of term {term}, with a \
-         commit index of {index}. It doesn't append a no-op. When it replicates its log to a follower, the \
-         follower deletes any conflicting entries, stores the ones that it lacks and acknowledges them. Each \
-         question starts from the logs below.",
+        "A Raft cluster has five servers with the logs below. {leader} has just been elected for term \
+         {term}, and its commit index is {index}. It doesn't append a no-op. When it replicates its log to \
+         a follower, it sends exactly the entries that the follower lacks, and they replace any conflicting \
+         ones. Each question starts from this state.",
         leader = now.leader,
         term = now.term,
         index = now.inherited
@@ -106,7 +108,9 @@ fn before_figure_8(dice: &mut Dice) -> Option<History> {
     let mut history = History::random(dice, terms);
     history.add_term(dice, vec![0]);
     let (logs, leader) = (&history.logs, history.leader());
-    let is_promising =
-        logs.longest() <= 6 && logs.replicas(leader, logs.last_index(leader)).len() == MAJORITY - 1;
-    (is_promising && construct::is_worth_asking(logs, leader)).then_some(history)
+    let replicas = logs.replicas(leader, logs.last_index(leader));
+    let is_promising = logs.longest() <= 6 && replicas.len() == MAJORITY - 1;
+    // Whether a follower keeps entries beyond the end of the leader's log is a fine point that the setting leaves open.
+    let is_clear = replicas.iter().all(|it| logs.last_index(*it) == logs.last_index(leader));
+    (is_promising && is_clear && construct::is_worth_asking(logs, leader)).then_some(history)
 }

@@ -1,9 +1,9 @@
 //! Questions about a leader's log as it stands.
 
 use super::leadership::Leadership;
-use crate::practice::kinds::logs::options::{answer, first_mistake, names};
 use crate::practice::kinds::logs::positions;
 use crate::practice::kinds::logs::raft::{Logs, Server};
+use crate::practice::kinds::selection::{answer, first_mistake, names, select};
 use crate::practice::words::list;
 use crate::practice::{Form, Part, Verdict};
 use netsplit_text::t;
@@ -15,7 +15,7 @@ pub fn majority_index(now: &Leadership) -> Part {
     let index = now.cluster.logs().majority_index(leader);
     Part {
         question: t!(
-            "Give the index of the last entry in {leader}'s log that is stored on a majority.",
+            "Give the index of the last entry in {leader}'s log that is stored on a majority of the servers.",
             leader
         ),
         form: positions([t!("Index")]),
@@ -32,7 +32,7 @@ pub fn majority_index(now: &Leadership) -> Part {
 }
 
 pub fn commit_index(now: &Leadership, points: u32) -> Part {
-    let question = t!("Give {leader}'s commit index now.", leader = now.leader);
+    let question = t!("What is {leader}'s commit index?", leader = now.leader);
     Part { points, ..commit_index_part(question, &now.cluster.logs(), now.clone()) }
 }
 
@@ -40,8 +40,8 @@ pub fn commit_index_after(now: &Leadership, follower: Server) -> Part {
     let (mut logs, leader) = (now.cluster.logs(), now.leader);
     logs.replicate(leader, &[follower]);
     let question = t!(
-        "Suppose that {leader} replicates its whole log to {follower} and gets the acknowledgement. Give \
-         {leader}'s commit index afterwards.",
+        "Suppose that {leader} replicates its whole log to {follower} and receives the acknowledgement. \
+         What is {leader}'s commit index then?",
         leader,
         follower
     );
@@ -69,16 +69,16 @@ fn explain_commit_index(now: &Leadership, index: usize) -> String {
     let Leadership { leader, term, inherited, .. } = *now;
     if index == inherited {
         t!(
-            "No entry from {leader}'s own term, {term}, is on a majority, so the commit index stays at \
-             {index}.",
+            "{leader} counts replicas only for entries from term {term}. None of those is stored on a \
+             majority, so the commit index stays at {index}.",
             leader,
             term,
             index
         )
     } else {
         t!(
-            "Entry {index} is the last entry from {leader}'s own term that is on a majority, so {leader} \
-             commits it and all earlier entries.",
+            "Entry {index} is from the current term, and it's the last one that is stored on a majority. \
+             {leader} commits it, along with all earlier entries.",
             index,
             leader
         )
@@ -91,8 +91,8 @@ fn judge_commit_index(now: &Leadership, given: usize) -> Verdict {
         Ordering::Equal => explain_commit_index(now, given),
         Ordering::Greater if given > now.stored_on_majority() => now.explain_replicas(given),
         Ordering::Greater => t!(
-            "Entry {given} is on a majority, but it's from an earlier term. {leader} can commit it only \
-             together with an entry from term {term}.",
+            "Entry {given} is stored on a majority, but it's from an earlier term. {leader} can commit it \
+             only by committing an entry from term {term}.",
             given,
             leader,
             term
@@ -103,8 +103,8 @@ fn judge_commit_index(now: &Leadership, given: usize) -> Verdict {
             inherited
         ),
         Ordering::Less => t!(
-            "Entry {next} is committed, too. A majority stores an entry from term {term} at that index or a \
-             later one, and that commits everything up to there.",
+            "Entry {next} is committed too. Once a majority stores an entry from term {term}, that entry \
+             and all earlier ones are committed.",
             next = given + 1,
             term
         ),
@@ -118,8 +118,8 @@ pub fn overwritable(now: &Leadership) -> Part {
     let options: Vec<usize> = (1..=last).collect();
     Part {
         question: t!(
-            "Suppose instead that {leader} crashes now and stays down. Which entries of its log could be \
-             missing from the next leader's log? Choose their indexes.",
+            "Suppose instead that {leader} crashes and stays down. Which of its entries could be missing \
+             from the next leader's log? Choose their indexes.",
             leader
         ),
         form: Form::Many(names(&options)),
@@ -128,12 +128,9 @@ pub fn overwritable(now: &Leadership) -> Part {
         accepted: vec![answer(&options, &options[safe..])],
         reasoning: explain_safe_index(&logs, leader),
         judge: Rc::new(move |answer| {
-            match first_mistake(&options, answer, |index| successions.can_overwrite(*index)) {
-                Some(index) => successions.verdict(false, *index),
-                None => {
-                    successions.verdict(true, answer.first().map_or(last, |first| options[*first as usize]))
-                }
-            }
+            let mistake = first_mistake(answer, &select(&options, |index| successions.can_overwrite(*index)));
+            let shown = mistake.or(answer.first().map(|first| *first as usize));
+            successions.verdict(mistake.is_none(), shown.map_or(last, |position| options[position]))
         }),
     }
 }
@@ -143,14 +140,14 @@ pub fn explain_safe_index(logs: &Logs, leader: Server) -> Vec<String> {
     let (ranking, winners) = (logs.ranking(&[leader]), list(logs.winners(&[leader])));
     let safe = logs.safe_index(leader);
     vec![
-        t!("By last term and then by length, the other logs rank {ranking}.", ranking),
+        t!("From most to least up to date, the other logs are {ranking}.", ranking),
         t!("Without {leader}, only {winners} can get three votes.", leader, winners),
         if safe == logs.last_index(leader) {
             t!("Each of them has all of {leader}'s entries, so none can be lost.", leader)
         } else {
             t!(
-                "Each of them has {leader}'s log up to index {safe}, but at least one lacks everything after \
-                 that.",
+                "They all have {leader}'s entries up to index {safe}, but at least one of them has none of \
+                 the later ones.",
                 leader,
                 safe
             )

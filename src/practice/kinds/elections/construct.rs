@@ -3,8 +3,8 @@
 use super::{count_votes, rank};
 use crate::practice::dice::Dice;
 use crate::practice::kinds::logs::cluster::{Cluster, Election};
-use crate::practice::kinds::logs::options::{answer, chosen, names, subsets};
 use crate::practice::kinds::logs::raft::{Logs, SERVERS, Server};
+use crate::practice::kinds::selection::{answer, names, selected, subsets};
 use crate::practice::words::list;
 use crate::practice::{Answer, Form, Part, Verdict};
 use netsplit_text::{t, tn};
@@ -33,27 +33,18 @@ impl Crashes {
             (self.solutions(&logs), self.winners.len() as u64, list(&self.winners));
         let down = &solutions[0];
         let reasoning = vec![
-            tn!(
-                count,
-                "An answer is right if {winners} still gets three votes and no other server does.",
-                "An answer is right if {winners} each still get three votes and no other server does.",
-                winners
-            ),
+            t!("An answer is right if only {winners} can still get three votes.", winners),
             rank(&logs, &[]),
-            tn!(
-                down.len() as u64,
-                "Suppose that {down} crashes.",
-                "Suppose that {down} crash.",
-                down = list(down)
-            ),
+            t!("One solution is to crash {down}.", down = list(down)),
             count_votes(&logs, down),
         ];
         Part {
             question: tn!(
                 count,
-                "Choose servers to crash so that {winners} is the only server that can win an election.",
-                "Choose servers to crash so that {winners} can each win an election, but no other server \
-                 can.",
+                "Choose which servers to crash so that {winners} is the only server that could win an \
+                 election.",
+                "Choose which servers to crash so that {winners} are the only servers that could win an \
+                 election.",
                 winners
             ),
             form: Form::Many(names(SERVERS)),
@@ -63,7 +54,7 @@ impl Crashes {
             reasoning,
             judge: Rc::new(move |answer| {
                 let mut cluster = cluster.clone();
-                cluster.crash(&chosen(&SERVERS, answer));
+                cluster.crash(&selected(&SERVERS, answer));
                 counterexample(&cluster, &self.winners)
                     .map_or_else(|| confirmation(&cluster, &self.winners), |election| election.verdict(false))
             }),
@@ -113,14 +104,12 @@ impl Replication {
         cluster.elect(leader, &[]);
         let reasoning = vec![
             t!(
-                "An answer is right if only {winners} can get three votes afterwards, and no smaller choice \
-                 achieves that.",
+                "An answer is right if only {winners} can get three votes afterwards, and no smaller set of \
+                 followers has that effect.",
                 winners
             ),
-            tn!(
-                model.len() as u64,
-                "If {followers} receives the log, its last entry is from term {term}.",
-                "If {followers} receive the log, their last entries are from term {term}.",
+            t!(
+                "One solution is to replicate to {followers}. A log with the new entry ends in term {term}.",
                 followers = list(model),
                 term
             ),
@@ -129,9 +118,10 @@ impl Replication {
         ];
         Part {
             question: t!(
-                "Suppose instead that {leader} wins term {term}, appends an entry, replicates its log to \
-                 some followers and then crashes for good. Choose as few followers as possible so that \
-                 {winners} can each win the next election, but no other server can.",
+                "Suppose instead that {leader} is elected for term {term} and appends one entry. It \
+                 replicates its whole log to the followers that you choose, then crashes and stays down. \
+                 Choose as few as possible so that {winners} are the only servers that could win the next \
+                 election.",
                 leader,
                 term,
                 winners
@@ -152,7 +142,7 @@ impl Replication {
             cluster.crash(&[self.leader]);
             cluster
         };
-        let followers = chosen(&self.leader.others(), answer);
+        let followers = selected(&self.leader.others(), answer);
         let cluster = play(&followers);
         if let Some(election) = counterexample(&cluster, &self.winners) {
             return election.verdict(false);
@@ -163,8 +153,8 @@ impl Replication {
             return confirmation(&cluster, &self.winners);
         };
         let explanation = t!(
-            "Only {winners} can win then, but fewer followers are enough. A server can also win without the \
-             new entry if two others vote for it.",
+            "That leaves only {winners} able to win, but you can do it with fewer followers. A server \
+             doesn't need the new entry to get three votes.",
             winners = list(&self.winners)
         );
         better.verdict(false, explanation)
@@ -178,11 +168,6 @@ fn counterexample(cluster: &Cluster, winners: &[Server]) -> Option<Election> {
 }
 
 fn confirmation(cluster: &Cluster, winners: &[Server]) -> Verdict {
-    let explanation = tn!(
-        winners.len() as u64,
-        "{winners} then gets three votes, and no other server does.",
-        "{winners} then each get at least three votes, and no other server does.",
-        winners = list(winners)
-    );
+    let explanation = t!("Only {winners} can get three votes.", winners = list(winners));
     cluster.election(winners[0]).cluster.verdict(true, explanation)
 }

@@ -3,19 +3,19 @@
 mod construct;
 mod predict;
 
-use super::logs::cluster::Cluster;
+use super::logs::each;
 use super::logs::history::History;
-use super::logs::options::except;
 use super::logs::raft::{Logs, MAJORITY, SERVERS, Server};
+use super::selection::except;
 use crate::labs::Lab;
 use crate::practice::dice::Dice;
-use crate::practice::words::list;
-use crate::practice::{Exercise, Kind, Level, Part};
+use crate::practice::{Exercise, Kind, Level};
 use netsplit_text::{msg, t};
+use std::cell::LazyCell;
 
 pub static KIND: Kind = Kind {
     id: "elections",
-    title: msg!("Who can win the election?"),
+    title: msg!("Raft elections"),
     levels: [
         msg!("Compare logs and decide which servers vote for a candidate."),
         msg!("Find every server that can become the leader, before and after a crash."),
@@ -23,14 +23,16 @@ pub static KIND: Kind = Kind {
     ],
     rules: &[
         msg!(
-            "The log whose last entry has the higher term is more up to date. If the terms are equal, the \
-             longer log is."
+            "Of two logs, the one that ends in the later term is more up to date. If both end in the same \
+             term, the longer one is more up to date."
         ),
         msg!(
-            "A server votes for a candidate only if the candidate's log is at least as up to date as its own."
+            "A server votes for a candidate only if the candidate's log is at least as up to date as its \
+             own."
         ),
         msg!(
-            "A candidate votes for itself and needs a majority of all servers, including those that are down."
+            "A candidate votes for itself and needs votes from a majority of the whole cluster, even if \
+             some servers are down."
         ),
     ],
     labs: &["raft"],
@@ -46,61 +48,62 @@ fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exer
     if sketch.longest() > longest || sketch.winners(&[]) == sketch.without_terms().winners(&[]) {
         return None;
     }
-    let questions = match level {
-        Level::Recognise => recognise(sketch, dice),
-        Level::Apply => apply(sketch, dice),
-        Level::Construct => construct(sketch, history.term() + 1, dice),
-    }?;
-    let (mut cluster, _) = history.play(labs[0]);
-    cluster.crash(&[history.leader()]);
-    cluster.restart(history.leader());
+    // Most sketches are discarded before they have to be played.
+    let cluster = LazyCell::new(|| {
+        let (mut cluster, _) = history.play(labs[0]);
+        cluster.crash(&[history.leader()]);
+        cluster.restart(history.leader());
+        cluster
+    });
+    let parts = match level {
+        Level::Recognise => {
+            let candidate = misleading_candidate(sketch, dice)?;
+            let rival = rival(sketch, candidate, dice)?;
+            vec![
+                predict::most_up_to_date(&cluster),
+                predict::voters(&cluster, candidate),
+                predict::outcome(&cluster, rival),
+            ]
+        }
+        Level::Apply => {
+            let (candidate, down) = (misleading_candidate(sketch, dice)?, casualty(sketch, dice)?);
+            vec![
+                predict::voters(&cluster, candidate),
+                predict::winners(&cluster, None),
+                predict::winners(&cluster, Some(down)),
+            ]
+        }
+        Level::Construct => {
+            let crashes = construct::Crashes::random(sketch, dice)?;
+            let replication = construct::Replication::random(sketch, history.term() + 1, dice)?;
+            vec![crashes.part(&cluster), replication.part(&cluster)]
+        }
+    };
     let setting = t!(
-        "The five servers of a Raft cluster have the logs below. All of them are in term {term}, and there \
-         is no leader at the moment. Each question starts from this state. In every election, there is only \
-         one candidate, and it reaches every server that is running.",
+        "A Raft cluster has five servers with the logs below. The current term is {term}, and there is no \
+         leader. Assume that a candidate starts a new term, is the only candidate in it and reaches every \
+         running server. Each question starts from this state.",
         term = history.term()
     );
-    Some(Exercise { setting: vec![setting], figures: vec![cluster.figure()], parts: questions(&cluster) })
+    Some(Exercise { setting: vec![setting], figures: vec![cluster.figure()], parts })
 }
 
-/// Questions that suit a sketch, waiting for the run that they will be asked about.
-type Questions = Box<dyn FnOnce(&Cluster) -> Vec<Part>>;
-
-fn recognise(sketch: &Logs, dice: &mut Dice) -> Option<Questions> {
-    let candidate = misleading_candidate(sketch, dice)?;
-    let (best, winners, wins) = (sketch.most_up_to_date(), sketch.winners(&[]), dice.chance(50));
+/// A second candidate, as likely to win as to lose. It doesn't have the best log, which would settle the question.
+fn rival(logs: &Logs, candidate: Server, dice: &mut Dice) -> Option<Server> {
+    let (best, winners, wins) = (logs.most_up_to_date(), logs.winners(&[]), dice.chance(50));
     if best.len() >= MAJORITY {
         return None;
     }
-    let others = dice.shuffled(except(&candidate.others(), &best));
-    let other = others.into_iter().find(|other| winners.contains(other) == wins)?;
-    Some(Box::new(move |cluster| {
-        vec![
-            predict::most_up_to_date(cluster),
-            predict::voters(cluster, candidate),
-            predict::outcome(cluster, other),
-        ]
-    }))
+    dice.shuffled(except(&candidate.others(), &best))
+        .into_iter()
+        .find(|other| winners.contains(other) == wins)
 }
 
-fn apply(sketch: &Logs, dice: &mut Dice) -> Option<Questions> {
-    let (candidate, winners) = (misleading_candidate(sketch, dice)?, sketch.winners(&[]));
-    let costs_a_majority = |down: &Server| sketch.winners(&[*down]) != except(&winners, &[*down]);
+/// A server to crash. Usually, that costs another server its majority.
+fn casualty(logs: &Logs, dice: &mut Dice) -> Option<Server> {
+    let costs_a_majority = |down: &Server| logs.winners(&[*down]) != except(&logs.winners(&[]), &[*down]);
     let is_decisive = dice.chance(75);
-    let down = dice.shuffled(SERVERS).into_iter().find(|down| costs_a_majority(down) == is_decisive)?;
-    Some(Box::new(move |cluster| {
-        vec![
-            predict::voters(cluster, candidate),
-            predict::winners(cluster, None),
-            predict::winners(cluster, Some(down)),
-        ]
-    }))
-}
-
-fn construct(sketch: &Logs, term: u32, dice: &mut Dice) -> Option<Questions> {
-    let crashes = construct::Crashes::random(sketch, dice)?;
-    let replication = construct::Replication::random(sketch, term, dice)?;
-    Some(Box::new(move |cluster| vec![crashes.part(cluster), replication.part(cluster)]))
+    dice.shuffled(SERVERS).into_iter().find(|down| costs_a_majority(down) == is_decisive)
 }
 
 /// A candidate whose voters a reader gets wrong by comparing lengths, and that doesn't get every vote.
@@ -114,15 +117,14 @@ fn misleading_candidate(logs: &Logs, dice: &mut Dice) -> Option<Server> {
 
 /// The step of a solution that orders the logs.
 fn rank(logs: &Logs, down: &[Server]) -> String {
-    t!("By last term and then by length, the logs rank {ranking}.", ranking = logs.ranking(down))
+    t!("From most to least up to date, the logs are {ranking}.", ranking = logs.ranking(down))
 }
 
 /// The step of a solution that counts each candidate's votes.
 fn count_votes(logs: &Logs, down: &[Server]) -> String {
-    let votes = |server| t!("{server} gets {votes}", server, votes = logs.voters(server, down).count());
     t!(
-        "A candidate gets the vote of every running server that doesn't rank above it, including its own: \
-         {votes}.",
-        votes = list(except(&SERVERS, down).into_iter().map(votes))
+        "A candidate gets its own vote and that of every running server whose log isn't more up to date \
+         ({votes}).",
+        votes = each(&except(&SERVERS, down), |server| logs.voters(server, down).count())
     )
 }

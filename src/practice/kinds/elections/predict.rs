@@ -2,8 +2,8 @@
 
 use super::{count_votes, rank};
 use crate::practice::kinds::logs::cluster::{Cluster, Election};
-use crate::practice::kinds::logs::options::{answer, except, first_mistake, names};
 use crate::practice::kinds::logs::raft::{MAJORITY, SERVERS, Server};
+use crate::practice::kinds::selection::{answer, except, first_mistake, names, select};
 use crate::practice::words::list;
 use crate::practice::{Answer, Form, Part};
 use netsplit_text::{t, tn};
@@ -12,7 +12,10 @@ use std::rc::Rc;
 pub fn most_up_to_date(cluster: &Cluster) -> Part {
     let (logs, cluster) = (cluster.logs(), cluster.clone());
     Part {
-        question: t!("Choose a server whose log is at least as up to date as every other log.").to_owned(),
+        question: t!(
+            "Which server has the most up-to-date log? If there is a tie, choose any one of those servers."
+        )
+        .to_owned(),
         form: Form::One(names(SERVERS)),
         focus: Vec::new(),
         points: 1,
@@ -22,10 +25,7 @@ pub fn most_up_to_date(cluster: &Cluster) -> Part {
             let Election { cluster, candidate, voters, .. } = cluster.election(SERVERS[answer[0] as usize]);
             let refuser = except(&SERVERS, &voters).first().copied();
             let explanation = match refuser {
-                Some(refuser) => {
-                    let claim = t!("{refuser}'s log is more up to date, as an election shows.", refuser);
-                    format!("{claim} {}", logs.explain_vote(refuser, candidate))
-                }
+                Some(refuser) => logs.explain_vote(refuser, candidate),
                 None => t!(
                     "{candidate}'s log ends in term {term}. No log ends in a later term, and none that ends \
                      in term {term} is longer.",
@@ -41,15 +41,18 @@ pub fn most_up_to_date(cluster: &Cluster) -> Part {
 pub fn voters(cluster: &Cluster, candidate: Server) -> Part {
     let (logs, options, election) = (cluster.logs(), candidate.others(), cluster.election(candidate));
     Part {
-        question: t!("{candidate} starts an election. Which of the other servers vote for it?", candidate),
+        question: t!(
+            "Suppose that {candidate} starts an election. Which of the other servers vote for it?",
+            candidate
+        ),
         form: Form::Many(names(&options)),
         focus: names([candidate]),
         points: 2,
         accepted: vec![answer(&options, &logs.voters(candidate, &[]).collect::<Vec<_>>())],
         reasoning: options.iter().map(|voter| logs.explain_vote(*voter, candidate)).collect(),
         judge: Rc::new(move |answer| {
-            if let Some(voter) = first_mistake(&options, answer, |voter| election.voters.contains(voter)) {
-                return election.cluster.verdict(false, logs.explain_vote(*voter, candidate));
+            if let Some(index) = first_mistake(answer, &select(&options, |it| election.voters.contains(it))) {
+                return election.cluster.verdict(false, logs.explain_vote(options[index], candidate));
             }
             let refusers = except(&SERVERS, &election.voters);
             let explanation = tn!(
@@ -68,9 +71,9 @@ pub fn outcome(cluster: &Cluster, candidate: Server) -> Part {
     let (logs, election) = (cluster.logs(), cluster.election(candidate));
     let (votes, key) = (logs.voters(candidate, &[]).count(), |wins: bool| vec![u32::from(!wins)]);
     let count =
-        t!("Including its own, {candidate} gets {votes} of 5 votes, and it needs 3.", candidate, votes);
+        t!("Counting its own, {candidate} gets {votes} of the 5 votes. A majority is 3.", candidate, votes);
     Part {
-        question: t!("Suppose that {candidate} starts the election instead. Does it win?", candidate),
+        question: t!("Suppose instead that {candidate} starts an election. Does it win?", candidate),
         form: Form::One(names([t!("Yes"), t!("No")])),
         focus: names([candidate]),
         points: 1,
@@ -86,17 +89,16 @@ pub fn winners(cluster: &Cluster, crashed: Option<Server>) -> Part {
     cluster.crash(down);
     let elections: Vec<Election> = options.iter().map(|candidate| cluster.election(*candidate)).collect();
     let question = match crashed {
-        None => t!("Which servers can win an election while all five are running?").to_owned(),
-        Some(crashed) => t!("Which servers can win an election while {crashed} is down?", crashed),
+        None => t!("Which servers could win an election while all five are running?").to_owned(),
+        Some(crashed) => t!("Which servers could win an election while {crashed} is down?", crashed),
     };
-    let majority =
-        t!("A majority is three of the five servers, however many of them are running.").to_owned();
+    let majority = t!("A candidate needs three votes, however many servers are running.").to_owned();
     let judge = move |answer: &Answer| {
-        if let Some(election) = first_mistake(&elections, answer, |election| election.is_won) {
-            return election.verdict(false);
+        if let Some(index) = first_mistake(answer, &select(&elections, |election| election.is_won)) {
+            return elections[index].verdict(false);
         }
         let winners = list(elections.iter().filter(|it| it.is_won).map(|it| it.candidate));
-        let explanation = t!("{winners} each get at least three votes, and no other server does.", winners);
+        let explanation = t!("Only {winners} can get three votes.", winners);
         elections[answer[0] as usize].cluster.verdict(true, explanation)
     };
     Part {

@@ -4,8 +4,8 @@ use super::kafka::Kafka;
 use super::partition::{Acks, Broker, LEADER, Partition, Record};
 use super::predict::{explain_high_watermark, explain_loss, list_ends};
 use crate::practice::dice::Dice;
-use crate::practice::kinds::logs::options::{answer, chosen, names, subsets};
 use crate::practice::kinds::logs::positions;
+use crate::practice::kinds::selection::{answer, names, selected, subsets};
 use crate::practice::words::list;
 use crate::practice::{Answer, Form, Part, Verdict};
 use netsplit_text::t;
@@ -52,8 +52,8 @@ impl Shrink {
         ];
         Part {
             question: t!(
-                "Choose followers to remove from the ISR so that consumers can read record {last} but not \
-                 record {next}, and the leader still accepts writes with acks=all.",
+                "Choose which followers to remove from the ISR so that consumers can read record {last} but \
+                 not record {next}. The leader must still accept writes with acks=all.",
                 last = Record(watermark - 1),
                 next = Record(watermark)
             ),
@@ -62,7 +62,7 @@ impl Shrink {
             points: 3,
             accepted: solutions.iter().map(|removed| answer(&options, removed)).collect(),
             reasoning,
-            judge: Rc::new(move |answer| self.judge(kafka.clone(), &chosen(&options, answer))),
+            judge: Rc::new(move |answer| self.judge(kafka.clone(), &selected(&options, answer))),
         }
     }
 
@@ -74,7 +74,7 @@ impl Shrink {
         probe.produce(Acks::All);
         if probe.has_refused_a_write() {
             let explanation = t!(
-                "That leaves only {isr} in the ISR. The leader refuses writes with acks=all, because \
+                "That leaves only {isr} in the ISR. The leader rejects writes with acks=all, because \
                  min.insync.replicas is {count}.",
                 isr = list(&then.isr),
                 count = then.min_isr
@@ -115,8 +115,8 @@ impl Fetch {
         let last = acknowledged[acknowledged.len() - 1];
         let reasoning = vec![
             t!(
-                "An answer is right if the lowest of its offsets is exactly {watermark}, {successor}'s is at \
-                 least {needed}, no log shrinks, and none is longer than the leader's.",
+                "An answer is right if the lowest of its offsets is exactly {watermark}, {successor}'s is \
+                 at least {needed}, no log shrinks, and none is longer than the leader's.",
                 watermark,
                 successor,
                 needed = last.0 + 1
@@ -129,7 +129,7 @@ impl Fetch {
                 watermark
             ),
             t!(
-                "Record {last} was sent with acks=1 and is already acknowledged, so {successor} needs it, \
+                "Record {last} was sent with acks=1 and is already acknowledged, so {successor} needs it \
                  too.",
                 last,
                 successor
@@ -137,9 +137,10 @@ impl Fetch {
         ];
         Part {
             question: t!(
-                "Suppose instead that the ISR stays the same, and its followers fetch more records. Give a \
-                 log end offset for each of them so that consumers can read record {last} but not record \
-                 {next}, and no acknowledged record would be lost if {successor} then became the leader.",
+                "Suppose instead that the ISR stays the same, and some followers fetch more records. \
+                 Afterwards, consumers can read record {last} but not record {next}, and {successor} could \
+                 become the leader without losing an acknowledged record. Give a possible log end offset \
+                 (last offset + 1) for each in-sync follower.",
                 last = Record(watermark - 1),
                 next = Record(*watermark),
                 successor
@@ -188,8 +189,7 @@ fn after_fetching(now: &Partition, ends: &Answer) -> Result<Partition, Broker> {
 
 fn explain_limits(now: &Partition, follower: Broker) -> String {
     t!(
-        "{follower}'s log end offset is {end} now. Fetching can't lower it, or raise it above the leader's, \
-         which is {most}.",
+        "{follower}'s log end offset must be between its current one, {end}, and the leader's, {most}.",
         follower,
         end = now.end(follower),
         most = now.end(LEADER)
@@ -200,9 +200,9 @@ fn explain_limits(now: &Partition, follower: Broker) -> String {
 fn explain_reads(kafka: &Kafka, wanted: usize) -> String {
     let (last, next) = (Record(wanted - 1), Record(wanted));
     let consequence = match kafka.records_read().cmp(&wanted) {
-        Ordering::Less => t!("Record {last} isn't below it, so consumers can't read that record.", last),
+        Ordering::Less => t!("Consumers therefore can't read record {last}.", last),
         Ordering::Equal => t!("Consumers can read up to record {last}.", last),
-        Ordering::Greater => t!("Consumers can therefore read record {next}, too.", next),
+        Ordering::Greater => t!("Consumers can therefore read record {next} too.", next),
     };
     format!("{} {consequence}", explain_high_watermark(&kafka.partition()))
 }

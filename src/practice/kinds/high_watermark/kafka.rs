@@ -5,8 +5,8 @@ use super::partition::{Acks, Broker, LEADER, Partition, Record};
 use crate::kit::script::{cut, kill, restart, run_command, set};
 use crate::labs::Lab;
 use crate::practice::figure::{Cell, Table};
-use crate::practice::kinds::logs::options::names;
 use crate::practice::kinds::logs::{DELAY, NEVER, position, rows, settle, story, verdict};
+use crate::practice::kinds::selection::names;
 use crate::practice::run::Run;
 use crate::practice::{Figure, Verdict};
 use crate::sim::{NodeId, Value};
@@ -157,7 +157,8 @@ impl Kafka {
         rows.push(("acks".to_owned(), acks.collect()));
         let columns = [vec![t!("Offset").to_owned()], names(0..self.acks.len())].concat();
         let caption =
-            t!("The brokers' logs, and the acks setting with which each record was sent.").to_owned();
+            t!("The brokers' logs. The last row shows the acks setting that each record was sent with.")
+                .to_owned();
         Figure::Table(Table { caption, columns, rows })
     }
 

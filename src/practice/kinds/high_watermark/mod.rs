@@ -12,28 +12,29 @@ use crate::practice::{Exercise, Kind, Level};
 use kafka::Kafka;
 use netsplit_text::{msg, t};
 use partition::{Acks, Broker, LEADER, Partition};
+use std::cell::LazyCell;
 
 pub static KIND: Kind = Kind {
     id: "high-watermark",
-    title: msg!("Where is the high watermark?"),
+    title: msg!("Kafka's high watermark"),
     levels: [
         msg!("Give the high watermark, and find the records that are readable or acknowledged."),
         msg!("Work out what happens when the ISR shrinks or another broker becomes the leader."),
-        msg!("Shrink the ISR or let followers fetch so that the high watermark ends up in a given place."),
+        msg!("Shrink the ISR or let followers fetch so that consumers can read up to a given record."),
     ],
     rules: &[
         msg!("A replica's log end offset is the offset that its next record will get."),
         msg!(
-            "The high watermark is the lowest log end offset in the ISR. Consumers can read only the records \
-             below it."
+            "The high watermark is the lowest log end offset in the ISR. Consumers can read only the \
+             records below it."
         ),
         msg!(
             "With acks=1, the leader acknowledges a record as soon as it has stored it. With acks=all, it \
              waits until the record is below the high watermark."
         ),
         msg!(
-            "While the ISR is smaller than min.insync.replicas, the high watermark stops, and writes with \
-             acks=all are refused."
+            "While the ISR is smaller than min.insync.replicas, the high watermark doesn't advance, and the \
+             leader rejects writes with acks=all."
         ),
         msg!("After an election, every record that the new leader lacks is lost."),
     ],
@@ -44,35 +45,26 @@ pub static KIND: Kind = Kind {
 
 fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exercise> {
     let plan = sketch(level, dice)?;
-    let play = || Kafka::play(labs[0], &plan);
-    let (kafka, parts) = match level {
+    // Some plans are discarded before they have to be played.
+    let kafka = LazyCell::new(|| Kafka::play(labs[0], &plan));
+    let parts = match level {
         Level::Recognise => {
-            let kafka = play();
-            let parts = vec![
-                predict::high_watermark(&kafka),
-                predict::readable(&kafka),
-                predict::acknowledged(&kafka),
-            ];
-            (kafka, parts)
+            vec![predict::high_watermark(&kafka), predict::readable(&kafka), predict::acknowledged(&kafka)]
         }
         Level::Apply => {
             let (clean, unclean) = (dice.pick(&plan.in_sync_followers())?, dice.pick(&plan.out_of_sync())?);
-            let kafka = play();
-            let parts = vec![
+            vec![
                 predict::high_watermark(&kafka),
                 predict::acknowledged(&kafka),
                 predict::high_watermark_without(&kafka, plan.slowest()),
                 predict::lost(&kafka, clean),
                 predict::lost(&kafka, unclean),
-            ];
-            (kafka, parts)
+            ]
         }
         Level::Construct => {
             let (shrink, fetch) =
                 (construct::Shrink::random(&plan, dice)?, construct::Fetch::random(&plan, dice)?);
-            let kafka = play();
-            let parts = vec![shrink.part(&kafka), fetch.part(&kafka)];
-            (kafka, parts)
+            vec![shrink.part(&kafka), fetch.part(&kafka)]
         }
     };
     Some(Exercise { setting: setting(&kafka.partition(), level), figures: vec![kafka.figure()], parts })
@@ -103,17 +95,17 @@ fn sketch(level: Level, dice: &mut Dice) -> Option<Partition> {
 
 fn setting(partition: &Partition, level: Level) -> Vec<String> {
     let mut paragraphs = vec![t!(
-        "A Kafka partition has the replicas below. {leader} is the leader, and the in-sync replicas (ISR) \
-         are {isr}. The leader knows how far each follower has fetched. The high watermark is the offset \
-         that follows the last committed record.",
+        "A Kafka partition is replicated on the brokers below. The in-sync replicas (ISR) are {isr}. The \
+         leader is {leader}, and it knows how far each follower has fetched. The high watermark is the \
+         offset just after the last committed record.",
         leader = LEADER,
         isr = list(&partition.isr)
     )];
     if level > Level::Recognise {
         paragraphs.push(t!(
             "The setting min.insync.replicas is {count}. As in recent Kafka versions, the high watermark \
-             advances only while the ISR is at least that large. Producers don't retry. Each question starts \
-             from this state.",
+             advances only while the ISR is at least that large, counting the leader. Producers don't \
+             retry. Each question starts from this state.",
             count = partition.min_isr
         ));
     }

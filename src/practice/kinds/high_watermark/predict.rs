@@ -2,8 +2,8 @@
 
 use super::kafka::Kafka;
 use super::partition::{Acks, Broker, LEADER, Partition, Record};
-use crate::practice::kinds::logs::options::{answer, first_mistake, names};
-use crate::practice::kinds::logs::positions;
+use crate::practice::kinds::logs::{each, positions};
+use crate::practice::kinds::selection::{answer, first_mistake, names, select};
 use crate::practice::words::list;
 use crate::practice::{Form, Part, Verdict};
 use netsplit_text::t;
@@ -12,7 +12,7 @@ use std::rc::Rc;
 pub fn high_watermark(kafka: &Kafka) -> Part {
     let (now, kafka) = (kafka.partition(), kafka.clone());
     Part {
-        question: t!("Give the high watermark.").to_owned(),
+        question: t!("What is the high watermark?").to_owned(),
         form: positions([t!("High watermark")]),
         focus: Vec::new(),
         points: 1,
@@ -29,7 +29,7 @@ pub fn high_watermark_without(kafka: &Kafka, follower: Broker) -> Part {
     let watermark = if then.can_commit() { then.high_watermark() } else { now.high_watermark() };
     Part {
         question: t!(
-            "Suppose that {follower} is removed from the ISR. Give the high watermark afterwards.",
+            "Suppose that {follower} is removed from the ISR. What is the high watermark then?",
             follower
         ),
         form: positions([t!("High watermark")]),
@@ -42,22 +42,24 @@ pub fn high_watermark_without(kafka: &Kafka, follower: Broker) -> Part {
 }
 
 pub fn list_ends(partition: &Partition) -> String {
-    let end = |broker: &Broker| t!("{end} for {broker}", end = partition.end(*broker), broker);
-    t!("The log end offsets in the ISR are {ends}.", ends = list(partition.isr.iter().map(end)))
+    t!(
+        "Only the log end offsets of the in-sync replicas count ({ends}).",
+        ends = each(&partition.isr, |it| partition.end(it))
+    )
 }
 
 pub fn explain_high_watermark(partition: &Partition) -> String {
     if partition.can_commit() {
         t!(
-            "The high watermark is {end}: that's {slowest}'s log end offset, and no in-sync replica has a \
-             lower one.",
+            "No in-sync replica is further behind than {slowest}, so the high watermark is its log end \
+             offset, {end}.",
             end = partition.high_watermark(),
             slowest = partition.slowest()
         )
     } else {
         t!(
-            "Only {isr} are left in the ISR, and min.insync.replicas is {count}, so the high watermark stays \
-             where it was.",
+            "Only {isr} are left in the ISR, and min.insync.replicas is {count}, so the high watermark \
+             stays where it was.",
             isr = list(&partition.isr),
             count = partition.min_isr
         )
@@ -74,31 +76,26 @@ fn judge_high_watermark(kafka: &Kafka, given: usize) -> Verdict {
             end = partition.end(LEADER)
         )
     } else {
-        let consequence = if given < actual {
-            t!("The high watermark is therefore above its offset, {given}.", given)
-        } else {
-            t!("With a high watermark of {given}, it would be.", given)
-        };
         let record = Record(if given < actual { given } else { given - 1 });
-        format!("{} {consequence}", explain_commit(&partition, record))
+        let claim = if given < actual {
+            t!("A high watermark of {given} would mean that record {record} isn't committed.", given, record)
+        } else {
+            t!("A high watermark of {given} would mean that record {record} is committed.", given, record)
+        };
+        format!("{claim} {}", explain_commit(&partition, record))
     };
     kafka.verdict(given == actual, explanation)
 }
 
 fn explain_commit(partition: &Partition, record: Record) -> String {
-    let lagging = partition.out_of_sync().into_iter().find(|broker| partition.end(*broker) <= record.0);
-    match lagging {
-        _ if record.0 >= partition.high_watermark() => t!(
-            "{slowest} is in the ISR and lacks record {record}, so that record isn't committed.",
+    if record.0 < partition.high_watermark() {
+        t!("Every in-sync replica has record {record}, and that's all it takes to commit it.", record)
+    } else {
+        t!(
+            "{slowest} is in the ISR and doesn't have record {record} yet.",
             slowest = partition.slowest(),
             record
-        ),
-        Some(lagging) => t!(
-            "Record {record} is committed: {lagging} lacks it, but every in-sync replica has it.",
-            record,
-            lagging
-        ),
-        None => t!("Record {record} is committed: every in-sync replica has it.", record),
+        )
     }
 }
 
@@ -118,9 +115,11 @@ fn records_part(
         points: 1,
         accepted: vec![answer(&options, key)],
         reasoning,
-        judge: Rc::new(move |answer| match first_mistake(&options, answer, |it| belongs(&kafka, *it)) {
-            Some(record) => kafka.verdict(false, explain(*record)),
-            None => kafka.verdict(true, conclusion.clone()),
+        judge: Rc::new(move |answer| {
+            match first_mistake(answer, &select(&options, |it| belongs(&kafka, *it))) {
+                Some(offset) => kafka.verdict(false, explain(Record(offset))),
+                None => kafka.verdict(true, conclusion.clone()),
+            }
         }),
     }
 }
@@ -137,7 +136,7 @@ pub fn readable(kafka: &Kafka) -> Part {
     let explain = move |record| {
         format!(
             "{} {}",
-            t!("Consumers can read exactly the committed records."),
+            t!("Consumers can read a record as soon as it's committed, and no sooner."),
             explain_commit(&now, record)
         )
     };
@@ -146,12 +145,14 @@ pub fn readable(kafka: &Kafka) -> Part {
 
 pub fn acknowledged(kafka: &Kafka) -> Part {
     let now = kafka.partition();
-    let (question, key) = (t!("Which records has the leader acknowledged?").to_owned(), now.acknowledged());
+    let (question, key) =
+        (t!("Which records has the leader acknowledged to their producers?").to_owned(), now.acknowledged());
     let watermark = now.high_watermark();
     let reasoning = vec![
         t!("Every record below the high watermark, {watermark}, has been acknowledged.", watermark),
         t!(
-            "Of the others, the leader has acknowledged only what was sent with acks=1: {records}.",
+            "The remaining records have been acknowledged only if they were sent with acks=1, which is true \
+             of {records}.",
             records = list(&key[watermark..])
         ),
     ];
@@ -187,14 +188,14 @@ pub fn lost(kafka: &Kafka, successor: Broker) -> Part {
     let now = kafka.partition();
     let question = if now.isr.contains(&successor) {
         t!(
-            "Suppose instead that {leader} crashes, and {successor} becomes the leader. Which acknowledged \
+            "Suppose instead that {leader} crashes and {successor} becomes the leader. Which acknowledged \
              records are lost, if any?",
             leader = LEADER,
             successor
         )
     } else {
         t!(
-            "Suppose instead that all in-sync replicas crash, and {successor} becomes the leader in an \
+            "Suppose instead that all in-sync replicas crash and {successor} becomes the leader in an \
              unclean election. Which acknowledged records are lost, if any?",
             successor
         )
@@ -206,7 +207,8 @@ pub fn lost(kafka: &Kafka, successor: Broker) -> Part {
             t!("{successor} has all of them, so none is lost.", successor)
         } else {
             t!(
-                "Of these, {successor} lacks {records}, and the new leader's log is the one that counts.",
+                "Of these, {successor} lacks {records}. The other replicas truncate their logs to match the \
+                 new leader's.",
                 successor,
                 records = list(&key)
             )
@@ -225,7 +227,7 @@ pub fn explain_loss(partition: &Partition, successor: Broker, record: Record) ->
     let consequence = if partition.acknowledged().contains(&record) {
         t!("{successor} lacks it, so it's lost when {successor} becomes the leader.", successor)
     } else {
-        t!("It disappears, but its producer was never told that it was stored.").to_owned()
+        t!("It disappears, but the question asks only about acknowledged records.").to_owned()
     };
     format!("{} {consequence}", explain_acknowledgement(partition, record))
 }

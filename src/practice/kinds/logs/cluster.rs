@@ -1,16 +1,16 @@
 //! Five servers in the Raft lab. No timeout expires by itself, and partitions decide which followers a leader reaches.
 
-use super::options::{except, names};
 use super::raft::{Logs, SERVERS, Server};
 use super::{DELAY, NEVER, cells, position, rows, settle, story, verdict};
 use crate::kit::script::{cut, heal, kill, restart, run_command};
 use crate::labs::Lab;
 use crate::practice::figure::Table;
+use crate::practice::kinds::selection::{except, names};
 use crate::practice::run::Run;
 use crate::practice::words::list;
 use crate::practice::{Figure, Verdict};
 use crate::sim::{Micros, NodeId};
-use netsplit_text::{t, tn};
+use netsplit_text::t;
 
 /// Long enough to repair any log between two heartbeats.
 const HEARTBEAT: Micros = 20 * DELAY;
@@ -157,18 +157,13 @@ impl Election {
         }
         if *is_won {
             let voters = list(except(voters, &[*candidate]));
-            return t!(
-                "{candidate} wins: with its own vote and those of {voters}, it has a majority.",
-                candidate,
-                voters
-            );
+            return t!("{candidate} wins with its own vote and the votes of {voters}.", candidate, voters);
         }
-        let outcome = tn!(
-            voters.len() as u64,
-            "{candidate} gets only its own vote, and it needs three.",
-            "{candidate} gets only {n} votes, including its own, and it needs 3.",
-            candidate
-        );
+        let outcome = if voters.len() == 1 {
+            t!("{candidate} needs three votes but gets only its own.", candidate)
+        } else {
+            t!("{candidate} needs three votes but gets only two, including its own.", candidate)
+        };
         // The refusal from the shortest log is the one that a reader is most likely to have missed.
         let (logs, refusers) = (cluster.logs(), except(&except(&SERVERS, voters), &cluster.down));
         let reason = match refusers.into_iter().min_by_key(|refuser| logs.last_index(*refuser)) {

@@ -22,7 +22,7 @@ struct Term {
 }
 
 impl History {
-    /// So many terms. All servers get the first entry, and later entries seldom reach a majority.
+    /// All servers get the first entry, and later entries seldom reach a majority.
     pub fn random(dice: &mut Dice, terms: u32) -> History {
         let mut history = History::default();
         for term in 1..=terms {
@@ -64,7 +64,7 @@ impl History {
         self.terms[self.terms.len() - 1].leader
     }
 
-    /// Plays it. Also returns the commit index that the latest leader had when it was elected.
+    /// Also returns the commit index that the latest leader had when it was elected.
     pub fn play(&self, lab: &Lab) -> (Cluster, usize) {
         let (mut cluster, mut inherited) = (Cluster::new(lab), 0);
         for Term { leader, followers, reach } in &self.terms {

@@ -2,13 +2,14 @@
 
 pub mod cluster;
 pub mod history;
-pub mod options;
 pub mod raft;
 
+use super::selection::names;
 use crate::practice::figure::Cell;
 use crate::practice::run::Run;
 use crate::practice::{Form, Verdict};
 use crate::sim::{LogCell, MS, Micros, NodeId, Panel, StoryRecord, Value};
+use std::fmt::Display;
 
 /// How long every message takes.
 pub const DELAY: Micros = 10 * MS;
@@ -56,7 +57,12 @@ pub fn story<'a>(run: &'a Run, since: usize, id: &'a str) -> impl Iterator<Item 
 
 /// Asks for an index or an offset for each label.
 pub fn positions(labels: impl IntoIterator<Item = impl ToString>) -> Form {
-    Form::Numbers { labels: options::names(labels), range: 0..=9 }
+    Form::Numbers { labels: names(labels), range: 0..=9 }
+}
+
+/// A number for each node: `n1: 3, n2: 5`.
+pub fn each<T: Copy + Display>(nodes: &[T], number: impl Fn(T) -> usize) -> String {
+    nodes.iter().map(|node| format!("{node}: {}", number(*node))).collect::<Vec<_>>().join(", ")
 }
 
 /// A verdict that links to the present moment of the run.

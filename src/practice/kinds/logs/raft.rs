@@ -1,7 +1,7 @@
 //! Raft's rules for votes and commits, applied to nothing but a table of terms. Sections are those of Ongaro and Ousterhout,
 //! *In Search of an Understandable Consensus Algorithm*, 2014.
 
-use super::options::{except, names};
+use crate::practice::kinds::selection::{except, names};
 use netsplit_text::t;
 use std::cmp::{Ordering, Reverse};
 use std::fmt;
@@ -46,7 +46,7 @@ impl Logs {
         self.0.iter().map(Vec::len).max().unwrap_or(0)
     }
 
-    /// The logs as a reader sees them who only looks at their lengths.
+    /// The logs as they seem to a reader who only compares lengths.
     pub fn without_terms(&self) -> Logs {
         Logs(self.0.each_ref().map(|log| vec![1; log.len()]))
     }
@@ -126,16 +126,16 @@ impl Logs {
         let (own, theirs) = (self.last_term(voter), self.last_term(candidate));
         match own.cmp(&theirs) {
             Ordering::Greater => t!(
-                "{voter} refuses {candidate} its vote: its own last entry is from term {own}, and \
-                 {candidate}'s is only from term {theirs}.",
+                "{voter} refuses {candidate} its vote: its own log ends in term {own}, but {candidate}'s \
+                 ends in term {theirs}.",
                 voter,
                 candidate,
                 own,
                 theirs
             ),
             Ordering::Less => t!(
-                "{voter} votes for {candidate}: its own last entry is from term {own}, and {candidate}'s is \
-                 from a later term, {theirs}.",
+                "{voter} votes for {candidate}: its own log ends in term {own}, and {candidate}'s ends in \
+                 term {theirs}, which is later.",
                 voter,
                 candidate,
                 own,

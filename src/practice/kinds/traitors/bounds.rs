@@ -12,7 +12,7 @@ use crate::practice::figure::{Cell, Figure, Table};
 use crate::practice::kinds::selection::{first_mistake, select, verdict};
 use crate::practice::{Exercise, Form, Part, Verdict};
 use crate::sim::NodeId;
-use netsplit_text::{t, tn};
+use netsplit_text::t;
 use std::rc::Rc;
 
 /// The armies' names. C is the commander's.
@@ -25,11 +25,10 @@ const JUST_ENOUGH: Army = Army { rounds: 3, ..TOO_HASTY };
 pub fn exercise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     let armies = armies(dice)?;
     let setting =
-        t!("A commander sends an order to the lieutenants in synchronous rounds. Any of the generals, \
-         including the commander, might be traitors, and traitors can collude. The loyal lieutenants need \
-         interactive consistency (IC1 and IC2). The armies in the table run OM with oral messages or SM \
-         with signed messages, for the given number of rounds. The commander counts as a general, and \
-         sending the order counts as a round.");
+        t!("In the Byzantine generals problem, a commander sends an order to its lieutenants, who then \
+             exchange messages in synchronous rounds. The commander counts as a general, and sending the \
+             order is the first round. Any general can be a traitor, and traitors can collude. Each army \
+             below runs OM (oral messages) or SM (signed messages) for the given number of rounds.");
     let parts = vec![
         safe_armies(lab, &armies),
         most_traitors(lab, 3 * dice.number(3..=12) + dice.pick(&[0, 0, 1, 2])?),
@@ -98,7 +97,11 @@ fn safe_armies(lab: &'static Lab, armies: &[Army]) -> Part {
         NAMES.into_iter().zip(armies).map(|(name, army)| assess(name, *army)).collect();
     let sieges: Vec<Siege> = armies.iter().map(|army| attack(lab, *army)).collect();
     Part {
-        question: t!("Which armies achieve interactive consistency, whatever their traitors do?").to_owned(),
+        question: t!(
+            "Which armies are guaranteed interactive consistency (agreement and validity), whoever the \
+             traitors are and whatever they do?"
+        )
+        .to_owned(),
         form: Form::Many(NAMES.map(str::to_owned).into()),
         focus: Vec::new(),
         points: 2,
@@ -109,16 +112,12 @@ fn safe_armies(lab: &'static Lab, armies: &[Army]) -> Part {
             let index =
                 mistake.or_else(|| sieges.iter().position(|siege| !siege.is_consistent())).unwrap_or(0);
             let evidence = if sieges[index].is_consistent() {
-                t!("The run shows only one attack failing, but the algorithm is proven to withstand all \
-                     of them.")
+                t!("The run shows one attempt by the traitors, and the algorithm's proof covers all the \
+                     others.")
             } else {
                 t!("The run shows how the traitors can exploit that.")
             };
-            let bounds = t!(
-                "Against m traitors, an army needs m + 1 rounds, and either signatures or 3m + 1 generals."
-            );
-            let sentences = [bounds, &reasons[index], evidence].map(str::to_owned);
-            verdict(mistake.is_none(), &sentences[usize::from(mistake.is_some())..], |text| {
+            verdict(mistake.is_none(), &[reasons[index].clone(), evidence.to_owned()], |text| {
                 sieges[index].link(text)
             })
         }),
@@ -129,7 +128,7 @@ fn assess(name: &str, army: Army) -> String {
     let Army { generals, traitors, rounds, .. } = army;
     if !army.has_enough_generals() {
         t!(
-            "Army {name} has only {generals} generals, but oral messages take 3 × {traitors} + 1 = \
+            "Army {name} has only {generals} generals, but with oral messages it needs 3 × {traitors} + 1 = \
              {needed}.",
             name,
             generals,
@@ -137,27 +136,25 @@ fn assess(name: &str, army: Army) -> String {
             needed = rule::generals_needed(traitors)
         )
     } else if !army.has_enough_rounds() {
-        tn!(
-            traitors.into(),
-            "Army {name} stops a round too early: one traitor takes {needed} rounds, with or without \
-             signatures.",
-            "Army {name} stops a round too early: {n} traitors take {needed} rounds, with or without \
-             signatures.",
+        t!(
+            "Army {name} stops too early. With or without signatures, it needs {traitors} + 1 = {needed} \
+             rounds.",
             name,
+            traitors,
             needed = rule::rounds_needed(traitors)
         )
     } else if army.is_signed {
         t!(
-            "Army {name} is safe: it has {traitors} + 1 = {rounds} rounds, and with signatures, any \
-             number of generals will do.",
+            "Army {name} is safe: it has {traitors} + 1 = {rounds} rounds, and with signatures, any number \
+             of generals will do.",
             name,
             traitors,
             rounds
         )
     } else {
         t!(
-            "Army {name} is safe: it has {traitors} + 1 = {rounds} rounds and at least 3 × {traitors} + \
-             1 generals.",
+            "Army {name} is safe: it has {traitors} + 1 = {rounds} rounds and at least 3 × {traitors} + 1 \
+             generals.",
             name,
             traitors,
             rounds
@@ -169,7 +166,8 @@ fn most_traitors(lab: &'static Lab, generals: u32) -> Part {
     let most = rule::traitors_tolerated(generals);
     Part {
         question: t!(
-            "At most how many traitors can {generals} generals tolerate with oral messages?",
+            "An army of {generals} generals, including any traitors, uses oral messages. What is the \
+             largest number of traitors that it can tolerate?",
             generals
         ),
         form: Form::Numbers { labels: vec![t!("traitors").to_owned()], range: 0..=50 },
@@ -179,9 +177,17 @@ fn most_traitors(lab: &'static Lab, generals: u32) -> Part {
         reasoning: vec![t!("The largest m with 3m + 1 ≤ {generals} is {most}.", generals, most)],
         judge: Rc::new(move |answer| match answer[0] {
             traitors if reduces_to_three(generals, traitors) => too_few_generals(lab, generals, traitors),
-            traitors if reduces_to_three(generals, traitors + 1) => {
-                enough(lab, true, outnumber(generals, traitors))
-            }
+            traitors if reduces_to_three(generals, traitors + 1) => enough(
+                lab,
+                true,
+                t!(
+                    "Fewer than a third of the {generals} generals can be traitors. That allows {traitors}, \
+                     but not {more}.",
+                    generals,
+                    traitors,
+                    more = traitors + 1
+                ),
+            ),
             traitors => enough(
                 lab,
                 false,
@@ -199,8 +205,8 @@ fn least_effort(lab: &'static Lab, traitors: u32) -> Part {
     let (generals, rounds) = (rule::generals_needed(traitors), rule::rounds_needed(traitors));
     Part {
         question: t!(
-            "Give the smallest numbers of generals and rounds that it takes to tolerate {traitors} \
-             traitors with oral messages.",
+            "Another army uses oral messages and has to tolerate {traitors} traitors. What is the minimum \
+             number of generals, including the traitors, and the minimum number of rounds?",
             traitors
         ),
         form: Form::Numbers {
@@ -226,8 +232,7 @@ fn judge_effort(lab: &Lab, traitors: u32, generals: u32, rounds: u32) -> Verdict
     }
     if !reduces_to_three(generals - 1, traitors) {
         let reason = t!(
-            "You can do with fewer generals: {traitors} traitors would still be fewer than a third of \
-             {fewer}.",
+            "Fewer generals are enough: {traitors} traitors would still be fewer than a third of {fewer}.",
             traitors,
             fewer = generals - 1
         );
@@ -237,9 +242,9 @@ fn judge_effort(lab: &Lab, traitors: u32, generals: u32, rounds: u32) -> Verdict
     match rounds.saturating_sub(traitors) {
         0 => {
             let reason = t!(
-                "That's too few rounds: an order could pass through a different one of the {traitors} \
-                 traitors in every round, and never be relayed by a loyal general. The run shows a \
-                 smaller case: two traitors and two rounds.",
+                "That's too few rounds: the {traitors} traitors could pass an order among themselves and \
+                 reveal it to just one loyal lieutenant in the last round. The run shows a smaller case: \
+                 two traitors and two rounds.",
                 traitors
             );
             verdict(false, &[reason], |text| attack(lab, TOO_HASTY).link(text))
@@ -259,8 +264,7 @@ fn judge_effort(lab: &Lab, traitors: u32, generals: u32, rounds: u32) -> Verdict
             lab,
             false,
             t!(
-                "You can do with fewer rounds: even a chain of {fewer} senders always includes a loyal \
-                 general.",
+                "Fewer rounds are enough: even a chain of {fewer} senders always includes a loyal general.",
                 fewer = rounds - 1
             ),
         ),
@@ -275,22 +279,13 @@ fn reduces_to_three(generals: u32, traitors: u32) -> bool {
 
 fn too_few_generals(lab: &Lab, generals: u32, traitors: u32) -> Verdict {
     let reason = t!(
-        "An army of {generals} fits into three groups of at most {traitors}, and any one group could be \
-         the traitors. So it's no better off than three generals with one traitor, who fail in this run.",
+        "An army of {generals} can be split into three groups of at most {traitors}, any one of which could \
+         be the traitors. That's as hopeless as three generals with one traitor, which is what the run \
+         shows.",
         generals,
         traitors
     );
     verdict(false, &[reason], |text| attack(lab, TOO_SMALL).link(text))
-}
-
-fn outnumber(generals: u32, traitors: u32) -> String {
-    t!(
-        "The traitors have to be fewer than a third of the {generals} generals. That's true of \
-         {traitors}, but not of {more}.",
-        traitors,
-        generals,
-        more = traitors + 1
-    )
 }
 
 fn enough(lab: &Lab, is_right: bool, reason: String) -> Verdict {

@@ -27,12 +27,13 @@ pub fn exercise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     let oral = Conspiracy::new(dice.pick(&[5, 6, 6])?, false, dice)?;
     let signed = Conspiracy::new(5, true, dice)?;
     let setting = vec![
-        t!("You control two traitors: the commander, C, and one lieutenant. In the first round, C sends \
-         each lieutenant one order. In the second, the loyal lieutenants relay their orders to all the \
-         others.")
+        t!("You control two Byzantine generals: the commander, C, and one lieutenant, its accomplice. In \
+             round 1, C sends each lieutenant one order, “attack” or “retreat”. In round 2, each loyal \
+             lieutenant relays its order to the other lieutenants.")
         .to_owned(),
-        t!("In OM(1), a lieutenant follows the majority and retreats on a tie. In SM(1), it retreats if it \
-         has seen two different orders. No general can forge a signature, not even another traitor's.")
+        t!("In OM(1), a loyal lieutenant follows the majority of the messages that it receives and \
+             retreats on a tie. In SM(1), it attacks unless it receives a “retreat”. Orders in SM(1) are \
+             signed, so even the accomplice can relay only the order that it received.")
         .to_owned(),
     ];
     Some(Exercise { setting, figures: Vec::new(), parts: vec![oral.part(lab), signed.part(lab)] })
@@ -95,28 +96,30 @@ impl Conspiracy {
         let (generals, accomplice) = (self.army.generals, name(self.accomplice));
         let premise = if self.army.is_signed {
             t!(
-                "In SM(1) with {generals} generals, your lieutenant is {accomplice}. C's messages say \
-                 “attack” unless you choose them, and {accomplice} sends only those that you choose.",
+                "Suppose instead that {generals} generals, including C, run SM(1), and the accomplice is \
+                 {accomplice}.",
                 generals,
                 accomplice
             )
         } else {
             t!(
-                "In OM(1) with {generals} generals, your lieutenant is {accomplice}. Your messages say \
-                 “attack” unless you choose them.",
+                "Suppose that {generals} generals, including C, run OM(1), and the accomplice is \
+                 {accomplice}.",
                 generals,
                 accomplice
             )
         };
-        let task = tn!(
-            self.targets.len() as u64,
-            "Choose the messages that say “retreat”, so that {targets} is the only loyal lieutenant to \
-             retreat.",
-            "Choose the messages that say “retreat”, so that {targets} are the only loyal lieutenants to \
-             retreat.",
+        let task = t!(
+            "You want {targets} to retreat and every other loyal lieutenant to attack. Choose the messages \
+             that say “retreat”.",
             targets = list(names(&self.targets))
         );
-        [premise, task].join(" ")
+        let rest = if self.army.is_signed {
+            t!("C's other messages say “attack”, and {accomplice} sends no others.", accomplice)
+        } else {
+            t!("Your other messages say “attack”.").to_owned()
+        };
+        [premise, task, rest].join(" ")
     }
 
     fn oral_reasoning(&self) -> Vec<String> {
@@ -125,21 +128,21 @@ impl Conspiracy {
         vec![
             tn!(
                 (values - needed).into(),
-                "A choice is right if C says “retreat” to exactly one loyal lieutenant, and {accomplice} \
-                 says it to {targets} only.",
-                "A choice is right if C says “retreat” to exactly {n} loyal lieutenants, and \
-                 {accomplice} says it to {targets} only.",
+                "An answer is right if C says “retreat” to exactly one loyal lieutenant, and {accomplice} \
+                 says “retreat” only to {targets}.",
+                "An answer is right if C says “retreat” to exactly {n} loyal lieutenants, and {accomplice} \
+                 says “retreat” only to {targets}.",
                 accomplice,
                 targets
             ),
             t!(
-                "The loyal lieutenants share their orders, so their values differ only in what \
-                 {accomplice} says.",
+                "The loyal lieutenants share their orders, so their counts differ only in what {accomplice} \
+                 tells them.",
                 accomplice
             ),
             t!(
-                "An attack takes {needed} of the {values} values, so C has to leave the count one short \
-                 of that.",
+                "A majority is {needed} of {values} messages, so C's orders must leave “attack” exactly one \
+                 short of that.",
                 needed,
                 values
             ),
@@ -150,12 +153,13 @@ impl Conspiracy {
     fn signed_reasoning(&self) -> Vec<String> {
         let (accomplice, targets) = (name(self.accomplice), list(names(&self.targets)));
         vec![
-            t!("A loyal lieutenant would relay a “retreat” from C to all the others, so none of them must \
-             get one.")
+            t!("A loyal lieutenant would relay a “retreat” from C to all the others, so C must send \
+                 “attack” to every loyal lieutenant.")
             .to_owned(),
-            t!("{accomplice} can't forge that order, so C signs it for {accomplice} alone.", accomplice),
+            t!("{accomplice} can't forge a “retreat”, so it has to receive one from C.", accomplice),
             t!(
-                "{accomplice} relays it to {targets} in the last round, when it's too late to pass it on.",
+                "{accomplice} relays it to {targets} in the last round, when it's too late for a loyal \
+                 lieutenant to pass it on.",
                 accomplice,
                 targets
             ),
@@ -174,14 +178,15 @@ impl Conspiracy {
         let mistake = self.loyal.iter().find(|it| siege.attacks(**it) == self.targets.contains(it));
         let sentences = match mistake {
             Some(_) if is_forged => vec![t!(
-                "{accomplice} can't relay “retreat”: C has only signed “attack” for it.",
+                "{accomplice} can't relay “retreat”, because the order that it received from C says \
+                 “attack”.",
                 accomplice = name(self.accomplice)
             )],
             Some(lieutenant) if self.army.is_signed => vec![signed_decision(&siege, *lieutenant)],
             Some(lieutenant) => siege.decision(*lieutenant),
             None => vec![t!(
-                "Only {accomplice} tells the loyal lieutenants different things in the last round, and \
-                 that decides which of them retreat. IC1 is violated.",
+                "Each loyal lieutenant's decision depends on what {accomplice} sends it in the last round. \
+                 They end up disagreeing, which violates IC1.",
                 accomplice = name(self.accomplice)
             )],
         };

@@ -14,28 +14,29 @@ use netsplit_text::msg;
 
 pub static KIND: Kind = Kind {
     id: "traitors",
-    title: msg!("Generals and traitors"),
+    title: msg!("The Byzantine generals problem"),
     levels: [
-        msg!("Work out how many generals and rounds it takes to tolerate the traitors."),
+        msg!("Work out how many generals and rounds it takes to tolerate a given number of traitors."),
         msg!("Work through OM(1), and check the conditions IC1 and IC2."),
-        msg!("Choose the messages with which two traitors divide the loyal lieutenants."),
+        msg!("Play two traitors and make the loyal lieutenants disagree."),
     ],
     rules: &[
         msg!(
-            "Interactive consistency has two conditions. IC1: all loyal lieutenants make the same \
-             decision. IC2: if the commander is loyal, every loyal lieutenant obeys its order."
+            "Interactive consistency has two conditions. IC1 (agreement): all loyal lieutenants make the \
+             same decision. IC2 (validity): if the commander is loyal, every loyal lieutenant obeys its \
+             order."
         ),
         msg!(
             "With oral messages, tolerating m traitors takes at least 3m + 1 generals. With signed \
-             messages, any number of generals will do. Both take m + 1 rounds."
+             messages, any number of generals will do. Either way, it takes m + 1 rounds."
         ),
         msg!(
-            "In OM(1), each lieutenant relays the commander's order to the other lieutenants. It then \
-             takes the majority of that order and their reports, and retreats on a tie."
+            "In OM(1), each lieutenant relays the commander's order to the other lieutenants. It then takes \
+             the majority of that order and their reports, and retreats on a tie."
         ),
         msg!(
-            "In SM(1), each lieutenant countersigns the commander's order and relays it. A lieutenant \
-             that ends up with two different orders retreats."
+            "In SM(1), each lieutenant countersigns the commander's order and relays it. A lieutenant that \
+             ends up with two different orders retreats."
         ),
     ],
     labs: &["generals"],

@@ -9,7 +9,7 @@ use crate::practice::kinds::selection::{first_mistake, sample, select, selected,
 use crate::practice::words::list;
 use crate::practice::{Exercise, Form, Part};
 use crate::sim::NodeId;
-use netsplit_text::{t, tn};
+use netsplit_text::t;
 use std::rc::Rc;
 
 /// What the reader is shown.
@@ -95,39 +95,32 @@ pub fn exercise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     let traitors = if is_commander_loyal {
         sample(&all, 2, dice)
     } else {
-        [vec![COMMANDER], sample(&all, dice.chance(85).into(), dice)].concat()
+        [vec![COMMANDER], sample(&all, 1, dice)].concat()
     };
     let deceive = |traitor: &NodeId| -> Traitor {
         let percent = if is_commander_loyal { 65 } else { 45 };
         (*traitor, all.iter().copied().filter(|victim| victim != traitor && dice.chance(percent)).collect())
     };
     let plot: Vec<Traitor> = traitors.iter().map(deceive).collect();
-    let army = Army { generals, traitors: traitors.len() as u32, is_signed: false, rounds: 2 };
+    let army = Army { generals, traitors: 2, is_signed: false, rounds: 2 };
     let siege = Rc::new(Siege::play(lab, army, dice.chance(85), &plot));
     let messages = Messages::read(&siege, generals, traitors);
     if !messages.has_trap() || messages.consistency() == [true, true] && dice.chance(55) {
         return None;
     }
-    let setting = vec![
-        tn!(
-            army.traitors.into(),
-            "The commander, C, and {count} lieutenants run OM(1) with oral messages. The only traitor is \
-             {traitors}.",
-            "The commander, C, and {count} lieutenants run OM(1) with oral messages. The traitors are \
-             {traitors}.",
-            count = all.len(),
-            traitors = list(names(&messages.traitors))
-        ),
-        t!("The table shows every message except those of the loyal lieutenants, who follow the algorithm. \
-         Each lieutenant ends up with one value from each of the other generals. On a tie, it retreats.")
-        .to_owned(),
-    ];
+    let setting = t!(
+        "A commander, C, and {count} lieutenants run the oral message algorithm OM(1). The traitors are \
+         {traitors}. The loyal lieutenants follow the algorithm and retreat in case of a tie. The table \
+         shows all messages except the ones that they send.",
+        count = all.len(),
+        traitors = list(names(&messages.traitors))
+    );
     let parts = vec![
         values(&messages, siege.clone()),
         decisions(&messages, siege.clone()),
         conditions(&messages, siege),
     ];
-    Some(Exercise { setting, figures: vec![messages.table()], parts })
+    Some(Exercise { setting: vec![setting], figures: vec![messages.table()], parts })
 }
 
 fn values(messages: &Messages, siege: Rc<Siege>) -> Part {
@@ -135,8 +128,10 @@ fn values(messages: &Messages, siege: Rc<Siege>) -> Part {
     let premise = t!("Each loyal lieutenant relays the order that it got from C.").to_owned();
     let tallies = loyal.iter().map(|to| tally(*to, &messages.attack_senders(*to), messages.generals - 1));
     Part {
-        question: t!("For each loyal lieutenant, give the number of its values that say “attack”.")
-            .to_owned(),
+        question: t!(
+            "How many messages that say “attack” does each loyal lieutenant receive over both rounds?"
+        )
+        .to_owned(),
         form: Form::Numbers { labels: names(&loyal), range: 0..=9 },
         focus: names(&loyal),
         points: 2,
@@ -157,12 +152,13 @@ fn decisions(messages: &Messages, siege: Rc<Siege>) -> Part {
     let attackers = selected(&loyal, &accepted);
     let reasoning = vec![
         t!(
-            "A lieutenant attacks if at least {needed} of its {values} values say so.",
+            "A lieutenant attacks if at least {needed} of the {values} messages that it receives say \
+             “attack”.",
             needed = values / 2 + 1,
             values
         ),
         if attackers.is_empty() {
-            t!("No loyal lieutenant has that many, so they all retreat.").to_owned()
+            t!("No loyal lieutenant receives that many, so they all retreat.").to_owned()
         } else {
             t!("That's the case for {attackers}.", attackers = list(names(&attackers)))
         },
@@ -185,7 +181,11 @@ fn conditions(messages: &Messages, siege: Rc<Siege>) -> Part {
     const OUTCOMES: [[bool; 2]; 4] = [[true, true], [true, false], [false, true], [false, false]];
     let reasons = [agreement(messages), obedience(messages)];
     Part {
-        question: t!("Which of the conditions for interactive consistency hold in this run?").to_owned(),
+        question: t!(
+            "Which of the interactive consistency conditions, IC1 (agreement) and IC2 (validity), hold in \
+             this run? A condition holds unless the run violates it."
+        )
+        .to_owned(),
         form: Form::One(
             [t!("IC1 and IC2"), t!("only IC1"), t!("only IC2"), t!("neither")].map(str::to_owned).into(),
         ),
@@ -225,8 +225,6 @@ fn obedience(messages: &Messages) -> String {
         None if messages.loyal_order().is_some() => {
             t!("IC2 holds: every loyal lieutenant obeys C's order.").to_owned()
         }
-        None => {
-            t!("IC2 holds: it only demands obedience to a loyal commander, and C is a traitor.").to_owned()
-        }
+        None => t!("IC2 holds: it applies only to a loyal commander, and C is a traitor.").to_owned(),
     }
 }

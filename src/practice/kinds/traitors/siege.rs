@@ -89,7 +89,7 @@ impl Siege {
     /// What a lieutenant has heard in OM(1), and what it makes of that.
     pub fn decision(&self, lieutenant: NodeId) -> Vec<String> {
         let conclusion = if self.attacks(lieutenant) {
-            t!("That's a majority, so {lieutenant} attacks.", lieutenant = name(lieutenant))
+            t!("With a majority for “attack”, {lieutenant} attacks.", lieutenant = name(lieutenant))
         } else {
             t!("Without a majority for “attack”, {lieutenant} retreats.", lieutenant = name(lieutenant))
         };
@@ -105,10 +105,10 @@ impl Siege {
 pub fn tally(lieutenant: NodeId, senders: &[NodeId], values: u32) -> String {
     let (lieutenant, count) = (name(lieutenant), senders.len());
     if senders.is_empty() {
-        return t!("All {values} of {lieutenant}'s values are “retreat”.", lieutenant, values);
+        return t!("All {values} messages to {lieutenant} say “retreat”.", lieutenant, values);
     }
     t!(
-        "{lieutenant} hears “attack” from {senders}, which makes {count} of its {values} values.",
+        "{lieutenant} receives “attack” from {senders}. That's {count} of its {values} messages.",
         lieutenant,
         senders = list(names(senders)),
         count,
