@@ -63,8 +63,9 @@ impl Check {
     pub fn explain(&self, claim: &str) -> String {
         let evidence = match &self.judged {
             Judged::Allowed(_) if self.model == Consistency::Causal => {
-                t!("Each client can explain its reads by an order of the writes that respects causality.")
-                    .to_owned()
+                t!("For each client, some order of the writes respects causality and explains what that \
+                    client reads.")
+                .to_owned()
             }
             Judged::Allowed(order) => {
                 let names: Vec<_> = order.iter().map(|spot| self.history[spot.bar].to_string()).collect();
@@ -80,7 +81,10 @@ impl Check {
         let (bars, reasons) = part.map(|part| (part.bars, part.reasons)).unwrap_or_default();
         if !(1..=REASONS_MAX).contains(&reasons.len()) {
             let operations = list(bars.iter().map(|bar| self.history[*bar]));
-            return t!("No permitted order of {operations} explains what these reads return.", operations);
+            return t!(
+                "The model allows no order of {operations} in which the reads return these values.",
+                operations
+            );
         }
         let sentences = (1..).zip(&reasons).map(|(nth, reason)| self.sentence(reason, nth == reasons.len()));
         sentences.collect::<Vec<_>>().join(" ")
@@ -92,7 +96,7 @@ impl Check {
         if let (OrderReason::Overwritten(read), true) = (reason.why, is_last) {
             let read = self.history[read.bar];
             return t!(
-                "So {earlier} has already overwritten the {value} that {read} returns.",
+                "So {read} can't return {value}: {earlier} has already overwritten that value.",
                 earlier,
                 value = read.value,
                 read
@@ -110,18 +114,23 @@ impl Check {
             }
             OrderReason::Time => t!("{earlier} ends before {later} begins.", earlier, later),
             OrderReason::Read => {
-                t!("{earlier} comes before {later}, which returns its value.", earlier, later)
+                t!(
+                    "{later} returns the value that {earlier} writes, so it comes after {earlier}.",
+                    earlier,
+                    later
+                )
             }
             OrderReason::Missed => {
                 t!(
-                    "{earlier} must come before {later}, which overwrites the {value} that it returns.",
+                    "{earlier} returns {value}, so it comes before {later}, which overwrites that value.",
                     earlier,
                     later,
                     value = earlier.value
                 )
             }
             OrderReason::Overwritten(read) => t!(
-                "{read} follows {earlier} but returns {value}, so {earlier} comes before {later}.",
+                "{read} comes after {earlier} but returns {value}, so {later} must take effect after \
+                 {earlier}.",
                 read = self.history[read.bar],
                 value = later.value,
                 earlier,
@@ -129,7 +138,7 @@ impl Check {
             ),
             // The other reasons concern transactions, or values that were never written.
             _ => t!(
-                "{later} ends before {earlier} begins, so it can't return {value}.",
+                "{later} ends before {earlier} begins, so {later} can't return {value}.",
                 earlier,
                 later,
                 value = later.value

@@ -20,21 +20,26 @@ pub static KIND: Kind = Kind {
     title: msg!("Consistency models"),
     levels: [
         msg!("Find a linearization, and the values that a read can return."),
-        msg!("Find the strongest model that allows a history, and the reads that violate linearizability."),
-        msg!("Move operations until a history is linearizable."),
+        msg!(
+            "Find the strongest model that allows a history, and the reads that violate \
+             linearizability."
+        ),
+        msg!("Make a history linearizable by changing when one operation runs."),
     ],
     rules: &[
         msg!(
-            "A history is sequentially consistent if its operations fit into one sequence that keeps each \
-             client's order, and in which every read returns the latest value written to its key."
+            "A history is sequentially consistent if its operations fit into one sequence that keeps \
+             each client's order, and in which every read returns the latest value written to its \
+             key."
         ),
         msg!(
-            "It is linearizable if such a sequence also matches real time: an operation that ends before \
-             another begins comes first. Operations that overlap can take effect in either order."
+            "A history is linearizable if such a sequence also respects real time: an operation that \
+             ends before another begins comes first. Operations that overlap can take effect in \
+             either order."
         ),
         msg!(
-            "An operation causally precedes its client's later operations, a write causally precedes the \
-             reads that return its value, and this relation is transitive."
+            "An operation causally precedes its client's later operations, and a write causally \
+             precedes the reads that return its value. Causal order is transitive."
         ),
         msg!(
             "In a causally consistent history, each client sees the writes in an order that respects \
@@ -67,11 +72,10 @@ fn recognise(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
         if rule::has_obvious_linearization(&others) {
             return None;
         }
+        let values = questions::values(history, hidden)?;
+        // The values come second, because their feedback shows linearizations.
         Some(Exercise {
-            parts: vec![
-                questions::values(history, hidden)?,
-                questions::linearization(&others, &history[hidden]),
-            ],
+            parts: vec![questions::linearization(&others, &history[hidden]), values],
             setting: vec![
                 notation(),
                 t!(
@@ -102,13 +106,15 @@ fn apply(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
     Some(Exercise {
         setting: vec![
             notation(),
-            t!("The two histories come from different stores. In both, every key starts at 0.").to_owned(),
+            t!("The two histories are unrelated. The first uses the keys x and y, and the second uses \
+                only x. Every key starts at 0.")
+            .to_owned(),
         ],
         figures: vec![figure(&first, None), figure(&second, None)],
         parts: vec![
             questions::strongest_model(&first),
-            questions::culprits(&second),
             questions::sequential_order(&second),
+            questions::culprits(&second),
         ],
     })
 }
@@ -138,8 +144,9 @@ fn construct(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
             setting: vec![
                 notation(),
                 t!(
-                    "The key x starts at 0, and this history isn't linearizable. Times are whole numbers. If \
-                    one operation ends at the very time that another begins, they don't overlap."
+                    "The key x starts at 0, and this history isn't linearizable. All times are whole numbers. \
+                     An operation that ends at time t comes before one that starts at time t: they don't \
+                     overlap."
                 )
                 .to_owned(),
             ],
@@ -150,7 +157,7 @@ fn construct(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
 }
 
 fn notation() -> String {
-    t!("Three clients use a replicated store. Each bar shows one operation from its call to its return, with \
-        the value that it wrote or read.")
+    t!("Three clients use a replicated store. Each bar is one operation, from its invocation to \
+        its response, and shows the value written or read.")
     .to_owned()
 }

@@ -1,7 +1,7 @@
 //! Questions about a history as it stands.
 
 use super::checker::Check;
-use super::history::{Operation, reads, replaced, without};
+use super::history::{CLIENTS, Operation, reads, replaced, without};
 use super::{MODELS, rule};
 use crate::check::consistency_board::Consistency;
 use crate::practice::words::list;
@@ -46,7 +46,7 @@ pub fn values(history: &[Operation], hidden: usize) -> Option<Part> {
     };
     let options: Vec<_> = (0..=largest).map(option).collect();
     Some(Part {
-        question: t!("Which values can {read} return? Choose all that are possible.", read),
+        question: t!("Now include {read}. Which values can it return? Choose all that apply.", read),
         form: Form::Many((0..=largest).map(|value| value.to_string()).collect()),
         focus: vec![read.to_string()],
         points: 2,
@@ -72,10 +72,8 @@ pub fn culprits(history: &[Operation]) -> Part {
         .extend(options.iter().filter(|(check, _)| check.holds()).map(|(check, claim)| check.explain(claim)));
     reasoning.push(t!("If you remove any other read instead, a contradiction remains.").to_owned());
     Part {
-        question: t!(
-            "The second history isn't linearizable, but removing a single read can make it so. Choose \
-                      every read for which this works."
-        )
+        question: t!("The second history isn't linearizable. Which read could you remove, keeping all the \
+            others, to make it linearizable? Choose all that apply.")
         .to_owned(),
         form: Form::Many(reads(history).into_iter().map(|read| history[read].to_string()).collect()),
         focus: Vec::new(),
@@ -94,14 +92,22 @@ pub fn strongest_model(history: &[Operation]) -> Part {
         |checks: &[Check], place: usize| checks[place].explain(&claim(MODELS[place], checks[place].holds()));
     let options =
         [t!("linearizability"), t!("sequential consistency"), t!("causal consistency"), t!("none of these")];
+    // The model itself, unless it is "none of these", and the next stronger one.
+    let mut reasoning: Vec<_> =
+        (place.saturating_sub(1)..=place.min(2)).map(|place| finding(&checks, place)).collect();
+    let views = rule::causal_views(history).filter(|_| strongest == Consistency::Causal).unwrap_or_default();
+    reasoning.extend(CLIENTS.iter().zip(views).map(|(client, view)| {
+        let order: Vec<_> = view.iter().map(Operation::to_string).collect();
+        t!("For {client}, one such order is {order}.", client, order = order.join(", "))
+    }));
     Part {
-        question: t!("Which is the strongest consistency model that allows the first history?").to_owned(),
+        question: t!("What is the strongest of these consistency models that the first history satisfies?")
+            .to_owned(),
         form: Form::One(options.map(String::from).into()),
         focus: Vec::new(),
         points: 2,
         accepted: vec![vec![place as u32]],
-        // The model itself, unless it is "none of these", and the next stronger one.
-        reasoning: (place.saturating_sub(1)..=place.min(2)).map(|place| finding(&checks, place)).collect(),
+        reasoning,
         judge: Rc::new(move |answer| {
             let chosen = answer[0] as usize;
             let stronger = chosen.checked_sub(1).filter(|_| checks[chosen].holds());
@@ -130,23 +136,22 @@ fn claim(model: Consistency, holds: bool) -> String {
 
 pub fn linearization(history: &[Operation], hidden: &Operation) -> Part {
     let question = t!(
-        "Leave out {hidden}, and give a linearization of the other operations: an order in which they can \
-         have taken effect.",
+        "Ignore {hidden} for now. Give a linearization of the other four operations, that is, an \
+         order in which they could have taken effect.",
         hidden
     );
-    let criterion = t!(
-        "An order is right if it matches real time and every read returns the latest value written before it."
-    );
+    let criterion = t!("An order is right if it respects real time and every read returns the latest value \
+        written before it.");
     order(history, Consistency::Linearizable, rule::linearizations(history), question, criterion)
 }
 
 pub fn sequential_order(history: &[Operation]) -> Part {
-    let question = t!(
-        "Put all the operations of the second history in an order that shows it to be sequentially consistent."
-    );
+    let question =
+        t!("Show that the second history is sequentially consistent by putting its operations in a \
+            suitable order.");
     let criterion =
-        t!("An order is right if it keeps each client's own order and every read returns the latest value \
-                        written before it.");
+        t!("An order is right if it keeps each client's own order and every read returns the latest \
+            value written before it.");
     order(history, Consistency::Sequential, rule::sequential_orders(history), question.to_owned(), criterion)
 }
 
@@ -192,14 +197,14 @@ fn judge_order(history: &[Operation], model: Consistency, order: &Answer) -> Ver
             waiting.iter().find_map(|other| original.constraint(*other as usize, *index as usize))
         {
             return original
-                .verdict(false, format!("{} {why}", t!("{next} is too early in this order.", next)));
+                .verdict(false, format!("{} {why}", t!("{next} comes too early in this order.", next)));
         }
         serial.push(Operation { start: 4 * step, end: 4 * step + 3, ..next });
         let check = Check::linearizable(&serial);
         if !check.holds() {
             let latest = rule::latest_value(serial.iter(), next.key);
             let why = t!(
-                "In this order, {next} would return {latest}, but it returned {value}.",
+                "In this order, {next} would return {latest}, but in the history it returns {value}.",
                 next,
                 latest,
                 value = next.value
@@ -208,11 +213,11 @@ fn judge_order(history: &[Operation], model: Consistency, order: &Answer) -> Ver
         }
     }
     let why = if model.respects_real_time() {
-        t!("This order matches real time, and every read returns the latest value written before it.")
+        t!("This order respects real time, and every read returns the latest value written before \
+            it.")
     } else {
-        t!(
-            "This order keeps each client's own order, and every read returns the latest value written before it."
-        )
+        t!("This order keeps each client's own order, and every read returns the latest value \
+            written before it.")
     };
     Check::linearizable(&serial).verdict(true, why.to_owned())
 }

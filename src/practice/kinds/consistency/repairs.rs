@@ -18,7 +18,7 @@ pub struct Repair {
 }
 
 impl Repair {
-    /// `None` unless the solutions form one window, with wrong positions on both sides.
+    /// `None` unless the solutions form one narrow window, with wrong positions on both sides.
     pub fn by_moving(history: &[Operation], index: usize) -> Option<Self> {
         let (operation, room) = (history[index], room(history, index));
         let range = *room.start()..=room.end() - (operation.end - operation.start);
@@ -26,7 +26,7 @@ impl Repair {
         let [first, .., last] = repair.solutions[..] else { return None };
         let count = repair.solutions.len();
         let is_window = *range.start() < first && last < *range.end() && (first..=last).count() == count;
-        (is_window && 2 * count <= range.count()).then_some(repair)
+        (is_window && 4 * count <= range.count()).then_some(repair)
     }
 
     /// `None` unless the earliest solution is neither the first step nor the last.
@@ -89,12 +89,12 @@ impl Repair {
     pub fn move_question(self) -> Part {
         let (first, last) = (self.solutions[0], self.solutions[self.solutions.len() - 1]);
         let operation = self.history[self.index];
-        let mut reasoning = vec![t!("Any start from {first} to {last} is right.", first, last)];
+        let mut reasoning = vec![t!("Any start time from {first} to {last} is right.", first, last)];
         reasoning.extend([first - 1, first, last + 1].map(|time| self.attempt(time).1));
         Part {
             question: t!(
-                "Move {operation}, without changing its length, so that the history becomes linearizable. Choose \
-                 a start from {earliest} to {latest}.",
+                "Make the history linearizable by moving {operation} without changing its duration. Give \
+                 its new start time, from {earliest} to {latest}.",
                 operation,
                 earliest = self.range.start(),
                 latest = self.range.end()
@@ -115,8 +115,8 @@ impl Repair {
         let (earliest, operation) = (self.solutions[0], self.history[self.index]);
         Part {
             question: t!(
-                "Go back to the original history, and let {operation} return later. Move its end to the \
-                 earliest time that makes the history linearizable.",
+                "Go back to the original history. Keep the start of {operation}, but let it end later. \
+                 What is the earliest end time that makes the history linearizable?",
                 operation
             ),
             form: self.form(),

@@ -3,6 +3,7 @@
 use super::history::{CLIENTS, Operation, reads, replaced, without};
 use crate::check::consistency_board::Consistency;
 use crate::practice::Answer;
+use crate::practice::kinds::selection::{select, selected};
 
 /// What a read of `key` returns after these operations have run one at a time.
 pub fn latest_value<'a>(done: impl DoubleEndedIterator<Item = &'a Operation>, key: &str) -> u32 {
@@ -65,12 +66,14 @@ fn causally_precedes(history: &[Operation], earlier: &Operation, later: &Operati
     successors.any(|next| next == later || causally_precedes(history, next, later))
 }
 
-/// Causal memory (same section): each client can explain its own reads by an order that respects causality.
-fn is_causal(history: &[Operation]) -> bool {
-    (0..CLIENTS.len()).all(|client| {
-        let view: Vec<_> = history.iter().copied().filter(|it| it.is_write || it.client == client).collect();
-        !legal_orders(&view, &|earlier, later| causally_precedes(history, earlier, later)).is_empty()
-    })
+/// Causal memory (same section): for each client, an order of all writes and its own reads that respects causality.
+pub fn causal_views(history: &[Operation]) -> Option<Vec<Vec<Operation>>> {
+    let view = |client| {
+        let seen: Vec<_> = history.iter().copied().filter(|it| it.is_write || it.client == client).collect();
+        let orders = legal_orders(&seen, &|earlier, later| causally_precedes(history, earlier, later));
+        Some(selected(&seen, orders.first()?))
+    };
+    (0..CLIENTS.len()).map(view).collect()
 }
 
 /// Whether a read returns a value that was overwritten in its causal past (Bouajjani et al. 2017, the bad patterns of CC).
@@ -90,7 +93,7 @@ pub fn strongest_model(history: &[Operation]) -> Consistency {
         Consistency::Linearizable
     } else if !sequential_orders(history).is_empty() {
         Consistency::Sequential
-    } else if is_causal(history) {
+    } else if causal_views(history).is_some() {
         Consistency::Causal
     } else {
         Consistency::Eventual
@@ -114,8 +117,7 @@ pub fn possible_values(history: &[Operation], read: usize, largest: u32) -> Answ
 
 /// The reads whose removal alone leaves a linearizable history, counted among the reads.
 pub fn culprits(history: &[Operation]) -> Answer {
-    let numbered = (0..).zip(reads(history));
-    numbered.filter(|(_, read)| is_linearizable(&without(history, *read))).map(|(nth, _)| nth).collect()
+    select(&reads(history), |read| is_linearizable(&without(history, *read)))
 }
 
 #[cfg(test)]

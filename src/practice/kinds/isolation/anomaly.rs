@@ -111,15 +111,16 @@ impl Anomaly {
         let other = super::sentences::other(tx);
         match self {
             DirtyRead => t!(
-                "In step {b}, {tx} reads the value that {one} wrote in step {a} and hasn't committed: a dirty read.",
+                "In step {b}, {tx} reads the value that {one} wrote in step {a}, although {one} hasn't \
+                 committed. This is a dirty read.",
                 b,
                 tx,
                 one,
                 a
             ),
             NonRepeatableRead => t!(
-                "{tx} reads {x} in steps {a} and {b} and gets different values, because {other} has changed it in \
-                 between: a non-repeatable read.",
+                "{tx} reads {x} in steps {a} and {b} and gets different values, because {other} has \
+                 changed it in between. This is a non-repeatable read.",
                 tx,
                 x,
                 a,
@@ -127,8 +128,8 @@ impl Anomaly {
                 other
             ),
             Phantom => t!(
-                "{tx}'s sum in step {b} includes {x}, a row that {other} has inserted since the sum in step {a}: a \
-                 phantom.",
+                "{other} inserts {x} between {tx}'s sums in steps {a} and {b}, so only the second sum \
+                 includes it. This is a phantom.",
                 tx,
                 b,
                 x,
@@ -136,8 +137,8 @@ impl Anomaly {
                 a
             ),
             LostUpdate => t!(
-                "{tx} reads {x} in step {a} and doesn't see {other}'s change to it. In step {b}, it overwrites that \
-                 change: a lost update.",
+                "{other} changes {x}, but {tx}'s read in step {a} doesn't see that change, and its write \
+                 in step {b} overwrites it. This is a lost update.",
                 tx,
                 x,
                 a,
@@ -145,8 +146,8 @@ impl Anomaly {
                 b
             ),
             ReadSkew => t!(
-                "{other} changes both rows. {tx} sees the old value of {x} in step {a}, but the new value of {y} in \
-                 step {b}: read skew.",
+                "{other} changes both rows. {tx} sees the old value of {x} in step {a}, but the new value \
+                 of {y} in step {b}. This is read skew.",
                 other,
                 tx,
                 x,
@@ -155,8 +156,9 @@ impl Anomaly {
                 b
             ),
             WriteSkew => t!(
-                "{one} misses {tx}'s change to {x} in step {a}, and {tx} misses {one}'s change to {y} in step {b}. \
-                 They write different rows, and both commit: write skew.",
+                "In step {a}, {one} reads the old value of {x}, which {tx} writes. In step {b}, {tx} \
+                 reads the old value of {y}, which {one} writes. They write different rows, and both \
+                 commit. This is write skew.",
                 one,
                 tx,
                 x,
@@ -173,21 +175,22 @@ impl Anomaly {
             DirtyRead => {
                 t!("No read returns another transaction's uncommitted value, so there is no dirty read.")
             }
-            NonRepeatableRead => t!(
-                "No transaction reads an existing row twice and finds it changed, so there is no non-repeatable read."
-            ),
+            NonRepeatableRead => {
+                t!("No transaction reads an existing row twice and finds it changed, so there is no \
+                    non-repeatable read.")
+            }
             Phantom => t!("No transaction repeats a query and finds a new row, so there is no phantom."),
             LostUpdate => t!(
-                "No transaction reads a row and then overwrites a change to it that it hasn't seen, so there is no \
-                 lost update."
+                "No transaction reads a row and then overwrites a change that it hasn't seen, so there is \
+                 no lost update."
             ),
-            ReadSkew => t!(
-                "No transaction misses the other's change to one row but sees its committed change to another, so \
-                 there is no read skew."
-            ),
+            ReadSkew => {
+                t!("For read skew, one transaction would have to change two rows and commit, and the other \
+                    would have to read the old value of one row and the new value of the other.")
+            }
             WriteSkew => t!(
-                "For write skew, the transactions would have to write different rows, and each would have to read \
-                 the old value of a row that the other writes."
+                "For write skew, the transactions would have to write different rows, and each would have \
+                 to read the old value of a row that the other writes."
             ),
         }
     }

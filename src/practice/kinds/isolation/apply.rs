@@ -8,9 +8,9 @@ use crate::labs::Lab;
 use crate::practice::dice::Dice;
 use crate::practice::kinds::schedule::Statement::{Commit, Read, Write};
 use crate::practice::kinds::schedule::{
-    Effect, Setup, Statement, Step, Tx, choosing, first_mistake, interleave, names, search, table,
-    transactions,
+    Effect, Setup, Statement, Step, Tx, interleave, names, search, table, transactions,
 };
+use crate::practice::kinds::selection::select;
 use crate::practice::words::list;
 use crate::practice::{Answer, Exercise, Form, Part};
 use netsplit_text::t;
@@ -19,19 +19,19 @@ use std::rc::Rc;
 pub fn exercise(lab: &'static Lab, balance: u32, dice: &mut Dice) -> Option<Exercise> {
     let has_rollback = dice.chance(65);
     let steps = search(dice, |dice| {
-        schedule(balance, dice).filter(|steps| is_instructive(steps, balance, has_rollback))
+        schedule(balance, dice).filter(|steps| is_instructive(steps, balance, has_rollback, dice))
     })?;
     let under = |level| Setup { lab, level, balance };
-    let waiting = t!("A transaction that has to wait catches up as soon as it gets its lock.").to_owned();
     Some(Exercise {
-        setting: [sentences::setting(&steps, balance), vec![waiting, sentences::snapshots()]].concat(),
+        setting: [sentences::setting(&steps, balance), vec![sentences::waiting(), sentences::snapshots()]]
+            .concat(),
         figures: vec![table(t!("The steps, in the order in which they are submitted"), &steps, |step| {
             step.statement.to_string()
         })],
         parts: vec![
             values(under(Isolation::ReadCommitted), &steps),
             values(under(Isolation::SnapshotIsolation), &steps),
-            rollbacks(under(Isolation::SnapshotIsolation), &steps),
+            rollback(under(Isolation::SnapshotIsolation), &steps),
             first_wait(under(Isolation::RepeatableRead), &steps)?,
         ],
     })
@@ -56,19 +56,23 @@ fn schedule(balance: u32, dice: &mut Dice) -> Option<Vec<Step>> {
     (!programs.iter().any(is_odd)).then(|| interleave(&programs.map(|it| [it, &[Commit]].concat()), dice))
 }
 
-/// Whether the reads depend on the level, and some snapshot is more than the initial state.
-fn is_instructive(steps: &[Step], balance: u32, has_rollback: bool) -> bool {
+/// Whether the reads depend on the level, at most one of them is trivial, and some snapshot is more than the initial state.
+fn is_instructive(steps: &[Step], balance: u32, has_rollback: bool, dice: &mut Dice) -> bool {
     let (under, reads) = (|level| execute(steps, level, balance).effects, last_reads(steps));
     let snapshot = under(Isolation::SnapshotIsolation);
     let sees_commit = |at: &usize| snapshot[*at].value != Some(balance) && !reads_own_write(steps, *at);
-    if !reads.iter().any(sees_commit) || snapshot.iter().any(|it| it.loses_to.is_some()) != has_rollback {
+    let rollbacks = snapshot.iter().filter(|it| it.loses_to.is_some()).count();
+    if !reads.iter().any(sees_commit) || rollbacks != usize::from(has_rollback) {
         return false;
     }
     let committed = under(Isolation::ReadCommitted);
+    let is_untouched = |at: &&usize| [&committed, &snapshot].iter().all(|it| it[**at].value == Some(balance));
     // With two steps waiting, the values could depend on which of them gets its lock first.
     committed.iter().filter(|effect| effect.blocked_by.is_some()).count() <= 1
         && reads.iter().any(|at| committed[*at].value != snapshot[*at].value)
-        && reads.iter().filter(|at| reads_own_write(steps, **at)).count() <= 1
+        && reads.iter().filter(|at| reads_own_write(steps, **at) || is_untouched(at)).count() <= 1
+// Usually, the first wait is one that only repeatable read causes.
+&& (first_blocked(&under(Isolation::RepeatableRead)) != first_blocked(&committed) || dice.chance(30))
 }
 
 /// The positions of the reads that the questions ask about.
@@ -87,7 +91,7 @@ fn values(setup: Setup, steps: &[Step]) -> Part {
     let wait = first_blocked(&effects).and_then(|at| sentences::wait(level, steps, &effects, at));
     Part {
         question: t!(
-            "Under {level}, what do steps {steps} return, in euros?",
+            "Under {level}, what balances do the reads in steps {steps} return?",
             level = name(level),
             steps = list(&focus)
         ),
@@ -120,7 +124,8 @@ fn why_value(level: Isolation, steps: &[Step], effects: &[Effect], at: usize) ->
         t!("Step {step} returns €{value}, because {tx} sees its own write.", step, value, tx)
     } else if level == Isolation::SnapshotIsolation {
         t!(
-            "Step {step} returns €{value}, the committed value of {row} when {tx} took its snapshot in step {start}.",
+            "Step {step} returns €{value}, the value of {row} in the snapshot that {tx} took in step \
+             {start}.",
             step,
             value,
             row,
@@ -131,7 +136,8 @@ fn why_value(level: Isolation, steps: &[Step], effects: &[Effect], at: usize) ->
         own().find_map(|at| effects[at].blocked_by.filter(|it| is_open(steps, *it, step)))
     {
         t!(
-            "{tx} is waiting for {holder}, so step {step} runs only after {holder} has committed, and returns €{value}.",
+            "{tx} is waiting for {holder}, so step {step} runs only after {holder} has committed, and \
+             returns €{value}.",
             tx,
             holder,
             step,
@@ -152,27 +158,28 @@ fn is_open(steps: &[Step], tx: Tx, number: u32) -> bool {
     steps.iter().any(|step| step.tx == tx && step.number > number)
 }
 
-fn rollbacks(setup: Setup, steps: &[Step]) -> Part {
+fn rollback(setup: Setup, steps: &[Step]) -> Part {
     let transactions = transactions(steps);
     let commits: Vec<usize> =
         transactions.iter().filter_map(|tx| steps.iter().rposition(|it| it.tx == *tx)).collect();
     let (effects, played) = (execute(steps, setup.level, setup.balance).effects, setup.play(steps));
+    let loser = |effects: &[Effect]| commits.iter().take_while(|at| effects[**at].loses_to.is_none()).count();
+    let (by_rule, in_lab) = (loser(&effects), loser(&played.effects));
     Part {
-        question: t!("Under snapshot isolation, which transactions are rolled back, if any?").to_owned(),
-        form: Form::Many(names(transactions)),
+        question: t!("Under snapshot isolation, which transaction, if any, is rolled back?").to_owned(),
+        form: Form::One([names(transactions), names([t!("none of them")])].concat()),
         focus: Vec::new(),
         points: 1,
-        accepted: vec![choosing(commits.iter().map(|at| effects[*at].loses_to.is_some()))],
+        accepted: vec![vec![by_rule as u32]],
         reasoning: commits.iter().map(|at| why_outcome(steps, &effects, *at)).collect(),
         judge: Rc::new(move |answer: &Answer| {
-            let mistake =
-                first_mistake(answer, commits.iter().map(|at| played.effects[*at].loses_to.is_some()));
-            let Some(at) = mistake.or(answer.first().map(|tx| *tx as usize)).map(|tx| commits[tx]) else {
-                let why = t!("No two concurrent transactions write the same row, so all three commit.");
+            let chosen = answer[0] as usize;
+            let Some(&at) = commits.get(chosen).or(commits.get(in_lab)) else {
+                let why = t!("No two overlapping transactions write the same row, so all three commit.");
                 return played.verdict(true, why.to_owned(), None);
             };
             played.verdict(
-                mistake.is_none(),
+                chosen == in_lab,
                 why_outcome(&played.steps, &played.effects, at),
                 played.answered(at),
             )
@@ -182,12 +189,16 @@ fn rollbacks(setup: Setup, steps: &[Step]) -> Part {
 
 fn why_outcome(steps: &[Step], effects: &[Effect], commit: usize) -> String {
     let tx = steps[commit].tx;
-    let rows: Vec<_> =
-        steps.iter().filter(|it| it.tx == tx).filter_map(|it| it.statement.written()).collect();
-    sentences::rollback(steps, effects, commit).unwrap_or_else(|| match rows[..] {
-        [] => t!("{tx} commits: it only reads, and only writes can conflict.", tx),
-        [row] => t!("{tx} commits: no other transaction has committed a change to {row} since {tx} took its snapshot.", tx, row),
-        _ => t!("{tx} commits: no other transaction has committed a change to either row since {tx} took its snapshot.", tx),
+    sentences::rollback(steps, effects, commit).unwrap_or_else(|| {
+        if steps.iter().any(|it| it.tx == tx && it.statement.written().is_some()) {
+            t!(
+                "{tx} commits: since it took its snapshot, no other transaction has committed a change to \
+                 a row that {tx} writes.",
+                tx
+            )
+        } else {
+            t!("{tx} commits: it writes nothing, and only writes can conflict.", tx)
+        }
     })
 }
 
@@ -196,13 +207,13 @@ fn first_wait(setup: Setup, steps: &[Step]) -> Option<Part> {
     let options: Vec<usize> = (0..steps.len()).filter(|at| steps[*at].statement != Commit).collect();
     let (effects, played) = (execute(steps, level, setup.balance).effects, setup.play(steps));
     let (by_rule, in_lab) = (first_blocked(&effects)?, first_blocked(&played.effects));
-    let earlier = t!("No earlier step needs a lock that conflicts with one that another transaction holds.");
+    let earlier = t!("No earlier step runs into a conflicting lock.");
     Some(Part {
-        question: t!("Under repeatable read, which step is the first that has to wait?").to_owned(),
+        question: t!("Under repeatable read, which is the first step that has to wait?").to_owned(),
         form: Form::One(names(options.iter().map(|at| steps[*at].number))),
         focus: Vec::new(),
         points: 1,
-        accepted: vec![choosing(options.iter().map(|at| *at == by_rule))],
+        accepted: vec![select(&options, |at| *at == by_rule)],
         reasoning: vec![sentences::wait(level, steps, &effects, by_rule)?, earlier.to_owned()],
         judge: Rc::new(move |answer: &Answer| {
             let at = options[answer[0] as usize];
@@ -220,7 +231,8 @@ fn first_wait(setup: Setup, steps: &[Step]) -> Option<Part> {
                 return played.verdict(true, why, played.first_wait());
             }
             let why = t!(
-                "Step {step} doesn't wait: at that point, no other transaction holds a conflicting lock on {row}.",
+                "Step {step} doesn't wait: at that point, no other transaction holds a conflicting lock \
+                 on {row}.",
                 step,
                 row = row(at)
             );

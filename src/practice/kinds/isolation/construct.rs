@@ -14,7 +14,7 @@ use crate::practice::kinds::schedule::{
 };
 use crate::practice::words::list;
 use crate::practice::{Answer, Exercise, Verdict};
-use netsplit_text::t;
+use netsplit_text::{t, tn};
 
 /// The orders that a reader tries without thinking: the transactions take turns.
 const ALTERNATING: [[u32; 6]; 2] = [[0, 3, 1, 4, 2, 5], [3, 0, 4, 1, 5, 2]];
@@ -60,12 +60,12 @@ pub fn exercise(lab: &'static Lab, balance: u32, dice: &mut Dice) -> Option<Exer
         (!is_one_task).then_some((steps, [(tasks[0], first), (tasks[1], second)]))
     })?;
     let text = |step: &Step| step.statement.to_string();
-    let commits = t!(
-        "Each transaction runs its steps in order and commits right after the last one. If it has to wait, it \
-         catches up as soon as it gets its lock."
-    );
+    let commits =
+        t!("Each transaction runs its own steps in the given order, and commits immediately after \
+            the last one.");
     Some(Exercise {
-        setting: [sentences::setting(&steps, balance), vec![commits.to_owned()]].concat(),
+        setting: [sentences::setting(&steps, balance), vec![commits.to_owned(), sentences::waiting()]]
+            .concat(),
         figures: vec![table(t!("The steps of each transaction"), &steps, text)],
         parts: goals
             .map(|(task, goal)| order_part(task.setup, &steps, text, goal, move |it| task.judge(it)))
@@ -106,7 +106,12 @@ impl Task {
         let (model, execution) = self.execute(steps, accepted.first()?);
         let numbers =
             |order: &Answer| order.iter().map(|at| (at + 1).to_string()).collect::<Vec<_>>().join("–");
-        let all = t!("The orders that work: {orders}.", orders = list(accepted.iter().map(numbers)));
+        let all = tn!(
+            accepted.len() as u64,
+            "Only the order {orders} works.",
+            "The orders {orders} work.",
+            orders = list(accepted.iter().map(numbers))
+        );
         let reasoning =
             [vec![self.criterion().to_owned()], self.how(&model, &execution.effects), vec![all]].concat();
         Some(Goal { question: self.question(), accepted, reasoning })
@@ -115,19 +120,34 @@ impl Task {
     fn question(self) -> String {
         let level = name(self.setup.level);
         match self.aim {
-            Aim::Anomaly(anomaly) => t!(
-                "Under {level}, order the steps so that none of them waits and this anomaly occurs: {anomaly}.",
-                level,
-                anomaly = anomaly.name()
+            Aim::Anomaly(Anomaly::DirtyRead) => t!(
+                "Order the steps so that, under {level}, a dirty read occurs and no step has to wait.",
+                level
             ),
+            Aim::Anomaly(Anomaly::NonRepeatableRead) => t!(
+                "Order the steps so that, under {level}, a non-repeatable read occurs and no step has to \
+                 wait.",
+                level
+            ),
+            Aim::Anomaly(Anomaly::Phantom) => {
+                t!("Order the steps so that, under {level}, a phantom occurs and no step has to wait.", level)
+            }
+            Aim::Anomaly(Anomaly::LostUpdate) => t!(
+                "Order the steps so that, under {level}, an update is lost and no step has to wait.",
+                level
+            ),
+            Aim::Anomaly(_) => {
+                t!("Order the steps so that, under {level}, read skew occurs and no step has to wait.", level)
+            }
             Aim::Deadlock(step) => t!(
-                "Under {level}, order the steps so that step {step} is the first to wait, and the transactions then deadlock.",
+                "Now the isolation level is {level}. Order the steps so that the transactions deadlock, \
+                 and step {step} is the first that has to wait.",
                 level,
                 step
             ),
             Aim::Overlap => t!(
-                "Under {level}, order the steps so that none of them waits, although each transaction starts before \
-                 the other commits.",
+                "Now the isolation level is {level}. Order the steps so that each transaction starts \
+                 before the other commits, but no step has to wait.",
                 level
             ),
         }
@@ -135,18 +155,16 @@ impl Task {
 
     fn criterion(self) -> &'static str {
         match self.aim {
-            Aim::Anomaly(_) => t!(
-                "An order is right if it shows the anomaly and no step needs a lock that conflicts with one that the \
-                 other transaction still holds."
-            ),
-            Aim::Deadlock(_) => t!(
-                "An order is right if the given step waits first, and the other transaction then needs a lock \
-                 that the waiting one holds."
-            ),
-            Aim::Overlap => t!(
-                "An order is right if it isn't serial and, of any two conflicting steps, the second comes after the \
-                 first one's transaction has committed."
-            ),
+            Aim::Anomaly(_) => {
+                t!("An order is right if it shows the anomaly and no step runs into a conflicting lock.")
+            }
+            Aim::Deadlock(_) => {
+                t!("An order is right if the given step waits first, and the other transaction then needs a \
+                    lock that the waiting one holds.")
+            }
+            Aim::Overlap => {
+                t!("An order is right if it isn't serial and no step runs into a conflicting lock.")
+            }
         }
     }
 
@@ -159,10 +177,14 @@ impl Task {
             Aim::Deadlock(_) => {
                 let waits =
                     (0..steps.len()).filter_map(|at| sentences::wait(self.setup.level, steps, effects, at));
-                waits.chain([t!("Each transaction waits for the other: a deadlock.").to_owned()]).collect()
+                waits
+                    .chain([t!("Each transaction is now waiting for the other, so they are deadlocked.")
+                        .to_owned()])
+                    .collect()
             }
             Aim::Overlap => vec![t!(
-                "The transactions overlap, but until {tx} commits, no step of one conflicts with a step of the other.",
+                "The transactions overlap, but until {tx} commits, no step of one conflicts with a step \
+                 of the other.",
                 tx = sentences::other(steps[steps.len() - 1].tx)
             )],
         }
@@ -218,7 +240,7 @@ fn first_to_wait(steps: &[Step], effects: &[Effect]) -> Option<u32> {
 
 fn values_read(steps: &[Step], effects: &[Effect]) -> String {
     let read = |(step, effect): (&Step, &Effect)| {
-        Some(t!("€{value} in step {step}", value = effect.value?, step = step.number))
+        Some(t!("Step {step} returns €{value}.", value = effect.value?, step = step.number))
     };
-    t!("In this order, the reads return {values}.", values = list(steps.iter().zip(effects).filter_map(read)))
+    steps.iter().zip(effects).filter_map(read).collect::<Vec<_>>().join(" ")
 }

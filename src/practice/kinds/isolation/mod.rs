@@ -15,35 +15,40 @@ use netsplit_text::msg;
 
 pub static KIND: Kind = Kind {
     id: "isolation",
-    title: msg!("Isolation levels"),
+    title: msg!("Transaction isolation levels"),
     levels: [
-        msg!("Name the anomaly in a run, and find the isolation levels that allow that run."),
+        msg!("Name the anomaly in a schedule, and find the isolation levels that allow it."),
+        msg!("Trace one schedule under three isolation levels."),
         msg!(
-            "Work out what reads return, which step waits and which transaction is rolled back at each level."
+            "Interleave two transactions to cause an anomaly, and to cause a deadlock or avoid \
+             waiting."
         ),
-        msg!("Interleave two transactions to cause an anomaly, and to cause or avoid waiting."),
     ],
     rules: &[
         msg!(
-            "With locks, a write waits for other transactions' read and write locks on its row. A read waits for \
-             their write locks, except under read uncommitted."
+            "Read locks are shared, and write locks are exclusive. A step waits while another \
+             transaction holds a conflicting lock."
         ),
         msg!(
-            "Write locks are held until the transaction ends. So are read locks under repeatable read and \
-             serializable. Only serializable also holds predicate locks that long, which block inserts."
+            "Write locks are held until the transaction ends. Read uncommitted takes no read locks, \
+             read committed releases them immediately, and repeatable read holds them until the end. \
+             Serializable also holds predicate locks, which block inserts."
         ),
         msg!(
-            "Under snapshot isolation, a transaction sees its own writes and what was committed before it began. \
-             If two concurrent transactions write the same row, only the first to commit succeeds."
+            "Under snapshot isolation, a transaction sees its own writes and what was committed \
+             before it began. If two concurrent transactions write the same row, only the first to \
+             commit succeeds."
         ),
         msg!(
-            "A dirty read returns an uncommitted value. A non-repeatable read finds that a row has changed since \
-             it was last read. A phantom is a new row that appears when a query is repeated."
+            "A dirty read returns another transaction's uncommitted value. In a non-repeatable read, \
+             a transaction reads a row twice and gets different values. A phantom is a new row that \
+             appears when a query is repeated."
         ),
         msg!(
-            "In a lost update, a transaction reads a row and then overwrites a change that it hasn't seen. In read \
-             skew, it sees one of another transaction's changes but has missed another. In write skew, two \
-             transactions write different rows, and each misses the other's change to a row that it reads."
+            "In a lost update, a transaction reads a row and then overwrites a change that it hasn't \
+             seen. In read skew, it sees only some of another transaction's committed changes. In \
+             write skew, two transactions write different rows, and each reads the old value of a row \
+             that the other writes."
         ),
     ],
     labs: &["acid"],

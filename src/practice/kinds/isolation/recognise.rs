@@ -9,8 +9,9 @@ use crate::labs::Lab;
 use crate::practice::dice::Dice;
 use crate::practice::kinds::schedule::Statement::{Abort, Commit, Read};
 use crate::practice::kinds::schedule::{
-    Effect, Played, Setup, Step, choosing, first_mistake, interleave, is_interleaved, names, search, table,
+    Effect, Played, Setup, Step, interleave, is_interleaved, names, search, table,
 };
+use crate::practice::kinds::selection::{first_mistake, select};
 use crate::practice::words::list;
 use crate::practice::{Answer, Exercise, Form, Part};
 use netsplit_text::t;
@@ -31,7 +32,7 @@ pub fn exercise(lab: &'static Lab, balance: u32, dice: &mut Dice) -> Option<Exer
     };
     Some(Exercise {
         setting: [sentences::setting(&shown.steps, balance), vec![sentences::snapshots()]].concat(),
-        figures: vec![table(t!("A run, with the value that each read returns"), &shown.steps, text)],
+        figures: vec![table(t!("The schedule, with the value that each read returns"), &shown.steps, text)],
         parts: vec![which_anomaly(shown.clone()), which_levels(setup, shown)],
     })
 }
@@ -57,7 +58,11 @@ fn schedule(anomaly: Option<Anomaly>, setup: Setup, dice: &mut Dice) -> Option<V
 fn which_anomaly(shown: Rc<Played>) -> Part {
     let found = Anomaly::ALL.into_iter().find_map(|it| Some((it, it.find(&shown.steps, &shown.effects)?)));
     let solution = found.map_or_else(
-        || t!("Every read returns what it would if the transactions had run one at a time, so there is no anomaly.").to_owned(),
+        || {
+            t!("Every read returns what it would if the transactions had run one at a time, so there is \
+                no anomaly.")
+            .to_owned()
+        },
         |(anomaly, steps)| anomaly.explain(steps),
     );
     let hint = found.map(|(_, [a, b])| t!("Compare steps {a} and {b}.", a = a.number, b = b.number));
@@ -66,7 +71,8 @@ fn which_anomaly(shown: Rc<Played>) -> Part {
         let chosen = Anomaly::ALL.get(answer[0] as usize).copied();
         let reported = Anomaly::ALL.into_iter().find_map(|it| Some((it, shown.told(it.story_id())?.when)));
         let is_right = chosen == reported.map(|(anomaly, _)| anomaly);
-        let objection = chosen.map_or(t!("The transactions do interfere with each other."), Anomaly::deny);
+        let objection =
+            chosen.map_or(t!("This couldn't happen if the transactions ran one at a time."), Anomaly::deny);
         let explanation = match &hint {
             _ if is_right => solution.clone(),
             Some(hint) => format!("{objection} {hint}"),
@@ -75,7 +81,11 @@ fn which_anomaly(shown: Rc<Played>) -> Part {
         shown.verdict(is_right, explanation, reported.map(|(_, when)| when))
     });
     Part {
-        question: t!("Which anomaly actually occurs in this run?").to_owned(),
+        question: t!(
+            "Which anomaly, if any, occurs in this schedule? Go by what actually happens, not by what \
+             could have happened."
+        )
+        .to_owned(),
         form: Form::One(names(Anomaly::ALL.map(Anomaly::name).into_iter().chain([t!("no anomaly")]))),
         focus: Vec::new(),
         points: 2,
@@ -87,12 +97,12 @@ fn which_anomaly(shown: Rc<Played>) -> Part {
 
 fn which_levels(setup: Setup, shown: Rc<Played>) -> Part {
     let by_rule = LEVELS.map(|level| execute(&shown.steps, level, setup.balance).effects);
-    let accepted = vec![choosing(by_rule.iter().map(|effects| *effects == shown.effects))];
+    let accepted = vec![select(&by_rule, |effects| *effects == shown.effects)];
     let reasoning =
         LEVELS.iter().zip(&by_rule).map(|(level, effects)| compare(*level, &shown, effects)).collect();
     let runs = LEVELS.map(|level| Setup { level, ..setup }.play(&shown.steps));
     let judge = Rc::new(move |answer: &Answer| {
-        let Some(at) = first_mistake(answer, runs.iter().map(|run| run.effects == shown.effects)) else {
+        let Some(at) = first_mistake(answer, &select(&runs, |run| run.effects == shown.effects)) else {
             let levels = list(answer.iter().map(|at| name(LEVELS[*at as usize])));
             let explanation =
                 t!("Under {levels}, every step runs without waiting and has the result shown.", levels);
@@ -105,10 +115,8 @@ fn which_levels(setup: Setup, shown: Rc<Played>) -> Part {
         run.verdict(false, compare(LEVELS[at], &shown, &run.effects), moment)
     });
     Part {
-        question: t!(
-            "Which isolation levels allow exactly this run? No step waits, every commit succeeds, and every read \
-             returns the value shown."
-        )
+        question: t!("Under which isolation levels can the schedule run exactly as shown, with the same \
+            values, no waiting and no failed commit? Choose all that apply.")
         .to_owned(),
         form: Form::Many(names(LEVELS.map(name))),
         focus: Vec::new(),
@@ -138,11 +146,11 @@ fn compare(level: Isolation, shown: &Played, effects: &[Effect]) -> String {
 }
 
 fn other_value(level: Isolation, Step { number: step, tx, .. }: Step, value: u32, shown: u32) -> String {
-    let (other, is_snapshot) = (sentences::other(tx), level == Isolation::SnapshotIsolation);
-    if is_snapshot {
+    let other = sentences::other(tx);
+    if level == Isolation::SnapshotIsolation {
         t!(
-            "Under snapshot isolation, step {step} returns €{value}, not €{shown}: {other}'s change wasn't committed \
-             when {tx} took its snapshot.",
+            "Under snapshot isolation, step {step} would return €{value}, not €{shown}: {other}'s \
+             change wasn't committed when {tx} took its snapshot.",
             step,
             value,
             shown,
@@ -151,8 +159,8 @@ fn other_value(level: Isolation, Step { number: step, tx, .. }: Step, value: u32
         )
     } else {
         t!(
-            "Under {level}, step {step} returns €{value}, not €{shown}: {tx} has no snapshot, so it sees {other}'s \
-             change.",
+            "Under {level}, step {step} would return €{value}, not €{shown}: {tx} has no snapshot, so \
+             it sees {other}'s change.",
             level = name(level),
             step,
             value,

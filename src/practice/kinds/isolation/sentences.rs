@@ -17,25 +17,30 @@ pub fn other(tx: Tx) -> Tx {
 
 /// The data, and what the locking levels mean.
 pub fn setting(steps: &[Step], balance: u32) -> Vec<String> {
-    let locks = t!(
-        "Write locks are held until the transaction ends. Reads take no locks under read uncommitted, release them \
-         immediately under read committed, and hold them until the end under repeatable read and serializable."
-    );
+    let locks = t!("Read locks are shared. Write locks are exclusive and held until the transaction ends. \
+        Read uncommitted takes no read locks, read committed releases them after each read, and \
+        repeatable read and serializable hold them until the end.");
     let mut setting =
         vec![t!("The accounts alice and bob start with €{balance} each.", balance), locks.to_owned()];
     if steps.iter().any(|step| step.statement == Sum) {
-        let sums = t!(
-            "A sum reads all accounts, and writing carol inserts one. Only serializable holds a sum's predicate lock \
-             until the end."
-        );
+        let sums = t!("Writing carol inserts a new account. A sum reads all accounts. Along with its read \
+            locks, it takes a predicate lock, which conflicts with inserts. Only serializable holds \
+            that lock until the end.");
         setting.push(sums.to_owned());
     }
     setting
 }
 
 pub fn snapshots() -> String {
-    t!("Snapshot isolation uses no locks. Each transaction's first step takes its snapshot, and the first committer wins.")
-        .to_owned()
+    t!("Snapshot isolation uses no locks: a transaction takes its snapshot at its first step, \
+        and the first committer wins.")
+    .to_owned()
+}
+
+pub fn waiting() -> String {
+    t!("A step waits only while another transaction holds a conflicting lock. The later steps of \
+        its transaction queue up behind it, and run as soon as they can.")
+    .to_owned()
 }
 
 /// Why the step at this position has to wait, if it does.
@@ -45,7 +50,8 @@ pub fn wait(level: Isolation, steps: &[Step], effects: &[Effect], at: usize) -> 
     let (level, step, since) = (name(level), steps[at].number, held.number);
     Some(match (held.statement, wanted.row()) {
         (Write(row, _), _) => t!(
-            "Under {level}, step {step} has to wait: {holder} has held a write lock on {row} since step {since}.",
+            "Under {level}, step {step} has to wait: {holder} has held a write lock on {row} since \
+             step {since}.",
             level,
             step,
             holder,
@@ -53,15 +59,16 @@ pub fn wait(level: Isolation, steps: &[Step], effects: &[Effect], at: usize) -> 
             since
         ),
         (Sum, Some(NEW_ROW)) => t!(
-            "Under {level}, step {step} has to wait: {holder} has held a predicate lock on all accounts since step \
-             {since}.",
+            "Under {level}, step {step} has to wait: {holder} has held a predicate lock on all \
+             accounts since step {since}.",
             level,
             step,
             holder,
             since
         ),
         (_, row) => t!(
-            "Under {level}, step {step} has to wait: {holder} has held a read lock on {row} since step {since}.",
+            "Under {level}, step {step} has to wait: {holder} has held a read lock on {row} since \
+             step {since}.",
             level,
             step,
             holder,
@@ -77,8 +84,8 @@ pub fn rollback(steps: &[Step], effects: &[Effect], at: usize) -> Option<String>
     let written = |by: Tx| steps.iter().filter(move |it| it.tx == by).filter_map(|it| it.statement.written());
     let row = written(tx).find(|row| written(winner).any(|other| other == *row))?;
     Some(t!(
-        "Under snapshot isolation, {tx} is rolled back in step {step}: it has written {row}, and {winner} has \
-         committed a change to that row since {tx} took its snapshot.",
+        "Under snapshot isolation, {tx} is rolled back in step {step}: {tx} and {winner} overlap \
+         and both write {row}, and {winner} commits first.",
         tx,
         step = steps[at].number,
         row,

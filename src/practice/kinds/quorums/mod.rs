@@ -5,6 +5,7 @@ mod rule;
 mod sizes;
 mod store;
 
+use super::selection::sample;
 use crate::labs::Lab;
 use crate::practice::dice::Dice;
 use crate::practice::figure::{Cell, Table};
@@ -19,20 +20,23 @@ pub static KIND: Kind = Kind {
     title: msg!("Read and write quorums"),
     levels: [
         msg!("Work out quorum sizes, and what a read can return."),
-        msg!("Follow reads and read repair after complete and partial writes."),
+        msg!("Trace reads and read repair after some writes have succeeded and others have failed."),
         msg!("Choose replicas and quorum sizes that meet a goal."),
     ],
     rules: &[
         msg!(
-            "A write is acknowledged once W of the N replicas have stored it. A write that fails isn't rolled back."
+            "A write is acknowledged once W of the N replicas have stored it. A write that fails \
+             isn't rolled back."
         ),
         msg!(
-            "A read returns the newest version among R replies. It is stale if a newer version had already been acknowledged."
+            "A read returns the newest version among R replies. It is stale if a newer version was \
+             acknowledged before it began."
         ),
-        msg!("Every read quorum overlaps every write quorum if R + W > N."),
+        msg!("Every read quorum overlaps every write quorum if and only if R + W > N."),
         msg!("Reads tolerate N − R crashed replicas, and writes tolerate N − W."),
         msg!(
-            "Read repair sends the version that a read returns to the replicas that replied with an older one."
+            "Read repair sends the version that a read returns to the replicas that replied with an \
+             older one."
         ),
     ],
     labs: &["quorum"],
@@ -57,21 +61,23 @@ fn recognise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
         return None;
     }
     let store = Store::play(lab, &plan, dice.seed());
-    let (Quorums { n, r, w }, versions) = (plan.quorums, store.versions());
+    let versions = store.versions();
     let held = versions.iter().map(|version| cell(version.to_string(), *version)).collect();
     let caption = t!("The version of x that each replica holds");
     Some(Exercise {
         setting: vec![
-            t!(
-                "The key x has N = {n} replicas, with strict quorums of R = {r} and W = {w}. A read returns the \
-                 newest version among the first R replies, which can come from any replicas.",
-                n, r, w
-            ),
-            t!("Some replicas have missed writes, and no more messages are on their way. Higher versions are newer.").to_owned(),
+            quorum_rules(plan.quorums),
+            t!("Some replicas have missed writes, and no messages are in transit. Higher versions are \
+                newer.")
+            .to_owned(),
         ],
         figures: vec![table(&store, caption, t!("Replica"), vec![(t!("Version").to_owned(), held)])],
         parts: vec![
-            reads::possible_versions(&store, &versions, t!("Which versions can a read return? Choose all that are possible.")),
+            reads::possible_versions(
+                &store,
+                &versions,
+                t!("Which versions can a read return? Choose all that apply."),
+            ),
             sizes::overlapping_r(&store),
             sizes::tolerated_crashes(&store),
         ],
@@ -95,8 +101,12 @@ fn apply(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     }
     let store = Store::play(lab, &plan, dice.seed());
     let versions = store.situation().versions();
-    let first_read = t!("Which versions can a read return now? Choose all that are possible.");
-    let second_read = t!("After that read repair, which versions can a second read return?");
+    let first_read = t!("Which versions can a read return now? Choose all that apply.");
+    let second_read = t!(
+        "After that read repair, which versions can a second read with R = {r} return? Choose all \
+         that apply.",
+        r
+    );
     let parts = vec![
         reads::possible_versions(&store, &versions, first_read),
         sizes::fresh_r(&store),
@@ -104,7 +114,7 @@ fn apply(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
         reads::possible_versions(
             &store.read(&quorum).repair(),
             &rule::repaired(&versions, &quorum),
-            second_read,
+            &second_read,
         ),
     ];
     Some(after_writes(&store, parts))
@@ -135,34 +145,43 @@ fn plan(n: u32, versions: u32, acknowledged: u32, dice: &mut Dice) -> Situation 
 }
 
 fn some_replicas(n: u32, count: u32, dice: &mut Dice) -> Replicas {
-    let chosen = &dice.shuffled(0..n)[..count as usize];
-    (0..n).filter(|replica| chosen.contains(replica)).collect()
+    sample(&(0..n).collect::<Vec<_>>(), count, dice)
 }
 
 /// An exercise that shows where each write arrived, and leaves it to the reader to work out the rest.
 fn after_writes(store: &Store, parts: Vec<Part>) -> Exercise {
-    let Quorums { n, r, w } = store.situation().quorums;
+    let quorums = store.situation().quorums;
     let row = |(version, stored): (u32, &Replicas)| {
         let mark =
             |replica| if stored.contains(&replica) { cell("✓".to_owned(), version) } else { "–".into() };
-        (version.to_string(), (0..n).map(mark).collect())
+        (version.to_string(), (0..quorums.n).map(mark).collect())
     };
     let rows = (1..).zip(&store.situation().writes).map(row).collect();
     Exercise {
         setting: vec![
-            t!(
-                "The key x has N = {n} replicas, with strict quorums of R = {r} and W = {w}. A client has tried to \
-                 write versions 1 to 4, in that order. No more messages are on their way.",
-                n, r, w
-            ),
-            t!("A read returns the newest version among R replies, from any replicas. It is stale if a newer \
-                version has been acknowledged. Read repair involves only those R replicas, and there is no \
-                other repair.")
+            quorum_rules(quorums),
+            t!("A client has tried to write versions 1 to 4, in that order. Failed writes aren't rolled \
+                back, and no messages are in transit.")
+            .to_owned(),
+            t!("A read is stale if it returns a version older than the newest acknowledged one. After a \
+                read, read repair sends the result to the R replicas that replied. Nothing else updates \
+                a replica.")
             .to_owned(),
         ],
-        figures: vec![table(store, t!("The replicas that each write reached"), t!("Version"), rows)],
+        figures: vec![table(store, t!("The replicas that stored each write"), t!("Version"), rows)],
         parts,
     }
+}
+
+fn quorum_rules(Quorums { n, r, w }: Quorums) -> String {
+    t!(
+        "The key x has N = {n} replicas. A write is acknowledged once W = {w} of them have stored \
+         it. A read gets replies from any R = {r} of them, and returns the newest version among \
+         those replies.",
+        n,
+        r,
+        w
+    )
 }
 
 fn cell(text: String, version: u32) -> Cell {

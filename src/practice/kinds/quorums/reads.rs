@@ -21,13 +21,14 @@ pub fn possible_versions(store: &Store, versions: &[u32], question: &str) -> Par
         reasoning: vec![
             holdings(store, versions),
             t!(
-                "Even the R = {r} replicas with the oldest versions include version {oldest}, so no read returns \
-                 anything older.",
+                "A read from the {r} replicas with the oldest versions returns version {oldest}, so no \
+                 read returns anything older.",
                 r,
                 oldest = possible[0]
             ),
-            t!("A read can return any newer version that a replica still holds, acknowledged or not.")
-                .to_owned(),
+            t!("If a replica holds a newer version, a read can also return that one, whether or not it \
+                was acknowledged.")
+            .to_owned(),
         ],
         judge: Rc::new(move |answer| judge_versions(&reads, answer)),
     }
@@ -47,8 +48,8 @@ fn judge_versions(reads: &[Read], answer: &Answer) -> Verdict {
         format!("{} {}", outcome(read), unacknowledged())
     } else if read.store.versions().contains(&version) {
         t!(
-            "Every read quorum includes something newer than version {version}. Even if {replicas} \
-             reply, the read returns version {newer}.",
+            "Every read quorum includes a replica with a version newer than {version}. Even if \
+             {replicas} reply, the read returns version {newer}.",
             version,
             replicas = read.replicas(),
             newer = read.version
@@ -74,7 +75,7 @@ fn unacknowledged() -> &'static str {
 fn holdings(store: &Store, versions: &[u32]) -> String {
     let last = store.name(versions.len() as u32 - 1);
     t!(
-        "The replicas {first} to {last} hold the versions {versions}.",
+        "Replicas {first} to {last} hold versions {versions}, respectively.",
         first = store.name(0),
         last,
         versions = list(versions)
@@ -88,7 +89,8 @@ pub fn staleness(store: &Store) -> [String; 2] {
     let stale = store.names(&situation.stale(&situation.versions()));
     [
         t!(
-            "Version {version} is the newest that reached W = {w} replicas, so it is the newest acknowledged one.",
+            "Version {version} is the newest acknowledged version: it is the last one that at least W \
+             = {w} replicas stored.",
             version,
             w
         ),
@@ -107,7 +109,8 @@ pub fn repaired_replicas(store: &Store, quorum: &Replicas) -> Part {
     let after = repaired.versions();
     Part {
         question: t!(
-            "With R = {r}, a read gets its replies from {replicas}. Which replicas does its read repair update?",
+            "A read with R = {r} gets its replies from {replicas}. Which replicas get a newer version \
+             from its read repair?",
             r = quorum.len(),
             replicas
         ),
@@ -116,12 +119,13 @@ pub fn repaired_replicas(store: &Store, quorum: &Replicas) -> Part {
         points: 1,
         reasoning: vec![
             t!(
-                "The replies carry the versions {replies}, so the read returns version {newest}.",
+                "The replies contain versions {replies}, so the read returns version {newest}.",
                 replies,
                 newest
             ),
             t!(
-                "Read repair updates each replica that has replied with an older version: {behind}.",
+                "Read repair updates the replicas that replied with an older version, so it updates \
+                 {behind}.",
                 behind = store.names(&behind)
             ),
         ],
@@ -139,7 +143,8 @@ pub fn repaired_replicas(store: &Store, quorum: &Replicas) -> Part {
             let (name, old) = (repaired.name(replica), before[replica as usize]);
             let why = if is_updated(replica) {
                 t!(
-                    "{name} replies with version {old}, but the read finds version {version}, so {name} is updated.",
+                    "{name} replies with version {old}, but the read finds version {version}, so {name} is \
+                     updated.",
                     name,
                     old,
                     version
@@ -158,14 +163,14 @@ pub fn stale_quorum(store: &Store) -> Part {
     let (situation, versions) = (store.situation(), store.situation().versions());
     let (r, stale) = (situation.quorums.r, store.names(&situation.stale(&versions)));
     let is_right = |quorum: &[u32]| rule::returned(&versions, quorum) < situation.acknowledged();
-    let criterion = t!("A choice is right if it has {r} replicas, all from among {stale}.", r, stale);
-    let question = t!("Choose {r} replicas whose replies make a read stale.", r);
+    let criterion = t!("A choice is right if it consists of {r} of the replicas {stale}.", r, stale);
+    let question = t!("Choose {r} replicas so that a read that gets its replies from them is stale.", r);
     choose_quorum(store, question, 2, criterion, &is_right, |read| {
         let acknowledged = read.store.acknowledged().last().unwrap_or(&0);
         let why = if read.is_stale {
-            t!("That is stale, because version {acknowledged} has been acknowledged.", acknowledged)
+            t!("This read is stale, because version {acknowledged} has been acknowledged.", acknowledged)
         } else {
-            t!("That isn't stale, because no newer version has been acknowledged.").to_owned()
+            t!("This read isn't stale, because no newer version has been acknowledged.").to_owned()
         };
         read.store.verdict(read.is_stale, format!("{} {why}", outcome(&read)))
     })
@@ -179,16 +184,17 @@ pub fn repairing_quorum(store: &Store) -> Part {
             && situation.stale_count(&rule::repaired(&versions, quorum)) < r
     };
     let criterion = t!(
-        "A choice of {r} replicas is right if the newest version among them is {version}, and it includes at \
-     least {needed} of {stale}, so that fewer than R stale replicas remain.",
+        "A choice of {r} replicas is right if the newest version that they hold is {version}, and \
+         they include at least {needed} of the replicas {stale}. Fewer than R replicas are then \
+         out of date.",
         r,
         version,
         needed = situation.stale_count(&versions) - r + 1,
         stale = store.names(&situation.stale(&versions))
     );
     let question = t!(
-        "Instead, choose {r} replicas so that the read returns an acknowledged version and, after its \
-                   read repair, no later read can be stale.",
+        "Start again from the table, and choose {r} replicas for another read. This read must \
+         return an acknowledged version, and its read repair must make stale reads impossible.",
         r
     );
     choose_quorum(store, question, 3, criterion, &is_right, |read| {
@@ -200,12 +206,17 @@ pub fn repairing_quorum(store: &Store) -> Part {
         let (replicas, version) = (second.replicas(), second.version);
         let why = if second.is_stale {
             t!(
-                "After the repair, {replicas} can still answer a read with version {version}, which is stale.",
+                "After the repair, {replicas} can still answer a read with version {version}, which is \
+                 stale.",
                 replicas,
                 version
             )
         } else {
-            t!("After the repair, every read returns at least version {version}, which isn't stale.", version)
+            t!(
+                "After the repair, every read returns version {version} or a newer one, so no read is \
+                 stale.",
+                version
+            )
         };
         second.store.verdict(!second.is_stale, format!("{first} {why}"))
     })

@@ -16,24 +16,24 @@ fn barely_acknowledged(store: &Store, quorums: Quorums) -> Store {
 pub fn overlapping_r(store: &Store) -> Part {
     let quorums @ Quorums { n, w, .. } = store.situation().quorums;
     let question = t!(
-        "Keep W = {w}. What is the smallest R with which a read can never miss an acknowledged write, whichever \
-         replicas have stored it?",
+        "Now ignore the table. With W = {w}, what is the smallest R that guarantees that a read \
+         never misses an acknowledged write?",
         w
     );
     let reasoning = vec![
         t!("Every read quorum must overlap every write quorum, which requires R + W > N.").to_owned(),
-        t!("R + {w} > {n} first holds for R = {r}.", w, n, r = n - w + 1),
+        t!("The smallest R with R + {w} > {n} is {r}.", w, n, r = n - w + 1),
     ];
     smallest_r(barely_acknowledged(store, quorums), question, n - w + 1, reasoning)
 }
 
 pub fn fresh_r(store: &Store) -> Part {
     let r = store.situation().stale_count(&store.situation().versions()) + 1;
-    let question = t!(
-        "With the replicas exactly as they are now, what is the smallest R with which no read could be stale?"
-    );
+    let question =
+        t!("Suppose that you could change R. With the replicas exactly as they are now, what is the \
+            smallest R for which no read is stale?");
     let mut reasoning = staleness(store).to_vec();
-    reasoning.push(t!("A quorum of {r} is the smallest that must include another replica.", r));
+    reasoning.push(t!("So it takes R = {r} to be sure of reaching an up-to-date replica.", r));
     smallest_r(store.clone(), question.to_owned(), r, reasoning)
 }
 
@@ -64,10 +64,9 @@ fn judge_smallest_r(store: &Store, r: u32) -> Verdict {
         )
     } else {
         t!(
-            "R = {smaller} is already enough: even the quorum with the oldest versions ({replicas}) includes an \
-             up-to-date replica.",
-            smaller = r - 1,
-            replicas = smaller.replicas()
+            "R = {smaller} is already enough: every quorum of that size includes an up-to-date \
+             replica.",
+            smaller = r - 1
         )
     };
     smaller.store.verdict(smaller.is_stale, why)
@@ -76,7 +75,8 @@ fn judge_smallest_r(store: &Store, r: u32) -> Verdict {
 fn missed_write(read: &Read) -> String {
     let version = read.store.acknowledged().last().map_or(0, |version| *version as usize);
     t!(
-        "With R = {r}, a read answered by {replicas} misses a write acknowledged by {writers}.",
+        "With R = {r}, a read from {replicas} misses an acknowledged write that reached only \
+         {writers}.",
         r = read.quorum.len(),
         replicas = read.replicas(),
         writers = read.store.names(&read.store.situation().writes[version - 1])
@@ -87,7 +87,8 @@ pub fn tolerated_crashes(store: &Store) -> Part {
     let (Quorums { n, r, w }, store) = (store.situation().quorums, store.clone());
     Part {
         question: t!(
-            "With R = {r} and W = {w}, at most how many replicas can be down if both reads and writes must still succeed?",
+            "With R = {r} and W = {w}, what is the largest number of replicas that can be down while \
+             both reads and writes still succeed?",
             r,
             w
         ),
@@ -97,7 +98,8 @@ pub fn tolerated_crashes(store: &Store) -> Part {
         accepted: vec![vec![n - r.max(w)]],
         reasoning: vec![
             t!(
-                "The number of replicas that can be down is N − R = {reads} for reads, and N − W = {writes} for writes.",
+                "The number of crashes tolerated is N − R = {reads} for reads, and N − W = {writes} for \
+                 writes.",
                 reads = n - r,
                 writes = n - w
             ),
@@ -112,7 +114,10 @@ pub fn tolerated_crashes(store: &Store) -> Part {
             if let Some((store, why)) = failure(down) {
                 return store.verdict(
                     true,
-                    format!("{} {why}", t!("This is the most that leaves both quorums available.")),
+                    format!(
+                        "{} {why}",
+                        t!("Both quorums are still available, but one more crash would be too many.")
+                    ),
                 );
             }
             let mut store = store.with_crashes(down);
@@ -157,9 +162,12 @@ pub fn design(store: &Store, dice: &mut Dice) -> Part {
     let is_right = |answer: &Answer| matches!(answer[..], [r, w] if r <= r_max && w <= w_max && r + w > n);
     Part {
         question: t!(
-            "Choose R and W for a new store with {n} replicas. Reads must never be stale, reads must succeed with \
-             {for_reads} of the replicas down, and writes must succeed with {for_writes} down.",
-            n, for_reads, for_writes
+            "Choose R and W for a new store with {n} replicas, so that no read is ever stale. Reads \
+             must still succeed with {for_reads} of the replicas down, and writes with {for_writes} \
+             down.",
+            n,
+            for_reads,
+            for_writes
         ),
         accepted: form.answers().filter(is_right).collect(),
         form,
@@ -167,20 +175,30 @@ pub fn design(store: &Store, dice: &mut Dice) -> Part {
         points: 3,
         reasoning: vec![
             t!("A choice is right if R ≤ {r_max}, W ≤ {w_max} and R + W > {n}.", r_max, w_max, n),
-            t!("A quorum can't be larger than the number of replicas that are still up, which gives the upper limits.").to_owned(),
+            t!("A quorum can't be larger than the number of replicas that are still up, which gives the \
+                upper limits.")
+            .to_owned(),
             t!("Every read quorum must overlap every write quorum, which requires R + W > N.").to_owned(),
         ],
         judge: Rc::new(move |answer| {
             let (r, w) = (answer[0], answer[1]);
             let store = barely_acknowledged(&store, Quorums { n, r, w });
-            if let Some((store, why)) = failed_read(&store, for_reads).or_else(|| failed_write(&store, for_writes)) {
+            if let Some((store, why)) =
+                failed_read(&store, for_reads).or_else(|| failed_write(&store, for_writes))
+            {
                 return store.verdict(false, why);
             }
             let read = store.oldest_read(r);
             let why = if read.is_stale {
                 missed_write(&read)
             } else {
-                t!("Both quorums survive their crashes, and they always overlap, because {r} + {w} > {n}.", r, w, n)
+                t!(
+                    "Enough replicas stay up for reads and for writes, and the quorums always overlap because \
+                     {r} + {w} > {n}.",
+                    r,
+                    w,
+                    n
+                )
             };
             read.store.verdict(!read.is_stale, why)
         }),

@@ -8,7 +8,7 @@ pub use order::{Goal, interleavings, order_part, reordered};
 
 use crate::practice::dice::Dice;
 use crate::practice::figure::{Cell, Figure, Table};
-use crate::practice::form::Answer;
+
 use netsplit_text::t;
 use std::fmt;
 
@@ -143,16 +143,6 @@ pub fn table(caption: &str, steps: &[Step], text: impl Fn(&Step) -> String) -> F
 
 pub fn names(items: impl IntoIterator<Item = impl fmt::Display>) -> Vec<String> {
     items.into_iter().map(|item| item.to_string()).collect()
-}
-
-/// The answer that chooses exactly the options that are true.
-pub fn choosing(options: impl IntoIterator<Item = bool>) -> Answer {
-    (0..).zip(options).filter_map(|(index, is_chosen)| is_chosen.then_some(index)).collect()
-}
-
-/// The first option that an answer should have chosen and didn't, or the other way round.
-pub fn first_mistake(answer: &Answer, options: impl IntoIterator<Item = bool>) -> Option<usize> {
-    (0..).zip(options).position(|(index, is_true)| answer.contains(&index) != is_true)
 }
 
 /// Draws schedules until one suits a case that was chosen beforehand, so that rare cases come up as often as common ones.

@@ -37,7 +37,9 @@ pub fn order_part(
     Goal { question, accepted, reasoning }: Goal,
     judge: impl Fn(&Played) -> Verdict + 'static,
 ) -> Part {
-    let items = steps.iter().map(|step| format!("{} ({}: {})", step.number, step.tx, text(step))).collect();
+    let item =
+        |it: &Step| t!("{tx}: {statement} (step {step})", tx = it.tx, statement = text(it), step = it.number);
+    let items = steps.iter().map(item).collect();
     let steps = steps.to_vec();
     let judge = Rc::new(move |answer: &Answer| {
         let order = reordered(&steps, answer);
@@ -54,7 +56,8 @@ fn out_of_order(order: &[Step]) -> Option<String> {
     order.iter().enumerate().find_map(|(at, step)| {
         let skipped = order[at..].iter().find(|later| later.tx == step.tx && later.number < step.number)?;
         Some(t!(
-            "{tx} runs its own steps in the given order, so step {first} must come before step {second}.",
+            "{tx} runs its own steps in the given order, so step {first} must come before step \
+             {second}.",
             tx = step.tx,
             first = skipped.number,
             second = step.number

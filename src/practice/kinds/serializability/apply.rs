@@ -6,7 +6,8 @@ use super::precedence::{
 use super::{Observed, figure, random_schedule, setting};
 use crate::practice::dice::Dice;
 use crate::practice::figure::Graph;
-use crate::practice::kinds::schedule::{Setup, Step, Tx, choosing, first_mistake, names, reordered, search};
+use crate::practice::kinds::schedule::{Setup, Step, Tx, names, reordered, search};
+use crate::practice::kinds::selection::{first_mistake, select};
 use crate::practice::words::list;
 use crate::practice::{Answer, Exercise, Figure, Form, Part};
 use netsplit_text::t;
@@ -16,11 +17,17 @@ const TRANSACTIONS: [Tx; 4] = [Tx(1), Tx(2), Tx(3), Tx(4)];
 
 pub fn exercise(setup: Setup, dice: &mut Dice) -> Option<Exercise> {
     let cycle_lengths = dice.pick(&[0..=0, 0..=0, 0..=0, 2..=2, 3..=4, 3..=4, 3..=4])?;
-    let steps = search(dice, |dice| {
+    let (steps, aborted) = search(dice, |dice| {
         let steps = random_schedule(&[2, 2, 3, 3], dice)?;
         let arrows = graph(&steps);
         let cycle = on_cycles(&arrows);
-        (cycle_lengths.contains(&cycle.len()) && is_instructive(&steps, &arrows, &cycle)).then_some(steps)
+        if !cycle_lengths.contains(&cycle.len()) || !is_instructive(&steps, &arrows, &cycle) {
+            return None;
+        }
+        let has_one_order =
+            |tx: &Tx| matches!(&serial_orders(&without(&steps, *tx))[..], [only] if !only.is_sorted());
+        let aborted = dice.shuffled(TRANSACTIONS).into_iter().find(has_one_order)?;
+        Some((steps, aborted))
     })?;
     let observed = Rc::new(Observed::new(setup, &steps));
     Some(Exercise {
@@ -31,22 +38,19 @@ pub fn exercise(setup: Setup, dice: &mut Dice) -> Option<Exercise> {
         ],
         parts: vec![
             draw(&steps, observed.clone()),
-            find_cycle(&steps, observed.clone()),
-            find_order(&steps, observed),
+            find_cycle(&steps, observed),
+            find_order(setup, &steps, aborted),
         ],
     })
 }
 
-/// Whether the graph has at most one cycle, two reads suggest an arrow that it doesn't have, and the order in which the
-/// transactions begin is no answer.
+/// Whether the graph has at most one cycle, and two reads suggest an arrow that it doesn't have.
 fn is_instructive(steps: &[Step], arrows: &[Arrow], cycle: &[Arrow]) -> bool {
-    let unavoidable = usize::from(!cycle.is_empty());
     (4..=5).contains(&arrows.len())
         && TRANSACTIONS.iter().all(|tx| arrows.iter().any(|(from, to)| from == tx || to == tx))
         && on_cycles(cycle.get(1..).unwrap_or_default()).is_empty()
         && cycle.is_sorted_by(|a, b| a.0 < b.0)
         && shared_reads(steps).any(|(a, b)| !arrows.contains(&(a.tx, b.tx)))
-        && backwards(arrows, &TRANSACTIONS).len() > unavoidable
 }
 
 fn draw(steps: &[Step], observed: Rc<Observed>) -> Part {
@@ -54,16 +58,18 @@ fn draw(steps: &[Step], observed: Rc<Observed>) -> Part {
     let possible: Vec<Arrow> = Form::arrows(TRANSACTIONS.len()).into_iter().map(ends).collect();
     let arrows = graph(steps);
     Part {
-        question: t!("Draw the precedence graph.").to_owned(),
+        question: t!("Draw the precedence graph, with an arrow for every conflict, even if other arrows \
+            already imply it.")
+        .to_owned(),
         form: Form::Arrows(names(TRANSACTIONS)),
         focus: Vec::new(),
         points: 3,
-        accepted: vec![choosing(possible.iter().map(|arrow| arrows.contains(arrow)))],
+        accepted: vec![select(&possible, |arrow| arrows.contains(arrow))],
         reasoning: arrows.iter().map(|arrow| why(steps, *arrow)).collect(),
         judge: Rc::new(move |answer: &Answer| {
             let Observed { played, arrows, .. } = &*observed;
             let mistake =
-                first_mistake(answer, possible.iter().map(|it| arrows.contains(it))).map(|at| possible[at]);
+                first_mistake(answer, &select(&possible, |it| arrows.contains(it))).map(|at| possible[at]);
             let explanation = match mistake {
                 None => t!("Every conflict has its arrow, and every arrow comes from a conflict.").to_owned(),
                 Some(it) if arrows.contains(&it) => {
@@ -76,7 +82,7 @@ fn draw(steps: &[Step], observed: Rc<Observed>) -> Part {
                 Some(it) => {
                     format!(
                         "{} {}",
-                        t!("The graph has no arrow {arrow}.", arrow = arrow_name(it)),
+                        t!("The arrow {arrow} doesn't belong in the graph.", arrow = arrow_name(it)),
                         why_not(&played.steps, it)
                     )
                 }
@@ -87,25 +93,30 @@ fn draw(steps: &[Step], observed: Rc<Observed>) -> Part {
 }
 
 fn find_cycle(steps: &[Step], observed: Rc<Observed>) -> Part {
-    let members = |cycle: &[Arrow]| TRANSACTIONS.map(|tx| cycle.iter().any(|(from, _)| *from == tx));
+    // "None" is an option of its own, so that a blank on paper earns no point.
+    let members = |cycle: &[Arrow]| match cycle {
+        [] => vec![TRANSACTIONS.len() as u32],
+        _ => select(&TRANSACTIONS, |tx| cycle.iter().any(|(from, _)| from == tx)),
+    };
     let cycle = on_cycles(&graph(steps));
     Part {
-        question: t!(
-            "Is the schedule conflict-serializable? If so, choose no transaction. If not, choose those that lie on a cycle."
-        )
-        .to_owned(),
-        form: Form::Many(names(TRANSACTIONS)),
+        question: t!("Which transactions, if any, lie on a cycle in the graph?").to_owned(),
+        form: Form::Many([names(TRANSACTIONS), names([t!("none of them")])].concat()),
         focus: Vec::new(),
         points: 1,
-        accepted: vec![choosing(members(&cycle))],
+        accepted: vec![members(&cycle)],
         reasoning: vec![conclusion(&cycle)],
         judge: Rc::new(move |answer: &Answer| {
-            let (cycle, mistake) = (&observed.cycle, first_mistake(answer, members(&observed.cycle)));
-            let explanation = match mistake.map(|at| TRANSACTIONS[at]) {
+            let (cycle, mistake) = (&observed.cycle, first_mistake(answer, &members(&observed.cycle)));
+            let explanation = match mistake.and_then(|at| TRANSACTIONS.get(at)) {
                 None => conclusion(cycle),
-                Some(tx) => match cycle.iter().find(|(from, _)| *from == tx) {
-                    Some(it) => t!("{tx} lies on a cycle: follow the arrow {arrow}, and a path leads back to {tx}.", tx, arrow = arrow_name(*it)),
-                    None => t!("{tx} isn't on a cycle: no path that follows the arrows leads from {tx} back to {tx}.", tx),
+                Some(tx) => match cycle.iter().find(|(from, _)| from == tx) {
+                    Some(it) => t!(
+                        "{tx} lies on a cycle. Start with {arrow}, and follow the arrows back to {tx}.",
+                        tx,
+                        arrow = arrow_name(*it)
+                    ),
+                    None => t!("{tx} isn't on a cycle: no path leads from {tx} back to {tx}.", tx),
                 },
             };
             observed.played.verdict(mistake.is_none(), explanation, None)
@@ -123,39 +134,47 @@ fn conclusion(cycle: &[Arrow]) -> String {
     )
 }
 
-fn find_order(steps: &[Step], observed: Rc<Observed>) -> Part {
-    let (form, arrows) = (Form::Order(names(TRANSACTIONS)), graph(steps));
-    let against = |order: &Answer| backwards(&arrows, &reordered(&TRANSACTIONS, order));
-    let fewest = form.answers().map(|order| against(&order).len()).min();
-    let accepted: Vec<Answer> = form.answers().filter(|order| Some(against(order).len()) == fewest).collect();
-    let criterion = if fewest == Some(0) {
-        t!("An order is right if every arrow points forwards in it.")
-    } else {
-        t!("An order is right if only one arrow points backwards in it, which the cycle makes unavoidable.")
-    };
-    let all = t!("The arrows are {arrows}.", arrows = list(arrows.iter().copied().map(arrow_name)));
+fn without(steps: &[Step], tx: Tx) -> Vec<Step> {
+    steps.iter().copied().filter(|step| step.tx != tx).collect()
+}
+
+fn participants(steps: &[Step]) -> Vec<Tx> {
+    TRANSACTIONS.into_iter().filter(|tx| steps.iter().any(|step| step.tx == *tx)).collect()
+}
+
+/// The conflict-equivalent serial orders, as orders of the [`participants`].
+fn serial_orders(steps: &[Step]) -> Vec<Answer> {
+    let (transactions, arrows) = (participants(steps), graph(steps));
+    let is_equivalent = |order: &Answer| backwards(&arrows, &reordered(&transactions, order)).is_empty();
+    Form::Order(names(&transactions)).answers().filter(is_equivalent).collect()
+}
+
+/// Leaves out a transaction, so that the question has an answer whether or not the graph has a cycle.
+fn find_order(setup: Setup, steps: &[Step], aborted: Tx) -> Part {
+    let steps = without(steps, aborted);
+    let (transactions, observed) = (participants(&steps), Observed::new(setup, &steps));
+    let arrows = list(graph(&steps).into_iter().map(arrow_name));
     Part {
         question: t!(
-            "Give a conflict-equivalent serial order. If there is none, give an order in which as few arrows as \
-             possible point backwards."
-        )
-        .to_owned(),
-        form,
+            "Now remove all the steps of {aborted}. Give a serial order that is conflict-equivalent \
+             to the remaining schedule.",
+            aborted
+        ),
+        form: Form::Order(names(&transactions)),
         focus: Vec::new(),
         points: 2,
-        accepted,
-        reasoning: vec![criterion.to_owned(), all],
+        accepted: serial_orders(&steps),
+        reasoning: vec![
+            t!("Without {aborted}, the graph has the arrows {arrows}.", aborted, arrows),
+            t!("They all point forwards in only one order.").to_owned(),
+        ],
         judge: Rc::new(move |answer: &Answer| {
-            let Observed { played, arrows, cycle } = &*observed;
-            let against = backwards(arrows, &reordered(&TRANSACTIONS, answer));
-            let arrows = list(against.iter().copied().map(arrow_name));
-            let (is_right, explanation) = match against[..] {
-                [] => (true, t!("Every arrow points forwards, so this order is conflict-equivalent to the schedule.").to_owned()),
-                [arrow, ..] if cycle.is_empty() => (false, why(&played.steps, arrow)),
-                [_] => (true, t!("Only {arrows} points backwards. Because of the cycle, no order does better.", arrows)),
-                _ => (false, t!("In this order, {arrows} point backwards. Another order has fewer such arrows.", arrows)),
+            let against = backwards(&observed.arrows, &reordered(&transactions, answer));
+            let explanation = match against.first() {
+                Some(arrow) => why(&steps, *arrow),
+                None => t!("Every remaining arrow points forwards in this order.").to_owned(),
             };
-            played.verdict(is_right, explanation, None)
+            observed.played.verdict(against.is_empty(), explanation, None)
         }),
     }
 }

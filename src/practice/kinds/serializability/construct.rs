@@ -1,13 +1,13 @@
 //! Level 3: interleave three transactions so that their precedence graph has given arrows.
 
-use super::precedence::{Arrow, arrow_name, conflicts, cycle_name, graph, why};
+use super::precedence::{Arrow, arrow_name, cycle_name, graph, why};
 use super::{access, setting, text};
 use crate::practice::dice::Dice;
 use crate::practice::kinds::schedule::{
     Goal, Played, ROWS, Setup, Statement, Step, Tx, interleavings, names, order_part, reordered, serial,
     table,
 };
-use crate::practice::words::list;
+
 use crate::practice::{Answer, Exercise, Part, Verdict};
 use netsplit_text::t;
 
@@ -45,16 +45,15 @@ fn match_order(setup: Setup, steps: &[Step], orders: &[Answer], serial: &[Tx]) -
         solutions(steps, orders, serial, |it| back_to_back(it).is_none() && has_arrows(it, &arrows))?;
     let order = names(serial).join(", ");
     let question = t!(
-        "Order the steps so that the schedule is conflict-equivalent to the serial order {order}, but no transaction \
-         runs its two steps back to back.",
+        "Order the steps so that the schedule is conflict-equivalent to the serial order {order}. \
+         A transaction must not run its two steps back to back.",
         order
     );
-    let model = reordered(steps, &accepted[0]);
-    let criterion = t!(
-        "An order is right if it keeps each transaction's steps in order but apart, and has {pairs}.",
-        pairs = required_pairs(&model)
-    );
-    let goal = Goal { question, accepted, reasoning: reasoning(criterion, &model, &arrows) };
+    let criterion =
+        t!("An order is right if each transaction's steps are in order but not back to back, and the \
+            three conflicts are ordered as follows.");
+    let reasoning = reasoning(criterion, &reordered(steps, &accepted[0]), &arrows);
+    let goal = Goal { question, accepted, reasoning };
     Some(order_part(setup, steps, text, goal, move |played| {
         if let Some(tx) = back_to_back(&played.steps) {
             return played.verdict(false, t!("{tx} runs its two steps back to back.", tx), None);
@@ -69,13 +68,12 @@ fn close_cycle(setup: Setup, steps: &[Step], orders: &[Answer], trip: &[Tx]) -> 
     let arrows = [(trip[0], trip[1]), (trip[1], trip[2]), (trip[2], trip[0])];
     let accepted = solutions(steps, orders, trip, |it| has_arrows(it, &arrows))?;
     let cycle = cycle_name(&arrows);
-    let question = t!("Order the steps so that the precedence graph has the cycle {cycle}.", cycle);
-    let model = reordered(steps, &accepted[0]);
-    let criterion = t!(
-        "An order is right if it keeps each transaction's steps in order and has {pairs}.",
-        pairs = required_pairs(&model)
-    );
-    let goal = Goal { question, accepted, reasoning: reasoning(criterion, &model, &arrows) };
+    let question = t!("Now order the steps so that the precedence graph has the cycle {cycle}.", cycle);
+    let criterion =
+        t!("An order is right if each transaction's steps are in order, and the three conflicts are \
+            ordered as follows.");
+    let reasoning = reasoning(criterion, &reordered(steps, &accepted[0]), &arrows);
+    let goal = Goal { question, accepted, reasoning };
     Some(order_part(setup, steps, text, goal, move |played| {
         judge(
             played,
@@ -112,12 +110,8 @@ fn back_to_back(steps: &[Step]) -> Option<Tx> {
     neighbours.find(|pair| pair[0].tx == pair[1].tx).map(|pair| pair[0].tx)
 }
 
-fn required_pairs(model: &[Step]) -> String {
-    list(conflicts(model).map(|(a, b)| t!("step {a} before step {b}", a = a.number, b = b.number)))
-}
-
-fn reasoning(criterion: String, model: &[Step], arrows: &[Arrow]) -> Vec<String> {
-    [criterion].into_iter().chain(arrows.iter().map(|arrow| why(model, *arrow))).collect()
+fn reasoning(criterion: &str, model: &[Step], arrows: &[Arrow]) -> Vec<String> {
+    [criterion.to_owned()].into_iter().chain(arrows.iter().map(|arrow| why(model, *arrow))).collect()
 }
 
 /// Every two transactions have one conflict, so an arrow that isn't wanted is the reverse of one that is.

@@ -20,21 +20,26 @@ pub static KIND: Kind = Kind {
     title: msg!("Conflict serializability"),
     levels: [
         msg!(
-            "Find the conflicts between two transactions, and decide whether their schedule is serializable."
+            "Find the conflicts between two transactions, and decide whether their schedule is \
+             serializable."
         ),
         msg!(
-            "Draw the precedence graph of four transactions, and find a cycle or an equivalent serial order."
+            "Draw the precedence graph of four transactions, look for a cycle, and find an equivalent \
+             serial order."
         ),
-        msg!("Interleave three transactions to match a given serial order, and to create a given cycle."),
+        msg!(
+            "Interleave three transactions to match a given serial order, and to create a given \
+             cycle."
+        ),
     ],
     rules: &[
         msg!(
-            "Two steps conflict if they belong to different transactions, use the same row, and at least one of them \
-             writes it."
+            "Two steps of different transactions conflict if they access the same row and at least \
+             one of them is a write."
         ),
         msg!(
-            "The precedence graph, or conflict graph, has an arrow from T1 to T2 if a step of T1 conflicts with any \
-             later step of T2."
+            "The precedence graph, or conflict graph, has an arrow from T1 to T2 if a step of T1 \
+             conflicts with a later step of T2."
         ),
         msg!(
             "A schedule is conflict-serializable if and only if its graph has no cycle. It is then \
@@ -93,10 +98,8 @@ fn text(step: &Step) -> String {
 }
 
 fn setting() -> String {
-    t!(
-        "The transactions read and write the rows of one table. Every step takes effect immediately, and each \
-         transaction commits right after its last step."
-    )
+    t!("The transactions read and write rows of a table of accounts. No step waits for a lock, \
+        and each transaction commits after its last step.")
     .to_owned()
 }
 

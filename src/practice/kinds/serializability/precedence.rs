@@ -72,7 +72,8 @@ pub fn why(steps: &[Step], (from, to): Arrow) -> String {
     let sentence = |(a, b): (Step, Step)| {
         let (row, a, b) = (a.statement.row().unwrap_or_default(), a.number, b.number);
         t!(
-            "Steps {a} and {b} conflict on {row}, and step {a} runs first, so {from} must precede {to}.",
+            "Steps {a} and {b} conflict on {row}, and step {a} runs first, so {from} must precede \
+             {to}.",
             a,
             b,
             row,
@@ -97,7 +98,8 @@ pub fn whether_conflict(one: Step, other: Step) -> String {
     let (a, b, row) = (one.number, other.number, one.statement.row().unwrap_or_default());
     if conflict(one, other) {
         t!(
-            "Steps {a} and {b} conflict: two transactions use {row}, and at least one of them writes it.",
+            "Steps {a} and {b} conflict: they belong to different transactions, both access {row}, \
+             and at least one is a write.",
             a,
             b,
             row
@@ -105,9 +107,9 @@ pub fn whether_conflict(one: Step, other: Step) -> String {
     } else if one.tx == other.tx {
         t!("Steps {a} and {b} don't conflict, because both belong to {tx}.", a, b, tx = one.tx)
     } else if other.statement.row() == Some(row) {
-        t!("Steps {a} and {b} don't conflict, because both only read {row}.", a, b, row)
+        t!("Steps {a} and {b} don't conflict, because both are reads.", a, b)
     } else {
-        t!("Steps {a} and {b} don't conflict, because they use different rows.", a, b)
+        t!("Steps {a} and {b} don't conflict, because they access different rows.", a, b)
     }
 }
 

@@ -4,7 +4,8 @@ use super::precedence::{Arrow, conflict, conflicts, graph, shared_reads, whether
 use super::{Observed, figure, random_schedule, setting};
 use crate::kit::transactions::Level as Isolation;
 use crate::practice::dice::Dice;
-use crate::practice::kinds::schedule::{Setup, Step, Tx, choosing, first_mistake, names, search};
+use crate::practice::kinds::schedule::{Setup, Step, Tx, names, search};
+use crate::practice::kinds::selection::{first_mistake, select};
 use crate::practice::{Answer, Exercise, Form, Part};
 use netsplit_text::t;
 use std::rc::Rc;
@@ -49,7 +50,7 @@ fn which_conflict(setup: Setup, steps: &[Step], focus: Step) -> Part {
     let on_row = others.iter().filter(|step| step.statement.row() == focus.statement.row());
     let row = focus.statement.row().unwrap_or_default();
     let only = t!(
-        "Step {step} uses {row}, so only the steps on that row can conflict with it.",
+        "Step {step} accesses {row}, so only steps that access that row can conflict with it.",
         step = focus.number,
         row
     );
@@ -58,14 +59,14 @@ fn which_conflict(setup: Setup, steps: &[Step], focus: Step) -> Part {
     let locking = Setup { level: Isolation::Serializable, ..setup };
     let runs: Vec<_> = others.iter().map(|step| locking.play(&pair(step))).collect();
     Part {
-        question: t!("Which steps conflict with step {step}?", step = focus.number),
+        question: t!("Which steps conflict with step {step}? Choose all that apply.", step = focus.number),
         form: Form::Many(names(others.iter().map(|step| step.number))),
         focus: names([focus.number]),
         points: 2,
-        accepted: vec![choosing(others.iter().map(|step| conflict(*step, focus)))],
+        accepted: vec![select(&others, |step| conflict(*step, focus))],
         reasoning,
         judge: Rc::new(move |answer: &Answer| {
-            let mistake = first_mistake(answer, runs.iter().map(|run| run.first_wait().is_some()));
+            let mistake = first_mistake(answer, &select(&runs, |run| run.first_wait().is_some()));
             let about = mistake.map_or_else(|| answer.iter().map(|at| *at as usize).collect(), |at| vec![at]);
             let explain = |at: &usize| whether_conflict(runs[*at].steps[0], runs[*at].steps[1]);
             let explanation = about.iter().map(explain).collect::<Vec<_>>().join(" ");
@@ -77,13 +78,14 @@ fn which_conflict(setup: Setup, steps: &[Step], focus: Step) -> Part {
 fn which_order(setup: Setup, steps: &[Step]) -> Part {
     let (arrows, observed, steps) = (graph(steps), Observed::new(setup, steps), steps.to_vec());
     let reasoning = solution(&steps, &arrows);
-    let options = [t!("yes, as T1 followed by T2"), t!("yes, as T2 followed by T1"), t!("no")];
+    let options = [t!("yes, T1 then T2"), t!("yes, T2 then T1"), t!("no")];
     Part {
-        question: t!("Is the schedule conflict-serializable? If so, in which order?").to_owned(),
+        question: t!("Is the schedule conflict-serializable? If so, which serial order is it equivalent to?")
+            .to_owned(),
         form: Form::One(names(options)),
         focus: Vec::new(),
         points: 2,
-        accepted: vec![choosing(GRAPHS.map(|graph| graph == arrows))],
+        accepted: vec![select(&GRAPHS, |graph| *graph == arrows)],
         reasoning,
         judge: Rc::new(move |answer: &Answer| {
             let (claimed, actual) = (GRAPHS[answer[0] as usize], &observed.arrows);
@@ -100,7 +102,8 @@ fn which_order(setup: Setup, steps: &[Step]) -> Part {
 fn solution(steps: &[Step], arrows: &[Arrow]) -> Vec<String> {
     let conclusion = match arrows {
         [(first, second)] => t!(
-            "Every other conflict has the same order, so the schedule is equivalent to {first} followed by {second}.",
+            "All the conflicts point the same way, so the schedule is equivalent to {first} followed \
+             by {second}.",
             first,
             second
         ),
