@@ -151,7 +151,7 @@ fn construct(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
                 .to_owned(),
             ],
             figures: vec![figure(history, None)],
-            parts: vec![moved.move_question(), extended.extend_question()],
+            parts: vec![moved.part(), extended.part()],
         })
     })
 }

@@ -18,15 +18,15 @@ pub struct Repair {
 }
 
 impl Repair {
-    /// `None` unless the solutions form one narrow window, with wrong positions on both sides.
+    /// `None` unless the solutions form one window, with wrong positions on both sides, and a single step doesn't reach it.
     pub fn by_moving(history: &[Operation], index: usize) -> Option<Self> {
         let (operation, room) = (history[index], room(history, index));
         let range = *room.start()..=room.end() - (operation.end - operation.start);
         let repair = Repair::new(history, index, Handle::Whole, range.clone())?;
         let [first, .., last] = repair.solutions[..] else { return None };
-        let count = repair.solutions.len();
-        let is_window = *range.start() < first && last < *range.end() && (first..=last).count() == count;
-        (is_window && 4 * count <= range.count()).then_some(repair)
+        let is_window =
+            *range.start() < first && last < *range.end() && (first..=last).count() == repair.solutions.len();
+        (is_window && !(first - 1..=last + 1).contains(&operation.start)).then_some(repair)
     }
 
     /// `None` unless the earliest solution is neither the first step nor the last.
@@ -81,59 +81,44 @@ impl Repair {
         (check, finding)
     }
 
-    fn form(&self) -> Form {
-        let name = self.history[self.index].to_string();
-        Form::Drag(Drag { name, handle: self.handle, range: self.range.clone() })
-    }
-
-    pub fn move_question(self) -> Part {
-        let (first, last) = (self.solutions[0], self.solutions[self.solutions.len() - 1]);
+    /// Asks for the smallest change that works. With any change allowed, the middle of the axis would usually do.
+    pub fn part(self) -> Part {
         let operation = self.history[self.index];
-        let mut reasoning = vec![t!("Any start time from {first} to {last} is right.", first, last)];
-        reasoning.extend([first - 1, first, last + 1].map(|time| self.attempt(time).1));
-        Part {
-            question: t!(
-                "Make the history linearizable by moving {operation} without changing its duration. Give \
-                 its new start time, from {earliest} to {latest}.",
+        let (origin, question) = if self.handle == Handle::End {
+            let question = t!(
+                "Go back to the original history. Keep the start of {operation}, but let it end later. \
+     What is the earliest end time that makes the history linearizable?",
+                operation
+            );
+            (operation.end, question)
+        } else {
+            let question = t!(
+                "Make the history linearizable by moving {operation} as little as possible, without \
+     changing its duration. Give its new start time, between {earliest} and {latest}.",
                 operation,
                 earliest = self.range.start(),
                 latest = self.range.end()
-            ),
-            form: self.form(),
-            focus: vec![operation.to_string()],
-            points: 4,
-            accepted: self.solutions.iter().map(|time| vec![*time]).collect(),
-            reasoning,
-            judge: Rc::new(move |answer| {
-                let (check, finding) = self.attempt(answer[0]);
-                check.verdict(check.holds(), finding)
-            }),
-        }
-    }
-
-    pub fn extend_question(self) -> Part {
-        let (earliest, operation) = (self.solutions[0], self.history[self.index]);
+            );
+            (operation.start, question)
+        };
+        let nearest = origin.clamp(self.solutions[0], self.solutions[self.solutions.len() - 1]);
+        let step_back = move |time: u32| origin.clamp(time.saturating_sub(1), time + 1);
         Part {
-            question: t!(
-                "Go back to the original history. Keep the start of {operation}, but let it end later. \
-                 What is the earliest end time that makes the history linearizable?",
-                operation
-            ),
-            form: self.form(),
+            question,
+            form: Form::Drag(Drag {
+                name: operation.to_string(),
+                handle: self.handle,
+                range: self.range.clone(),
+            }),
             focus: vec![operation.to_string()],
             points: 4,
-            accepted: vec![vec![earliest]],
-            reasoning: [earliest - 1, earliest].map(|time| self.attempt(time).1).into(),
+            accepted: vec![vec![nearest]],
+            reasoning: [step_back(nearest), nearest].map(|time| self.attempt(time).1).into(),
             judge: Rc::new(move |answer| {
                 let (check, finding) = self.attempt(answer[0]);
-                let sooner = Check::linearizable(&self.dragged(answer[0] - 1));
-                if sooner.holds() {
-                    let why = t!(
-                        "The history is already linearizable if {operation} ends at {end}.",
-                        operation,
-                        end = answer[0] - 1
-                    );
-                    return sooner.verdict(false, why);
+                if check.holds() && Check::linearizable(&self.dragged(step_back(answer[0]))).holds() {
+                    let why = t!("This makes the history linearizable, but so does a smaller change.");
+                    return check.verdict(false, why.to_owned());
                 }
                 check.verdict(check.holds(), finding)
             }),
