@@ -132,7 +132,8 @@ fn parts_with<'a>(file: &'a str, protocols: &BTreeSet<String>) -> Vec<&'a str> {
 /// marked for review (`fuzzy`) is not.
 fn parts(code: &str, file: &Path, protocols: &BTreeSet<String>) -> String {
     let catalogue = polib::po_file::parse(file).unwrap_or_else(|why| panic!("{}: {why}", file.display()));
-    let names = protocols.iter().map(String::as_str).chain(["page", "catalogue", "find", "words", "practice"]);
+    let names =
+        protocols.iter().map(String::as_str).chain(["page", "catalogue", "find", "words", "practice"]);
     let mut parts: BTreeMap<&str, BTreeMap<u32, Vec<String>>> =
         names.map(|name| (name, BTreeMap::new())).collect();
     let mut known: BTreeMap<u32, &str> = BTreeMap::new();

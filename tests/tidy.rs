@@ -22,7 +22,10 @@ const MAY_USE: &[(&str, &[&str])] = &[
     ("platform", &[]),
     (
         "page",
-        &["sim", "kit", "labs", "scenario", "check", "practice", "player", "lesson", "playback", "draw", "platform"],
+        &[
+            "sim", "kit", "labs", "scenario", "check", "practice", "player", "lesson", "playback", "draw",
+            "platform",
+        ],
     ),
 ];
 

@@ -76,7 +76,8 @@ impl Query {
     fn selection(&self) -> Result<Selection, PlanError> {
         let items = self.items()?.unwrap_or_default();
         let is_chosen = |kind: &&'static Kind| {
-            items.iter().any(|item| item.kind == *kind) || self.get("lesson").is_some_and(|id| kind.lessons.contains(&id))
+            items.iter().any(|item| item.kind == *kind)
+                || self.get("lesson").is_some_and(|id| kind.lessons.contains(&id))
         };
         Ok(kinds::ALL.iter().copied().filter(is_chosen).collect())
     }
@@ -108,7 +109,9 @@ impl Address {
         match self {
             Address::Overview(_) => Vec::new(),
             Address::Exercise { kind, .. } => kind.labs.to_vec(),
-            Address::Worksheet { items, .. } => items.iter().flat_map(|item| item.kind.labs).copied().collect(),
+            Address::Worksheet { items, .. } => {
+                items.iter().flat_map(|item| item.kind.labs).copied().collect()
+            }
         }
     }
 }
@@ -162,9 +165,16 @@ impl Plan {
     /// The address of the page that shows this exam and its solutions.
     pub fn address(&self) -> String {
         let title = utf8_percent_encode(&self.title, NON_ALPHANUMERIC).to_string();
-        let settings =
-            [("kinds", joined(&self.items)), ("variants", self.variants.to_string()), ("seed", self.seed.to_string()), ("title", title)];
-        let pairs = settings.iter().filter(|(_, value)| !value.is_empty()).map(|(name, value)| format!("{name}={value}"));
+        let settings = [
+            ("kinds", joined(&self.items)),
+            ("variants", self.variants.to_string()),
+            ("seed", self.seed.to_string()),
+            ("title", title),
+        ];
+        let pairs = settings
+            .iter()
+            .filter(|(_, value)| !value.is_empty())
+            .map(|(name, value)| format!("{name}={value}"));
         format!("#/exam?{}", pairs.collect::<Vec<_>>().join("&"))
     }
 

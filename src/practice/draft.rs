@@ -21,7 +21,9 @@ impl Draft {
     /// An empty answer.
     pub fn new(form: &Form, figures: &[Figure]) -> Self {
         match form {
-            Form::Numbers { labels, .. } => Draft { typed: vec![String::new(); labels.len()], ..Draft::default() },
+            Form::Numbers { labels, .. } => {
+                Draft { typed: vec![String::new(); labels.len()], ..Draft::default() }
+            }
             Form::Drag(drag) => {
                 let origin = figures.iter().find_map(|figure| figure.position(drag));
                 Draft { answer: origin.into_iter().collect(), origin, ..Draft::default() }
@@ -72,7 +74,11 @@ impl Draft {
         }
         Err(match form {
             Form::Numbers { range, .. } => {
-                t!("Type a whole number from {min} to {max} in each box.", min = range.start(), max = range.end())
+                t!(
+                    "Type a whole number from {min} to {max} in each box.",
+                    min = range.start(),
+                    max = range.end()
+                )
             }
             Form::Order(_) => t!("Put every item in its place first.").to_owned(),
             Form::Drag(drag) => t!("Move {name} first.", name = drag.name),

@@ -45,8 +45,13 @@ impl Points {
 impl fmt::Display for Points {
     fn fmt(&self, out: &mut fmt::Formatter) -> fmt::Result {
         let whole = self.halves / 2;
-        let points = if self.halves.is_multiple_of(2) { whole.to_string() } else { marked(format!("{whole}.5")) };
-        out.write_str(&if self.halves == 2 { t!("1 point").to_owned() } else { t!("{points} points", points) })
+        let points =
+            if self.halves.is_multiple_of(2) { whole.to_string() } else { marked(format!("{whole}.5")) };
+        out.write_str(&if self.halves == 2 {
+            t!("1 point").to_owned()
+        } else {
+            t!("{points} points", points)
+        })
     }
 }
 
@@ -116,7 +121,8 @@ mod tests {
 
     #[test]
     fn points_keep_their_proportions_and_their_sum() {
-        let halves = |total, weights: &[u32]| apportion(total, weights).iter().map(|it| it.halves).collect::<Vec<_>>();
+        let halves =
+            |total, weights: &[u32]| apportion(total, weights).iter().map(|it| it.halves).collect::<Vec<_>>();
         assert_eq!(halves(6, &[1, 2, 3]), [2, 4, 6]);
         assert_eq!(halves(3, &[1, 2, 3]), [1, 2, 3]);
         assert_eq!(halves(10, &[1, 2, 3]), [3, 7, 10]);

@@ -53,7 +53,9 @@ impl Exercise {
     /// Whether a reader would see no difference between the two.
     pub fn asks_the_same_as(&self, other: &Exercise) -> bool {
         let is_same = |(a, b): (&Part, &Part)| a.question == b.question && a.form == b.form;
-        self.figures == other.figures && self.setting == other.setting && self.parts.iter().zip(&other.parts).all(is_same)
+        self.figures == other.figures
+            && self.setting == other.setting
+            && self.parts.iter().zip(&other.parts).all(is_same)
     }
 }
 

@@ -93,7 +93,9 @@ pub fn parse_level(text: &str) -> Result<Level, PlanError> {
 /// When it's no whole number in the range.
 pub fn parse_number(name: &'static str, text: &str, range: RangeInclusive<u32>) -> Result<u32, PlanError> {
     let number = text.trim().parse().ok().filter(|number| range.contains(number));
-    number.ok_or_else(|| PlanError::Number(name, excerpt(text), (*range.start()).into()..=(*range.end()).into()))
+    number.ok_or_else(|| {
+        PlanError::Number(name, excerpt(text), (*range.start()).into()..=(*range.end()).into())
+    })
 }
 
 /// Reads a seed.
@@ -116,7 +118,8 @@ pub fn parse_items(list: &str, levels: &[Level]) -> Result<Vec<Item>, PlanError>
             "all" => kinds::ALL.to_vec(),
             id => vec![parse_kind(id)?],
         };
-        let levels = fields.next().map(parse_level).transpose()?.map_or_else(|| levels.to_vec(), |level| vec![level]);
+        let levels =
+            fields.next().map(parse_level).transpose()?.map_or_else(|| levels.to_vec(), |level| vec![level]);
         let points = fields.next().map(|points| parse_number("points", points, POINTS)).transpose()?;
         for kind in kinds {
             items.extend(levels.iter().map(|level| Item { kind, level: *level, points }));

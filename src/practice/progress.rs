@@ -62,7 +62,8 @@ impl Progress {
     pub fn load(saved: &str) -> Self {
         let result = |line: &str| {
             let [kind, level, seed, solved] = line.split(' ').collect::<Vec<_>>()[..] else { return None };
-            let task = Task { kind: kinds::find(kind)?, level: Level::parse(level)?, seed: seed.parse().ok()? };
+            let task =
+                Task { kind: kinds::find(kind)?, level: Level::parse(level)?, seed: seed.parse().ok()? };
             Some((task, solved.parse().ok()?))
         };
         Progress(saved.lines().filter_map(result).collect())
@@ -99,7 +100,8 @@ impl Progress {
     }
 
     fn indices(&self, kind: &Kind, level: Level) -> impl Iterator<Item = usize> {
-        (0..self.0.len()).filter(move |index| self.0[*index].0.kind == kind && self.0[*index].0.level == level)
+        (0..self.0.len())
+            .filter(move |index| self.0[*index].0.kind == kind && self.0[*index].0.level == level)
     }
 
     /// Whether each of the latest exercises of a level was solved, oldest first.
@@ -116,9 +118,12 @@ impl Progress {
     /// with a level until it's mastered, then moves up, and then on to the next kind.
     pub fn suggestion(&self, among: &[&'static Kind]) -> Suggestion {
         let latest = self.0.iter().rev().map(|(task, _)| *task).find(|task| among.contains(&task.kind));
-        let stay = || latest.and_then(|task| self.step_back(task).or_else(|| self.unmastered(task.kind, task.level)));
+        let stay = || {
+            latest.and_then(|task| self.step_back(task).or_else(|| self.unmastered(task.kind, task.level)))
+        };
         let first = among.iter().position(|kind| Some(*kind) == latest.map(|task| task.kind)).unwrap_or(0);
-        let move_on = || among[first..].iter().chain(among).find_map(|kind| self.unmastered(kind, Level::Recognise));
+        let move_on =
+            || among[first..].iter().chain(among).find_map(|kind| self.unmastered(kind, Level::Recognise));
         self.review(among).or_else(stay).or_else(move_on).unwrap_or_else(|| self.refresher(among))
     }
 
@@ -126,14 +131,17 @@ impl Progress {
     fn review(&self, among: &[&'static Kind]) -> Option<Suggestion> {
         let old = self.0.iter().enumerate().take(self.0.len().saturating_sub(REVIEW_GAP));
         let mut mistakes = old.filter(|(_, (task, solved))| !solved && among.contains(&task.kind));
-        let (_, (task, _)) = mistakes.find(|(index, (task, _))| self.indices(task.kind, task.level).last() == Some(*index))?;
+        let (_, (task, _)) =
+            mistakes.find(|(index, (task, _))| self.indices(task.kind, task.level).last() == Some(*index))?;
         Some(Suggestion { kind: task.kind, level: task.level, reason: Reason::Review })
     }
 
     fn step_back(&self, latest: Task) -> Option<Suggestion> {
-        let failed = |(task, solved): &(Task, bool)| (task.kind, task.level) == (latest.kind, latest.level) && !solved;
+        let failed =
+            |(task, solved): &(Task, bool)| (task.kind, task.level) == (latest.kind, latest.level) && !solved;
         let has_failed_twice = self.0.last_chunk::<2>()?.iter().all(failed);
-        let level = Level::ALL.into_iter().rfind(|level| *level < latest.level).filter(|_| has_failed_twice)?;
+        let level =
+            Level::ALL.into_iter().rfind(|level| *level < latest.level).filter(|_| has_failed_twice)?;
         Some(Suggestion { kind: latest.kind, level, reason: Reason::StepBack })
     }
 
@@ -141,7 +149,8 @@ impl Progress {
     /// reader's last try there went wrong.
     fn unmastered(&self, kind: &'static Kind, from: Level) -> Option<Suggestion> {
         let is_open = |level: &Level| {
-            let is_surpassed = Level::ALL.iter().any(|above| above >= level && self.is_mastered(kind, *above));
+            let is_surpassed =
+                Level::ALL.iter().any(|above| above >= level && self.is_mastered(kind, *above));
             *level >= from && (!is_surpassed || self.results(kind, *level).last() == Some(&false))
         };
         let level = Level::ALL.into_iter().find(is_open)?;

@@ -36,7 +36,12 @@ fn exercises_are_sound_and_cannot_be_guessed() {
             if let Err(why) = check(&exercise, seed) {
                 panic!("{} {level:?}, seed {seed}: {why}\n{}", kind.id, question(&exercise));
             }
-            assert_eq!(exercise.parts.iter().map(|part| part.points).sum::<u32>(), level.points(), "{}", kind.id);
+            assert_eq!(
+                exercise.parts.iter().map(|part| part.points).sum::<u32>(),
+                level.points(),
+                "{}",
+                kind.id
+            );
             tally.add(&exercise);
         }
         println!("{} {level:?}: {}", kind.id, tally.summary());

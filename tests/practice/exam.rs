@@ -10,7 +10,8 @@ use std::process::Command;
 
 /// What the command prints, or its complaint.
 fn exam(arguments: &str) -> Result<String, String> {
-    let output = Command::new(env!("CARGO_BIN_EXE_netsplit")).arg("exam").args(arguments.split(' ')).output().unwrap();
+    let output =
+        Command::new(env!("CARGO_BIN_EXE_netsplit")).arg("exam").args(arguments.split(' ')).output().unwrap();
     let text = |bytes| String::from_utf8(bytes).unwrap();
     if output.status.success() { Ok(text(output.stdout)) } else { Err(text(output.stderr)) }
 }
@@ -34,19 +35,30 @@ fn thirty_variants_differ_and_are_worth_the_same() {
     }
     for variant in variants {
         let parts = list(&variant["exercises"]).iter().flat_map(|exercise| list(&exercise["parts"]));
-        assert_eq!((parts.map(|part| part["points"].as_f64().unwrap()).sum::<f64>(), &variant["points"]), (11.0, &11.into()));
+        assert_eq!(
+            (parts.map(|part| part["points"].as_f64().unwrap()).sum::<f64>(), &variant["points"]),
+            (11.0, &11.into())
+        );
     }
     let two = json("--kinds vector-clocks,elections:1:5 --variants 2 --seed 2027");
     assert_eq!(list(&two["variants"]), &variants[..2], "a student who registers late changes nobody's sheet");
-    assert_ne!(json("--kinds vector-clocks --seed 2028")["variants"][0]["exercises"][0], variants[0]["exercises"][0]);
+    assert_ne!(
+        json("--kinds vector-clocks --seed 2028")["variants"][0]["exercises"][0],
+        variants[0]["exercises"][0]
+    );
 }
 
 #[test]
 fn the_link_of_an_exercise_marks_its_key_as_right() {
     for exercise in list(&json("--kinds all --levels 1,2,3")["variants"][0]["exercises"]) {
-        let Ok(Route::Practice(rest)) = route::parse(exercise["link"].as_str().unwrap()) else { panic!("{exercise}") };
-        let Ok(Address::Exercise { kind, level, seed: Some(seed), .. }) = Address::parse(&rest) else { panic!("{rest}") };
-        for (part, exported) in kind.exercise(level, seed).unwrap().parts.iter().zip(list(&exercise["parts"])) {
+        let Ok(Route::Practice(rest)) = route::parse(exercise["link"].as_str().unwrap()) else {
+            panic!("{exercise}")
+        };
+        let Ok(Address::Exercise { kind, level, seed: Some(seed), .. }) = Address::parse(&rest) else {
+            panic!("{rest}")
+        };
+        for (part, exported) in kind.exercise(level, seed).unwrap().parts.iter().zip(list(&exercise["parts"]))
+        {
             let answer = serde_json::from_value(exported["accepted"][0].clone()).unwrap();
             assert!(part.question == exported["question"] && part.mark(&answer).unwrap().is_right, "{rest}");
         }
@@ -58,7 +70,8 @@ fn question_sheets_give_away_neither_solutions_nor_seeds() {
     let plan = "--kinds all --seed 424242";
     let exercises = json(plan)["variants"][0]["exercises"].clone();
     for format in ["markdown", "html"] {
-        let [questions, solutions] = ["questions", "solutions"].map(|only| exam(&format!("{plan} --format {format} --only {only}")).unwrap());
+        let [questions, solutions] = ["questions", "solutions"]
+            .map(|only| exam(&format!("{plan} --format {format} --only {only}")).unwrap());
         assert!(!questions.contains("424242") && !questions.contains("#/practice"));
         for exercise in list(&exercises) {
             let seed = format!("seed={}", exercise["seed"]);
@@ -86,18 +99,24 @@ fn the_moodle_file_has_a_field_for_every_part_and_its_pictures() {
     let plan = "--kinds all --levels 1,2,3";
     let (xml, exported) = (exam(&format!("{plan} --format moodle")).unwrap(), json(plan));
     let document = roxmltree::Document::parse(&xml).unwrap();
-    let questions: Vec<_> = document.descendants().filter(|node| node.attribute("type") == Some("cloze")).collect();
+    let questions: Vec<_> =
+        document.descendants().filter(|node| node.attribute("type") == Some("cloze")).collect();
     let exercises = list(&exported["variants"][0]["exercises"]);
     assert_eq!(questions.len(), exercises.len());
     for (question, exercise) in questions.into_iter().zip(exercises) {
         let body = question.children().find(|node| node.has_tag_name("questiontext")).unwrap();
         let text = body.first_element_child().unwrap().text().unwrap();
         let weights = text.split("<p>{").skip(1).map(|field| {
-            let [weight, _, answers] = field.splitn(3, ':').collect::<Vec<_>>()[..] else { panic!("{field}") };
+            let [weight, _, answers] = field.splitn(3, ':').collect::<Vec<_>>()[..] else {
+                panic!("{field}")
+            };
             assert!(answers.starts_with('=') || answers.contains("~="), "no answer is right: {field}");
             weight.parse::<u64>().unwrap()
         });
-        assert!(weights.eq(list(&exercise["parts"]).iter().map(|part| part["points"].as_u64().unwrap())), "{text}");
+        assert!(
+            weights.eq(list(&exercise["parts"]).iter().map(|part| part["points"].as_u64().unwrap())),
+            "{text}"
+        );
         let files: Vec<_> = body.children().filter(|node| node.has_tag_name("file")).collect();
         assert_eq!(files.len(), text.matches("@@PLUGINFILE@@").count());
         for file in files {
@@ -114,7 +133,9 @@ fn the_address_of_an_exam_keeps_it_and_the_mock_exam_shares_no_exercise() {
     let Ok(Route::Exam(query)) = route::parse(&plan.address()) else { panic!("{}", plan.address()) };
     assert_eq!(Plan::parse(&query, 0).as_ref(), Ok(&plan));
     let Address::Worksheet { seed, .. } = plan.mock_worksheet() else { panic!("it is a worksheet") };
-    let seeds = |plan: &Plan| Exam::of(plan).unwrap().variants.iter().flatten().map(|it| it.task.seed).collect::<BTreeSet<_>>();
+    let seeds = |plan: &Plan| {
+        Exam::of(plan).unwrap().variants.iter().flatten().map(|it| it.task.seed).collect::<BTreeSet<_>>()
+    };
     assert!(seeds(&plan).is_disjoint(&seeds(&Plan { seed, ..plan.clone() })));
 }
 

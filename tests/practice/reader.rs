@@ -74,7 +74,11 @@ fn an_unfinished_answer_is_not_marked() {
 }
 
 /// Follows the suggestions with these results, and notes each as its kind, level and reason.
-fn follow(progress: &mut Progress, among: &[&'static Kind], results: &[bool]) -> Vec<(&'static str, u32, Reason)> {
+fn follow(
+    progress: &mut Progress,
+    among: &[&'static Kind],
+    results: &[bool],
+) -> Vec<(&'static str, u32, Reason)> {
     let first_seed = 100 * progress.saved().lines().count() as u64;
     let step = |(seed, is_solved): (u64, &bool)| {
         let next = progress.suggestion(among);
@@ -95,7 +99,10 @@ fn a_reader_who_gets_everything_right_goes_up_and_then_on() {
 #[test]
 fn two_mistakes_in_a_row_lead_one_level_down_and_back() {
     let path = follow(&mut Progress::default(), &[kind("ring")], &[true, true, false, false, true, true]);
-    assert_eq!(path[3..], [("ring", 2, Reason::Retry), ("ring", 1, Reason::StepBack), ("ring", 2, Reason::Retry)]);
+    assert_eq!(
+        path[3..],
+        [("ring", 2, Reason::Retry), ("ring", 1, Reason::StepBack), ("ring", 2, Reason::Retry)]
+    );
 }
 
 #[test]
@@ -104,7 +111,10 @@ fn a_mistake_that_was_left_behind_comes_back() {
     progress.record(Task { kind: kind("ring"), level: Level::Apply, seed: 1 }, false);
     follow(&mut progress, &[kind("elections")], &[true; 2]);
     let path = follow(&mut progress, kinds::ALL, &[true; 3]);
-    assert_eq!(path, [("elections", 2, Reason::New), ("ring", 2, Reason::Review), ("ring", 2, Reason::Confirm)]);
+    assert_eq!(
+        path,
+        [("elections", 2, Reason::New), ("ring", 2, Reason::Review), ("ring", 2, Reason::Confirm)]
+    );
 }
 
 #[test]
@@ -136,7 +146,10 @@ fn addresses_are_written_as_they_are_read() {
     ] {
         assert_eq!(address(link).unwrap().to_string(), link);
     }
-    assert_eq!(address("#/practice?lesson=before").unwrap().to_string(), "#/practice?kinds=vector-clocks,concurrency");
+    assert_eq!(
+        address("#/practice?lesson=before").unwrap().to_string(),
+        "#/practice?kinds=vector-clocks,concurrency"
+    );
 }
 
 #[test]

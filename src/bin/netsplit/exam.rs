@@ -13,7 +13,14 @@ pub struct Args {
     #[arg(long, value_name = "LIST")]
     kinds: Option<String>,
     /// The levels of kinds that name none: 1 (recognise), 2 (apply), 3 (construct). Several give an exercise each
-    #[arg(long, visible_alias = "level", value_name = "LIST", value_delimiter = ',', default_value = "2", requires = "kinds")]
+    #[arg(
+        long,
+        visible_alias = "level",
+        value_name = "LIST",
+        value_delimiter = ',',
+        default_value = "2",
+        requires = "kinds"
+    )]
     levels: Vec<String>,
     /// The points of exercises that name none [default: 4, 6 and 8 for the three levels]
     #[arg(long, value_name = "N", requires = "kinds")]
@@ -78,7 +85,8 @@ pub fn exam(args: &Args) -> Result<String, String> {
         Format::Markdown => Ok(markdown(&exam, sheets, site)),
         Format::Html => Ok(html(&exam, sheets, site)),
         _ if args.only.is_some() => {
-            Err("JSON and Moodle files always contain both questions and solutions. Leave out --only".to_owned())
+            Err("JSON and Moodle files always contain both questions and solutions. Leave out --only"
+                .to_owned())
         }
         Format::Json => Ok(json(&plan, &exam, site)),
         Format::Moodle => Ok(moodle(&exam)),
@@ -86,8 +94,10 @@ pub fn exam(args: &Args) -> Result<String, String> {
 }
 
 fn read_plan(kinds: &str, args: &Args) -> Result<Plan, plan::PlanError> {
-    let levels: Vec<Level> = args.levels.iter().map(|level| plan::parse_level(level)).collect::<Result<_, _>>()?;
-    let points = args.points.as_ref().map(|points| plan::parse_number("--points", points, POINTS)).transpose()?;
+    let levels: Vec<Level> =
+        args.levels.iter().map(|level| plan::parse_level(level)).collect::<Result<_, _>>()?;
+    let points =
+        args.points.as_ref().map(|points| plan::parse_number("--points", points, POINTS)).transpose()?;
     let mut items = plan::parse_items(kinds, &levels)?;
     for item in &mut items {
         item.points = item.points.or(points);
@@ -127,5 +137,8 @@ fn list() -> String {
         }
     }
     let example: Vec<&str> = kinds::ALL.iter().take(2).map(|kind| kind.id).collect();
-    out + &format!("\nFor example: netsplit exam --kinds {} --variants 30 --seed 2027 --output exam\n", example.join(","))
+    out + &format!(
+        "\nFor example: netsplit exam --kinds {} --variants 30 --seed 2027 --output exam\n",
+        example.join(",")
+    )
 }

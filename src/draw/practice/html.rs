@@ -28,7 +28,9 @@ pub fn markup(node: &Html) -> String {
             let (name, attributes) = (tag.tag(), tag.attributes.iter().map(attribute).collect::<String>());
             match name {
                 "img" | "br" => format!("<{name}{attributes}>"),
-                _ => format!("<{name}{attributes}>{}</{name}>", tag.children().map(markup).unwrap_or_default()),
+                _ => {
+                    format!("<{name}{attributes}>{}</{name}>", tag.children().map(markup).unwrap_or_default())
+                }
             }
         }
         VNode::VList(list) => list.iter().map(markup).collect(),

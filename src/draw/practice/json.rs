@@ -16,7 +16,10 @@ pub fn json(plan: &Plan, exam: &Exam, site: &str) -> String {
     };
     let variants: Vec<Value> = (1..).zip(&exam.variants).map(variant).collect();
     let language = netsplit_text::spoken().code;
-    format!("{:#}\n", json!({ "title": exam.title, "language": language, "seed": plan.seed, "variants": variants }))
+    format!(
+        "{:#}\n",
+        json!({ "title": exam.title, "language": language, "seed": plan.seed, "variants": variants })
+    )
 }
 
 fn points(Points { halves }: Points) -> Value {
@@ -38,7 +41,9 @@ fn exercise(Problem { task, exercise, points: shares }: &Problem, site: &str) ->
 }
 
 fn figure(figure: &Figure) -> Value {
-    let Figure::Table(table) = figure else { return json!({ "svg": svg(figure), "description": figure.description() }) };
+    let Figure::Table(table) = figure else {
+        return json!({ "svg": svg(figure), "description": figure.description() });
+    };
     let row = |(name, cells): &(String, Vec<Cell>)| -> Value {
         [name].into_iter().chain(cells.iter().map(|cell| &cell.text)).cloned().collect()
     };

@@ -2,7 +2,9 @@
 
 use super::figure::svg;
 use super::sheet::Sheets;
-use super::wording::{alternatives, blanks, boxes, instruction, part_letter, problem_name, total, variant_name};
+use super::wording::{
+    alternatives, blanks, boxes, instruction, part_letter, problem_name, total, variant_name,
+};
 use crate::practice::figure::{Cell, Table};
 use crate::practice::{Address, Exam, Figure, Form, Part, Points, Problem};
 use base64::{Engine, engine::general_purpose::STANDARD};
@@ -28,23 +30,44 @@ pub fn markdown(exam: &Exam, sheets: &[Sheets], site: &str) -> String {
 
 impl Document {
     fn sheet(&mut self, title: &str, variant: &str, problems: &[Problem], sheets: Sheets, site: &str) {
-        let title = if sheets == Sheets::Questions { title.to_owned() } else { t!("Solutions: {title}", title) };
+        let title =
+            if sheets == Sheets::Questions { title.to_owned() } else { t!("Solutions: {title}", title) };
         self.blocks.push(format!("# {} · {variant} · {}", escaped(&title), total(problems)));
         if sheets == Sheets::Questions {
-            self.blocks.push(format!("{} {BLANK}{BLANK} {} {BLANK}", t!(person: "Name"), t!("Student number")));
+            self.blocks.push(format!(
+                "{} {BLANK}{BLANK} {} {BLANK}",
+                t!(person: "Name"),
+                t!("Student number")
+            ));
         }
         for (index, problem) in problems.iter().enumerate() {
-            self.blocks.push(format!("## {} ({})", problem_name(index, problem), Points::total(&problem.points)));
+            self.blocks.push(format!(
+                "## {} ({})",
+                problem_name(index, problem),
+                Points::total(&problem.points)
+            ));
             if sheets == Sheets::Questions {
                 self.blocks.extend(problem.exercise.setting.iter().map(|text| escaped(text)));
                 problem.exercise.figures.iter().for_each(|figure| self.figure(figure));
             }
             for (index, (part, points)) in problem.exercise.parts.iter().zip(&problem.points).enumerate() {
-                self.blocks.push(format!("**{}** {} ({points})", part_letter(index), escaped(&part.question)));
-                self.blocks.extend(if sheets == Sheets::Questions { room_to_answer(&part.form) } else { solution(part) });
+                self.blocks.push(format!(
+                    "**{}** {} ({points})",
+                    part_letter(index),
+                    escaped(&part.question)
+                ));
+                self.blocks.extend(if sheets == Sheets::Questions {
+                    room_to_answer(&part.form)
+                } else {
+                    solution(part)
+                });
             }
             if sheets == Sheets::Solutions {
-                self.blocks.push(format!("{} `{site}{}`", t!("Online exercise:"), Address::from(problem.task)));
+                self.blocks.push(format!(
+                    "{} `{site}{}`",
+                    t!("Online exercise:"),
+                    Address::from(problem.task)
+                ));
             }
         }
     }
@@ -63,7 +86,9 @@ impl Document {
 const BLANK: &str = "＿＿＿＿＿＿";
 
 fn room_to_answer(form: &Form) -> Vec<String> {
-    let option = |option: &String| format!("{} {}", if matches!(form, Form::Order(_)) { "＿" } else { "☐" }, escaped(option));
+    let option = |option: &String| {
+        format!("{} {}", if matches!(form, Form::Order(_)) { "＿" } else { "☐" }, escaped(option))
+    };
     let blank = |label: &String| format!("{} {BLANK}", escaped(label));
     let lines: Vec<String> = boxes(form).iter().map(option).chain(blanks(form).iter().map(blank)).collect();
     instruction(form).map(|text| format!("*{text}*")).into_iter().chain(bullets(&lines)).collect()
@@ -72,7 +97,10 @@ fn room_to_answer(form: &Form) -> Vec<String> {
 fn solution(part: &Part) -> Vec<String> {
     let answer = format!("**{}**", escaped(&part.form.describe(part.model_answer())));
     let steps: Vec<String> = part.reasoning.iter().map(|step| escaped(step)).collect();
-    [Some(answer), alternatives(part).map(|text| escaped(&text)), bullets(&steps)].into_iter().flatten().collect()
+    [Some(answer), alternatives(part).map(|text| escaped(&text)), bullets(&steps)]
+        .into_iter()
+        .flatten()
+        .collect()
 }
 
 fn bullets(lines: &[String]) -> Option<String> {
@@ -80,9 +108,13 @@ fn bullets(lines: &[String]) -> Option<String> {
 }
 
 fn table_text(table: &Table) -> String {
-    let line = |cells: Vec<&String>| cells.iter().fold("|".to_owned(), |line, cell| format!("{line} {} |", escaped(cell)));
+    let line = |cells: Vec<&String>| {
+        cells.iter().fold("|".to_owned(), |line, cell| format!("{line} {} |", escaped(cell)))
+    };
     let head = [line(table.columns.iter().collect()), format!("|{}", "---|".repeat(table.columns.len()))];
-    let row = |(name, cells): &(String, Vec<Cell>)| line([name].into_iter().chain(cells.iter().map(|cell| &cell.text)).collect());
+    let row = |(name, cells): &(String, Vec<Cell>)| {
+        line([name].into_iter().chain(cells.iter().map(|cell| &cell.text)).collect())
+    };
     head.into_iter().chain(table.rows.iter().map(row)).collect::<Vec<_>>().join("\n")
 }
 

@@ -31,11 +31,15 @@ fn question(name: &str, Problem { exercise, points, .. }: &Problem) -> String {
     let mut figure = |(index, figure): (usize, &Figure)| {
         let Some(svg) = svg(figure) else {
             // Moodle styles a table by these classes.
-            return markup(&figure_view(figure, &Marks::default(), WIDE)).replace("exercise-table", "table table-bordered w-auto");
+            return markup(&figure_view(figure, &Marks::default(), WIDE))
+                .replace("exercise-table", "table table-bordered w-auto");
         };
         let name = format!("figure-{}.svg", index + 1);
-        files += &format!("<file name=\"{name}\" path=\"/\" encoding=\"base64\">{}</file>", STANDARD.encode(svg));
-        markup(&html! { <p><img src={format!("@@PLUGINFILE@@/{name}")} alt={figure.description().join(" ")} /></p> })
+        files +=
+            &format!("<file name=\"{name}\" path=\"/\" encoding=\"base64\">{}</file>", STANDARD.encode(svg));
+        markup(
+            &html! { <p><img src={format!("@@PLUGINFILE@@/{name}")} alt={figure.description().join(" ")} /></p> },
+        )
     };
     let mut text: String = exercise.setting.iter().map(|text| paragraph(text)).collect();
     text.extend(exercise.figures.iter().enumerate().map(&mut figure));
@@ -64,33 +68,49 @@ fn paragraph(text: &str) -> String {
 /// Where a part is answered. Moodle's tick boxes know only one right answer and it can't order things here, so such answers are typed.
 fn field(part: &Part, weight: u32) -> String {
     let options = part.form.options();
-    let embedded = |kind: &str, answers: Vec<String>| format!("<p>{{{weight}:{kind}:{}}}</p>", answers.join("~"));
+    let embedded =
+        |kind: &str, answers: Vec<String>| format!("<p>{{{weight}:{kind}:{}}}</p>", answers.join("~"));
     let choices = |is_right: &dyn Fn(u32) -> bool| {
-        (0..).zip(&options).map(|(index, option)| format!("{}{}", if is_right(index) { "=" } else { "" }, cloze_text(option))).collect()
+        (0..)
+            .zip(&options)
+            .map(|(index, option)| {
+                format!("{}{}", if is_right(index) { "=" } else { "" }, cloze_text(option))
+            })
+            .collect()
     };
     let typed = |instruction: &str, first: u32| {
         let list = options.iter().map(|option| html! { <li>{ option }</li> });
         let list = if options.is_empty() { String::new() } else { markup(&html! { <ol>{ for list }</ol> }) };
-        let answers = part.accepted.iter().flat_map(|answer| [",", ", "].map(|comma| format!("={}", spelled(answer, first, comma))));
+        let answers = part
+            .accepted
+            .iter()
+            .flat_map(|answer| [",", ", "].map(|comma| format!("={}", spelled(answer, first, comma))));
         let mut answers: Vec<String> = answers.collect();
         answers.dedup();
         list + &paragraph(instruction) + &embedded("SHORTANSWER", answers)
     };
     match (&part.form, &part.accepted[..]) {
-        (Form::One(_), accepted) => embedded("MULTICHOICE_V", choices(&|index| accepted.contains(&vec![index]))),
+        (Form::One(_), accepted) => {
+            embedded("MULTICHOICE_V", choices(&|index| accepted.contains(&vec![index])))
+        }
         (Form::Many(_) | Form::Arrows(_), [only]) if !only.is_empty() => {
             embedded("MULTIRESPONSE", choices(&|index| only.contains(&index)))
         }
-        (Form::Many(_) | Form::Arrows(_), _) => {
-            typed(t!("Type the numbers of your choices in ascending order, separated by commas. Type 0 for none."), 1)
+        (Form::Many(_) | Form::Arrows(_), _) => typed(
+            t!("Type the numbers of your choices in ascending order, separated by commas. Type 0 for none."),
+            1,
+        ),
+        (Form::Order(_), _) => {
+            typed(t!("Type the numbers of the items in your order, separated by commas."), 1)
         }
-        (Form::Order(_), _) => typed(t!("Type the numbers of the items in your order, separated by commas."), 1),
         (form, accepted) => match &blanks(form)[..] {
             [label] => {
                 let numbers = accepted.iter().map(|answer| format!("={}:0", answer[0]));
                 paragraph(label) + &embedded("NUMERICAL", numbers.collect())
             }
-            labels => typed(&t!("Type these numbers, separated by commas: {labels}", labels = labels.join(", ")), 0),
+            labels => {
+                typed(&t!("Type these numbers, separated by commas: {labels}", labels = labels.join(", ")), 0)
+            }
         },
     }
 }

@@ -1,7 +1,9 @@
 //! An exam's sheets, for printing.
 
 use super::figure::{Marks, WIDE, figure_view};
-use super::wording::{alternatives, blanks, boxes, instruction, part_letter, problem_name, total, variant_name};
+use super::wording::{
+    alternatives, blanks, boxes, instruction, part_letter, problem_name, total, variant_name,
+};
 use crate::practice::{Address, Exam, Form, Part, Points, Problem};
 use netsplit_text::t;
 use yew::prelude::*;

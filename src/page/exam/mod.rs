@@ -65,7 +65,13 @@ impl Component for ExamPage {
     fn create(ctx: &Context<Self>) -> Self {
         platform::set_title(&format!("{} · Netsplit", t!("Make an exam")));
         let plan = ctx.props().plan.clone();
-        let mut page = ExamPage { exam: Exam::without_variants(&plan), plan, sheets: Sheets::Questions, error: None, next_slice: None };
+        let mut page = ExamPage {
+            exam: Exam::without_variants(&plan),
+            plan,
+            sheets: Sheets::Questions,
+            error: None,
+            next_slice: None,
+        };
         page.restart(ctx);
         page
     }
@@ -126,6 +132,7 @@ impl ExamPage {
             self.exam.add_variant(&self.plan).expect("the labs are loaded");
         }
         let link = ctx.link().clone();
-        self.next_slice = (!self.is_complete()).then(|| Timeout::new(0, move || link.send_message(Event::MakeVariants)));
+        self.next_slice =
+            (!self.is_complete()).then(|| Timeout::new(0, move || link.send_message(Event::MakeVariants)));
     }
 }

@@ -31,7 +31,13 @@ impl Download {
     }
 }
 
-pub fn view(plan: &Plan, exam: &Exam, shown: Sheets, show: &Callback<Sheets>, download: &Callback<Download>) -> Html {
+pub fn view(
+    plan: &Plan,
+    exam: &Exam,
+    shown: Sheets,
+    show: &Callback<Sheets>,
+    download: &Callback<Download>,
+) -> Html {
     let (made, all) = (exam.variants.len(), plan.variants);
     let disabled = made < all as usize;
     let tab = |sheets: Sheets, label: &'static str| {

@@ -28,11 +28,19 @@ pub fn hint(form: &Form, is_in_figure: bool) -> Option<String> {
         Form::Numbers { .. } => return None,
         Form::One(_) if !is_in_figure => return None,
         Form::One(_) => t!("Choose one, here or in the figure.").to_owned(),
-        Form::Many(_) if is_in_figure => t!("Choose all that apply, here or in the figure. If none does, leave them all empty.").to_owned(),
+        Form::Many(_) if is_in_figure => {
+            t!("Choose all that apply, here or in the figure. If none does, leave them all empty.").to_owned()
+        }
         Form::Many(_) => t!("Choose all that apply. If none does, leave them all empty.").to_owned(),
-        Form::Order(_) => t!("Pick the items from first to last. To take one back, pick it again.").to_owned(),
-        Form::Arrows(_) => t!("Tick the arrows, or draw each one by picking its two ends in the figure.").to_owned(),
-        Form::Drag(drag) if drag.handle == Handle::Whole => t!("Drag {name} in the figure, or use the slider.", name = drag.name),
+        Form::Order(_) => {
+            t!("Pick the items from first to last. To take one back, pick it again.").to_owned()
+        }
+        Form::Arrows(_) => {
+            t!("Tick the arrows, or draw each one by picking its two ends in the figure.").to_owned()
+        }
+        Form::Drag(drag) if drag.handle == Handle::Whole => {
+            t!("Drag {name} in the figure, or use the slider.", name = drag.name)
+        }
         Form::Drag(drag) => t!("Drag the end of {name} in the figure, or use the slider.", name = drag.name),
     })
 }

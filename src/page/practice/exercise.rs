@@ -61,7 +61,9 @@ impl Component for ExercisePage {
         platform::set_title(&format!("{} · Netsplit", tr(task.kind.title)));
         if let Sequence::Adaptive(among) = sequence {
             let Task { kind, level, seed } = *task;
-            platform::set_address(&Address::Exercise { kind, level, seed: Some(seed), among: among.clone() }.to_string());
+            platform::set_address(
+                &Address::Exercise { kind, level, seed: Some(seed), among: among.clone() }.to_string(),
+            );
         }
         let link = ctx.link().clone();
         ExercisePage {
@@ -112,7 +114,11 @@ impl Component for ExercisePage {
         };
         let figure = |figure: Figure| html! { <InteractiveFigure {figure} marks={marks.clone()} edit={editor.edit.clone()} /> };
         let recent = self.attempt.reached().filter(|(_, state)| state.latest.is_some()).count();
-        let parts = self.attempt.reached().enumerate().map(|(i, (part, state))| part_view(i, part, state, i + 1 == recent, &editor));
+        let parts = self
+            .attempt
+            .reached()
+            .enumerate()
+            .map(|(i, (part, state))| part_view(i, part, state, i + 1 == recent, &editor));
         html! {
             <div class="catalogue practice" data-exercise={kind.id} data-level={self.task.level.number().to_string()}>
                 { page_header(Html::default()) }
@@ -167,7 +173,8 @@ impl ExercisePage {
     }
 
     fn answer(&mut self, give: impl FnOnce(&mut Attempt)) {
-        let finished = |attempt: &Attempt| attempt.reached().filter(|(_, state)| state.right_answer().is_some()).count();
+        let finished =
+            |attempt: &Attempt| attempt.reached().filter(|(_, state)| state.right_answer().is_some()).count();
         let before = finished(&self.attempt);
         give(&mut self.attempt);
         self.progress = storage::save_attempt(self.task, &self.attempt);
@@ -191,14 +198,22 @@ impl ExercisePage {
             Sequence::Adaptive(among) => {
                 let level = |level: Level| {
                     let address = Address::Exercise { kind, level, seed: None, among: among.clone() };
-                    chip(address, level == current, html! { <>{ level.name() }{ results_view(&self.progress.results(kind, level)) }</> })
+                    chip(
+                        address,
+                        level == current,
+                        html! { <>{ level.name() }{ results_view(&self.progress.results(kind, level)) }</> },
+                    )
                 };
                 (among.clone(), t!("Levels"), Level::ALL.into_iter().map(level).collect())
             }
             Sequence::Worksheet { plan, tasks, index } => {
                 let exercise = |(i, task): (usize, &Task)| {
                     let result = results_view(self.progress.result(*task).as_slice());
-                    chip(worksheet_address(plan, i), i == *index, html! { <>{ t!("Exercise {number}", number = i + 1) }{ result }</> })
+                    chip(
+                        worksheet_address(plan, i),
+                        i == *index,
+                        html! { <>{ t!("Exercise {number}", number = i + 1) }{ result }</> },
+                    )
                 };
                 (Selection::new(), t!("Worksheet"), tasks.iter().enumerate().map(exercise).collect())
             }

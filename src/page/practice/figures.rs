@@ -22,7 +22,9 @@ pub fn figures_with_work(attempt: &Attempt, draft: &Draft) -> (Vec<Figure>, Mark
         if is_latest || !matches!(part.form, Form::Drag(_)) {
             figures.iter_mut().for_each(|figure| figure.show_answer(&part.form, answer));
         }
-        let typed = state.right_answer().map_or_else(|| draft.typed.clone(), |answer| answer.iter().map(u32::to_string).collect());
+        let typed = state
+            .right_answer()
+            .map_or_else(|| draft.typed.clone(), |answer| answer.iter().map(u32::to_string).collect());
         marks.notes.extend(written_numbers(part, &typed));
         if is_latest {
             mark_choices(part, answer, &mut marks);
@@ -39,7 +41,9 @@ pub fn figures_with_work(attempt: &Attempt, draft: &Draft) -> (Vec<Figure>, Mark
 /// Numbers are written beside the things they belong to: each at the thing it's labelled with, or all as a vector at the one in focus.
 fn written_numbers(part: &Part, typed: &[String]) -> Vec<(String, String)> {
     let Form::Numbers { labels, .. } = &part.form else { return Vec::new() };
-    let entry = |text: &String| text.trim().parse::<u8>().map_or_else(|_| "?".to_owned(), |number| number.to_string());
+    let entry = |text: &String| {
+        text.trim().parse::<u8>().map_or_else(|_| "?".to_owned(), |number| number.to_string())
+    };
     let entries: Vec<String> = typed.iter().map(entry).collect();
     match &part.focus[..] {
         [name] if labels.len() > 1 => vec![(name.clone(), format!("[{}]", entries.join(",")))],
@@ -75,7 +79,8 @@ pub fn InteractiveFigure(Props { figure, marks, edit }: &Props) -> Html {
         let (frame, figure) = (frame.clone(), figure.clone());
         move |event: &PointerEvent| {
             let area = frame.cast::<Element>()?.first_element_child()?.get_bounding_client_rect();
-            let (x, y) = (f64::from(event.client_x()) - area.left(), f64::from(event.client_y()) - area.top());
+            let (x, y) =
+                (f64::from(event.client_x()) - area.left(), f64::from(event.client_y()) - area.top());
             tick_at(&figure, width, (x / area.width(), y / area.height()))
         }
     };
@@ -83,15 +88,22 @@ pub fn InteractiveFigure(Props { figure, marks, edit }: &Props) -> Html {
         let (frame, grab, pointed_at) = (frame.clone(), grab.clone(), pointed_at.clone());
         let dragged = marks.drag.clone().and_then(|drag| Some((figure.position(&drag)?, drag)));
         move |event: PointerEvent| {
-            let Some((position, drag)) = dragged.as_ref().filter(|(_, drag)| name_under(&event).as_ref() == Some(&drag.name)) else { return };
+            let Some((position, drag)) =
+                dragged.as_ref().filter(|(_, drag)| name_under(&event).as_ref() == Some(&drag.name))
+            else {
+                return;
+            };
             let keeps_distance = drag.handle == Handle::Whole;
-            *grab.borrow_mut() = pointed_at(&event).map(|at| if keeps_distance { f64::from(*position) - at } else { 0.0 });
+            *grab.borrow_mut() =
+                pointed_at(&event).map(|at| if keeps_distance { f64::from(*position) - at } else { 0.0 });
             let _ = frame.cast::<Element>().map(|frame| frame.set_pointer_capture(event.pointer_id()));
         }
     };
     let onpointermove = {
         let grab = grab.clone();
-        edit.filter_reform(move |event: PointerEvent| Some(Edit::DragTo(libm::round((*grab.borrow())? + pointed_at(&event)?) as i64)))
+        edit.filter_reform(move |event: PointerEvent| {
+            Some(Edit::DragTo(libm::round((*grab.borrow())? + pointed_at(&event)?) as i64))
+        })
     };
     let onpointermove = move |event| _ = onpointermove.emit(event);
     let release = Callback::from(move |_: PointerEvent| *grab.borrow_mut() = None);

@@ -38,12 +38,14 @@ pub static PRACTICE: Lazy<Draw> = lazy!(practice: Draw = |key, route| {
 fn page(key: u32, address: Address) -> Option<Html> {
     let (task, sequence) = match address {
         Address::Overview(among) => return Some(html! { <Overview {key} {among} /> }),
-        Address::Exercise { kind, level, seed, among } => {
-            (Task { kind, level, seed: seed.unwrap_or_else(crate::platform::random_seed) }, Sequence::Adaptive(among))
-        }
+        Address::Exercise { kind, level, seed, among } => (
+            Task { kind, level, seed: seed.unwrap_or_else(crate::platform::random_seed) },
+            Sequence::Adaptive(among),
+        ),
         Address::Worksheet { items, seed, index } => {
             let plan = Plan { title: String::new(), items, variants: 1, seed };
-            let tasks: Vec<Task> = Exam::of(&plan)?.variants.iter().flatten().map(|problem| problem.task).collect();
+            let tasks: Vec<Task> =
+                Exam::of(&plan)?.variants.iter().flatten().map(|problem| problem.task).collect();
             (tasks[index], Sequence::Worksheet { plan, tasks, index })
         }
     };

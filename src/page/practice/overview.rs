@@ -19,7 +19,8 @@ pub fn Overview(props: &Props) -> Html {
     let progress = use_state(storage::load_progress);
     let among = use_state(|| props.among.clone());
     let card = |kind: &'static Kind| {
-        let toggled: Selection = kinds::ALL.iter().copied().filter(|other| among.contains(other) != (*other == kind)).collect();
+        let toggled: Selection =
+            kinds::ALL.iter().copied().filter(|other| among.contains(other) != (*other == kind)).collect();
         let set = among.setter();
         let onchange = move |_| {
             platform::set_address(&Address::Overview(toggled.clone()).to_string());
@@ -90,7 +91,8 @@ fn level_view(kind: &'static Kind, level: Level, progress: &Progress, among: &Se
 /// A tick or a cross for each result.
 pub fn results_view(results: &[bool]) -> Html {
     let result = |is_solved: &bool| {
-        let (class, mark, word) = if *is_solved { ("solved", "✓", t!("solved")) } else { ("missed", "✕", t!("not solved")) };
+        let (class, mark, word) =
+            if *is_solved { ("solved", "✓", t!("solved")) } else { ("missed", "✕", t!("not solved")) };
         html! { <span {class} role="img" aria-label={word}>{ mark }</span> }
     };
     html! { if !results.is_empty() { <span class="results">{ for results.iter().map(result) }</span> } }
@@ -98,7 +100,8 @@ pub fn results_view(results: &[bool]) -> Html {
 
 /// A button that leads to the exercise which should come next, and the reason for it.
 pub fn suggestion_view(progress: &Progress, among: &Selection, label: &'static str) -> Html {
-    let Suggestion { kind, level, reason } = progress.suggestion(if among.is_empty() { kinds::ALL } else { among });
+    let Suggestion { kind, level, reason } =
+        progress.suggestion(if among.is_empty() { kinds::ALL } else { among });
     let address = Address::Exercise { kind, level, seed: None, among: among.clone() };
     html! {
         <div class="suggestion">

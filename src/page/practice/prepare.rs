@@ -20,7 +20,9 @@ pub async fn load_resources(ids: &[&'static str]) -> Result<(), LoadError> {
     pending.extend(ids.iter().map(|id| Box::pin(labs::load(id)) as LoadFuture<()>));
     let mut outcome = Ok(());
     std::future::poll_fn(move |context| {
-        pending.retain_mut(|load| load.as_mut().poll(context).map(|loaded| outcome = outcome.clone().and(loaded)).is_pending());
+        pending.retain_mut(|load| {
+            load.as_mut().poll(context).map(|loaded| outcome = outcome.clone().and(loaded)).is_pending()
+        });
         if pending.is_empty() { Poll::Ready(outcome.clone()) } else { Poll::Pending }
     })
     .await

@@ -7,7 +7,8 @@ use yew::prelude::*;
 /// The length of an arrowhead, px.
 const HEAD: f64 = 9.0;
 /// How far the control point of a curve may be from the straight line, px, in order of preference.
-const BENDS: [f64; 13] = [0.0, 16.0, -16.0, 32.0, -32.0, 48.0, -48.0, 64.0, -64.0, 80.0, -80.0, 100.0, -100.0];
+const BENDS: [f64; 13] =
+    [0.0, 16.0, -16.0, 32.0, -32.0, 48.0, -48.0, 64.0, -64.0, 80.0, -80.0, 100.0, -100.0];
 
 /// A quadratic Bézier curve with a head.
 #[derive(Clone, Copy)]
@@ -38,7 +39,10 @@ impl Arrow {
     pub fn around(from: Point, to: Point, gap: f64, obstacles: &[Point], room: f64) -> Self {
         let arrows = BENDS.map(|bend| Arrow::new(from, to, gap, bend));
         let clearance = |arrow: &Arrow| arrow.clearance(obstacles).min(room);
-        arrows.into_iter().reduce(|best, next| if clearance(&next) > clearance(&best) { next } else { best }).unwrap_or(arrows[0])
+        arrows
+            .into_iter()
+            .reduce(|best, next| if clearance(&next) > clearance(&best) { next } else { best })
+            .unwrap_or(arrows[0])
     }
 
     /// The distance to the nearest obstacle, px.
@@ -46,7 +50,9 @@ impl Arrow {
         let mix = |a: Point, b: Point, t: f64| (a.0 + t * (b.0 - a.0), a.1 + t * (b.1 - a.1));
         let at = |t: f64| mix(mix(self.from, self.control, t), mix(self.control, self.to, t), t);
         let points = (0..=40).map(|step| at(f64::from(step) / 40.0));
-        points.flat_map(|point| obstacles.iter().map(move |obstacle| distance(point, *obstacle))).fold(f64::MAX, f64::min)
+        points
+            .flat_map(|point| obstacles.iter().map(move |obstacle| distance(point, *obstacle)))
+            .fold(f64::MAX, f64::min)
     }
 
     pub fn view(&self, class: &'static str) -> Html {

@@ -10,7 +10,9 @@ const RADIUS: f64 = 20.0;
 
 pub fn drawing(graph: &Graph, marks: &Marks) -> (Point, Html) {
     let count = graph.nodes.len() as f64;
-    let at = |node: usize| on_circle((SIDE / 2.0, SIDE / 2.0), SIDE / 2.0 - RADIUS - 3.0, (node as f64 - 0.5) / count);
+    let at = |node: usize| {
+        on_circle((SIDE / 2.0, SIDE / 2.0), SIDE / 2.0 - RADIUS - 3.0, (node as f64 - 0.5) / count)
+    };
     let edge = |(from, to): &(usize, usize)| {
         let bend = if graph.arrows.contains(&(*to, *from)) { 22.0 } else { 0.0 };
         Arrow::new(at(*from), at(*to), RADIUS + 1.0, bend).view("arrow")
@@ -18,5 +20,8 @@ pub fn drawing(graph: &Graph, marks: &Marks) -> (Point, Html) {
     let node = |(index, name): (usize, &String)| {
         html! { <g class={marks.class("node", name)} data-name={name.clone()}>{ disc(name, at(index), RADIUS) }</g> }
     };
-    ((SIDE, SIDE), html! { <>{ for graph.arrows.iter().map(edge) }{ for graph.nodes.iter().enumerate().map(node) }</> })
+    (
+        (SIDE, SIDE),
+        html! { <>{ for graph.arrows.iter().map(edge) }{ for graph.nodes.iter().enumerate().map(node) }</> },
+    )
 }

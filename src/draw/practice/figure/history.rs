@@ -18,7 +18,14 @@ pub fn axes(history: &History, width: f64) -> Axes {
     if step >= STEP_MIN {
         return Axes { is_vertical: false, step, pitch: 58.0, margin: NUMBERS, lanes, length };
     }
-    Axes { is_vertical: true, step: 16.0, pitch: ((width - NUMBERS) / lanes as f64).min(110.0), margin: NUMBERS, lanes, length }
+    Axes {
+        is_vertical: true,
+        step: 16.0,
+        pitch: ((width - NUMBERS) / lanes as f64).min(110.0),
+        margin: NUMBERS,
+        lanes,
+        length,
+    }
 }
 
 pub fn drawing(history: &History, marks: &Marks, width: f64) -> (Point, Html) {
@@ -46,7 +53,10 @@ fn bar_view(bar: &Bar, axes: &Axes, marks: &Marks) -> Html {
     let (width, height) = axes.turned(((end - start) * axes.step, 2.0 * half));
     let middle = (x + width / 2.0, y + height / 2.0);
     let has_grip = marks.drag_of(&bar.name).is_some_and(|drag| drag.handle == Handle::End);
-    let name = marks.notes_at(&bar.name).last().map_or_else(|| bar.name.clone(), |note| format!("{} ({note})", bar.name));
+    let name = marks
+        .notes_at(&bar.name)
+        .last()
+        .map_or_else(|| bar.name.clone(), |note| format!("{} ({note})", bar.name));
     html! {
         <g class={marks.class("bar", &bar.name)} data-name={bar.name.clone()}>
             <rect class="shape" x={px(x)} y={px(y)} width={px(width)} height={px(height)} rx="5" />

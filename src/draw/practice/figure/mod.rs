@@ -43,7 +43,13 @@ impl Marks {
     fn class(&self, kind: &str, name: &String) -> AttrValue {
         let if_in = |names: &[String], class| names.contains(name).then_some(class);
         let draggable = self.drag_of(name).map(|_| "draggable");
-        class!(kind, if_in(&self.focus, "focus"), if_in(&self.options, "option"), if_in(&self.chosen, "chosen"), draggable)
+        class!(
+            kind,
+            if_in(&self.focus, "focus"),
+            if_in(&self.options, "option"),
+            if_in(&self.chosen, "chosen"),
+            draggable
+        )
     }
 
     fn notes_at(&self, name: &str) -> impl Iterator<Item = &str> {

@@ -13,7 +13,8 @@ const STEP_MIN: f64 = 44.0;
 const LINE: f64 = 14.0;
 
 fn axes(diagram: &SpaceTime, width: f64) -> Axes {
-    let (lanes, length) = (diagram.lanes.len(), f64::from(diagram.events.last().map_or(1, |event| event.column + 1)) + 0.3);
+    let (lanes, length) =
+        (diagram.lanes.len(), f64::from(diagram.events.last().map_or(1, |event| event.column + 1)) + 0.3);
     let step = Axes::widest_step(width, length).min(76.0);
     if step >= STEP_MIN {
         return Axes { is_vertical: false, step, pitch: 92.0, margin: 0.0, lanes, length };
@@ -65,7 +66,11 @@ pub fn drawing(diagram: &SpaceTime, marks: &Marks, width: f64) -> (Point, Html) 
 /// What the reader has written at an event, or else its own note, a word to a line.
 fn notes(event: &Event, marks: &Marks, axes: &Axes) -> Html {
     let written: Vec<&str> = marks.notes_at(&event.name).collect();
-    let (class, lines) = if written.is_empty() { ("note", event.note.split_whitespace().collect()) } else { ("note written", written) };
+    let (class, lines) = if written.is_empty() {
+        ("note", event.note.split_whitespace().collect())
+    } else {
+        ("note written", written)
+    };
     let ((x, y), height) = (place(event, axes), (lines.len() as f64 - 1.0) * LINE);
     let (x, top) = match (axes.is_vertical, event.lane + 1 == axes.lanes) {
         (true, _) => (x + RADIUS + 5.0, y - height / 2.0),
@@ -84,11 +89,14 @@ mod tests {
 
     #[test]
     fn no_arrow_touches_an_event_that_it_only_passes() {
-        let exercises = (0..200).filter_map(|seed| kinds::ALL[seed % 2].exercise(Level::ALL[seed % 3], seed as u64));
+        let exercises =
+            (0..200).filter_map(|seed| kinds::ALL[seed % 2].exercise(Level::ALL[seed % 3], seed as u64));
         let mut checked = 0;
         for figure in exercises.flat_map(|exercise| exercise.figures) {
             let Figure::SpaceTime(diagram) = figure else { continue };
-            for (arrow, others) in [WIDE, NARROW].into_iter().flat_map(|width| arrows(&diagram, &axes(&diagram, width))) {
+            for (arrow, others) in
+                [WIDE, NARROW].into_iter().flat_map(|width| arrows(&diagram, &axes(&diagram, width)))
+            {
                 assert!(arrow.clearance(&others) > RADIUS + 3.0, "{diagram:?}");
                 checked += 1;
             }
