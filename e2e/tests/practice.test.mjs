@@ -18,6 +18,7 @@ async function show(page, url, exercise) {
 // Gives an answer with the controls below the question.
 async function enter(page, { form }, answer) {
   const named = (role, name) => current(page).getByRole(role, { name, exact: true });
+  if (answer.length === 0) await named("checkbox", "none of them").click();
   for (const [index, number] of answer.entries()) {
     if (form.type === "numbers") await current(page).getByLabel(form.labels[index], { exact: true }).fill(String(number));
     else await named({ one: "radio", many: "checkbox", order: "button" }[form.type], form.options[number]).click();
@@ -56,7 +57,8 @@ pageTest("a wrong answer leads to its run and back, and decides what comes next"
   assert.deepEqual(await axe(page, { bothThemes: true }), []);
   await link(page, "See where it goes wrong").click();
   await lab(page).getByText(said.replace("Not quite. ", "").slice(0, 30)).first().waitFor();
-  await page.goBack();
+  assert.equal(await lab(page).getAttribute("data-running"), "false");
+  await link(page, "Back to the exercise").click();
   await parts(page, "wrong", 1);
   await solve(page, exercise);
   await page.getByText("Try the same kind again").waitFor();

@@ -3,6 +3,7 @@
 use super::language::language_picker_view;
 use super::theme;
 use netsplit::draw::icons::{self, icon, logo};
+use netsplit::scenario::ExerciseVisit;
 use netsplit_text::t;
 use yew::prelude::*;
 
@@ -20,4 +21,9 @@ pub fn page_header(middle: Html) -> Html {
             <button class="btn ghost" onclick={toggle} aria-label={t!("Switch theme")}>{ icon(icons::THEME) }</button>
         </header>
     }
+}
+
+/// The way back for a reader who has come from an exercise.
+pub fn back_to_exercise(visit: &ExerciseVisit) -> Html {
+    html! { <a class="btn primary" href={visit.exercise.clone()}>{ icon(icons::BACK) }{ t!("Back to the exercise") }</a> }
 }

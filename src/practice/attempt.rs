@@ -30,6 +30,12 @@ impl PartState {
         self.latest.as_ref().filter(|(_, verdict)| verdict.is_right).map(|(answer, _)| answer)
     }
 
+    /// For each number of the latest answer, that number if it's wrong. Empty if there are several right answers to compare with.
+    pub fn wrong_numbers(&self, part: &Part) -> Vec<Option<u32>> {
+        let (Some((given, _)), [right]) = (&self.latest, &part.accepted[..]) else { return Vec::new() };
+        given.iter().zip(right).map(|(given, right)| (given != right).then_some(*given)).collect()
+    }
+
     /// Whether the reader has needed neither a second try nor the solution.
     pub fn is_flawless(&self) -> bool {
         self.mistakes == 0 && !self.is_revealed
@@ -53,10 +59,15 @@ impl Attempt {
     /// The answers so far, as text.
     pub fn saved(&self) -> String {
         let entry = |answer: &Option<Answer>| match answer {
-            Some(answer) => answer.iter().map(|number| format!("{number} ")).collect::<String>() + ";",
+            Some(answer) => answer.iter().map(u32::to_string).collect::<Vec<_>>().join(" ") + ";",
             None => "?;".to_owned(),
         };
         self.log.iter().map(entry).collect()
+    }
+
+    /// Whether anything has been answered.
+    pub fn is_started(&self) -> bool {
+        !self.log.is_empty()
     }
 
     /// The exercise.

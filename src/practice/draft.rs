@@ -9,6 +9,8 @@ use netsplit_text::t;
 pub struct Draft {
     /// The options chosen so far, or the position dragged to.
     pub answer: Answer,
+    /// Whether the reader has said that none of the options applies.
+    pub is_none: bool,
     /// What stands in each box for a number.
     pub typed: Vec<String>,
     /// The node at which an arrow has been started.
@@ -34,12 +36,19 @@ impl Draft {
 
     /// Chooses an option, or takes it back if it's chosen and the form allows that.
     pub fn toggle(&mut self, form: &Form, option: u32) {
+        self.is_none = false;
         match (form, self.answer.iter().position(|chosen| *chosen == option)) {
             (Form::One(_), _) => self.answer = vec![option],
             (_, Some(index)) => _ = self.answer.remove(index),
             (Form::Order(_), None) => self.answer.push(option),
             (_, None) => self.answer.insert(self.answer.partition_point(|chosen| *chosen < option), option),
         }
+    }
+
+    /// Says that none of the options applies, or takes that back.
+    pub fn toggle_none(&mut self) {
+        self.answer.clear();
+        self.is_none = !self.is_none;
     }
 
     /// Handles a click on the thing with this name in a figure. An arrow takes two: its tail, then its head.
@@ -69,7 +78,9 @@ impl Draft {
             Form::Numbers { .. } => self.typed.iter().filter_map(|text| text.trim().parse().ok()).collect(),
             _ => self.answer.clone(),
         };
-        if form.fits(&answer) && self.origin.is_none_or(|origin| answer != [origin]) {
+        let is_untouched =
+            answer.is_empty() && !self.is_none || self.origin.is_some_and(|origin| answer == [origin]);
+        if form.fits(&answer) && !is_untouched {
             return Ok(answer);
         }
         Err(match form {

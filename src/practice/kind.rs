@@ -3,6 +3,7 @@
 use super::dice::Dice;
 use super::exercise::Exercise;
 use crate::labs::{self, Lab};
+use crate::scenario::Evidence;
 use netsplit_text::t;
 
 /// How many runs a generator may discard before it has a good one. It usually needs a handful.
@@ -33,6 +34,11 @@ impl Level {
         2 + 2 * self.number()
     }
 
+    /// Whether choosing none of the options can be right. A construction always chooses something.
+    pub fn allows_none(self) -> bool {
+        self != Level::Construct
+    }
+
     /// The level with this number.
     pub fn parse(number: &str) -> Option<Level> {
         Level::ALL.into_iter().find(|level| number.parse() == Ok(level.number()))
@@ -61,6 +67,8 @@ pub struct Kind {
     pub rules: &'static [&'static str],
     /// The labs whose runs it uses.
     pub labs: &'static [&'static str],
+    /// Where in a lab the reader can see why an answer is right or wrong.
+    pub evidence: Evidence,
     /// The lessons that prepare for it, the most useful first.
     pub lessons: &'static [&'static str],
     /// Plays one random run of the [`labs`](Kind::labs), which it is given in that order. Returns `None` if the run would make a

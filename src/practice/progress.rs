@@ -114,16 +114,20 @@ impl Progress {
         self.results(kind, level).ends_with(&[true; STREAK])
     }
 
-    /// What to do next among these kinds, of which there must be at least one. Old mistakes come first. Otherwise the reader stays
-    /// with a level until it's mastered, then moves up, and then on to the next kind.
-    pub fn suggestion(&self, among: &[&'static Kind]) -> Suggestion {
+    /// What to do next. Old mistakes come first. Otherwise the reader stays with a level until it's mastered. Then the kinds that
+    /// they have `chosen` take turns; if they have chosen none, they finish one kind after the other.
+    pub fn suggestion(&self, chosen: &[&'static Kind]) -> Suggestion {
+        let among = if chosen.is_empty() { kinds::ALL } else { chosen };
         let latest = self.0.iter().rev().map(|(task, _)| *task).find(|task| among.contains(&task.kind));
         let stay = || {
-            latest.and_then(|task| self.step_back(task).or_else(|| self.unmastered(task.kind, task.level)))
+            let task = latest.filter(|task| chosen.is_empty() || !self.is_mastered(task.kind, task.level))?;
+            self.step_back(task).or_else(|| self.unmastered(task.kind, task.level))
         };
-        let first = among.iter().position(|kind| Some(*kind) == latest.map(|task| task.kind)).unwrap_or(0);
+        let next = latest
+            .and_then(|task| among.iter().position(|kind| *kind == task.kind))
+            .map_or(0, |index| index + 1);
         let move_on =
-            || among[first..].iter().chain(among).find_map(|kind| self.unmastered(kind, Level::Recognise));
+            || among[next..].iter().chain(among).find_map(|kind| self.unmastered(kind, Level::Recognise));
         self.review(among).or_else(stay).or_else(move_on).unwrap_or_else(|| self.refresher(among))
     }
 

@@ -3,17 +3,24 @@
 use crate::labs::Lab;
 use crate::scenario::{CAPTION_MAX, Scenario, route};
 use crate::sim::{Input, Micros, NodeId, RunOutcome, Sim, TimedInput, Trace, Value, When};
+use std::rc::Rc;
 
 /// A run in progress. Cloning it branches it.
 pub struct Run {
     scenario: Scenario,
+    start: Rc<dyn Sim>,
     world: Box<dyn Sim>,
     trace: Trace,
 }
 
 impl Clone for Run {
     fn clone(&self) -> Self {
-        Run { scenario: self.scenario.clone(), world: self.world.fork(), trace: self.trace.clone() }
+        Run {
+            scenario: self.scenario.clone(),
+            start: self.start.clone(),
+            world: self.world.fork(),
+            trace: self.trace.clone(),
+        }
     }
 }
 
@@ -23,7 +30,7 @@ impl Run {
         let settings: Vec<_> = settings.iter().map(|(key, value)| ((*key).to_owned(), *value)).collect();
         let world = lab.build(&settings, seed).expect("a generator chooses valid settings");
         let scenario = Scenario { lab: lab.about.id.to_owned(), settings, seed, ..Scenario::default() };
-        let mut run = Run { scenario, world, trace: Trace::default() };
+        let mut run = Run { scenario, start: world.fork().into(), world, trace: Trace::default() };
         run.advance(0);
         run
     }
@@ -75,15 +82,19 @@ impl Run {
 
     /// The address of this moment. The lab shows the caption beside it.
     pub fn link(&self, caption: &str) -> String {
-        self.address(self.world.when(), Some(self.world.digest() as u32), caption)
+        self.address(self.world(), caption)
     }
 
     /// The address of an earlier moment, from which the run plays on as it did here.
-    pub fn link_at(&self, when: When, caption: &str) -> String {
-        self.address(when, None, caption)
+    pub fn link_at(&self, shown: When, caption: &str) -> String {
+        let mut world = self.start.fork();
+        Scenario { shown, ..self.scenario.clone() }.play(&mut *world, None);
+        self.address(&*world, caption)
     }
 
-    fn address(&self, shown: When, digest: Option<u32>, caption: &str) -> String {
+    /// With its digest, a moment opens paused.
+    fn address(&self, moment: &dyn Sim, caption: &str) -> String {
+        let (shown, digest) = (moment.when(), Some(moment.digest() as u32));
         route::address(&Scenario { shown, digest, caption: shortened(caption), ..self.scenario.clone() })
     }
 }

@@ -1,6 +1,7 @@
 //! Formats: scenarios as links, as files, as routes; inputs as text; runs as transcripts.
 
 mod dry_run;
+mod exercise_visit;
 #[cfg(feature = "cli")]
 pub mod file;
 mod goal;
@@ -18,6 +19,7 @@ pub mod text;
 pub mod transcript;
 
 pub use dry_run::DryRun;
+pub use exercise_visit::{Evidence, ExerciseVisit};
 pub use goal::{CAPTION_MAX, Goal};
 pub use role_binding::RoleBinding;
 pub use scenario::{EVENTS_MAX, INPUTS_MAX, Scenario, ScenarioError, find_lab, has_reached};

@@ -42,6 +42,8 @@ fn exercises_are_sound_and_cannot_be_guessed() {
                 "{}",
                 kind.id
             );
+            let mut answers = exercise.parts.iter().flat_map(|part| &part.accepted);
+            assert!(level.allows_none() || answers.all(|answer| !answer.is_empty()), "{} {seed}", kind.id);
             tally.add(&exercise);
         }
         println!("{} {level:?}: {}", kind.id, tally.summary());
@@ -125,7 +127,7 @@ fn replay(link: &str) -> Result<(), String> {
             let lab = scenario.check().map_err(|why| why.to_string())?;
             let mut world = lab.build(&scenario.settings, scenario.seed).map_err(|why| why.to_string())?;
             scenario.play(&mut *world, None);
-            let is_same = scenario.digest.is_none_or(|digest| digest == world.digest() as u32);
+            let is_same = scenario.digest == Some(world.digest() as u32);
             ensure(is_same && !scenario.caption.is_empty(), || "another run, or no caption".to_owned())
         }
         Route::Board(_) => Ok(()),

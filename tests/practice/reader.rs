@@ -89,10 +89,10 @@ fn follow(
 }
 
 #[test]
-fn a_reader_who_gets_everything_right_goes_up_and_then_on() {
+fn a_reader_who_gets_everything_right_goes_up_in_each_chosen_kind_in_turn() {
     let path = follow(&mut Progress::default(), &[kind("elections"), kind("ring")], &[true; 14]);
     let levels: Vec<_> = path.iter().map(|(id, level, _)| format!("{}{level}", &id[..1])).collect();
-    assert_eq!(levels.join(" "), "e1 e1 e2 e2 e3 e3 r1 r1 r2 r2 r3 r3 e3 r3");
+    assert_eq!(levels.join(" "), "e1 e1 r1 r1 e2 e2 r2 r2 e3 e3 r3 r3 e3 r3");
     assert_eq!([path[0].2, path[1].2, path[12].2], [Reason::New, Reason::Confirm, Reason::Refresh]);
 }
 
@@ -110,7 +110,7 @@ fn a_mistake_that_was_left_behind_comes_back() {
     let mut progress = Progress::default();
     progress.record(Task { kind: kind("ring"), level: Level::Apply, seed: 1 }, false);
     follow(&mut progress, &[kind("elections")], &[true; 2]);
-    let path = follow(&mut progress, kinds::ALL, &[true; 3]);
+    let path = follow(&mut progress, &[], &[true; 3]);
     assert_eq!(
         path,
         [("elections", 2, Reason::New), ("ring", 2, Reason::Review), ("ring", 2, Reason::Confirm)]

@@ -6,7 +6,7 @@ use super::wording::{
     alternatives, blanks, boxes, instruction, part_letter, problem_name, total, variant_name,
 };
 use crate::practice::figure::{Cell, Table};
-use crate::practice::{Address, Exam, Figure, Form, Part, Points, Problem};
+use crate::practice::{Address, Exam, Figure, Form, Level, Part, Points, Problem};
 use base64::{Engine, engine::general_purpose::STANDARD};
 use netsplit_text::t;
 
@@ -57,7 +57,7 @@ impl Document {
                     escaped(&part.question)
                 ));
                 self.blocks.extend(if sheets == Sheets::Questions {
-                    room_to_answer(&part.form)
+                    room_to_answer(&part.form, problem.task.level)
                 } else {
                     solution(part)
                 });
@@ -85,13 +85,14 @@ impl Document {
 
 const BLANK: &str = "＿＿＿＿＿＿";
 
-fn room_to_answer(form: &Form) -> Vec<String> {
+fn room_to_answer(form: &Form, level: Level) -> Vec<String> {
     let option = |option: &String| {
         format!("{} {}", if matches!(form, Form::Order(_)) { "＿" } else { "☐" }, escaped(option))
     };
     let blank = |label: &String| format!("{} {BLANK}", escaped(label));
-    let lines: Vec<String> = boxes(form).iter().map(option).chain(blanks(form).iter().map(blank)).collect();
-    instruction(form).map(|text| format!("*{text}*")).into_iter().chain(bullets(&lines)).collect()
+    let lines: Vec<String> =
+        boxes(form, level).iter().map(option).chain(blanks(form).iter().map(blank)).collect();
+    instruction(form, level).map(|text| format!("*{text}*")).into_iter().chain(bullets(&lines)).collect()
 }
 
 fn solution(part: &Part) -> Vec<String> {

@@ -57,7 +57,7 @@ fn parts(problem: &Problem, body: impl Fn(&Part) -> Html) -> Html {
 }
 
 fn questions(problem: &Problem) -> Html {
-    let exercise = &problem.exercise;
+    let (exercise, level) = (&problem.exercise, problem.task.level);
     let question = |part: &Part| {
         let class = match part.form {
             Form::One(_) => "tick-box one",
@@ -66,9 +66,9 @@ fn questions(problem: &Problem) -> Html {
         };
         html! {
             <>
-                <p>{ &part.question }{ " " }{ for instruction(&part.form).map(|text| html! { <i>{ text }</i> }) }</p>
+                <p>{ &part.question }{ " " }{ for instruction(&part.form, level).map(|text| html! { <i>{ text }</i> }) }</p>
                 <p class="boxes">
-                    { for boxes(&part.form).iter().map(|option| html! { <span {class}>{ option }</span> }) }
+                    { for boxes(&part.form, level).iter().map(|option| html! { <span {class}>{ option }</span> }) }
                     { for blanks(&part.form).iter().map(|label| html! { <span class="blank">{ label }</span> }) }
                 </p>
             </>

@@ -1,6 +1,6 @@
 //! What all the formats of an exam say alike.
 
-use crate::practice::{Drag, Form, Handle, Part, Points, Problem};
+use crate::practice::{Drag, Form, Handle, Level, Part, Points, Problem};
 use netsplit_text::{t, tn, tr};
 
 /// The most alternatives to a model answer that a solution lists.
@@ -32,10 +32,11 @@ pub fn total(problems: &[Problem]) -> Points {
 }
 
 /// How to answer on paper.
-pub fn instruction(form: &Form) -> Option<&'static str> {
+pub fn instruction(form: &Form, level: Level) -> Option<&'static str> {
     match form {
         Form::One(_) => Some(t!("Tick one.")),
-        Form::Many(_) => Some(t!("Tick all that apply.")),
+        Form::Many(_) if level.allows_none() => Some(t!("Tick all that apply.")),
+        Form::Many(_) => Some(t!("Tick the ones you choose.")),
         Form::Order(_) => Some(t!("Number the boxes, starting with 1.")),
         Form::Arrows(_) => Some(t!("Draw the arrows in the figure.")),
         Form::Numbers { .. } | Form::Drag(_) => None,
@@ -43,9 +44,11 @@ pub fn instruction(form: &Form) -> Option<&'static str> {
 }
 
 /// The boxes to tick or number. Choosing nothing has a box too, so that it can be told from a missing answer.
-pub fn boxes(form: &Form) -> Vec<String> {
+pub fn boxes(form: &Form, level: Level) -> Vec<String> {
     match form {
-        Form::Many(options) => options.iter().cloned().chain([form.describe(&Vec::new())]).collect(),
+        Form::Many(options) if level.allows_none() => {
+            options.iter().cloned().chain([form.describe(&Vec::new())]).collect()
+        }
         Form::Arrows(_) => Vec::new(),
         _ => form.options(),
     }

@@ -6,7 +6,7 @@ mod model_hierarchy;
 mod pointer;
 mod verdict;
 
-use super::header::page_header;
+use super::header::{back_to_exercise, page_header};
 use crate::platform;
 use crate::platform::SizeObserver;
 use gloo_timers::callback::Timeout;
@@ -15,6 +15,7 @@ use netsplit::check::consistency_board::{
 };
 use netsplit::draw::consistency_board::chart::{Chart, Hit};
 use netsplit::lazy::{Lazy, lazy};
+use netsplit::scenario::ExerciseVisit;
 use netsplit::scenario::route::Route;
 use netsplit::sim::PropertyStatus;
 use netsplit_text::t;
@@ -96,6 +97,8 @@ pub struct BoardPage {
     wait: Option<Timeout>,
     /// What went wrong.
     error: Option<String>,
+    /// The exercise that the reader has come from.
+    visit: Option<ExerciseVisit>,
     copied: bool,
     scroll: NodeRef,
     observer: Option<SizeObserver>,
@@ -129,6 +132,7 @@ impl Component for BoardPage {
             judgements: None,
             wait: None,
             error,
+            visit: ExerciseVisit::of(&platform::hash()),
             copied: false,
             scroll: NodeRef::default(),
             observer: None,
@@ -199,6 +203,7 @@ impl Component for BoardPage {
                 { page_header(Html::default()) }
                 <main>
                     <div class="board-words">
+                        { for self.visit.as_ref().map(|visit| html! { <p class="buttons way-back">{ back_to_exercise(visit) }</p> }) }
                         <h1>{ t!("Consistency board") }</h1>
                         <p class="lede">
                             { t!("Each bar is an operation, from the client's request to the reply. Draw a \

@@ -8,6 +8,7 @@ mod search_runner;
 mod sidebar;
 
 use super::diagram::SpaceTimeDiagram;
+use super::header::back_to_exercise;
 use super::lesson::ActiveLesson;
 use super::memo::{memo_view, memo_view_by_version};
 use super::panels::{self, TabbedPanels};
@@ -15,11 +16,12 @@ use super::presentation::{ConnectToNotesWindow, NotesEvent, Presentation};
 use super::search;
 use super::stage_overlay::{StageOverlayProps, stage_overlay_view};
 use super::warnings::warnings_view;
-use crate::platform::SizeObserver;
+use crate::platform::{self, SizeObserver};
 use netsplit::draw::class::class;
 use netsplit::lazy::{Lazy, LoadError, lazy};
 use netsplit::playback::{Msg, Playback};
 use netsplit::player::Side;
+use netsplit::scenario::{Evidence, ExerciseVisit};
 use netsplit::sim::NodeId;
 use netsplit_text::{t, tr};
 use search_runner::SearchRunner;
@@ -125,6 +127,8 @@ struct LoadedLabPanels {
     opens_on_causes: bool,
     /// The panel that somebody has opened.
     tab: Option<usize>,
+    /// The exercise that the reader has come from.
+    visit: Option<ExerciseVisit>,
     search: SearchRunner,
     shown: Presentation,
     diagram: NodeRef,
@@ -135,6 +139,12 @@ struct LoadedLabPanels {
 impl LoadedLabPanels {
     fn new(dispatch: Callback<Msg>, happens: Callback<Event>) -> Self {
         panels::prefetch_panels();
+        let visit = ExerciseVisit::of(&platform::hash());
+        let drawer = visit.as_ref().and_then(|visit| match visit.evidence {
+            Evidence::Stage => None,
+            Evidence::Diagram => Some(Drawer::Diagram),
+            Evidence::Panel(_) => Some(Drawer::Panels),
+        });
         LoadedLabPanels {
             search: SearchRunner::new(happens.reform(Event::Searched)),
             shown: Presentation::from_session_storage(
@@ -143,7 +153,8 @@ impl LoadedLabPanels {
             ),
             dispatch,
             happens,
-            drawer: None,
+            drawer,
+            visit,
             opens_on_causes: false,
             tab: None,
             diagram: NodeRef::default(),
@@ -202,8 +213,12 @@ impl LoadedLabPanels {
 
     fn panels(&self, playback: &Playback) -> Html {
         let player = playback.player_at_last_panel_refresh(Side::Left).clone();
+        let own_panel = match self.visit {
+            Some(ExerciseVisit { evidence: Evidence::Panel(index), .. }) => Some(usize::from(index)),
+            _ => None,
+        };
         html! {
-            <TabbedPanels {player} selection={playback.selection} tab={self.tab} search={self.search.state.clone()}
+            <TabbedPanels {player} selection={playback.selection} tab={self.tab} {own_panel} search={self.search.state.clone()}
                 causes={playback.highlighted_events().clone()} dispatch={self.dispatch.clone()} />
         }
     }
@@ -250,7 +265,13 @@ impl LabPanels for LoadedLabPanels {
         LayoutSlots {
             header: self.header(playback, lesson),
             left: html! { <>{ self.close_button(Drawer::Lab) }{ self.sidebar(playback) }</> },
-            above: if lesson.is_none() { self.rule_off(playback) } else { Html::default() },
+            above: match (&self.visit, lesson) {
+                (Some(visit), _) => {
+                    html! { <div class="goal-place rule-off">{ back_to_exercise(visit) }</div> }
+                }
+                (None, None) => self.rule_off(playback),
+                (None, Some(_)) => Html::default(),
+            },
             over: memo_view(StageOverlayProps::from_playback(playback, &self.dispatch), stage_overlay_view),
             below: Self::below_stage(playback, lesson, &self.dispatch),
             diagram: html! { <>{ self.close_button(Drawer::Diagram) }{ self.diagram(playback, lesson.is_none_or(ActiveLesson::has_tools)) }</> },

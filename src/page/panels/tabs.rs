@@ -33,6 +33,8 @@ pub struct PanelsProps {
     pub dispatch: Callback<Msg>,
     /// The tab that somebody has opened; none = what the lab opens with.
     pub tab: Option<usize>,
+    /// The panel of the lab's own to open with, if a link asks for one.
+    pub own_panel: Option<usize>,
     /// The search for a violation.
     pub search: Rc<SearchState>,
 }
@@ -92,7 +94,7 @@ pub fn TabbedPanels(props: &PanelsProps) -> Html {
         player.world().verdicts().iter().any(|verdict| verdict.standing == PropertyStatus::Violated);
     // Where people are to type, what they type at stands open.
     let screens = panels.iter().position(|panel| matches!(panel, Panel::Screens(_) | Panel::Sheets(_)));
-    let first = screens.map_or(0, |place| usual.len() + place);
+    let first = props.own_panel.or(screens).map_or(0, |place| usual.len() + place);
     let shown = props.tab.unwrap_or(first).min(titles.len() - 1);
     let onkeydown = {
         let (dispatch, list, count) = (props.dispatch.clone(), list.clone(), titles.len());

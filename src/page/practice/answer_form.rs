@@ -2,7 +2,7 @@
 
 use netsplit::draw::class::class;
 use netsplit::draw::practice::drag_label;
-use netsplit::practice::{Draft, Form, Handle};
+use netsplit::practice::{Draft, Form, Handle, Level};
 use netsplit_text::t;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -10,6 +10,7 @@ use yew::prelude::*;
 /// A change to the answer.
 pub enum Edit {
     Toggle(u32),
+    ToggleNone,
     /// A click on the thing with this name in a figure.
     Click(String),
     /// New text in the box with this index.
@@ -23,15 +24,16 @@ pub fn control_id(index: usize) -> String {
 }
 
 /// How to answer. `is_in_figure` says whether the options can be clicked in a figure.
-pub fn hint(form: &Form, is_in_figure: bool) -> Option<String> {
+pub fn hint(form: &Form, level: Level, is_in_figure: bool) -> Option<String> {
     Some(match form {
         Form::Numbers { .. } => return None,
         Form::One(_) if !is_in_figure => return None,
         Form::One(_) => t!("Choose one, here or in the figure.").to_owned(),
-        Form::Many(_) if is_in_figure => {
-            t!("Choose all that apply, here or in the figure. If none does, leave them all empty.").to_owned()
+        Form::Many(_) if !level.allows_none() => {
+            is_in_figure.then(|| t!("Choose here or in the figure."))?.to_owned()
         }
-        Form::Many(_) => t!("Choose all that apply. If none does, leave them all empty.").to_owned(),
+        Form::Many(_) if is_in_figure => t!("Choose all that apply, here or in the figure.").to_owned(),
+        Form::Many(_) => t!("Choose all that apply.").to_owned(),
         Form::Order(_) => {
             t!("Pick the items from first to last. To take one back, pick it again.").to_owned()
         }
@@ -45,19 +47,31 @@ pub fn hint(form: &Form, is_in_figure: bool) -> Option<String> {
     })
 }
 
-pub fn controls_view(form: &Form, draft: &Draft, edit: &Callback<Edit>) -> Html {
+/// `wrong` has, for each box, the number that was marked wrong there.
+pub fn controls_view(
+    form: &Form,
+    level: Level,
+    draft: &Draft,
+    wrong: &[Option<u32>],
+    edit: &Callback<Edit>,
+) -> Html {
     let value = |event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value();
     match form {
-        Form::One(_) => choices("radio", form, draft, edit),
-        Form::Many(_) | Form::Arrows(_) => choices("checkbox", form, draft, edit),
+        Form::One(_) | Form::Many(_) | Form::Arrows(_) => choices(form, level, draft, edit),
         Form::Order(items) => order(items, draft, edit),
         Form::Numbers { labels, .. } => {
             let number = |(index, label): (usize, &String)| {
                 let oninput = edit.reform(move |event| Edit::Type(index, value(event)));
+                let is_wrong = wrong
+                    .get(index)
+                    .copied()
+                    .flatten()
+                    .is_some_and(|number| draft.typed[index].trim().parse() == Ok(number));
                 html! {
                     <label class="number">
                         <span>{ label }</span>
-                        <input id={control_id(index)} class="field" inputmode="numeric" autocomplete="off" value={draft.typed[index].clone()} {oninput} />
+                        <input id={control_id(index)} class="field" inputmode="numeric" autocomplete="off" aria-invalid={is_wrong.to_string()}
+                            value={draft.typed[index].clone()} {oninput} />
                     </label>
                 }
             };
@@ -78,16 +92,23 @@ pub fn controls_view(form: &Form, draft: &Draft, edit: &Callback<Edit>) -> Html 
     }
 }
 
-fn choices(kind: &'static str, form: &Form, draft: &Draft, edit: &Callback<Edit>) -> Html {
-    let choice = |(index, option): (u32, String)| {
-        let (checked, onchange) = (draft.answer.contains(&index), edit.reform(move |_| Edit::Toggle(index)));
+fn choices(form: &Form, level: Level, draft: &Draft, edit: &Callback<Edit>) -> Html {
+    let kind = if matches!(form, Form::One(_)) { "radio" } else { "checkbox" };
+    let choice = |index: usize, text: String, checked: bool, onchange: Callback<Event>| {
         html! {
             <label class={class!("pick", checked.then_some("chosen"))}>
-                <input id={control_id(index as usize)} type={kind} name="answer" {checked} {onchange} />{ option }
+                <input id={control_id(index)} type={kind} name="answer" {checked} {onchange} />{ text }
             </label>
         }
     };
-    (0..).zip(form.options()).map(choice).collect()
+    let options = form.options();
+    let none = (matches!(form, Form::Many(_)) && level.allows_none()).then(|| {
+        choice(options.len(), form.describe(&Vec::new()), draft.is_none, edit.reform(|_| Edit::ToggleNone))
+    });
+    let option = |(index, text): (u32, String)| {
+        choice(index as usize, text, draft.answer.contains(&index), edit.reform(move |_| Edit::Toggle(index)))
+    };
+    (0..).zip(options).map(option).chain(none).collect()
 }
 
 /// The items that have been placed, in their order, above those that haven't.

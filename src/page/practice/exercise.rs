@@ -11,7 +11,7 @@ use netsplit::draw::class::class;
 use netsplit::practice::plan::Plan;
 use netsplit::practice::progress::Progress;
 use netsplit::practice::{Address, Attempt, Draft, Figure, Form, Level, Selection, Task};
-use netsplit::scenario::route;
+use netsplit::scenario::{ExerciseVisit, route};
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 
@@ -31,6 +31,19 @@ pub enum Sequence {
 pub struct Props {
     pub task: Task,
     pub sequence: Sequence,
+}
+
+impl Props {
+    fn address(&self) -> String {
+        let Task { kind, level, seed } = self.task;
+        match &self.sequence {
+            Sequence::Adaptive(among) => {
+                Address::Exercise { kind, level, seed: Some(seed), among: among.clone() }
+            }
+            Sequence::Worksheet { plan, index, .. } => worksheet_address(plan, *index),
+        }
+        .to_string()
+    }
 }
 
 pub enum Event {
@@ -56,23 +69,19 @@ impl Component for ExercisePage {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let Props { task, sequence } = ctx.props();
-        let attempt = storage::load_attempt(*task).expect("its labs are loaded");
+        let task = ctx.props().task;
+        let attempt = storage::load_attempt(task).expect("its labs are loaded");
         platform::set_title(&format!("{} · Netsplit", tr(task.kind.title)));
-        if let Sequence::Adaptive(among) = sequence {
-            let Task { kind, level, seed } = *task;
-            platform::set_address(
-                &Address::Exercise { kind, level, seed: Some(seed), among: among.clone() }.to_string(),
-            );
-        }
+        platform::set_address(&ctx.props().address());
         let link = ctx.link().clone();
         ExercisePage {
-            task: *task,
+            task,
             draft: resumed_draft(&attempt),
+            // A reader who comes back from a run carries on where they were.
+            to_focus: attempt.is_started().then(|| attempt.current().map_or(END, |_| CURRENT).to_owned()),
             attempt,
             complaint: None,
             progress: storage::load_progress(),
-            to_focus: None,
             _resize: platform::listen_media(PHONE, move |_| link.send_message(Event::Resized)),
         }
     }
@@ -102,9 +111,11 @@ impl Component for ExercisePage {
         let (kind, exercise, link) = (self.task.kind, self.attempt.exercise(), ctx.link());
         let (figures, marks) = figures_with_work(&self.attempt, &self.draft);
         let editor = Editor {
+            level: self.task.level,
             draft: &self.draft,
             complaint: self.complaint.as_deref(),
             is_in_figure: figures.iter().flat_map(Figure::names).any(|name| marks.options.contains(name)),
+            visit: ExerciseVisit { exercise: ctx.props().address(), evidence: kind.evidence },
             edit: link.callback(Event::Edit),
             check: link.callback(|event: SubmitEvent| {
                 event.prevent_default();
@@ -132,7 +143,7 @@ impl Component for ExercisePage {
                         <div class="questions">
                             <div>{ for parts }</div>
                             { self.end_view(&ctx.props().sequence) }
-                            <details class="reminder">
+                            <details class="reminder" open={self.attempt.reached().any(|(_, state)| state.mistakes > 0)}>
                                 <summary>{ t!("Remind me of the rules") }</summary>
                                 <ul>{ for kind.rules.iter().map(|rule| html! { <li>{ tr(rule) }</li> }) }</ul>
                                 { for kind.lessons.first().map(|id| html! { <a href={route::lesson_address(id, 0)}>{ t!("Open the lesson") }</a> }) }
@@ -151,6 +162,7 @@ fn resumed_draft(attempt: &Attempt) -> Draft {
     let mut draft = Draft::new(&part.form, &attempt.exercise().figures);
     if let Some((answer, _)) = attempt.reached().last().and_then(|(_, state)| state.latest.as_ref()) {
         (draft.answer, draft.typed) = (answer.clone(), answer.iter().map(u32::to_string).collect());
+        draft.is_none = answer.is_empty();
     }
     draft
 }
@@ -166,6 +178,7 @@ impl ExercisePage {
                     self.to_focus = Some(control_id(left.unwrap_or(option as usize)));
                 }
             }
+            Edit::ToggleNone => self.draft.toggle_none(),
             Edit::Click(name) => self.draft.click(form, &name),
             Edit::Type(index, text) => self.draft.typed[index] = text,
             Edit::DragTo(position) => self.draft.drag_to(form, position),
@@ -248,6 +261,9 @@ impl ExercisePage {
                 <h2 id="exercise-result">
                     { if flawless == parts { t!("Solved at the first try").to_owned() } else { t!("Right at the first try: {flawless} of {parts}", flawless, parts) } }
                 </h2>
+                if flawless == parts && self.progress.is_mastered(self.task.kind, self.task.level) {
+                    <p class="mastered">{ t!("You've mastered this level.") }</p>
+                }
                 { next }
             </section>
         }

@@ -28,6 +28,12 @@ pub fn figures_with_work(attempt: &Attempt, draft: &Draft) -> (Vec<Figure>, Mark
         marks.notes.extend(written_numbers(part, &typed));
         if is_latest {
             mark_choices(part, answer, &mut marks);
+            marks.blamed = state
+                .latest
+                .iter()
+                .filter(|(_, verdict)| !verdict.is_right)
+                .flat_map(|(_, verdict)| names_in(&verdict.explanation))
+                .collect();
         }
     }
     if let Some(part) = attempt.current() {
@@ -49,6 +55,13 @@ fn written_numbers(part: &Part, typed: &[String]) -> Vec<(String, String)> {
         [name] if labels.len() > 1 => vec![(name.clone(), format!("[{}]", entries.join(",")))],
         _ => labels.iter().cloned().zip(entries).collect(),
     }
+}
+
+/// The words of a text that could be names in a figure. Names such as `n2` and `B3` have a letter and a digit, unlike any word or number.
+fn names_in(text: &str) -> impl Iterator<Item = String> {
+    let is_name =
+        |word: &&str| word.starts_with(char::is_alphabetic) && word.contains(|c: char| c.is_ascii_digit());
+    text.split(|c: char| !c.is_alphanumeric()).filter(is_name).map(str::to_owned)
 }
 
 fn mark_choices(part: &Part, answer: &Answer, marks: &mut Marks) {

@@ -100,8 +100,7 @@ pub fn results_view(results: &[bool]) -> Html {
 
 /// A button that leads to the exercise which should come next, and the reason for it.
 pub fn suggestion_view(progress: &Progress, among: &Selection, label: &'static str) -> Html {
-    let Suggestion { kind, level, reason } =
-        progress.suggestion(if among.is_empty() { kinds::ALL } else { among });
+    let Suggestion { kind, level, reason } = progress.suggestion(among);
     let address = Address::Exercise { kind, level, seed: None, among: among.clone() };
     html! {
         <div class="suggestion">

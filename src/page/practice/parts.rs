@@ -3,7 +3,8 @@
 use super::answer_form::{Edit, controls_view, hint};
 use netsplit::draw::class::class;
 use netsplit::draw::practice::part_letter;
-use netsplit::practice::{Draft, Part, PartState};
+use netsplit::practice::{Draft, Level, Part, PartState};
+use netsplit::scenario::ExerciseVisit;
 use netsplit_text::t;
 use yew::prelude::*;
 
@@ -12,11 +13,14 @@ pub const CURRENT: &str = "current-part";
 
 /// What the current part needs besides its question.
 pub struct Editor<'a> {
+    pub level: Level,
     pub draft: &'a Draft,
     /// What was missing when the reader last pressed *Check*.
     pub complaint: Option<&'a str>,
     /// Whether its options can be clicked in a figure.
     pub is_in_figure: bool,
+    /// What links to runs tell their pages.
+    pub visit: ExerciseVisit,
     pub edit: Callback<Edit>,
     pub check: Callback<SubmitEvent>,
     pub reveal: Callback<MouseEvent>,
@@ -32,19 +36,19 @@ pub fn part_view(index: usize, part: &Part, state: &PartState, is_recent: bool, 
         (None, None) => "open",
     };
     html! {
-        <section key={index} id={answer.is_none().then_some(CURRENT)} class={class!("exercise-part", standing)} tabindex="-1"
+        <section key={index} id={answer.is_none().then_some(CURRENT)} class={class!("exercise-part", standing, (answer.is_some() && !is_recent).then_some("past"))} tabindex="-1"
             aria-labelledby={heading.clone()} data-part={standing}>
             <h2 id={heading.clone()}><b>{ part_letter(index) }</b>{ " " }<span>{ &part.question }</span></h2>
             if let Some(answer) = answer {
                 <p class="given">{ part.form.describe(answer) }</p>
             } else {
-                { form_view(part, heading, editor) }
+                { form_view(part, state, heading, editor) }
             }
             <div role="status">
                 if let Some(complaint) = editor.complaint.filter(|_| answer.is_none()) {
                     <p class="said">{ complaint.to_owned() }</p>
                 } else if is_recent {
-                    { verdict_view(state) }
+                    { verdict_view(state, &editor.visit) }
                 }
             </div>
             if answer.is_some() {
@@ -60,11 +64,11 @@ pub fn part_view(index: usize, part: &Part, state: &PartState, is_recent: bool, 
     }
 }
 
-fn form_view(part: &Part, heading: String, editor: &Editor) -> Html {
+fn form_view(part: &Part, state: &PartState, heading: String, editor: &Editor) -> Html {
     html! {
         <form onsubmit={editor.check.clone()} novalidate=true>
-            { for hint(&part.form, editor.is_in_figure).map(|text| html! { <p class="hint">{ text }</p> }) }
-            <fieldset aria-labelledby={heading}>{ controls_view(&part.form, editor.draft, &editor.edit) }</fieldset>
+            { for hint(&part.form, editor.level, editor.is_in_figure).map(|text| html! { <p class="hint">{ text }</p> }) }
+            <fieldset aria-labelledby={heading}>{ controls_view(&part.form, editor.level, editor.draft, &state.wrong_numbers(part), &editor.edit) }</fieldset>
             <p class="buttons">
                 <button type="submit" class="btn primary">{ t!(verb: "Check") }</button>
                 <button type="button" class="btn ghost" onclick={editor.reveal.clone()}>{ t!("Show solution") }</button>
@@ -73,7 +77,7 @@ fn form_view(part: &Part, heading: String, editor: &Editor) -> Html {
     }
 }
 
-fn verdict_view(state: &PartState) -> Html {
+fn verdict_view(state: &PartState, visit: &ExerciseVisit) -> Html {
     let Some((_, verdict)) = &state.latest else { return Html::default() };
     let (word, watch) = match verdict.is_right {
         true => (t!("Right."), t!("See it in the run")),
@@ -82,7 +86,7 @@ fn verdict_view(state: &PartState) -> Html {
     html! {
         <p class="said">
             if !state.is_revealed { <strong>{ word }</strong>{ " " }{ &verdict.explanation }{ " " } }
-            <a href={verdict.link.clone()}>{ watch }</a>
+            <a href={visit.added_to(&verdict.link)}>{ watch }</a>
         </p>
     }
 }

@@ -29,6 +29,8 @@ type Point = (f64, f64);
 pub struct Marks {
     /// What the current part asks about.
     pub focus: Vec<String>,
+    /// What the explanation of a wrong answer mentions.
+    pub blamed: Vec<String>,
     /// What can be clicked.
     pub options: Vec<String>,
     /// What has been clicked.
@@ -46,6 +48,7 @@ impl Marks {
         class!(
             kind,
             if_in(&self.focus, "focus"),
+            if_in(&self.blamed, "blamed"),
             if_in(&self.options, "option"),
             if_in(&self.chosen, "chosen"),
             draggable

@@ -9,6 +9,8 @@ use yew::prelude::*;
 const RADIUS: f64 = 14.0;
 /// The narrowest column in which an event can still be tapped, px.
 const STEP_MIN: f64 = 44.0;
+/// Room for the notes beside the outer lanes when time runs downwards, px.
+const BESIDE: f64 = 72.0;
 /// The height of a line in a note, px.
 const LINE: f64 = 14.0;
 
@@ -19,8 +21,8 @@ fn axes(diagram: &SpaceTime, width: f64) -> Axes {
     if step >= STEP_MIN {
         return Axes { is_vertical: false, step, pitch: 92.0, margin: 0.0, lanes, length };
     }
-    // Notes stand to the right of their events, so the lanes move to the left.
-    Axes { is_vertical: true, step: 38.0, pitch: width / lanes as f64, margin: -16.0, lanes, length }
+    let pitch = (width - 2.0 * BESIDE) / (lanes as f64 - 1.0).max(1.0);
+    Axes { is_vertical: true, step: 38.0, pitch, margin: BESIDE - pitch / 2.0, lanes, length }
 }
 
 fn place(event: &Event, axes: &Axes) -> Point {
@@ -44,11 +46,11 @@ pub fn drawing(diagram: &SpaceTime, marks: &Marks, width: f64) -> (Point, Html) 
         let time = Arrow::new(axes.point(0.0, index, 0.0), axes.point(axes.length, index, 0.0), 0.0, 0.0);
         html! { <>{ label("lane", axes.name_point(index), name) }{ time.view("time") }</> }
     };
-    let event = |event: &Event| {
+    let event = |(index, event): (usize, &Event)| {
         html! {
             <g class={marks.class("event", &event.name)} data-name={event.name.clone()}>
                 { disc(&event.name, place(event, &axes), RADIUS) }
-                { notes(event, marks, &axes) }
+                { notes(event, has_room_before(diagram, index), marks, &axes) }
             </g>
         }
     };
@@ -56,15 +58,23 @@ pub fn drawing(diagram: &SpaceTime, marks: &Marks, width: f64) -> (Point, Html) 
         <>
             { for diagram.lanes.iter().enumerate().map(lane) }
             { for arrows(diagram, &axes).iter().map(|(arrow, _)| arrow.view("arrow")) }
-            { for diagram.events.iter().map(event) }
+            { for diagram.events.iter().enumerate().map(event) }
         </>
     };
     let (width, height) = axes.size();
-    ((if axes.is_vertical { width - axes.margin } else { width }, height), elements)
+    ((if axes.is_vertical { width + axes.margin } else { width }, height), elements)
+}
+
+/// Whether an event's note goes on the side of the earlier lanes, which is the side away from its message.
+fn has_room_before(diagram: &SpaceTime, index: usize) -> bool {
+    let lane = diagram.events[index].lane;
+    let mut ends = diagram.messages.iter().flat_map(|(from, to)| [(*from, *to), (*to, *from)]);
+    ends.find(|(own, _)| *own == index)
+        .map_or(lane + 1 < diagram.lanes.len(), |(_, other)| diagram.events[other].lane > lane)
 }
 
 /// What the reader has written at an event, or else its own note, a word to a line.
-fn notes(event: &Event, marks: &Marks, axes: &Axes) -> Html {
+fn notes(event: &Event, is_before: bool, marks: &Marks, axes: &Axes) -> Html {
     let written: Vec<&str> = marks.notes_at(&event.name).collect();
     let (class, lines) = if written.is_empty() {
         ("note", event.note.split_whitespace().collect())
@@ -72,13 +82,14 @@ fn notes(event: &Event, marks: &Marks, axes: &Axes) -> Html {
         ("note written", written)
     };
     let ((x, y), height) = (place(event, axes), (lines.len() as f64 - 1.0) * LINE);
-    let (x, top) = match (axes.is_vertical, event.lane + 1 == axes.lanes) {
-        (true, _) => (x + RADIUS + 5.0, y - height / 2.0),
-        (false, true) => (x, y + RADIUS + 10.0),
-        (false, false) => (x, y - RADIUS - 10.0 - height),
+    let (side, x, top) = match (axes.is_vertical, is_before) {
+        (true, true) => (Some("to-left"), x - RADIUS - 5.0, y - height / 2.0),
+        (true, false) => (Some("to-right"), x + RADIUS + 5.0, y - height / 2.0),
+        (false, true) => (None, x, y - RADIUS - 10.0 - height),
+        (false, false) => (None, x, y + RADIUS + 10.0),
     };
     let line = |(index, text): (u32, &str)| label(class, (x, top + f64::from(index) * LINE), text);
-    html! { <g class={axes.is_vertical.then_some("beside")}>{ for (0..).zip(lines).map(line) }</g> }
+    html! { <g class={side}>{ for (0..).zip(lines).map(line) }</g> }
 }
 
 #[cfg(test)]

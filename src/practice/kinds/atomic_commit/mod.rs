@@ -10,6 +10,7 @@ use crate::labs::Lab;
 use crate::practice::dice::Dice;
 use crate::practice::words::list;
 use crate::practice::{Exercise, Kind, Level, Part};
+use crate::scenario::Evidence;
 use crash::Crash;
 use netsplit_text::{msg, t};
 use rule::{Bank, Protocol, State};
@@ -42,6 +43,7 @@ pub static KIND: Kind = Kind {
         ),
     ],
     labs: &["two-phase-commit", "three-phase-commit"],
+    evidence: Evidence::Stage,
     lessons: &["two-phase-commit", "three-phase-commit"],
     generate,
 };

@@ -9,6 +9,7 @@ use super::logs::raft::{MAJORITY, Server};
 use crate::labs::Lab;
 use crate::practice::dice::Dice;
 use crate::practice::{Exercise, Kind, Level};
+use crate::scenario::Evidence;
 use leadership::Leadership;
 use netsplit_text::{msg, t};
 
@@ -33,6 +34,7 @@ pub static KIND: Kind = Kind {
         msg!("An entry can be overwritten if a server that lacks it can win an election."),
     ],
     labs: &["raft"],
+    evidence: Evidence::Panel(0),
     lessons: &["log-replication"],
     generate,
 };

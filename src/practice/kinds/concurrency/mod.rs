@@ -8,6 +8,7 @@ use super::space_time::{Diagram, Event, Played};
 use crate::labs::Lab;
 use crate::practice::dice::Dice;
 use crate::practice::{Exercise, Kind, Level};
+use crate::scenario::Evidence;
 use crate::sim::Causality;
 use evidence::Evidence;
 use netsplit_text::{msg, t};
@@ -35,6 +36,7 @@ pub static KIND: Kind = Kind {
         msg!("If a → b, then a has the smaller Lamport timestamp. The converse is false."),
     ],
     labs: &["clocks"],
+    evidence: Evidence::Diagram,
     lessons: &["before"],
     generate,
 };
@@ -48,7 +50,7 @@ fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exer
 }
 
 fn setting() -> String {
-    t!("The diagram shows three processes and the messages between them. Time runs from left to right, and \
+    t!("The diagram shows three processes and the messages between them. Time runs along each process's arrow, and \
          each event is labelled with its Lamport timestamp. “Happened before” (→) and “concurrent” refer to \
          Lamport's relation, not to real time.")
     .to_owned()

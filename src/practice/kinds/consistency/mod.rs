@@ -10,6 +10,7 @@ use crate::check::consistency_board::Consistency;
 use crate::labs::Lab;
 use crate::practice::dice::Dice;
 use crate::practice::{Exercise, Kind, Level};
+use crate::scenario::Evidence;
 use checker::Check;
 use history::{Operation, Workload, figure};
 use netsplit_text::{msg, t};
@@ -48,6 +49,7 @@ pub static KIND: Kind = Kind {
         msg!("Linearizability implies sequential consistency, which implies causal consistency."),
     ],
     labs: &["consistency"],
+    evidence: Evidence::Stage,
     lessons: &["consistency", "partitions"],
     generate,
 };

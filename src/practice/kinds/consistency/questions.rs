@@ -46,7 +46,7 @@ pub fn values(history: &[Operation], hidden: usize) -> Option<Part> {
     };
     let options: Vec<_> = (0..=largest).map(option).collect();
     Some(Part {
-        question: t!("Now include {read}. Which values can it return? Choose all that apply.", read),
+        question: t!("Now include {read}. Which values can it return?", read),
         form: Form::Many((0..=largest).map(|value| value.to_string()).collect()),
         focus: vec![read.to_string()],
         points: 2,
@@ -73,7 +73,7 @@ pub fn culprits(history: &[Operation]) -> Part {
     reasoning.push(t!("If you remove any other read instead, a contradiction remains.").to_owned());
     Part {
         question: t!("The second history isn't linearizable. Which read could you remove, keeping all the \
-            others, to make it linearizable? Choose all that apply.")
+            others, to make it linearizable?")
         .to_owned(),
         form: Form::Many(reads(history).into_iter().map(|read| history[read].to_string()).collect()),
         focus: Vec::new(),

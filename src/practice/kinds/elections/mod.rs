@@ -10,6 +10,7 @@ use super::selection::except;
 use crate::labs::Lab;
 use crate::practice::dice::Dice;
 use crate::practice::{Exercise, Kind, Level};
+use crate::scenario::Evidence;
 use netsplit_text::{msg, t};
 use std::cell::LazyCell;
 
@@ -36,6 +37,7 @@ pub static KIND: Kind = Kind {
         ),
     ],
     labs: &["raft"],
+    evidence: Evidence::Panel(0),
     lessons: &["log-replication", "leader-election", "minority"],
     generate,
 };
@@ -57,6 +59,10 @@ fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exer
     });
     let parts = match level {
         Level::Recognise => {
+            let longest = sketch.without_terms().most_up_to_date();
+            if sketch.most_up_to_date().iter().any(|best| longest.contains(best)) && dice.chance(85) {
+                return None;
+            }
             let candidate = misleading_candidate(sketch, dice)?;
             let rival = rival(sketch, candidate, dice)?;
             vec![

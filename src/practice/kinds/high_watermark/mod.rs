@@ -9,6 +9,7 @@ use crate::labs::Lab;
 use crate::practice::dice::Dice;
 use crate::practice::words::list;
 use crate::practice::{Exercise, Kind, Level};
+use crate::scenario::Evidence;
 use kafka::Kafka;
 use netsplit_text::{msg, t};
 use partition::{Acks, Broker, LEADER, Partition};
@@ -39,6 +40,7 @@ pub static KIND: Kind = Kind {
         msg!("After an election, every record that the new leader lacks is lost."),
     ],
     labs: &["isr"],
+    evidence: Evidence::Panel(0),
     lessons: &["isr"],
     generate,
 };

@@ -11,6 +11,7 @@ mod sentences;
 use crate::labs::Lab;
 use crate::practice::dice::Dice;
 use crate::practice::{Exercise, Kind, Level};
+use crate::scenario::Evidence;
 use netsplit_text::msg;
 
 pub static KIND: Kind = Kind {
@@ -52,6 +53,7 @@ pub static KIND: Kind = Kind {
         ),
     ],
     labs: &["acid"],
+    evidence: Evidence::Panel(0),
     lessons: &["acid"],
     generate,
 };

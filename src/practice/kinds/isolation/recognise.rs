@@ -116,7 +116,7 @@ fn which_levels(setup: Setup, shown: Rc<Played>) -> Part {
     });
     Part {
         question: t!("Under which isolation levels can the schedule run exactly as shown, with the same \
-            values, no waiting and no failed commit? Choose all that apply.")
+            values, no waiting and no failed commit?")
         .to_owned(),
         form: Form::Many(names(LEVELS.map(name))),
         focus: Vec::new(),

@@ -11,6 +11,7 @@ use crate::labs::Lab;
 use crate::practice::dice::Dice;
 use crate::practice::figure::{Figure, Table};
 use crate::practice::{Exercise, Kind, Level};
+use crate::scenario::Evidence;
 use counter::Merge;
 use history::{DEVICES, Device, ITEMS, Step, TITLES, Update, replicas};
 use netsplit_text::{msg, t};
@@ -39,6 +40,7 @@ pub static KIND: Kind = Kind {
         ),
     ],
     labs: &["crdt"],
+    evidence: Evidence::Panel(0),
     lessons: &["crdt"],
     generate,
 };

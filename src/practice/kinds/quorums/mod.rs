@@ -10,6 +10,7 @@ use crate::labs::Lab;
 use crate::practice::dice::Dice;
 use crate::practice::figure::{Cell, Table};
 use crate::practice::{Exercise, Figure, Kind, Level, Part};
+use crate::scenario::Evidence;
 use netsplit_text::{msg, t};
 use rule::{Quorums, Replicas, Situation};
 use std::cmp::Ordering;
@@ -40,6 +41,7 @@ pub static KIND: Kind = Kind {
         ),
     ],
     labs: &["quorum"],
+    evidence: Evidence::Panel(0),
     lessons: &["quorums"],
     generate,
 };
@@ -73,11 +75,7 @@ fn recognise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
         ],
         figures: vec![table(&store, caption, t!("Replica"), vec![(t!("Version").to_owned(), held)])],
         parts: vec![
-            reads::possible_versions(
-                &store,
-                &versions,
-                t!("Which versions can a read return? Choose all that apply."),
-            ),
+            reads::possible_versions(&store, &versions, t!("Which versions can a read return?")),
             sizes::overlapping_r(&store),
             sizes::tolerated_crashes(&store),
         ],
@@ -101,7 +99,7 @@ fn apply(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     }
     let store = Store::play(lab, &plan, dice.seed());
     let versions = store.situation().versions();
-    let first_read = t!("Which versions can a read return now? Choose all that apply.");
+    let first_read = t!("Which versions can a read return now?");
     let second_read = t!(
         "After that read repair, which versions can a second read with R = {r} return? Choose all \
          that apply.",

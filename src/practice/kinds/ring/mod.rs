@@ -10,6 +10,7 @@ use crate::labs::Lab;
 use crate::practice::dice::Dice;
 use crate::practice::figure::{Cell, Figure, Table};
 use crate::practice::{Exercise, Kind, Level};
+use crate::scenario::Evidence;
 use crate::sim::NodeId;
 use cluster::Cluster;
 use construct::Goals;
@@ -39,6 +40,7 @@ pub static KIND: Kind = Kind {
         ),
     ],
     labs: &["placement"],
+    evidence: Evidence::Stage,
     lessons: &["placement", "chord"],
     generate,
 };

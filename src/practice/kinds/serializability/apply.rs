@@ -93,15 +93,11 @@ fn draw(steps: &[Step], observed: Rc<Observed>) -> Part {
 }
 
 fn find_cycle(steps: &[Step], observed: Rc<Observed>) -> Part {
-    // "None" is an option of its own, so that a blank on paper earns no point.
-    let members = |cycle: &[Arrow]| match cycle {
-        [] => vec![TRANSACTIONS.len() as u32],
-        _ => select(&TRANSACTIONS, |tx| cycle.iter().any(|(from, _)| from == tx)),
-    };
+    let members = |cycle: &[Arrow]| select(&TRANSACTIONS, |tx| cycle.iter().any(|(from, _)| from == tx));
     let cycle = on_cycles(&graph(steps));
     Part {
         question: t!("Which transactions, if any, lie on a cycle in the graph?").to_owned(),
-        form: Form::Many([names(TRANSACTIONS), names([t!("none of them")])].concat()),
+        form: Form::Many(names(TRANSACTIONS)),
         focus: Vec::new(),
         points: 1,
         accepted: vec![members(&cycle)],

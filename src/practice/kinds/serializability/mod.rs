@@ -12,6 +12,7 @@ use crate::kit::transactions::Level as Isolation;
 use crate::labs::Lab;
 use crate::practice::dice::Dice;
 use crate::practice::{Exercise, Figure, Kind, Level};
+use crate::scenario::Evidence;
 use netsplit_text::{msg, t};
 use precedence::Arrow;
 
@@ -47,6 +48,7 @@ pub static KIND: Kind = Kind {
         ),
     ],
     labs: &["acid"],
+    evidence: Evidence::Panel(1),
     lessons: &["acid"],
     generate,
 };

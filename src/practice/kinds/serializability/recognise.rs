@@ -59,7 +59,7 @@ fn which_conflict(setup: Setup, steps: &[Step], focus: Step) -> Part {
     let locking = Setup { level: Isolation::Serializable, ..setup };
     let runs: Vec<_> = others.iter().map(|step| locking.play(&pair(step))).collect();
     Part {
-        question: t!("Which steps conflict with step {step}? Choose all that apply.", step = focus.number),
+        question: t!("Which steps conflict with step {step}?", step = focus.number),
         form: Form::Many(names(others.iter().map(|step| step.number))),
         focus: names([focus.number]),
         points: 2,

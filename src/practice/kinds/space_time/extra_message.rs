@@ -9,8 +9,8 @@ use netsplit_text::{t, tn};
 use std::rc::Rc;
 
 pub fn instruction() -> &'static str {
-    t!("Choose two internal events (those without an arrow) on different processes. The one further to the \
-         left sends the message, and the other receives it.")
+    t!("Choose two internal events (those without an arrow) on different processes. The earlier one sends \
+         the message, and the later one receives it.")
 }
 
 fn options(diagram: &Diagram) -> Vec<Event> {

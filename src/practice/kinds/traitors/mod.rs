@@ -10,6 +10,7 @@ mod siege;
 use crate::labs::Lab;
 use crate::practice::dice::Dice;
 use crate::practice::{Exercise, Kind, Level};
+use crate::scenario::Evidence;
 use netsplit_text::msg;
 
 pub static KIND: Kind = Kind {
@@ -40,6 +41,7 @@ pub static KIND: Kind = Kind {
         ),
     ],
     labs: &["generals"],
+    evidence: Evidence::Panel(0),
     lessons: &["generals", "pbft"],
     generate,
 };

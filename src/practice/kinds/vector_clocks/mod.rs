@@ -8,6 +8,7 @@ use super::space_time::{Clock, Diagram, Event, PROCESSES, Played, vector_text};
 use crate::labs::Lab;
 use crate::practice::dice::Dice;
 use crate::practice::{Exercise, Kind, Level};
+use crate::scenario::Evidence;
 use netsplit_text::{msg, t};
 use std::cmp::Ordering;
 use std::rc::Rc;
@@ -32,6 +33,7 @@ pub static KIND: Kind = Kind {
         ),
     ],
     labs: &["clocks"],
+    evidence: Evidence::Diagram,
     lessons: &["before"],
     generate,
 };
@@ -47,7 +49,7 @@ fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exer
 fn setting() -> String {
     t!("Processes A, B and C each keep a Lamport clock and a vector clock [A,B,C]. All clocks start at 0 \
          and tick by 1 at every event: internal, send or receive. An event is timestamped after the tick. \
-         In the diagram, time runs from left to right.")
+         Time runs in the direction of each process's arrow.")
     .to_owned()
 }
 

@@ -1,0 +1,66 @@
+//! What an exercise adds to the link that explains an answer: the way back, and where to look.
+
+use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
+
+/// The part of a lab's page that shows what an exercise is about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Evidence {
+    /// The nodes themselves.
+    Stage,
+    /// The space-time diagram.
+    Diagram,
+    /// One of the lab's own panels, counted from 0.
+    Panel(u8),
+}
+
+/// A visit to a lab or to the board from an exercise.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ExerciseVisit {
+    /// The address of the exercise.
+    pub exercise: String,
+    /// What to open.
+    pub evidence: Evidence,
+}
+
+impl ExerciseVisit {
+    /// The address with this visit added to it.
+    pub fn added_to(&self, address: &str) -> String {
+        let separator = if address.contains('?') { '&' } else { '?' };
+        let show = match self.evidence {
+            Evidence::Stage => String::new(),
+            Evidence::Diagram => "&show=diagram".to_owned(),
+            Evidence::Panel(index) => format!("&show={index}"),
+        };
+        format!(
+            "{address}{separator}exercise={}{show}",
+            utf8_percent_encode(&self.exercise, NON_ALPHANUMERIC)
+        )
+    }
+
+    /// The visit that an address has, if any. The way back can only lead to an exercise.
+    pub fn of(address: &str) -> Option<Self> {
+        let value = |name: &str| address.split(['?', '&']).find_map(|pair| pair.strip_prefix(name));
+        let exercise = percent_decode_str(value("exercise=")?).decode_utf8().ok()?.into_owned();
+        let evidence = match value("show=") {
+            Some("diagram") => Evidence::Diagram,
+            other => other.and_then(|index| index.parse().ok()).map_or(Evidence::Stage, Evidence::Panel),
+        };
+        exercise.starts_with("#/practice").then_some(ExerciseVisit { exercise, evidence })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_visit_is_read_as_it_was_written_and_leads_nowhere_else() {
+        for evidence in [Evidence::Stage, Evidence::Diagram, Evidence::Panel(1)] {
+            let visit = ExerciseVisit { exercise: "#/practice/ring?level=2&seed=7".to_owned(), evidence };
+            for address in ["#/m/AQRy", "#/board?bars=c1:0-4:x?1"] {
+                assert_eq!(ExerciseVisit::of(&visit.added_to(address)).as_ref(), Some(&visit));
+            }
+        }
+        assert_eq!(ExerciseVisit::of("#/m/AQRy?exercise=javascript%3Aalert(1)"), None);
+    }
+}
