@@ -92,3 +92,32 @@ fn the_servers_that_are_left_set_the_clock_if_they_are_a_majority() {
         assert!(played.violated().is_empty());
     }
 }
+
+/// The error bounds of their last replies would grow until they agreed with the falseticker.
+#[test]
+fn dead_servers_have_no_vote() {
+    let dead = [(500, "kill time2"), (500, "kill time3"), (500, "kill time4")];
+    for first in [(600, "byzantine time1 ahead"), (600, "kill time1")] {
+        let inputs = [&dead[..], &[first]].concat();
+        let played = scripted("clock-sync", "method=several-servers computers=1", 1, &inputs, 20_000);
+        assert_eq!(played.milestones("no majority"), played.told("clock-sync.asks-all").len() - 1);
+        assert_eq!(played.milestones("clock set"), 1);
+    }
+}
+
+#[test]
+fn the_falseticker_is_named_although_another_server_is_dead() {
+    let inputs = [(500, "kill time1"), (500, "byzantine time2 ahead")];
+    let played = scripted("clock-sync", "method=several-servers computers=1", 1, &inputs, 3_000);
+    assert_eq!(played.facts("clock-sync.left-out"), [["n1", "time2"]; 2]);
+}
+
+#[test]
+fn one_dead_server_stops_neither_fast_polls_nor_slow_replies() {
+    for setting in ["every=100", "back=300"] {
+        let settings = format!("method=several-servers computers=1 {setting}");
+        let played = scripted("clock-sync", &settings, 1, &[(0, "kill time1")], 1_000);
+        let corrections = played.milestones("clock set") + played.milestones("runs slower");
+assert!(corrections > 0 && played.violated().is_empty(), "{setting}");
+    }
+}

@@ -75,7 +75,7 @@ impl Computer {
             narrate!(cx, story::ASKS, server);
         } else {
             narrate!(cx, story::ASKS_ALL, Value::from(servers.len() as u64));
-            cx.set_timer(Timer::Deadline, REPLY_DEADLINE);
+            cx.set_timer(Timer::Deadline, reply_timeout(cx.config));
         }
         for server in servers {
             cx.send(server, Message::Ask { t1: cx.now });
@@ -106,13 +106,24 @@ impl Computer {
         samples.push(sample);
         let old = samples.len().saturating_sub(cx.config.samples as usize);
         samples.drain(..old);
-        let has_replied = |(_, samples): &&(NodeId, Vec<Sample>)| {
-            samples.last().is_some_and(|one| one.times.3 >= self.asked)
-        };
-        if self.samples.iter().filter(has_replied).count() >= servers_of(cx.me, cx.config).len() {
+        let is_last = self.replies(cx.now).count() >= servers_of(cx.me, cx.config).len();
+        // A late reply might complete the majority that was missing at the deadline. A Berkeley master waits
+        // for all late replies, because it only corrects the computers that it has heard from.
+        let is_late = cx.config.method == Method::Ntp
+            && cx.now > self.asked + reply_timeout(cx.config)
+            && self.last.as_ref().is_none_or(|last| last.at <= self.asked);
+        if is_last || is_late {
             cx.cancel_timer(Timer::Deadline);
             self.evaluate_replies(cx);
         }
+    }
+
+    /// The samples of the servers that have replied since the last request. A silent server has no vote,
+    /// because its error bound keeps growing until it agrees with any time (RFC 5905, §11.2.1, also admits
+    /// only reachable servers).
+    fn replies(&self, now: Micros) -> impl Iterator<Item = &(NodeId, Vec<Sample>)> {
+        let is_new = move |sample: &Sample| (self.asked..=now).contains(&sample.times.3);
+        self.samples.iter().filter(move |(_, samples)| samples.last().is_some_and(is_new))
     }
 
     /// Evaluates the replies, and sets the clock.
@@ -121,8 +132,10 @@ impl Computer {
             return berkeley::average_clocks(self, cx);
         }
         let (now, config) = (cx.now, cx.config);
-        let found: Vec<Sample> =
-            self.samples.iter().filter_map(|(_, samples)| best(samples, now, config)).collect();
+        let (servers, found): (Vec<NodeId>, Vec<Sample>) = self
+            .replies(now)
+            .filter_map(|(server, samples)| Some((*server, best(samples, now, config)?)))
+            .unzip();
         let span = |sample: &Sample| {
             let error = sample.error(now, config) as i64;
             (sample.offset - error, sample.offset + error)
@@ -137,8 +150,7 @@ impl Computer {
         };
         let outside = |(from, to): &Interval| !(*from..=*to).contains(&offset);
         if let Some(place) = intervals.iter().position(outside).filter(|_| config.majority) {
-            let wrong = self.samples.iter().nth(place).map_or(cx.me, |(server, _)| *server);
-            narrate!(cx, story::LEFT_OUT, wrong);
+            narrate!(cx, story::LEFT_OUT, servers[place]);
         }
         self.last = Some(Correction { at: now, offset, error, intervals });
         self.set(offset, cx);
@@ -176,6 +188,11 @@ impl Computer {
             (false, false) => narrate!(cx, story::RUNS_FASTER, size),
         }
     }
+}
+
+/// The deadline must come before the next request, which would postpone it again and again.
+fn reply_timeout(config: &Config) -> Micros {
+    if config.every > 0 { REPLY_DEADLINE.min(config.every - 1) } else { REPLY_DEADLINE }
 }
 
 /// Which nodes a computer asks.

@@ -39,7 +39,8 @@ netsplit_sim::config! {
             "Time between requests. At 0, computers only ask when you tell them to.";
         samples: u64 = 1, 1..=8, Unit::Count, live, "Clock filter size",
             "How many recent replies a computer keeps from each server. It uses the one with the smallest \
-             error bound, which is usually the one with the shortest round trip. NTP keeps eight.";
+             error bound, which is usually the one with the shortest round trip. NTP keeps eight. A \
+             Berkeley master always uses the latest reply.";
         back: u64 = 0, 0..=400_000, Unit::Ms, restart, "Reply delay",
             "How long a reply takes. At 0, it takes as long as any other message.";
         least: u64 = 10_000, 0..=400_000, Unit::Ms, live, "Minimum delay",
@@ -84,6 +85,7 @@ impl Config {
 
     /// `fastest` is the shortest delay of a message, µs.
     pub fn warnings(&self, fastest: u64) -> Vec<String> {
+        let fastest = if self.back > 0 { fastest.min(self.back) } else { fastest };
         let too_sure = (self.method != Method::Berkeley && self.least > fastest).then(|| {
             t!(
                 "The minimum delay is set to {least}, but a message can arrive after only {fastest}. The \

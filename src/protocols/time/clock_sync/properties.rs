@@ -11,7 +11,9 @@ netsplit_sim::properties! {
     WITHIN "Within Its Bound":
         "The time that a computer measures never differs from the true time by more than its error bound.";
     FORWARD "Time Goes Forward": "The clock of a running computer never goes backwards.";
-    MAJORITY "Agreed Time": "The time that a clock is set to agrees with more than half of the replies.";
+    MAJORITY "Agreed Time":
+        "The time that a clock is set to agrees with more than half of the replies since the last request. \
+         A slow reply has a large error bound, so it agrees with a wide range of times.";
     LEASE_RESPECTED "No Work After Expiry": "A job never writes a log entry after its lease has actually \
         expired, whatever its own clock says.";
 }

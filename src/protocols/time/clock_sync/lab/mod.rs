@@ -53,8 +53,9 @@ pub static ABOUT: About = About {
              combine algorithm."
         ),
         msg!(
-            "With several servers, at least half of them must agree, however many \
-             are down. NTP needs only a majority of the servers that it can reach."
+            "With several servers, at least half of them must reply in the current poll and agree. NTP \
+             needs only a majority of the servers that it can reach, and a server counts as reachable \
+             until it has missed eight polls."
         ),
     ],
     opening: Opening::plain("clock set"),
