@@ -72,3 +72,20 @@ fn pieces_that_outlast_the_choking_interval_arrive() {
         assert_eq!(played.milestones("has it all"), 5, "{upload}");
     }
 }
+
+/// Each of the two slots goes to a different peer, even if neither peer has earned one.
+#[test]
+fn optimistic_unchokes_fill_the_free_slots() {
+    for seed in 1..=20 {
+        let played = scripted(lab("swarm"), &[], seed, &[], 600);
+        let lucky = played.facts("swarm.unchokes-at-random");
+        let is_one_of_two = |one: &Vec<String>| lucky.iter().filter(|other| other[0] == one[0]).count() == 2;
+        assert!(!lucky.is_empty() && lucky.iter().all(is_one_of_two), "seed {seed}: {lucky:?}");
+    }
+}
+
+#[test]
+fn the_file_has_as_many_pieces_as_the_setting_says() {
+    let played = scripted(lab("swarm"), &[("pieces", 100), ("peers", 2)], 1, &[], 40_000);
+    assert_eq!((played.milestones("piece"), played.milestones("has it all")), (200, 2));
+}

@@ -43,12 +43,11 @@ pub fn choose(
     let mut chosen: SortedMap<NodeId, Reason> =
         partners.into_iter().take(slots - 1).map(|(node, _)| (node, Reason::TitForTat)).collect();
     // A newcomer has nothing to upload yet, so any peer gets a chance at the remaining slots.
-    let others: Vec<NodeId> =
+    let mut others: Vec<NodeId> =
         interested.iter().map(|(node, _)| *node).filter(|node| !chosen.contains(node)).collect();
     for _ in 0..(slots - chosen.len()).min(others.len()) {
-        if let Some(lucky) = cx.random_choice(&others) {
-            chosen.insert(*lucky, Reason::Optimistic);
-        }
+        let lucky = others.remove(cx.random(0, others.len() as u64 - 1) as usize);
+        chosen.insert(lucky, Reason::Optimistic);
     }
     chosen
 }

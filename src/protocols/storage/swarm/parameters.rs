@@ -16,11 +16,12 @@ netsplit_sim::config! {
         peers: u64 = 5, 1..=30, Unit::Count, restart, "Peers",
             "Number of peers that want the file, not counting the seed.";
         pieces: u64 = 9, 1..=100, Unit::Count, restart, "Pieces",
-            "Number of pieces in the file.";
+            "Number of pieces in the file. If the text has fewer characters than that, it is repeated.";
         upload: u64 = 150_000, 1_000..=10_000_000, Unit::Ms, live, "Time per piece",
             "How long a peer takes to upload a piece. It uploads one at a time.";
         slots: u64 = 2, 1..=10, Unit::Count, live, "Upload slots",
-            "The most peers that one peer unchokes, and so uploads to, at a time. BitTorrent: 4.";
+            "The most peers that one peer unchokes, and so uploads to, at a time. Tit-for-tat needs at \
+             least two slots, because one is kept for the optimistic unchoke. BitTorrent: 4.";
         period: u64 = 600_000, 50_000..=60_000_000, Unit::Ms, live, "Choking interval",
             "How often a peer chooses again which peers to unchoke. BitTorrent: every 10 s.";
         order: PieceOrder = PieceOrder::RarestFirst, live, "Piece selection",

@@ -15,8 +15,8 @@ netsplit_sim::properties! {
     VALID "Every Piece Is Whole" => "Every Piece Is Intact": "Every piece that a peer stores matches its \
         hash in the torrent.";
     EVERYBODY_GETS_IT "Everybody Gets It" => "Every Peer Gets the File":
-
-        "Once all faults are over, every peer eventually has the whole file.", eventually WITHIN;
+        "Once all faults are over, every peer eventually has all the pieces. Whether they are intact is \
+         checked separately.", eventually WITHIN;
 }
 
 #[derive(Clone, Debug, Default)]

@@ -16,10 +16,11 @@ pub struct Torrent {
 }
 
 impl Torrent {
-    /// Splits a text into this many pieces.
+    /// Splits a text into this many pieces. A text that is too short is repeated, so that no piece is empty.
     pub fn of(text: &str, pieces: u64, id: u32) -> (Self, SortedMap<Piece, String>) {
-        let letters: Vec<char> = text.chars().collect();
-        let count = (pieces as usize).clamp(1, letters.len().max(1));
+        let count = pieces as usize;
+        let letters: Vec<char> =
+            text.chars().chain([' ']).cycle().take(text.chars().count().max(count)).collect();
         let piece = |nth: usize| -> String {
             letters[nth * letters.len() / count..(nth + 1) * letters.len() / count].iter().collect()
         };
@@ -48,5 +49,14 @@ mod tests {
         assert_eq!(pieces.iter().map(|(_, text)| text.as_str()).collect::<String>(), "Viele Hände");
         assert!(pieces.iter().all(|(piece, text)| torrent.is_valid(*piece, text)));
         assert!(!torrent.is_valid(0, "?"));
+    }
+
+    #[test]
+    fn a_short_text_is_repeated() {
+        let (_, pieces) = Torrent::of("ab", 5, 1);
+        assert_eq!(
+            pieces.iter().map(|(_, text)| text.as_str()).collect::<Vec<_>>(),
+            ["a", "b", " ", "a", "b"]
+        );
     }
 }

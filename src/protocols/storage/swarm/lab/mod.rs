@@ -49,9 +49,9 @@ pub static ABOUT: About = About {
              that it can upload to fastest."
         ),
         msg!(
-            "The default swarm is too small and short-lived for tit-for-tat to pay off, so a free rider often \
-             finishes first. It falls behind with 20 peers, 100 pieces, 4 upload slots and a choking \
-             interval of 2 s."
+            "The default swarm is too small and short-lived for tit-for-tat to pay off, so a free rider \
+             often finishes first. With 20 peers, 100 pieces, 4 upload slots and a choking interval of 2 \
+             s, it is usually among the last, but still takes only about 6% longer than the average peer."
         ),
     ],
     opening: Opening::plain("peer uploads"),

@@ -80,7 +80,7 @@ pub static SCENES: &[Scene] = &[
             that have the whole file and through optimistic unchokes. Real swarms share this \
             weakness. In a swarm this small, p5 even finishes first.",
         settings: &[EVEN[0], EVEN[1], ("riders", 1)],
-        seed: 2,
+        seed: 3,
         script: Vec::new,
         until: 8_000 * MS,
         point: Aim::Reach("has it all"),
