@@ -3,7 +3,7 @@
 use crate::labs::leaders::scripted;
 use crate::labs::support::{Played, lab, played, run, told_in_file, world};
 use netsplit::kit::script::{kill, restart, run_command};
-use netsplit::sim::{MS, NodeId, Outcome, Trace};
+use netsplit::sim::{MS, NodeId, Outcome, PropertyStatus, Trace};
 
 fn scene(id: &str) -> Played {
     played(lab("dfs"), id)
@@ -103,4 +103,15 @@ fn an_nfs_client_ignores_a_late_reply_to_an_earlier_operation() {
     let inputs =
         [(50, "ann append"), (65, "delay server>ann#1 1940"), (2_000, "ann append"), (2_500, "ben read")];
     assert_eq!(scripted("dfs", NFS, 1, &inputs, 3_000).facts("dfs.reads"), [["ben", "ann 1, ann 2"]]);
+}
+
+#[test]
+fn slow_heartbeats_leave_a_missing_replica_undecided() {
+    let inputs = [(50, "ann append"), (500, "kill v1"), (12_000, "restart v1")];
+    for (repair, expected) in [("off", PropertyStatus::Unknown), ("on", PropertyStatus::Holds)] {
+        let settings = format!("rate=0 every=2000 lease=6000 repair={repair}");
+        let verdicts = scripted("dfs", &settings, 1, &inputs, 40_000).world.verdicts();
+        let enough = verdicts.iter().find(|verdict| verdict.property.label.id() == "Enough Copies");
+        assert_eq!(enough.map(|verdict| verdict.standing), Some(expected), "{repair}");
+    }
 }

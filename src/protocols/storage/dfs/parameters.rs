@@ -26,7 +26,8 @@ netsplit_sim::config! {
         rate: u64 = 100, 0..=10_000, Unit::PerSecond, live, "Requests per client",
             "Average requests per second from each client. At 0, clients only send requests you trigger.";
         every: u64 = 300_000, 50_000..=60_000_000, Unit::Ms, live, "Time between heartbeats",
-            "A chunkserver that misses three heartbeats is declared dead. HDFS sends one every 3 s.";
+            "In this lab, a chunkserver that misses three heartbeats is declared dead. HDFS sends one \
+             every 3 s, but by default waits 10.5 minutes before it declares a server dead.";
         lease: u64 = 900_000, 50_000..=60_000_000, Unit::Ms, live, "Lease duration",
             "How long a primary's lease lasts. Each heartbeat extends it, and the master can't choose \
              another primary until it has expired. GFS: 60 s.";

@@ -16,9 +16,10 @@ const SLOW_HEARTBEAT: Micros = WITHIN / 10;
 netsplit_sim::properties! {
     KEPT "No Acknowledged Append Is Lost":
         "When a client reads a chunk, it gets every line of that chunk that was acknowledged before the \
-         read began.";
+         read began. Only reads are checked, so a lost line goes unnoticed until a read misses it.";
     ENOUGH_COPIES "Enough Copies" => "Enough Replicas":
-        "Once all faults are over, every chunk eventually has enough up-to-date replicas.", eventually WITHIN;
+        "Once all faults are over, every chunk eventually has enough replicas that the master considers up \
+         to date. Their contents aren't compared.", eventually WITHIN;
     READ_ONCE "No Line Is Read Twice":
         "A read never returns the same line twice, even if the replica contains duplicates.";
 }
@@ -66,9 +67,15 @@ impl Properties for Files {
         !config.is_nfs()
     }
 
-    /// With longer delays, the master keeps declaring healthy servers dead.
+    /// With longer delays, the master keeps declaring healthy servers dead. With slow heartbeats, a repair
+    /// can miss the deadline.
     fn do_liveness_assumptions_hold(_: &[NodeState<Self>], config: &Config, network: &NetworkConfig) -> bool {
-        network.delay_max <= 2 * config.every
+        network.delay_max <= 2 * config.every && config.every <= SLOW_HEARTBEAT
+    }
+
+    /// Slow heartbeats excuse a missing replica for any length of time, but the property doesn't hold meanwhile.
+    fn is_liveness_fulfilled(_: usize, slots: &[NodeState<Self>], config: &Config) -> bool {
+        config.every <= SLOW_HEARTBEAT || first_under_replicated(slots, config).is_none()
     }
 
     fn waiting_since(_: usize, monitors: &Monitors) -> Option<Micros> {
@@ -108,18 +115,11 @@ impl Monitors {
         }
     }
 
-    /// Counts the replicas on the servers' disks, not those in the master's table.
     fn count_replicas(&mut self, seen: &MonitorContext<Files>) {
         if seen.config.every > SLOW_HEARTBEAT {
             self.excused_until = self.excused_until.max(seen.when.at + 3 * seen.config.every);
         }
-        let has_too_few = |(chunk, known): &(u32, &Chunk)| {
-            let replicas =
-                known.members.iter().filter_map(|at| seen.nodes[at.index()].disk.replicas.get(chunk));
-            (replicas.filter(|replica| replica.version == known.version).count() as u64) < seen.config.copies
-        };
-        let first =
-            (0..).zip(&seen.nodes[MASTER.index()].disk.chunks).find(has_too_few).map(|(chunk, _)| chunk);
+        let first = first_under_replicated(seen.nodes, seen.config);
         if first != self.under_replicated.map(|(chunk, _)| chunk) {
             self.under_replicated = first.map(|chunk| (chunk, seen.when.at));
         }
@@ -135,6 +135,15 @@ impl Monitors {
             report.add_story_line(story::TWICE.fill_placeholders([name(*last).into(), seen.node.into()]));
         }
     }
+}
+
+/// Counts the replicas on the servers' disks, not those in the master's table.
+fn first_under_replicated(nodes: &[NodeState<Files>], config: &Config) -> Option<u32> {
+    let has_too_few = |(chunk, known): &(u32, &Chunk)| {
+        let replicas = known.members.iter().filter_map(|at| nodes[at.index()].disk.replicas.get(chunk));
+        (replicas.filter(|replica| replica.version == known.version).count() as u64) < config.copies
+    };
+    (0..).zip(&nodes[MASTER.index()].disk.chunks).find(has_too_few).map(|(chunk, _)| chunk)
 }
 
 /// Says so if a line that has just been acknowledged is in some replicas more often than in others.
