@@ -7,8 +7,8 @@ netsplit_sim::config! {
         outside: u64 = 0, 0..=4, Unit::Count, restart, "Spare nodes",
             "Number of nodes that can join later.";
         successors: u64 = 3, 1..=8, Unit::Count, restart, "Successor list",
-            "How many successors each node keeps track of. As long as one of them is alive, the node stays \
-             on the ring.";
+            "How many successors each node keeps track of. If its successor stops replying, a node moves \
+             on to the next one in the list.";
         rate: u64 = 20, 0..=10_000, Unit::PerSecond, live, "Lookups per node",
             "How many random lookups each node starts per second.";
         period: u64 = 200_000, 10_000..=1_000_000_000, Unit::Ms, live, "Stabilize interval",
@@ -18,7 +18,7 @@ netsplit_sim::config! {
             "How long a node waits for a reply to a lookup before it asks another node.";
         between: bool = true, rule, "Adopt nodes in between",
             "When a node learns that another node has joined between it and its successor, it makes the \
-             newcomer its successor. With this rule off, lookups never find newly joined nodes.";
+             newcomer its successor. With this rule off, lookups can miss a new node for ever.";
         merge: bool = true, rule, "Merge separate rings",
             "Now and then, each node looks up its own successor through a former contact, in case that \
              contact is now on another ring. With this rule off, the rings created by a network partition \

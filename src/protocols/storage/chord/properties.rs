@@ -16,8 +16,9 @@ netsplit_sim::properties! {
         "As long as no node joins, fails or is wrongly suspected, every lookup ends at the key's successor: \
          the first node clockwise from the key.";
     ONE_RING "One Ring":
-        "Once no more faults occur, the nodes eventually form a single ring, in which each node's successor \
-         is the next node clockwise.", eventually WITHIN;
+        "Once no more faults occur, the nodes eventually form a single ring, in which each node's \
+         successor is the next node clockwise. Merging separate rings can take longer than the 12 s that \
+         the lab allows. The property then reads as violated until they have merged.", eventually WITHIN;
     LIVE_SUCCESSOR "One Live Successor":
         "When a node chooses a new successor, at least one node in its successor list is still alive \
          afterwards (Zave 2017). The only exception is when the new successor crashes right after replying.";

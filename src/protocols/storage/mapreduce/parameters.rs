@@ -5,7 +5,8 @@ netsplit_sim::config! {
         workers: u64 = 4, 1..=30, Unit::Count, restart, "Workers",
             "Number of machines that execute map and reduce tasks.";
         splits: u64 = 5, 1..=100, Unit::Count, restart, "Splits",
-            "Number of pieces that the text is cut into. Each is one map task (the paper's M).";
+            "Number of pieces that the text is cut into. Each is one map task (the paper's M). A text with \
+             fewer words than that gets one split per word.";
         parts: u64 = 2, 1..=20, Unit::Count, restart, "Reduce tasks",
             "Number of reduce tasks (the paper's R). The hash of a word decides which of them adds up its \
              counts.";
@@ -14,8 +15,9 @@ netsplit_sim::config! {
         straggler: u64 = 1, 1..=50, Unit::Count, live, "Slowdown of the last worker",
             "How many times longer the last worker takes than the others. At 1, there is no straggler.";
         backup: bool = true, live, "Backup tasks",
-            "Once all tasks of a phase are assigned, the master gives unusually slow ones to a second \
-             worker as well. The first result counts.";
+            "Once all tasks of a phase are assigned, the master gives slow ones to a second worker as \
+             well. A task is slow if it takes 50% longer than the slowest completed one. The first result \
+             counts.";
         combine: bool = false, live, "Combiner function",
             "Each worker adds up its own pairs before reducers fetch them: (la, 2) instead of (la, 1) \
              twice.";

@@ -13,8 +13,8 @@ const WITHIN: u64 = 30_000_000;
 netsplit_sim::properties! {
     SAME "Same as One Machine" => "Same Output as One Machine": "Whatever fails, the output is what a \
         single machine would have counted.";
-    EVERY_JOB_ENDS "Every Job Ends" => "Every Job Finishes": "Once all faults are over, every job \
-        eventually finishes.", eventually WITHIN;
+    EVERY_JOB_ENDS "Every Job Ends" => "Every Job Finishes":
+        "Once all faults are over, every job eventually finishes, unless you replace it with a new one.", eventually WITHIN;
 }
 
 #[derive(Clone, Debug, Default)]

@@ -33,7 +33,8 @@ netsplit_sim::config! {
             "If a key hasn't reached its new node yet, that node waits for it before replying to a client. \
              With this rule off, the client is told that the key doesn't exist.";
         replicas: u64 = 1, 1..=3, Unit::Count, restart, "Replicas",
-            "Number of nodes that store each key. If one of them doesn't reply, a client asks the next.";
+            "Number of nodes that store each key, if the cluster map has enough nodes or failure domains. \
+             If one of them doesn't reply, a client asks the next.";
         domain: FailureDomain = FailureDomain::Rack, restart, "Failure domain",
             "How far apart CRUSH keeps the replicas of a key. Rack: each replica is in a different rack. \
              Node: each is on a different node, but they can share a rack.";

@@ -16,7 +16,8 @@ netsplit_sim::config! {
         straggler: u64 = 6, 1..=50, Unit::Count, live, "Straggler's slowdown",
             "How many times longer the slow worker takes than the others.";
         pieces: u64 = 6, 1..=20, Unit::Count, live, "Map tasks per worker",
-            "Number of splits (map tasks) for each worker.";
+            "Number of splits (map tasks) for each worker. There is at most one split per word, and the \
+             text has about 300 words.";
         workers: u64 = 10, 2..=30, Unit::Count, live, "Workers",
             "Number of machines that execute map and reduce tasks.";
     }
