@@ -277,3 +277,28 @@ fn cursor_stability_is_violated_if_a_row_changes_under_a_cursor() {
         }
     }
 }
+
+/// Pages are written 100 ms after a change, so those before 100 ms reach the disk and those after 300 ms don't.
+#[test]
+fn a_damaged_database_violates_every_property_that_it_contradicts() {
+    let check = |settings: &str, inputs: &[(u64, &str)], violated: &[&str]| {
+        let settings = format!("rate=0 delay_min=5 delay_max=5 {settings}");
+        let inputs = [inputs, &[(390, "kill db"), (450, "restart db")]].concat();
+        assert_eq!(scripted("acid", &settings, 1, &inputs, 600).violated(), violated, "{settings}: {inputs:?}");
+    };
+    let (pay, receive, commit) = ("c1 add row=alice more=-50", "c1 add row=bob more=50", "c1 commit");
+    let half = ["Atomic", "Total Money", "Durable"];
+    check("redo=off", &[(10, pay), (300, receive), (320, commit)], &half);
+    check("redo=off", &[(10, pay), (300, pay), (320, commit)], &half);
+    // The transaction that is cut in half isn't the last one to have written the lost row.
+    check("redo=off", &[(10, pay), (300, receive), (300, commit), (330, receive), (330, commit)], &half);
+    check("redo=off", &[(300, pay), (300, receive), (320, commit)], &["Durable"]);
+    check("redo=off", &[(300, receive), (320, commit)], &["Total Money", "Durable"]);
+    // A version that was rolled back returns in place of a committed one.
+    check("redo=off", &[(10, pay), (300, "c1 abort"), (320, "c1 add row=alice more=1"), (320, commit)], &half);
+    check("undo=off", &[(10, pay)], &["Atomic", "Total Money"]);
+    check("undo=off", &[(10, "c1 add row=alice more=-150")], &["Atomic", "Consistent", "Total Money"]);
+    let leave = [(10, "c1 write row=alice value=off"), (10, "c1 write row=bob value=off")];
+    check("undo=off keeps=doctors", &leave, &["Atomic", "Consistent"]);
+    check("", &[(10, pay), (300, receive), (320, commit)], &[]);
+}

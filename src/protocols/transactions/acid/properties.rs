@@ -6,21 +6,28 @@
 //! writes need no graph, nor does what cursor stability rules out: the detector reports them directly.
 
 use super::deadlock::cycle_text;
-use super::history::{Action, HistoryEvent, ReadMethod};
+use super::disk::Image;
+use super::history::{Action, History, HistoryEvent, ReadMethod};
 use super::parameters::Dataset;
 use super::phenomena::{Occurrence, Phenomenon, PhenomenonDetector, Variant, WatchedTransaction};
 use super::statement::{Datum, Row, Tx};
 use super::{Acid, Config, DATABASE, Database, Level, constraint, story};
 use netsplit_kit::transactions::{self, Anomaly, Dependency, Edge, Graph};
-use netsplit_sim::{MonitorContext, Properties, PropertyDescription, PropertyReport, SharedVec, Value};
+use netsplit_sim::{
+    MonitorContext, Properties, PropertyDescription, PropertyReport, SharedVec, StoryLine, Value,
+};
 use std::rc::Rc;
 
 netsplit_sim::properties! {
     ATOMIC "Atomic": "Every transaction takes effect completely or not at all.";
-    CONSISTENT "Consistent": "No account is overdrawn, and at least one doctor is on call.";
+    CONSISTENT "Consistent":
+        "No account is overdrawn, and at least one doctor is on call. Changes by transactions that are \
+         still open don't count.";
     MONEY "Total Money": "The total of all balances is the initial total plus all committed changes.";
     ISOLATED "Isolated": "The anomalies that the isolation level rules out never occur.";
-    DEADLOCK "No Deadlock": "Transactions never wait for each other in a cycle.";
+    DEADLOCK "No Deadlock":
+        "Transactions are never left waiting for each other in a cycle. A deadlock that the database \
+         detects and breaks doesn't count.";
     DURABLE "Durable":
         "Once the database has committed a transaction, no crash can undo it.";
 }
@@ -79,7 +86,7 @@ impl Properties for Acid {
         }
         monitors.seen = history.len();
         if let Some(Acid::Database(database)) = &slot.state {
-            monitors.check_rows(database, report);
+            monitors.check_rows(database, history, config, report);
         }
     }
 
@@ -92,7 +99,7 @@ impl Monitors {
     fn begin(&mut self, config: &Config) {
         let first = |row: Row| (None, (row <= Row::BOB).then(|| config.initial_value()));
         self.expected = Rc::new(Row::all().map(first).collect());
-        self.total = self.expected.iter().filter_map(|(_, value)| value.map(Datum::number)).sum();
+        self.total = sum(&self.expected);
     }
 
     fn note(&mut self, event: HistoryEvent, config: &Config, report: &mut PropertyReport) {
@@ -118,33 +125,82 @@ impl Monitors {
         }
         if !known.writes.is_empty() {
             self.committed.push(tx);
-            consistent(expected, tx, config, report);
+            consistent(expected, story::NOBODY.fill_placeholders([tx.into()]), config, report);
             money(expected, self.total, config, report);
         }
         self.isolated(tx, config, report);
     }
 
-    /// Atomic and Durable: every row has the last committed version, unless an open transaction has changed
-    /// it. An error is reported once; after that, the money is counted from what is actually there.
-    fn check_rows(&mut self, database: &Database, report: &mut PropertyReport) {
+    /// Every row must have the last committed version, unless an open transaction has changed it. Damage is
+    /// judged by every property, but only once: after that, the monitors go on from what is actually there.
+    fn check_rows(
+        &mut self,
+        database: &Database,
+        history: &History,
+        config: &Config,
+        report: &mut PropertyReport,
+    ) {
         let is_open = |by: Tx| database.open.iter().any(|open| open.tx == by);
+        let mut damaged = Vec::new();
         for (row, stored) in Row::all().zip(&database.rows) {
-            let (found, (expected, value)) = (stored.image, self.expected[row.index()]);
-            if found.by == expected || found.by.is_some_and(is_open) {
+            let Image { by, value } = stored.image;
+            if (by, value) == self.expected[row.index()] || by.is_some_and(is_open) {
                 continue;
             }
-            let wrong = match (found.by.filter(|by| !self.committed.iter().any(|tx| tx == by)), expected) {
-                (Some(by), _) => Some((ATOMIC, &story::HALF, by)),
-                (None, expected) => expected.map(|expected| (DURABLE, &story::LOST, expected)),
-            };
-            if let Some((property, sentence, tx)) = wrong {
-                let args = [DATABASE.into(), row.into(), tx.into()];
-                report.add_violation(property, &[DATABASE], sentence.fill_placeholders(args));
+            if let Some(tx) = by.filter(|by| !self.has_committed(*by)) {
+                let line = story::HALF.fill_placeholders([DATABASE.into(), row.into(), tx.into()]);
+                report.add_violation(ATOMIC, &[DATABASE], line);
             }
-            let number = |value: Option<Datum>| value.map_or(0, Datum::number);
-            self.total += number(found.value) - number(value);
-            Rc::make_mut(&mut self.expected)[row.index()] = (found.by, found.value);
+            Rc::make_mut(&mut self.expected)[row.index()] = (by, value);
+            damaged.push(row);
         }
+        if damaged.is_empty() {
+            return;
+        }
+        self.check_lost_writes(&damaged, database, history, report);
+        consistent(&self.expected, story::NOBODY_LEFT.fill_placeholders([DATABASE.into()]), config, report);
+        money(&self.expected, self.total, config, report);
+        self.total = sum(&self.expected);
+    }
+
+    /// A damaged row has lost every write that came after its present version. Losing a committed write
+    /// violates Durable, and also Atomic if another write by the same transaction has survived.
+    fn check_lost_writes(
+        &self,
+        damaged: &[Row],
+        database: &Database,
+        history: &History,
+        report: &mut PropertyReport,
+    ) {
+        let mut is_reached = [false; Row::COUNT];
+        let (mut kept, mut lost) = (Vec::new(), Vec::new());
+        // The last event might be this recovery. The one before it ended with a checkpoint, so no older write
+        // is at risk.
+        let since_checkpoint = history.iter().rev().enumerate();
+        let since_checkpoint =
+            since_checkpoint.take_while(|(age, event)| *age == 0 || event.action != Action::Recovered);
+        for (_, &HistoryEvent { tx, action }) in since_checkpoint {
+            let Action::Wrote { row, value, .. } = action else { continue };
+            let is_reached = &mut is_reached[row.index()];
+            *is_reached |= database.rows[row.index()].image == Image { value: Some(value), by: Some(tx) };
+            if *is_reached {
+                kept.push((tx, row));
+            } else if damaged.contains(&row) && self.has_committed(tx) {
+                lost.push((tx, row));
+            }
+        }
+        for (tx, row) in lost.into_iter().rev() {
+            let line = story::LOST.fill_placeholders([DATABASE.into(), row.into(), tx.into()]);
+            report.add_violation(DURABLE, &[DATABASE], line);
+            if let Some(&(_, other)) = kept.iter().find(|(by, _)| *by == tx) {
+                let args = [DATABASE.into(), row.into(), tx.into(), other.into()];
+                report.add_violation(ATOMIC, &[DATABASE], story::PARTLY_LOST.fill_placeholders(args));
+            }
+        }
+    }
+
+    fn has_committed(&self, tx: Tx) -> bool {
+        self.committed.iter().rev().any(|committed| *committed == tx)
     }
 
     /// Isolated: adds the transaction's dependencies in both directions to the graph, and checks whether
@@ -286,7 +342,7 @@ fn narrate_phenomenon(found: &Occurrence, level: Level, report: &mut PropertyRep
 /// Consistent: committed data satisfies the constraint.
 fn consistent(
     expected: &[(Option<Tx>, Option<Datum>)],
-    tx: Tx,
+    no_doctor: StoryLine,
     config: &Config,
     report: &mut PropertyReport,
 ) {
@@ -297,18 +353,22 @@ fn consistent(
     let below = there.find(|(_, value)| value.number() < 0);
     let line = match below {
         Some((row, value)) => story::OVERDRAWN.fill_placeholders([row.into(), value.into()]),
-        None => story::NOBODY.fill_placeholders([tx.into()]),
+        None => no_doctor,
     };
     report.add_violation(CONSISTENT, &[DATABASE], line);
 }
 
 /// Total Money: the balances add up to the changes that transactions meant to make.
 fn money(expected: &[(Option<Tx>, Option<Datum>)], total: i64, config: &Config, report: &mut PropertyReport) {
-    let there: i64 = expected.iter().filter_map(|(_, value)| value.map(Datum::number)).sum();
+    let there = sum(expected);
     if config.keeps == Dataset::Accounts && there != total {
         let line = story::MONEY.fill_placeholders([Datum::Euros(there).into(), Datum::Euros(total).into()]);
         report.add_violation(MONEY, &[DATABASE], line);
     }
+}
+
+fn sum(rows: &[(Option<Tx>, Option<Datum>)]) -> i64 {
+    rows.iter().filter_map(|(_, value)| value.map(Datum::number)).sum()
 }
 
 fn no_deadlock(database: &Database, report: &mut PropertyReport) {

@@ -32,9 +32,11 @@ netsplit_sim::story! {
     STALE_SNAPSHOT "acid.stale-snapshot" "{1} can't lock {2}: {3} has changed that row since {1} took its snapshot. {0} rolls back {1}, so its client has to retry." => "too late" => "write conflict";
     HALF "acid.half" "{0} still has {2}'s change to {1}, although {2} never committed: the transaction wasn't atomic.";
     LOST "acid.lost" "{0} has lost {2}'s change to {1}, although {2} had committed: the transaction wasn't durable.";
+    PARTLY_LOST "acid.partly-lost" "{0} has kept {2}'s change to {3} but lost a change that {2} made to {1}: the transaction wasn't atomic.";
     MONEY "acid.money" "The balances add up to {0}, but given the committed changes, they should add up to {1}.";
     OVERDRAWN "acid.overdrawn" "Account {0} is overdrawn: its balance is {1}.";
     NOBODY "acid.nobody" "{0} has committed, and now no doctor is on call.";
+    NOBODY_LEFT "acid.nobody-left" "According to {0}, no doctor is on call any more.";
     NOT_ISOLATED "acid.not-isolated" "Isolation level {0} should prevent this: {1}";
     CIRCLE "acid.circle" "{0}: each of these transactions waits for the next, so none can continue.";
 }
