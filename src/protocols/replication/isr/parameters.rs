@@ -47,7 +47,8 @@ netsplit_sim::config! {
         flush_interval: u64 = 0, 0..=60_000_000, Unit::Ms, restart, "log.flush.interval.ms",
             "Time between flushes of the log to disk. A crash loses records that haven't been flushed yet. \
              At 0, each record is flushed immediately. Kafka normally leaves flushing to the operating \
-             system.";
+             system. Above 0, the lab checks only three properties, because the other five assume that a \
+             crash loses nothing.";
         rate: u64 = 200, 0..=10_000, Unit::PerSecond, live, "Records per producer",
             "Average records per second from each producer. At 0, producers only send records you trigger.";
         truncate_by_epoch: bool = true, rule, "Truncate by leader epoch",

@@ -35,7 +35,8 @@ netsplit_sim::properties! {
         "A record that was acknowledged to its producer is in the logs of all later leaders. This can fail \
          with acks=1, after an unclean leader election, or if brokers crash before they flush.";
     MIN_ISR "Enough Copies":
-        "When a record is committed, it's stored on at least min.insync.replicas brokers, whatever acks is.";
+        "When a record is committed, it's stored on at least min.insync.replicas brokers (or on all of \
+         them, if there are fewer), whatever acks is.";
 }
 
 /// A broker's state after its last event.

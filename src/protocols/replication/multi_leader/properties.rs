@@ -20,12 +20,13 @@ netsplit_sim::properties! {
         "When a leader accepts a write, the new value replaces all the values that this leader had for the \
          key.";
     EVERY_WRITE_EVERYWHERE "Every Write Everywhere":
-        "Once all faults have healed, every write eventually reaches every leader, unless a fire has \
-         destroyed its only copy.", eventually EVERYWHERE_WITHIN;
+        "Once all faults have healed, every write eventually reaches every leader. Data centres that have \
+         burnt down don't count, and neither do the writes that they accepted.", eventually EVERYWHERE_WITHIN;
     DURABILITY "Acknowledged Writes Survive":
-        "After a data centre fails, clients can still read the writes that it has acknowledged. Asynchronous \
-         replication doesn't guarantee this, so a crash or a fire can violate it even with all rules on. \
-         It counts as violated only once a client's read misses such a write.";
+        "Acknowledged writes stay readable while a data centre is down. Asynchronous replication doesn't \
+         guarantee this, even with all rules on. One read that misses a write because no running leader \
+         has it is a violation, even if a restart brings the write back later. Writes that lose a conflict \
+         don't count.";
 }
 
 /// What the monitors remember.

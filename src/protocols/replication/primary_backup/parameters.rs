@@ -59,8 +59,9 @@ netsplit_sim::config! {
             "A server's log and view survive a crash. With this rule off, a crash can lose acknowledged \
              writes.";
         committed_reads: bool = true, rule, "Hide writes until they are replicated",
-            "Reads don't see a write while it's waiting for the backups (MySQL's AFTER_SYNC). With this rule \
-             off (AFTER_COMMIT), a client can read a value that a failover then rolls back.";
+            "Reads at the primary don't see a write while it's waiting for the backups (MySQL's \
+             AFTER_SYNC). With this rule off (AFTER_COMMIT), a client can read a value that a failover \
+             then rolls back.";
         fallback: u64 = 0, 0..=60_000_000, Unit::Ms, live, "Replication timeout",
             "How long a write waits for the backups before the primary falls back to asynchronous \
              replication. At 0, it waits for ever. MySQL's default: 10 s.";

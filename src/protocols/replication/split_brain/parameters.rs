@@ -33,9 +33,9 @@ netsplit_sim::config! {
         amount: u64 = 10, 1..=1_000, Unit::Count, live, "Deposit (€)",
             "How much each deposit adds to the balance.";
         majority: bool = true, rule, "Require a majority",
-            "A majority of the replicas must grant the lease, so only one worker can hold it. With this rule \
-             off, a worker only needs the replicas that it can reach, so each side of a network partition \
-             can have a leader.";
+            "A majority of the replicas must grant the lease, so only one worker can hold it, as long as \
+             clock errors stay within ε. With this rule off, a worker only needs the replicas that it can \
+             reach, so each side of a network partition can have a leader.";
         fencing: bool = true, rule, "Fencing tokens",
             "The storage rejects requests with an old token. With this rule off, only STONITH can stop a \
              former leader from writing.";

@@ -62,8 +62,8 @@ impl Coordinator {
         coordinator
     }
 
-    /// Resumes transactions that it had begun but not decided, and decisions that may not have reached all
-    /// participants.
+    /// Resumes transactions that it had begun but not decided, and, with presumed abort, commits that not all
+    /// participants have acknowledged.
     fn recover(&mut self, cx: &mut Context) {
         for (tx, event) in cx.disk.open() {
             let Event::Start(transfer) = event else { continue };

@@ -40,7 +40,8 @@ netsplit_sim::properties! {
     NON_BLOCKING "Non-blocking":
         "A participant that stays up never has to wait until a crashed process has recovered.";
     TERMINATION "Termination":
-        "Once all failures are repaired and no new ones occur, every process eventually decides.", eventually DECIDED_WITHIN;
+        "Once all failures are repaired and no new ones occur, every process that knows of the transaction \
+         eventually decides.", eventually DECIDED_WITHIN;
 }
 
 #[derive(Clone, Copy, Debug, Default)]

@@ -7,8 +7,8 @@ pub static GLOSSARY: &[Word] = &[
     glossary::COMMITTED,
     (
         "fence",
-        "To refuse requests from an older leader epoch. That way, a former leader that hasn't noticed its \
-         replacement can do no harm.",
+        "To refuse requests from an older leader epoch, so that a former leader can't change the ISR. \
+         Until it notices that it has been replaced, it can still acknowledge records sent with acks=1.",
     ),
     ("partition", "One of the logs that make up a topic. Each partition has its own leader and followers."),
     ("record", "An entry in a partition's log, also called a message or an event."),

@@ -40,6 +40,11 @@ pub static ABOUT: About = About {
              leaves flushing to the operating system."
         ),
         msg!(
+            "The leader always recognises a retried or duplicated record and stores it only once. Kafka \
+             does that only for idempotent producers, which need acks=all. With acks=1, a retry can store \
+             the record twice."
+        ),
+        msg!(
             "The controller is a single node. Kafka replicates it with KRaft, and used to rely on \
              ZooKeeper."
         ),

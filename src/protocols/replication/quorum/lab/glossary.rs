@@ -27,8 +27,8 @@ pub static GLOSSARY: &[Word] = &[
     ("N", "Number of replicas of each key."),
     (
         "R",
-        "How many replicas must reply before a read returns. If R + W > N, every read quorum overlaps with \
-         every write quorum.",
+        "How many replicas must reply before a read returns. If R + W > N and quorums are strict, every \
+         read quorum overlaps with every write quorum.",
     ),
     ("W", "How many replicas must acknowledge a write before it succeeds."),
     ("strict quorum", "A quorum made up of the key's own replicas only."),

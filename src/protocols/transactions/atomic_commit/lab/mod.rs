@@ -54,6 +54,11 @@ pub static TWO_PHASE: About = About {
              transactions do their work before the commit protocol begins."
         ),
         msg!(
+            "The coordinator doesn't resend its decision, even after a restart, so a bank that misses it \
+             has to ask. Real coordinators resend it until every participant has acknowledged it. Here, \
+             that happens only with presumed abort, and only for commits."
+        ),
+        msg!(
             "The lab includes presumed abort, but not presumed commit or read-only votes. A bank that aborts \
              before voting Yes still forces the abort to disk, so that it can refuse a late vote request."
         ),
