@@ -48,7 +48,7 @@ pub static KIND: Kind = Kind {
         ),
     ],
     labs: &["acid"],
-    evidence: Evidence::Panel(1),
+    evidence: Evidence::Panel(3),
     lessons: &["acid"],
     generate,
 };

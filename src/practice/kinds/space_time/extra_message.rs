@@ -43,7 +43,10 @@ pub fn judge(lab: &'static Lab, diagram: &Diagram, check: impl Fn(&Played) -> Ve
     Rc::new(move |answer| {
         let flaw = match selected(&options, answer)[..] {
             [one, other] if diagram.processes[one] != diagram.processes[other] => {
-                return check(&Played::new(lab, diagram.with_message((one.min(other), one.max(other)))));
+                let (from, to) = (one.min(other), one.max(other));
+                let verdict = check(&Played::new(lab, diagram.with_message((from, to))));
+                let added = t!("Your message goes from {from} to {to}.", from = diagram.name(from), to = diagram.name(to));
+                return Verdict { explanation: format!("{added} {}", verdict.explanation), ..verdict };
             }
             [one, other] => t!(
                 "{one} and {other} are on the same process, but the message has to go to another process.",
