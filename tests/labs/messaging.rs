@@ -87,3 +87,39 @@ fn an_order_is_not_stuck_while_its_visibility_timeout_runs() {
         told_without_violation(r#""rate": "0", "patience": "60000""#, &inputs, 40_000, "messaging.packs");
     assert!(packed.is_empty());
 }
+
+#[test]
+fn an_automatically_acknowledged_order_is_never_packed_twice() {
+    let (_, packed) = told_in_file(include_str!("../cases/messaging-auto-ack-cut.json"), 5_000, "messaging.packs");
+    assert_eq!(packed.len(), 1);
+    let settings = r#""before": "on", "loss": "10", "duplicate": "30", "work": "0""#;
+    let told = |id| told_without_violation(settings, &[], 60_000, id).len();
+    assert_eq!((told("messaging.packed-twice"), told("messaging.lost")), (0, 0));
+    assert!(told("messaging.ignores") > 0 && told("messaging.not-arrived") > 0);
+}
+
+#[test]
+fn an_order_in_flight_is_not_reported_as_lost() {
+    for id in ["messaging.lost", "messaging.not-arrived"] {
+        assert!(told_without_violation(r#""before": "on""#, &[], 20_000, id).is_empty());
+    }
+}
+
+#[test]
+fn a_crashed_packer_loses_its_customers_without_acknowledgements_too() {
+    let settings = r#""rate": "0", "before": "on", "by_customer": "on""#;
+    let inputs = [(60, ORDER), (300, "kill pack1"), (400, ORDER)];
+    assert_eq!(told_without_violation(settings, &inputs, 3_000, "messaging.packs"), [1_500]);
+}
+
+#[test]
+fn orders_that_are_stuck_behind_a_forgotten_one_never_end() {
+    for file in [
+        include_str!("../cases/messaging-stuck-behind-forgotten-order.json"),
+        include_str!("../cases/messaging-queue-forgets-under-load.json"),
+    ] {
+        let verdicts = told_in_file(file, 40_000, "").0.verdicts();
+        let ends = verdicts.iter().find(|verdict| verdict.property.label.id() == "Every Order Ends");
+        assert_eq!(ends.map(|verdict| verdict.standing), Some(PropertyStatus::Violated));
+    }
+}

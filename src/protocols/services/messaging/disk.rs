@@ -35,6 +35,8 @@ pub struct Disk {
     pub dead_letters: SortedMap<u32, Order>,
     /// A packer: everything it has packed. The database: every shipment.
     pub parcels: Wal<u32>,
+    /// A packer: the automatically acknowledged orders that have reached it.
+    pub received: SharedMap<u32, ()>,
     /// Wherever duplicates are detected: the IDs of the orders that have been handled.
     pub processed: SharedMap<u32, ()>,
 }

@@ -15,6 +15,8 @@ pub enum Message {
     Ready,
     Job {
         order: Order,
+        /// Whether the queue has already deleted the order (automatic acknowledgement).
+        acknowledged: bool,
     },
     /// The queue can forget an order.
     Done {

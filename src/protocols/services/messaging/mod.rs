@@ -63,6 +63,8 @@ pub enum Timer {
     Resend,
     /// The packer of this order hasn't acknowledged it.
     Overdue(u32),
+    /// This packer got an order that needs no acknowledgement, and hasn't asked for the next one.
+    Silent(NodeId),
     Packed,
     /// An idle packer asks for work again.
     Idle,
@@ -127,7 +129,9 @@ impl Protocol for Messaging {
         match (self, message) {
             (Messaging::Shop(shop), Message::Acknowledge { next }) => shop.on_acknowledge(next, cx),
             (Messaging::Queue(queue), message) => queue.on_message(from, message, cx),
-            (Messaging::Packer(packer), Message::Job { order }) => packer.on_order(order, cx),
+            (Messaging::Packer(packer), Message::Job { order, acknowledged }) => {
+                packer.on_order(order, acknowledged, cx)
+            }
             (Messaging::Packer(packer), Message::Shipped { serial }) => packer.on_shipped(serial, cx),
             (Messaging::Database, Message::Ship { serial }) => database::on_ship(from, serial, cx),
             _ => {}
@@ -139,6 +143,7 @@ impl Protocol for Messaging {
             (Messaging::Shop(shop), Timer::Workload) => shop.on_workload(cx),
             (Messaging::Shop(shop), Timer::Resend) => shop.on_resend(cx),
             (Messaging::Queue(queue), Timer::Overdue(serial)) => queue.on_overdue(serial, cx),
+            (Messaging::Queue(queue), Timer::Silent(packer)) => queue.on_silence(packer, cx),
             (Messaging::Packer(packer), Timer::Packed) => packer.on_packed(cx),
             (Messaging::Packer(packer), Timer::Idle) => packer.ask(cx),
             (Messaging::Packer(packer), Timer::Resend) => packer.commit(cx),

@@ -1,4 +1,4 @@
-//! A packer: packs one order after the other, and acknowledges each to the queue, before or after the work.
+//! A packer: packs one order after the other, and then acknowledges it unless the queue has already deleted it.
 
 use super::disk::Order;
 use super::message::Message;
@@ -13,7 +13,7 @@ const IDLE: Micros = 500 * MS;
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Delivery {
     pub order: Order,
-    /// Whether it was acknowledged on arrival.
+    /// Whether the queue deleted it on sending it.
     pub acknowledged: bool,
 }
 
@@ -39,20 +39,24 @@ impl Packer {
         cx.set_timer(Timer::Idle, IDLE);
     }
 
-    pub fn on_order(&mut self, order: Order, cx: &mut Context) {
+    pub fn on_order(&mut self, order: Order, acknowledged: bool, cx: &mut Context) {
         let serial = order.serial;
+        if acknowledged {
+            // In AMQP, TCP discards a duplicate, even after a restart. These links don't, so the packer has to.
+            if cx.disk.received.contains(&serial) {
+                narrate!(cx, story::IGNORES, Value::from(serial));
+                return;
+            }
+            cx.disk.received.insert(serial, ());
+        }
         if cx.disk.processed.contains(&serial) {
             narrate!(cx, story::REMEMBERS, Value::from(serial));
             cx.send(QUEUE, Message::Done { serial, free: self.deliveries.is_empty() });
             return;
         }
-        let acknowledged = cx.config.before;
-        if acknowledged {
-            cx.send(QUEUE, Message::Done { serial, free: false });
-        }
         // A slow packer can be given an order that it still has.
         if let Some(known) = self.deliveries.iter_mut().find(|known| known.order == order) {
-            known.acknowledged = acknowledged;
+            known.acknowledged |= acknowledged;
             return;
         }
         self.deliveries.push_back(Delivery { order, acknowledged });
@@ -105,7 +109,7 @@ impl Packer {
         }
     }
 
-    /// Acknowledges the first order, unless that was done on arrival.
+    /// Acknowledges the first order, unless that was done automatically.
     fn finish(&mut self, cx: &mut Context) {
         let Some(&Delivery { order, acknowledged }) = self.deliveries.front() else { return };
         let free = self.deliveries.len() == 1;

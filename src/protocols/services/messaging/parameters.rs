@@ -31,11 +31,13 @@ netsplit_sim::config! {
         tries: u64 = 5, 1..=100, Unit::Count, live, "Delivery attempts",
             "How many times an order is delivered before it goes to the dead-letter queue.";
         before: bool = false, live, "Acknowledge before packing",
-            "A packer acknowledges an order on arrival, not once it's packed. That gives you at-most-once \
-             instead of at-least-once delivery.";
+            "An order counts as acknowledged as soon as the queue has sent it (auto-ack in RabbitMQ). That \
+             gives you at-most-once instead of at-least-once delivery: a crash or a lost message can lose \
+             the order.";
         by_customer: bool = false, live, "Partitioned by customer",
-            "All of a customer's orders go to the same packer, one at a time, so they are packed in order. \
-             In Kafka, each partition belongs to one consumer of a group.";
+            "All of a customer's orders go to the same packer, one at a time, so they are packed in order, \
+             unless they are acknowledged before packing. In Kafka, each partition belongs to one consumer \
+             of a group.";
         broken: u64 = 0, 0..=100, Unit::Count, live, "Poison messages",
             "At 3, every third order is one that no packer can pack. At 0, all orders can be packed.";
         long: u64 = 8, 2..=1_000, Unit::Count, live, "Long queue",
@@ -48,7 +50,8 @@ netsplit_sim::config! {
              accepts the order again, so it can be packed twice.";
         stable: bool = true, rule, "Write before acknowledging",
             "The queue writes an order to disk before it acknowledges it. With this rule off, a crash can \
-             lose acknowledged orders.";
+             lose an acknowledged order. The shop doesn't send it again, so all later orders are stuck \
+             behind it.";
         again: bool = true, rule, "Redeliver unacknowledged orders",
             "When the visibility timeout expires, the queue delivers the order again. With this rule off, an \
              order is stuck for ever if its packer crashes.";

@@ -12,6 +12,8 @@ use netsplit_sim::{
 /// delivery by then, µs.
 const WITHIN: Micros = 30_000_000;
 const OLD: Micros = 8_000_000;
+/// Monitors can't see messages, so an order that the queue has deleted counts as in flight for this long, µs.
+const IN_FLIGHT: Micros = 1_000_000;
 
 netsplit_sim::properties! {
     CHANNEL "Once, In Order":
@@ -20,7 +22,8 @@ netsplit_sim::properties! {
         "An order that the queue has acknowledged is never lost: it's in the queue, with a packer, packed or \
          dead-lettered.";
     CUSTOMERS "A Customer's Orders In Order":
-        "Each customer's orders are packed in the order they were placed, except for dead-lettered ones.";
+        "Each customer's orders are packed in the order they were placed, except for dead-lettered ones. A \
+         redelivered order can still be packed again after a later one.";
     ENDS "Every Order Ends": "Every order is eventually packed or dead-lettered.", eventually WITHIN;
     ONE_SHIPMENT "Shipped Only Once": "No order is shipped twice, however often it is delivered to a packer.";
 }
@@ -37,6 +40,8 @@ pub struct Monitors {
     customers: SortedMap<u8, u32>,
     /// Nodes that were down at their last event.
     down: SortedSet<NodeId>,
+    /// Automatically acknowledged orders that haven't reached a packer, and since when, µs.
+    in_flight: SortedMap<u32, Micros>,
     /// Lost orders that were reported.
     lost: SortedSet<u32>,
     /// All orders up to this one are packed, dead-lettered or reported as lost.
@@ -79,8 +84,12 @@ impl Properties for Messaging {
         // Only a crash or an early acknowledgement loses anything. What was never written shows once
         // the node is back.
         let is_down = seen.nodes[node.index()].state.is_none();
-        if is_down || monitors.down.contains(&node) || monitors.settled < monitors.unsafe_up_to {
-            monitors.report_lost(seen.nodes, report);
+        if is_down
+            || monitors.down.contains(&node)
+            || monitors.settled < monitors.unsafe_up_to
+            || forgotten(seen.nodes).is_some()
+        {
+            monitors.report_lost(seen.nodes, seen.when.at, report);
         }
         if is_down {
             monitors.down.insert(node, ());
@@ -106,8 +115,29 @@ impl Properties for Messaging {
     }
 
     fn is_liveness_fulfilled(_: usize, slots: &[NodeState<Self>], _: &Config) -> bool {
-        late_jobs(slots).next().is_none()
+        late_jobs(slots).next().is_none() && !has_stranded_order(slots)
     }
+}
+
+/// The order that the queue waits for in vain: it has acknowledged it before, so the shop won't send it again.
+fn forgotten(slots: &[NodeState<Messaging>]) -> Option<u32> {
+    match &slots[QUEUE.index()].state {
+        Some(Messaging::Queue(queue)) if queue.next <= slots[SHOP.index()].disk.acknowledged => {
+            Some(queue.next)
+        }
+        _ => None,
+    }
+}
+
+/// Whether a forgotten order, or one that is stuck behind it, is unfinished and out of the packers' reach.
+fn has_stranded_order(slots: &[NodeState<Messaging>]) -> bool {
+    let Some(first) = forgotten(slots) else { return false };
+    let queue = &slots[QUEUE.index()].disk;
+    slots[SHOP.index()].disk.orders.from(u64::from(first) - 1).any(|Order { serial, .. }| {
+        let is_packed =
+            slots.iter().any(|slot| slot.disk.parcels.iter().rev().any(|parcel| parcel == serial));
+        !is_packed && !queue.jobs.contains(serial) && !queue.dead_letters.contains(serial)
+    })
 }
 
 /// Orders that should have been delivered, or delivered again, long ago.
@@ -161,7 +191,7 @@ impl Monitors {
     }
 
     /// Reports orders that no node has any more.
-    fn report_lost(&mut self, slots: &[NodeState<Messaging>], report: &mut PropertyReport) {
+    fn report_lost(&mut self, slots: &[NodeState<Messaging>], now: Micros, report: &mut PropertyReport) {
         let (shop, queue) = (&slots[SHOP.index()].disk, &slots[QUEUE.index()].disk);
         let is_held = |serial: u32| {
             let has = |slot: &NodeState<Messaging>| match &slot.state {
@@ -181,8 +211,16 @@ impl Monitors {
                 if is_held(serial) {
                     continue;
                 }
+                let is_in_flight = serial <= self.unsafe_up_to
+                    && !slots.iter().any(|slot| slot.disk.received.contains(&serial));
+                let since = self.in_flight.get(&serial).copied().unwrap_or(now);
+                if is_in_flight && now < since + IN_FLIGHT {
+                    self.in_flight.insert(serial, since);
+                    continue;
+                }
                 self.lost.insert(serial, ());
-                report.add_story_line(story::LOST.fill_placeholders([Value::from(serial)]));
+                let sentence = if is_in_flight { &story::NOT_ARRIVED } else { &story::LOST };
+                report.add_story_line(sentence.fill_placeholders([Value::from(serial)]));
                 if serial > self.unsafe_up_to {
                     report.add_violation(
                         KEPT,
@@ -191,6 +229,7 @@ impl Monitors {
                     );
                 }
             }
+            self.in_flight.remove(&serial);
             if serial == self.settled + 1 {
                 self.settled = serial;
             }

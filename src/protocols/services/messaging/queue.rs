@@ -1,6 +1,7 @@
 //! The queue: accepts orders, gives them to packers, and only forgets an order once it is acknowledged.
 //!
-//! If a packer crashes before that, another packer gets the order.
+//! If a packer crashes before that, another packer gets the order. With automatic acknowledgement (AMQP's
+//! `no-ack`), the queue forgets an order as soon as it has sent it.
 
 use super::disk::{Job, Order};
 use super::message::Message;
@@ -93,6 +94,7 @@ impl Queue {
     }
 
     fn on_ready(&mut self, packer: NodeId, cx: &mut Context) {
+        cx.cancel_timer(Timer::Silent(packer));
         self.ready.insert(packer, ());
         if self.members.add(packer) && cx.config.by_customer {
             narrate!(cx, story::SHARES_ANEW);
@@ -112,9 +114,25 @@ impl Queue {
             let order = job.order;
             self.ready.remove(&packer);
             narrate!(cx, story::GIVES, Value::from(serial), packer);
-            cx.send(packer, Message::Job { order });
-            hide(serial, cx);
+            let acknowledged = cx.config.before;
+            cx.send(packer, Message::Job { order, acknowledged });
+            if acknowledged {
+                cx.disk.jobs.remove(&serial);
+                cx.set_timer(Timer::Silent(packer), cx.config.patience);
+            } else {
+                hide(serial, cx);
+            }
         }
+    }
+
+    /// Without acknowledgements, only a packer's silence shows that its customers need another packer.
+    pub fn on_silence(&mut self, packer: NodeId, cx: &mut Context) {
+        self.clock = cx.now;
+        self.members.remove(packer);
+        if cx.config.by_customer {
+            narrate!(cx, story::DROPS_PACKER, packer);
+        }
+        self.assign(cx);
     }
 
     /// The order was not acknowledged in time.

@@ -12,8 +12,14 @@ netsplit_sim::story! {
     CANNOT "messaging.cannot" "{0} can't pack order {1} and returns it to the queue.";
     SETS_ASIDE "messaging.sets-aside" "Attempt {2} to pack order {1} has failed, so the {0} moves it to the dead-letter queue." => "set aside" => "dead-lettered";
     SHARES_ANEW "messaging.shares-anew" "The {0} has a new packer, so it rebalances the customers among all packers." => "shared anew" => "rebalanced";
+    DROPS_PACKER "messaging.drops-packer"
+        "{1} hasn't asked for more work in time, so the {0} rebalances the customers among the other \
+         packers." => "shared anew" => "rebalanced";
     LONG "messaging.long" "The {0} has grown to {1} orders." => "long queue";
-    CANNOT_RETURN "messaging.cannot-return" "{0} can't pack order {1}. It has already acknowledged the order, so it can't return it to the queue.";
+    CANNOT_RETURN "messaging.cannot-return" "{0} can't pack order {1}. The order was acknowledged \
+        automatically, so it can't be returned to the queue.";
+    IGNORES "messaging.ignores"
+        "{0} has already received order {1}, so it ignores this duplicate.";
     REMEMBERS "messaging.remembers"
         "{0} finds order {1} in its own list of handled orders, so it just sends another \
          acknowledgement." => "deduplicated";
@@ -23,6 +29,9 @@ netsplit_sim::story! {
     SHIPPED_BEFORE "messaging.shipped-before" "The {0} already has the ID of order {1}, so {2}'s transaction changes nothing: no second lamp is shipped." => "deduplicated";
     // Only an observer of all nodes can tell.
     PACKED_TWICE "messaging.packed-twice" "Order {0} has been packed again, so the customer gets another lamp." => "packed twice";
+    NOT_ARRIVED "messaging.not-arrived"
+        "Order {0} still hasn't reached a packer, and the queue has deleted it. Unless the message is only \
+         delayed, the order is lost." => "lost";
     LOST "messaging.lost" "Order {0} is lost: it was never packed, and no node has it any more." => "lost";
 }
 

@@ -18,7 +18,7 @@ pub static CHALLENGES: &[Challenge] = &[
     Challenge {
         id: "no-lamp",
         title: "An order vanishes",
-        caption: "Here, packers acknowledge an order as soon as they receive it, before they pack it. ann \
+        caption: "Here, an order counts as acknowledged as soon as the queue has sent it to a packer. ann \
             orders a lamp. Make her order vanish.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], ("before", 1)],
         seed: 1,
@@ -32,8 +32,8 @@ pub static COMPARISONS: &[Comparison] = &[
     Comparison {
         id: "before-or-after",
         title: "At most once or at least once?",
-        about: "In both runs, pack1 crashes while it's packing ann's order. On the left, it has already \
-            acknowledged the order, so the order is lost. On the right, the queue delivers it again.",
+        about: "In both runs, pack1 crashes while it's packing ann's order. On the left, the order has \
+            already been acknowledged, so it's lost. On the right, the queue delivers it again.",
         scene: "acknowledged-before",
         with: None,
         right: &[("before", 0)],

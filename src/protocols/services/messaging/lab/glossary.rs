@@ -12,7 +12,8 @@ pub static GLOSSARY: &[Word] = &[
     ),
     (
         "at-most-once delivery",
-        "A message is acknowledged before it's handled, so a crash can lose it, but the work isn't repeated.",
+        "A message counts as acknowledged before it's handled and is never redelivered. It can be lost, \
+         but the work isn't repeated.",
     ),
     (
         "visibility timeout",

@@ -25,7 +25,7 @@ impl netsplit_sim::Message for Message {
             }
             Message::Acknowledge { next } => t!("ack: next is {next}", next),
             Message::Ready => t!("ready for an order").to_owned(),
-            Message::Job { order } => t!("pack order {serial}", serial = order.serial),
+            Message::Job { order, .. } => t!("pack order {serial}", serial = order.serial),
             Message::Done { serial, .. } => t!("ack for order {serial}", serial),
             Message::Failed { serial } => t!("order {serial} can't be packed", serial),
             Message::Ship { serial } => t!("ship order {serial}", serial),
@@ -35,7 +35,7 @@ impl netsplit_sim::Message for Message {
 
     fn fields(&self) -> Vec<InspectorField> {
         let pairs: Vec<(&'static str, Value)> = match self {
-            Message::Segment { order } | Message::Job { order } => {
+            Message::Segment { order } | Message::Job { order, .. } => {
                 vec![
                     (msg!("order number"), order.serial.into()),
                     (msg!("customer"), customer(order.customer.into()).into()),

@@ -41,8 +41,8 @@ pub static ABOUT: About = About {
         msg!("The IDs of handled orders are kept for ever. Real systems delete them after a while."),
         msg!("A packer can't extend the visibility timeout, and dead letters never return to the queue."),
         msg!(
-            "The queue notices a crashed packer only when a visibility timeout expires. So a packer that \
-             crashes after an early acknowledgement keeps its customers. Kafka uses heartbeats instead."
+            "The queue notices a crashed packer only when a visibility timeout expires. Kafka uses \
+             heartbeats instead."
         ),
     ],
     opening: Opening::scene("packer-dies", "given again"),

@@ -98,8 +98,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "acknowledged-before",
         title: "Acknowledged too soon",
-        about: "Here, pack1 acknowledges ann's order before packing it, so the queue deletes it. Then pack1 \
-            crashes, and the order is lost: at-most-once delivery.",
+        about: "Here, the queue deletes ann's order as soon as it has sent it to pack1 (automatic \
+            acknowledgement). Then pack1 crashes, and the order is lost: at-most-once delivery.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], ("before", 1)],
         seed: 1,
         script: crash_at_work,

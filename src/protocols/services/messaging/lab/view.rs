@@ -22,6 +22,7 @@ impl ProtocolView for Messaging {
             Timer::Workload => msg!("next order"),
             Timer::Resend => msg!("retransmit"),
             Timer::Overdue(_) => msg!("redelivery"),
+            Timer::Silent(_) => msg!("timeout"),
             Timer::Packed => msg!("packed"),
             Timer::Idle => msg!("next request for work"),
             Timer::StoreId(_) => msg!("second write"),
