@@ -1,7 +1,7 @@
 //! Distributed tracing: the waterfall, the collector, and the file that Jaeger opens.
 
 use crate::labs::support::{Played, lab, played, told_in_file};
-use netsplit::sim::{Panel, Sim, Tone};
+use netsplit::sim::{Panel, PropertyStatus, Sim, Tone};
 use serde_json::Value;
 
 fn scene(id: &str) -> Played {
@@ -113,4 +113,20 @@ fn a_child_longer_than_its_parent_is_not_moved() {
         bars(&*world, 1).into_iter().find(|bar| bar.0 == "orders").expect("it has a span")
     };
     assert_eq!(orders("as Jaeger mends them"), orders("as they were"));
+}
+
+fn is_recorded_together(world: &dyn Sim) -> bool {
+    let mut verdicts = world.verdicts().into_iter();
+    verdicts.any(|it| it.property.label.id() == "Recorded Together" && it.standing == PropertyStatus::Holds)
+}
+
+#[test]
+fn the_sampled_flag_is_lost_with_the_context() {
+    let (world, _) = told_in_file(include_str!("../cases/tracing-no-context-sampling.json"), 5_000, "");
+    assert!(!is_recorded_together(&*world));
+}
+
+#[test]
+fn tail_sampling_gets_every_span_whatever_the_sampling_rate() {
+    assert!(is_recorded_together(&*one_order(r#""tail": "on", "share": "10", "decision": "off""#, 1_000)));
 }

@@ -1,8 +1,9 @@
 //! The customer: orders lamps, and waits.
 
+use super::service::sample;
 use super::{Context, Message, SpanContext, Timer, WEB, story};
 use netsplit_kit::client::{set_wake_timer, wake_schedule};
-use netsplit_sim::{MS, Micros, Outcome, Probability, SortedMap, Value, narrate};
+use netsplit_sim::{MS, Micros, Outcome, SortedMap, Value, narrate};
 use serde::Serialize;
 
 /// When the customer orders for the first time, µs.
@@ -39,7 +40,7 @@ impl Customer {
         cx.disk.orders += 1;
         let order = cx.disk.orders;
         let (trace, span) = (cx.random(1, u64::MAX), cx.random(1, u64::MAX));
-        let sampled = cx.config.tail || cx.random_bool(Probability(cx.config.share as u32 * 100));
+        let sampled = sample(cx);
         let operation = cx.begin_operation("order", "lamp", None);
         self.open.insert(span, (operation, cx.now));
         narrate!(cx, story::ORDERS, Value::from(order));

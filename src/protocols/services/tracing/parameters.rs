@@ -35,7 +35,8 @@ netsplit_sim::config! {
              adjusted for clock skew (as in the tracing tool Jaeger), or the true times, which only a \
              simulator can know.";
         share: u64 = 10_000, 0..=10_000, Unit::Percent, live, "Sampling rate",
-            "Share of orders that are traced. Head sampling picks them at random.";
+            "Share of orders that are traced. Head sampling picks them at random. Tail sampling ignores \
+             this setting.";
         tail: bool = false, live, "Tail sampling",
             "The collector receives every span and keeps only the traces of slow or failed orders. When this \
              is off, head sampling is used instead: whether to trace an order is decided when the order \
@@ -43,11 +44,13 @@ netsplit_sim::config! {
         limit: u64 = 500_000, 0..=10_000_000, Unit::Ms, live, "Slow after",
             "An order that takes longer than this counts as slow.";
         context: bool = true, rule, "Propagate trace context",
-            "Every call carries the trace ID and the caller's span ID. With this rule off, each call starts \
-             a new trace, so you can't tell which calls belong to the same order.";
+            "Every call carries the trace ID, the caller's span ID and the sampling decision. With this \
+             rule off, each call starts a new trace and is sampled separately, so you can't tell which \
+             calls belong to the same order.";
         decision: bool = true, rule, "Sample whole traces",
             "The decision whether to record an order is made once and travels with every call. With this \
-             rule off, each call is sampled separately, and traces have gaps.";
+             rule off, each call is sampled separately, so head sampling at a rate below 100% leaves gaps \
+             in the traces.";
         wait: bool = true, rule, "Wait for all replies",
             "A service replies only after all the calls that it has made have ended. With this rule off, it \
              replies too early, so a child span can end after its parent.";

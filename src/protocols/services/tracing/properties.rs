@@ -114,14 +114,17 @@ impl Monitors {
                 story::OTHER_TRACE.fill_placeholders(args()),
             );
         }
-        if let Some(parent) = spans.iter().find(|seen| Some(seen.context.span) == span.context.parent) {
-            if parent.context.sampled != span.context.sampled {
-                report.add_violation(
-                    TOGETHER,
-                    &[parent.service, span.service],
-                    story::ALONE.fill_placeholders(args()),
-                );
-            }
+        let parent = spans.iter().find(|seen| Some(seen.context.span) == span.context.parent);
+        // Without context propagation, a span has no parent but still belongs to the order.
+        let earlier = parent.unwrap_or(&spans[0]);
+        if earlier.context.sampled != span.context.sampled {
+            report.add_violation(
+                TOGETHER,
+                &[earlier.service, span.service],
+                story::ALONE.fill_placeholders(args()),
+            );
+        }
+        if let Some(parent) = parent {
             check_nesting(spans, &self.abandoned, report);
             if span.began_locally < parent.began_locally && !self.clocks_disagree {
                 self.clocks_disagree = true;

@@ -155,11 +155,16 @@ impl Service {
 fn child_context(parent: SpanContext, cx: &mut Context) -> SpanContext {
     let span = cx.random(1, u64::MAX);
     if !cx.config.context {
-        return SpanContext { trace: cx.random(1, u64::MAX), span, parent: None, ..parent };
+        // The sampled flag is part of the context, so it's lost too.
+        return SpanContext { trace: cx.random(1, u64::MAX), span, parent: None, sampled: sample(cx) };
     }
-    let own = |cx: &mut Context| cx.random_bool(Probability(cx.config.share as u32 * 100));
-    let sampled = if cx.config.decision { parent.sampled } else { own(cx) };
+    let sampled = if cx.config.decision { parent.sampled } else { sample(cx) };
     SpanContext { span, parent: Some(parent.span), sampled, ..parent }
+}
+
+/// Makes a new sampling decision. Tail sampling needs every span.
+pub(super) fn sample(cx: &mut Context) -> bool {
+    cx.config.tail || cx.random_bool(Probability(cx.config.share as u32 * 100))
 }
 
 /// How long a service needs for its own part. Every few orders the bank is slow.
