@@ -27,7 +27,8 @@ netsplit_sim::config! {
         every: u64 = 500_000, 20_000..=10_000_000, Unit::Ms, live, "Period",
             "Time between heartbeats, or between pings in SWIM.";
         timeout: u64 = 1_200_000, 20_000..=60_000_000, Unit::Ms, live, "Timeout",
-            "How long a member waits for another member's heartbeat before suspecting it.";
+            "How long a member waits for another member's heartbeat before suspecting it. φ accrual and \
+             SWIM don't use this setting.";
         threshold: u64 = 8, 1..=12, Unit::Count, live, "φ threshold",
             "A member is suspected when the suspicion level, φ, for that member reaches this value. A higher \
              threshold means fewer false suspicions, but slower detection.";
@@ -39,16 +40,17 @@ netsplit_sim::config! {
             "SWIM: how long a suspected member has to refute the suspicion before it is declared dead.";
         lifeguard: bool = false, live, "Lifeguard",
             "A member that isn't getting acks in time might be slow itself, so it waits longer before it \
-             suspects others. With this off, a slow member can wrongly suspect healthy ones.";
+             suspects others. With this off, a slow member can wrongly suspect healthy ones. This applies \
+             only to SWIM.";
         trust: bool = true, rule, "Trust again after a heartbeat",
             "A suspected member is trusted again when its heartbeat arrives. With this rule off, it stays \
-             suspected for ever.";
+             suspected for ever. SWIM has no heartbeats and uses refutation instead.";
         refute: bool = true, rule, "Refutation",
             "In SWIM, a suspected member can refute the suspicion by announcing that it's alive. With this \
              rule off, it's soon declared dead, even if it's running.";
         turns: bool = true, rule, "Round-robin probing",
-            "Each member shuffles the list of the others and pings them in turn. With this rule off, each \
-             target is chosen at random, and a crash can go unnoticed for a long time.";
+            "In SWIM, each member shuffles the list of the others and pings them in turn. With this rule \
+             off, each target is chosen at random, and a crash can go unnoticed for a long time.";
         balancer_threshold: u64 = 2, 1..=12, Unit::Count, live, "Load balancer's φ threshold",
             "The load balancer avoids a member when φ for that member reaches this value. Avoiding a healthy \
              member by mistake costs little, so this threshold can be low.";

@@ -17,8 +17,9 @@ const RANDOM_PROBING_FACTOR: u64 = 15;
 netsplit_sim::properties! {
     COMPLETE "Strong Completeness":
         "Every crashed member is eventually suspected by every member that is running.";
-    ACCURATE "Eventual Accuracy": "Once all faults are over, every false suspicion eventually \
-        ends.", eventually WITHIN;
+    ACCURATE "Eventual Accuracy": "Once all faults are over, every false suspicion eventually ends. A \
+        crash counts as a fault until the member restarts, so the verdict stays pending while any member \
+        is down.", eventually WITHIN;
     BOUNDED "Time-Bounded Completeness":
         "In SWIM, every running member suspects a crashed member within about two rounds of pings. Random \
          probing also finds every crash eventually, but it can't guarantee a deadline. (§4.3)";

@@ -82,8 +82,8 @@ netsplit_sim::config! {
              number is never picked, so no update is ever pushed to it.";
         certificates: bool = true, rule, "Death certificates",
             "A node that deletes the item replaces it with a death certificate, which spreads like any \
-             other update. With this rule off, the node just erases its copy, and gossip brings the item \
-             back.";
+             other update. With this rule off, the node just erases its copy, and gossip can bring the \
+             item back.";
         retention: u64 = 0, 0..=10_000_000, Unit::Ms, restart, "Certificate retention time",
             "How long nodes keep a death certificate after the deletion. At 0, they keep it for ever. Once \
              it has been discarded, any remaining copy of the item can spread again.";

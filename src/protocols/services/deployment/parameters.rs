@@ -21,14 +21,15 @@ netsplit_sim::config! {
         bad: u64 = 0, 0..=10_000, Unit::Percent, live, "New version's error rate",
             "Share of the new version's requests that fail because of a bug.";
         watch: u64 = 2_000_000, 100_000..=600_000_000, Unit::Ms, live, "Bake time",
-            "Minimum time for which the new version is watched while it handles only some of the requests.";
+            "With a canary release or a feature flag: minimum time for which the new version is watched \
+             while it handles only some of the requests.";
         first: u64 = 2_500, 100..=10_000, Unit::Percent, live, "Initial rollout",
             "With a feature flag: share of requests that get the new feature while it's being watched.";
         bear: u64 = 500, 0..=10_000, Unit::Percent, live, "Error tolerance",
             "How many percentage points the new version's error rate can be above the control group's.";
         ready: bool = true, rule, "Readiness check",
-            "The next server is replaced only when the previous one is ready. With this rule off, too many \
-             servers restart at the same time.";
+            "The next server is replaced only when the previous one is ready. With this rule off, a \
+             rolling update restarts too many servers at the same time.";
         drain: bool = true, rule, "Draining",
             "A server finishes its current requests before it restarts (graceful shutdown). With this rule \
              off, those requests are lost.";
@@ -37,7 +38,7 @@ netsplit_sim::config! {
              it writes records that the old version can't read.";
         judge: bool = true, rule, "Check the error rate",
             "A new version that fails too often is withdrawn (canary analysis). With this rule off, all \
-             users get it anyway.";
+             users get it anyway. Only canary releases and feature flags make this check.";
         linger: bool = true, rule, "Wait before shutting down",
             "A server that is told to restart keeps accepting requests for a moment, because some might \
              still be on their way. With this rule off, those requests are lost.";

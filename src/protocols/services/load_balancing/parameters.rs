@@ -25,8 +25,8 @@ netsplit_sim::config! {
         check: u64 = 200_000, 10_000..=10_000_000, Unit::Ms, live, "Health check interval",
             "Time between health checks of a server.";
         patience: u64 = 1_000_000, 50_000..=60_000_000, Unit::Ms, live, "Health check timeout",
-            "A server that takes longer than this to answer a health check is removed from rotation. The \
-             check waits in the server's queue, like any request.";
+            "A server that takes longer than this to answer a health check is removed from rotation, \
+             unless the panic threshold applies. The check waits in the server's queue, like any request.";
         boot: u64 = 600_000, 0..=60_000_000, Unit::Ms, live, "Startup time",
             "How long a standby server takes to start.";
         long: u64 = 10, 2..=1_000, Unit::Count, live, "Long queue",

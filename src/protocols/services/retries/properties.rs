@@ -17,7 +17,7 @@ const PROGRESS: Micros = 500 * MS;
 netsplit_sim::properties! {
     COMES_DOWN "Load Comes Down":
         "After the last fault, the service catches up: its queue shrinks until its replies arrive in time \
-         again.", eventually WITHIN;
+         again. This is checked only for a single service with a load of up to 50%.", eventually WITHIN;
     ONE_PROBE "One Probe": "A half-open circuit breaker never has more than one probe in flight.";
 }
 

@@ -34,14 +34,14 @@ netsplit_sim::config! {
         again: bool = false, live, "Customers try again",
             "When a call fails, the customer makes a new call for the same order.";
         unique: bool = true, rule, "Unique call identifiers",
-            "A restarted caller never reuses call identifiers. With this rule off, the server mistakes new \
-             calls for old ones and doesn't execute them.";
+            "A restarted caller never reuses call identifiers. With this rule off, an at-most-once server \
+             mistakes new calls for old ones and doesn't execute them.";
         remember: bool = true, rule, "Detect duplicate calls",
             "The server remembers each caller's last call. With this rule off, it executes repeated calls: \
-             customers pay twice.";
+             customers pay twice. This matters only with at-most-once semantics.";
         epoch: bool = true, rule, "Refuse calls from before a crash",
-            "A restarted server refuses calls from callers that bound to it before the crash. With this rule \
-             off, it might execute some calls twice.";
+            "A restarted server refuses calls from callers that bound to it before the crash. With this \
+             rule off, it might execute some calls twice. This matters only with at-most-once semantics.";
         together: bool = true, rule, "Store key and payment together",
             "The idempotency key and the payment are stored atomically. With this rule off, a crash between \
              the two writes can make the customer pay twice.";

@@ -33,8 +33,9 @@ netsplit_sim::config! {
             "How many times the order service requests a step before it aborts the order. Compensating \
              transactions are retried until they succeed. With choreography, services never give up.";
         backward: bool = false, live, "Backward recovery",
-            "After a crash, the order service undoes any sagas that were interrupted. With this setting off, \
-             it completes them instead (forward recovery).";
+            "After a crash, the order service undoes any sagas that were interrupted. With this setting \
+             off, it completes them instead (forward recovery). Only an orchestrator recovers backward, \
+             and never a restock or a saga whose irreversible step it has requested.";
         outbox: bool = true, rule, "Use a transactional outbox",
             "A service saves its changes and its outgoing message in one transaction. With this rule off, \
              the message can be lost in a crash, and the saga might never end.";
@@ -43,10 +44,12 @@ netsplit_sim::config! {
              off, a customer can be charged twice.";
         remember: bool = true, rule, "Remember cancelled steps",
             "If a step is cancelled before its request arrives, the service refuses the request. With this \
-             rule off, the service executes the step, which is then never undone.";
+             rule off, the service executes the step, which is then never undone. In choreography, no step \
+             is cancelled that early.";
         reverse: bool = true, rule, "Compensate in reverse order",
-            "The latest step is undone first. With this rule off, the customer gets a refund before the lamp \
-             is back in stock.";
+            "The latest step is undone first. With this rule off, the customer gets a refund before the \
+             lamp is back in stock. Only an orchestrator can do that: in choreography, compensation always \
+             travels back along the chain.";
         earned: bool = true, rule, "Spend only earned money",
             "The shop buys new lamps only with money from completed orders. With this rule off, it might \
              spend money that it later needs for a refund.";

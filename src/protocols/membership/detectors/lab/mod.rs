@@ -35,6 +35,11 @@ pub static ABOUT: About = About {
              experiments use 1,000."
         ),
         msg!(
+            "The φ accrual detector has two safeguards that aren't in the paper. It ignores intervals of \
+             more than four periods as outages, and it assumes a standard deviation of at least an eighth \
+             of a period."
+        ),
+        msg!(
             "The load balancer and the job scheduler do nothing but decide which members to avoid. No actual \
              requests or jobs are simulated."
         ),

@@ -20,7 +20,7 @@ pub static GLOSSARY: &[Word] = &[
     (
         "health check",
         "A regular test of whether a server works. A server that doesn't answer in time gets no requests \
-         until it answers again.",
+         until it answers again, unless too few servers would be left (panic threshold).",
     ),
     (
         "autoscaling",

@@ -34,11 +34,14 @@ pub static ABOUT: About = About {
              paper, a caller can give up on a server that is just slow."
         ),
         msg!(
-            "Callers bind directly to the only server. In the paper, they first look it up in a name service."
+            "Callers bind directly to the only server. In the paper, they first look it up in a name \
+             service. Attempts to bind don't count as retries, so only a deadline limits them."
         ),
         msg!(
             "Deadlines come from gRPC, not from the paper. The server checks a deadline only before it \
-             starts the procedure, and it calls no other service that it could pass the deadline on to."
+             starts the procedure, and it calls no other service that it could pass the deadline on to. As \
+             in gRPC, it can't tell how long a call was in transit, so a call that expires on the way can \
+             still run."
         ),
         msg!("The queueing delay is a setting. In a real server, it depends on the load."),
     ],
