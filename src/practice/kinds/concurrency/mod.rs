@@ -8,7 +8,6 @@ use super::space_time::{Diagram, Event, Played};
 use crate::labs::Lab;
 use crate::practice::dice::Dice;
 use crate::practice::{Exercise, Kind, Level};
-use crate::scenario::Evidence;
 use crate::sim::Causality;
 use evidence::Evidence;
 use netsplit_text::{msg, t};
@@ -36,7 +35,7 @@ pub static KIND: Kind = Kind {
         msg!("If a → b, then a has the smaller Lamport timestamp. The converse is false."),
     ],
     labs: &["clocks"],
-    evidence: Evidence::Diagram,
+    evidence: crate::scenario::Evidence::Diagram,
     lessons: &["before"],
     generate,
 };
