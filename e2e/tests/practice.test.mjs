@@ -132,7 +132,12 @@ pageTest("a teacher makes thirty variants, and gets what the command line makes"
   assert.deepEqual(await axe(page), []);
   await variants.fill("30");
   await variants.press("Enter");
+  // What is being typed stays while the sheets are made.
+  const title = page.getByRole("textbox", { name: "Title" });
+  await title.fill("Resit");
   await page.getByText("30 variants are ready.").waitFor();
+  assert.equal(await title.inputValue(), "Resit");
+  await title.fill("");
   assert.equal(await page.locator("[data-variant]").count(), 30);
   assert.ok(page.url().endsWith("#/exam?kinds=vector-clocks:2,elections:2&variants=30&seed=2027"), page.url());
 
@@ -141,6 +146,9 @@ pageTest("a teacher makes thirty variants, and gets what the command line makes"
   const wanted = nativeText("exam", "--kinds", "vector-clocks,elections", "--variants", "30", "--seed", "2027", "--site", url(""), "--json");
   assert.equal(readFileSync(await download.path(), "utf8"), wanted);
 
+  const address = page.url();
+  const addressAt = (event) => page.evaluate((event) => dispatchEvent(new Event(event)) && location.href, event);
+  assert.deepEqual([await addressAt("beforeprint"), await addressAt("afterprint")], [url("#/exam"), address]);
   await page.emulateMedia({ media: "print" });
   assert.doesNotMatch(await page.locator("body").innerText(), /2027|Make an exam|Solutions/);
 });

@@ -3,7 +3,7 @@
 use super::dice::Dice;
 use super::kind::{Kind, Level, Task};
 use super::kinds;
-use super::plan::{self, ITEMS, Item, Plan, PlanError, TITLE_MAX, VARIANTS};
+use super::plan::{self, INSTRUCTIONS_MAX, ITEMS, Item, Plan, PlanError, TITLE_MAX, VARIANTS};
 use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 use std::fmt;
 
@@ -153,9 +153,17 @@ impl Plan {
     /// # Errors
     /// When a setting is unknown or invalid.
     pub fn parse(query: &str, seed: u64) -> Result<Self, PlanError> {
-        let query = Query::parse(query, &["kinds", "level", "variants", "seed", "title"])?;
+        let query =
+            Query::parse(query, &["kinds", "level", "variants", "seed", "title", "instructions", "sides"])?;
         Ok(Plan {
             title: query.get("title").unwrap_or_default().chars().take(TITLE_MAX).collect(),
+            instructions: query
+                .get("instructions")
+                .unwrap_or_default()
+                .chars()
+                .take(INSTRUCTIONS_MAX)
+                .collect(),
+            is_double_sided: plan::parse_number("sides", query.get("sides").unwrap_or("1"), 1..=2)? == 2,
             items: query.items()?.unwrap_or_default(),
             variants: plan::parse_number("variants", query.get("variants").unwrap_or("1"), VARIANTS)?,
             seed: query.seed()?.unwrap_or(seed),
@@ -164,12 +172,14 @@ impl Plan {
 
     /// The address of the page that shows this exam and its solutions.
     pub fn address(&self) -> String {
-        let title = utf8_percent_encode(&self.title, NON_ALPHANUMERIC).to_string();
+        let encoded = |text| utf8_percent_encode(text, NON_ALPHANUMERIC).to_string();
         let settings = [
             ("kinds", joined(&self.items)),
             ("variants", self.variants.to_string()),
             ("seed", self.seed.to_string()),
-            ("title", title),
+            ("sides", if self.is_double_sided { "2".to_owned() } else { String::new() }),
+            ("title", encoded(&self.title)),
+            ("instructions", encoded(&self.instructions)),
         ];
         let pairs = settings
             .iter()

@@ -14,6 +14,10 @@ const REDRAWS_MAX: usize = 20;
 pub struct Exam {
     /// Its heading.
     pub title: String,
+    /// What students are told below the heading.
+    pub instructions: String,
+    /// See [`Plan::is_double_sided`].
+    pub is_double_sided: bool,
     /// The problems of each variant.
     pub variants: Vec<Vec<Problem>>,
 }
@@ -65,8 +69,17 @@ impl Exam {
 
     /// The beginning of the exam of a plan.
     pub fn without_variants(plan: &Plan) -> Exam {
-        let title = if plan.title.is_empty() { t!("Distributed systems") } else { &plan.title };
-        Exam { title: title.to_owned(), variants: Vec::new() }
+        let or = |text: &str, default: &str| if text.is_empty() { default } else { text }.to_owned();
+        let marking = t!(
+            "Where a question asks you to work out several numbers, tick all that apply or draw arrows, an answer with exactly one \
+             mistake earns half the points. Every other answer is either right or wrong. If several answers work, give one."
+        );
+        Exam {
+            title: or(&plan.title, t!("Distributed systems")),
+            instructions: or(&plan.instructions, marking),
+            is_double_sided: plan.is_double_sided,
+            variants: Vec::new(),
+        }
     }
 
     /// Adds the next variant, which doesn't depend on how many follow. Returns `None` if the labs aren't loaded.
@@ -84,7 +97,7 @@ impl Exam {
 
 impl Problem {
     fn draw(item: &Item, seed: u64, variant: usize, taken: &[&Problem]) -> Option<Problem> {
-        let Item { kind, level, points } = *item;
+        let Item { kind, level, .. } = *item;
         let mut dice = Dice::new(seed, &format!("{} {} in variant {variant}", kind.id, level.number()));
         let mut draw = || {
             let task = Task { kind, level, seed: dice.number(1..=999_999_999).into() };
@@ -98,18 +111,25 @@ impl Problem {
             (task, exercise) = draw()?;
         }
         let weights: Vec<u32> = exercise.parts.iter().map(|part| part.points).collect();
-        let points = apportion(points.unwrap_or(level.points()), &weights);
+        let points = apportion(item.worth(), &weights);
         Some(Problem { task, exercise, points })
     }
 }
 
-/// Shares out points in proportion to the weights, by the Sainte-Laguë method, after giving each part its first half point.
+/// Shares out points in proportion to the weights, by the Sainte-Laguë method, after giving each part its first half point. Parts
+/// of equal weight rise together for as long as there are enough points left.
 fn apportion(total: u32, weights: &[u32]) -> Vec<Points> {
     let mut shares = vec![Points { halves: 1 }; weights.len()];
-    for _ in weights.len() as u32..2 * total {
-        let claim = |part: &usize| 1_000_000 * weights[*part] / (2 * shares[*part].halves + 1);
-        if let Some(part) = (0..weights.len()).max_by_key(claim) {
+    let mut left = (2 * total as usize).saturating_sub(weights.len());
+    let equals = |part: usize| (0..weights.len()).filter(move |other| weights[*other] == weights[part]);
+    while left > 0 {
+        let claim = |part: &usize| {
+            (equals(*part).count() <= left, 1_000_000 * weights[*part] / (2 * shares[*part].halves + 1))
+        };
+        let Some(next) = (0..weights.len()).max_by_key(claim) else { break };
+        for part in equals(next).take(left) {
             shares[part].halves += 1;
+            left -= 1;
         }
     }
     shares
@@ -126,6 +146,8 @@ mod tests {
         assert_eq!(halves(6, &[1, 2, 3]), [2, 4, 6]);
         assert_eq!(halves(3, &[1, 2, 3]), [1, 2, 3]);
         assert_eq!(halves(10, &[1, 2, 3]), [3, 7, 10]);
+        assert_eq!(halves(10, &[3, 1, 1, 1]), [11, 3, 3, 3]);
+        assert_eq!(halves(5, &[2, 2, 2]), [4, 3, 3]);
         assert_eq!(halves(3, &[1, 1, 1, 1, 20]), [1, 1, 1, 1, 2]);
         let said = [2, 3, 4].map(|halves| Points { halves }.to_string());
         assert_eq!(said, ["1 point", "1.5 points", "2 points"]);

@@ -14,12 +14,18 @@ pub const VARIANTS: RangeInclusive<u32> = 1..=300;
 pub const POINTS: RangeInclusive<u32> = 3..=100;
 /// The longest title, in characters.
 pub const TITLE_MAX: usize = 100;
+/// The longest instructions, in characters.
+pub const INSTRUCTIONS_MAX: usize = 600;
 
 /// An exam or worksheet. The same plan always gives the same sheets.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Plan {
     /// Its heading; empty for the default.
     pub title: String,
+    /// What students are told below the heading; empty for the default, which is a marking rule.
+    pub instructions: String,
+    /// Whether each exercise gets a page, and each variant an even number of pages.
+    pub is_double_sided: bool,
     /// Its exercises, in order.
     pub items: Vec<Item>,
     /// How many different sheets there are.
@@ -126,6 +132,13 @@ pub fn parse_items(list: &str, levels: &[Level]) -> Result<Vec<Item>, PlanError>
         }
     }
     if ITEMS.contains(&(items.len() as u32)) { Ok(items) } else { Err(PlanError::Items(items.len())) }
+}
+
+impl Item {
+    /// Its points.
+    pub fn worth(&self) -> u32 {
+        self.points.unwrap_or(self.level.points())
+    }
 }
 
 impl fmt::Display for Item {

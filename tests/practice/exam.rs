@@ -113,10 +113,7 @@ fn the_moodle_file_has_a_field_for_every_part_and_its_pictures() {
             assert!(answers.starts_with('=') || answers.contains("~="), "no answer is right: {field}");
             weight.parse::<u64>().unwrap()
         });
-        assert!(
-            weights.eq(list(&exercise["parts"]).iter().map(|part| part["points"].as_u64().unwrap())),
-            "{text}"
-        );
+        assert_eq!(weights.sum::<u64>(), 24 * exercise["points"].as_u64().unwrap(), "{text}");
         let files: Vec<_> = body.children().filter(|node| node.has_tag_name("file")).collect();
         assert_eq!(files.len(), text.matches("@@PLUGINFILE@@").count());
         for file in files {
@@ -127,8 +124,23 @@ fn the_moodle_file_has_a_field_for_every_part_and_its_pictures() {
 }
 
 #[test]
+fn in_moodle_the_kind_of_field_does_not_hint_at_the_answer() {
+    let xml = exam("--kinds high-watermark:2,elections:3 --variants 30 --format moodle").unwrap();
+    for category in xml.split("type=\"category\"").skip(1) {
+        let fields = |question: &str| {
+            ["MULTIRESPONSE", "NUMERICAL", "SHORTANSWER"].map(|kind| question.matches(kind).count())
+        };
+        assert_eq!(category.split("type=\"cloze\"").skip(1).map(fields).collect::<BTreeSet<_>>().len(), 1);
+    }
+}
+
+#[test]
 fn the_address_of_an_exam_keeps_it_and_the_mock_exam_shares_no_exercise() {
-    let plan = Plan::parse("kinds=ring:1:10,elections&variants=3&seed=2027&title=A%20%26%20B%3F", 0).unwrap();
+    let plan = Plan::parse(
+        "kinds=ring:1:10,elections&variants=3&seed=2027&title=A%20%26%20B%3F&instructions=No%20aids&sides=2",
+        0,
+    )
+    .unwrap();
     assert_eq!(plan.title, "A & B?");
     let Ok(Route::Exam(query)) = route::parse(&plan.address()) else { panic!("{}", plan.address()) };
     assert_eq!(Plan::parse(&query, 0).as_ref(), Ok(&plan));

@@ -1,8 +1,9 @@
 //! `netsplit exam`: question sheets and solutions, with other numbers for every student.
 
 use netsplit::draw::practice::{Sheets, html, json, markdown, moodle};
-use netsplit::practice::plan::{self, POINTS, Plan, TITLE_MAX, VARIANTS};
+use netsplit::practice::plan::{self, INSTRUCTIONS_MAX, POINTS, Plan, TITLE_MAX, VARIANTS};
 use netsplit::practice::{Exam, Level, kinds};
+use netsplit::scenario::route::DEFAULT_SEED;
 use netsplit_text::tr;
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
@@ -29,11 +30,17 @@ pub struct Args {
     #[arg(long, value_name = "N", default_value = "1", requires = "kinds")]
     variants: String,
     /// Decides all the numbers. Keep it secret: anyone who knows it can print the solutions
-    #[arg(long, default_value_t = 1, requires = "kinds")]
-    seed: u64,
+    #[arg(long, requires = "kinds")]
+    seed: Option<u64>,
     /// The heading of the sheets
     #[arg(long, default_value = "", hide_default_value = true, requires = "kinds")]
     title: String,
+    /// What students are told below the heading [default: a marking rule]
+    #[arg(long, value_name = "TEXT", default_value = "", hide_default_value = true, requires = "kinds")]
+    instructions: String,
+    /// Gives each exercise a page of the HTML, and each variant an even number of pages
+    #[arg(long, requires = "kinds")]
+    double_sided: bool,
     /// What to print
     #[arg(long, value_enum, default_value = "markdown", conflicts_with_all = ["json", "output"], requires = "kinds")]
     format: Format,
@@ -64,6 +71,8 @@ enum Format {
 #[derive(Clone, Copy, clap::ValueEnum)]
 enum Only {
     Questions,
+    /// The right answers, without the steps
+    Key,
     Solutions,
 }
 
@@ -72,6 +81,11 @@ pub fn exam(args: &Args) -> Result<String, String> {
     let Some(kinds) = &args.kinds else { return Ok(list()) };
     let plan = read_plan(kinds, args).map_err(|why| why.to_string())?;
     let exam = Exam::of(&plan).ok_or("no exercise was found for this seed. Try another seed")?;
+    if args.seed.is_none() {
+        crate::say::complain(
+            "netsplit: anyone can print the solutions to the default seed. For a real exam, choose a long --seed",
+        );
+    }
     let site = &args.site;
     if let Some(folder) = &args.output {
         return write_all(folder, &plan, &exam, site);
@@ -79,6 +93,7 @@ pub fn exam(args: &Args) -> Result<String, String> {
     let sheets: &[Sheets] = match args.only {
         None => &[Sheets::Questions, Sheets::Solutions],
         Some(Only::Questions) => &[Sheets::Questions],
+        Some(Only::Key) => &[Sheets::Key],
         Some(Only::Solutions) => &[Sheets::Solutions],
     };
     match if args.json { Format::Json } else { args.format } {
@@ -103,18 +118,23 @@ fn read_plan(kinds: &str, args: &Args) -> Result<Plan, plan::PlanError> {
         item.points = item.points.or(points);
     }
     let variants = plan::parse_number("--variants", &args.variants, VARIANTS)?;
-    Ok(Plan { title: args.title.chars().take(TITLE_MAX).collect(), items, variants, seed: args.seed })
+    Ok(Plan {
+        title: args.title.chars().take(TITLE_MAX).collect(),
+        instructions: args.instructions.chars().take(INSTRUCTIONS_MAX).collect(),
+        is_double_sided: args.double_sided,
+        items,
+        variants,
+        seed: args.seed.unwrap_or(DEFAULT_SEED),
+    })
 }
 
 fn write_all(folder: &Path, plan: &Plan, exam: &Exam, site: &str) -> Result<String, String> {
-    let files = [
-        ("questions.html", html(exam, &[Sheets::Questions], site)),
-        ("solutions.html", html(exam, &[Sheets::Solutions], site)),
-        ("questions.md", markdown(exam, &[Sheets::Questions], site)),
-        ("solutions.md", markdown(exam, &[Sheets::Solutions], site)),
-        ("exam.json", json(plan, exam, site)),
-        ("moodle.xml", moodle(exam)),
-    ];
+    let mut files =
+        vec![("exam.json".to_owned(), json(plan, exam, site)), ("moodle.xml".to_owned(), moodle(exam))];
+    for sheets in [Sheets::Questions, Sheets::Key, Sheets::Solutions] {
+        files.push((format!("{}.html", sheets.file_stem()), html(exam, &[sheets], site)));
+        files.push((format!("{}.md", sheets.file_stem()), markdown(exam, &[sheets], site)));
+    }
     let cannot = |path: &Path, why| format!("cannot write {}: {why}", path.display());
     std::fs::create_dir_all(folder).map_err(|why| cannot(folder, why))?;
     let mut out = String::new();

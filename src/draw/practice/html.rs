@@ -1,7 +1,8 @@
 //! An exam's sheets as a web page that needs no other file.
 
 use super::STYLES;
-use super::sheet::{Sheets, sheets_view};
+use super::sheet::sheets_view;
+use super::wording::Sheets;
 use crate::draw::export::escaped;
 use crate::practice::Exam;
 use yew::Html;

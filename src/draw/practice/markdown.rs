@@ -1,9 +1,9 @@
 //! An exam's sheets as Markdown.
 
 use super::figure::svg;
-use super::sheet::Sheets;
 use super::wording::{
-    alternatives, blanks, boxes, instruction, part_letter, problem_name, total, variant_name,
+    Sheets, alternatives, blanks, boxes, instruction, named_options, part_letter, problem_name, total,
+    variant_name, written,
 };
 use crate::practice::figure::{Cell, Table};
 use crate::practice::{Address, Exam, Figure, Form, Level, Part, Points, Problem};
@@ -22,17 +22,19 @@ pub fn markdown(exam: &Exam, sheets: &[Sheets], site: &str) -> String {
     let mut document = Document::default();
     for sheets in sheets {
         for (index, problems) in exam.variants.iter().enumerate() {
-            document.sheet(&exam.title, &variant_name(index), problems, *sheets, site);
+            document.sheet(exam, &variant_name(index), problems, *sheets, site);
         }
     }
     [document.blocks, document.pictures].concat().join("\n\n") + "\n"
 }
 
 impl Document {
-    fn sheet(&mut self, title: &str, variant: &str, problems: &[Problem], sheets: Sheets, site: &str) {
-        let title =
-            if sheets == Sheets::Questions { title.to_owned() } else { t!("Solutions: {title}", title) };
-        self.blocks.push(format!("# {} · {variant} · {}", escaped(&title), total(problems)));
+    fn sheet(&mut self, exam: &Exam, variant: &str, problems: &[Problem], sheets: Sheets, site: &str) {
+        self.blocks.push(format!(
+            "# {} · {variant} · {}",
+            escaped(&sheets.heading(&exam.title)),
+            total(problems)
+        ));
         if sheets == Sheets::Questions {
             self.blocks.push(format!(
                 "{} {BLANK}{BLANK} {} {BLANK}",
@@ -40,34 +42,34 @@ impl Document {
                 t!("Student number")
             ));
         }
+        self.blocks.push(escaped(&exam.instructions));
         for (index, problem) in problems.iter().enumerate() {
             self.blocks.push(format!(
                 "## {} ({})",
                 problem_name(index, problem),
                 Points::total(&problem.points)
             ));
-            if sheets == Sheets::Questions {
-                self.blocks.extend(problem.exercise.setting.iter().map(|text| escaped(text)));
-                problem.exercise.figures.iter().for_each(|figure| self.figure(figure));
-            }
-            for (index, (part, points)) in problem.exercise.parts.iter().zip(&problem.points).enumerate() {
-                self.blocks.push(format!(
-                    "**{}** {} ({points})",
-                    part_letter(index),
-                    escaped(&part.question)
-                ));
-                self.blocks.extend(if sheets == Sheets::Questions {
-                    room_to_answer(&part.form, problem.task.level)
-                } else {
-                    solution(part)
-                });
-            }
-            if sheets == Sheets::Solutions {
-                self.blocks.push(format!(
+            match sheets {
+                Sheets::Questions => {
+                    self.blocks.extend(problem.exercise.setting.iter().map(|text| escaped(text)));
+                    problem.exercise.figures.iter().for_each(|figure| self.figure(figure));
+                }
+                Sheets::Key => {}
+                Sheets::Solutions => self.blocks.push(format!(
                     "{} `{site}{}`",
                     t!("Online exercise:"),
                     Address::from(problem.task)
-                ));
+                )),
+            }
+            for (index, (part, points)) in problem.exercise.parts.iter().zip(&problem.points).enumerate() {
+                let question =
+                    if sheets == Sheets::Key { String::new() } else { escaped(&part.question) + " " };
+                self.blocks.push(format!("**{}** {question}({points})", part_letter(index)));
+                self.blocks.extend(match sheets {
+                    Sheets::Questions => room_to_answer(&part.form, problem.task.level),
+                    Sheets::Key => solution(part, &[]),
+                    Sheets::Solutions => solution(part, &part.reasoning),
+                });
             }
         }
     }
@@ -83,21 +85,26 @@ impl Document {
     }
 }
 
-const BLANK: &str = "＿＿＿＿＿＿";
+const BLANK: &str = r"\_\_\_\_\_\_\_\_";
 
 fn room_to_answer(form: &Form, level: Level) -> Vec<String> {
-    let option = |option: &String| {
-        format!("{} {}", if matches!(form, Form::Order(_)) { "＿" } else { "☐" }, escaped(option))
-    };
-    let blank = |label: &String| format!("{} {BLANK}", escaped(label));
-    let lines: Vec<String> =
-        boxes(form, level).iter().map(option).chain(blanks(form).iter().map(blank)).collect();
-    instruction(form, level).map(|text| format!("*{text}*")).into_iter().chain(bullets(&lines)).collect()
+    let mut lines: Vec<String> =
+        boxes(form, level).iter().map(|option| format!("☐ {}", escaped(option))).collect();
+    lines.extend(blanks(form).iter().map(|label| format!("{} {BLANK}", escaped(label))));
+    let mut places = None;
+    if let Form::Order(items) = form {
+        lines.extend(named_options(form).iter().map(|item| escaped(item)));
+        places = Some(vec![r"\[ \_\_ \]"; items.len()].join(" "));
+    }
+    [instruction(form, level).map(|text| format!("*{text}*")), bullets(&lines), places]
+        .into_iter()
+        .flatten()
+        .collect()
 }
 
-fn solution(part: &Part) -> Vec<String> {
-    let answer = format!("**{}**", escaped(&part.form.describe(part.model_answer())));
-    let steps: Vec<String> = part.reasoning.iter().map(|step| escaped(step)).collect();
+fn solution(part: &Part, steps: &[String]) -> Vec<String> {
+    let answer = format!("**{}**", escaped(&written(&part.form, part.model_answer())));
+    let steps: Vec<String> = steps.iter().map(|step| escaped(step)).collect();
     [Some(answer), alternatives(part).map(|text| escaped(&text)), bullets(&steps)]
         .into_iter()
         .flatten()

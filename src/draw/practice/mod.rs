@@ -12,8 +12,8 @@ pub use html::html;
 pub use json::json;
 pub use markdown::markdown;
 pub use moodle::moodle;
-pub use sheet::{Sheets, sheets_view};
-pub use wording::{drag_label, part_letter};
+pub use sheet::sheets_view;
+pub use wording::{Sheets, drag_label, part_letter};
 
 /// The style sheets of figures and of printed exams.
 const STYLES: [&str; 2] = [super::export::TOKENS, include_str!("../../../static/practice.css")];

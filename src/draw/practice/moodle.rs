@@ -2,31 +2,40 @@
 
 use super::figure::{Marks, WIDE, figure_view, svg};
 use super::html::markup;
-use super::wording::{blanks, part_letter, problem_name, variant_name};
+use super::wording::{blanks, boxes, named_options, part_letter, problem_name, short_answer, variant_name};
 use crate::draw::export::escaped;
-use crate::practice::{Answer, Exam, Figure, Form, Part, Points, Problem};
+use crate::practice::{Exam, Figure, Form, Level, Part, Points, Problem};
 use base64::{Engine, engine::general_purpose::STANDARD};
 use netsplit_text::t;
 use yew::html;
+
+/// The weight of half a point. Weights only set the proportions within a question. They are whole numbers, and this one can be
+/// shared among up to four fields.
+const WEIGHT: u32 = 12;
 
 /// A file for Moodle's question bank.
 pub fn moodle(exam: &Exam) -> String {
     let mut out = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<quiz>\n".to_owned();
     for (index, first) in exam.variants.first().into_iter().flatten().enumerate() {
-        let name = problem_name(index, first);
+        let name = format!("{} ({})", problem_name(index, first), Points::total(&first.points));
+        // Decided for all variants together, because the kind of field must not hint at the answer.
+        let is_unique = |part: usize| {
+            exam.variants.iter().all(|problems| problems[index].exercise.parts[part].accepted.len() == 1)
+        };
+        let unique: Vec<bool> = (0..first.points.len()).map(is_unique).collect();
         // In the path of a category, two slashes stand for one in a name.
         let [exam_name, own_name] = [&exam.title, &name].map(|name| escaped(&name.replace('/', "//")));
         out += &format!(
             "<question type=\"category\"><category><text>$course$/top/{exam_name}/{own_name}</text></category></question>\n"
         );
         for (variant, problems) in exam.variants.iter().enumerate() {
-            out += &question(&format!("{name}, {}", variant_name(variant)), &problems[index]);
+            out += &question(&format!("{name}, {}", variant_name(variant)), &problems[index], &unique);
         }
     }
     out + "</quiz>\n"
 }
 
-fn question(name: &str, Problem { exercise, points, .. }: &Problem) -> String {
+fn question(name: &str, Problem { task, exercise, points }: &Problem, unique: &[bool]) -> String {
     let mut files = String::new();
     let mut figure = |(index, figure): (usize, &Figure)| {
         let Some(svg) = svg(figure) else {
@@ -43,12 +52,10 @@ fn question(name: &str, Problem { exercise, points, .. }: &Problem) -> String {
     };
     let mut text: String = exercise.setting.iter().map(|text| paragraph(text)).collect();
     text.extend(exercise.figures.iter().enumerate().map(&mut figure));
-    // Weights are whole numbers, so half points double them all.
-    let unit = if points.iter().all(|points| points.halves.is_multiple_of(2)) { 2 } else { 1 };
     let mut feedback = String::new();
     for (index, (part, Points { halves })) in exercise.parts.iter().zip(points).enumerate() {
         text += &paragraph(&format!("{} {}", part_letter(index), part.question));
-        text += &field(part, halves / unit);
+        text += &field(part, task.level, unique[index], halves * WEIGHT);
         feedback += &paragraph(&format!("{} {}", part_letter(index), part.reasoning.join(" ")));
     }
     format!(
@@ -65,60 +72,67 @@ fn paragraph(text: &str) -> String {
     format!("<p>{}</p>", escaped(text))
 }
 
-/// Where a part is answered. Moodle's tick boxes know only one right answer and it can't order things here, so such answers are typed.
-fn field(part: &Part, weight: u32) -> String {
-    let options = part.form.options();
-    let embedded =
-        |kind: &str, answers: Vec<String>| format!("<p>{{{weight}:{kind}:{}}}</p>", answers.join("~"));
-    let choices = |is_right: &dyn Fn(u32) -> bool| {
-        (0..)
-            .zip(&options)
-            .map(|(index, option)| {
-                format!("{}{}", if is_right(index) { "=" } else { "" }, cloze_text(option))
-            })
-            .collect()
+/// Where a part is answered. Moodle's tick boxes and number fields can't accept several combinations, so those are typed as a list.
+fn field(part: &Part, level: Level, is_unique: bool, weight: u32) -> String {
+    let Part { form, accepted, .. } = part;
+    let choices = |options: Vec<String>, right: &[u32]| {
+        let choice = |(index, option): (u32, String)| {
+            format!("{}{}", if right.contains(&index) { "=" } else { "" }, cloze_text(&option))
+        };
+        (0..).zip(options).map(choice).collect::<Vec<_>>()
     };
-    let typed = |instruction: &str, first: u32| {
-        let list = options.iter().map(|option| html! { <li>{ option }</li> });
-        let list = if options.is_empty() { String::new() } else { markup(&html! { <ol>{ for list }</ol> }) };
-        let answers = part
-            .accepted
-            .iter()
-            .flat_map(|answer| [",", ", "].map(|comma| format!("={}", spelled(answer, first, comma))));
-        let mut answers: Vec<String> = answers.collect();
-        answers.dedup();
-        list + &paragraph(instruction) + &embedded("SHORTANSWER", answers)
-    };
-    match (&part.form, &part.accepted[..]) {
-        (Form::One(_), accepted) => {
-            embedded("MULTICHOICE_V", choices(&|index| accepted.contains(&vec![index])))
+    let labels = blanks(form);
+    match form {
+        Form::One(options) => cloze(weight, "MULTICHOICE_V", choices(options.clone(), &accepted.concat())),
+        Form::Arrows(_) if is_unique => cloze(weight, "MULTIRESPONSE", choices(form.options(), &accepted[0])),
+        Form::Many(options) if is_unique && level.allows_none() => {
+            let none = [options.len() as u32];
+            cloze(
+                weight,
+                "MULTIRESPONSE",
+                choices(boxes(form, level), if accepted[0].is_empty() { &none } else { &accepted[0] }),
+            )
         }
-        (Form::Many(_) | Form::Arrows(_), [only]) if !only.is_empty() => {
-            embedded("MULTIRESPONSE", choices(&|index| only.contains(&index)))
+        Form::Numbers { .. } | Form::Drag(_) if is_unique || labels.len() == 1 => {
+            let number = |(index, label): (usize, &String)| {
+                let right = accepted.iter().map(|answer| format!("={}:0", answer[index]));
+                paragraph(label) + &cloze(weight / labels.len() as u32, "NUMERICAL", right)
+            };
+            labels.iter().enumerate().map(number).collect()
         }
-        (Form::Many(_) | Form::Arrows(_), _) => typed(
-            t!("Type the numbers of your choices in ascending order, separated by commas. Type 0 for none."),
-            1,
-        ),
-        (Form::Order(_), _) => {
-            typed(t!("Type the numbers of the items in your order, separated by commas."), 1)
+        Form::Numbers { .. } | Form::Drag(_) => {
+            let instruction =
+                t!("Type these numbers, separated by commas: {labels}", labels = labels.join(", "));
+            paragraph(&instruction)
+                + &typed(weight, accepted.iter().map(|answer| answer.iter().map(u32::to_string).collect()))
         }
-        (form, accepted) => match &blanks(form)[..] {
-            [label] => {
-                let numbers = accepted.iter().map(|answer| format!("={}:0", answer[0]));
-                paragraph(label) + &embedded("NUMERICAL", numbers.collect())
-            }
-            labels => {
-                typed(&t!("Type these numbers, separated by commas: {labels}", labels = labels.join(", ")), 0)
-            }
-        },
+        Form::Many(_) | Form::Arrows(_) | Form::Order(_) => {
+            let instruction = match form {
+                Form::Order(_) => {
+                    t!("Type the names or numbers of these items in your order, separated by commas.")
+                }
+                _ => t!(
+                    "Type the names or numbers of the items you choose, in the order of this list and separated by commas."
+                ),
+            };
+            let list = html! { <ul>{ for named_options(form).into_iter().map(|option| html! { <li>{ option }</li> }) }</ul> };
+            paragraph(instruction)
+                + &markup(&list)
+                + &typed(weight, accepted.iter().map(|answer| short_answer(form, answer)))
+        }
     }
 }
 
-/// An answer as it is typed, with indices counted from `first`.
-fn spelled(answer: &Answer, first: u32, comma: &str) -> String {
-    let numbers: Vec<String> = answer.iter().map(|number| (number + first).to_string()).collect();
-    if numbers.is_empty() { "0".to_owned() } else { numbers.join(comma) }
+fn cloze(weight: u32, kind: &str, answers: impl IntoIterator<Item = String>) -> String {
+    format!("<p>{{{weight}:{kind}:{}}}</p>", answers.into_iter().collect::<Vec<_>>().join("~"))
+}
+
+/// A text field that accepts each of these lists, however it's spaced.
+fn typed(weight: u32, lists: impl Iterator<Item = Vec<String>>) -> String {
+    let mut answers: Vec<String> =
+        lists.flat_map(|list| [",", ", ", " "].map(|comma| format!("={}", list.join(comma)))).collect();
+    answers.dedup();
+    cloze(weight, "SHORTANSWER", answers)
 }
 
 /// An option inside a cloze field, where a few characters have a meaning.

@@ -2,23 +2,18 @@
 
 use super::figure::{Marks, WIDE, figure_view};
 use super::wording::{
-    alternatives, blanks, boxes, instruction, part_letter, problem_name, total, variant_name,
+    Sheets, alternatives, blanks, boxes, instruction, named_options, part_letter, problem_name, total,
+    variant_name, written,
 };
-use crate::practice::{Address, Exam, Form, Part, Points, Problem};
+use crate::draw::class::class;
+use crate::practice::{Address, Exam, Form, Level, Part, Points, Problem};
 use netsplit_text::t;
 use yew::prelude::*;
 
-/// Which sheets of an exam.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Sheets {
-    /// Those for the students.
-    Questions,
-    /// Those for whoever marks the answers.
-    Solutions,
-}
-
 /// The sheets of the first `count` variants. Solutions link to their exercises at `site`, the address of Netsplit.
 pub fn sheets_view(exam: &Exam, count: usize, sheets: Sheets, site: &str) -> Html {
+    let is_double_sided = exam.is_double_sided && sheets == Sheets::Questions;
+    let class = class!("exam-sheet", sheets.file_stem(), is_double_sided.then_some("double-sided"));
     let sheet = |(index, problems): (usize, &Vec<Problem>)| {
         let variant = variant_name(index);
         let problem = |(index, problem): (usize, &Problem)| {
@@ -27,20 +22,25 @@ pub fn sheets_view(exam: &Exam, count: usize, sheets: Sheets, site: &str) -> Htm
                     <h3>
                         { problem_name(index, problem) }
                         // On every problem, so that a loose page can be matched to its solutions.
-                        <small>{ format!("{variant} · {}", Points::total(&problem.points)) }</small>
+                        if sheets != Sheets::Key { <small>{ format!("{variant} · {}", Points::total(&problem.points)) }</small> }
                     </h3>
-                    { if sheets == Sheets::Questions { questions(problem) } else { solutions(problem, site) } }
+                    { match sheets {
+                        Sheets::Questions => questions(problem),
+                        Sheets::Key => parts(problem, answers),
+                        Sheets::Solutions => solutions(problem, site),
+                    } }
                 </section>
             }
         };
         html! {
-            <article class="exam-sheet" data-variant={(index + 1).to_string()}>
+            <article class={class.clone()} data-variant={(index + 1).to_string()}>
                 <header>
-                    <h2>{ if sheets == Sheets::Questions { exam.title.clone() } else { t!("Solutions: {title}", title = exam.title) } }</h2>
+                    <h2>{ sheets.heading(&exam.title) }</h2>
                     <p>{ format!("{variant} · {}", total(problems)) }</p>
                     if sheets == Sheets::Questions {
-                        <p class="student"><span>{ t!(person: "Name") }</span><span>{ t!("Student number") }</span></p>
+                        <p class="student"><span>{ t!(person: "Name") }</span><span>{ t!("Student number") }</span><span>{ t!("Points") }</span></p>
                     }
+                    if sheets != Sheets::Key || index == 0 { <p class="instructions">{ &exam.instructions }</p> }
                 </header>
                 { for problems.iter().enumerate().map(problem) }
             </article>
@@ -57,28 +57,38 @@ fn parts(problem: &Problem, body: impl Fn(&Part) -> Html) -> Html {
 }
 
 fn questions(problem: &Problem) -> Html {
-    let (exercise, level) = (&problem.exercise, problem.task.level);
-    let question = |part: &Part| {
-        let class = match part.form {
-            Form::One(_) => "tick-box one",
-            Form::Order(_) => "tick-box rank",
-            _ => "tick-box",
-        };
-        html! {
-            <>
-                <p>{ &part.question }{ " " }{ for instruction(&part.form, level).map(|text| html! { <i>{ text }</i> }) }</p>
-                <p class="boxes">
-                    { for boxes(&part.form, level).iter().map(|option| html! { <span {class}>{ option }</span> }) }
-                    { for blanks(&part.form).iter().map(|label| html! { <span class="blank">{ label }</span> }) }
-                </p>
-            </>
-        }
-    };
+    let exercise = &problem.exercise;
     html! {
         <>
             { for exercise.setting.iter().map(|text| html! { <p>{ text }</p> }) }
             <div class="exercise-figures">{ for exercise.figures.iter().map(|figure| figure_view(figure, &Marks::default(), WIDE)) }</div>
-            { parts(problem, question) }
+            { parts(problem, |part| question(part, problem.task.level)) }
+        </>
+    }
+}
+
+fn question(Part { question, form, .. }: &Part, level: Level) -> Html {
+    let row = |class: &'static str, texts: Vec<String>| {
+        html! { if !texts.is_empty() { <p class="boxes">{ for texts.into_iter().map(|text| html! { <span {class}>{ text }</span> }) }</p> } }
+    };
+    html! {
+        <>
+            <p>{ question }{ " " }{ for instruction(form, level).map(|text| html! { <i>{ text }</i> }) }</p>
+            { row(if matches!(form, Form::One(_)) { "tick-box one" } else { "tick-box" }, boxes(form, level)) }
+            { row("blank", blanks(form)) }
+            if let Form::Order(items) = form {
+                { row("item", named_options(form)) }
+                { row("blank place", vec![String::new(); items.len()]) }
+            }
+        </>
+    }
+}
+
+fn answers(part: &Part) -> Html {
+    html! {
+        <>
+            <p><strong>{ written(&part.form, part.model_answer()) }</strong></p>
+            { for alternatives(part).map(|text| html! { <p class="also">{ text }</p> }) }
         </>
     }
 }
@@ -88,8 +98,7 @@ fn solutions(problem: &Problem, site: &str) -> Html {
         html! {
             <>
                 <p class="asked">{ &part.question }</p>
-                <p><strong>{ part.form.describe(part.model_answer()) }</strong></p>
-                { for alternatives(part).map(|text| html! { <p>{ text }</p> }) }
+                { answers(part) }
                 <ul>{ for part.reasoning.iter().map(|step| html! { <li>{ step }</li> }) }</ul>
             </>
         }
@@ -97,8 +106,8 @@ fn solutions(problem: &Problem, site: &str) -> Html {
     let address = format!("{site}{}", Address::from(problem.task));
     html! {
         <>
-            { parts(problem, solution) }
             <p class="online">{ t!("Online exercise:") }{ " " }<a href={address.clone()}>{ address }</a></p>
+            { parts(problem, solution) }
         </>
     }
 }

@@ -1,10 +1,38 @@
 //! What all the formats of an exam say alike.
 
-use crate::practice::{Drag, Form, Handle, Level, Part, Points, Problem};
-use netsplit_text::{t, tn, tr};
+use crate::practice::{Answer, Drag, Form, Handle, Level, Part, Points, Problem};
+use netsplit_text::{t, tr};
 
-/// The most alternatives to a model answer that a solution lists.
-const ALTERNATIVES_MAX: usize = 11;
+/// Which sheets of an exam.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Sheets {
+    /// Those for the students.
+    Questions,
+    /// The right answers alone, for marking quickly.
+    Key,
+    /// The right answers with the steps that lead to them.
+    Solutions,
+}
+
+impl Sheets {
+    /// Their heading in an exam with this title.
+    pub fn heading(self, title: &str) -> String {
+        match self {
+            Sheets::Questions => title.to_owned(),
+            Sheets::Key => t!("Answer key: {title}", title),
+            Sheets::Solutions => t!("Solutions: {title}", title),
+        }
+    }
+
+    /// The name of their file, without its extension.
+    pub fn file_stem(self) -> &'static str {
+        match self {
+            Sheets::Questions => "questions",
+            Sheets::Key => "key",
+            Sheets::Solutions => "solutions",
+        }
+    }
+}
 
 /// The label of a part: `(a)`.
 pub fn part_letter(index: usize) -> String {
@@ -36,21 +64,50 @@ pub fn instruction(form: &Form, level: Level) -> Option<&'static str> {
     match form {
         Form::One(_) => Some(t!("Tick one.")),
         Form::Many(_) if level.allows_none() => Some(t!("Tick all that apply.")),
-        Form::Many(_) => Some(t!("Tick the ones you choose.")),
-        Form::Order(_) => Some(t!("Number the boxes, starting with 1.")),
+        Form::Many(_) => Some(t!("Tick one combination that works.")),
+        Form::Order(_) => Some(t!("Write your order in the boxes.")),
         Form::Arrows(_) => Some(t!("Draw the arrows in the figure.")),
         Form::Numbers { .. } | Form::Drag(_) => None,
     }
 }
 
-/// The boxes to tick or number. Choosing nothing has a box too, so that it can be told from a missing answer.
+/// The boxes to tick. Choosing nothing has a box too, so that it can be told from a missing answer.
 pub fn boxes(form: &Form, level: Level) -> Vec<String> {
     match form {
         Form::Many(options) if level.allows_none() => {
             options.iter().cloned().chain([form.describe(&Vec::new())]).collect()
         }
-        Form::Arrows(_) => Vec::new(),
-        _ => form.options(),
+        Form::One(options) | Form::Many(options) => options.clone(),
+        _ => Vec::new(),
+    }
+}
+
+/// What students write for each option: its name if all names are short, else its number.
+pub fn short_names(form: &Form) -> Vec<String> {
+    let options = form.options();
+    let are_short = options.iter().all(|option| option.chars().count() <= 3);
+    if are_short { options } else { (1..=options.len()).map(|number| number.to_string()).collect() }
+}
+
+/// The options, each with its short name.
+pub fn named_options(form: &Form) -> Vec<String> {
+    let named =
+        |(name, option): (String, String)| if name == option { name } else { format!("{name}: {option}") };
+    short_names(form).into_iter().zip(form.options()).map(named).collect()
+}
+
+/// The short names of the options in an answer.
+pub fn short_answer(form: &Form, answer: &Answer) -> Vec<String> {
+    let names = short_names(form);
+    answer.iter().map(|index| names[*index as usize].clone()).collect()
+}
+
+/// An answer as students write it.
+pub fn written(form: &Form, answer: &Answer) -> String {
+    if matches!(form, Form::Order(_)) {
+        short_answer(form, answer).join("–")
+    } else {
+        form.describe(answer)
     }
 }
 
@@ -65,14 +122,6 @@ pub fn blanks(form: &Form) -> Vec<String> {
 
 /// Which answers are right besides the model answer, if any are.
 pub fn alternatives(part: &Part) -> Option<String> {
-    let others = &part.accepted[1..];
-    if others.len() > ALTERNATIVES_MAX {
-        return Some(tn!(
-            others.len() as u64,
-            "{n} other answer is also right. To check one, enter it in the online exercise.",
-            "{n} other answers are also right. To check one, enter it in the online exercise."
-        ));
-    }
-    let answers: Vec<String> = others.iter().map(|answer| part.form.describe(answer)).collect();
+    let answers: Vec<String> = part.accepted[1..].iter().map(|answer| written(&part.form, answer)).collect();
     (!answers.is_empty()).then(|| t!("Also right: {answers}", answers = answers.join("; ")))
 }

@@ -61,6 +61,9 @@ fn entries() -> Vec<(SearchEntry, SearchResult)> {
             route::lesson_address(&lesson.id, 0),
         );
     }
+    for (title, href) in [(t!("Practice"), "#/practice"), (t!("Make an exam"), "#/exam")] {
+        add(title, "", t!("exercises exam quiz worksheet"), t!("Exercises").to_owned(), href.to_owned());
+    }
     for (card, contents) in labs::cards().zip(labs::contents()) {
         let lab = tr(card.title);
         let [scenes, comparisons, challenges] = &contents.titles;

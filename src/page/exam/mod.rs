@@ -1,5 +1,6 @@
 //! The page on which teachers make exams: the settings, and beside them the sheets as they will be printed.
 
+mod field;
 mod output;
 mod settings;
 
@@ -15,6 +16,7 @@ use netsplit::scenario::route::Route;
 use netsplit_text::t;
 use output::Download;
 use settings::Change;
+use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -56,6 +58,7 @@ struct ExamPage {
     /// Why the last change was refused.
     error: Option<PlanError>,
     next_slice: Option<Timeout>,
+    _printing: [platform::Listener; 2],
 }
 
 impl Component for ExamPage {
@@ -71,6 +74,7 @@ impl Component for ExamPage {
             sheets: Sheets::Questions,
             error: None,
             next_slice: None,
+            _printing: hide_address_while_printing(),
         };
         page.restart(ctx);
         page
@@ -135,4 +139,19 @@ impl ExamPage {
         self.next_slice =
             (!self.is_complete()).then(|| Timeout::new(0, move || link.send_message(Event::MakeVariants)));
     }
+}
+
+/// Browsers print a page's address in the footer, and this one leads to the solutions.
+fn hide_address_while_printing() -> [platform::Listener; 2] {
+    let hidden = Rc::new(Cell::new(None));
+    let restored = hidden.clone();
+    [
+        platform::listen("beforeprint", move |_| {
+            hidden.set(hidden.take().or_else(|| Some(platform::hash())));
+            platform::set_address("#/exam");
+        }),
+        platform::listen("afterprint", move |_| {
+            restored.take().iter().for_each(|address| platform::set_address(address))
+        }),
+    ]
 }

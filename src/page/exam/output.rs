@@ -20,14 +20,13 @@ impl Download {
         let site = platform::full_address("");
         let (name, media_type, text) = match self {
             Download::Markdown => {
-                let name = if sheets == Sheets::Questions { "questions.md" } else { "solutions.md" };
-                (name, "text/markdown", markdown(exam, &[sheets], &site))
+                (format!("{}.md", sheets.file_stem()), "text/markdown", markdown(exam, &[sheets], &site))
             }
-            Download::Json => ("exam.json", "application/json", json(plan, exam, &site)),
-            Download::Moodle => ("moodle.xml", "application/xml", moodle(exam)),
+            Download::Json => ("exam.json".to_owned(), "application/json", json(plan, exam, &site)),
+            Download::Moodle => ("moodle.xml".to_owned(), "application/xml", moodle(exam)),
         };
         // A browser that refuses says so itself.
-        let _ = platform::save_text(name, media_type, &text);
+        let _ = platform::save_text(&name, media_type, &text);
     }
 }
 
@@ -55,6 +54,7 @@ pub fn view(
         <div class="exam-tools">
             <p class="buttons">
                 { tab(Sheets::Questions, t!("Question sheets")) }
+                { tab(Sheets::Key, t!("Answer key")) }
                 { tab(Sheets::Solutions, t!("Solutions")) }
                 <button type="button" class="btn primary" {disabled} onclick={|_| platform::print()}>{ t!("Print") }</button>
                 <span role="status" aria-busy={disabled.to_string()}>{ status }</span>
@@ -66,8 +66,8 @@ pub fn view(
                     { file(Download::Json, t!("Download JSON")) }
                     { file(Download::Moodle, t!("Download Moodle XML")) }
                 </p>
-                { link_view(t!("The same kinds with other numbers, to practise before the exam"), &plan.mock_worksheet()) }
-                { link_view(t!("Variant 1 as an online worksheet (this link reveals the seed)"), &plan.worksheet()) }
+                { link_view(t!("Similar exercises with other numbers. You can share this link before an exam."), &plan.mock_worksheet()) }
+                { link_view(t!("Variant 1 online. This link gives away the solutions to all variants, so share it only after an exam."), &plan.worksheet()) }
             </details>
             <p class="hint">{ t!("Bookmark this page to get the same exam again. Keep its address and seed secret: they lead to the solutions.") }</p>
         </div>

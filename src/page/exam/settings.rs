@@ -1,15 +1,17 @@
 //! The form that describes an exam.
 
+use super::field::Field;
 use crate::platform;
-use netsplit::practice::plan::{self, Item, POINTS, Plan, PlanError, TITLE_MAX, VARIANTS};
-use netsplit::practice::{Kind, Level, kinds};
+use netsplit::practice::plan::{self, INSTRUCTIONS_MAX, Item, POINTS, Plan, PlanError, TITLE_MAX, VARIANTS};
+use netsplit::practice::{Kind, Level, Points, kinds};
 use netsplit_text::{t, tr};
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// A change to a plan, with what was typed.
 pub enum Change {
     Title(String),
+    Instructions(String),
+    ToggleSides,
     Variants(String),
     Seed(String),
     /// Adds an exercise at the end, or takes it out.
@@ -22,7 +24,9 @@ impl Change {
     /// Changes the plan, or leaves it as it was and says why.
     pub fn apply(self, plan: &mut Plan) -> Result<(), PlanError> {
         match self {
-            Change::Title(title) => plan.title = title.trim().to_owned(),
+            Change::Title(title) => plan.title = title,
+            Change::Instructions(text) => plan.instructions = text,
+            Change::ToggleSides => plan.is_double_sided = !plan.is_double_sided,
             Change::Variants(text) => plan.variants = plan::parse_number(t!("Variants"), &text, VARIANTS)?,
             Change::Seed(text) => plan.seed = plan::parse_seed(&text)?,
             Change::Toggle(kind, level) if has(plan, kind, level) => {
@@ -45,28 +49,17 @@ fn has(plan: &Plan, kind: &Kind, level: Level) -> bool {
     plan.items.iter().any(|item| item.kind == kind && item.level == level)
 }
 
-fn typed(change: &Callback<Change>, make: impl Fn(String) -> Change + 'static) -> Callback<Event> {
-    change.reform(move |event: Event| make(event.target_unchecked_into::<HtmlInputElement>().value()))
-}
-
 pub fn view(plan: &Plan, error: Option<&PlanError>, change: &Callback<Change>) -> Html {
     let new_seed = change.reform(|_| Change::Seed(platform::random_seed().to_string()));
     html! {
         <>
             <div class="exam-fields">
-                <label class="wide">
-                    <span>{ t!("Title") }</span>
-                    <input class="field" value={plan.title.clone()} placeholder={t!("Distributed systems")} maxlength={TITLE_MAX.to_string()}
-                        onchange={typed(change, Change::Title)} />
-                </label>
-                <label>
-                    <span>{ t!("Variants") }</span>
-                    <input class="field" inputmode="numeric" value={plan.variants.to_string()} onchange={typed(change, Change::Variants)} />
-                </label>
-                <label>
-                    <span>{ t!("Seed") }</span>
-                    <input class="field" inputmode="numeric" value={plan.seed.to_string()} onchange={typed(change, Change::Seed)} />
-                </label>
+                <Field label={t!("Title")} value={plan.title.clone()} placeholder={t!("Distributed systems")} limit={TITLE_MAX}
+                    on_commit={change.reform(Change::Title)} />
+                <Field label={t!("Instructions")} value={plan.instructions.clone()} placeholder={t!("A marking rule, unless you write your own")}
+                    limit={INSTRUCTIONS_MAX} on_commit={change.reform(Change::Instructions)} />
+                <Field label={t!("Variants")} value={plan.variants.to_string()} on_commit={change.reform(Change::Variants)} />
+                <Field label={t!("Seed")} value={plan.seed.to_string()} on_commit={change.reform(Change::Seed)} />
                 <button type="button" class="btn" onclick={new_seed}>{ t!("New numbers") }</button>
             </div>
             <p class="exam-error" role="alert">{ for error.map(|why| netsplit_text::capital(&why.to_string())) }</p>
@@ -77,6 +70,11 @@ pub fn view(plan: &Plan, error: Option<&PlanError>, change: &Callback<Change>) -
             if !plan.items.is_empty() {
                 <h2>{ t!("Order and points") }</h2>
                 <ol class="exam-items">{ for plan.items.iter().enumerate().map(|(index, item)| item_row(index, item, change)) }</ol>
+                <p class="exam-total">{ t!("Total: {points}", points = Points { halves: 2 * plan.items.iter().map(Item::worth).sum::<u32>() }) }</p>
+                <label class="exam-sides">
+                    <input type="checkbox" checked={plan.is_double_sided} onchange={change.reform(|_| Change::ToggleSides)} />
+                    { t!("For double-sided printing: one exercise per page, and an even number of pages per variant") }
+                </label>
             }
         </>
     }
@@ -98,12 +96,11 @@ fn kind_row(kind: &'static Kind, plan: &Plan, change: &Callback<Change>) -> Html
 
 fn item_row(index: usize, item: &Item, change: &Callback<Change>) -> Html {
     let exercise = name(item.kind, item.level);
-    let points = item.points.unwrap_or(item.level.points()).to_string();
     html! {
         <li>
             <span>{ format!("{}. {exercise}", index + 1) }</span>
-            <input class="field" inputmode="numeric" value={points} aria-label={t!("Points for {exercise}", exercise)}
-                onchange={typed(change, move |text| Change::Points(index, text))} />
+            <Field label={t!("Points for {exercise}", exercise)} value={item.worth().to_string()}
+                on_commit={change.reform(move |text| Change::Points(index, text))} />
             <button type="button" class="btn ghost" disabled={index == 0} aria-label={t!("Move up: {exercise}", exercise)}
                 onclick={change.reform(move |_| Change::MoveUp(index))}>{ "↑" }</button>
         </li>

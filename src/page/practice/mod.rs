@@ -43,7 +43,7 @@ fn page(key: u32, address: Address) -> Option<Html> {
             Sequence::Adaptive(among),
         ),
         Address::Worksheet { items, seed, index } => {
-            let plan = Plan { title: String::new(), items, variants: 1, seed };
+            let plan = Plan { items, variants: 1, seed, ..Plan::default() };
             let tasks: Vec<Task> =
                 Exam::of(&plan)?.variants.iter().flatten().map(|problem| problem.task).collect();
             (tasks[index], Sequence::Worksheet { plan, tasks, index })
