@@ -39,7 +39,7 @@ pageTest("every kind can be solved with the key from the command line", { route:
   for (const exercise of sample(exercises("all", "--levels", "1,2,3"), 4)) {
     await show(page, url, exercise);
     await solve(page, exercise);
-    await page.getByRole("heading", { name: "Solved at the first try" }).waitFor();
+    await page.getByRole("heading", { name: "Solved on the first try" }).waitFor();
   }
 });
 
@@ -141,7 +141,7 @@ pageTest("a teacher makes thirty variants, and gets what the command line makes"
   assert.equal(await page.locator("[data-variant]").count(), 30);
   assert.ok(page.url().endsWith("#/exam?kinds=vector-clocks:2,elections:2&variants=30&seed=2027"), page.url());
 
-  await page.getByText("Files, and links for your class").click();
+  await page.getByText("Downloads and class links").click();
   const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Download JSON").click()]);
   const wanted = nativeText("exam", "--kinds", "vector-clocks,elections", "--variants", "30", "--seed", "2027", "--site", url(""), "--json");
   assert.equal(readFileSync(await download.path(), "utf8"), wanted);

@@ -91,7 +91,7 @@ impl Draft {
                     max = range.end()
                 )
             }
-            Form::Order(_) => t!("Put every item in its place first.").to_owned(),
+            Form::Order(_) => t!("Put all the items in order first.").to_owned(),
             Form::Drag(drag) => t!("Move {name} first.", name = drag.name),
             _ => t!("Choose an answer first.").to_owned(),
         })

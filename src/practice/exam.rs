@@ -71,8 +71,8 @@ impl Exam {
     pub fn without_variants(plan: &Plan) -> Exam {
         let or = |text: &str, default: &str| if text.is_empty() { default } else { text }.to_owned();
         let marking = t!(
-            "Where a question asks you to work out several numbers, tick all that apply or draw arrows, an answer with exactly one \
-             mistake earns half the points. Every other answer is either right or wrong. If several answers work, give one."
+            "If you are asked to work out several numbers, to draw arrows or to tick all that apply, an answer with exactly one \
+             mistake earns half the points. There is no other partial credit. If a question has several solutions, give only one."
         );
         Exam {
             title: or(&plan.title, t!("Distributed systems")),

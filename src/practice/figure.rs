@@ -199,7 +199,7 @@ impl History {
     fn describe(&self, bar: &Bar) -> String {
         let (Bar { name, label, start, end, .. }, client) = (bar, &self.clients[bar.client]);
         t!(
-            "Operation {name} of {client} ({label}) runs from time {start} to {end}.",
+            "Operation {name} ({label}) by {client} runs from time {start} to {end}.",
             name,
             client,
             label,
@@ -214,7 +214,7 @@ impl Ring {
         let placed =
             |points: &[(String, u32)]| list(points.iter().map(|(name, at)| format!("{name} ({at})")));
         vec![
-            t!("The ring has the positions 0 to {last}, clockwise.", last = self.size - 1),
+            t!("Positions on the ring run clockwise from 0 to {last}.", last = self.size - 1),
             t!("Nodes and their positions: {nodes}.", nodes = placed(&self.nodes)),
             t!("Keys and their positions: {keys}.", keys = placed(&self.keys)),
         ]
@@ -224,9 +224,9 @@ impl Ring {
 impl Graph {
     fn description(&self) -> Vec<String> {
         let arrow = |(from, to): &(usize, usize)| {
-            t!("An arrow leads from {from} to {to}.", from = self.nodes[*from], to = self.nodes[*to])
+            t!("An arrow points from {from} to {to}.", from = self.nodes[*from], to = self.nodes[*to])
         };
-        let nodes = t!("The graph has the nodes {nodes}.", nodes = list(&self.nodes));
+        let nodes = t!("The nodes of the graph are {nodes}.", nodes = list(&self.nodes));
         [nodes].into_iter().chain(self.arrows.iter().map(arrow)).collect()
     }
 }

@@ -61,7 +61,7 @@ pub enum PlanError {
     )]
     Number(&'static str, String, RangeInclusive<u64>),
     /// Too few or too many exercises.
-    #[error("{}", t!("{found} exercises were chosen. Choose from 1 to {most}", found = .0, most = ITEMS.end()))]
+    #[error("{}", t!("you chose {found} exercises. Choose between 1 and {most}", found = .0, most = ITEMS.end()))]
     Items(usize),
     /// A name in an address that means nothing.
     #[error("{}", t!("the link has an unknown setting `{name}`. Available settings: {known}", name = .0, known = .1))]

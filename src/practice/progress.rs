@@ -50,9 +50,9 @@ impl Reason {
             Reason::New => t!("You haven't tried this one yet."),
             Reason::Retry => t!("Try the same kind again, with new numbers."),
             Reason::Review => t!("You got one of these wrong earlier."),
-            Reason::StepBack => t!("The last two went wrong, so here is an easier one."),
+            Reason::StepBack => t!("You got the last two wrong, so here is an easier one."),
             Reason::Confirm => t!("Solve one more to master this level."),
-            Reason::Refresh => t!("You've mastered every level. This is the one you practised longest ago."),
+            Reason::Refresh => t!("You've mastered these topics. You practised this one least recently."),
         }
     }
 }

@@ -159,7 +159,7 @@ fn mistakes_say_what_to_do() {
         ("--kinds ring --levels 0", "`0` isn't a level"),
         ("--kinds ring:1:2", "from 3 to 100"),
         ("--kinds ring --variants 0", "`--variants`. Use a whole number from 1 to 300"),
-        ("--kinds ,", "Choose from 1 to 40"),
+        ("--kinds ,", "Choose between 1 and 40"),
         ("--variants 30", "--kinds"),
         ("--kinds ring --format moodle --only questions", "Leave out --only"),
     ] {

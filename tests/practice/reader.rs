@@ -159,7 +159,7 @@ fn a_wrong_address_says_what_to_do() {
         ("#/practice/ring?level=4", "`4` isn't a level. Use 1"),
         ("#/practice/ring?seed=x", "`x` isn't a valid value for `seed`"),
         ("#/practice/ring?sed=1", "unknown setting `sed`. Available settings: level, seed"),
-        ("#/practice?seed=1", "Choose from 1 to 40"),
+        ("#/practice?seed=1", "Choose between 1 and 40"),
         ("#/practice?kinds=ring&seed=1&exercise=2", "from 1 to 1"),
     ] {
         let why = address(link).unwrap_err();

@@ -10,10 +10,10 @@ use std::path::{Path, PathBuf};
 
 #[derive(clap::Args)]
 pub struct Args {
-    /// The exercises, each as `KIND`, `KIND:LEVEL` or `KIND:LEVEL:POINTS`, separated by commas; `all` is every kind
+    /// The exercises, separated by commas. Write each as `KIND`, `KIND:LEVEL` or `KIND:LEVEL:POINTS`; `all` stands for every kind
     #[arg(long, value_name = "LIST")]
     kinds: Option<String>,
-    /// The levels of kinds that name none: 1 (recognise), 2 (apply), 3 (construct). Several give an exercise each
+    /// The level for kinds listed without one: 1 (recognise), 2 (apply) or 3 (construct). List several to get an exercise at each level
     #[arg(
         long,
         visible_alias = "level",
@@ -23,25 +23,25 @@ pub struct Args {
         requires = "kinds"
     )]
     levels: Vec<String>,
-    /// The points of exercises that name none [default: 4, 6 and 8 for the three levels]
+    /// What an exercise is worth if it's listed without points [default: 4, 6 or 8, depending on the level]
     #[arg(long, value_name = "N", requires = "kinds")]
     points: Option<String>,
-    /// How many different sheets to make
+    /// How many variants of the exam to make
     #[arg(long, value_name = "N", default_value = "1", requires = "kinds")]
     variants: String,
-    /// Decides all the numbers. Keep it secret: anyone who knows it can print the solutions
+    /// Determines the numbers in every exercise. Keep it secret: anyone who knows it can print the solutions
     #[arg(long, requires = "kinds")]
     seed: Option<u64>,
-    /// The heading of the sheets
+    /// The title at the top of each sheet
     #[arg(long, default_value = "", hide_default_value = true, requires = "kinds")]
     title: String,
-    /// What students are told below the heading [default: a marking rule]
+    /// Instructions for students, printed below the title [default: a rule for partial credit]
     #[arg(long, value_name = "TEXT", default_value = "", hide_default_value = true, requires = "kinds")]
     instructions: String,
-    /// Gives each exercise a page of the HTML, and each variant an even number of pages
+    /// Lays out HTML question sheets for double-sided printing: one exercise per page, and an even number of pages per variant
     #[arg(long, requires = "kinds")]
     double_sided: bool,
-    /// What to print
+    /// The output format
     #[arg(long, value_enum, default_value = "markdown", conflicts_with_all = ["json", "output"], requires = "kinds")]
     format: Format,
     /// Short for `--format json`
@@ -53,7 +53,7 @@ pub struct Args {
     /// Writes every format into this folder, with questions and solutions in separate files
     #[arg(long, short, value_name = "FOLDER", requires = "kinds")]
     output: Option<PathBuf>,
-    /// Where your students find Netsplit, for links to the online exercises
+    /// The address where your students open Netsplit, used in links to the online exercises
     #[arg(long, value_name = "URL", default_value = "", hide_default_value = true, requires = "kinds")]
     site: String,
 }
@@ -64,14 +64,14 @@ enum Format {
     /// A page to print from a browser
     Html,
     Json,
-    /// Moodle XML, for its question bank
+    /// Moodle XML, to import into a question bank
     Moodle,
 }
 
 #[derive(Clone, Copy, clap::ValueEnum)]
 enum Only {
     Questions,
-    /// The right answers, without the steps
+    /// The answer key: the correct answers without the working
     Key,
     Solutions,
 }
@@ -83,7 +83,7 @@ pub fn exam(args: &Args) -> Result<String, String> {
     let exam = Exam::of(&plan).ok_or("no exercise was found for this seed. Try another seed")?;
     if args.seed.is_none() {
         crate::say::complain(
-            "netsplit: anyone can print the solutions to the default seed. For a real exam, choose a long --seed",
+            "netsplit: without --seed, anyone can print the solutions. For a real exam, use a long random number as the seed",
         );
     }
     let site = &args.site;

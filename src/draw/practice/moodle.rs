@@ -101,18 +101,22 @@ fn field(part: &Part, level: Level, is_unique: bool, weight: u32) -> String {
             labels.iter().enumerate().map(number).collect()
         }
         Form::Numbers { .. } | Form::Drag(_) => {
-            let instruction =
-                t!("Type these numbers, separated by commas: {labels}", labels = labels.join(", "));
+            let instruction = t!(
+                "Type one number for each of these, separated by commas: {labels}",
+                labels = labels.join(", ")
+            );
             paragraph(&instruction)
                 + &typed(weight, accepted.iter().map(|answer| answer.iter().map(u32::to_string).collect()))
         }
         Form::Many(_) | Form::Arrows(_) | Form::Order(_) => {
             let instruction = match form {
                 Form::Order(_) => {
-                    t!("Type the names or numbers of these items in your order, separated by commas.")
+                    t!(
+                        "Type the items in the order you choose, separated by commas. If they are numbered, type only their numbers."
+                    )
                 }
                 _ => t!(
-                    "Type the names or numbers of the items you choose, in the order of this list and separated by commas."
+                    "Type the items you choose in the order listed below, separated by commas. If they are numbered, type only their numbers."
                 ),
             };
             let list = html! { <ul>{ for named_options(form).into_iter().map(|option| html! { <li>{ option }</li> }) }</ul> };

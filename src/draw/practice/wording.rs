@@ -42,8 +42,8 @@ pub fn part_letter(index: usize) -> String {
 /// What the number is that dragging changes.
 pub fn drag_label(Drag { name, handle, .. }: &Drag) -> String {
     match handle {
-        Handle::Whole => t!("New start of {name}", name),
-        Handle::End => t!("New end of {name}", name),
+        Handle::Whole => t!("New start time of {name}", name),
+        Handle::End => t!("New end time of {name}", name),
     }
 }
 
@@ -65,7 +65,7 @@ pub fn instruction(form: &Form, level: Level) -> Option<&'static str> {
         Form::One(_) => Some(t!("Tick one.")),
         Form::Many(_) if level.allows_none() => Some(t!("Tick all that apply.")),
         Form::Many(_) => Some(t!("Tick one combination that works.")),
-        Form::Order(_) => Some(t!("Write your order in the boxes.")),
+        Form::Order(_) => Some(t!("Fill in the boxes to show the order.")),
         Form::Arrows(_) => Some(t!("Draw the arrows in the figure.")),
         Form::Numbers { .. } | Form::Drag(_) => None,
     }
@@ -92,7 +92,7 @@ pub fn short_names(form: &Form) -> Vec<String> {
 /// The options, each with its short name.
 pub fn named_options(form: &Form) -> Vec<String> {
     let named =
-        |(name, option): (String, String)| if name == option { name } else { format!("{name}: {option}") };
+        |(name, option): (String, String)| if name == option { name } else { format!("({name}) {option}") };
     short_names(form).into_iter().zip(form.options()).map(named).collect()
 }
 
@@ -105,7 +105,7 @@ pub fn short_answer(form: &Form, answer: &Answer) -> Vec<String> {
 /// An answer as students write it.
 pub fn written(form: &Form, answer: &Answer) -> String {
     if matches!(form, Form::Order(_)) {
-        short_answer(form, answer).join("–")
+        short_answer(form, answer).join("\u{a0}")
     } else {
         form.describe(answer)
     }
@@ -123,5 +123,5 @@ pub fn blanks(form: &Form) -> Vec<String> {
 /// Which answers are right besides the model answer, if any are.
 pub fn alternatives(part: &Part) -> Option<String> {
     let answers: Vec<String> = part.accepted[1..].iter().map(|answer| written(&part.form, answer)).collect();
-    (!answers.is_empty()).then(|| t!("Also right: {answers}", answers = answers.join("; ")))
+    (!answers.is_empty()).then(|| t!("Also correct: {answers}", answers = answers.join("; ")))
 }

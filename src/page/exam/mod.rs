@@ -107,7 +107,7 @@ impl Component for ExamPage {
                     </div>
                     <div class="exam-output">
                         if self.plan.items.is_empty() {
-                            <p class="empty">{ t!("Choose some exercises, and the sheets appear here, each with its solutions.") }</p>
+                            <p class="empty">{ t!("Choose some exercises to see the question sheets and their solutions here.") }</p>
                         } else {
                             { output::view(&self.plan, &self.exam, self.sheets, &link.callback(Event::Show), &link.callback(Event::Download)) }
                             <div class="paper" data-theme="light">{ sheets_view(&self.exam, shown, self.sheets, &platform::full_address("")) }</div>

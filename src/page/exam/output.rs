@@ -60,16 +60,16 @@ pub fn view(
                 <span role="status" aria-busy={disabled.to_string()}>{ status }</span>
             </p>
             <details>
-                <summary>{ t!("Files, and links for your class") }</summary>
+                <summary>{ t!("Downloads and class links") }</summary>
                 <p class="buttons">
                     { file(Download::Markdown, t!("Download Markdown")) }
                     { file(Download::Json, t!("Download JSON")) }
                     { file(Download::Moodle, t!("Download Moodle XML")) }
                 </p>
-                { link_view(t!("Similar exercises with other numbers. You can share this link before an exam."), &plan.mock_worksheet()) }
-                { link_view(t!("Variant 1 online. This link gives away the solutions to all variants, so share it only after an exam."), &plan.worksheet()) }
+                { link_view(t!("Similar exercises with different numbers. You can share this link before the exam."), &plan.mock_worksheet()) }
+                { link_view(t!("Variant 1 as online exercises. This link gives away the solutions to all variants, so don't share it until after the exam."), &plan.worksheet()) }
             </details>
-            <p class="hint">{ t!("Bookmark this page to get the same exam again. Keep its address and seed secret: they lead to the solutions.") }</p>
+            <p class="hint">{ t!("Bookmark this page to come back to this exam. Keep the address and the seed secret: anyone who has them can see the solutions.") }</p>
         </div>
     }
 }

@@ -56,7 +56,7 @@ pub fn view(plan: &Plan, error: Option<&PlanError>, change: &Callback<Change>) -
             <div class="exam-fields">
                 <Field label={t!("Title")} value={plan.title.clone()} placeholder={t!("Distributed systems")} limit={TITLE_MAX}
                     on_commit={change.reform(Change::Title)} />
-                <Field label={t!("Instructions")} value={plan.instructions.clone()} placeholder={t!("A marking rule, unless you write your own")}
+                <Field label={t!("Instructions")} value={plan.instructions.clone()} placeholder={t!("Leave empty for the default marking rule")}
                     limit={INSTRUCTIONS_MAX} on_commit={change.reform(Change::Instructions)} />
                 <Field label={t!("Variants")} value={plan.variants.to_string()} on_commit={change.reform(Change::Variants)} />
                 <Field label={t!("Seed")} value={plan.seed.to_string()} on_commit={change.reform(Change::Seed)} />

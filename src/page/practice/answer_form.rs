@@ -30,15 +30,14 @@ pub fn hint(form: &Form, level: Level, is_in_figure: bool) -> Option<String> {
         Form::One(_) if !is_in_figure => return None,
         Form::One(_) => t!("Choose one, here or in the figure.").to_owned(),
         Form::Many(_) if !level.allows_none() => {
-            is_in_figure.then(|| t!("Choose here or in the figure."))?.to_owned()
+            is_in_figure.then(|| t!("You can choose here or in the figure."))?.to_owned()
         }
         Form::Many(_) if is_in_figure => t!("Choose all that apply, here or in the figure.").to_owned(),
         Form::Many(_) => t!("Choose all that apply.").to_owned(),
-        Form::Order(_) => {
-            t!("Pick the items from first to last. To take one back, pick it again.").to_owned()
-        }
+        Form::Order(_) => t!("Pick the items in order. To undo a choice, pick that item again.").to_owned(),
         Form::Arrows(_) => {
-            t!("Tick the arrows, or draw each one by picking its two ends in the figure.").to_owned()
+            t!("Tick the arrows here, or draw each one in the figure: pick its start, then its end.")
+                .to_owned()
         }
         Form::Drag(drag) if drag.handle == Handle::Whole => {
             t!("Drag {name} in the figure, or use the slider.", name = drag.name)

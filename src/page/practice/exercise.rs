@@ -259,7 +259,7 @@ impl ExercisePage {
         html! {
             <section id={END} class="exercise-end" tabindex="-1" aria-labelledby="exercise-result" data-solved={(flawless == parts).to_string()}>
                 <h2 id="exercise-result">
-                    { if flawless == parts { t!("Solved at the first try").to_owned() } else { t!("Right at the first try: {flawless} of {parts}", flawless, parts) } }
+                    { if flawless == parts { t!("Solved on the first try").to_owned() } else { t!("{flawless} of {parts} parts right on the first try", flawless, parts) } }
                 </h2>
                 if flawless == parts && self.progress.is_mastered(self.task.kind, self.task.level) {
                     <p class="mastered">{ t!("You've mastered this level.") }</p>

@@ -61,7 +61,7 @@ pub fn Overview(props: &Props) -> Html {
                 <footer>
                     <h2>{ t!("Your results") }</h2>
                     <p>
-                        { t!("An exercise counts as solved if you get every part right at the first try. Solve {count} in a row to \
+                        { t!("An exercise counts as solved if you get every part right on the first try. Solve {count} in a row to \
                             master a level. Your results stay in this browser and aren't sent anywhere.", count = STREAK) }
                     </p>
                     <ResetButton is_empty={progress.is_empty()} {reset} />

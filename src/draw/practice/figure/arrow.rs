@@ -35,14 +35,15 @@ impl Arrow {
         Arrow { from: offset(from, control, gap, 0.0), control, to: offset(to, control, gap, 0.0) }
     }
 
-    /// The straightest arrow that stays `room` px away from every obstacle, or else the one that comes closest to that.
-    pub fn around(from: Point, to: Point, gap: f64, obstacles: &[Point], room: f64) -> Self {
-        let arrows = BENDS.map(|bend| Arrow::new(from, to, gap, bend));
-        let clearance = |arrow: &Arrow| arrow.clearance(obstacles).min(room);
-        arrows
-            .into_iter()
-            .reduce(|best, next| if clearance(&next) > clearance(&best) { next } else { best })
-            .unwrap_or(arrows[0])
+    /// The straightest of the arrows with the highest score.
+    pub fn best<Score: PartialOrd>(
+        from: Point,
+        to: Point,
+        gap: f64,
+        score: impl Fn(&Arrow) -> Score,
+    ) -> Self {
+        let [straight, bent @ ..] = BENDS.map(|bend| Arrow::new(from, to, gap, bend));
+        bent.into_iter().fold(straight, |best, next| if score(&next) > score(&best) { next } else { best })
     }
 
     /// The distance to the nearest obstacle, px.

@@ -11,6 +11,8 @@ const RADIUS: f64 = 14.0;
 const STEP_MIN: f64 = 44.0;
 /// Room for the notes beside the outer lanes when time runs downwards, px.
 const BESIDE: f64 = 72.0;
+/// From an event to the middle of a note of two lines, px.
+const NOTE_DISTANCE: f64 = 32.0;
 /// The height of a line in a note, px.
 const LINE: f64 = 14.0;
 
@@ -29,13 +31,21 @@ fn place(event: &Event, axes: &Axes) -> Point {
     axes.point(f64::from(event.column) + 0.5, event.lane, 0.0)
 }
 
-/// The arrow of each message, with the other events. It bends around them, so that it can't seem to begin or end at one.
+/// The arrow of each message, with the other events. It bends around them, so that it can't seem to begin or end at one,
+/// and if it can, around their notes too.
 fn arrows(diagram: &SpaceTime, axes: &Axes) -> Vec<(Arrow, Vec<Point>)> {
     let places: Vec<Point> = diagram.events.iter().map(|event| place(event, axes)).collect();
+    let note = |(index, event): (usize, &Event)| {
+        let aside = if has_room_before(diagram, index) { -NOTE_DISTANCE } else { NOTE_DISTANCE };
+        event.note.contains(' ').then(|| axes.point(f64::from(event.column) + 0.5, event.lane, aside))
+    };
+    let notes: Vec<Point> = diagram.events.iter().enumerate().filter_map(note).collect();
     let arrow = |(from, to): &(usize, usize)| {
         let (from, to) = (places[*from], places[*to]);
         let others: Vec<Point> = places.iter().copied().filter(|other| ![from, to].contains(other)).collect();
-        (Arrow::around(from, to, RADIUS + 1.0, &others, RADIUS + 10.0), others)
+        let room =
+            |arrow: &Arrow| [&others, &notes].map(|obstacles| arrow.clearance(obstacles).min(RADIUS + 10.0));
+        (Arrow::best(from, to, RADIUS + 1.0, room), others)
     };
     diagram.messages.iter().map(arrow).collect()
 }

@@ -23,7 +23,11 @@ pub fn blocking_crashes(crash: &Crash, wanted: u32) -> Part {
             "An answer is right if it includes {informed} and leaves exactly {n} banks running.",
             informed
         ),
-        t!("{informed} aren't in doubt, so any one of them could tell the others how to decide.", informed),
+        t!(
+            "{informed} aren't in doubt, so as long as one of them is running, it can tell the others \
+ whether to commit or abort.",
+            informed
+        ),
         t!("Once they're down, every running bank is in doubt and therefore blocked.").to_owned(),
     ];
     let (accepted, crash) = (form.answers().filter(blocks).collect(), crash.clone());

@@ -55,7 +55,7 @@ fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exer
     let setting = t!(
         "A Raft cluster has five servers with the logs below. {leader} is the leader in term {term}, and \
          its commit index was {index} when it was elected. It knows which of its entries each follower has \
-         stored, and it appends no more. Each question starts from this state.",
+         stored, and it doesn't append any new ones. Each question starts from this state.",
         leader = now.leader,
         term = now.term,
         index = now.inherited

@@ -12,9 +12,8 @@ use crate::practice::kinds::schedule::{
     Effect, Goal, Played, Setup, Step, interleavings, is_interleaved, order_part, reordered, search, serial,
     table, with_commits,
 };
-use crate::practice::words::list;
 use crate::practice::{Answer, Exercise, Verdict};
-use netsplit_text::{t, tn};
+use netsplit_text::t;
 
 /// The orders that a reader tries without thinking: the transactions take turns.
 const ALTERNATING: [[u32; 6]; 2] = [[0, 3, 1, 4, 2, 5], [3, 0, 4, 1, 5, 2]];
@@ -104,16 +103,7 @@ impl Task {
         let accepted: Vec<Answer> =
             orders.iter().filter(|order| self.is_met(steps, order)).cloned().collect();
         let (model, execution) = self.execute(steps, accepted.first()?);
-        let numbers =
-            |order: &Answer| order.iter().map(|at| (at + 1).to_string()).collect::<Vec<_>>().join("–");
-        let all = tn!(
-            accepted.len() as u64,
-            "Only the order {orders} works.",
-            "The orders {orders} work.",
-            orders = list(accepted.iter().map(numbers))
-        );
-        let reasoning =
-            [vec![self.criterion().to_owned()], self.how(&model, &execution.effects), vec![all]].concat();
+        let reasoning = [vec![self.criterion().to_owned()], self.how(&model, &execution.effects)].concat();
         Some(Goal { question: self.question(), accepted, reasoning })
     }
 
@@ -159,8 +149,10 @@ impl Task {
                 t!("An order is right if it shows the anomaly and no step runs into a conflicting lock.")
             }
             Aim::Deadlock(_) => {
-                t!("An order is right if the given step waits first, and the other transaction then needs a \
-                    lock that the waiting one holds.")
+                t!(
+                    "An order is right if the given step is the first that has to wait, and the other transaction \
+ then requests a lock held by the waiting transaction."
+                )
             }
             Aim::Overlap => {
                 t!("An order is right if it isn't serial and no step runs into a conflicting lock.")

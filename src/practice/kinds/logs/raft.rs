@@ -126,7 +126,7 @@ impl Logs {
         let (own, theirs) = (self.last_term(voter), self.last_term(candidate));
         match own.cmp(&theirs) {
             Ordering::Greater => t!(
-                "{voter} refuses {candidate} its vote: its own log ends in term {own}, but {candidate}'s \
+                "{voter} refuses to vote for {candidate}: its own log ends in term {own}, but {candidate}'s \
                  ends in term {theirs}.",
                 voter,
                 candidate,
@@ -142,7 +142,7 @@ impl Logs {
                 theirs
             ),
             Ordering::Equal if self.last_index(voter) > self.last_index(candidate) => t!(
-                "{voter} refuses {candidate} its vote: both logs end in term {own}, and {voter}'s is longer.",
+                "{voter} refuses to vote for {candidate}: both logs end in term {own}, and {voter}'s is longer.",
                 voter,
                 candidate,
                 own

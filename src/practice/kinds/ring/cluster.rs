@@ -6,6 +6,7 @@ use crate::kit::script::run_command;
 use crate::labs::Lab;
 use crate::practice::run::Run;
 use crate::sim::{MS, Micros, NodeId, Value};
+use netsplit_text::t;
 
 /// The lab's first ten nodes are far enough apart to be drawn.
 const NODES: u16 = 10;
@@ -92,6 +93,7 @@ impl Cluster {
             run.trace().story.iter().rev().find(|told| told.line.id == id).map(|told| told.when)
         };
         run.advance_until(REBALANCING, |run| latest(run, "placement.reads").is_some());
-        run.link_at(latest(&run, "placement.asks").unwrap_or(run.world().when()), caption)
+        let caption = format!("{caption} {}", t!("The lab also stores keys that the exercise doesn't show."));
+        run.link_at(latest(&run, "placement.asks").unwrap_or(run.world().when()), &caption)
     }
 }

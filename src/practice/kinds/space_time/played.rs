@@ -28,7 +28,8 @@ impl Played {
         let moments = vec![None; diagram.processes.len()];
         let mut played = Played { diagram, run: Run::new(lab, &SETTINGS, 1), moments };
         for event in schedule {
-            played.run.advance(10 * MS);
+            // Far enough apart for the lab's diagram to have room for the timestamps.
+            played.run.advance(30 * MS);
             played.run.apply(played.input(event));
             played.run.advance(0);
             played.moments[event] = Some(played.run.world().when());

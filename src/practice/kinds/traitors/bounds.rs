@@ -145,7 +145,8 @@ fn assess(name: &str, army: Army) -> String {
         )
     } else if army.is_signed {
         t!(
-            "Army {name} is safe: it has {traitors} + 1 = {rounds} rounds, and with signatures, any number \
+            "Army {name} is safe: it runs the required {traitors} + 1 = {rounds} rounds, and with signed \
+ messages, any number \
              of generals will do.",
             name,
             traitors,

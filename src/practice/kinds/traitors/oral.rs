@@ -183,7 +183,8 @@ fn conditions(messages: &Messages, siege: Rc<Siege>) -> Part {
     Part {
         question: t!(
             "Which of the interactive consistency conditions, IC1 (agreement) and IC2 (validity), hold in \
-             this run? A condition holds unless the run violates it."
+             this run? \
+ If a condition doesn't apply to this run, count it as holding."
         )
         .to_owned(),
         form: Form::One(
