@@ -63,7 +63,7 @@ enum Verb {
     Check(check::Args),
     /// Prints a lesson as its reader meets it, with what happens when
     Lesson(lesson::Args),
-    /// Makes exams and worksheets with other numbers for every student; alone, lists the kinds of exercise
+    /// Makes exams and worksheets with different numbers for each student; without options, lists the kinds of exercise
     Exam(exam::Args),
     /// Draws an instant of a run as a figure for a book or slide (SVG)
     Render(render::Args),

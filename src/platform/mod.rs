@@ -127,9 +127,9 @@ pub fn now() -> f64 {
     window().performance().map_or(0.0, |performance| performance.now())
 }
 
-/// A seed that is different every time, with too many digits to guess.
-pub fn random_seed() -> u64 {
-    (js_sys::Math::random() * 1e9) as u64
+/// A seed of up to so many digits, at most 15, that is different every time.
+pub fn random_seed(digits: u32) -> u64 {
+    (js_sys::Math::random() * 10_u64.pow(digits) as f64) as u64
 }
 
 /// Whether a media query holds.

@@ -18,7 +18,7 @@ pub fn json(plan: &Plan, exam: &Exam, site: &str) -> String {
     let language = netsplit_text::spoken().code;
     format!(
         "{:#}\n",
-        json!({ "title": exam.title, "instructions": exam.instructions, "language": language, "seed": plan.seed, "variants": variants })
+        json!({ "title": exam.title, "instructions": exam.instructions, "version": env!("CARGO_PKG_VERSION"), "language": language, "seed": plan.seed, "variants": variants })
     )
 }
 

@@ -32,7 +32,7 @@ pub static PREPARE_EXAM: Lazy<Prepare> = lazy!(practice: Prepare = |query| Box::
 /// The page.
 pub static EXAM: Lazy<Draw> = lazy!(practice: Draw = |key, route| {
     let Route::Exam(query) = &**route else { return Html::default() };
-    Plan::parse(query, platform::random_seed()).map(|plan| html! { <ExamPage {key} {plan} /> }).unwrap_or_default()
+    Plan::parse(query, settings::secret_seed()).map(|plan| html! { <ExamPage {key} {plan} /> }).unwrap_or_default()
 });
 
 /// How long variants are made without letting the page respond, ms.

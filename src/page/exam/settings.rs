@@ -45,12 +45,17 @@ impl Change {
     }
 }
 
+/// A seed that is too long for students to find by trying.
+pub fn secret_seed() -> u64 {
+    platform::random_seed(15)
+}
+
 fn has(plan: &Plan, kind: &Kind, level: Level) -> bool {
     plan.items.iter().any(|item| item.kind == kind && item.level == level)
 }
 
 pub fn view(plan: &Plan, error: Option<&PlanError>, change: &Callback<Change>) -> Html {
-    let new_seed = change.reform(|_| Change::Seed(platform::random_seed().to_string()));
+    let new_seed = change.reform(|_| Change::Seed(secret_seed().to_string()));
     html! {
         <>
             <div class="exam-fields">

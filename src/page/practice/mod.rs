@@ -39,7 +39,7 @@ fn page(key: u32, address: Address) -> Option<Html> {
     let (task, sequence) = match address {
         Address::Overview(among) => return Some(html! { <Overview {key} {among} /> }),
         Address::Exercise { kind, level, seed, among } => (
-            Task { kind, level, seed: seed.unwrap_or_else(crate::platform::random_seed) },
+            Task { kind, level, seed: seed.unwrap_or_else(|| crate::platform::random_seed(6)) },
             Sequence::Adaptive(among),
         ),
         Address::Worksheet { items, seed, index } => {
