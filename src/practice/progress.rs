@@ -52,7 +52,9 @@ impl Reason {
             Reason::Review => t!("You got one of these wrong earlier."),
             Reason::StepBack => t!("You got the last two wrong, so here is an easier one."),
             Reason::Confirm => t!("Solve one more to master this level."),
-            Reason::Refresh => t!("You've mastered these topics. You practised this one least recently."),
+            Reason::Refresh => {
+                t!("You've mastered these topics. This is the one you've gone longest without practising.")
+            }
         }
     }
 }

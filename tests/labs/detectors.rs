@@ -136,5 +136,5 @@ fn random_probing_is_late_but_complete() {
     let (world, _) = told_in_file(include_str!("../cases/detectors-random-probing.json"), 60_000, "");
     let verdicts = world.verdicts().into_iter();
     let violated = verdicts.filter(|verdict| verdict.standing == PropertyStatus::Violated);
-    assert_eq!(Vec::from_iter(violated.map(|verdict| verdict.property.label.id())), ["Time-Bounded Completeness"]);
+    assert_eq!(violated.map(|verdict| verdict.property.label.id()).collect::<Vec<_>>(), ["Time-Bounded Completeness"]);
 }

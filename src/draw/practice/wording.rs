@@ -64,7 +64,7 @@ pub fn instruction(form: &Form, level: Level) -> Option<&'static str> {
     match form {
         Form::One(_) => Some(t!("Tick one.")),
         Form::Many(_) if level.allows_none() => Some(t!("Tick all that apply.")),
-        Form::Many(_) => Some(t!("Tick one combination that works.")),
+        Form::Many(_) => Some(t!("Tick each one you choose. If there are several solutions, give only one.")),
         Form::Order(_) => Some(t!("Fill in the boxes to show the order.")),
         Form::Arrows(_) => Some(t!("Draw the arrows in the figure.")),
         Form::Numbers { .. } | Form::Drag(_) => None,

@@ -151,7 +151,9 @@ fn hide_address_while_printing() -> [platform::Listener; 2] {
             platform::set_address("#/exam");
         }),
         platform::listen("afterprint", move |_| {
-            restored.take().iter().for_each(|address| platform::set_address(address))
+            if let Some(address) = restored.take() {
+                platform::set_address(&address);
+            }
         }),
     ]
 }

@@ -30,14 +30,14 @@ impl Change {
             Change::Variants(text) => plan.variants = plan::parse_number(t!("Variants"), &text, VARIANTS)?,
             Change::Seed(text) => plan.seed = plan::parse_seed(&text)?,
             Change::Toggle(kind, level) if has(plan, kind, level) => {
-                plan.items.retain(|item| (item.kind, item.level) != (kind, level))
+                plan.items.retain(|item| (item.kind, item.level) != (kind, level));
             }
             Change::Toggle(..) if plan.items.len() as u32 == *plan::ITEMS.end() => {
                 return Err(PlanError::Items(plan.items.len() + 1));
             }
             Change::Toggle(kind, level) => plan.items.push(Item { kind, level, points: None }),
             Change::Points(index, text) => {
-                plan.items[index].points = Some(plan::parse_number(t!("Points"), &text, POINTS)?)
+                plan.items[index].points = Some(plan::parse_number(t!("Points"), &text, POINTS)?);
             }
             Change::MoveUp(index) => plan.items.swap(index - 1, index),
         }

@@ -20,7 +20,9 @@ pub fn figures_with_work(attempt: &Attempt, draft: &Draft) -> (Vec<Figure>, Mark
         let is_latest = index + 1 == count;
         // Later parts are about the figure as it was printed.
         if is_latest || !matches!(part.form, Form::Drag(_)) {
-            figures.iter_mut().for_each(|figure| figure.show_answer(&part.form, answer));
+            for figure in &mut figures {
+                figure.show_answer(&part.form, answer);
+            }
         }
         let typed = state
             .right_answer()

@@ -79,9 +79,10 @@ fn form_view(part: &Part, state: &PartState, heading: String, editor: &Editor) -
 
 fn verdict_view(state: &PartState, visit: &ExerciseVisit) -> Html {
     let Some((_, verdict)) = &state.latest else { return Html::default() };
-    let (word, watch) = match verdict.is_right {
-        true => (t!("Right."), t!("See it in the run")),
-        false => (t!("Not quite."), t!("See where it goes wrong")),
+    let (word, watch) = if verdict.is_right {
+        (t!("Right."), t!("See it in the run"))
+    } else {
+        (t!("Not quite."), t!("See where it goes wrong"))
     };
     html! {
         <p class="said">

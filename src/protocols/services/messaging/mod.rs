@@ -130,7 +130,7 @@ impl Protocol for Messaging {
             (Messaging::Shop(shop), Message::Acknowledge { next }) => shop.on_acknowledge(next, cx),
             (Messaging::Queue(queue), message) => queue.on_message(from, message, cx),
             (Messaging::Packer(packer), Message::Job { order, acknowledged }) => {
-                packer.on_order(order, acknowledged, cx)
+                packer.on_order(order, acknowledged, cx);
             }
             (Messaging::Packer(packer), Message::Shipped { serial }) => packer.on_shipped(serial, cx),
             (Messaging::Database, Message::Ship { serial }) => database::on_ship(from, serial, cx),

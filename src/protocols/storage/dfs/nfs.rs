@@ -28,10 +28,10 @@ impl NfsServer {
     pub fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context) {
         match *message {
             Message::Size { operation } => {
-                cx.send(from, Message::SizeIs { operation, lines: cx.disk.file.len() as u32 })
+                cx.send(from, Message::SizeIs { operation, lines: cx.disk.file.len() as u32 });
             }
             Message::Fetch { operation } => {
-                cx.send(from, Message::File { operation, lines: cx.disk.file.clone() })
+                cx.send(from, Message::File { operation, lines: cx.disk.file.clone() });
             }
             Message::WriteAt { offset, record } => {
                 let offset = (offset as usize).min(cx.disk.file.len());
