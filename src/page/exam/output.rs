@@ -67,7 +67,7 @@ pub fn view(
                     { file(Download::Moodle, t!("Download Moodle XML")) }
                 </p>
                 { link_view(t!("Similar exercises with different numbers. You can share this link before the exam."), &plan.mock_worksheet()) }
-                { link_view(t!("Variant 1 as online exercises. This link gives away the solutions to all variants, so don't share it until after the exam."), &plan.worksheet()) }
+                { link_view(t!("An online version of variant 1. This link gives away the solutions to all variants, so don't share it until after the exam."), &plan.worksheet()) }
             </details>
             <p class="hint">{ t!("Bookmark this page to come back to this exam. Keep the address and the seed secret: anyone who has them can see the solutions.") }</p>
         </div>

@@ -30,7 +30,9 @@ pub fn later_write_wins(steps: &[Step], pair: [Device; 2]) -> bool {
 }
 
 fn timestamps(steps: &[Step]) -> String {
-    let writes = writes(steps).into_iter().map(|write| format!("“{}” ({})", write.title, write.timestamp));
+    let writes = writes(steps)
+        .into_iter()
+        .map(|write| format!("{} ({})", t!("“{title}”", title = write.title), write.timestamp));
     t!("The writes get these timestamps: {writes}.", writes = list(writes))
 }
 

@@ -127,9 +127,9 @@ pub fn contents(
 ) -> Part {
     let (end, played) = (replicas(steps)[device], Played::new(lab, steps));
     let survivors = items.iter().filter(|item| end.contains(steps, item));
-    let survivors = list(
-        survivors.map(|item| format!("“{item}” ({})", tag_names(end.live_tags(steps, item)).join(", "))),
-    );
+    let survivors = list(survivors.map(|item| {
+        format!("{} ({})", t!("“{title}”", title = item), tag_names(end.live_tags(steps, item)).join(", "))
+    }));
     let judge = move |answer: &Answer| {
         let mistake = first_mistake(answer, &select(items, |item| played.contains(device, item)));
         let why = match mistake {

@@ -100,11 +100,7 @@ fn apply(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     let store = Store::play(lab, &plan, dice.seed());
     let versions = store.situation().versions();
     let first_read = t!("Which versions can a read return now?");
-    let second_read = t!(
-        "After that read repair, which versions can a second read with R = {r} return? Choose all \
-         that apply.",
-        r
-    );
+    let second_read = t!("After that read repair, which versions can a second read with R = {r} return?", r);
     let parts = vec![
         reads::possible_versions(&store, &versions, first_read),
         sizes::fresh_r(&store),

@@ -193,7 +193,11 @@ pub fn leave(cluster: &Cluster, ring: &Ring, node: NodeId) -> Part {
     let handover = |heir: &NodeId| {
         let (keys, node, heir) = (key_names(inherited(heir)), name(node), name(*heir));
         if keys.is_empty() {
-            t!("Once {node} has left, {heir} isn't the next node clockwise from any of its keys.", node, heir)
+            t!(
+                "Once {node} has left, {heir} isn't the next node clockwise from any of {node}'s keys.",
+                node,
+                heir
+            )
         } else {
             t!(
                 "Once {node} has left, {heir} is the next node clockwise from {keys}.",

@@ -111,7 +111,7 @@ pub fn exercise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     let setting = t!(
         "A commander, C, and {count} lieutenants run the oral message algorithm OM(1). The traitors are \
          {traitors}. The loyal lieutenants follow the algorithm and retreat in case of a tie. The table \
-         shows all messages except the ones that they send.",
+         shows all messages except those of loyal lieutenants.",
         count = all.len(),
         traitors = list(names(&messages.traitors))
     );

@@ -106,7 +106,7 @@ pub fn vector(played: &Rc<Played>, event: Event, receipts: &[Event]) -> Part {
                 return played.verdict(false, flaw, &[event]);
             }
             let why = t!(
-                "Each entry of {vector} counts how many of that process's events happened before {event}. The entry for \
+                "For each process, {vector} counts how many of its events happened before {event}. The entry for \
  {event}'s own process also counts {event} itself.",
                 vector = vector_text(answer),
                 event = played.diagram.name(event)
