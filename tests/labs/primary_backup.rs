@@ -120,3 +120,20 @@ fn the_fallback_ends_when_a_backup_has_caught_up() {
     let (_, answers) = told_in_file(case, 700, "primary-backup.answers");
     assert_eq!(answers.iter().map(|(_, facts)| &facts[3]).collect::<Vec<_>>(), ["1", "2"], "copies of each");
 }
+
+#[test]
+fn an_acknowledged_write_counts_even_if_it_was_logged_in_an_earlier_view() {
+    let case = include_str!("../cases/primary-backup-inherited-write-lost.json");
+    let violated = Vec::from_iter(play_on(&mut *told_in_file(case, 5_000, "").0, &[]));
+    assert_eq!(violated, ["No Acknowledged Write Lost"]);
+}
+
+#[test]
+fn a_write_is_lost_if_all_servers_forget_it_along_with_their_view() {
+    let case = r#"{"version": 1, "lab": "primary-backup", "config": {"rate": "0", "stable": "off"}, "seed": 1,
+        "inputs": [{"at_ms": 10, "do": "n2 take-over"}, {"at_ms": 200, "do": "c1 write to=n2 key=x value=1"},
+        {"at_ms": 500, "do": "kill n1"}, {"at_ms": 500, "do": "kill n2"}, {"at_ms": 500, "do": "kill n3"},
+        {"at_ms": 600, "do": "restart n1"}, {"at_ms": 600, "do": "restart n2"}, {"at_ms": 600, "do": "restart n3"}]}"#;
+    let violated = Vec::from_iter(play_on(&mut *told_in_file(case, 1_000, "").0, &[]));
+    assert_eq!(violated, ["No Acknowledged Write Lost"]);
+}

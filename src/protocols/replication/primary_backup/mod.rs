@@ -42,8 +42,9 @@ use serde::Serialize;
 pub enum PrimaryBackup {
     /// Stores a replica of the data.
     Server(Server),
-    /// Sends requests. For the monitors, it notes which write the last reply returned.
-    Client(Client, #[serde(skip)] Option<RequestId>),
+    /// Sends requests. For the monitors, it notes who sent the last reply, and which write it acknowledged or
+    /// returned.
+    Client(Client, #[serde(skip)] Option<(NodeId, RequestId)>),
 }
 
 /// Kinds of node.
@@ -125,8 +126,8 @@ impl Protocol for PrimaryBackup {
     fn on_message(&mut self, from: NodeId, message: Message, cx: &mut Context) {
         match (self, message) {
             (PrimaryBackup::Server(server), message) => server.on_message(from, message, cx),
-            (PrimaryBackup::Client(client, read), Message::ClientReply { origin, answer, source }) => {
-                *read = source;
+            (PrimaryBackup::Client(client, told), Message::ClientReply { origin, answer, source }) => {
+                *told = Some((from, source.unwrap_or(origin)));
                 client.on_answer(from, origin, answer, cx);
             }
             (PrimaryBackup::Client(..), _) => {}

@@ -13,8 +13,8 @@ pub const MODEL: Model = Model::KeyValue;
 
 netsplit_sim::properties! {
     NOTHING_LOST "No Acknowledged Write Lost":
-        "Every acknowledged write is in the log of every later primary. Setting a replication timeout gives \
-         up this guarantee.";
+        "Once a client has received an acknowledgement, its write is in the log of every later primary. \
+         Setting a replication timeout gives up this guarantee.";
     SAME_ORDER "Same Order": "Within a view, all servers apply the updates in the same order.";
     NO_DIRTY_READ "No Dirty Read":
         "A write that a client has read is never rolled back: it's in the log of every later primary. \
@@ -36,17 +36,22 @@ impl Default for Snapshot {
     }
 }
 
+/// What clients have been told about a write.
+#[derive(Clone, Copy, Debug, Default)]
+struct Told {
+    /// The server whose acknowledgement has reached the writer.
+    acknowledged_by: Option<NodeId>,
+    /// A client that has read it.
+    reader: Option<NodeId>,
+}
+
 /// What the monitors remember.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     /// The log of the latest primary.
     current: Snapshot,
-    /// The log up to the last acknowledged update.
-    answered: Snapshot,
-    /// For each server, the last view that it was the primary of, and how far it had acknowledged.
-    progress: Vec<(u64, u64)>,
-    /// For each entry of the latest primary's log, a client that has read it.
-    readers: SharedVec<Option<NodeId>>,
+    /// What clients know about each entry of that log.
+    told: SharedVec<Told>,
     /// The longest log of the latest view.
     longest: Snapshot,
 }
@@ -59,101 +64,87 @@ impl Properties for PrimaryBackup {
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         let slot = &seen.nodes[seen.node.index()];
         if u64::from(seen.node.0) >= seen.config.servers {
-            let Some(PrimaryBackup::Client(_, Some(source))) = &slot.state else { return };
+            let Some(PrimaryBackup::Client(_, Some((server, write)))) = &slot.state else { return };
             let ended = seen.operations.ended.iter();
             for operation in ended.filter_map(|number| seen.operations.operation_by_number(*number)) {
-                monitors.on_reply(operation, *source, report);
+                monitors.on_reply(operation, *server, *write, report);
             }
             return;
         }
         monitors.same_order(seen.node, slot, report);
-        if let Some(PrimaryBackup::Server(Server { role: Role::Primary(primary), .. })) = &slot.state {
-            monitors.progress.resize(seen.config.servers as usize, (0, 0));
-            let now = (slot.disk.view, primary.acknowledged);
-            let has_advanced = std::mem::replace(&mut monitors.progress[seen.node.index()], now) < now;
-            monitors.nothing_lost(seen.node, slot, has_advanced.then_some(primary.acknowledged), report);
+        // Without stable storage, all servers can forget the latest view and start counting again.
+        let servers = &seen.nodes[..seen.config.servers as usize];
+        if servers.iter().all(|server| server.disk.view < monitors.current.view) {
+            monitors.current.view = 0;
+        }
+        if let Some(PrimaryBackup::Server(Server { role: Role::Primary(_), .. })) = &slot.state {
+            monitors.follow_primary(seen.node, slot, report);
         }
     }
 }
 
 impl Monitors {
-    fn nothing_lost(
+    /// Keeps up with the latest primary's log. If entries have been replaced, those that clients know about must
+    /// still be in it somewhere.
+    fn follow_primary(&mut self, node: NodeId, slot: &NodeState<PrimaryBackup>, report: &mut PropertyReport) {
+        let (view, log) = (slot.disk.view, &slot.disk.log);
+        if view < self.current.view {
+            return;
+        }
+        let former = std::mem::replace(&mut self.current, Snapshot { view, node, log: log.clone() }).log;
+        let kept = former.common_prefix(log);
+        if kept as usize >= self.told.len() {
+            return;
+        }
+        let replaced: Vec<_> = self.told.iter_from(kept as usize).copied().collect();
+        self.told.truncate(kept as usize);
+        for (told, entry) in replaced.into_iter().zip(former.from(kept + 1)) {
+            self.require(&entry.command, told, report);
+        }
+    }
+
+    fn on_reply(
         &mut self,
-        node: NodeId,
-        slot: &NodeState<PrimaryBackup>,
-        acknowledged: Option<u64>,
+        operation: &Operation,
+        server: NodeId,
+        origin: RequestId,
         report: &mut PropertyReport,
     ) {
-        let (view, log) = (slot.disk.view, &slot.disk.log);
-        if view >= self.current.view {
-            let is_new = view > self.current.view;
-            let former = std::mem::replace(&mut self.current, Snapshot { view, node, log: log.clone() }).log;
-            let kept = former.common_prefix(log);
-            // Without stable storage, a log can also lose entries within a view.
-            if is_new || kept < former.last_index() {
-                self.compare(report);
-                self.recheck_reads(&former, kept, report);
+        let (value, told) = match (&operation.ended, &operation.value) {
+            (Some((_, Outcome::Ok(_))), Some(written)) => {
+                (written, Told { acknowledged_by: Some(server), reader: None })
             }
-        }
-        if let Some(last) = acknowledged.filter(|last| log.term(*last) == Some(view)) {
-            let mut answered = log.clone();
-            answered.delete_from(last + 1);
-            self.answered = Snapshot { view, node, log: answered };
-            if view < self.current.view {
-                self.compare(report);
+            (Some((_, Outcome::Ok(Some(read)))), None) => {
+                (read, Told { acknowledged_by: None, reader: Some(operation.client) })
             }
-        }
+            _ => return,
+        };
+        self.require(&Update { origin, op: Op::write(&operation.key, value) }, told, report);
     }
 
-    /// Checks that the latest primary has the last acknowledged update and all earlier ones.
-    fn compare(&mut self, report: &mut PropertyReport) {
-        let (last, first) =
-            (self.answered.log.last_index(), self.answered.log.common_prefix(&self.current.log));
-        if let Some(lost) = self.answered.log.get(last).filter(|_| first < last) {
-            let (by, primary) = (self.answered.node, self.current.node);
-            let args = [
-                primary.into(),
-                Value::Text(lost.command.to_string()),
-                by.into(),
-                lost.command.origin.client.into(),
-            ];
-            report.add_violation(NOTHING_LOST, &[primary, by], story::LOST.fill_placeholders(args));
-        }
-    }
-
-    fn on_reply(&mut self, operation: &Operation, origin: RequestId, report: &mut PropertyReport) {
-        let Some((_, Outcome::Ok(Some(value)))) = &operation.ended else { return };
-        let write = Update { origin, op: Op::write(&operation.key, value) };
-        self.no_dirty_read(operation.client, &write, report);
-    }
-
-    /// The current log shares only its first `kept` entries with the `former` one. Any later entry that a client
-    /// has read must still be in it somewhere.
-    fn recheck_reads(&mut self, former: &Log, kept: u64, report: &mut PropertyReport) {
-        let readers: Vec<_> = self.readers.iter_from(kept as usize).copied().collect();
-        self.readers.truncate(kept as usize);
-        for (reader, entry) in readers.into_iter().zip(former.from(kept + 1)) {
-            if let Some(client) = reader {
-                self.no_dirty_read(client, &entry.command, report);
-            }
-        }
-    }
-
-    /// Finds the write in the latest primary's log and notes its reader. Searches backwards, because clients mostly
-    /// read recent writes.
-    fn no_dirty_read(&mut self, client: NodeId, write: &Update, report: &mut PropertyReport) {
-        let Snapshot { node: primary, log, .. } = &self.current;
+    /// Finds the write in the latest primary's log and notes what clients know about it. Searches backwards, because
+    /// replies are mostly about recent writes.
+    fn require(&mut self, write: &Update, told: Told, report: &mut PropertyReport) {
+        let Snapshot { node: primary, ref log, .. } = self.current;
         let is_write = |index: &u64| log.get(*index).is_some_and(|entry| entry.command == *write);
         let Some(index) = (1..=log.last_index()).rev().find(is_write) else {
-            let args = [(*primary).into(), Value::Text(write.to_string()), client.into()];
-            let line = story::ROLLED_BACK.fill_placeholders(args);
-            return report.add_violation(NO_DIRTY_READ, &[*primary, client], line);
+            let lacked = || Value::Text(write.to_string());
+            if let Some(by) = told.acknowledged_by {
+                let args = [primary.into(), lacked(), by.into(), write.origin.client.into()];
+                report.add_violation(NOTHING_LOST, &[primary, by], story::LOST.fill_placeholders(args));
+            }
+            if let Some(client) = told.reader {
+                let line = story::ROLLED_BACK.fill_placeholders([primary.into(), lacked(), client.into()]);
+                report.add_violation(NO_DIRTY_READ, &[primary, client], line);
+            }
+            return;
         };
-        while self.readers.len() < index as usize {
-            self.readers.push(None);
+        while self.told.len() < index as usize {
+            self.told.push(Told::default());
         }
-        if let Some(reader) = self.readers.get_mut(index as usize - 1) {
-            *reader = Some(client);
+        if let Some(known) = self.told.get_mut(index as usize - 1) {
+            known.acknowledged_by = told.acknowledged_by.or(known.acknowledged_by);
+            known.reader = told.reader.or(known.reader);
         }
     }
 

@@ -177,7 +177,7 @@ pub static SCENES: &[Scene] = &[
         script: cut_off,
         until: 2_000 * MS,
         point: Aim::Violate("No Acknowledged Write Lost"),
-        opens: 480 * MS,
+        opens: 900 * MS,
     },
     Scene {
         id: "dirty-read-bug",
