@@ -302,3 +302,11 @@ fn a_damaged_database_violates_every_property_that_it_contradicts() {
     check("undo=off keeps=doctors", &leave, &["Atomic", "Consistent"]);
     check("", &[(10, pay), (300, receive), (320, commit)], &[]);
 }
+
+#[test]
+fn an_atomic_addition_is_not_a_second_read() {
+    let case = include_str!("../cases/acid-read-then-add.json");
+    let count = |case: &str, id| told_in_file(case, 1_000, id).1.len();
+    assert_eq!([count(case, "acid.fuzzy-read"), count(case, "acid.lost-update")], [0, 0]);
+    assert_eq!(count(&case.replace("c1 add row=alice more=30", "c1 read row=alice"), "acid.fuzzy-read"), 1);
+}

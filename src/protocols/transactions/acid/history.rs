@@ -46,6 +46,8 @@ pub enum Action {
 pub enum ReadMethod {
     /// By its name.
     Named,
+    /// By the database, in order to add to it.
+    Added,
     /// Through a cursor that had moved this often.
     Cursor(u32),
     /// As one of all rows.

@@ -160,7 +160,7 @@ impl Database {
             self.lock(tx, LockRequest::to_write(row), cx)?;
         }
         let now =
-            self.read_version(tx, row, ReadMethod::Named, cx).unwrap_or(cx.config.value_of_missing_row());
+            self.read_version(tx, row, ReadMethod::Added, cx).unwrap_or(cx.config.value_of_missing_row());
         self.write(tx, row, now.plus(more), cx)
     }
 }

@@ -241,7 +241,9 @@ impl PhenomenonDetector {
             if self.known(other).is_some_and(|other| !other.committed) {
                 all.push(found(Phenomenon::DirtyRead, variant(how), other));
             }
-            for before in known.reads.iter().filter(|before| before.by != Some(tx)) {
+            // An atomic addition is meant to start from the current value, whatever the client has read before.
+            let is_query = how != ReadMethod::Added;
+            for before in known.reads.iter().filter(|before| is_query && before.by != Some(tx)) {
                 match (before.row == row, before.how) {
                     (true, _) if before.by == by => {}
                     (true, ReadMethod::Missed) => all.push(found(Phenomenon::Phantom, Variant::Again, other)),

@@ -47,7 +47,8 @@ pub static ABOUT: About = About {
         ),
         msg!(
             "There is one table with at most four rows and no indexes. A predicate lock covers the whole \
-             table."
+             table. A lock on a named row also works if that row doesn't exist yet, much like a gap \
+             lock in MySQL."
         ),
         msg!(
             "Recovery happens in a single step, so the database can't crash in the middle of it. ARIES \
