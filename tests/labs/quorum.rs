@@ -318,7 +318,7 @@ fn one_client_at_a_time_is_linearizable_if_quorums_overlap() {
 #[test]
 fn every_property_can_be_violated() {
     let all: BTreeSet<_> =
-        world(quorum(), &[], 0).verdicts().iter().map(|verdict| verdict.property.label.id()).collect();
+        world(quorum(), &[("session", 1)], 0).verdicts().iter().map(|verdict| verdict.property.label.id()).collect();
     let seen: BTreeSet<_> =
         ["No Lost Write", "Convergence", "Fresh Reads", "Read Your Writes", "No Resurrection"]
             .into_iter()
@@ -457,4 +457,13 @@ fn is_k_stale(n: u64, r: u64, w: u64, k: u64, seed: u64) -> bool {
     let read = world.client_operations().last().and_then(|read| read.ended.clone());
     let Some((_, Outcome::Ok(found))) = read else { panic!("the read is answered: {read:?}") };
     found.is_none()
+}
+
+#[test]
+fn a_client_whose_write_has_lost_by_timestamp_can_still_use_the_key() {
+    let case = include_str!("../cases/quorum-own-write-loses.json");
+    let (mut world, found) = support::told_in_file(case, 25_000, "quorum.found");
+    let values: Vec<_> = found.iter().filter_map(|(_, facts)| facts.last()).collect();
+    assert_eq!(values, ["2", "2", "4"]);
+    assert_eq!(Vec::from_iter(support::play_on(&mut *world, &[])), ["No Lost Write"]);
 }

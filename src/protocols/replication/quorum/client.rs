@@ -2,6 +2,7 @@
 //! (§4.4).
 
 use super::message::{AcknowledgedVersion, Answer, Message};
+use super::session::OwnWrites;
 use super::tombstones::{TOMBSTONE, is_deleted, live};
 use super::{Context, Quorum, Timer, story};
 use netsplit_kit::client::{self, ClientBehaviour, PendingRequest, Workload};
@@ -26,9 +27,9 @@ pub struct Memory {
     /// What it has seen of each key: the contexts of §4.1.
     pub contexts: SortedMap<Rc<str>, VersionSet>,
     /// What it has written itself.
-    pub own: SortedMap<Rc<str>, VersionSet>,
+    pub own: SortedMap<Rc<str>, OwnWrites>,
     /// The writes that its current read must include.
-    pub required: VersionSet,
+    pub required: OwnWrites,
     /// The last reply. Only the monitors look at it.
     #[serde(skip)]
     pub told: Option<ClientOutcome>,
@@ -44,7 +45,7 @@ pub struct ClientOutcome {
     /// The version that a write became.
     pub stored: Option<AcknowledgedVersion>,
     /// Its own writes, if it asked to read them.
-    pub own: VersionSet,
+    pub own: OwnWrites,
 }
 
 impl ClientBehaviour for Quorum {
@@ -83,6 +84,9 @@ impl ClientBehaviour for Quorum {
         let PendingRequest { op: Op { key, value }, with: merges, .. } =
             client.requests.outstanding()?.what.clone();
         let memory = &mut client.memory;
+        if !cx.config.siblings {
+            memory.own.get_or_insert_default(key.clone()).last_write_has_won = true;
+        }
         let seen = || memory.contexts.get(&key).cloned().unwrap_or_default();
         Some(match value {
             Some(value) if !memory.reads_first => {
@@ -175,14 +179,16 @@ fn on_found(client: &mut Client, from: NodeId, found: &Siblings, cx: &mut Contex
     send_next(client, cx);
 }
 
-fn on_stored(client: &mut Client, from: NodeId, version: &Version, cx: &mut Context) {
+fn on_stored(client: &mut Client, from: NodeId, version: &Rc<Version>, cx: &mut Context) {
     let Some(PendingRequest { op, .. }) = client.finish(Outcome::Ok(None), cx) else { return };
     let (dot, value) = (version.dot, version.value.clone());
     let stored = Some(AcknowledgedVersion { dot, value });
-    let (found, own) = (Siblings::default(), VersionSet::default());
+    let (found, own) = (Siblings::default(), OwnWrites::default());
     client.memory.told = Some(ClientOutcome { seen: version.history(), found, stored, own });
     client.memory.contexts.get_or_insert_default(op.key.clone()).join(&version.history());
-    client.memory.own.get_or_insert_default(op.key.clone()).add(version.dot);
+    let own = client.memory.own.get_or_insert_default(op.key.clone());
+    own.versions.add(version.dot);
+    own.last = Some(version.clone());
     narrate!(cx, story::STORED, from, op.to_string());
     send_next(client, cx);
 }

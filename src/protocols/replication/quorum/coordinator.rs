@@ -5,9 +5,10 @@ use super::message::{Answer, Message, RequestId};
 use super::partitioning::home;
 use super::replica::Replica;
 use super::replication::replicas;
+use super::session::OwnWrites;
 use super::{Config, Context, Timer, story};
 use netsplit_kit::quorum::Tally;
-use netsplit_kit::versions::{Siblings, Version, VersionSet};
+use netsplit_kit::versions::{Siblings, Version};
 use netsplit_sim::{MS, Micros, NodeId, narrate};
 use serde::Serialize;
 use std::rc::Rc;
@@ -43,7 +44,7 @@ pub enum RequestKind {
     /// `get()`: collects what is stored.
     Read {
         /// The client's own writes, which the result must include.
-        own: VersionSet,
+        own: OwnWrites,
         /// The replies so far.
         got: Vec<(NodeId, Siblings)>,
     },

@@ -11,6 +11,7 @@ use super::partitioning::home;
 use super::read_repair::take_repair;
 use super::replica::Replica;
 use super::replication::replicas;
+use super::session::OwnWrites;
 use super::story::{self, named};
 use super::versioning::{new_version, reconciled};
 use super::{Config, Context};
@@ -20,7 +21,7 @@ use std::rc::Rc;
 
 impl Replica {
     /// `get()`: asks the N replicas for every version that they have, and answers when R of them have replied.
-    pub(super) fn on_get(&mut self, origin: RequestId, key: Rc<str>, own: VersionSet, cx: &mut Context) {
+    pub(super) fn on_get(&mut self, origin: RequestId, key: Rc<str>, own: OwnWrites, cx: &mut Context) {
         if self.is_new(origin, 2 * origin.serial) {
             narrate!(cx, story::READS, &*key, listed(&key, cx.config), cx.config.r);
             self.begin(origin, key, RequestKind::Read { own, got: Vec::new() }, cx);
@@ -143,7 +144,10 @@ impl ActiveRequest {
             RequestKind::Read { own, got } if config.own_writes => {
                 // If no replica has them, they might have been deleted and purged, and waiting wouldn't help.
                 let might_be_purged = !config.keep_tombstones && self.missing(config).next().is_none();
-                might_be_purged || reconciled_answers(got, config).history().covers(own)
+                let found = reconciled_answers(got, config);
+                // Nor would it help once a later timestamp has replaced them.
+                let have_lost = (!config.siblings || own.last_write_has_won) && own.winner(&found).is_some();
+                might_be_purged || have_lost || found.history().covers(&own.versions)
             }
             _ => true,
         }

@@ -1,5 +1,6 @@
 //! The messages. Write, Ack, Read and Response are the W, A, R and S of Bailis et al. 2012 (§4).
 
+use super::session::OwnWrites;
 pub use netsplit_kit::kv::RequestId;
 use netsplit_kit::merkle::TreeIndex;
 use netsplit_kit::versions::{Dot, Siblings, Version, VersionSet};
@@ -20,7 +21,7 @@ pub enum Message {
         /// The key.
         key: Rc<str>,
         /// The client's own writes, if it asks to read them.
-        own: VersionSet,
+        own: OwnWrites,
     },
     /// A client writes a value: `put(key, context, object)` (§4.1).
     Put {

@@ -29,6 +29,7 @@ mod properties;
 mod read_repair;
 mod replica;
 mod replication;
+mod session;
 pub mod story;
 mod tombstones;
 mod versioning;

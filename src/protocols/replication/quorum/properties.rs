@@ -27,8 +27,9 @@ netsplit_sim::properties! {
          read began, unless a concurrent or later write has replaced it. This holds while N, R and W stay \
          the same.";
     READ_YOUR_WRITES "Read Your Writes":
-        "A client that asks for this session guarantee always reads its own earlier writes, or versions that \
-         have replaced them.";
+        "A client that asks for this session guarantee reads its own acknowledged writes, or versions that \
+         have replaced them. Its session ends if it crashes. With last write wins, clock skew can break \
+         this guarantee.";
     NO_LOST_WRITE "No Lost Write":
         "An acknowledged write stays on at least one node until it's replaced or deleted by a client that \
          had seen it.";
@@ -101,9 +102,13 @@ impl Properties for Quorum {
         }
     }
 
-    /// Reads are fresh only if read and write quorums overlap.
+    /// Reads are fresh only if read and write quorums overlap, and clients have to ask for a session guarantee.
     fn is_property_enabled(property: usize, config: &Config) -> bool {
-        property != FRESH_READS || (config.r + config.w > config.n && !config.sloppy)
+        match property {
+            FRESH_READS => config.r + config.w > config.n && !config.sloppy,
+            READ_YOUR_WRITES => config.session,
+            _ => true,
+        }
     }
 
     /// Convergence: no hints are left and all replicas agree, except on keys with a request in progress.
@@ -144,7 +149,7 @@ impl Monitors {
                 (None, Some(pending)) => {
                     let reflected = reflected_by(told, &operation.key, seen.nodes);
                     self.fresh_read(seen, operation, (&told.found, &reflected), pending, report);
-                    read_your_writes(operation, &reflected, &told.own, report);
+                    self.read_your_writes(operation, told, &reflected, report);
                 }
                 (None, None) => {}
             }
@@ -202,6 +207,24 @@ impl Monitors {
         }
     }
 
+    /// `read.own` is empty unless the client has asked for this guarantee. With last write wins, a later timestamp
+    /// replaces the client's write, but not if it belongs to a value that the client has overwritten.
+    fn read_your_writes(
+        &self,
+        operation: &Operation,
+        read: &ClientOutcome,
+        reflected: &VersionSet,
+        report: &mut PropertyReport,
+    ) {
+        let winner = read.own.winner(&read.found).filter(|_| self.last_write_has_won);
+        let is_replaced = winner.is_some_and(|winner| !read.own.has_overwritten(winner));
+        if !is_replaced && !reflected.covers(&read.own.versions) {
+            let line =
+                story::FORGOT_OWN.fill_placeholders([operation.client.into(), operation.key.as_str().into()]);
+            report.add_violation(READ_YOUR_WRITES, &[operation.client], line);
+        }
+    }
+
     fn no_lost_write(&self, seen: &MonitorContext<Quorum>, report: &mut PropertyReport) {
         for (key, acknowledged) in &*self.acknowledged {
             let is_lost = |one: &&Acknowledged| {
@@ -239,20 +262,6 @@ fn end_of_write(seen: &MonitorContext<Quorum>, key: &str, found: &Siblings) -> u
         })
     };
     live(found).iter().map(|version| end(Some(&version.value))).max().unwrap_or_else(|| end(None))
-}
-
-/// `own` is empty unless the client has asked for this guarantee.
-fn read_your_writes(
-    operation: &Operation,
-    reflected: &VersionSet,
-    own: &VersionSet,
-    report: &mut PropertyReport,
-) {
-    if !reflected.covers(own) {
-        let line =
-            story::FORGOT_OWN.fill_placeholders([operation.client.into(), operation.key.as_str().into()]);
-        report.add_violation(READ_YOUR_WRITES, &[operation.client], line);
-    }
 }
 
 /// Checks that a node stores no value that one of its own tombstones has deleted.

@@ -70,7 +70,7 @@ impl netsplit_sim::Message for Message {
             Message::Get { origin, key, own } => vec![
                 (msg!("request"), u64::from(origin.serial).into()),
                 (msg!("key"), (&**key).into()),
-                (msg!("own writes"), own.vector()),
+                (msg!("own writes"), own.versions.vector()),
             ],
             Message::Put { origin, key, value, context } => vec![
                 (msg!("request"), u64::from(origin.serial).into()),
