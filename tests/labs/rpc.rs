@@ -63,3 +63,18 @@ fn a_retransmission_carries_only_the_time_that_is_left() {
     let (_, dropped) = told_in_file(file, 400, "rpc.drops-expired");
     assert_eq!(dropped.iter().map(|(at, facts)| (*at, &*facts[2])).collect::<Vec<_>>(), [(260, "50 ms")]);
 }
+
+/// The queue is shorter than the deadline, but longer than what the retransmission has left.
+#[test]
+fn a_retransmission_expires_sooner_than_the_first_copy() {
+    let violations = |propagate: &str| {
+        let file = r#"{ "version": 1, "lab": "rpc", "seed": 1,
+            "config": { "rate": "0", "delay_min": "10", "delay_max": "10", "deadline": "250", "queueing": "200",
+                        "propagate": "RULE" },
+            "inputs": [ { "at_ms": 50, "do": "cut ann | payment" }, { "at_ms": 50, "do": "ann pay" },
+                        { "at_ms": 200, "do": "heal" } ] }"#;
+        let (world, taken) = told_in_file(&file.replace("RULE", propagate), 1_000, "rpc.takes-money");
+        (taken.len(), world.violation_count())
+    };
+    assert_eq!(["on", "off"].map(violations), [(0, 0), (1, 1)]);
+}

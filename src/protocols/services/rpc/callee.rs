@@ -23,6 +23,10 @@ pub struct Execution {
     pub call: Call,
     /// By the callee's clock, µs.
     pub arrived: Micros,
+    /// How much time this copy had left when it was sent, whether or not it says so, µs. Only the properties
+    /// read this.
+    #[serde(skip)]
+    pub true_time_left: Option<u32>,
     /// `None` while the call is queued. It is sent when the procedure returns.
     pub result: Option<u32>,
 }
@@ -50,7 +54,7 @@ impl Callee {
         cx.send(from, Message::Export { export: self.export });
     }
 
-    pub fn on_call(&mut self, from: NodeId, packet: &Packet, cx: &mut Context) {
+    pub fn on_call(&mut self, from: NodeId, packet: &Packet, true_time_left: Option<u32>, cx: &mut Context) {
         let Some(call) = Call::unpack(packet) else { return };
         let is_new = match cx.config.semantics {
             Semantics::AtMostOnce => self.is_new(from, call.id, call.export, cx),
@@ -62,7 +66,8 @@ impl Callee {
         }
         self.accepted += 1;
         let number = self.accepted;
-        self.executions.insert(number, Execution { caller: from, call, arrived: cx.now, result: None });
+        self.executions
+            .insert(number, Execution { caller: from, call, arrived: cx.now, true_time_left, result: None });
         if cx.config.queueing == 0 {
             self.on_dequeue(number, cx);
         } else {
@@ -82,7 +87,7 @@ impl Callee {
             self.executions.remove(&number);
             return;
         }
-        execution.result = Some(execute(caller, call, waited, cx));
+        execution.result = Some(execute(*execution, waited, cx));
         cx.set_timer(Timer::Return(number), cx.config.work);
     }
 
@@ -138,7 +143,8 @@ impl Callee {
 }
 
 /// Executes the procedure itself. Its effect is on disk before it returns.
-fn execute(from: NodeId, call: Call, waited: Micros, cx: &mut Context) -> u32 {
+fn execute(execution: Execution, waited: Micros, cx: &mut Context) -> u32 {
+    let Execution { caller: from, call, true_time_left, .. } = execution;
     let mut paid = cx.disk.paid.get(&from).copied().unwrap_or(0);
     if call.procedure == Procedure::Paid {
         narrate!(cx, story::LOOKS_UP, from, Value::from(paid));
@@ -146,7 +152,12 @@ fn execute(from: NodeId, call: Call, waited: Micros, cx: &mut Context) -> u32 {
     }
     paid += PRICE;
     cx.disk.paid.insert(from, paid);
-    cx.disk.receipts.append(Receipt { order: (from, call.order), attempt: call.attempt, waited });
+    cx.disk.receipts.append(Receipt {
+        order: (from, call.order),
+        attempt: call.attempt,
+        waited,
+        true_time_left,
+    });
     cx.disk.receipts.force();
     if cx.config.semantics == Semantics::ByKey && cx.config.together {
         cx.disk.keys.insert((from, call.order), paid);

@@ -136,9 +136,9 @@ impl Caller {
         pending.tries += 1;
         pending.asked.1 = cx.now;
         if let Some(call) = pending.call {
-            let deadline = pending.deadline.filter(|_| cx.config.propagate);
-            let time_left = deadline.map(|deadline| deadline.time_left(cx.now));
-            cx.send(PAYMENT, Message::Call(Call { time_left, ..call }.pack()));
+            let left = pending.deadline.map(|deadline| deadline.time_left(cx.now));
+            let time_left = left.filter(|_| cx.config.propagate);
+            cx.send(PAYMENT, Message::Call(Call { time_left, ..call }.pack(), left));
         }
     }
 

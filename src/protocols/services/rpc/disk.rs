@@ -10,6 +10,9 @@ pub struct Receipt {
     pub attempt: u32,
     /// How long the call was queued, by the server's clock, µs.
     pub waited: Micros,
+    /// See `Execution::true_time_left`.
+    #[serde(skip)]
+    pub true_time_left: Option<u32>,
 }
 
 #[derive(Clone, Debug, Default, Serialize)]

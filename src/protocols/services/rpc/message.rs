@@ -8,7 +8,9 @@ pub enum Message {
     Export {
         export: u32,
     },
-    Call(Packet),
+    /// Beside the packet: how much time this copy had left when it was sent, µs. It isn't transmitted. Only the
+    /// properties read it, to judge calls that don't carry their deadline.
+    Call(Packet, #[serde(skip)] Option<u32>),
     Reply(Packet),
     /// The call is bound to an export that no longer exists.
     Unknown {

@@ -103,7 +103,7 @@ impl Protocol for Rpc {
     fn on_message(&mut self, from: NodeId, message: Message, cx: &mut Context) {
         match (self, message) {
             (Rpc::Callee(callee), Message::Import) => callee.on_import(from, cx),
-            (Rpc::Callee(callee), Message::Call(packet)) => callee.on_call(from, &packet, cx),
+            (Rpc::Callee(callee), Message::Call(packet, left)) => callee.on_call(from, &packet, left, cx),
             (Rpc::Caller(caller), Message::Export { export }) => caller.on_export(export, cx),
             (Rpc::Caller(caller), Message::Reply(packet)) => caller.on_reply(&packet, cx),
             (Rpc::Caller(caller), Message::Unknown { id }) => caller.on_unknown(id, cx),

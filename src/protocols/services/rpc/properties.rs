@@ -15,24 +15,20 @@ const RETURNS_WITHIN: Micros = 5_000_000;
 const REPEATED_FOR: Micros = 3_000_000;
 
 netsplit_sim::properties! {
-    AT_MOST_ONCE "At Most Once": "No call is executed more than once, however often it is sent.";
+    AT_MOST_ONCE "At Most Once": "No call to pay() is executed more than once, however often it is sent.";
     RETURNED "Returned Means Done": "When a call to pay() returns, the payment has been made.";
     AT_LEAST_ONCE "At Least Once":
         "Unless its caller crashes, every call is repeated until it eventually returns.", eventually RETURNS_WITHIN;
     NOT_EXPIRED "No Expired Call Runs":
-        "The server never takes money for a call that has waited in the queue for so long that its deadline \
-         has passed.";
+        "The server never takes money for a call that has waited in the queue for all the time that it had \
+         left when it was sent. Time spent in transit doesn't count.";
 }
 
 #[derive(Clone, Copy, Debug, Default)]
 pub struct OrderStatus {
     pub paid: u32,
-    /// The attempt that paid last.
-    pub attempt: u32,
     /// Whether its customer was told that it is paid.
     pub confirmed: bool,
-    /// The longest deadline of any call for this order, µs; `Micros::MAX` if one had none.
-    allowed: Micros,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -41,6 +37,8 @@ pub struct Monitors {
     seen: u64,
     /// Every order that a customer has tried to pay for.
     pub orders: SharedMap<OrderId, OrderStatus>,
+    /// The calls that have taken money, by order and attempt.
+    executed: SharedMap<(OrderId, u32), ()>,
 }
 
 impl Properties for Rpc {
@@ -53,7 +51,7 @@ impl Properties for Rpc {
         match &slot.state {
             Some(Rpc::Caller(caller)) => {
                 if let Some(pending) = caller.pending.filter(|pending| pending.procedure == Procedure::Pay) {
-                    monitors.called(seen.node, &pending);
+                    monitors.called((seen.node, pending.order));
                 }
                 if let Some(order) = caller.confirmed {
                     monitors.confirmed(seen.node, order, report);
@@ -98,21 +96,19 @@ impl Properties for Rpc {
 }
 
 impl Monitors {
-    fn called(&mut self, customer: NodeId, pending: &PendingCall) {
-        let order = (customer, pending.order);
-        let allowed = pending.deadline.map_or(Micros::MAX, |deadline| deadline.allowed);
-        if self.orders.get(&order).is_none_or(|known| known.allowed < allowed) {
-            self.orders.get_or_insert_default(order).allowed = allowed;
+    fn called(&mut self, order: OrderId) {
+        if self.orders.get(&order).is_none() {
+            self.orders.get_or_insert_default(order);
         }
     }
 
     fn paid(&mut self, receipt: Receipt, semantics: Semantics, report: &mut PropertyReport) {
-        let Receipt { order, attempt, waited } = receipt;
+        let Receipt { order, attempt, waited, true_time_left } = receipt;
         let known = self.orders.get_or_insert_default(order);
         known.paid += 1;
         let (customer, number) = (|| Value::from(order.0), || Value::from(order.1));
-        if waited >= known.allowed {
-            let args = [customer(), number(), Value::Time(waited), Value::Time(known.allowed)];
+        if let Some(left) = true_time_left.map(Micros::from).filter(|left| waited >= *left) {
+            let args = [customer(), number(), Value::Time(waited), Value::Time(left)];
             report.add_violation(
                 NOT_EXPIRED,
                 &[PAYMENT, order.0],
@@ -126,7 +122,7 @@ impl Monitors {
                 known.paid.into(),
             ]));
             // An idempotency key covers all calls for an order; a call identifier covers only one.
-            if known.attempt == attempt || semantics == Semantics::ByKey {
+            if self.executed.get(&(order, attempt)).is_some() || semantics == Semantics::ByKey {
                 report.add_violation(
                     AT_MOST_ONCE,
                     &[PAYMENT, order.0],
@@ -134,7 +130,7 @@ impl Monitors {
                 );
             }
         }
-        known.attempt = attempt;
+        self.executed.get_or_insert_default((order, attempt));
     }
 
     fn confirmed(&mut self, customer: NodeId, order: u32, report: &mut PropertyReport) {

@@ -26,5 +26,5 @@ netsplit_sim::story! {
 netsplit_sim::story! {
     EXECUTED_TWICE "rpc.carried-out-twice" "{0}'s payment for order {1} was executed more than once.";
     NEVER_PAID "rpc.never-paid" "{0}'s call returned, but the payment for order {1} was never made.";
-    RAN_EXPIRED "rpc.ran-expired" "{0}'s call for order {1} was executed after {2} in the queue, although its deadline was only {3}.";
+    RAN_EXPIRED "rpc.ran-expired" "{0}'s call for order {1} was executed after {2} in the queue, although it had only {3} left when it was sent.";
 }

@@ -7,7 +7,7 @@ impl netsplit_sim::Message for Message {
         let (kind, form, tone) = match self {
             Message::Import => (label!("Import"), MessageRole::Request, Tone::Follow),
             Message::Export { .. } => (label!("Export"), MessageRole::Reply, Tone::Follow),
-            Message::Call(_) => (label!("Call"), MessageRole::Request, Tone::Client),
+            Message::Call(..) => (label!("Call"), MessageRole::Request, Tone::Client),
             Message::Reply(_) => (label!("Result"), MessageRole::Reply, Tone::Good),
             Message::Unknown { .. } => (label!("Unknown export"), MessageRole::Rejection, Tone::Bad),
         };
@@ -18,7 +18,7 @@ impl netsplit_sim::Message for Message {
         match self {
             Message::Import => t!("Who exports pay()?").to_owned(),
             Message::Export { export } => t!("I do (export {export})", export),
-            Message::Call(packet) => {
+            Message::Call(packet, _) => {
                 let call = Call::unpack(packet);
                 let procedure = match call.map(|call| call.procedure) {
                     Some(Procedure::Pay) => "pay(40)",
@@ -41,7 +41,7 @@ impl netsplit_sim::Message for Message {
         let pairs: Vec<(&'static str, Value)> = match self {
             Message::Import => Vec::new(),
             Message::Export { export } => vec![(msg!("export"), (*export).into())],
-            Message::Call(packet) => {
+            Message::Call(packet, _) => {
                 let call = Call::unpack(packet);
                 let number = |read: fn(Call) -> u32| call.map(read).into();
                 vec![
