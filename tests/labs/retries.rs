@@ -146,3 +146,13 @@ fn a_reply_during_the_backoff_is_late() {
     let settings = [("load", 1_000), ("patience", 10_000), ("wait", 1), ("base", 200_000)];
     assert!(curve(&scripted(lab("retries"), &settings, 1, &[], 3_000), "goodput", 0.0).iter().all(|rate| *rate == 0.0));
 }
+
+/// Twenty clients need at most 20 + 19 + … + 1 attempts, and each updates the row once.
+#[test]
+fn duplicates_do_not_multiply_the_attempts_to_update_the_row() {
+    let file = r#"{ "version": 1, "lab": "retries", "seed": 1, "inputs": [],
+        "config": { "contend": "on", "wait": "try-at-once", "duplicate": "50" } }"#;
+    let (_, finished) = told_in_file(file, 5_000, "retries.everybody");
+    assert!(finished[0].1[1].parse::<u32>().is_ok_and(|attempts| attempts <= 210), "{finished:?}");
+    assert_eq!(told_in_file(file, 5_000, "retries.changes").1.len(), 20);
+}

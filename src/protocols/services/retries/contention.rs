@@ -2,34 +2,46 @@
 //! the same version, one succeeds; the others back off and retry.
 
 use super::{Context, Message, Timer, story};
-use netsplit_sim::{Micros, NodeId, narrate};
+use netsplit_sim::{Micros, NodeId, SortedMap, narrate};
 use serde::Serialize;
 
 pub const ROW: NodeId = NodeId(0);
 
-#[derive(Clone, Copy, Debug, Default, Serialize)]
+#[derive(Clone, Debug, Default, Serialize)]
 pub struct Row {
     pub version: u32,
     /// How many attempts there were to change it.
     pub writes: u32,
+    /// Each client's latest write. A duplicate of a successful write would otherwise be answered with a conflict.
+    latest: SortedMap<NodeId, u32>,
 }
 
 impl Row {
     pub fn on_message(&mut self, from: NodeId, message: Message, cx: &mut Context) {
         match message {
-            Message::Read => cx.send(from, Message::Version(self.version)),
-            Message::Write(version) => {
+            Message::Read(attempt) => cx.send(from, Message::Version(attempt, self.version)),
+            Message::Write(attempt, version)
+                if self.latest.get(&from).is_none_or(|latest| *latest < attempt) =>
+            {
+                self.latest.insert(from, attempt);
                 self.writes += 1;
                 let done = version == self.version;
                 self.version += u32::from(done);
-                cx.send(from, Message::Written(done));
+                cx.send(from, Message::Written(attempt, done));
             }
             _ => {}
         }
     }
 }
 
-/// A client that wants to change the row once.
+/// The reply that a client is waiting for, with the number of its attempt.
+#[derive(Clone, Copy, Debug, Serialize)]
+enum Awaited {
+    Version(u32),
+    Written(u32),
+}
+
+/// A client that wants to change the row once. It has one attempt in flight and ignores every other reply.
 #[derive(Clone, Copy, Debug, Default, Serialize)]
 pub struct Contender {
     /// How many attempts have failed.
@@ -37,33 +49,47 @@ pub struct Contender {
     /// The previous wait, µs.
     pub slept: Micros,
     pub done: bool,
+    awaited: Option<Awaited>,
 }
 
 impl Contender {
     /// Starts immediately, at the same time as all others.
     pub fn start(cx: &mut Context) -> Self {
-        Self::read(cx);
-        Contender::default()
+        let mut contender = Contender::default();
+        contender.read(cx);
+        contender
     }
 
-    pub fn read(cx: &mut Context) {
-        cx.send(ROW, Message::Read);
+    pub fn read(&mut self, cx: &mut Context) {
+        *cx.disk += 1;
+        let attempt = *cx.disk;
+        self.awaited = Some(Awaited::Version(attempt));
+        cx.send(ROW, Message::Read(attempt));
     }
 
     pub fn on_message(&mut self, message: Message, cx: &mut Context) {
-        match message {
-            Message::Version(version) if !self.done => cx.send(ROW, Message::Write(version)),
-            Message::Written(true) if !self.done => {
-                self.done = true;
-                narrate!(cx, story::CHANGES, self.failures + 1);
+        match (message, self.awaited) {
+            (Message::Version(attempt, version), Some(Awaited::Version(awaited))) if attempt == awaited => {
+                self.awaited = Some(Awaited::Written(attempt));
+                cx.send(ROW, Message::Write(attempt, version));
             }
-            Message::Written(false) if !self.done => {
-                self.failures += 1;
-                self.slept = cx.config.wait.sleep(self.failures, self.slept, cx);
-                narrate!(cx, story::TOO_LATE, netsplit_sim::Value::Time(self.slept));
-                cx.set_timer(Timer::Again(0), self.slept);
+            (Message::Written(attempt, done), Some(Awaited::Written(awaited))) if attempt == awaited => {
+                self.awaited = None;
+                self.on_written(done, cx);
             }
             _ => {}
         }
+    }
+
+    fn on_written(&mut self, done: bool, cx: &mut Context) {
+        self.done = done;
+        if done {
+            narrate!(cx, story::CHANGES, self.failures + 1);
+            return;
+        }
+        self.failures += 1;
+        self.slept = cx.config.wait.sleep(self.failures, self.slept, cx);
+        narrate!(cx, story::TOO_LATE, netsplit_sim::Value::Time(self.slept));
+        cx.set_timer(Timer::Again(0), self.slept);
     }
 }

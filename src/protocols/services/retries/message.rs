@@ -15,11 +15,12 @@ pub enum Message {
         /// From 1.
         attempt: u32,
     },
-    /// Contention: asks for the row's version.
-    Read,
-    Version(u32),
+    /// Contention: asks for the row's version. This message and the next three begin with the number of the
+    /// client's attempt.
+    Read(u32),
+    Version(u32, u32),
     /// Compare and set: changes the row if it still has this version.
-    Write(u32),
+    Write(u32, u32),
     /// Whether the row was changed.
-    Written(bool),
+    Written(u32, bool),
 }

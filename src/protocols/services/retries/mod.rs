@@ -100,7 +100,7 @@ impl Protocol for Retries {
     type Timer = Timer;
     type Command = Command;
     type Config = Config;
-    /// The number of a caller's latest call.
+    /// The number of a caller's latest call, or of a contender's latest attempt.
     type Disk = u32;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
@@ -153,7 +153,7 @@ impl Protocol for Retries {
             (Retries::Crowd(crowd), timer) => crowd.on_timer(timer, cx),
             (Retries::Layer(layer), timer) => layer.on_timer(timer, cx),
             (Retries::Service(service), _) => service.on_done(cx),
-            (Retries::Contender(_), _) => Contender::read(cx),
+            (Retries::Contender(contender), _) => contender.read(cx),
             _ => {}
         }
     }

@@ -57,7 +57,7 @@ impl Trial for Jitter {
         let network = NetworkConfig { delay_min: DELAY.0, delay_max: DELAY.1, ..NetworkConfig::default() };
         let mut world = World::<Retries>::new(config, network, seed).without_monitors();
         let row = |world: &World<Retries>| match &world.nodes()[0].state {
-            Some(Retries::Row(row)) => *row,
+            Some(Retries::Row(row)) => row.clone(),
             // The row has not booted yet.
             _ => Row::default(),
         };

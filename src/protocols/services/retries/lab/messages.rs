@@ -8,13 +8,13 @@ impl netsplit_sim::Message for Message {
             Message::Call { attempt: 1, .. } => (label!("Call"), MessageRole::Request, Tone::Client),
             Message::Call { .. } => (label!("Retry"), MessageRole::Request, Tone::Bad),
             Message::Answer { .. } => (label!("Answer" => "Reply"), MessageRole::Reply, Tone::Good),
-            Message::Read => (label!("Read"), MessageRole::Request, Tone::Follow),
-            Message::Version(_) => (label!("Version"), MessageRole::Reply, Tone::Follow),
-            Message::Write(_) => {
+            Message::Read(_) => (label!("Read"), MessageRole::Request, Tone::Follow),
+            Message::Version(..) => (label!("Version"), MessageRole::Reply, Tone::Follow),
+            Message::Write(..) => {
                 (label!("Compare and set" => "Compare-and-set"), MessageRole::Request, Tone::Lead)
             }
-            Message::Written(true) => (label!("Changed" => "Success"), MessageRole::Reply, Tone::Good),
-            Message::Written(false) => (label!("Conflict"), MessageRole::Rejection, Tone::Bad),
+            Message::Written(_, true) => (label!("Changed" => "Success"), MessageRole::Reply, Tone::Good),
+            Message::Written(_, false) => (label!("Conflict"), MessageRole::Rejection, Tone::Bad),
         };
         // The first call can be followed, and so can the start of an order placed by hand. The rest is a stream.
         let routine = match self {
@@ -30,11 +30,11 @@ impl netsplit_sim::Message for Message {
             Message::Call { call, attempt: 1, .. } => t!("Call {call}", call),
             Message::Call { call, attempt, .. } => t!("Call {call}, attempt {attempt}", call, attempt),
             Message::Answer { call, .. } => t!("Reply {call}", call),
-            Message::Read => t!("Which version?").to_owned(),
-            Message::Version(version) => t!("Version {version}", version),
-            Message::Write(version) => t!("Set if version {version}", version),
-            Message::Written(true) => t!("row updated").to_owned(),
-            Message::Written(false) => t!("too late").to_owned(),
+            Message::Read(_) => t!("Which version?").to_owned(),
+            Message::Version(_, version) => t!("Version {version}", version),
+            Message::Write(_, version) => t!("Set if version {version}", version),
+            Message::Written(_, true) => t!("row updated").to_owned(),
+            Message::Written(_, false) => t!("too late").to_owned(),
         }
     }
 
@@ -43,9 +43,11 @@ impl netsplit_sim::Message for Message {
             Message::Call { call, attempt, .. } | Message::Answer { call, attempt } => {
                 vec![(msg!("call"), (*call).into()), (msg!("attempt"), (*attempt).into())]
             }
-            Message::Version(version) | Message::Write(version) => vec![(msg!("version"), (*version).into())],
-            Message::Written(done) => vec![(msg!("row updated"), Value::Bool(*done))],
-            Message::Read => Vec::new(),
+            Message::Version(_, version) | Message::Write(_, version) => {
+                vec![(msg!("version"), (*version).into())]
+            }
+            Message::Written(_, done) => vec![(msg!("row updated"), Value::Bool(*done))],
+            Message::Read(_) => Vec::new(),
         };
         pairs.into_iter().map(|(name, value)| InspectorField { name, value, disk: false }).collect()
     }

@@ -41,6 +41,14 @@ pub static ABOUT: About = About {
              worth a retry."
         ),
         msg!("Clients that compete for a row have no timeout, so a lost message stops them for good."),
+        msg!(
+            "The row and its clients forget their progress in a crash: the row returns to version 0, and a \
+             restarted client updates it again."
+        ),
+        msg!(
+            "Services don't recognise duplicated calls. They execute every copy, which adds to the load \
+             and can overload them. The caller counts every reply after the first as late."
+        ),
     ],
     opening: Opening::scene("slow-moment-bug", "works for nobody").with_first_panel(),
     scenes: scenes::SCENES,
