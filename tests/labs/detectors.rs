@@ -138,3 +138,13 @@ fn random_probing_is_late_but_complete() {
     let violated = verdicts.filter(|verdict| verdict.standing == PropertyStatus::Violated);
     assert_eq!(Vec::from_iter(violated.map(|verdict| verdict.property.label.id())), ["Time-Bounded Completeness"]);
 }
+
+#[test]
+fn duplicated_heartbeats_do_not_slow_phi_accrual_down() {
+    let suspected_at = |duplicate: i64| {
+        let settings = [("method", 1), ("duplicate", duplicate)];
+        let played = scripted(lab("detectors"), &settings, 1, &[(20_000, kill(NodeId(2)))], 25_000);
+        played.told("detectors.all-know")[0].0
+    };
+    assert!(suspected_at(10_000).abs_diff(suspected_at(0)) < 50);
+}

@@ -41,9 +41,13 @@ impl Member {
     }
 
     /// A heartbeat ends any suspicion of its sender.
-    pub fn on_heartbeat(&mut self, from: NodeId, cx: &mut Context) {
+    pub fn on_heartbeat(&mut self, from: NodeId, nth: u32, cx: &mut Context) {
         let Some(peer) = self.peers.get_mut(&from) else { return };
-        peer.window.record_arrival(cx.now, cx.config);
+        // A duplicated or overtaken heartbeat is a sign of life, but would distort the intervals.
+        if nth > peer.latest_heartbeat {
+            peer.latest_heartbeat = nth;
+            peer.window.record_arrival(cx.now, cx.config);
+        }
         peer.heard = cx.now;
         let was_avoided = !std::mem::take(&mut peer.avoided_by).is_empty();
         if peer.opinion != Opinion::Trusted && cx.config.trust {

@@ -57,6 +57,8 @@ pub struct Peer {
     pub distrusted: Option<Micros>,
     /// When its last sign of life arrived.
     pub heard: Micros,
+    /// The highest sequence number among its heartbeats.
+    pub latest_heartbeat: u32,
     /// φ accrual: the latest intervals between its heartbeats.
     pub window: SamplingWindow,
     /// φ accrual: their distribution, as of its last heartbeat.
@@ -152,7 +154,7 @@ impl Protocol for Member {
 
     fn on_message(&mut self, from: NodeId, message: Message, cx: &mut Context) {
         match message {
-            Message::Heartbeat { .. } => self.on_heartbeat(from, cx),
+            Message::Heartbeat { nth } => self.on_heartbeat(from, nth, cx),
             message => self.on_swim(from, message, cx),
         }
     }

@@ -57,6 +57,10 @@ pub static ABOUT: About = About {
              target sends a nack if the target doesn't reply. This shows the asking member that its own \
              connection works."
         ),
+        msg!(
+            "Lifeguard's local health score stops at 4, so a member waits at most five times as long as \
+             usual. In the paper, it stops at 8."
+        ),
     ],
     opening: Opening::scene("thresholds", "suspected").with_first_panel(),
     scenes: scenes::SCENES,
