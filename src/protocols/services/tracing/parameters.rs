@@ -42,7 +42,8 @@ netsplit_sim::config! {
              is off, head sampling is used instead: whether to trace an order is decided when the order \
              begins.";
         limit: u64 = 500_000, 0..=10_000_000, Unit::Ms, live, "Slow after",
-            "An order that takes longer than this counts as slow.";
+            "With tail sampling, a trace counts as slow if one of its spans takes longer than this. The \
+             time that messages spend between ann and the web service isn't part of any span.";
         context: bool = true, rule, "Propagate trace context",
             "Every call carries the trace ID, the caller's span ID and the sampling decision. With this \
              rule off, each call starts a new trace and is sampled separately, so you can't tell which \
