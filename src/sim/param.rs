@@ -141,7 +141,9 @@ impl Param {
             },
             Unit::Choice(choices) => choices
                 .iter()
-                .position(|label| choice_name_to_id(label.id()) == choice_name_to_id(text))
+                .position(|label| {
+                    [label.id(), label.english()].map(choice_name_to_id).contains(&choice_name_to_id(text))
+                })
                 .map(|i| i as i64),
             unit => parse_fixed_point(text, unit.decimal_places()),
         };
@@ -341,6 +343,13 @@ mod tests {
         live: true,
         rule: false,
     };
+
+    #[test]
+    fn a_reworded_choice_is_read_under_both_names() {
+        const LEVELS: &[Label] = &[label!("snapshot"), label!("serialisable" => "serializable")];
+        let level = Param { key: "level", unit: Unit::Choice(LEVELS), max: 1, ..LOSS };
+        assert_eq!(["serialisable", "serializable"].map(|name| level.parse(name)), [Ok(1), Ok(1)]);
+    }
 
     #[test]
     fn a_choice_is_written_without_spaces() {

@@ -240,7 +240,7 @@ impl LogCell {
     }
 }
 
-/// A short tag at a node: `A 100 €`, `stale`, or with a running stopwatch `lock A 340 ms`. The first few are shown,
+/// A short tag at a node: `A €100`, `stale`, or with a running stopwatch `lock A 340 ms`. The first few are shown,
 /// so the one that matters most comes first.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Badge {

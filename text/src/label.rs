@@ -31,6 +31,11 @@ impl Label {
         self.id
     }
 
+    /// Its current wording in English.
+    pub fn english(self) -> &'static str {
+        self.text.unwrap_or(self.id)
+    }
+
     /// What people read, in their language.
     pub fn text(self) -> &'static str {
         self.text.map_or(self.id, tr)
