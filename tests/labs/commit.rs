@@ -360,3 +360,32 @@ fn a_transfer_that_can_t_be_says_why() {
         assert_says(&refused.expect_err("it can't be").to_string(), &wanted);
     }
 }
+
+/// Short timeouts make banks ask often, but they neither wait long nor wait for a crashed process.
+#[test]
+fn asking_often_is_not_waiting_long() {
+    for (lab, timeout, property) in [(two(), 10_000, "Termination"), (three(), 5_000, "Non-blocking")] {
+        let mut world = world(lab, &[("decision_timeout", timeout), ("rate", 200)], 1);
+        for at in (5_000..6_000).step_by(10) {
+            world.run(When::after_all_events_at(at * MS), None);
+            assert_eq!(standing(&*world, property), PropertyStatus::Holds, "{property} at {at} ms");
+        }
+    }
+}
+
+/// A bank that misses the decision stays in doubt for a minute, because that is its timeout.
+#[test]
+fn termination_is_unknown_during_a_long_timeout() {
+    let settings = [("rate", 0), ("delay_min", 20_000), ("delay_max", 20_000), ("decision_timeout", 60_000_000)];
+    let mut world = world(two(), &settings, 1);
+    let tm = NodeId(0);
+    let transfer = run_command(tm, "transfer", &[("from", "p1"), ("to", "p2"), ("amount", "30")]);
+    for (at, input) in [(50, transfer), (93, kill(tm)), (200, restart(tm))] {
+        world.run(When::after_all_events_at(at * MS), None);
+        world.apply_input(&input, None).expect("the input is valid");
+    }
+    for (at, expected) in [(30, PropertyStatus::Unknown), (61, PropertyStatus::Holds)] {
+        world.run(When::after_all_events_at(at * SECOND), None);
+        assert_eq!(standing(&*world, "Termination"), expected);
+    }
+}

@@ -19,6 +19,10 @@ pub struct Outbox {
 }
 
 impl Outbox {
+    pub(super) fn backlog(&self) -> u64 {
+        self.waiting.len() as u64
+    }
+
     /// Sends the same message to several processes, with a `send_gap` between them.
     pub fn send_all(&mut self, to: Tally, tx: Tx, body: Body, cx: &mut Context) {
         let idle = self.waiting.is_empty();

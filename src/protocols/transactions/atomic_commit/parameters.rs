@@ -1,4 +1,4 @@
-use netsplit_sim::Unit;
+use netsplit_sim::{Micros, NetworkConfig, Unit};
 use netsplit_text::t;
 
 netsplit_sim::choices! {
@@ -85,5 +85,14 @@ netsplit_sim::config! {
 impl Config {
     pub fn is_three_phase(&self) -> bool {
         self.phases == Phases::Three
+    }
+
+    /// The longest that it takes to ask every bank and get the last reply.
+    pub(super) fn round_trip(&self, network: &NetworkConfig) -> Micros {
+        2 * network.delay_max + self.send_gap * self.participants
+    }
+
+    pub(super) fn longest_timeout(&self) -> Micros {
+        self.lock_timeout.max(self.vote_timeout).max(self.decision_timeout).max(self.ack_timeout)
     }
 }

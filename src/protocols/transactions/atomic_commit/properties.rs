@@ -17,15 +17,19 @@ use super::transaction::{Decision, Transfer, Tx};
 use super::{Commit, Config, Phase, story};
 use netsplit_kit::quorum::Tally;
 use netsplit_sim::{
-    MonitorContext, NodeId, NodeState, Operation, Outcome, Properties, PropertyDescription, PropertyReport,
-    SharedMap, Value,
+    Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Operation, Outcome, Properties,
+    PropertyDescription, PropertyReport, SharedMap, Value,
 };
+use std::collections::BTreeMap;
 
-/// How long after the last fault everything must be decided, µs.
+/// How long a process may stay undecided once the faults are over, µs.
 const DECIDED_WITHIN: u64 = 5_000_000;
 
-/// How often a process may have asked about a transaction whose decision is on its way.
-const ROUNDS: u32 = 2;
+/// A few timeouts longer than this use up the deadline, µs.
+const SLOW_TIMEOUT: Micros = DECIDED_WITHIN / 4;
+
+/// A shorter wait doesn't count as blocking, however often the bank has asked: a reply might be on its way, µs.
+const BLOCKED_AFTER: Micros = 1_000_000;
 
 netsplit_sim::properties! {
     AGREEMENT "AC1 Agreement":
@@ -60,6 +64,10 @@ pub struct Monitors {
     /// The sum of each bank's committed transfers, €.
     transferred: Vec<i64>,
     known: SharedMap<Tx, Decisions>,
+    /// Each node's undecided transactions, and since when it has had them.
+    undecided: Vec<BTreeMap<Tx, Micros>>,
+    /// Until then a slow timer might be running, even if the setting has been lowered since.
+    excused_until: Micros,
 }
 
 impl Properties for Commit {
@@ -87,8 +95,9 @@ impl Properties for Commit {
             monitors.balance(node, slot.disk.balance, seen.config.balance as i64, report);
             total(seen, report);
         }
+        monitors.observe_waits(seen);
         if Self::is_property_enabled(NON_BLOCKING, seen.config) {
-            non_blocking(node, slot, report);
+            non_blocking(seen, report);
         }
     }
 
@@ -96,23 +105,67 @@ impl Properties for Commit {
         property != NON_BLOCKING || config.is_three_phase() && !config.quorum
     }
 
-    /// Termination: no process has been in doubt for longer than a request and a reply take.
-    fn is_liveness_fulfilled(_property: usize, slots: &[NodeState<Self>], _config: &Config) -> bool {
-        slots.iter().all(|slot| match &slot.state {
-            Some(Commit::Participant(participant)) => {
-                participant.parts.iter().all(|part| part.rounds <= ROUNDS)
-            }
-            Some(Commit::Coordinator(coordinator)) => coordinator.active.iter().all(|run| match run.phase {
-                Phase::Asking { rounds, .. } => rounds <= ROUNDS,
-                Phase::Leading(ballot) => ballot.rounds <= ROUNDS,
-                _ => true,
-            }),
-            None => true,
-        })
+    /// The deadline must leave time for every process to be tried in turn, and for queued messages to be sent.
+    /// A new coordinator must also get its replies before it's replaced.
+    fn do_liveness_assumptions_hold(
+        slots: &[NodeState<Self>],
+        config: &Config,
+        network: &NetworkConfig,
+    ) -> bool {
+        let round_trip = config.round_trip(network);
+        // A ballot's random timeout is up to twice the decision timeout.
+        let rounds = if config.replicated { 2 * (config.coordinators + 1) } else { config.participants + 1 };
+        let queued = slots.iter().filter_map(|slot| slot.state.as_ref()).map(|state| match state {
+            Commit::Participant(participant) => participant.outbox.backlog(),
+            Commit::Coordinator(coordinator) => coordinator.outbox.backlog(),
+        });
+        let needed = config.vote_timeout.max(config.lock_timeout)
+            + rounds * (config.decision_timeout + round_trip)
+            + 2 * config.ack_timeout
+            + queued.max().unwrap_or(0) * config.send_gap;
+        let replaces = config.replicated || config.is_three_phase();
+        config.longest_timeout() <= SLOW_TIMEOUT
+            && needed < DECIDED_WITHIN
+            && (!replaces || config.decision_timeout >= 2 * round_trip)
+    }
+
+    /// Slow timeouts excuse a wait of any length, but Termination doesn't hold meanwhile.
+    fn is_liveness_fulfilled(_: usize, slots: &[NodeState<Self>], config: &Config) -> bool {
+        config.longest_timeout() <= SLOW_TIMEOUT || slots.iter().all(|slot| undecided(slot).is_empty())
+    }
+
+    fn waiting_since(_: usize, monitors: &Monitors) -> Option<Micros> {
+        let oldest = monitors.undecided.iter().flat_map(BTreeMap::values).min()?;
+        Some(monitors.excused_until.max(*oldest))
+    }
+}
+
+/// The transactions that a process still has to decide.
+fn undecided(slot: &NodeState<Commit>) -> Vec<Tx> {
+    match &slot.state {
+        Some(Commit::Participant(participant)) => participant.parts.iter().map(|part| part.tx).collect(),
+        Some(Commit::Coordinator(coordinator)) => {
+            let open = coordinator.active.iter().filter(|run| !matches!(run.phase, Phase::Committed { .. }));
+            open.map(|run| run.tx).collect()
+        }
+        None => Vec::new(),
     }
 }
 
 impl Monitors {
+    /// Termination: each wait is timed by itself, because a busy process is always waiting for something.
+    fn observe_waits(&mut self, seen: &MonitorContext<Commit>) {
+        let (now, place) = (seen.when.at, seen.node.index());
+        self.undecided.resize_with(seen.nodes.len(), BTreeMap::new);
+        let before = &self.undecided[place];
+        let waits = undecided(&seen.nodes[place]).into_iter();
+        self.undecided[place] = waits.map(|tx| (tx, before.get(&tx).copied().unwrap_or(now))).collect();
+        let longest = seen.config.longest_timeout();
+        if longest > SLOW_TIMEOUT {
+            self.excused_until = self.excused_until.max(now + 2 * longest);
+        }
+    }
+
     fn record(
         &mut self,
         node: NodeId,
@@ -246,12 +299,18 @@ fn total(seen: &MonitorContext<Commit>, report: &mut PropertyReport) {
     }
 }
 
-/// Non-blocking: a participant that has been up since it voted waits for each other process at most once.
-fn non_blocking(node: NodeId, slot: &NodeState<Commit>, report: &mut PropertyReport) {
-    let Some(Commit::Participant(participant)) = &slot.state else { return };
+/// Non-blocking: while a process of the transaction is down, a participant that has been up since it voted
+/// waits for each other process at most once, and then takes over itself.
+fn non_blocking(seen: &MonitorContext<Commit>, report: &mut PropertyReport) {
+    let node = seen.node;
+    let Some(Commit::Participant(participant)) = &seen.nodes[node.index()].state else { return };
     let stuck = |part: &&Participation| {
-        let limit = part.transfer.participants().count() + 1;
-        part.operational && part.stage != Stage::Waiting && u64::from(part.rounds) > limit
+        let banks = part.transfer.participants();
+        part.operational
+            && part.leading.is_none()
+            && u64::from(part.rounds) > banks.count() + 1
+            && seen.local_time.saturating_sub(part.since) >= BLOCKED_AFTER
+            && banks.with(part.tx.coordinator).iter().any(|other| seen.nodes[other.index()].state.is_none())
     };
     if let Some(part) = participant.parts.iter().find(stuck) {
         let args = [node.into(), u64::from(part.rounds).into(), part.tx.into()];

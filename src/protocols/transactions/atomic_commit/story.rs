@@ -24,7 +24,7 @@ netsplit_sim::story! {
     KNOWS_NOTHING "commit.knows-nothing" "{0} is told to commit {1}, but has no record of voting Yes, so it aborts.";
     REVERSES "commit.reverses" "{0} is told to {2} {1} and reverses its earlier decision.";
     ASKS "commit.asks" "After {1} without a decision on {2}, {0} asks what was decided.";
-    BLOCKED "commit.blocked" "{0} is blocked: no process that it can reach knows the decision on {1}. It keeps its lock and asks again." => "blocked";
+    BLOCKED "commit.blocked" "{0} is blocked: it has asked for the decision on {1}, but hasn't received it yet. It keeps its lock and asks again." => "blocked";
     ABORTS_ALONE "commit.aborts-alone" "{0} has waited {1} for the decision on {2}, so it aborts on its own.";
     HELPS "commit.helps" "{0} knows the decision and tells {3} to {1} {2}." => "helped" => "bank helps";
     IN_DOUBT_AGAIN "commit.in-doubt-again" "{0} finds its Yes vote on {1} in the log but no decision, so it's still in doubt. It locks its account again and asks for the decision." => "recovered in doubt" => "recovers in doubt";

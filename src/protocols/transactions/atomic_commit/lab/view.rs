@@ -269,8 +269,7 @@ fn account(bank: NodeId, slot: &NodeState<Commit>) -> Vec<Value> {
 
 /// Warns of timeouts that are too short, which cause needless aborts, or make silence look like a crash.
 pub fn warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
-    let last = config.send_gap * config.participants;
-    let round_trip = 2 * network.delay_max + last;
+    let round_trip = config.round_trip(network);
     let mut warnings = Vec::new();
     if config.vote_timeout < round_trip + config.lock_timeout {
         warnings.push(t!(
@@ -296,12 +295,21 @@ pub fn warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
             patience = FormattedMs(config.ack_timeout),
         ));
     }
-    let decision = config.vote_timeout + config.ack_timeout + 2 * network.delay_max + last;
+    let decision = config.vote_timeout + config.ack_timeout + round_trip;
     if trusts_timeouts && config.decision_timeout < decision {
         warnings.push(t!(
             "The decision can take {time}, but the decision timeout is only {patience}. The banks might \
              replace a coordinator that's still running, which can break atomicity.",
             time = FormattedMs(decision),
+            patience = FormattedMs(config.decision_timeout),
+        ));
+    }
+    let undisturbed = config.lock_timeout + 2 * round_trip;
+    if (config.replicated || config.quorum) && config.decision_timeout < undisturbed {
+        warnings.push(t!(
+            "The decision can take {time}, but the decision timeout is only {patience}. The banks might \
+             replace a coordinator that's still running, which can delay or abort a transfer needlessly.",
+            time = FormattedMs(undisturbed),
             patience = FormattedMs(config.decision_timeout),
         ));
     }
