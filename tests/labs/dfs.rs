@@ -115,3 +115,10 @@ fn slow_heartbeats_leave_a_missing_replica_undecided() {
         assert_eq!(enough.map(|verdict| verdict.standing), Some(expected), "{repair}");
     }
 }
+
+/// One client timeout covers all the messages of an append.
+#[test]
+fn warns_if_an_append_takes_longer_than_the_client_waits() {
+    let warnings = |delay| world(lab("dfs"), &[("delay_max", delay)], 1).setting_warnings().len();
+    assert_eq!([20_000, 50_000].map(warnings), [0, 1]);
+}

@@ -1,5 +1,8 @@
-use netsplit_sim::Unit;
+use netsplit_sim::{FormattedMs, NetworkConfig, Unit};
 use netsplit_text::t;
+
+/// One client timeout has to cover all of an append's messages, from asking the master to the primary's reply.
+const HOPS_PER_APPEND: u64 = 10;
 
 netsplit_sim::choices! {
     pub enum System {
@@ -55,12 +58,21 @@ impl Config {
         self.system == System::OneServer
     }
 
-    pub fn warnings(&self) -> Vec<String> {
+    pub fn warnings(&self, network: &NetworkConfig) -> Vec<String> {
         let one = (!self.is_nfs() && self.copies == 1)
             .then(|| t!("With one replica, a chunk is unavailable while its server is down.").to_owned());
         let short = (!self.is_nfs() && self.lease <= self.every).then(|| {
             t!("Leases expire before a heartbeat can extend them, so appends will often fail.").to_owned()
         });
-        one.into_iter().chain(short).collect()
+        let append = HOPS_PER_APPEND * network.delay_max;
+        let hasty = (!self.is_nfs() && self.patience < append).then(|| {
+            t!(
+                "An append can take {time}, but the client timeout is only {patience}. Clients might keep \
+                 retrying and never get an acknowledgement.",
+                time = FormattedMs(append),
+                patience = FormattedMs(self.patience),
+            )
+        });
+        one.into_iter().chain(short).chain(hasty).collect()
     }
 }

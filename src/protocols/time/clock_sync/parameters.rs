@@ -64,7 +64,7 @@ netsplit_sim::config! {
             "By default, this lab steps a clock forward if it is behind and slews it if it is ahead. NTP \
              steps a clock in either direction if it is more than 128 ms off, and slews it otherwise.";
         monotonic: bool = true, rule, "Time leases with a monotonic clock",
-            "A job times its lease with a clock that is never corrected. With this rule off, it uses the \
+            "A job times its lease with a clock that is never stepped. With this rule off, it uses the \
              wall clock. If that clock is set back, the job can keep working after its lease has expired.";
     }
 }

@@ -64,8 +64,8 @@ impl ProtocolView for Files {
         vec![replicas_panel(last, slots), chunk_table(chunks)]
     }
 
-    fn setting_warnings(config: &Config, _: &NetworkConfig) -> Vec<String> {
-        config.warnings()
+    fn setting_warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
+        config.warnings(network)
     }
 }
 

@@ -49,6 +49,10 @@ pub static ABOUT: About = About {
              that it can upload to fastest."
         ),
         msg!(
+            "Peers don't forget a peer that has left: its pieces still count for rarest first, and it can \
+             still be given an upload slot. In BitTorrent, the connection closes and the peer is dropped."
+        ),
+        msg!(
             "The default swarm is too small and short-lived for tit-for-tat to pay off, so a free rider \
              often finishes first. With 20 peers, 100 pieces, 4 upload slots and a choking interval of 2 \
              s, it is usually among the last, but still takes only about 6% longer than the average peer."
