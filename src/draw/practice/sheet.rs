@@ -68,13 +68,14 @@ fn questions(problem: &Problem) -> Html {
 }
 
 fn question(Part { question, form, .. }: &Part, level: Level) -> Html {
+    let tick_box = if matches!(form, Form::One(_)) { "tick-box one" } else { "tick-box" };
     let row = |class: &'static str, texts: Vec<String>| {
         html! { if !texts.is_empty() { <p class="boxes">{ for texts.into_iter().map(|text| html! { <span {class}>{ text }</span> }) }</p> } }
     };
     html! {
         <>
             <p>{ question }{ " " }{ for instruction(form, level).map(|text| html! { <i>{ text }</i> }) }</p>
-            { row(if matches!(form, Form::One(_)) { "tick-box one" } else { "tick-box" }, boxes(form, level)) }
+            { row(tick_box, boxes(form, level)) }
             { row("blank", blanks(form)) }
             if let Form::Order(items) = form {
                 { row("item", named_options(form)) }
