@@ -8,6 +8,9 @@ use netsplit::scenario::route::{self, Route};
 use netsplit::{languages, lesson};
 use std::collections::{BTreeMap, BTreeSet};
 
+/// How many answers a part may accept. With more, some variants of an exam are much easier than others.
+const ACCEPTED_MAX: u64 = 12;
+
 fn chosen_kinds() -> impl Iterator<Item = &'static Kind> {
     let only = std::env::var("KINDS").ok();
     kinds::ALL
@@ -70,7 +73,7 @@ fn check(exercise: &Exercise, seed: u64) -> Result<(), String> {
 /// The key is well-formed, and neither a guess nor the figure gives it away.
 fn check_key(part: &Part, figures: &[Figure]) -> Result<(), String> {
     let (accepted, possible) = (part.accepted.len() as u64, part.form.answer_count());
-    ensure(accepted > 0 && 2 * accepted <= possible, || {
+    ensure((1..=ACCEPTED_MAX).contains(&accepted) && 2 * accepted <= possible, || {
         format!("{accepted} of {possible} answers are right")
     })?;
     ensure(part.accepted.iter().all(|answer| part.form.fits(answer)), || {
@@ -105,7 +108,7 @@ fn check_judge(part: &Part, seed: u64) -> Result<(), String> {
     answers.insert(part.model_answer().clone());
     let is_early = seed < effort(2, 20);
     if is_early {
-        answers.extend(part.accepted.iter().take(30).chain(&near).cloned());
+        answers.extend(part.accepted.iter().chain(&near).cloned());
     }
     for answer in answers {
         let (verdict, is_accepted) = ((part.judge)(&answer), part.accepted.contains(&answer));
@@ -185,6 +188,8 @@ struct Tally {
     shapes: BTreeSet<Vec<(String, u32)>>,
     /// How often an answer was right in a part, by the part's index and the answer in words.
     right_in_part: BTreeMap<(usize, String), u64>,
+    /// The most answers that a part has accepted.
+    most_accepted: usize,
     /// How often a whole list of model answers came up.
     keys: BTreeMap<Vec<String>, u64>,
 }
@@ -197,7 +202,8 @@ impl Tally {
         let shape = |part: &Part| (format!("{:?}", std::mem::discriminant(&part.form)), part.points);
         self.shapes.insert(parts.iter().map(shape).collect());
         for (index, part) in parts.iter().enumerate() {
-            for answer in part.accepted.iter().take(100) {
+            self.most_accepted = self.most_accepted.max(part.accepted.len());
+            for answer in &part.accepted {
                 *self.right_in_part.entry((index, part.form.describe(answer))).or_default() += 1;
             }
         }
@@ -215,8 +221,10 @@ impl Tally {
 
     fn summary(&self) -> String {
         let (different, count, (part, whole)) = (self.questions.len(), self.count, self.guessing_percent());
+        let most = self.most_accepted;
         format!(
-            "{different} different in {count}; a fixed guess solves {part}% of one part and {whole}% of all"
+            "{different} different in {count}; a fixed guess solves {part}% of one part and {whole}% of all; \
+             at most {most} accepted"
         )
     }
 
@@ -226,7 +234,9 @@ impl Tally {
         ensure(self.questions.len() as u64 >= (self.count * 3 / 4).min(500), || {
             "it repeats itself".to_owned()
         })?;
-        ensure(part <= 70 && whole <= 25, || "it can be guessed".to_owned())
+        // A small sample strays from the true share, so it's allowed two standard deviations more.
+        let margin = 99 / self.count.isqrt();
+        ensure(part <= 55 + margin && whole <= 25, || "it can be guessed".to_owned())
     }
 }
 

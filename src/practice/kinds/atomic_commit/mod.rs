@@ -78,15 +78,13 @@ fn recognise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
 }
 
 fn apply(labs: &[&'static Lab], dice: &mut Dice) -> Option<Exercise> {
-    let states = two_phase_states(5, dice.pick(&[0, 1, 1, 2, 2])?, dice);
+    // If every bank were in doubt, it wouldn't matter which of them crash, and two parts would ask the same.
+    let states = two_phase_states(5, dice.number(1..=2), dice);
     let two = Crash::play(labs[0], Protocol::Cooperative, &states);
     let asker = least_informed(&two.banks, dice)?;
     let hides_first = dice.chance(50);
     let [down, down_instead] =
         [hides_first, !hides_first].map(|hides| crashing(&two.banks, &asker, hides, dice));
-    if down == down_instead {
-        return None;
-    }
     let three = Crash::play(labs[1], Protocol::ThreePhase, &three_phase_states(5, dice.number(1..=2), dice));
     let survivor = least_informed(&three.banks, dice)?;
     let parts = vec![
@@ -128,7 +126,7 @@ fn two_transfers(two: &Crash, three: &Crash, parts: Vec<Part>) -> Exercise {
 
 /// States that 2PC can leave behind, in which all but `informed` banks are in doubt.
 fn two_phase_states(banks: u32, informed: u32, dice: &mut Dice) -> Vec<State> {
-    let commits = dice.chance(45);
+    let commits = dice.chance(50);
     let state = |nth| match nth {
         _ if commits => State::Committed,
         1.. if dice.chance(40) => State::Aborted,

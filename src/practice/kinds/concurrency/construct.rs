@@ -8,9 +8,13 @@ use crate::practice::words::list;
 use crate::practice::{Answer, Exercise, Form, Part, Verdict};
 use crate::sim::Causality::{After, Before, Concurrent};
 use netsplit_text::t;
+use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 type Pair = (Event, Event);
+
+/// How many orders may be right, so that all variants are about equally hard.
+const RIGHT_ORDERS: RangeInclusive<usize> = 3..=9;
 
 pub fn exercise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     let diagram = Diagram::random(dice, 4, 3)?;
@@ -127,6 +131,10 @@ fn linearize(lab: &'static Lab, diagram: &Diagram, dice: &mut Dice) -> Option<Pa
         let place = |event| answer.iter().position(|index| events[*index as usize] == event);
         ordered.iter().chain([&(early, late)]).all(|(first, second)| place(*first) < place(*second))
     };
+    let accepted: Vec<Answer> = form.answers().filter(is_right).collect();
+    if !RIGHT_ORDERS.contains(&accepted.len()) {
+        return None;
+    }
     let (first, second) = (diagram.name(early), diagram.name(late));
     let is_implied = |&(cause, effect): &Pair| {
         events.iter().any(|via| ordered.contains(&(cause, *via)) && ordered.contains(&(*via, effect)))
@@ -141,7 +149,7 @@ fn linearize(lab: &'static Lab, diagram: &Diagram, dice: &mut Dice) -> Option<Pa
             first,
             second
         ),
-        accepted: form.answers().filter(is_right).collect(),
+        accepted,
         form,
         points: 4,
         reasoning: vec![

@@ -58,6 +58,9 @@ pub static KIND: Kind = Kind {
 const MODELS: [Consistency; 4] =
     [Consistency::Linearizable, Consistency::Sequential, Consistency::Causal, Consistency::Eventual];
 
+/// How many sequential orders a history may have, so that all variants are about equally hard.
+const RIGHT_ORDERS_MAX: usize = 4;
+
 fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exercise> {
     match level {
         Level::Recognise => recognise(labs[0], dice),
@@ -102,8 +105,10 @@ fn apply(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
     let culprits = dice.number(1..=2) as usize;
     let workload = Workload { model: Consistency::Sequential, keys: &["x"], writes: 2, reads: 4 };
     let second = workload.find(lab, &first, dice, |history, _| {
-        (!rule::is_linearizable(history) && rule::culprits(history).len() == culprits)
-            .then(|| history.to_vec())
+        let is_suitable = !rule::is_linearizable(history)
+            && rule::culprits(history).len() == culprits
+            && rule::sequential_orders(history).len() <= RIGHT_ORDERS_MAX;
+        is_suitable.then(|| history.to_vec())
     })?;
     Some(Exercise {
         setting: vec![

@@ -53,7 +53,7 @@ impl Repair {
         let old = self.history[self.index];
         let new = match self.handle {
             Handle::End => Operation { end: time, ..old },
-            _ => Operation { start: time, end: time + old.end - old.start, ..old },
+            Handle::Whole => Operation { start: time, end: time + old.end - old.start, ..old },
         };
         replaced(&self.history, self.index, new)
     }

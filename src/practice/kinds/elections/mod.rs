@@ -96,7 +96,8 @@ fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exer
 
 /// A second candidate, as likely to win as to lose. It doesn't have the best log, which would settle the question.
 fn rival(logs: &Logs, candidate: Server, dice: &mut Dice) -> Option<Server> {
-    let (best, winners, wins) = (logs.most_up_to_date(), logs.winners(&[]), dice.chance(50));
+    // A winner is sought more often, because some logs have none to offer.
+    let (best, winners, wins) = (logs.most_up_to_date(), logs.winners(&[]), dice.chance(57));
     if best.len() >= MAJORITY {
         return None;
     }

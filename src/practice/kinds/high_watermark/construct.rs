@@ -12,6 +12,9 @@ use netsplit_text::t;
 use std::cmp::Ordering;
 use std::rc::Rc;
 
+/// How many ways to fetch may be right, so that all variants are about equally hard.
+const FETCHES_MAX: usize = 6;
+
 /// Which followers have to leave the ISR so that the high watermark moves to `watermark`?
 pub struct Shrink {
     watermark: usize,
@@ -100,13 +103,17 @@ impl Fetch {
         let mut followers = dice.shuffled(now.in_sync_followers());
         followers.retain(|follower| now.end(*follower) <= last);
         let can_hold_back = |follower: &Broker| now.end(*follower) <= watermark;
-        followers[1..].iter().any(can_hold_back).then(|| Fetch { watermark, successor: followers[0] })
+        let goal = Fetch { watermark, successor: followers[0] };
+        (followers[1..].iter().any(can_hold_back) && goal.solutions(now).len() <= FETCHES_MAX).then_some(goal)
     }
 
-    fn is_reached(&self, now: &Partition, ends: &Answer) -> bool {
-        after_fetching(now, ends).is_ok_and(|then| {
-            then.high_watermark() == self.watermark && then.lost_under(self.successor).is_empty()
-        })
+    fn solutions(&self, now: &Partition) -> Vec<Answer> {
+        let is_reached = |ends: &Answer| {
+            after_fetching(now, ends).is_ok_and(|then| {
+                then.high_watermark() == self.watermark && then.lost_under(self.successor).is_empty()
+            })
+        };
+        positions(now.in_sync_followers()).answers().filter(is_reached).collect()
     }
 
     pub fn part(self, kafka: &Kafka) -> Part {
@@ -147,7 +154,7 @@ impl Fetch {
             ),
             focus: names([successor]),
             points: 5,
-            accepted: form.answers().filter(|ends| self.is_reached(&now, ends)).collect(),
+            accepted: self.solutions(&now),
             form,
             reasoning,
             judge: Rc::new(move |ends| match after_fetching(&now, ends) {

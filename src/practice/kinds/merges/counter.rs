@@ -233,6 +233,10 @@ pub fn construct(lab: &'static Lab, pair: [Device; 2], dice: &mut Dice) -> Optio
     let is_right =
         |answer: &Answer| values(state(answer)) == goal && can_coexist(pair, [given, state(answer)]);
     let accepted: Vec<Answer> = entries_form().answers().filter(is_right).collect();
+    // All variants have to be about equally hard.
+    if !(2..=10).contains(&accepted.len()) {
+        return None;
+    }
     let ([one, other], model) = (pair.map(|device| DEVICES[device]), state(&accepted[0]));
     let criterion = t!(
         "A state is right if its entries add up to {own}, and those that are larger than in {given} are \

@@ -3,12 +3,13 @@
 use super::history::Step;
 use crate::practice::kinds::selection::selected;
 use crate::practice::{Answer, Form, Part, Verdict};
+use std::ops::RangeInclusive;
 use std::rc::Rc;
 
-/// At most one order in so many may be right, so that trying a few at random doesn't pay.
-const ODDS_MIN: u64 = 15;
+/// How many orders may be right, so that all variants are about equally hard.
+const RIGHT_ORDERS: RangeInclusive<usize> = 3..=12;
 
-/// `None` if no order is right, if too many are, or if the steps are already in one.
+/// `None` if too few or too many orders are right, or if the steps are already in one.
 pub fn part(
     question: String,
     steps: Vec<Step>,
@@ -22,8 +23,10 @@ pub fn part(
     let form = Form::Order(steps.iter().map(|step| format!("{}: {}", step.who(), step.what())).collect());
     let ordered = move |answer: &Answer| selected(&steps, answer);
     let accepted: Vec<Answer> = form.answers().filter(|answer| is_right(&ordered(answer))).collect();
-    let reasoning = reasoning(&ordered(accepted.first()?));
+    if !RIGHT_ORDERS.contains(&accepted.len()) {
+        return None;
+    }
+    let reasoning = reasoning(&ordered(&accepted[0]));
     let judge = Rc::new(move |answer: &Answer| judge(&ordered(answer)));
-    let is_hard = accepted.len() as u64 * ODDS_MIN <= form.answer_count();
-    is_hard.then_some(Part { question, form, focus: Vec::new(), points: 3, accepted, reasoning, judge })
+    Some(Part { question, form, focus: Vec::new(), points: 3, accepted, reasoning, judge })
 }

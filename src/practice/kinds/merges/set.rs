@@ -156,14 +156,16 @@ pub fn contents(
 type Holders = [bool; DEVICES.len()];
 
 /// Asks for an order in which an item is removed last, yet comes back to the device that removed it. Now and
-/// then, the item has to vanish everywhere instead.
+/// then, both devices that added it have to lose it instead. Other goals are met by too many orders.
 pub fn construct(lab: &'static Lab, adders: [Device; 2], dice: &mut Dice) -> Option<Part> {
-    let (item, remover) = (dice.pick(&ITEMS)?, dice.index(DEVICES.len()));
+    let (item, remover) = (dice.pick(&ITEMS)?, adders[0]);
     let removal = Step::At(remover, Update::Remove(item));
     let [first, second] = adders.map(|device| Step::At(device, Update::Add(item)));
     let steps = [first, second, removal, Step::Sync(0, 1), Step::Sync(0, 2), Step::Sync(1, 2)];
-    let goal: Holders = std::array::from_fn(|device| device == remover || dice.chance(60));
-    let goal = if dice.chance(20) { Holders::default() } else { goal };
+    let comes_back = dice.chance(70);
+    let third_keeps_it = !comes_back && dice.chance(50);
+    let goal: Holders =
+        std::array::from_fn(|device| if adders.contains(&device) { comes_back } else { third_keeps_it });
     let is_right = |steps: &[Step]| {
         let (before, after) = split_at_removal(steps);
         tags(after, item) == 0

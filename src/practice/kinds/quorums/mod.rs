@@ -128,8 +128,12 @@ fn construct(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
         return None;
     }
     let store = Store::play(lab, &plan, dice.seed());
-    let parts =
-        vec![reads::stale_quorum(&store), reads::repairing_quorum(&store), sizes::design(&store, dice)];
+    let stale = reads::stale_quorum(&store);
+    // With so many stale quorums, a guess would find one far more often than in other variants.
+    if 20 * stale.accepted.len() as u64 > stale.form.answer_count() {
+        return None;
+    }
+    let parts = vec![stale, reads::repairing_quorum(&store), sizes::design(&store, dice)];
     Some(after_writes(&store, parts))
 }
 

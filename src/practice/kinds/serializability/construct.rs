@@ -83,7 +83,8 @@ fn close_cycle(setup: Setup, steps: &[Step], orders: &[Answer], trip: &[Tx]) -> 
     }))
 }
 
-/// The orders that meet a goal. `None` if there are none, or if it's enough to let the transactions take `turns`.
+/// The orders that meet a goal. `None` unless there is exactly one, so that all variants are equally hard, or if it's enough
+/// to let the transactions take `turns`.
 fn solutions(
     steps: &[Step],
     orders: &[Answer],
@@ -97,7 +98,7 @@ fn solutions(
     }
     let accepted: Vec<Answer> =
         orders.iter().filter(|order| is_met(&reordered(steps, order))).cloned().collect();
-    (!accepted.is_empty()).then_some(accepted)
+    (accepted.len() == 1).then_some(accepted)
 }
 
 fn has_arrows(steps: &[Step], arrows: &[Arrow]) -> bool {

@@ -45,7 +45,11 @@ pub fn judge(lab: &'static Lab, diagram: &Diagram, check: impl Fn(&Played) -> Ve
             [one, other] if diagram.processes[one] != diagram.processes[other] => {
                 let (from, to) = (one.min(other), one.max(other));
                 let verdict = check(&Played::new(lab, diagram.with_message((from, to))));
-                let added = t!("Your message goes from {from} to {to}.", from = diagram.name(from), to = diagram.name(to));
+                let added = t!(
+                    "Your message goes from {from} to {to}.",
+                    from = diagram.name(from),
+                    to = diagram.name(to)
+                );
                 return Verdict { explanation: format!("{added} {}", verdict.explanation), ..verdict };
             }
             [one, other] => t!(
