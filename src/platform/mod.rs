@@ -127,7 +127,7 @@ pub fn now() -> f64 {
     window().performance().map_or(0.0, |performance| performance.now())
 }
 
-/// A seed of up to so many digits, at most 15, that is different every time.
+/// A seed that is different every time. `digits` is its maximum length, up to 15.
 pub fn random_seed(digits: u32) -> u64 {
     (js_sys::Math::random() * 10_u64.pow(digits) as f64) as u64
 }

@@ -11,7 +11,7 @@ pub struct Draft {
     pub answer: Answer,
     /// Whether the reader has said that none of the options applies.
     pub is_none: bool,
-    /// What stands in each box for a number.
+    /// The text in each box for a number.
     pub typed: Vec<String>,
     /// The node at which an arrow has been started.
     pub tail: Option<usize>,

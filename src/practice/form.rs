@@ -50,7 +50,7 @@ pub enum Handle {
 }
 
 impl Form {
-    /// Every possible arrow between so many nodes, as the indices of its tail and its head.
+    /// Every possible arrow between this number of nodes, as the indices of its tail and its head.
     pub fn arrows(nodes: usize) -> Vec<(usize, usize)> {
         let pairs = (0..nodes).flat_map(|from| (0..nodes).map(move |to| (from, to)));
         pairs.filter(|(from, to)| from != to).collect()

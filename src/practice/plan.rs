@@ -12,9 +12,9 @@ pub const ITEMS: RangeInclusive<u32> = 1..=40;
 pub const VARIANTS: RangeInclusive<u32> = 1..=300;
 /// What an exercise can be worth. The minimum leaves at least half a point for each part.
 pub const POINTS: RangeInclusive<u32> = 3..=100;
-/// The longest title, in characters.
+/// The longest title in a link, in characters.
 pub const TITLE_MAX: usize = 100;
-/// The longest instructions, in characters.
+/// The longest instructions in a link, in characters.
 pub const INSTRUCTIONS_MAX: usize = 600;
 
 /// An exam or worksheet. The same plan always gives the same sheets.

@@ -63,7 +63,7 @@ impl Run {
         self.scenario.inputs.push(TimedInput { when, input });
     }
 
-    /// Lets so many µs pass, even if a property is violated on the way. With 0, handles whatever is due now.
+    /// Lets `duration` µs pass, even if a property is violated on the way. With 0, handles whatever is due now.
     pub fn advance(&mut self, duration: Micros) {
         let until = When::after_all_events_at(self.world.when().at + duration);
         while self.world.run(until, Some(&mut self.trace)) == RunOutcome::Violated {}

@@ -1,7 +1,7 @@
 //! `netsplit exam`: question sheets and solutions, with other numbers for every student.
 
 use netsplit::draw::practice::{Sheets, html, json, markdown, moodle};
-use netsplit::practice::plan::{self, INSTRUCTIONS_MAX, POINTS, Plan, TITLE_MAX, VARIANTS};
+use netsplit::practice::plan::{self, POINTS, Plan, VARIANTS};
 use netsplit::practice::{Exam, Level, kinds};
 use netsplit::scenario::route::DEFAULT_SEED;
 use netsplit_text::tr;
@@ -119,8 +119,8 @@ fn read_plan(kinds: &str, args: &Args) -> Result<Plan, plan::PlanError> {
     }
     let variants = plan::parse_number("--variants", &args.variants, VARIANTS)?;
     Ok(Plan {
-        title: args.title.chars().take(TITLE_MAX).collect(),
-        instructions: args.instructions.chars().take(INSTRUCTIONS_MAX).collect(),
+        title: args.title.clone(),
+        instructions: args.instructions.clone(),
         is_double_sided: args.double_sided,
         items,
         variants,

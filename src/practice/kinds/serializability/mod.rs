@@ -67,7 +67,7 @@ fn access(row: schedule::Row, is_write: bool, program: usize) -> Statement {
     if is_write { Statement::Write(row, 110 + 10 * program as u32) } else { Statement::Read(row) }
 }
 
-/// A random schedule of transactions with so many steps each, if the lab can show its whole graph.
+/// A random schedule of transactions with the given numbers of steps, if the lab can show its whole graph.
 fn random_schedule(lengths: &[usize], dice: &mut Dice) -> Option<Vec<Step>> {
     let mut program = |(index, length): (usize, &usize)| loop {
         let program: Vec<_> =
