@@ -1,9 +1,9 @@
 //! Chain replication: what its scenes claim.
 
-use crate::labs::support::{Played, lab, play_on, played, world};
+use crate::labs::support::{Played, lab, play_on, played, told_in_file, world};
 use netsplit::kit::experiment::{Plan, Sample};
 use netsplit::kit::script::{cut, heal, run_command, set};
-use netsplit::sim::{MS, NodeId};
+use netsplit::sim::{MS, NodeId, PropertyStatus};
 
 fn scene(id: &str) -> Played {
     played(lab("chain"), id)
@@ -93,4 +93,25 @@ fn lowering_the_timeout_does_not_cut_a_lease_short() {
     let violated = play_on(&mut *world, &inputs.map(|(ms, input)| (ms * MS, input)));
     assert!(violated.is_empty(), "{violated:?}");
     assert!(world.client_operations().iter().all(|request| request.ended.is_some()));
+}
+
+/// Whether Strong Consistency holds in a scenario file in which every request is answered.
+fn is_consistent(case: &str) -> bool {
+    let (world, _) = told_in_file(case, 1_500, "chain.answers");
+    assert!(world.client_operations().iter().all(|request| request.ended.is_some()));
+    let verdicts = world.verdicts();
+    let verdict = verdicts.iter().find(|verdict| verdict.property.label.id() == "Strong Consistency");
+    verdict.expect("the lab has this property").standing != PropertyStatus::Violated
+}
+
+#[test]
+fn a_replaced_tail_is_only_wrong_about_keys_that_have_changed() {
+    let case = include_str!("../cases/chain-other-key.json");
+    assert!(is_consistent(case));
+    assert!(!is_consistent(&case.replace("read to=n3 key=y", "read to=n3 key=x")));
+}
+
+#[test]
+fn a_read_can_miss_a_concurrent_write() {
+    assert!(is_consistent(include_str!("../cases/chain-concurrent-read.json")));
 }

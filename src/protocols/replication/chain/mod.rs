@@ -30,7 +30,7 @@ pub use master::{Chain, Master, Member};
 pub use message::{Message, Status};
 pub use parameters::Config;
 pub use properties::Monitors;
-pub use server::{Answered, Server, Successor};
+pub use server::{Server, Successor};
 
 use netsplit_kit::kv::Op;
 use netsplit_sim::{NodeId, NodeSpec, Protocol, StagePosition};

@@ -1,6 +1,7 @@
 //! The chain's guarantees, checked after every event.
 
-use super::{Answered, ChainReplication, Log, Server, story};
+use super::{ChainReplication, Server, story};
+use netsplit_kit::linear::LinearizabilityMonitor;
 use netsplit_kit::model::Model;
 use netsplit_sim::{MonitorContext, NodeId, NodeState, Properties, PropertyDescription, PropertyReport};
 
@@ -12,19 +13,15 @@ netsplit_sim::properties! {
         "Each server's history of updates is a prefix of its predecessor's. It has the same updates in the \
          same order, except that the latest ones might not have arrived yet.";
     CONSISTENCY "Strong Consistency":
-        "A read sees every update that has already been acknowledged or seen by another read. All clients \
-         see the updates in the same order.";
+        "Clients see a linearizable history: a read returns the latest value of its key that was \
+         acknowledged, or returned by another read, before the read began, or else a newer one.";
 }
 
 /// What the monitors remember.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
-    /// The longest history that any reply has reflected.
-    longest: Log,
-    /// The server that sent that reply.
-    by: Option<NodeId>,
-    /// How many replies each server has sent since it last started.
-    counts: Vec<u64>,
+    /// Judges what clients saw. A server that lags behind does no harm until a read shows it.
+    answers: LinearizabilityMonitor,
 }
 
 impl Properties for ChainReplication {
@@ -33,6 +30,12 @@ impl Properties for ChainReplication {
     const PROPERTIES: &'static [PropertyDescription] = PROPERTIES;
 
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
+        if seen.nodes[seen.node.index()].state.is_none() {
+            monitors.answers.give_up(seen.node, None);
+        }
+        if !seen.operations.is_empty() {
+            monitors.answers.observe(MODEL, &seen.operations, CONSISTENCY, report);
+        }
         let servers = &seen.nodes[..seen.config.servers as usize];
         let Some(server) = servers.get(seen.node.index()).and_then(server) else { return };
         if let Some(before) = server.predecessor {
@@ -40,11 +43,6 @@ impl Properties for ChainReplication {
         }
         if let Some(after) = server.successor.node {
             propagation(servers, seen.node, after, report);
-        }
-        monitors.counts.resize(servers.len(), 0);
-        let count = &mut monitors.counts[seen.node.index()];
-        if std::mem::replace(count, server.answered.count) < server.answered.count {
-            monitors.consistency(seen.node, server.answered, &seen.nodes[seen.node.index()].disk.log, report);
         }
     }
 }
@@ -78,25 +76,5 @@ fn propagation(
             &[after, before],
             story::OUT_OF_ORDER.fill_placeholders([after.into(), first.into(), what.into(), before.into()]),
         );
-    }
-}
-
-impl Monitors {
-    fn consistency(&mut self, node: NodeId, answered: Answered, log: &Log, report: &mut PropertyReport) {
-        let (index, longest) = (answered.index, self.longest.last_index());
-        let both = index.min(longest);
-        let same = log.fingerprint(both) == self.longest.fingerprint(both);
-        if !same || answered.read && index < longest {
-            let missing = log.common_prefix(&self.longest).min(index) + 1;
-            let lost = self.longest.get(missing).map(|entry| entry.command.to_string()).unwrap_or_default();
-            let by = self.by.unwrap_or(node);
-            let args = [node.into(), lost.into(), by.into()];
-            report.add_violation(CONSISTENCY, &[node, by], story::LACKS.fill_placeholders(args));
-        }
-        if index > longest {
-            self.longest = log.clone();
-            self.longest.delete_from(index + 1);
-            self.by = Some(node);
-        }
     }
 }

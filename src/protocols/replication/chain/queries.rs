@@ -5,7 +5,7 @@
 //! be cut off from the master, so its lease expires before the master replaces it.
 
 use super::message::Message;
-use super::server::{Answered, Server};
+use super::server::Server;
 use super::{Context, story};
 use netsplit_kit::kv::{Op, RequestId};
 use netsplit_sim::narrate;
@@ -21,8 +21,6 @@ impl Server {
         }
         let response = self.store.read(&op.key);
         narrate!(cx, story::READS, origin.client, &*op.key, response.as_deref());
-        self.answered =
-            Answered { count: self.answered.count + 1, index: cx.disk.log.last_index(), read: true };
         cx.send(origin.client, Message::ClientReply { origin, response });
     }
 }

@@ -30,9 +30,6 @@ pub struct Server {
     pub repeats: u64,
     /// Messages that take time to process, with their senders. The first is being processed.
     pub work: VecDeque<(NodeId, Message)>,
-    /// Its last reply. Only the monitors read this.
-    #[serde(skip)]
-    pub answered: Answered,
 }
 
 /// What a server knows about its successor.
@@ -46,17 +43,6 @@ pub struct Successor {
     pub has: u64,
     /// Whether it has replied over this link yet.
     pub heard: bool,
-}
-
-/// A reply, as the monitors see it.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Answered {
-    /// How many replies the server has sent.
-    pub count: u64,
-    /// The last update that this reply reflects.
-    pub index: u64,
-    /// Whether it answered a query.
-    pub read: bool,
 }
 
 impl Server {

@@ -30,7 +30,4 @@ netsplit_sim::story! {
     OUT_OF_ORDER "chain.out-of-order"
         "Update number {1} in {0}'s history is {2}, but its predecessor, {3}, has a different update there \
          or none at all.";
-    LACKS "chain.lacks"
-        "{0} has answered a client using stale data: it is missing the update {1}, which {2} had already \
-         applied when it sent an earlier reply.";
 }

@@ -5,7 +5,7 @@
 //! Inprocess Requests Invariant.
 
 use super::message::Message;
-use super::server::{Answered, Server};
+use super::server::Server;
 use super::{Context, story};
 use netsplit_kit::client::TWICE;
 use netsplit_kit::kv::Update;
@@ -111,7 +111,6 @@ impl Server {
             return;
         };
         narrate!(cx, story::ANSWERS, origin.client, op.to_string());
-        self.answered = Answered { count: self.answered.count + 1, index, read: false };
         cx.send(origin.client, Message::ClientReply { origin, response: None });
     }
 
