@@ -26,7 +26,8 @@ netsplit_sim::properties! {
         "Acknowledged writes stay readable while a data centre is down. Asynchronous replication doesn't \
          guarantee this, even with all rules on. One read that misses a write because no running leader \
          has it is a violation, even if a restart brings the write back later. Writes that lose a conflict \
-         don't count.";
+         don't count. Under last write wins, a write also stops counting once a later write to the same key \
+         has been acknowledged, whatever their timestamps.";
 }
 
 /// What the monitors remember.

@@ -54,6 +54,11 @@ pub static ABOUT: About = About {
             "Recovery happens in a single step, so the database can't crash in the middle of it. ARIES \
              handles that case too."
         ),
+        msg!(
+            "A client that is idle while the database crashes isn't told that its transaction has been \
+             rolled back, and its next statement starts a new one. A real client would get an error, \
+             because its connection is lost."
+        ),
     ],
     opening: Opening::plain("waits"),
     scenes: scenes::SCENES,
