@@ -123,3 +123,17 @@ fn orders_that_are_stuck_behind_a_forgotten_one_never_end() {
         assert_eq!(ends.map(|verdict| verdict.standing), Some(PropertyStatus::Violated));
     }
 }
+
+#[test]
+fn a_late_acknowledgement_does_not_hide_the_crash_of_another_packer() {
+    let case = include_str!("../cases/messaging-late-ack-hides-crash.json");
+    assert_eq!(told_in_file(case, 5_000, "messaging.packs").1.len(), 3);
+}
+
+#[test]
+fn every_order_ends_when_orders_are_partitioned_by_customer() {
+    let case = r#"{"version": 1, "lab": "messaging", "seed": 1, "inputs": [], "config": {"by_customer": "on"}}"#;
+    let verdicts = told_in_file(case, 40_000, "").0.verdicts();
+    let ends = verdicts.iter().find(|verdict| verdict.property.label.id() == "Every Order Ends");
+    assert_eq!(ends.map(|verdict| verdict.standing), Some(PropertyStatus::Holds));
+}

@@ -63,7 +63,7 @@ pub enum Timer {
     Resend,
     /// The packer of this order hasn't acknowledged it.
     Overdue(u32),
-    /// This packer got an order that needs no acknowledgement, and hasn't asked for the next one.
+    /// This packer owes no acknowledgement for an order that it got, and hasn't asked for the next one.
     Silent(NodeId),
     Packed,
     /// An idle packer asks for work again.

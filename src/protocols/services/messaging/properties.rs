@@ -102,21 +102,41 @@ impl Properties for Messaging {
         match property {
             KEPT => !config.before,
             CUSTOMERS => config.by_customer && !config.before,
-            // A single packer may have most of the customers, and a lot to catch up on.
-            ENDS => !config.before && !config.by_customer && config.has_spare_capacity(),
+            ENDS => !config.before && config.has_spare_capacity(),
             ONE_SHIPMENT => config.deduplication == Deduplication::Shared,
             _ => true,
         }
     }
 
     /// A backlog that keeps all packers busy takes time to clear, but isn't stuck.
-    fn do_liveness_assumptions_hold(slots: &[NodeState<Self>], _: &Config, _: &NetworkConfig) -> bool {
-        !late_jobs(slots).any(|(queue, job)| job.packer.is_none() && queue.ready.is_empty())
+    fn do_liveness_assumptions_hold(slots: &[NodeState<Self>], config: &Config, _: &NetworkConfig) -> bool {
+        let is_backlog = |(queue, job): (&Queue, &Job)| {
+            job.packer.is_none()
+                && (queue.ready.is_empty() || config.by_customer && awaits_its_packer(queue, job, slots))
+        };
+        // The customers of a crashed packer only move after a timeout.
+        let rebalances_in_time = !config.by_customer || 2 * config.patience <= WITHIN;
+        rebalances_in_time && !late_jobs(slots).any(is_backlog)
     }
 
     fn is_liveness_fulfilled(_: usize, slots: &[NodeState<Self>], _: &Config) -> bool {
         late_jobs(slots).next().is_none() && !has_stranded_order(slots)
     }
+}
+
+/// Whether the customer's packer is busy, or an earlier order of the customer is still out. Idle packers can't
+/// help then.
+fn awaits_its_packer(queue: &Queue, job: &Job, slots: &[NodeState<Messaging>]) -> bool {
+    let customer = job.order.customer;
+    let serves = |packer| queue.members.serves(packer, customer);
+    let is_working = |(place, slot): (usize, &NodeState<Messaging>)| {
+        let node = NodeId::from(place);
+        serves(node) && slot.state.is_some() && !queue.ready.contains(&node)
+    };
+    let is_ahead =
+        |other: &Job| other.packer.is_some_and(|packer| serves(packer) || other.order.customer == customer);
+    slots.iter().enumerate().any(is_working)
+        || slots[QUEUE.index()].disk.jobs.iter().any(|(_, other)| is_ahead(other))
 }
 
 /// The order that the queue waits for in vain: it has acknowledged it before, so the shop won't send it again.

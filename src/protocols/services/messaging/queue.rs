@@ -47,8 +47,12 @@ impl Queue {
             Message::Segment { order } => self.on_segment(order, cx),
             Message::Ready => self.on_ready(from, cx),
             Message::Done { serial, free } => {
-                if cx.disk.jobs.remove(&serial).is_some() {
+                if let Some(job) = cx.disk.jobs.remove(&serial) {
                     cx.cancel_timer(Timer::Overdue(serial));
+                    // That timer also watched the order's packer, which might crash before it asks for more.
+                    if let Some(packer) = job.packer.filter(|packer| *packer != from || !free) {
+                        cx.set_timer(Timer::Silent(packer), cx.config.patience);
+                    }
                 }
                 if free {
                     self.on_ready(from, cx);
@@ -125,7 +129,7 @@ impl Queue {
         }
     }
 
-    /// Without acknowledgements, only a packer's silence shows that its customers need another packer.
+    /// With no acknowledgement due, only a packer's silence shows that its customers need another packer.
     pub fn on_silence(&mut self, packer: NodeId, cx: &mut Context) {
         self.clock = cx.now;
         self.members.remove(packer);
