@@ -3,7 +3,7 @@
 use crate::labs::support::{Played, lab, measured, plan, played, run, schedule, scripted, told_in_file, world};
 use netsplit::kit::experiment::PublishedFigure;
 use netsplit::kit::script::{delay, kill, run_command, set};
-use netsplit::sim::{MS, NodeId, Sim, Trace};
+use netsplit::sim::{MS, NodeId, PropertyStatus, Sim, Trace};
 
 fn scene(id: &str) -> Played {
     played(lab("deployment"), id)
@@ -147,4 +147,13 @@ fn recreate_never_runs_both_versions() {
         upgraded += u32::from(runs(&*world, 2));
     }
     assert!(upgraded > 0);
+}
+
+#[test]
+fn a_slow_network_is_not_blamed_on_the_rollout() {
+    let case = r#"{"version": 1, "lab": "deployment", "seed": 1, "inputs": [],
+        "config": {"servers": "12", "delay_min": "1000", "delay_max": "1000"}}"#;
+    let verdicts = told_in_file(case, 31_000, "").0.verdicts();
+    let ends = verdicts.iter().find(|verdict| verdict.property.label.id() == "The Roll-out Ends");
+    assert_eq!(ends.map(|verdict| verdict.standing), Some(PropertyStatus::Unknown));
 }

@@ -16,7 +16,10 @@ netsplit_sim::properties! {
     DRAINED "Nothing Is Broken Off" => "No Request Is Dropped":
         "When a server restarts for an update, no requests are lost, whether they're being executed or still \
          on their way.";
-    READABLE "Old Reads New": "The old version can read every record that the new one writes.";
+    READABLE "Old Reads New":
+        "No server running the old version is ever given a record that it can't read. Only reads that \
+         actually happen are checked, so an incompatible record goes unnoticed until an old server reads \
+         it.";
     FEW "A Bad Version Reaches Few" => "No Bad Version Is Promoted":
         "A version that adds more errors than the tolerance allows never gets past the canary stage. The \
          analysis sees only a sample, so it can miss errors that are rare or hidden among other failures.";
@@ -87,9 +90,14 @@ impl Properties for Deployment {
     }
 
     /// A verdict has no deadline, since it depends on the traffic, and restarts must be quick enough.
-    fn do_liveness_assumptions_hold(slots: &[NodeState<Self>], config: &Config, _: &NetworkConfig) -> bool {
-        let restarts = config.servers * (config.grace + config.work + config.boot);
-        2 * restarts <= WITHIN && !is_watching(&slots[BALANCER.index()].disk.rollout)
+    fn do_liveness_assumptions_hold(
+        slots: &[NodeState<Self>],
+        config: &Config,
+        network: &NetworkConfig,
+    ) -> bool {
+        // Each restart waits for two round trips: the balancer's command, and a last request to the database.
+        let restarts = config.servers * (config.grace + config.work + config.boot + 4 * network.delay_max);
+        network.loss == 0 && 2 * restarts <= WITHIN && !is_watching(&slots[BALANCER.index()].disk.rollout)
     }
 
     fn waiting_since(_: usize, monitors: &Monitors) -> Option<Micros> {
