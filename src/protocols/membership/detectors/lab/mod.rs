@@ -61,6 +61,16 @@ pub static ABOUT: About = About {
             "Lifeguard's local health score stops at 4, so a member waits at most five times as long as \
              usual. In the paper, it stops at 8."
         ),
+        msg!(
+            "In this lab's SWIM, an ack from a suspected member doesn't clear the suspicion by itself. The \
+             member has to refute it with a higher incarnation number. In the paper, a successful ping also \
+             clears it."
+        ),
+        msg!(
+            "With Lifeguard, the suspicion timeout starts at three times the setting. It drops to 1.7 times \
+             when a second member suspects the same target, and to the setting itself with a third. In the \
+             paper, it starts at six times the minimum."
+        ),
     ],
     opening: Opening::scene("thresholds", "suspected").with_first_panel(),
     scenes: scenes::SCENES,

@@ -51,6 +51,10 @@ pub static ABOUT: About = About {
             "Services send each span straight to a single collector. Real systems buffer spans and send \
              them in batches."
         ),
+        msg!(
+            "The order service makes its remaining calls even after one has failed, and only then reports \
+             the failure. A real service would usually stop at the first failure."
+        ),
     ],
     opening: Opening::scene("who-is-slow", "bottleneck").with_first_panel(),
     scenes: scenes::SCENES,

@@ -44,7 +44,10 @@ impl Trial for Demers {
             the update was sent, divided by the number of nodes. The delay is the number of cycles the \
             update takes to reach a node: t_ave is the average, and t_last is the longest. The paper gives \
             values for 1,000 nodes in three variants: push with feedback and a counter (Table 1), blind push \
-            with a coin (Table 2), and pull with feedback and a counter (Table 3).",
+            with a coin (Table 2), and pull with feedback and a counter (Table 3). \
+            The lab doesn't reproduce the paper's t_ave for push: it measures about 10 cycles where Table 1 \
+            has 11 to 12.8. Here, the number of nodes with the update nearly doubles in each early cycle, \
+            and ten doublings make about 1,000. We don't know why the paper's average is higher.",
         source: "Demers and others, 1987, Tables 1 to 3",
         measures: &[
             Measure { key: "residue", label: msg!("Residue s"), kind: Kind::Numbers("") },
