@@ -122,3 +122,12 @@ fn warns_if_an_append_takes_longer_than_the_client_waits() {
     let warnings = |delay| world(lab("dfs"), &[("delay_max", delay)], 1).setting_warnings().len();
     assert_eq!([20_000, 50_000].map(warnings), [0, 1]);
 }
+
+/// §4.5. The master raises the version when u1, the only server that it tells, is already down.
+#[test]
+fn a_version_that_no_replica_has_confirmed_makes_none_stale() {
+    let case = include_str!("../cases/dfs-last-replicas.json");
+    let told = |id| told_in_file(case, 8_000, id).1;
+    assert_eq!((told("dfs.takes-back").len(), told("dfs.discards").len()), (2, 0));
+    assert!(matches!(&told("dfs.reads")[..], [(_, facts)] if facts[1] == "ann 1"));
+}

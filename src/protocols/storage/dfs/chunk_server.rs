@@ -77,8 +77,9 @@ impl ChunkServer {
             Message::Lease(grant) => self.on_grants(&[grant], cx),
             Message::HeartbeatAck { leases } => self.on_grants(&leases, cx),
             Message::Version { chunk, version } => {
-                if let Some(replica) = cx.disk.replicas.get_mut(&chunk) {
-                    replica.version = replica.version.max(version);
+                if let Some(replica) = cx.disk.replicas.get_mut(&chunk).filter(|own| own.version < version) {
+                    replica.version = version;
+                    cx.send(MASTER, Message::Stored { chunk, version });
                 }
             }
             Message::Create { chunk, version } => store(chunk, Replica { version, records: Vec::new() }, cx),

@@ -2,6 +2,7 @@
 //!
 //! It grants leases (§3.1) and has a new replica made when a server is lost (§4.3). A replica that was away
 //! keeps its old version number, so the master recognises it as stale when its server comes back (§4.5).
+//! A new version is tentative until an up-to-date replica has recorded it.
 
 use super::disk::Chunk;
 use super::message::{ChunkLocation, Grant, Message};
@@ -83,6 +84,8 @@ impl Master {
         known.set_members(members);
         if known.up_to_date.contains(&first) {
             known.expires = Some(0);
+            // The chunk is still empty, so there is nothing to lose.
+            known.confirmed = known.version;
             return self.announce(chunk, cx);
         }
         let version = known.version;
@@ -138,14 +141,20 @@ impl Master {
         }
     }
 
-    /// Sends the lease to the primary, and the version number to the other up-to-date replicas (§4.5).
+    /// Sends the lease to the primary, and the version number to the other up-to-date replicas (§4.5). While
+    /// the version is tentative, the primary gets only the number too.
     fn announce(&self, chunk: u32, cx: &mut Context) {
         let known = cx.disk.chunks[chunk as usize].clone();
-        if let Some(grant) = self.grant(chunk, cx) {
-            cx.send(known.members[0], Message::Lease(grant));
+        self.send_lease(chunk, cx);
+        let first = usize::from(!known.is_tentative());
+        for server in known.members[first..].iter().filter(|member| known.up_to_date.contains(member)) {
+            cx.send(*server, Message::Version { chunk, version: known.version });
         }
-        for secondary in known.members[1..].iter().filter(|member| known.up_to_date.contains(member)) {
-            cx.send(*secondary, Message::Version { chunk, version: known.version });
+    }
+
+    fn send_lease(&self, chunk: u32, cx: &mut Context) {
+        if let Some(grant) = self.grant(chunk, cx) {
+            cx.send(grant.at.members[0], Message::Lease(grant));
         }
     }
 
@@ -153,6 +162,10 @@ impl Master {
     /// when that arrived, so the lease ends for the primary first, however long messages take.
     fn grant(&self, chunk: u32, cx: &mut Context) -> Option<Grant> {
         let known = &mut cx.disk.chunks[chunk as usize];
+        // Former members can still be taken back, so no append must succeed without them.
+        if known.is_tentative() {
+            return None;
+        }
         let last = self.alive.get(&known.primary()?)?;
         let until = last.sent? + cx.config.lease;
         known.expires = known.expires.max(Some(last.received + cx.config.lease));
@@ -161,10 +174,23 @@ impl Master {
 
     /// A server reports a replica, which might be stale (§4.5).
     fn on_replica(&self, server: NodeId, chunk: u32, version: u32, cx: &mut Context) {
+        let known = &cx.disk.chunks[chunk as usize];
+        if cx.config.versions && known.is_tentative() && !known.up_to_date.contains(&server) {
+            // Even a stale replica is kept until the new version is confirmed.
+            if version < known.confirmed {
+                return;
+            }
+            cx.disk.chunks[chunk as usize].take_back(server);
+            narrate!(cx, story::TAKES_BACK, server, chunk + 1);
+        }
         let known = &mut cx.disk.chunks[chunk as usize];
         if known.members.contains(&server) {
             if version == known.version {
                 known.up_to_date.insert(server, ());
+                if known.is_tentative() {
+                    known.confirmed = version;
+                    self.send_lease(chunk, cx);
+                }
             } else if known.up_to_date.contains(&server) {
                 // No append can succeed without it, so the version number is all that it has missed.
                 let version = known.version;
@@ -200,6 +226,19 @@ impl Chunk {
     /// The server that was last granted the lease.
     fn primary(&self) -> Option<NodeId> {
         self.expires.map(|_| self.members[0])
+    }
+
+    /// Whether the version has been raised, but no replica has confirmed that yet (§4.5).
+    fn is_tentative(&self) -> bool {
+        self.expires.is_some() && self.confirmed < self.version
+    }
+
+    /// A server with the last confirmed version has missed nothing, so it replaces the members that have no
+    /// copy yet. The tentative version can stay, because no lease has been granted for it.
+    fn take_back(&mut self, server: NodeId) {
+        self.members.retain(|member| self.up_to_date.contains(member));
+        self.members.push(server);
+        self.up_to_date.insert(server, ());
     }
 
     fn is_leased_at(&self, now: Micros) -> bool {

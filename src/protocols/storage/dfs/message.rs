@@ -98,7 +98,7 @@ pub enum Message {
         leases: Vec<Grant>,
     },
     Lease(Grant),
-    /// The master tells an up-to-date secondary the chunk's new version number.
+    /// The master tells an up-to-date replica the chunk's new version number.
     Version {
         chunk: u32,
         version: u32,
@@ -114,7 +114,7 @@ pub enum Message {
         version: u32,
         records: Vec<Option<Record>>,
     },
-    /// A server tells the master that it has a new replica.
+    /// A server tells the master that it has a new replica, or has recorded a new version number.
     Stored {
         chunk: u32,
         version: u32,

@@ -18,6 +18,7 @@ netsplit_sim::story! {
     NEW_VERSION "dfs.new-version" "The {0} raises the version number of chunk {1} to {2}.";
     HAS_A_COPY "dfs.has-a-copy" "{0} now has a replica of chunk {1}." => "copied" => "replicated";
     STALE "dfs.stale" "{1} reports an old version of chunk {2}, so the {0} tells it to delete this stale replica." => "old copy" => "stale replica";
+    TAKES_BACK "dfs.takes-back" "{1} has the last confirmed version of chunk {2}, so the {0} takes its replica back.";
     DISCARDS "dfs.discards" "{0} deletes its stale replica of chunk {1}.";
     REMEMBERS "dfs.remembers" "{0} reads from the cache without asking the server." => "remembered" => "cache hit";
     OVERWRITES "dfs.overwrites" "The {0} overwrites the line “{2}” with “{1}”.";
