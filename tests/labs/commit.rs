@@ -1,5 +1,6 @@
 //! Two-phase and three-phase commit.
 
+use crate::labs::leaders::scripted;
 use crate::labs::support::{
     Played, assert_says, lab, plan, play_on, played, schedule, schedules_hold, world,
 };
@@ -123,7 +124,7 @@ fn answers(played: &Played) -> Vec<(u64, u64, String)> {
 fn clients_are_answered_when_the_coordinator_knows() {
     let answer = |from, to, word: &str| (from, to, word.to_owned());
     assert_eq!(answers(&played(two(), "bank-recovers")), [answer(100, 142, "committed")]);
-    assert_eq!(answers(&played(three(), "bank-recovers")), [answer(100, 242, "committed")]);
+    assert_eq!(answers(&played(three(), "bank-recovers")), [answer(100, 244, "committed")]);
     let waited = answers(&played(two(), "coordinator-crash"));
     assert_eq!(waited[0], answer(100, 2_200, "aborted"), "its client asks again when it is back");
     let asked_again = answers(&played(two(), "presumed-abort"));
@@ -388,4 +389,19 @@ fn termination_is_unknown_during_a_long_timeout() {
         world.run(When::after_all_events_at(at * SECOND), None);
         assert_eq!(standing(&*world, "Termination"), expected);
     }
+}
+
+/// When tm crashes, the PRE-COMMIT to p2 is still in its outbox, so it must not have committed.
+#[test]
+fn the_wait_for_acks_allows_for_unsent_pre_commits() {
+    let inputs = [(50, "tm transfer from=p1 to=p2 amount=30"), (300, "kill tm"), (300, "kill p1")];
+    let played = scripted("three-phase-commit", "rate=0 send_gap=120", 1, &inputs, 3_000);
+    assert_eq!((played.milestones("committed"), played.violated().len()), (0, 0));
+}
+
+#[test]
+fn the_wait_for_votes_allows_for_unsent_requests() {
+    let inputs = [(50, "tm transfer from=p1 to=p2 amount=30")];
+    let played = scripted("two-phase-commit", "rate=0 send_gap=350", 1, &inputs, 3_000);
+    assert_eq!((played.milestones("committed"), played.milestones("aborted")), (1, 0));
 }

@@ -4,7 +4,7 @@ use super::message::{Body, Message};
 use super::transaction::Tx;
 use super::{Context, Timer};
 use netsplit_kit::quorum::Tally;
-use netsplit_sim::NodeId;
+use netsplit_sim::{Micros, NodeId};
 use serde::Serialize;
 use std::collections::VecDeque;
 
@@ -21,6 +21,12 @@ pub struct Outbox {
 impl Outbox {
     pub(super) fn backlog(&self) -> u64 {
         self.waiting.len() as u64
+    }
+
+    /// How long it can take until the last waiting message has left. A timeout that treats silence as a crash
+    /// must allow for this, or it would give up on a process that hasn't been asked yet.
+    pub(super) fn time_to_drain(&self, cx: &Context) -> Micros {
+        self.backlog() * cx.config.send_gap
     }
 
     /// Sends the same message to several processes, with a `send_gap` between them.

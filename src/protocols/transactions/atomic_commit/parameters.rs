@@ -32,7 +32,8 @@ netsplit_sim::config! {
              waits just as long for the banks to report their states.";
         send_gap: u64 = 2_000, 0..=1_000_000, Unit::Ms, live, "Gap between messages",
             "Time between messages when a process has several to send. The process can crash after sending \
-             only some of them.";
+             only some of them. The vote and reply timeouts start once the last request has left, but the \
+             decision timeout must be long enough to cover the gaps.";
         cooperative: bool = true, live, "Cooperative termination",
             "A bank in doubt also asks the other banks for the decision. With this off, it only asks the \
              coordinator, which might be down.";

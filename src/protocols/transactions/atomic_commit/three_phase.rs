@@ -23,7 +23,7 @@ impl Coordinator {
         run.phase = Phase::PreCommitting { acks: Tally::default() };
         let all = run.transfer.participants();
         self.outbox.send_all(all, tx, Body::PreCommit, cx);
-        cx.set_timer(Timer::Acks(tx), cx.config.ack_timeout);
+        cx.set_timer(Timer::Acks(tx), self.outbox.time_to_drain(cx) + cx.config.ack_timeout);
     }
 }
 

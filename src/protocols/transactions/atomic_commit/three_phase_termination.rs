@@ -92,7 +92,7 @@ impl Participant {
         let others = part.transfer.participants().without(cx.me);
         cx.cancel_timer(Timer::Decision(tx));
         self.outbox.send_all(others, tx, Body::StateReq, cx);
-        cx.set_timer(Timer::States(tx), cx.config.ack_timeout);
+        cx.set_timer(Timer::States(tx), self.outbox.time_to_drain(cx) + cx.config.ack_timeout);
     }
 
     /// A participant answers with its state. One that crashed in the meantime doesn't: its state is out of
@@ -194,7 +194,7 @@ impl Participant {
             return self.commit_by_tr4(tx, cx);
         }
         self.outbox.send_all(uncertain, tx, Body::PreCommit, cx);
-        cx.set_timer(Timer::States(tx), cx.config.ack_timeout);
+        cx.set_timer(Timer::States(tx), self.outbox.time_to_drain(cx) + cx.config.ack_timeout);
     }
 
     /// An ACK for that PRE-COMMIT.

@@ -33,7 +33,7 @@ impl Coordinator {
         };
         self.active.push(ActiveTransaction { tx, transfer, phase });
         self.outbox.send_all(transfer.participants(), tx, Body::VoteReq(transfer), cx);
-        cx.set_timer(Timer::Votes(tx), cx.config.vote_timeout);
+        cx.set_timer(Timer::Votes(tx), self.outbox.time_to_drain(cx) + cx.config.vote_timeout);
     }
 }
 

@@ -185,7 +185,7 @@ fn late() -> Vec<(Micros, Input)> {
     vec![pays(), (130 * MS, delay(P2, TM, 1, 600 * MS))]
 }
 
-/// COMMIT goes to p1 at 242 ms, and 2 ms later it would go to p2.
+/// COMMIT goes to p1 at 244 ms, and 2 ms later it would go to p2.
 fn late_pre_commit() -> Vec<(Micros, Input)> {
-    vec![pays(), (150 * MS, delay(TM, P2, 2, 1_300 * MS)), (243 * MS, kill(TM)), (400 * MS, kill(P1))]
+    vec![pays(), (150 * MS, delay(TM, P2, 2, 1_300 * MS)), (245 * MS, kill(TM)), (400 * MS, kill(P1))]
 }
