@@ -46,6 +46,10 @@ pub static ABOUT: About = About {
              successors forms a ring of its own, and separate rings can merge again. The Chord paper only \
              outlines how merging could work."
         ),
+        msg!(
+            "A new node always joins through the same contact, and can't join while that node is down. A \
+             real node would try other contacts."
+        ),
     ],
     opening: Opening::scene("look-up", "found"),
     scenes: scenes::SCENES,

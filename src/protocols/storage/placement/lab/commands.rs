@@ -24,7 +24,7 @@ pub const COMMANDS: &[(CommandSpec, CommandParser<Placement>)] = &[
         at_keeper(
             "take-out",
             msg!("Remove node"),
-            msg!("The node leaves the cluster map, and all its keys move."),
+            msg!("The node leaves the cluster map, and all its keys move. The last node can't be removed."),
         ),
         |line, names| Ok(placement::Command::SetWeight(node(line, names)?, 0)),
     ),

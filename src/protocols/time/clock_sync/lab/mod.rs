@@ -57,6 +57,10 @@ pub static ABOUT: About = About {
              needs only a majority of the servers that it can reach, and a server counts as reachable \
              until it has missed eight polls."
         ),
+        msg!(
+            "The Berkeley master is never replaced, so the clocks drift apart while it's down. In the real \
+             algorithm, the other computers elect a new master."
+        ),
     ],
     opening: Opening::plain("clock set"),
     scenes: scenes::SCENES,
