@@ -29,7 +29,7 @@ impl Server {
         narrate!(cx, story::ORDERS, update.to_string(), index);
         self.append(Entry { term: 0, command: update }, cx);
         if !cx.config.tail_answers {
-            self.answer(index, cx);
+            Self::answer(index, cx);
         }
         self.pass_on(index, cx);
     }
@@ -99,14 +99,14 @@ impl Server {
         let last = cx.disk.log.last_index();
         for index in cx.disk.stable + 1..=last {
             if cx.config.tail_answers {
-                self.answer(index, cx);
+                Self::answer(index, cx);
             }
         }
         cx.disk.stable = last;
         self.confirm(cx);
     }
 
-    fn answer(&mut self, index: u64, cx: &mut Context) {
+    fn answer(index: u64, cx: &mut Context) {
         let Some(Entry { command: Update { origin, op }, .. }) = cx.disk.log.get(index).cloned() else {
             return;
         };
