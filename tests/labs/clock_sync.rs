@@ -121,3 +121,11 @@ fn one_dead_server_stops_neither_fast_polls_nor_slow_replies() {
 assert!(corrections > 0 && played.violated().is_empty(), "{setting}");
     }
 }
+
+#[test]
+fn on_slow_links_the_master_goes_on_averaging_without_a_dead_computer() {
+    let settings = "method=each-other computers=5 delay_min=80 delay_max=80";
+    let played = scripted("clock-sync", settings, 1, &[(1_500, "kill n5")], 10_000);
+    assert_eq!(played.milestones("no majority"), 0);
+    assert!(played.told("clock-sync.average").len() >= 9 && played.violated().is_empty());
+}

@@ -157,3 +157,10 @@ fn a_slow_network_is_not_blamed_on_the_rollout() {
     let ends = verdicts.iter().find(|verdict| verdict.property.label.id() == "The Roll-out Ends");
     assert_eq!(ends.map(|verdict| verdict.standing), Some(PropertyStatus::Unknown));
 }
+
+#[test]
+fn a_request_is_not_dropped_if_its_duplicate_is_served() {
+    let settings = "work=1 grace=1 sample=40 noise=2 duplicate=40";
+    let violated = crate::labs::leaders::scripted("deployment", settings, 88, &[], 3_500).violated();
+    assert_eq!(violated, [""; 0]);
+}

@@ -69,3 +69,9 @@ fn a_saga_keeps_its_order_of_steps_when_the_rule_changes() {
     let steps = ["saga.paid", "saga.taken", "saga.shipped"].map(|id| played.told(id).len());
     assert_eq!((steps, played.violated()), ([1, 1, 1], vec![]));
 }
+
+#[test]
+fn a_saga_that_is_still_retrying_on_a_lossy_network_violates_nothing() {
+    let violated = scripted("saga", "retry=1000 loss=30", 5, &[], 20_000).violated();
+    assert_eq!(violated, [""; 0]);
+}

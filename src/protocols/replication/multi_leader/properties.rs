@@ -24,9 +24,10 @@ netsplit_sim::properties! {
          burnt down don't count, and neither do the writes that they accepted.", eventually EVERYWHERE_WITHIN;
     DURABILITY "Acknowledged Writes Survive":
         "Acknowledged writes stay readable while a data centre is down. Asynchronous replication doesn't \
-         guarantee this, even with all rules on. One read that misses a write because no running leader \
-         has it is a violation, even if a restart brings the write back later. Writes that lose a conflict \
-         don't count. Under last write wins, a write also stops counting once a later write to the same key \
+         guarantee this, even with all rules on. Only reads are checked, so a loss goes unnoticed here until \
+         a client reads that key. One read that misses a write because no running leader has it is a \
+         violation, even if a restart brings the write back later. Writes that lose a conflict don't count. \
+         Under last write wins, a write also stops counting once a later write to the same key \
          has been acknowledged, whatever their timestamps.";
 }
 

@@ -153,7 +153,15 @@ impl Monitors {
             report.add_violation(READABLE, &[node], story::UNREADABLE.fill_placeholders([node.into()]));
         }
         let is_awaited = |serial: &u32| matches!(&seen.nodes[PEOPLE.index()].state, Some(Deployment::People(users)) if users.open.contains(serial));
-        if let Some(serial) = server.missed.filter(|serial| Some(*serial) != missed && is_awaited(serial)) {
+        // A duplicate of the request can have gone to another server.
+        let is_elsewhere = |serial: &u32| match &seen.nodes[BALANCER.index()].state {
+            Some(Deployment::Balancer(balancer)) => {
+                balancer.assigned.get(serial).is_some_and(|it| it.server != node)
+            }
+            _ => false,
+        };
+        let is_lost = |serial: &u32| Some(*serial) != missed && is_awaited(serial) && !is_elsewhere(serial);
+        if let Some(serial) = server.missed.filter(is_lost) {
             // No delay is long enough for a network that can hold a request back indefinitely.
             if seen.faulty && seen.config.linger {
                 report.mark_undecided(DRAINED);

@@ -35,7 +35,7 @@ netsplit_sim::config! {
             "How long a primary's lease lasts. Each heartbeat extends it, and the master can't choose \
              another primary until it has expired. GFS: 60 s.";
         patience: u64 = 400_000, 50_000..=60_000_000, Unit::Ms, live, "Client timeout",
-            "How long a client waits for a reply before it retries.";
+            "How long a client waits for a whole read or append to finish before it retries.";
         cache: u64 = 3_000_000, 0..=60_000_000, Unit::Ms, live, "Cache lifetime (NFS)",
             "How long an NFS client uses its cache without asking the server.";
         all: bool = true, rule, "Wait for all replicas",

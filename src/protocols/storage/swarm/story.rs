@@ -11,7 +11,7 @@ netsplit_sim::story! {
     CHOKES "swarm.chokes" "{0} chokes {1} and stops uploading to it for now.";
     // Only an observer of all nodes can tell.
     IS_OUT "swarm.is-out" "Between them, the peers now have every piece, so they no longer need the seed." => "all out" => "seed not needed";
-    PIECE_GONE "swarm.piece-gone" "No running peer has piece {0}, so no download can finish until a peer with that piece returns." => "piece gone" => "piece missing";
+    PIECE_GONE "swarm.piece-gone" "No running peer has piece {0}, so no download can finish unless that piece is already on its way or a peer that has it returns." => "piece gone" => "piece missing";
     ALL_HAVE "swarm.all-have" "At {0}, every running peer has the whole file." => "all have it" => "delivered to all";
 }
 

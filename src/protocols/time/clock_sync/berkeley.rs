@@ -24,6 +24,10 @@ pub fn average_clocks(master: &mut Computer, cx: &mut Context) {
         Some((*node, newest.offset - own))
     });
     let ahead: Vec<(NodeId, i64)> = std::iter::once((cx.me, 0)).chain(answers).collect();
+    // On slow links, most replies can still be on their way.
+    if 2 * ahead.len() <= cx.config.computers as usize && master.extend_deadline(cx) {
+        return;
+    }
     let gamma = cx.config.gamma as i64;
     let near = |width: i64| ahead.iter().map(|(_, by)| (by - width, by + width)).collect::<Vec<Interval>>();
     // Clocks within γ of each other are those whose intervals of width γ overlap.

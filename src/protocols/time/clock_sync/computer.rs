@@ -126,6 +126,16 @@ impl Computer {
         self.samples.iter().filter(move |(_, samples)| samples.last().is_some_and(is_new))
     }
 
+    /// Waits once more for replies, unless the next poll would come first.
+    pub fn extend_deadline(&self, cx: &mut Context) -> bool {
+        let timeout = reply_timeout(cx.config);
+        let has_time = cx.now + timeout < self.asked + cx.config.every;
+        if has_time {
+            cx.set_timer(Timer::Deadline, timeout);
+        }
+        has_time
+    }
+
     /// Evaluates the replies, and sets the clock.
     pub fn evaluate_replies(&mut self, cx: &mut Context) {
         if cx.config.method == Method::Berkeley {

@@ -6,7 +6,8 @@ use super::parameters::Coordination;
 use super::work::{Saga, Step};
 use super::{Account, Config, Disk, ORDER_SERVICE, Shop, story};
 use netsplit_sim::{
-    Micros, MonitorContext, NodeId, NodeState, Properties, PropertyDescription, PropertyReport, SharedMap,
+    Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
+    PropertyReport, SharedMap,
 };
 
 /// How long after the last fault every saga must be over, µs.
@@ -68,6 +69,11 @@ impl Properties for Shop {
     /// Two-phase commit has no order in which steps are undone.
     fn is_property_enabled(property: usize, config: &Config) -> bool {
         property != IN_REVERSE || config.way != Coordination::TwoPhaseCommit
+    }
+
+    /// Where messages are lost at random, a correct saga can need any number of attempts.
+    fn do_liveness_assumptions_hold(_: &[NodeState<Self>], _: &Config, network: &NetworkConfig) -> bool {
+        network.loss == 0
     }
 
     /// Every unfinished saga continues, and none repeats a message in vain.

@@ -41,6 +41,11 @@ pub static ABOUT: About = About {
             "The storage is a single node with a single value. A conditional write compares that value; real \
              services usually compare a version number or an ETag."
         ),
+        msg!(
+            "A real power cut stops even a frozen machine immediately. Here it's a message, so a paused \
+             worker loses power only after it resumes. Until then, the lock-out is what keeps its writes \
+             out."
+        ),
     ],
     opening: Opening::plain("leader"),
     scenes: scenes::SCENES,

@@ -98,7 +98,7 @@ pub static SCENES: &[Scene] = &[
     },
     Scene {
         id: "pause-stonith",
-        title: "STONITH cuts the power first",
+        title: "STONITH shuts out the old leader",
         about: "w1 hasn't released its lease, so it might still write. Before taking over, w2 powers off w1. \
             The bank also ignores w1's requests until w1 reboots, because one might still be on its way.",
         settings: &[QUIET, STEADY[0], STEADY[1], NO_FENCING],

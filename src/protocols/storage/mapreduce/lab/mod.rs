@@ -44,6 +44,10 @@ pub static ABOUT: About = About {
             "If the master crashes, it starts the job again from scratch. In the paper, the job is aborted, \
              and the client can resubmit it."
         ),
+        msg!(
+            "If a reducer can't reach a mapper that the master can reach, it keeps waiting. Hadoop runs \
+             that map task again after several failed attempts."
+        ),
     ],
     opening: Opening::scene("finished-work", "mapped again"),
     scenes: scenes::SCENES,
