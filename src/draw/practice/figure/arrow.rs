@@ -6,17 +6,14 @@ use yew::prelude::*;
 
 /// The length of an arrowhead, px.
 const HEAD: f64 = 9.0;
-/// How far the control point of a curve may be from the straight line, px, in order of preference.
-const BENDS: [f64; 13] =
-    [0.0, 16.0, -16.0, 32.0, -32.0, 48.0, -48.0, 64.0, -64.0, 80.0, -80.0, 100.0, -100.0];
+/// How far the control points of a curve can be from the straight line, px, in order of preference.
+const BENDS: [f64; 5] = [12.0, 24.0, 36.0, 50.0, 66.0];
+/// The directions of the two control points: a bow to either side, or an S.
+const SHAPES: [(f64, f64); 4] = [(1.0, 1.0), (-1.0, -1.0), (1.5, -1.5), (-1.5, 1.5)];
 
-/// A quadratic Bézier curve with a head.
+/// A cubic Bézier curve with a head.
 #[derive(Clone, Copy)]
-pub struct Arrow {
-    from: Point,
-    control: Point,
-    to: Point,
-}
+pub struct Arrow([Point; 4]);
 
 fn distance(a: Point, b: Point) -> f64 {
     libm::hypot(b.0 - a.0, b.1 - a.1)
@@ -29,27 +26,40 @@ fn offset(from: Point, to: Point, along: f64, across: f64) -> Point {
 }
 
 impl Arrow {
-    /// An arrow that stops `gap` px short of both points, and bends to its right by `bend` px.
-    pub fn new(from: Point, to: Point, gap: f64, bend: f64) -> Self {
-        let control = offset(from, to, distance(from, to) / 2.0, bend);
-        Arrow { from: offset(from, control, gap, 0.0), control, to: offset(to, control, gap, 0.0) }
+    /// An arrow that stops `gap` px short of both points. Its two halves bend to its right by `bends` px.
+    pub fn new(from: Point, to: Point, gap: f64, bends: (f64, f64)) -> Self {
+        let third = distance(from, to) / 3.0;
+        let (first, second) = (offset(from, to, third, bends.0), offset(from, to, 2.0 * third, bends.1));
+        Arrow([offset(from, first, gap, 0.0), first, second, offset(to, second, gap, 0.0)])
     }
 
-    /// The straightest of the arrows with the highest score.
-    pub fn best<Score: PartialOrd>(
-        from: Point,
-        to: Point,
-        gap: f64,
-        score: impl Fn(&Arrow) -> Score,
-    ) -> Self {
-        let [straight, bent @ ..] = BENDS.map(|bend| Arrow::new(from, to, gap, bend));
-        bent.into_iter().fold(straight, |best, next| if score(&next) > score(&best) { next } else { best })
+    /// The straightest arrow that stays `room` px away from all obstacles. Failing that, the one that comes closest to it, for
+    /// the first list of obstacles before the second.
+    pub fn around(from: Point, to: Point, gap: f64, obstacles: [&[Point]; 2], room: f64) -> Self {
+        let score = |arrow: &Arrow| obstacles.map(|points| arrow.clearance(points).min(room));
+        let mut best = Arrow::new(from, to, gap, (0.0, 0.0));
+        let mut highest = score(&best);
+        for bends in
+            BENDS.into_iter().flat_map(|bend| SHAPES.map(|(first, second)| (first * bend, second * bend)))
+        {
+            if highest == [room; 2] {
+                break;
+            }
+            let arrow = Arrow::new(from, to, gap, bends);
+            if score(&arrow) > highest {
+                (best, highest) = (arrow, score(&arrow));
+            }
+        }
+        best
     }
 
     /// The distance to the nearest obstacle, px.
     pub fn clearance(&self, obstacles: &[Point]) -> f64 {
-        let mix = |a: Point, b: Point, t: f64| (a.0 + t * (b.0 - a.0), a.1 + t * (b.1 - a.1));
-        let at = |t: f64| mix(mix(self.from, self.control, t), mix(self.control, self.to, t), t);
+        let at = |t: f64| {
+            let mix = |a: Point, b: Point| (a.0 + t * (b.0 - a.0), a.1 + t * (b.1 - a.1));
+            let [a, b, c] = [0, 1, 2].map(|index| mix(self.0[index], self.0[index + 1]));
+            mix(mix(a, b), mix(b, c))
+        };
         let points = (0..=40).map(|step| at(f64::from(step) / 40.0));
         points
             .flat_map(|point| obstacles.iter().map(move |obstacle| distance(point, *obstacle)))
@@ -57,12 +67,15 @@ impl Arrow {
     }
 
     pub fn view(&self, class: &'static str) -> Html {
+        let [from, first, second, to] = self.0;
         let text = |(x, y): Point| format!("{} {}", px(x), px(y));
-        let behind_tip = |along, across| text(offset(self.to, self.control, along, across));
+        let behind_tip = |along, across| text(offset(to, second, along, across));
+        let shaft =
+            format!("M{}C{} {} {}", text(from), text(first), text(second), behind_tip(HEAD - 1.0, 0.0));
         html! {
             <g {class}>
-                <path class="shaft" d={format!("M{}Q{} {}", text(self.from), text(self.control), behind_tip(HEAD - 1.0, 0.0))} />
-                <path class="head" d={format!("M{}L{}L{}Z", text(self.to), behind_tip(HEAD, 4.0), behind_tip(HEAD, -4.0))} />
+                <path class="shaft" d={shaft} />
+                <path class="head" d={format!("M{}L{}L{}Z", text(to), behind_tip(HEAD, 4.0), behind_tip(HEAD, -4.0))} />
             </g>
         }
     }

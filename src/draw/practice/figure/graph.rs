@@ -14,8 +14,8 @@ pub fn drawing(graph: &Graph, marks: &Marks) -> (Point, Html) {
         on_circle((SIDE / 2.0, SIDE / 2.0), SIDE / 2.0 - RADIUS - 3.0, (node as f64 - 0.5) / count)
     };
     let edge = |(from, to): &(usize, usize)| {
-        let bend = if graph.arrows.contains(&(*to, *from)) { 22.0 } else { 0.0 };
-        Arrow::new(at(*from), at(*to), RADIUS + 1.0, bend).view("arrow")
+        let bend = if graph.arrows.contains(&(*to, *from)) { 12.0 } else { 0.0 };
+        Arrow::new(at(*from), at(*to), RADIUS + 1.0, (bend, bend)).view("arrow")
     };
     let node = |(index, name): (usize, &String)| {
         html! { <g class={marks.class("node", name)} data-name={name.clone()}>{ disc(name, at(index), RADIUS) }</g> }

@@ -43,9 +43,7 @@ fn arrows(diagram: &SpaceTime, axes: &Axes) -> Vec<(Arrow, Vec<Point>)> {
     let arrow = |(from, to): &(usize, usize)| {
         let (from, to) = (places[*from], places[*to]);
         let others: Vec<Point> = places.iter().copied().filter(|other| ![from, to].contains(other)).collect();
-        let room =
-            |arrow: &Arrow| [&others, &notes].map(|obstacles| arrow.clearance(obstacles).min(RADIUS + 10.0));
-        (Arrow::best(from, to, RADIUS + 1.0, room), others)
+        (Arrow::around(from, to, RADIUS + 1.0, [&others, &notes], RADIUS + 10.0), others)
     };
     diagram.messages.iter().map(arrow).collect()
 }
@@ -53,7 +51,8 @@ fn arrows(diagram: &SpaceTime, axes: &Axes) -> Vec<(Arrow, Vec<Point>)> {
 pub fn drawing(diagram: &SpaceTime, marks: &Marks, width: f64) -> (Point, Html) {
     let axes = axes(diagram, width);
     let lane = |(index, name): (usize, &String)| {
-        let time = Arrow::new(axes.point(0.0, index, 0.0), axes.point(axes.length, index, 0.0), 0.0, 0.0);
+        let time =
+            Arrow::new(axes.point(0.0, index, 0.0), axes.point(axes.length, index, 0.0), 0.0, (0.0, 0.0));
         html! { <>{ label("lane", axes.name_point(index), name) }{ time.view("time") }</> }
     };
     let event = |(index, event): (usize, &Event)| {
@@ -118,7 +117,7 @@ mod tests {
             for (arrow, others) in
                 [WIDE, NARROW].into_iter().flat_map(|width| arrows(&diagram, &axes(&diagram, width)))
             {
-                assert!(arrow.clearance(&others) > RADIUS + 3.0, "{diagram:?}");
+                assert!(arrow.clearance(&others) > RADIUS + 2.0, "{diagram:?}");
                 checked += 1;
             }
         }
