@@ -190,7 +190,7 @@ offlineTest("a version of which a file is missing or another is not taken", {}, 
   const first = await offline(page);
   const half = release(DIST);
   // The server is in the middle of being changed: the list is new, a file is not what the list says.
-  const style = readdirSync(half.folder).find((name) => name.endsWith(".css"));
+  const style = readdirSync(half.folder).find((name) => name.startsWith("style-"));
   writeFileSync(join(half.folder, style), "/* other */");
   swap(half.folder);
   await page.reload();

@@ -93,7 +93,11 @@ pageTest("on a phone, events are tapped, arrows drawn and bars dragged", { route
   const from = { x: x + width / 2, y: y + height / 2 };
   const to = { x: from.x, y: from.y + (history.parts[0].accepted[0][0] - (await slider.inputValue())) * (one.y - zero.y) };
   const screen = await context.newCDPSession(page);
-  for (const [type, touchPoints] of [["touchStart", [from]], ["touchMove", [to]], ["touchEnd", []]]) await screen.send("Input.dispatchTouchEvent", { type, touchPoints });
+  // The finger rests before it lifts. After a flick, the next tap would only stop the fling.
+  const start = Date.now() / 1_000;
+  for (const [second, type, touchPoints] of [[0, "touchStart", [from]], [1, "touchMove", [to]], [2, "touchEnd", []]]) {
+    await screen.send("Input.dispatchTouchEvent", { type, touchPoints, timestamp: start - 2 + second });
+  }
   await page.waitForFunction((wanted) => document.querySelector("[type=range]").value === wanted, String(history.parts[0].accepted[0][0]));
   await button(page, "Check").tap();
   await parts(page, "right", 1);
