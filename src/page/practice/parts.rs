@@ -54,7 +54,7 @@ pub fn part_view(index: usize, part: &Part, state: &PartState, is_recent: bool, 
             if answer.is_some() {
                 <details open={state.is_revealed && is_recent}>
                     <summary>{ t!("Worked solution") }</summary>
-                    if part.accepted.len() > 1 {
+                    if answer != Some(part.model_answer()) {
                         <p>{ t!("There are several right answers. Here is one: {answer}", answer = part.form.describe(part.model_answer())) }</p>
                     }
                     <ul>{ for part.reasoning.iter().map(|step| html! { <li>{ step }</li> }) }</ul>
