@@ -3,7 +3,7 @@
 use super::field::Field;
 use crate::platform;
 use netsplit::practice::plan::{self, INSTRUCTIONS_MAX, Item, POINTS, Plan, PlanError, TITLE_MAX, VARIANTS};
-use netsplit::practice::{Kind, Level, Points, kinds};
+use netsplit::practice::{Exam, Kind, Level, Points, kinds};
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 
@@ -61,7 +61,7 @@ pub fn view(plan: &Plan, error: Option<&PlanError>, change: &Callback<Change>) -
             <div class="exam-fields">
                 <Field label={t!("Title")} value={plan.title.clone()} placeholder={t!("Distributed systems")} limit={TITLE_MAX}
                     on_commit={change.reform(Change::Title)} />
-                <Field label={t!("Instructions")} value={plan.instructions.clone()} placeholder={t!("Leave empty for the default marking rule")}
+                <Field label={t!("Instructions")} value={Exam::without_variants(plan).instructions}
                     limit={INSTRUCTIONS_MAX} on_commit={change.reform(Change::Instructions)} />
                 <Field label={t!("Variants")} value={plan.variants.to_string()} on_commit={change.reform(Change::Variants)} />
                 <Field label={t!("Seed")} value={plan.seed.to_string()} on_commit={change.reform(Change::Seed)} />
