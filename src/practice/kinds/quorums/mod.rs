@@ -125,7 +125,7 @@ fn construct(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     }
     let store = Store::play(lab, &plan, dice.seed());
     let stale = reads::stale_quorum(&store);
-    // With so many stale quorums, a guess would find one far more often than in other variants.
+    // If more than one choice in 20 is stale, this variant is much easier to guess than the others.
     if 20 * stale.accepted.len() as u64 > stale.form.answer_count() {
         return None;
     }
