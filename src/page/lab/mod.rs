@@ -143,6 +143,8 @@ impl Component for LabPage {
             frames: Some(frames(ctx)),
             keys: None,
         };
+        // Yew can call `rendered` a moment after the page is shown, and a key pressed in between would be lost.
+        page.keys = (!page.place.is_embedded()).then(|| page.listen(ctx));
         if let Some(set_up) = LAB_PANELS.get().filter(|_| !page.place.is_embedded()) {
             page.install_panels(ctx, set_up);
         }
@@ -160,7 +162,7 @@ impl Component for LabPage {
             HostMode::Embedded(embedding) => (embedding.on_mounted)(),
             HostMode::Page | HostMode::Measured => self.load_panels(ctx),
         }
-        self.keys = Some(self.listen(ctx));
+        self.keys = self.keys.take().or_else(|| Some(self.listen(ctx)));
         let link = ctx.link().clone();
         self.observer = self.stage.cast().and_then(|element: web_sys::Element| {
             SizeObserver::new(&element, move |width, height| link.send_message(Event::Size(width, height)))
