@@ -112,7 +112,7 @@ fn protocols() -> BTreeSet<String> {
 
 /// The parts of a catalogue to which belongs what stands in a file, by its path: that of its protocol, with `catalogue` what
 /// the first page says of all labs, with `find` what its search finds, with `words` what the glossary does, with `practice`
-/// what exercises and exams do; all else is the page's.
+/// what exercises and exams do, with `playground` what that does; all else is the page's.
 fn parts_with<'a>(file: &'a str, protocols: &BTreeSet<String>) -> Vec<&'a str> {
     let steps: Vec<&str> = file.trim_end_matches(".rs").split('/').collect();
     match steps[..] {
@@ -124,6 +124,7 @@ fn parts_with<'a>(file: &'a str, protocols: &BTreeSet<String>) -> Vec<&'a str> {
         },
         ["src", "kit", "glossary"] => vec!["words"],
         ["src", "practice", ..] | ["src", "draw" | "page", "practice" | "exam", ..] => vec!["practice"],
+        ["src", "playground", ..] | ["src", "page", "playground", ..] => vec!["playground"],
         _ => vec!["page"],
     }
 }
@@ -132,8 +133,14 @@ fn parts_with<'a>(file: &'a str, protocols: &BTreeSet<String>) -> Vec<&'a str> {
 /// marked for review (`fuzzy`) is not.
 fn parts(code: &str, file: &Path, protocols: &BTreeSet<String>) -> String {
     let catalogue = polib::po_file::parse(file).unwrap_or_else(|why| panic!("{}: {why}", file.display()));
-    let names =
-        protocols.iter().map(String::as_str).chain(["page", "catalogue", "find", "words", "practice"]);
+    let names = protocols.iter().map(String::as_str).chain([
+        "page",
+        "catalogue",
+        "find",
+        "words",
+        "practice",
+        "playground",
+    ]);
     let mut parts: BTreeMap<&str, BTreeMap<u32, Vec<String>>> =
         names.map(|name| (name, BTreeMap::new())).collect();
     let mut known: BTreeMap<u32, &str> = BTreeMap::new();

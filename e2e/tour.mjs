@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { LIMIT, PATIENCE, sample } from "./browser.mjs";
 import { native } from "./native.mjs";
+import { MISTAKES, explanations, inStart, samples, wrongExplanations } from "./playground.mjs";
 import { serve } from "./server.mjs";
 
 // Besides the labs: what stands there once the page does.
@@ -155,6 +156,17 @@ export function tour(engine, launch, missing) {
       assert.deepEqual(await browser.run(follow, link, digest), []);
     });
   }
+  stop("the playground runs and stops code as it does natively", async () => {
+    await home();
+    for (const id of sample(samples("example"), 3, engine === "Firefox" ? 0 : 1)) {
+      const { link, digest } = native("run", `#/playground?example=${id}`, "--until", "1s");
+      assert.deepEqual(await browser.run(follow, link, digest), [], id);
+    }
+    const harmless = MISTAKES.filter(([words]) => words === "!").slice(-2).map(([, code]) => code).join(" ");
+    const { link, digest } = native("run", `#/playground?code=${encodeURIComponent(inStart(harmless))}`, "--until", "1s");
+    assert.deepEqual(await browser.run(follow, link, digest), []);
+    assert.deepEqual(wrongExplanations(await browser.run(explanations, MISTAKES.map(([, code]) => inStart(code)))), []);
+  });
   for (const page of PAGES) {
     stop(`the page ${page[0]}`, async () => {
       await home();

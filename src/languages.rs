@@ -84,6 +84,9 @@ pub static WORDS: Texts = texts!(words);
 /// What exercises and exams say.
 pub static PRACTICE: Texts = texts!(practice);
 
+/// What the playground says.
+pub static PLAYGROUND: Texts = texts!(playground);
+
 /// Code and name of every language, English first.
 pub fn names() -> impl Iterator<Item = (&'static str, &'static str)> {
     let others = LANGUAGES.iter().map(|language| (language.catalogue.code, language.name));

@@ -18,5 +18,6 @@ pub mod protocols;
 pub mod scenario;
 
 pub use netsplit_kit as kit;
+pub use netsplit_playground as playground;
 pub use netsplit_sim as sim;
 pub use netsplit_sim::{choices, config, narrate, properties, story};

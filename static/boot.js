@@ -159,7 +159,11 @@ async function keep() {
   watch(registration.waiting ?? registration.installing);
   registration.addEventListener("updatefound", () => watch(registration.installing));
   if (keeper.controller) await registration.update();
-  else (await keeper.ready).active.postMessage({ claim: names.offline });
+  else (await keeper.ready).active.postMessage({ claim: names.offline, loaded: styleSheets() });
+}
+
+function styleSheets() {
+  return [...document.querySelectorAll("link[rel=stylesheet]")].map((link) => link.getAttribute("href"));
 }
 
 // Says when a newer version is ready.

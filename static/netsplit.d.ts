@@ -117,6 +117,8 @@ export interface NetsplitAttributes {
   challenge?: string;
   /** The seed of the run. */
   seed?: number | string;
+  /** A protocol of your own: the path of its JavaScript file from this page (docs/playground.md). */
+  protocol?: string;
   /** A lesson: its id, or the path of an author's own file from this page. */
   lesson?: string;
   /** The step at which the lesson is opened, from 1. */

@@ -107,7 +107,7 @@ const FRAME = sheet(`
 const HEIGHT = "420";
 const LESSON_HEIGHT = "560";
 // Attributes that are no parameters of a lab: these are ours, the others HTML's or a framework's.
-const OURS = new Set(["lab", "lesson", "step", "moment", "theme", "controls", "autoplay", "loop", "height"]);
+const OURS = new Set(["lab", "protocol", "lesson", "step", "moment", "theme", "controls", "autoplay", "loop", "height"]);
 const HTML = new Set([
   "id", "class", "style", "hidden", "title", "lang", "dir", "slot", "part", "role", "tabindex", "inert", "is", "nonce", "translate",
   "draggable", "contenteditable", "spellcheck", "autofocus", "popover", "exportparts", "accesskey", "ref", "key",
@@ -153,6 +153,7 @@ class NetsplitLab extends HTMLElement {
   #engine; // what runs, once it does
   #opening; // the promise of it
   #scheme; // the page's `color-scheme`, when it was last looked at
+  #code = ""; // the text of the file that `protocol` names, once it has arrived
   #taught; // the lab of the lesson, once it is known
   #turn = 0; // counts openings, so that one that was overtaken is given up
   #visible = false;
@@ -247,7 +248,9 @@ class NetsplitLab extends HTMLElement {
       return file ? `#/lesson${query([`from=${new URL(of("lesson"), document.baseURI).pathname}`, ...step])}` : `#/lesson/${of("lesson")}${query(step)}`;
     }
     const parameters = this.getAttributeNames().filter(isParameter);
-    return `#/${of("lab") ?? ""}${query(parameters.map((name) => `${name.replaceAll("-", "_")}=${of(name)}`))}`;
+    const pairs = parameters.map((name) => `${name.replaceAll("-", "_")}=${of(name)}`);
+    if (of("protocol")) return `#/playground${query([`code=${encodeURIComponent(this.#code)}`, ...pairs])}`;
+    return `#/${of("lab") ?? ""}${query(pairs)}`;
   }
 
   // Theme, height, picture and button.
@@ -339,9 +342,11 @@ class NetsplitLab extends HTMLElement {
     const turn = ++this.#turn;
     this.#say(say("Loading…", this.#language()), "status");
     try {
-      expect(this.getAttribute("lab"));
-      const { embed, EmbedAttributes, styles } = await load();
+      const protocol = this.getAttribute("protocol");
+      expect(protocol ? "playground" : this.getAttribute("lab"));
+      const [{ embed, EmbedAttributes, styles }, code] = await Promise.all([load(), protocol ? text(protocol) : ""]);
       if (turn !== this.#turn) return await this.#overtaken();
+      this.#code = code;
       this.shadowRoot.adoptedStyleSheets = [...styles, FRAME, this.#size];
       const app = document.createElement("div");
       app.className = "app";

@@ -11,19 +11,27 @@ const NAME = PREFIX + VERSION;
 // next version is being put in place meanwhile, nothing of it gets in here, and the browser tries again later.
 addEventListener("install", (event) => event.waitUntil(fetchAll()));
 
-// Exercises are large, so they are fetched only for readers who practise.
-const isOptional = (path) => path.includes("practice");
+// Exercises and the playground are large, so they are fetched only for readers who use them. Each has a word in the names of
+// its files, its addresses, and a file that shows whether an earlier version was used.
+const OPTIONAL = [
+  { word: "practice", address: /#\/(practice|exam)/, file: "practice.css" },
+  { word: "playground", address: /#\/playground/, file: "playground/playground.css" },
+];
+const isOptional = (path) => OPTIONAL.some(({ word }) => path.includes(word));
 
-async function practises() {
+// A page that has no worker yet says which files it has loaded (see `claim`), because its address might not.
+async function unusedWords() {
   const open = await clients.matchAll({ type: "window", includeUncontrolled: true });
-  return open.some(({ url }) => /#\/(practice|exam)/.test(url)) || Boolean(await caches.match("practice.css", { ignoreVary: true }));
+  const isUsed = async ({ address, file }) => open.some(({ url }) => address.test(url)) || Boolean(await caches.match(file, { ignoreVary: true }));
+  const used = await Promise.all(OPTIONAL.map(isUsed));
+  return OPTIONAL.filter((_, index) => !used[index]).map(({ word }) => word);
 }
 
 async function fetchAll() {
   const cache = await caches.open(NAME);
-  const wantsAll = await practises();
+  const unused = await unusedWords();
   try {
-    await Promise.all(Object.keys(FILES).filter((path) => wantsAll || !isOptional(path)).map((path) => fetchInto(cache, path)));
+    await Promise.all(Object.keys(FILES).filter((path) => !unused.some((word) => path.includes(word))).map((path) => fetchInto(cache, path)));
   } catch (error) {
     await caches.delete(NAME);
     throw error;
@@ -69,11 +77,17 @@ async function kept(path, request) {
 
 // What pages ask (static/boot.js).
 addEventListener("message", (event) => {
-  const { claim, take, patience } = event.data;
+  const { claim, loaded = [], take, patience } = event.data;
   // A page that came without a worker is served from here on, if it is of this version.
-  if (claim === VERSION) event.waitUntil(clients.claim());
+  if (claim === VERSION) event.waitUntil(Promise.all([clients.claim(), keepOptional(loaded)]));
   if (take) event.waitUntil(takeOver(event.ports[0], patience));
 });
+
+async function keepOptional(loaded) {
+  const used = OPTIONAL.filter(({ file }) => loaded.includes(file));
+  const paths = Object.keys(FILES).filter((path) => used.some(({ word }) => path.includes(word)));
+  await Promise.allSettled(paths.map((path) => kept(path, path)));
+}
 
 // Comes into force at once if the page that asks is the only one: others would lose the files of their version.
 async function takeOver(port, patience) {

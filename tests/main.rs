@@ -20,6 +20,7 @@ mod messages;
 mod out;
 mod pair;
 mod player;
+mod playground;
 mod practice;
 mod render;
 mod search;

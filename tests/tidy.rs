@@ -11,8 +11,9 @@ const MAY_USE: &[(&str, &[&str])] = &[
     ("sim", &[]),
     ("kit", &["sim"]),
     ("protocols", &["sim", "kit"]),
-    ("labs", &["sim", "kit", "protocols"]),
-    ("scenario", &["sim", "kit", "labs"]),
+    ("playground", &["sim", "kit"]),
+    ("labs", &["sim", "kit", "protocols", "playground"]),
+    ("scenario", &["sim", "kit", "playground", "labs"]),
     ("check", &["sim", "kit", "labs", "scenario"]),
     ("practice", &["sim", "kit", "labs", "scenario", "check"]),
     ("player", &["sim", "kit", "labs", "scenario", "check"]),
@@ -23,14 +24,25 @@ const MAY_USE: &[(&str, &[&str])] = &[
     (
         "page",
         &[
-            "sim", "kit", "labs", "scenario", "check", "practice", "player", "lesson", "playback", "draw",
+            "sim",
+            "kit",
+            "labs",
+            "scenario",
+            "check",
+            "practice",
+            "player",
+            "lesson",
+            "playback",
+            "draw",
             "platform",
+            "playground",
         ],
     ),
 ];
 
 /// Layers whose code decides what happens in a run.
-const DETERMINISTIC: &[&str] = &["sim", "kit", "protocols", "check", "scenario", "lesson", "practice"];
+const DETERMINISTIC: &[&str] =
+    &["sim", "kit", "protocols", "playground", "check", "scenario", "lesson", "practice"];
 
 /// Layers that must not know which protocol they run, record or show.
 const PROTOCOL_BLIND: &[&str] = &["sim", "player", "lesson", "playback", "draw", "page"];
@@ -147,7 +159,9 @@ fn floats_go_through_libm() {
 #[test]
 fn only_the_page_touches_the_browser() {
     let layers: Vec<&str> = MAY_USE.iter().map(|(layer, _)| *layer).collect();
-    let blind: Vec<&str> = layers.into_iter().filter(|layer| !["page", "platform"].contains(layer)).collect();
+    // In a browser, the playground asks it to run the interpreter.
+    let with_browser = ["page", "platform", "playground"];
+    let blind: Vec<&str> = layers.into_iter().filter(|layer| !with_browser.contains(layer)).collect();
     let why = "only `page` and `platform` are compiled for the web alone";
     let banned = ["web_sys", "js_sys", "wasm_bindgen", "gloo_timers", "gloo_events"];
     let found = |line: &str, banned: &[&str]| {

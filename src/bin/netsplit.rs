@@ -18,6 +18,8 @@ mod judge;
 mod lesson;
 #[path = "netsplit/list.rs"]
 mod list;
+#[path = "netsplit/playground.rs"]
+mod playground;
 #[path = "netsplit/render.rs"]
 mod render;
 #[path = "netsplit/run.rs"]
@@ -65,6 +67,8 @@ enum Verb {
     Lesson(lesson::Args),
     /// Makes exams and worksheets with different numbers for each student; without options, lists the kinds of exercise
     Exam(exam::Args),
+    /// Prints a protocol in JavaScript to start from; alone, lists the examples and exercises
+    Playground(playground::Args),
     /// Draws an instant of a run as a figure for a book or slide (SVG)
     Render(render::Args),
 }
@@ -85,6 +89,7 @@ fn main() -> ExitCode {
         Verb::Split(args) => Ok(fine(split::split(&args))),
         Verb::Lesson(args) => lesson::lesson(&args).map(fine),
         Verb::Exam(args) => exam::exam(&args).map(fine),
+        Verb::Playground(args) => playground::playground(&args).map(fine),
         Verb::Render(args) => render::render(&args).map(fine),
         Verb::Check(args) => check::check(&args),
         Verb::Judge(args) => judge::judge(&args),

@@ -112,7 +112,7 @@ impl SearchBase {
             world.run(When::after_all_events_at(begin + length + self.calm), None);
         }
         let events = world.when().events - before;
-        let stuck = world.is_stuck();
+        let stuck = world.is_stuck() && world.violation_count() == known;
         let broken = if stuck { None } else { self.broken(&*world, known) };
         Some(Outcome { world, broken, events, applied, stuck })
     }
@@ -134,9 +134,19 @@ impl SearchBase {
         }
         let overdue =
             |verdict: &Verdict| verdict.standing == PropertyStatus::Violated && verdict.violation.is_none();
-        let Verdict { property, .. } = world.verdicts().into_iter().find(overdue)?;
-        let (time, about) = (FormattedMs(self.calm), tr(property.about));
-        let text = t!("{time} after the last fault ended, this still isn't true: {about}", time, about);
+        let Verdict { property, awaited, .. } = world.verdicts().into_iter().find(overdue)?;
+        // `calm` ends a microsecond after the deadline.
+        let time = FormattedMs(self.calm - 1);
+        let text = match awaited.map(|line| line.plain_text(world.node_names())) {
+            Some(missing) => t!("It's still false {time} after the last fault. {missing}", time, missing)
+                .trim_end()
+                .to_owned(),
+            None => t!(
+                "{time} after the last fault ended, this still isn't true: {about}",
+                time,
+                about = tr(property.about)
+            ),
+        };
         Some(Broken { property: property.label.id(), text, is_safety: false })
     }
 

@@ -34,6 +34,8 @@ pub struct Plan {
     pub gap: Micros,
     /// What the dials stand at otherwise.
     pub usual: [i64; 3],
+    /// Whether to aim at the mistakes of a first attempt: nodes often restart immediately, and delays outlast usual timeouts.
+    pub is_harsh: bool,
 }
 
 /// What is wrong at the moment, so that a schedule does mostly what has an effect.
@@ -62,6 +64,7 @@ impl Plan {
             chatter: Probability(300_000),
             length,
             gap,
+            is_harsh: false,
             usual: DIALS.map(|key| world.setting(key).unwrap_or_default()),
         }
     }
@@ -95,6 +98,9 @@ impl Plan {
         let mut wrong =
             Wrong { plan: self, rng, crashed: none(), paused: none(), skewed: none(), cut: false, liars };
         let (mut at, mut inputs) = (0, wrong.drifts());
+        if self.is_harsh && self.faults.network && wrong.rng.random_in_range(0, 1) == 0 {
+            inputs.push((0, wrong.slow_down()));
+        }
         loop {
             at += wrong.rng.random_in_range(0, 2 * self.gap);
             if at >= self.length {
@@ -106,7 +112,9 @@ impl Plan {
                 None
             };
             if let Some(input) = commanded.or_else(|| wrong.next()) {
+                let restart = wrong.immediate_restart(&input);
                 inputs.push((at, input));
+                inputs.extend(restart.map(|restart| (at, restart)));
             }
         }
         inputs.extend(wrong.mend().into_iter().map(|input| (self.length, input)));
@@ -152,7 +160,12 @@ impl Wrong<'_> {
     }
 
     fn crash_or_restart(&mut self) -> Option<Input> {
-        if self.rng.random_in_range(0, 1) == 0 {
+        if !self.plan.faults.restart {
+            let would_leave_no_majority = 2 * (self.crashed.len() + 1) >= self.plan.struck.len();
+            if would_leave_no_majority {
+                return None;
+            }
+        } else if self.rng.random_in_range(0, 1) == 0 {
             return Wrong::take(self.rng, &mut self.crashed).map(Input::Restart);
         }
         let node = self.any_struck()?;
@@ -209,12 +222,27 @@ impl Wrong<'_> {
     /// Messages get lost, doubled or slow, or less so.
     fn disturb(&mut self) -> Input {
         let dial = self.rng.random_in_range(0, 2) as usize;
-        let slow = self.plan.usual[2].max(1);
-        let value = match DIALS[dial] {
-            "delay_max" => self.rng.random_in_range(slow as u64, 10 * slow as u64),
-            _ => self.rng.random_in_range(0, 3_000),
-        };
-        Input::Set { key: DIALS[dial].to_owned(), value: value as i64 }
+        if DIALS[dial] == "delay_max" {
+            return self.slow_down();
+        }
+        Input::Set { key: DIALS[dial].to_owned(), value: self.rng.random_in_range(0, 3_000) as i64 }
+    }
+
+    fn slow_down(&mut self) -> Input {
+        let (usual, factor) = (self.plan.usual[2].max(1) as u64, if self.plan.is_harsh { 30 } else { 10 });
+        Input::Set {
+            key: "delay_max".to_owned(),
+            value: self.rng.random_in_range(usual, factor * usual) as i64,
+        }
+    }
+
+    /// In a harsh plan, half of all crashes only erase the node's memory, while its messages are still on their way.
+    fn immediate_restart(&mut self, input: &Input) -> Option<Input> {
+        let Input::Crash(node) = *input else { return None };
+        (self.plan.is_harsh && self.plan.faults.restart && self.rng.random_in_range(0, 1) == 0).then(|| {
+            self.crashed.retain(|crashed| *crashed != node);
+            Input::Restart(node)
+        })
     }
 
     fn skew(&mut self, offset: i64, drift: i64) -> Option<Input> {
@@ -258,7 +286,9 @@ impl Wrong<'_> {
         if self.plan.faults.network {
             inputs.extend(DIALS.into_iter().zip(self.plan.usual).map(set));
         }
-        inputs.extend(self.crashed.into_iter().map(Input::Restart));
+        if self.plan.faults.restart {
+            inputs.extend(self.crashed.into_iter().map(Input::Restart));
+        }
         inputs.extend(self.paused.into_iter().map(Input::Resume));
         let right = |node| Input::Skew { node, offset: 0, drift: 0 };
         inputs.extend(self.skewed.into_iter().map(right));

@@ -106,11 +106,11 @@ impl Search {
         let attack = &lab.about.fault_model;
         let build = |settings: &Settings| lab.build(settings, scenario.seed).map_err(ScenarioError::from);
         let plan = |world: &dyn Sim| {
-            let tolerated = (attack.tolerated)(world);
+            let tolerated = lab.tolerated_faults(world);
             let liars = if world.byzantine_faults().is_empty() { 0 } else { tolerated.liars + 1 };
             let faults = if question.any_fault { Faults { liars, ..Faults::ALL } } else { tolerated };
             let plan = Plan::of(world, attack.targets, faults, attack.length, attack.gap);
-            Plan { command: attack.command, ..plan }
+            Plan { command: attack.command, is_harsh: lab.program().is_some(), ..plan }
         };
         if question.from_shown {
             let moment = moment_of(&scenario, build(&scenario.settings)?);
@@ -203,6 +203,7 @@ impl Search {
         let mut some = || rng.random_in_range(0, 2) > 0;
         let faults = Faults {
             crash: all.crash && some(),
+            restart: all.restart,
             pause: all.pause && some(),
             cut: all.cut && some(),
             network: all.network && some(),

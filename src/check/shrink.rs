@@ -242,7 +242,8 @@ impl Shrinker {
     /// Drops a setting, or takes fewer of something that the run is built of. Settings that the user gave
     /// stay: without them, the run would answer another question.
     fn smaller_setting(&self, number: usize) -> Next {
-        if self.ground.moment.is_some() {
+        // Nothing says what a count means in somebody's own protocol: it might be the size of a quorum.
+        if self.ground.moment.is_some() || self.ground.lab.program().is_some() {
             return Next::End;
         }
         if let Some((key, _)) = self.best.settings.get(number) {

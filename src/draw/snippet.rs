@@ -22,7 +22,7 @@ pub struct Look {
     pub language: &'static str,
     /// What it is called: for those who hear the page, and where no script runs.
     pub title: String,
-    /// The id of its lab, of which there is a picture.
+    /// The id of its lab, of which there is a picture, unless it's the playground.
     pub lab: &'static str,
 }
 
@@ -68,6 +68,9 @@ fn still(address: &str, look: &Look, home: &str) -> String {
     let [picture, link, title] =
         [&format!("{home}figures/{}-{theme}.svg", look.lab), &format!("{home}{address}"), &look.title]
             .map(|text| escaped(text));
+    if look.lab == crate::labs::PLAYGROUND.id {
+        return format!("  <a href=\"{link}\">{title}</a>");
+    }
     format!(
         "  <figure>\n    <img src=\"{picture}\" alt=\"\" width=\"100%\">\n    \
          <figcaption><a href=\"{link}\">{title}</a></figcaption>\n  </figure>"

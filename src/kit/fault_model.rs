@@ -3,15 +3,17 @@
 
 use super::scene::Settings;
 use super::script::run_command;
-use netsplit_sim::{ByzantineFault, Input, MS, Micros, NodeId, RandomStream, Sim};
+use netsplit_sim::{ByzantineFault, CommandSpec, Input, MS, Micros, NodeId, RandomStream, Sim};
 use netsplit_text::t;
 
 /// What may go wrong. A lab's properties hold only under the faults that its protocol tolerates.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[expect(clippy::struct_excessive_bools, reason = "one switch a kind of fault")]
 pub struct Faults {
-    /// Crashes and restarts.
+    /// Crashes.
     pub crash: bool,
+    /// Whether crashed nodes restart. If they don't, fewer than half of the nodes crash.
+    pub restart: bool,
     /// Pauses.
     pub pause: bool,
     /// Cuts, also one-way ones.
@@ -30,6 +32,7 @@ impl Faults {
     /// All of them, but for lies.
     pub const ALL: Faults = Faults {
         crash: true,
+        restart: true,
         pause: true,
         cut: true,
         network: true,
@@ -41,7 +44,8 @@ impl Faults {
     /// What may go wrong, in words.
     pub fn describe(&self) -> String {
         let kinds = [
-            (self.crash, t!("crashes")),
+            (self.crash && self.restart, t!("crashes")),
+            (self.crash && !self.restart, t!("permanent crashes")),
             (self.pause, t!("pauses")),
             (self.cut, t!("partitions")),
             (self.network, t!("unreliable message delivery")),
@@ -60,13 +64,20 @@ pub struct Participants {
     lies: &'static [ByzantineFault],
     /// Their names, by id.
     pub names: Vec<String>,
+    /// What they can be told to do.
+    pub commands: Vec<&'static CommandSpec>,
 }
 
 impl Participants {
     /// The cast of a world.
     pub fn of(world: &dyn Sim) -> Self {
         let roles = world.frame().nodes.into_iter().map(|node| node.kind).collect();
-        Participants { roles, lies: world.byzantine_faults(), names: world.node_names().to_vec() }
+        Participants {
+            roles,
+            lies: world.byzantine_faults(),
+            names: world.node_names().to_vec(),
+            commands: world.commands(),
+        }
     }
 
     /// Everybody.

@@ -5,14 +5,17 @@
 
 mod card;
 pub mod find;
+mod programs;
 pub mod systems;
 
 pub use card::{Card, Contents, Summary, Title};
+pub use programs::{PLAYGROUND, Playground, playground};
 
 use crate::kit::glossary::Word;
-use crate::kit::{About, Challenge, Scene};
+use crate::kit::{About, Challenge, Faults, Scene};
 use crate::languages::{Texts, learn_texts, texts};
 use crate::lazy::{Lazy, LoadError, lazy};
+use crate::playground::Program;
 use crate::protocols::consensus::{
     flp, generals, multi_paxos, paxos, pbft, proof_of_stake, proof_of_work, raft, zab,
 };
@@ -28,6 +31,7 @@ use crate::sim::{
     ByzantineFault, Config, Factory, Input, InputError, Label, NetworkConfig, Param, SettingError, Sim,
 };
 use card::Lines;
+use netsplit_text::t;
 
 /// Settings by name, as stored values; a name that is not there has the lab's own value.
 pub type Settings = Vec<(String, i64)>;
@@ -39,8 +43,15 @@ type Fixed = &'static [(&'static str, i64)];
 pub struct Lab {
     /// What it says of itself.
     pub about: &'static About,
-    factory: &'static Factory,
-    fixed: Fixed,
+    protocol: Protocol,
+}
+
+/// What runs in a lab.
+#[derive(Clone, Copy)]
+enum Protocol {
+    BuiltIn(&'static Factory, Fixed),
+    /// Somebody's own, from the playground.
+    Program(&'static Program),
 }
 
 /// A lab as the registry has it.
@@ -66,8 +77,7 @@ macro_rules! labs {
             card: Card::of(&$folder::lab::$about),
             lab: lazy!($file: &'static Lab = const { &Lab {
                 about: &$folder::lab::$about,
-                factory: &$folder::lab::FACTORY,
-                fixed: [$($folder::lab::$fixed,)? &[]][0],
+                protocol: Protocol::BuiltIn(&$folder::lab::FACTORY, [$($folder::lab::$fixed,)? &[]][0]),
             } }),
             texts: texts!($folder),
         }),+];
@@ -149,7 +159,7 @@ fn entry(id: &str) -> Option<&'static Entry> {
 
 /// The lab of this id, if it is loaded.
 pub fn find(id: &str) -> Option<&'static Lab> {
-    entry(id)?.lab.get()
+    entry(id).map_or_else(|| programs::find(id), |entry| entry.lab.get())
 }
 
 /// Loads the lab of this id, if there is one, with its texts in the language that is spoken.
@@ -157,6 +167,9 @@ pub fn find(id: &str) -> Option<&'static Lab> {
 /// # Errors
 /// When it does not come; asking again tries again.
 pub async fn load(id: &str) -> Result<(), LoadError> {
+    if programs::is_needed_for(id) {
+        return programs::load().await;
+    }
     let Some(entry) = entry(id) else { return Ok(()) };
     entry.lab.load().await?;
     // Without them it speaks English.
@@ -184,7 +197,25 @@ impl Card {
 impl Lab {
     /// What is known of it from the start.
     pub fn card(&self) -> &'static Card {
-        cards().find(|card| card.id == self.about.id).expect("every lab has a card")
+        cards().find(|card| card.id == self.about.id).unwrap_or(&PLAYGROUND)
+    }
+
+    /// Its code, if it's a lab of the playground. The id of such a lab contains the code; [`Lab::card`] has a short one.
+    pub fn program(&self) -> Option<&'static Program> {
+        match self.protocol {
+            Protocol::BuiltIn(..) => None,
+            Protocol::Program(program) => Some(program),
+        }
+    }
+
+    /// A property's name as it stands in a sentence. Ours are names, but a program's can be sentences themselves.
+    pub fn property_in_sentence(&self, name: &str) -> String {
+        if self.program().is_some() { t!("“{rule}”", rule = name) } else { name.to_owned() }
+    }
+
+    /// The faults under which its properties are promised, with the settings of this world.
+    pub fn tolerated_faults(&self, world: &dyn Sim) -> Faults {
+        self.program().map_or_else(|| (self.about.fault_model.tolerated)(world), |program| program.faults)
     }
 
     /// The words of the field that it uses, each with its definition; none until they are loaded.
@@ -194,18 +225,24 @@ impl Lab {
 
     /// The ways in which its nodes can lie.
     pub fn byzantine_faults(&self) -> &'static [ByzantineFault] {
-        self.factory.byzantine_faults
+        match self.protocol {
+            Protocol::BuiltIn(factory, _) => factory.byzantine_faults,
+            Protocol::Program(_) => &[],
+        }
     }
 
     /// Its parameters: the protocol's, then the network's.
     pub fn params(&self) -> impl Iterator<Item = &'static Param> {
-        let own = (self.factory.params)().iter().filter(|param| !self.is_fixed(param.key));
-        own.chain(NetworkConfig::params())
+        let own = match self.protocol {
+            Protocol::BuiltIn(factory, _) => (factory.params)(),
+            Protocol::Program(program) => program.params,
+        };
+        own.iter().filter(|param| !self.is_fixed(param.key)).chain(NetworkConfig::params())
     }
 
     /// Whether this lab gives its protocol this setting for good.
     fn is_fixed(&self, key: &str) -> bool {
-        self.fixed.iter().any(|(fixed, _)| *fixed == key)
+        matches!(self.protocol, Protocol::BuiltIn(_, fixed) if fixed.iter().any(|(fixed, _)| *fixed == key))
     }
 
     /// The parameter of this name.
@@ -270,9 +307,13 @@ impl Lab {
         for (key, _) in settings {
             self.param(key)?;
         }
-        let fixed = self.fixed.iter().map(|(key, value)| ((*key).to_owned(), *value));
-        let settings: Settings = fixed.chain(settings.iter().cloned()).collect();
-        (self.factory.build)(&settings, seed)
+        match self.protocol {
+            Protocol::BuiltIn(factory, fixed) => {
+                let fixed = fixed.iter().map(|(key, value)| ((*key).to_owned(), *value));
+                (factory.build)(&fixed.chain(settings.iter().cloned()).collect::<Settings>(), seed)
+            }
+            Protocol::Program(program) => (program.build)(program, settings, seed),
+        }
     }
 }
 

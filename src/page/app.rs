@@ -9,6 +9,7 @@ use super::glossary::GLOSSARY;
 use super::lab::LabPage;
 use super::lesson::{PRINT, SUMMARIES, poll_lesson_file_for_change};
 use super::partition_comparison::SPLIT;
+use super::playground::{RESTORE_DRAFT, load_editor};
 use super::practice::PRACTICE;
 use super::presentation::NOTES;
 use super::real_systems::SYSTEMS;
@@ -17,6 +18,8 @@ use super::theme;
 use crate::platform;
 use netsplit::labs;
 use netsplit::lazy::{Lazy, LoadError, lazy};
+use netsplit::playground::ID_PREFIX;
+use netsplit::scenario::playground;
 use netsplit::scenario::route::{self, LessonSource, Route};
 use netsplit_text::{t, tr};
 use std::rc::Rc;
@@ -120,7 +123,9 @@ impl Component for App {
 /// Loads what the address asks for, and says when it has come.
 fn open(visit: u32, link: &Scope<App>) {
     let (hash, link) = (platform::hash(), link.clone());
-    if let Ok(Route::Lesson { which: LessonSource::From { path, watch: true }, .. }) = route::parse(&hash) {
+    if hash.contains("watch=on")
+        && let Ok(Route::Lesson { which: LessonSource::From { path, watch: true }, .. }) = route::parse(&hash)
+    {
         let (link, named) = (link.clone(), path.clone());
         poll_lesson_file_for_change(
             path,
@@ -136,6 +141,10 @@ fn open(visit: u32, link: &Scope<App>) {
 
 impl PageState {
     async fn of(hash: &str) -> Result<Self, LoadError> {
+        let hash = &match playground::query_of(hash) {
+            Some(query) => format!("#/playground?{}", RESTORE_DRAFT.load().await?(query)),
+            None => hash.to_owned(),
+        };
         Ok(match route_loader::parse_and_load_route(hash).await? {
             RouteLoadResult::Route(route) => {
                 let draw = load_page_renderer(&route).await?;
@@ -151,7 +160,12 @@ async fn load_page_renderer(route: &Route) -> Result<Draw, LoadError> {
     match route {
         Route::Catalogue => MAP.load().await,
         Route::Lessons => LESSONS.load().await,
-        Route::Lab(_) | Route::Lesson { .. } => Ok(|key, route| html! { <LabPage {key} {route} /> }),
+        Route::Lab(_) | Route::Lesson { .. } => {
+            if matches!(route, Route::Lab(run) if run.lab.starts_with(ID_PREFIX)) {
+                load_editor().await?;
+            }
+            Ok(|key, route| html! { <LabPage {key} {route} /> })
+        }
         Route::Compare(_) => COMPARE.load().await,
         Route::Bench => BENCH.load().await,
         Route::Glossary => GLOSSARY.load().await,

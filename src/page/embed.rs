@@ -6,7 +6,6 @@ use super::lab::{Event, LabPage, Props};
 use super::route_loader::{self, RouteLoadResult};
 use crate::platform;
 use js_sys::{Function, Object, Promise, Reflect};
-use netsplit::languages;
 use netsplit::lazy::{Lazy, lazy};
 use netsplit::playback::Msg;
 use netsplit::playback::embed_command::{EmbedCommandAction, interpret_embed_command};
@@ -14,6 +13,7 @@ use netsplit::playback::host_events::EmbedHostEvent;
 use netsplit::player::Player;
 use netsplit::scenario::route::{self, Route};
 use netsplit::sim::{Label, parse_fixed_point};
+use netsplit::{labs, languages};
 use netsplit_text::t;
 use std::cell::OnceCell;
 use std::rc::Rc;
@@ -92,6 +92,11 @@ pub async fn embed(
         }
         RouteLoadResult::Refused(why) => return Err(JsError::new(&why)),
     };
+    if let Route::Lab(run) = &route
+        && let Some(why) = labs::find(&run.lab).and_then(|lab| lab.program()?.load_error.as_ref())
+    {
+        return Err(JsError::new(&t!("This protocol can't be loaded. {why}", why = why.plain_text(&[]))));
+    }
     let lesson = matches!(route, Route::Lesson { .. }).then(|| address.clone());
     let (born, keep) = promise();
     let embedding = EmbedOptions {
@@ -206,7 +211,7 @@ fn said(told: &EmbedHostEvent<'_>) -> (&'static str, Object) {
 
 fn state(player: &Player) -> Object {
     object([
-        ("lab", player.lab().about.id.into()),
+        ("lab", player.lab().card().id.into()),
         // Larger than a number of JavaScript can be.
         ("seed", player.current_branch().setup.seed.to_string().into()),
         ("time", ms(player.current_instant().at)),

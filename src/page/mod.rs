@@ -24,6 +24,7 @@ mod memo;
 mod panels;
 mod partition_comparison;
 mod playback_bar;
+mod playground;
 mod practice;
 mod presentation;
 mod prose;

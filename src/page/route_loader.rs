@@ -2,8 +2,10 @@
 
 use super::exam::PREPARE_EXAM;
 use super::lesson::{LOAD_LESSON, OPEN_LESSON};
+use super::playground::FETCH_CODE;
 use super::practice::PREPARE_PRACTICE;
 use netsplit::lazy::LoadError;
+use netsplit::scenario::playground;
 use netsplit::scenario::route::{self, Route};
 use netsplit::{labs, languages};
 
@@ -20,6 +22,13 @@ pub enum RouteLoadResult {
 /// # Errors
 /// When a part of the program does not come.
 pub async fn parse_and_load_route(hash: &str) -> Result<RouteLoadResult, LoadError> {
+    let hash = &match playground::query_of(hash) {
+        None => hash.to_owned(),
+        Some(query) => match FETCH_CODE.load().await?(query.to_owned()).await? {
+            Ok(query) => format!("#/playground?{query}"),
+            Err(why) => return Ok(RouteLoadResult::Refused(why)),
+        },
+    };
     // Again, because the first lab may name the second.
     for _ in 0..2 {
         for lab in route::lab_ids(hash) {

@@ -7,8 +7,8 @@ mod frames;
 mod observe;
 mod panic;
 mod picture;
+mod resources;
 mod save;
-mod style_sheet;
 mod work;
 mod workers;
 
@@ -20,8 +20,8 @@ pub use observe::{
 };
 pub use panic::install as install_panic_card;
 pub use picture::{data_address, pixels, png};
+pub use resources::{load_script, load_style_sheet};
 pub use save::{save, save_bytes, save_text};
-pub use style_sheet::load_style_sheet;
 pub use work::measure_frame;
 pub use workers::{Work, Worker, cores_to_spare, serve};
 
@@ -101,6 +101,11 @@ pub fn full_address(hash: &str) -> String {
     base + hash
 }
 
+/// The address of one of Netsplit's files, by its path from the page.
+pub fn file_address(path: &str) -> String {
+    HOME.with_borrow(Clone::clone).unwrap_or_default() + path
+}
+
 /// Loads the page again, with this parameter in its address, or without.
 pub fn reload_with(parameter: &str, value: Option<&str>) {
     let location = window().location();
@@ -125,6 +130,12 @@ pub fn show_element(id: &str) {
 /// Milliseconds since the page was opened.
 pub fn now() -> f64 {
     window().performance().map_or(0.0, |performance| performance.now())
+}
+
+/// The present moment as the reader writes it.
+pub fn local_date_and_time() -> String {
+    let language = window().navigator().language().unwrap_or_else(|| "en".to_owned());
+    js_sys::Date::new_0().to_locale_string(&language, &JsValue::UNDEFINED).into()
 }
 
 /// A seed that is different every time. `digits` is its maximum length, up to 15.
@@ -192,6 +203,11 @@ pub fn print() {
     let _ = window().print();
 }
 
+/// Asks a question that the reader answers with OK or Cancel.
+pub fn confirm(question: &str) -> bool {
+    window().confirm_with_message(question).unwrap_or(false)
+}
+
 /// Sets the page's title.
 pub fn set_title(title: &str) {
     if let Some(document) = window().document() {
@@ -243,7 +259,7 @@ pub fn wants_keys(event: &web_sys::Event, key: &str) -> bool {
     let pressing = matches!(key, " " | "Enter");
     let moving = key.starts_with("Arrow") || matches!(key, "Home" | "End" | "PageUp" | "PageDown");
     match target.tag_name().to_ascii_lowercase().as_str() {
-        "input" | "select" | "textarea" => true,
+        "input" | "select" | "textarea" | "netsplit-editor" => true,
         "button" | "a" | "summary" if pressing => true,
         _ => match target.get_attribute("role").as_deref() {
             Some("tab" | "slider" | "menu" | "menuitem" | "button") => pressing || moving,

@@ -446,6 +446,11 @@ impl Playback {
             }
             Msg::Tool(tool) => self.tool = tool,
             Msg::ReplayCauses(event) => self.start_cause_replay(side, event),
+            Msg::CodeChanged => {
+                self.clear_selection();
+                let notice = Notice::for_latest_violation(&self.player());
+                self.notice = notice;
+            }
             Msg::ShowError(text) => self.notice = Some(Notice::Error(text)),
             other => match self.runs.start_requested_run(&other) {
                 None => return Some(other),
@@ -469,6 +474,7 @@ impl Playback {
                 }
             }
         }
+        self.say_stuck();
         self.speech_age = f64::INFINITY;
         if !self.is_playing() && matches!(inputs, [Input::Deliver(_)]) {
             // What is delivered at once arrives at once, although time stands still.

@@ -138,6 +138,10 @@ pub enum Msg {
     Dialog(Option<Dialog>),
     /// Show this panel.
     Tab(usize),
+    /// Open or close the settings, where they are a drawer.
+    ToggleSettings,
+    /// The player's run has been replayed with edited code.
+    CodeChanged,
     /// Something about the search for a violation.
     Search(SearchCardAction),
     /// Something about the lesson.

@@ -110,6 +110,10 @@ impl Notice {
 
     /// The newest violation of a run.
     pub fn for_latest_violation(player: &Player) -> Option<Notice> {
+        // A mistake in a program counts as a violation, but is better shown as the error that it is.
+        if player.world().halt_reason().is_some() {
+            return Notice::for_stuck_run(player);
+        }
         let verdicts = player.world().verdicts();
         let all = verdicts.iter().filter_map(|verdict| Some((verdict, verdict.violation.as_ref()?)));
         let (verdict, newest) = all.max_by_key(|(_, violation)| violation.when)?;
@@ -162,6 +166,7 @@ impl Notice {
 
 /// That a property is violated, and how.
 pub fn describe_violation(property: &str, how: &Violation, player: &Player) -> String {
+    let property = player.lab().property_in_sentence(property);
     t!("{property} is violated: {how}", property, how = how.line.plain_text(player.node_names()))
 }
 

@@ -9,6 +9,8 @@ use std::rc::Rc;
 
 /// Events between snapshots at first; doubles whenever there are too many of them.
 const SNAPSHOT_EVENTS: u64 = 1_000;
+/// Events in JavaScript take a hundred times as long to replay.
+const SNAPSHOT_EVENTS_IN_A_PROGRAM: u64 = 100;
 /// The minimum spacing per node: in a swarm, a snapshot costs as much as thousands of events.
 const SNAPSHOT_EVENTS_A_NODE: u64 = 2;
 /// Snapshots kept of one branch, if they are small beside the trace: at a few hundred bytes a node they are.
@@ -113,6 +115,8 @@ impl Branch {
         let head = setup.lab.build(&setup.settings, setup.seed)?;
         let start = Snapshot { world: Rc::from(head.fork()), inputs: 0, trace: Trace::default() };
         let nodes = head.node_names().len();
+        let spacing =
+            if setup.lab.program().is_some() { SNAPSHOT_EVENTS_IN_A_PROGRAM } else { SNAPSHOT_EVENTS };
         let titled = setup.scene.and_then(|id| setup.lab.titled(id));
         let name = match titled {
             Some((_, title)) => tr(title).to_owned(),
@@ -132,7 +136,7 @@ impl Branch {
             recording_end: When::default(),
             cursor: When::default(),
             snapshots: vec![start],
-            events_between_snapshots: SNAPSHOT_EVENTS.max(SNAPSHOT_EVENTS_A_NODE * nodes as u64),
+            events_between_snapshots: spacing.max(SNAPSHOT_EVENTS_A_NODE * nodes as u64),
             tempo: None,
         })
     }

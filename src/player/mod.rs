@@ -7,6 +7,7 @@
 mod branch;
 mod cues;
 mod describe;
+mod edits;
 mod goal;
 pub mod links;
 mod navigate;
@@ -20,6 +21,7 @@ mod wait;
 pub use branch::{Branch, Setup};
 pub use cues::{Cues, SCENE_SECONDS};
 pub use describe::describe_input;
+pub use edits::EditReplayer;
 pub use goal::GoalProgress;
 pub use navigate::{StepSize, StopReason};
 pub use pace::SpeedMode;

@@ -8,6 +8,7 @@ mod goal;
 pub mod link;
 mod nearest;
 pub mod pair;
+pub mod playground;
 pub mod print;
 #[cfg(feature = "cli")]
 pub mod problems;

@@ -2,6 +2,7 @@
 
 use super::link::{self, LinkError};
 use super::pair;
+use super::playground::{self, UnknownSample};
 use super::scenario::{EVENTS_MAX, Scenario, ScenarioError, find_lab};
 use super::{Goal, RoleBinding};
 use crate::kit::Comparison;
@@ -75,6 +76,9 @@ pub enum RouteError {
     /// A parameter in the address.
     #[error("{}", t!("a setting is wrong: {why}", why = .0))]
     Setting(#[from] SettingError),
+    /// No such example or exercise.
+    #[error(transparent)]
+    Sample(#[from] UnknownSample),
     /// The seed is no whole number.
     #[error(
         "{}",
@@ -176,6 +180,11 @@ pub fn parse(hash: &str) -> Result<Route, RouteError> {
         path if path == "practice" || path.starts_with("practice/") => {
             Ok(Route::Practice(format!("{}?{query}", &path["practice".len()..])))
         }
+        "playground" => {
+            let mut pairs = pairs(query)?;
+            let id = playground::take_lab_id(&mut pairs)?;
+            Ok(Route::Lab(Box::new(lab_route(&id, pairs)?)))
+        }
         "systems" => Ok(Route::Systems(None)),
         path if path.starts_with("systems/") => Ok(Route::Systems(Some(short(&path["systems/".len()..])))),
         "m" => Err(LinkError::Empty.into()),
@@ -191,7 +200,7 @@ pub fn parse(hash: &str) -> Result<Route, RouteError> {
                 let (left, right) = payloads.split_once('/').unwrap_or((payloads, ""));
                 Ok(Route::Compare(Box::new(compared([shown_in(left)?, shown_in(right)?])?)))
             }
-            _ => Ok(Route::Lab(Box::new(lab_route(path, query)?))),
+            _ => Ok(Route::Lab(Box::new(lab_route(path, pairs(query)?)?))),
         },
     }
 }
@@ -250,12 +259,16 @@ fn talk(name: &str) -> Result<String, RouteError> {
 
 /// A file of the site that the page is on: nothing that an address says is fetched from elsewhere.
 fn from_file(path: &str, watch: bool) -> Result<LessonSource, RouteError> {
-    let elsewhere = path.is_empty() || path.contains("//") || path.contains(['\\', ':']);
-    if elsewhere {
-        Err(RouteError::From(short(path)))
-    } else {
+    if is_on_this_site(path) {
         Ok(LessonSource::From { path: path.to_owned(), watch })
+    } else {
+        Err(RouteError::From(short(path)))
     }
+}
+
+/// Whether a path leads to a file of the site that the page is on.
+pub fn is_on_this_site(path: &str) -> bool {
+    !(path.is_empty() || path.contains("//") || path.contains(['\\', ':']))
 }
 
 /// The scenario of a moment.
@@ -345,9 +358,8 @@ fn pairs(query: &str) -> Result<Vec<(&str, &str)>, RouteError> {
 }
 
 /// A lab from its start: `raft?seed=7&servers=5&scenario=leader-dies`.
-fn lab_route(id: &str, query: &str) -> Result<Scenario, RouteError> {
+fn lab_route(id: &str, pairs: Vec<(&str, &str)>) -> Result<Scenario, RouteError> {
     let lab = find_lab(id)?;
-    let pairs = pairs(query)?;
     let named = |wanted: &str| pairs.iter().find(|(key, _)| *key == wanted).map(|(_, id)| *id);
     let mut scenario = match (named("scenario"), named("challenge")) {
         (Some(_), Some(_)) => return Err(RouteError::Both),
@@ -471,6 +483,10 @@ fn opening(scenario: &Scenario) -> String {
 /// When there is no such lab, or it has no such setting.
 pub fn start_address(scenario: &Scenario) -> Result<String, RouteError> {
     let lab = find_lab(&scenario.lab)?;
+    if lab.program().is_some() {
+        let (settings, seed) = (scenario.settings.clone(), scenario.seed);
+        return Ok(address(&Scenario { settings, seed, ..fresh(lab) }));
+    }
     let (begun, named) = match scenario.scene.as_deref() {
         Some(id) => match from_scene(lab, id) {
             Ok(begun) => (begun, Some(format!("scenario={id}"))),

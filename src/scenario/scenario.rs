@@ -146,6 +146,35 @@ impl Scenario {
         seen
     }
 
+    /// The same run in another lab, which is usually an edit of this one's code. Actions and the moment shown keep their
+    /// times, because the count of events might differ there. Settings and actions that no longer fit are left out.
+    #[must_use]
+    pub fn replayed_in(&self, lab: &'static Lab) -> Scenario {
+        let fits = |(key, value): &&(String, i64)| {
+            lab.param(key).is_ok_and(|param| param.check_range(*value).is_ok())
+        };
+        let settings: Settings = self.settings.iter().filter(fits).cloned().collect();
+        let by_time = |when: When| When::after_all_events_at(when.at);
+        let mut inputs = Vec::new();
+        if let Ok(mut run) = DryRun::new(lab, &settings, self.seed) {
+            let possible = self.inputs.iter().filter(|timed| run.input(&timed.input).is_ok());
+            inputs.extend(
+                possible.map(|timed| TimedInput { when: by_time(timed.when), input: timed.input.clone() }),
+            );
+        }
+        let shown = if self.shown == When::default() { self.shown } else { by_time(self.shown) };
+        let caption = self.caption.clone();
+        Scenario {
+            lab: lab.about.id.to_owned(),
+            settings,
+            seed: self.seed,
+            inputs,
+            shown,
+            caption,
+            ..Scenario::default()
+        }
+    }
+
     /// Whether the moment shown comes after more events than can be opened. One that says a time alone may not.
     pub fn is_too_long(&self) -> bool {
         self.shown.events > EVENTS_MAX && self.shown.events != u64::MAX

@@ -10,6 +10,7 @@ use super::network::{Cut, NetworkConfig};
 use super::panel::Panel;
 use super::properties::Verdict;
 use super::shared_vec::SharedVec;
+use super::story::StoryLine;
 use super::trace::Trace;
 use super::value::{Countdown, Glyph, Health, InspectorField, NodeView, StagePosition};
 use super::view::CommandGestures;
@@ -24,7 +25,7 @@ pub enum RunOutcome {
     /// A property was violated by the last event.
     Violated,
     /// Time can't advance: events keep causing more events at the same instant, which only an input can end, or more
-    /// messages are in flight than there is memory for.
+    /// messages are in flight than there is memory for, or the protocol has [halted](Sim::halt_reason) the run.
     Stuck,
 }
 
@@ -84,6 +85,9 @@ impl dyn Sim + '_ {
     pub fn stuck_explanation(&self) -> Option<String> {
         let time = || FormattedMs(self.when().at);
         self.is_stuck().then(|| {
+            if let Some(reason) = self.halt_reason() {
+                return reason.plain_text(self.node_names());
+            }
             if self.flight_count() > FLIGHTS_MAX {
                 return t!(
                     "The run stops at {time}: more messages are in flight than there is memory for. Start a \
@@ -119,6 +123,8 @@ pub trait Sim {
     fn check_input(&self, input: &Input) -> Result<(), InputError>;
     /// Whether the last run ended with [`RunOutcome::Stuck`], and nothing was done since.
     fn is_stuck(&self) -> bool;
+    /// Why the protocol has ended the run for good, if it has: see [`PropertyReport::halt`](crate::PropertyReport::halt).
+    fn halt_reason(&self) -> Option<&StoryLine>;
     /// Applies an input at the current instant.
     ///
     /// # Errors

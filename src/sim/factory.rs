@@ -30,9 +30,20 @@ fn build<P: ProtocolView>(settings: &[(String, i64)], seed: u64) -> Result<Box<d
 /// # Errors
 /// When a name is unknown, a value is out of range, or values exclude each other.
 pub fn configure<C: Config>(settings: &[(String, i64)]) -> Result<(C, NetworkConfig), SettingError> {
-    let (mut config, mut network) = (C::default(), NetworkConfig::default());
+    configure_from(C::default(), settings)
+}
+
+/// Like [`configure`], but starts from this configuration instead of the default one.
+///
+/// # Errors
+/// As for [`configure`].
+pub fn configure_from<C: Config>(
+    mut config: C,
+    settings: &[(String, i64)],
+) -> Result<(C, NetworkConfig), SettingError> {
+    let mut network = NetworkConfig::default();
     for (key, value) in settings {
-        let param = find_param(C::params(), key)?;
+        let param = find_param(config.own_params(), key)?;
         let value = param.check_range(*value)?;
         let _ = config.set(key, value) || network.set(key, value);
     }

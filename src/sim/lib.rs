@@ -30,7 +30,7 @@ pub use byzantine::ByzantineFault;
 pub use clock::{Causality, LogicalClock, LogicalClockDisplay};
 pub use command::{ArgumentKind, ArgumentSpec, CommandError, CommandIssuer, CommandSpec};
 pub use facade::{Frame, NodeFrame, RunOutcome, SWARM_THRESHOLD, Sim};
-pub use factory::{Factory, configure};
+pub use factory::{Factory, configure, configure_from};
 pub use hash_ring::HashRingView;
 pub use history::{Operation, OperationStats, OperationUpdates, Outcome, PrunedOperations};
 pub use ids::{FormattedClockOffset, FormattedMs, MS, Micros, NodeId, NodeSet, When, format_decimal};

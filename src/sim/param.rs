@@ -208,6 +208,10 @@ pub fn parse_fixed_point(text: &str, places: u32) -> Option<i64> {
 pub trait Config: Clone + Default + 'static {
     /// Every parameter, in the order in which the page shows them.
     fn params() -> &'static [Param];
+    /// The parameters of this value: those of its type, unless the protocol is defined at run time.
+    fn own_params(&self) -> &'static [Param] {
+        Self::params()
+    }
     /// The value of `key`.
     fn get(&self, key: &str) -> Option<i64>;
     /// Sets `key` to a value within its range; false when there is no such key.

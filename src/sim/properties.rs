@@ -77,6 +77,9 @@ pub struct Verdict {
     pub standing: PropertyStatus,
     /// How it was violated, if it was.
     pub violation: Option<Violation>,
+    /// What an `eventually` property is still waiting for, if the protocol says.
+    #[serde(skip)]
+    pub awaited: Option<StoryLine>,
 }
 
 /// Collects what monitors find after one event.
@@ -85,6 +88,7 @@ pub struct PropertyReport {
     pub(super) found: Vec<(usize, Vec<NodeId>, StoryLine)>,
     pub(super) undecided: Vec<usize>,
     pub(super) story_lines: Vec<StoryLine>,
+    pub(super) halt: Option<StoryLine>,
 }
 
 impl PropertyReport {
@@ -96,6 +100,11 @@ impl PropertyReport {
     /// Says that from here on it cannot be told whether the property at this position holds.
     pub fn mark_undecided(&mut self, property: usize) {
         self.undecided.push(property);
+    }
+
+    /// Ends the run with this event, for this reason. No input can make it continue.
+    pub fn halt(&mut self, reason: StoryLine) {
+        self.halt = Some(reason);
     }
 
     /// What is said of each violation.
@@ -161,6 +170,14 @@ pub trait Properties: Protocol {
     /// What it promises.
     const PROPERTIES: &'static [PropertyDescription];
 
+    /// The properties with this configuration: [`Properties::PROPERTIES`], unless the protocol is defined at run time.
+    fn properties(_config: &Self::Config) -> &'static [PropertyDescription] {
+        Self::PROPERTIES
+    }
+    /// Whether crashed nodes are expected to stay down, so that `eventually` properties don't wait for their restart.
+    fn is_crash_stop(_config: &Self::Config) -> bool {
+        false
+    }
     /// Judges the properties after an event; must cost a constant amount of work in the usual case.
     fn check_after_event(
         monitors: &mut Self::Monitors,
@@ -186,6 +203,10 @@ pub trait Properties: Protocol {
     /// For an `eventually` property that has to come true again and again: since when it has been waited for, if it is.
     /// It is violated when one wait lasts as long as the property allows after a fault.
     fn waiting_since(_property: usize, _monitors: &Self::Monitors) -> Option<Micros> {
+        None
+    }
+    /// What is missing during such a wait.
+    fn describe_wait(_property: usize, _monitors: &Self::Monitors) -> Option<StoryLine> {
         None
     }
 }

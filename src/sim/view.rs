@@ -88,6 +88,23 @@ pub trait ProtocolView: Properties {
     /// Whether room is kept for badges beside the nodes. It is kept from the start, so that no node moves when one appears.
     const BADGES: bool = true;
 
+    /// The commands with this configuration: [`ProtocolView::COMMANDS`], unless the protocol is defined at run time.
+    fn commands(_config: &Self::Config) -> Vec<&'static CommandSpec> {
+        Self::COMMANDS.iter().map(|(command, _)| command).collect()
+    }
+    /// Reads one of [`ProtocolView::commands`].
+    ///
+    /// # Errors
+    /// When there is no such command, or its arguments are not readable.
+    fn parse_command(
+        _config: &Self::Config,
+        call: &CommandCall,
+        names: &[String],
+    ) -> Result<Self::Command, CommandError> {
+        let known = Self::COMMANDS.iter().find(|(command, _)| command.name == call.name);
+        let (_, parse) = known.ok_or_else(|| CommandError::Unknown(call.name.clone()))?;
+        parse(call, names)
+    }
     /// A timer's name in the trace: `election timeout`.
     fn timer_name(timer: Self::Timer) -> &'static str;
     /// How a node looks.

@@ -126,9 +126,9 @@ fn split(linked: &Path, work: &Path) -> Outcome<Vec<Shared>> {
     for one in &mut shared {
         one.size = std::fs::metadata(file(work, &one.name)).map_or(0, |data| data.len());
     }
-    let Plan { with_main, with_labs, afterwards, mut alone } = plan(shared, &labs()?);
+    let Plan { with_main, with_labs, with_playground, afterwards, mut alone } = plan(shared, &labs()?);
     merge(work, &[&[(MAIN, IMPORTED)], &names(&with_main)[..]].concat())?;
-    for (name, pieces) in [(LABS, with_labs), (SHARED, afterwards)] {
+    for (name, pieces) in [(LABS, with_labs), (PLAYGROUND_SHARED, with_playground), (SHARED, afterwards)] {
         alone.extend(join(work, name, pieces)?);
     }
     Ok(alone)
@@ -153,6 +153,10 @@ const IMPORTED: &str = "__wasm_split";
 
 /// The file of what several labs share, but not the first.
 const LABS: &str = "labs";
+
+/// How the names of the playground's parts begin, and the file of what only they share.
+const PLAYGROUND: &str = "playground";
+const PLAYGROUND_SHARED: &str = "playground_shared";
 
 /// The file of what parts share that come afterwards, when a lab runs.
 const SHARED: &str = "shared";
@@ -223,6 +227,8 @@ struct Plan {
     with_main: Vec<Shared>,
     /// Into a file that other labs need.
     with_labs: Vec<Shared>,
+    /// Into a file that only the playground needs.
+    with_playground: Vec<Shared>,
     /// Into a file that is needed when a lab runs.
     afterwards: Vec<Shared>,
     /// Into files of their own.
@@ -235,11 +241,14 @@ fn plan(shared: Vec<Shared>, labs: &[String]) -> Plan {
     let mut plan = Plan::default();
     for one in shared {
         let wanted = one.users.iter().filter(|user| labs.contains(user)).count();
-        let place = if one.size >= SHARED_MIN && wanted <= labs.len() / 2 {
+        let others = one.users.iter().filter(|user| !user.starts_with(PLAYGROUND)).count();
+        let place = if others == 0 {
+            &mut plan.with_playground
+        } else if one.size >= SHARED_MIN && wanted <= labs.len() / 2 {
             &mut plan.alone
         } else if one.users.iter().any(is_first) {
             &mut plan.with_main
-        } else if wanted == one.users.len() {
+        } else if wanted == others {
             &mut plan.with_labs
         } else {
             &mut plan.afterwards
@@ -371,11 +380,13 @@ mod tests {
             shared("chunk_4", &["a_b", "c", "d"], large),
             shared("chunk_5", &["c", "d"], large),
         ];
-        let all = [&first, &labs, &talk, &most, &two].map(Clone::clone).to_vec();
+        let own = shared("chunk_6", &["playground", "playground_editor"], 9);
+        let all = [&first, &labs, &talk, &most, &two, &own].map(Clone::clone).to_vec();
         let plan = plan(all, &["a-b", "c", "d", "e"].map(str::to_owned));
         let wanted = Plan {
             with_main: vec![first, most],
             with_labs: vec![labs],
+            with_playground: vec![own],
             afterwards: vec![talk],
             alone: vec![two.clone()],
         };

@@ -1,5 +1,6 @@
 //! What several commands ask for: a run, and an instant of it.
 
+use crate::playground::{is_protocol, read_protocol};
 use netsplit::labs::Lab;
 use netsplit::scenario::route::{self, Route};
 use netsplit::scenario::{Scenario, file, find_lab};
@@ -19,7 +20,7 @@ pub struct Which {
 /// Which run, with whatever seed.
 #[derive(clap::Args)]
 pub struct Source {
-    /// A lab (see `netsplit list`), a scenario file, or the link of a moment (`#/m/…`, or a whole address)
+    /// A lab (see `netsplit list`), a protocol in JavaScript (`.js`), a scenario file, or the link of a moment (`#/m/…`, or a whole address)
     #[arg(value_name = "LAB|FILE|LINK")]
     what: String,
     /// A parameter, in its own unit: `--set servers=7 --set loss=2.5`
@@ -28,6 +29,9 @@ pub struct Source {
     /// A scenario file, or the id of one of the lab's scenarios or challenges (these with their solutions)
     #[arg(long, value_name = "FILE|ID")]
     scenario: Option<String>,
+    /// Checks a protocol in JavaScript with the faults and properties of this exercise (see `netsplit playground`)
+    #[arg(long, value_name = "ID")]
+    exercise: Option<String>,
 }
 
 /// How long a run lasts when nothing says otherwise.
@@ -95,6 +99,16 @@ impl Source {
     /// Before `--set`.
     fn start(&self) -> Result<Scenario, String> {
         let named = self.scenario.as_deref();
+        if is_protocol(&self.what) {
+            let lab = read_protocol(&self.what, self.exercise.as_deref())?;
+            // Replaying a saved failure with new code shows whether the code has repaired it.
+            let run =
+                named.map_or(Ok(Scenario { seed: route::DEFAULT_SEED, ..Scenario::default() }), read)?;
+            return Ok(run.replayed_in(lab));
+        }
+        if self.exercise.is_some() {
+            return Err("--exercise needs a protocol in JavaScript, such as `solution.js`".to_owned());
+        }
         if let Some((_, hash)) = self.what.split_once('#') {
             return match route::parse(hash).map_err(|why| why.to_string())? {
                 Route::Lab(scenario) if named.is_none() => Ok(*scenario),
@@ -143,7 +157,12 @@ fn of_lab(lab: &Lab, scenario: Scenario, name: &str) -> Result<Scenario, String>
     if scenario.lab == lab.about.id {
         return Ok(scenario);
     }
-    Err(format!("{name} is for the lab `{}`, not `{}`", scenario.lab, lab.about.id))
+    Err(format!("{name} is for the lab `{}`, not `{}`", short_id(&scenario), lab.about.id))
+}
+
+/// The id of a scenario's lab, without any code in it.
+pub fn short_id(scenario: &Scenario) -> &'static str {
+    find_lab(&scenario.lab).map_or("", |lab| lab.card().id)
 }
 
 /// When a scene is over, else the usual length, but no less than its inputs need.

@@ -18,9 +18,9 @@ type Watch = std::time::Instant;
 pub struct Args {
     #[command(flatten)]
     source: Source,
-    /// How many schedules are tried
-    #[arg(long, default_value_t = 100_000, value_name = "N")]
-    runs: u64,
+    /// How many schedules are tried: 100,000 unless given, or 1,000 of a protocol in JavaScript
+    #[arg(long, value_name = "N")]
+    runs: Option<u64>,
     /// The seed of the search: the same one finds the same thing
     #[arg(long, default_value_t = 1)]
     seed: u64,
@@ -60,6 +60,8 @@ struct Tried {
     stuck: u64,
     events: u64,
     seconds: f64,
+    /// Whether the time limit ended it.
+    is_cut_short: bool,
     found: Option<Failure>,
 }
 
@@ -80,7 +82,8 @@ pub fn explore(args: &Args) -> Result<(String, ExitCode), String> {
         seed: args.seed,
     };
     let search = Search::new(&question).map_err(|why| why.to_string())?;
-    let mut tried = tried(&question, args);
+    let runs = args.runs.unwrap_or(if search.lab().program().is_some() { 1_000 } else { 100_000 });
+    let mut tried = tried(&question, runs, args);
     if let Some(found) = tried.found.as_mut().filter(|_| !args.no_shrink) {
         let mut shrinker = Shrinker::new(&search, found);
         let start = Watch::now();
@@ -114,7 +117,7 @@ fn run_of(args: &Args) -> Result<Scenario, String> {
 }
 
 /// Tries the schedules of this shard on several threads; the lowest number that violates something counts.
-fn tried(question: &SearchQuestion, args: &Args) -> Tried {
+fn tried(question: &SearchQuestion, runs_max: u64, args: &Args) -> Tried {
     let cores = std::thread::available_parallelism().map_or(1, usize::from) as u64;
     let jobs = args.jobs.unwrap_or(cores).max(1);
     let (first, step) = args.shard;
@@ -130,7 +133,7 @@ fn tried(question: &SearchQuestion, args: &Args) -> Tried {
         let mut mine: Option<Failure> = None;
         loop {
             let run = next.fetch_add(step, Ordering::Relaxed);
-            if run >= args.runs.min(lowest.load(Ordering::Relaxed)) || late.load(Ordering::Relaxed) {
+            if run >= runs_max.min(lowest.load(Ordering::Relaxed)) || late.load(Ordering::Relaxed) {
                 return mine;
             }
             let attempt = search.attempt(run);
@@ -152,7 +155,14 @@ fn tried(question: &SearchQuestion, args: &Args) -> Tried {
         found.min_by_key(|failure| failure.run)
     });
     let (runs, events, stuck) = (runs.into_inner(), events.into_inner(), stuck.into_inner());
-    Tried { runs, stuck, events, seconds: start.elapsed().as_secs_f64(), found }
+    Tried {
+        runs,
+        stuck,
+        events,
+        seconds: start.elapsed().as_secs_f64(),
+        is_cut_short: late.into_inner(),
+        found,
+    }
 }
 
 fn scenario_of(found: &Failure) -> Result<Scenario, String> {
@@ -193,6 +203,9 @@ fn to_text(search: &Search, tried: &Tried) -> Result<String, String> {
     if tried.stuck > 0 {
         let _ =
             writeln!(out, "  {} of them got stuck: time no longer passed, so they say little", tried.stuck);
+    }
+    if tried.is_cut_short && tried.found.is_none() {
+        out += "  the time ran out before all schedules were tried\n";
     }
     let Some(found) = &tried.found else { return Ok(out + "nothing is violated\n") };
     let scenario = scenario_of(found)?;

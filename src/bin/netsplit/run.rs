@@ -1,6 +1,6 @@
 //! `netsplit run`.
 
-use crate::common::{Which, check_reached};
+use crate::common::{Which, check_reached, short_id};
 use netsplit::check::events;
 use netsplit::draw::out;
 use netsplit::labs::Lab;
@@ -113,7 +113,7 @@ fn ran(mut scenario: Scenario) -> Result<Ran, String> {
 fn to_text(ran: &Ran) -> String {
     let (when, names) = (ran.world.when(), ran.world.node_names());
     let mut out = String::new();
-    let _ = writeln!(out, "lab       {} (seed {})", ran.scenario.lab, ran.scenario.seed);
+    let _ = writeln!(out, "lab       {} (seed {})", short_id(&ran.scenario), ran.scenario.seed);
     let _ = writeln!(out, "time      {}", FormattedMs(when.at));
     let _ = writeln!(out, "events    {}", when.events);
     let _ = writeln!(
@@ -172,7 +172,7 @@ fn to_json(ran: &Ran) -> String {
         (param.key.to_owned(), json!(param.format_plain(value)))
     });
     let out = json!({
-        "lab": ran.scenario.lab, "seed": ran.scenario.seed,
+        "lab": short_id(&ran.scenario), "seed": ran.scenario.seed,
         "config": settings.collect::<serde_json::Map<_, _>>(),
         "time_ms": ms(when.at), "events": when.events, "messages": world.message_count(), "bytes": ran.outline.total_message_bytes(),
         "digest": format!("{:016x}", world.digest()), "faithful": ran.faithful,

@@ -45,7 +45,7 @@ pub fn json(player: &Player) -> String {
         })
     });
     let out = json!({
-        "lab": player.lab().about.id, "seed": player.current_branch().setup.seed, "nodes": names,
+        "lab": player.lab().card().id, "seed": player.current_branch().setup.seed, "nodes": names,
         "events": events.collect::<Vec<_>>(), "messages": messages.collect::<Vec<_>>(),
         "story": story.collect::<Vec<_>>(),
     });

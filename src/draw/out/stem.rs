@@ -7,5 +7,5 @@ pub fn stem(player: &Player) -> String {
     let setup = &player.current_branch().setup;
     let run = setup.scene.map_or_else(|| format!("seed{}", setup.seed), str::to_owned);
     let ms = player.current_instant().at / 1_000;
-    format!("{}-{run}-{}.{:03}s", player.lab().about.id, ms / 1_000, ms % 1_000)
+    format!("{}-{run}-{}.{:03}s", player.lab().card().id, ms / 1_000, ms % 1_000)
 }

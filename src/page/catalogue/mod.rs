@@ -61,6 +61,7 @@ fn Map() -> Html {
                             { begin() }
                             <a class="btn" href="#/lessons">{ tn!(lesson::ids().count() as u64, "See {n} lesson", "See all {n} lessons") }</a>
                             <a class="btn" href="#/practice">{ t!("Practice") }</a>
+                            <a class="btn" href="#/playground">{ t!("Playground") }</a>
                         </p>
                     </div>
                     <div class="hero-place"><HomePageDemo /></div>

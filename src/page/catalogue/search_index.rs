@@ -64,6 +64,8 @@ fn entries() -> Vec<(SearchEntry, SearchResult)> {
     for (title, href) in [(t!("Practice"), "#/practice"), (t!("Make an exam"), "#/exam")] {
         add(title, "", t!("exercises exam quiz worksheet"), t!("Exercises").to_owned(), href.to_owned());
     }
+    let about = t!("Write your own protocol").to_owned();
+    add(t!("Playground"), "", "JavaScript code", about, "#/playground".to_owned());
     for (card, contents) in labs::cards().zip(labs::contents()) {
         let lab = tr(card.title);
         let [scenes, comparisons, challenges] = &contents.titles;

@@ -27,7 +27,7 @@ impl ComparePage {
         let title = format!("{}: {}", capital(tr(side.as_str())), tr(player.lab().about.title));
         html! {
             <section class="side-view" aria-label={title.clone()} data-side={side.as_str()}
-                data-lab={player.lab().about.id}
+                data-lab={player.lab().card().id}
                 data-time={format_decimal(player.current_instant().at as i64, 3)}
                 data-end={format_decimal(player.recording_end().at as i64, 3)}
                 data-events={player.current_instant().events.to_string()}

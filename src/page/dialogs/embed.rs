@@ -54,7 +54,7 @@ pub fn EmbedCodeForm(props: &Props) -> Html {
         controls: CONTROLS[*controls].0,
         language: spoken().code,
         title: t!("Netsplit: {title}", title),
-        lab: props.player.get().lab().about.id,
+        lab: props.player.get().lab().card().id,
     };
     let home = platform::full_address("");
     let at_home = ["//localhost", "//127.0.0.1", "//[::1]"].iter().any(|host| home.contains(host));

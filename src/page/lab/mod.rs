@@ -11,10 +11,11 @@ mod update;
 
 use super::dialogs::{Props as Asked, active_dialog_view};
 use super::lab_panels::{self, LAB_PANELS, LabPanels, LayoutSlots};
-use super::lazy_view::load_error_view;
+use super::lazy_view::{lazy_view, load_error_view};
 use super::lesson::{ActiveLesson, OPEN_LESSON};
 use super::memo::{memo_view, memo_view_by_version};
 use super::playback_bar::playback_controls_view;
+use super::playground::{WORKBENCH, WorkbenchProps};
 use super::stage::{StageProps, stage_view};
 use crate::platform::{self, FrameLoop, Listener, SizeObserver};
 use banner::notice_banner_view;
@@ -178,7 +179,7 @@ impl Component for LabPage {
         let digest = (!player.is_playing()).then(|| format!("{:016x}", player.digest()));
         html! {
             <div ref={self.root.clone()} class={self.classes()} tabindex="-1" id="lab" aria-busy={self.is_loading().then_some("true")}
-                data-lab={player.lab().about.id}
+                data-lab={player.lab().card().id}
                 data-time={format_decimal(player.current_instant().at as i64, 3)}
                 data-end={format_decimal(player.recording_end().at as i64, 3)}
                 data-events={player.current_instant().events.to_string()}
@@ -260,6 +261,7 @@ impl LabPage {
         html! {
             <>
                 { parts.header }
+                { self.workbench() }
                 <div class="left">{ parts.left }</div>
                 <main>
                     { self.stage_place(ctx, [parts.above, parts.over, parts.below]) }
@@ -272,6 +274,21 @@ impl LabPage {
                 { parts.bottom }
             </>
         }
+    }
+
+    fn has_workbench(&self) -> bool {
+        self.player().lab().program().is_some() && !self.place.is_embedded()
+    }
+
+    /// The code of a lab in the playground.
+    fn workbench(&self) -> Html {
+        if !self.has_workbench() {
+            return Html::default();
+        }
+        let player = self.playback.player_at_last_panel_refresh(Side::Left).clone();
+        let props =
+            WorkbenchProps { player, selection: self.playback.selection, dispatch: self.dispatch.clone() };
+        html! { <>{ lazy_view("workbench", props, &WORKBENCH) }</> }
     }
 
     /// The dialog that is open, if one is.
@@ -343,7 +360,15 @@ impl LabPage {
     fn classes(&self) -> AttrValue {
         let panels = self.panels.as_ref().map(|panels| panels.css_classes().to_string());
         let active_lesson = self.active_lesson.as_ref().map(|active_lesson| active_lesson.css_classes());
-        class!("lab", self.place.css_class(), self.narrow_embed_css_class(), panels, active_lesson)
+        let playground = self.has_workbench().then_some("playground");
+        class!(
+            "lab",
+            playground,
+            self.place.css_class(),
+            self.narrow_embed_css_class(),
+            panels,
+            active_lesson
+        )
     }
 
     fn goal_line(&self, ctx: &Context<Self>) -> Html {

@@ -237,7 +237,7 @@ impl LoadedLabPanels {
         }
     }
 
-    fn bottom_bar(&self) -> Html {
+    fn bottom_bar(&self, has_scenarios: bool) -> Html {
         let button = |drawer: Drawer, label: &'static str| {
             let onclick = self.happens.reform(move |_: MouseEvent| Event::Drawer(Some(drawer)));
             html! { <button class="btn ghost" aria-expanded={(self.drawer == Some(drawer)).to_string()} {onclick}>{ label }</button> }
@@ -245,13 +245,17 @@ impl LoadedLabPanels {
         html! {
             <>
                 <nav class="bottom" aria-label={t!("Sections")}>
-                    { button(Drawer::Lab, t!("Scenarios")) }
+                    { button(Drawer::Lab, if has_scenarios { t!("Scenarios") } else { t!("Settings") }) }
                     { button(Drawer::Diagram, t!("Diagram")) }
                     { button(Drawer::Panels, t!("Panels")) }
                 </nav>
                 { self.shown.blackout_view() }
             </>
         }
+    }
+
+    fn toggle(&mut self, drawer: Option<Drawer>) {
+        self.drawer = if self.drawer == drawer { None } else { drawer };
     }
 
     /// Closes a drawer, if it is this one that is open.
@@ -276,7 +280,7 @@ impl LabPanels for LoadedLabPanels {
             below: Self::below_stage(playback, lesson, &self.dispatch),
             diagram: html! { <>{ self.close_button(Drawer::Diagram) }{ self.diagram(playback, lesson.is_none_or(ActiveLesson::has_tools)) }</> },
             right: html! { <>{ self.close_button(Drawer::Panels) }{ self.panels(playback) }</> },
-            bottom: self.bottom_bar(),
+            bottom: self.bottom_bar(!playback.player().lab().about.scenes.is_empty()),
         }
     }
 
@@ -301,12 +305,14 @@ impl LabPanels for LoadedLabPanels {
         self.opens_on_causes = matches!(asked, Msg::ReplayCauses(_));
         match asked {
             Msg::Tab(tab) => self.tab = Some(tab),
+            Msg::ToggleSettings => self.toggle(Some(Drawer::Lab)),
             Msg::Search(ask) => self.handle_search_msg(ask, playback),
             other => {
                 match other {
                     // What these do is seen on the stage.
                     Msg::Scene(_) => self.drawer = None,
                     Msg::ReplayCauses(_) => self.close(Drawer::Panels),
+                    Msg::CodeChanged => self.search.forget(),
                     _ => {}
                 }
                 return self.shown.handle_msg(other, playback);
@@ -318,7 +324,7 @@ impl LabPanels for LoadedLabPanels {
     fn on_event(&mut self, event: Event, lesson: bool, playback: &mut Playback) -> bool {
         match event {
             Event::Size(width, height) => self.diagram_size = (width, height),
-            Event::Drawer(drawer) => self.drawer = if self.drawer == drawer { None } else { drawer },
+            Event::Drawer(drawer) => self.toggle(drawer),
             Event::Searched(told) => return self.on_worker_update(told, playback),
             Event::Talk(loaded) => self.shown.connect_to_notes_window(loaded, playback),
             Event::Notes(heard) => {

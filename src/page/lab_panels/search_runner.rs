@@ -6,7 +6,9 @@ use crate::page::search::{SearchWorkers, WorkerUpdate};
 use crate::platform;
 use netsplit::check::JobUpdate;
 use netsplit::playback::search::describe::{failure_branch_name, screen_reader_text};
-use netsplit::playback::search::{SearchCardAction, SearchPhase, SearchState, WorkerInstruction};
+use netsplit::playback::search::{
+    SearchCardAction, SearchPhase, SearchRequest, SearchState, WorkerInstruction,
+};
 use netsplit::playback::{Msg, Notice, Playback};
 use netsplit::scenario::{link, print, route};
 use netsplit_text::{t, tr};
@@ -15,6 +17,9 @@ use yew::Callback;
 
 /// Seconds between two drawings of the progress.
 const DRAWN: f64 = 0.2;
+
+/// The schedules that are tried in the playground at first. JavaScript runs far more slowly than our own protocols.
+const PROGRAM_RUNS: u64 = 5_000;
 
 /// The search of a page, and who is at work for it.
 pub struct SearchRunner {
@@ -51,6 +56,15 @@ impl SearchRunner {
         self.wants_focus = self.wants_focus && !platform::focus("hunt-go");
     }
 
+    /// Stops the search and drops its result, which was about other code. The form stays as it is.
+    pub fn forget(&mut self) {
+        self.team.stop();
+        let form = self.state.form.clone();
+        self.state = Rc::default();
+        self.state().form = form;
+        self.said.clear();
+    }
+
     /// Stops whoever is at work.
     fn cancel(&mut self) {
         self.team.stop();
@@ -75,6 +89,10 @@ impl SearchRunner {
         }
         true
     }
+}
+
+fn is_program(playback: &Playback) -> bool {
+    playback.player().lab().program().is_some()
 }
 
 impl LoadedLabPanels {
@@ -109,10 +127,13 @@ impl LoadedLabPanels {
     fn try_to_break_it(&mut self, playback: &Playback) {
         if self.tab != Some(CHECKS) {
             self.tab = Some(CHECKS);
-            // What had the focus may be gone.
-            self.search.wants_focus = true;
+            // What had the focus may be gone; the playground's button stays.
+            self.search.wants_focus = !is_program(playback);
         }
         self.drawer = Some(Drawer::Panels);
+        if is_program(playback) && self.search.state.form == SearchRequest::default() {
+            self.search.state().form.runs = PROGRAM_RUNS;
+        }
         self.search.state().open = true;
         if !self.search.state.is_running() {
             self.begin_search(playback);
@@ -195,6 +216,10 @@ impl LoadedLabPanels {
         if matches!(self.search.state.phase, SearchPhase::Found(_, true)) {
             self.dispatch.emit(Msg::Search(SearchCardAction::PlayBesideCard));
         }
+        if is_program(playback) {
+            // The playground's panel is so low that the result might be out of sight.
+            platform::show_element("hunt");
+        }
         self.announce_search(playback);
     }
 
@@ -221,7 +246,7 @@ impl LoadedLabPanels {
     fn save_found(&self, playback: &mut Playback) {
         let Some(found) = self.search.state.found_failure() else { return };
         let Ok(scenario) = link::decode(&found.failure.link) else { return };
-        let name = format!("{}-broken-in-{}.json", scenario.lab, found.failure.inputs);
+        let name = format!("{}-broken-in-{}.json", playback.player().lab().card().id, found.failure.inputs);
         let saved = print::write(&scenario).map(|text| platform::save_text(&name, "application/json", &text));
         if !matches!(saved, Ok(Ok(()))) {
             playback.notice = Some(Notice::Error(

@@ -19,7 +19,9 @@ use yew::prelude::*;
 /// so what is being typed into a field stays there.
 pub fn sidebar_memo_key(player: &Player) -> u64 {
     let settings = player.lab().params().filter_map(|param| player.world().setting(param.key));
-    settings.fold(player.current_branch_index() as u64, |sum, value| {
+    // In the playground, an edit replaces the lab.
+    let lab = std::ptr::from_ref(player.lab()) as u64;
+    settings.fold(lab ^ player.current_branch_index() as u64, |sum, value| {
         sum.wrapping_mul(0x9e37_79b9_7f4a_7c15) ^ value as u64
     })
 }
@@ -49,26 +51,30 @@ pub fn sidebar_view(player: &PlayerHandle, dispatch: &Callback<Msg>) -> Html {
     };
     html! {
         <div class="sidebar">
-            <section aria-labelledby="scenes-head">
-                <h2 id="scenes-head">{ t!("Scenarios") }</h2>
-                <ul class="scenes">
-                    { for lab.about.scenes.iter().map(|item| scene_item(item, &player, dispatch)) }
-                </ul>
-            </section>
+            if !lab.about.scenes.is_empty() {
+                <section aria-labelledby="scenes-head">
+                    <h2 id="scenes-head">{ t!("Scenarios") }</h2>
+                    <ul class="scenes">
+                        { for lab.about.scenes.iter().map(|item| scene_item(item, &player, dispatch)) }
+                    </ul>
+                </section>
+            }
             { super::challenges::challenge_list_view(&player, dispatch) }
             { comparisons(lab, dispatch) }
             { experiments(lab, dispatch) }
-            <section aria-labelledby="rules-head">
-                <h2 id="rules-head">{ t!("Rules") }</h2>
-                <p class="hint">{ t!("Switch a rule off and see what goes wrong.") }</p>
-                { for rules.iter().map(rule) }
-            </section>
+            if !rules.is_empty() {
+                <section aria-labelledby="rules-head">
+                    <h2 id="rules-head">{ t!("Rules") }</h2>
+                    <p class="hint">{ t!("Switch a rule off and see what goes wrong.") }</p>
+                    { for rules.iter().map(rule) }
+                </section>
+            }
             <section aria-labelledby="settings-head">
                 <h2 id="settings-head">{ t!("Settings") }</h2>
                 { seed_control(seed, dispatch) }
                 { for dials.iter().map(show) }
             </section>
-            { about_view(lab) }
+            if lab.program().is_none() { { about_view(lab) } }
         </div>
     }
 }

@@ -28,7 +28,7 @@ fn ask(dispatch: &Callback<Msg>, ask: SearchCardAction) -> Callback<MouseEvent> 
 /// The button, and the card once it has been pressed.
 pub fn search_card_view(search: &SearchState, player: &Player, dispatch: &Callback<Msg>) -> Html {
     html! {
-        <section class="sect hunt" aria-label={t!("Search for a violation")} data-search={search.phase.as_str()} data-schedules={search.schedule_and_event_counts().0.to_string()}>
+        <section id="hunt" class="sect hunt" aria-label={t!("Search for a violation")} data-search={search.phase.as_str()} data-schedules={search.schedule_and_event_counts().0.to_string()}>
             <div class="row hunt-head">
                 { search_button(dispatch) }
                 if search.open {
@@ -59,7 +59,9 @@ fn now(search: &SearchState, lab: &Lab, dispatch: &Callback<Msg>) -> Html {
         SearchPhase::Shrinking(found) => shrinking(found),
         SearchPhase::Found(it, whole) => found(search, it, *whole, dispatch),
         SearchPhase::NothingFound { late } => {
-            nothing(search, &describe::describe_nothing_found(search, lab.about.title, *late), dispatch)
+            let words = describe::describe_nothing_found(search, lab.about.title, *late);
+            let remark = lab.program().and_then(|program| program.passing_remark).map_or("", tr);
+            nothing(search, [&words, remark].join(" ").trim_end(), dispatch)
         }
         SearchPhase::Stopped => html! { <p>{ describe::describe_stopped(search) }</p> },
         SearchPhase::Refused(why) => html! { <p class="problem">{ why }</p> },
@@ -172,7 +174,7 @@ impl Form {
             wish: search.form.clone(),
             busy: search.is_running(),
             found: search.found_failure().is_some(),
-            faults: (player.lab().about.fault_model.tolerated)(player.world()).describe(),
+            faults: player.lab().tolerated_faults(player.world()).describe(),
             dispatch: dispatch.clone(),
         }
     }

@@ -26,7 +26,10 @@ pub fn describe_searched_run(run: &Scenario, wish: &SearchRequest) -> String {
         [most @ .., last] => Some(t!("{one} and {other}", one = most.join(", "), other = last)),
     };
     let (lab, time) = (tr(lab.about.title), marked(format_decimal((run.shown.at / 1_000) as i64, 3)));
+    let has_rules = labs::find(&run.lab).is_some_and(|lab| lab.params().any(|param| param.rule));
     match (rules, wish.from_shown) {
+        (None, false) if !has_rules => t!("{lab}, from the start", lab),
+        (None, true) if !has_rules => t!("{lab}, from {time} s", lab, time),
         (None, false) => t!("{lab} with all rules on, from the start", lab),
         (None, true) => t!("{lab} with all rules on, from {time} s", lab, time),
         (Some(rules), false) => t!("{lab} without {rules}, from the start", lab, rules),
@@ -83,7 +86,9 @@ pub fn describe_setting_overrides(lab: &Lab, settings: &[(String, i64)]) -> Opti
 
 /// What was found, in a sentence.
 pub fn describe_failure(failure: &Failure) -> String {
-    let (property, what) = (&failure.property, &failure.text);
+    let lab = link::decode(&failure.link).ok().and_then(|run| labs::find(&run.lab));
+    let property = lab.map_or(failure.property.clone(), |lab| lab.property_in_sentence(&failure.property));
+    let what = &failure.text;
     if failure.inputs == 0 {
         return t!("{property} is violated without a single action: {what}", property, what);
     }
@@ -110,6 +115,13 @@ pub fn describe_nothing_found(search: &SearchState, title: &str, late: bool) -> 
             runs,
             "No violation in {n} schedule with faults of any kind ({events} events).",
             "No violation in {n} schedules with faults of any kind ({events} events).",
+            events,
+        )
+    } else if search.searched_scenario().and_then(|run| labs::find(&run.lab)?.program()).is_some() {
+        tn!(
+            runs,
+            "No violation in {n} schedule ({events} events). That's a test, not a proof.",
+            "No violation in {n} schedules ({events} events). That's a test, not a proof.",
             events,
         )
     } else {

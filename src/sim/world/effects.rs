@@ -132,6 +132,9 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         };
         self.protocol.check_after_event(moment, asked, &mut report);
         self.protocol.pending_effects().ended = ended;
+        if report.halt.is_some() {
+            self.halt_reason = report.halt;
+        }
         for property in report.undecided {
             if !self.undecided.contains(&property) {
                 self.undecided.push(property);

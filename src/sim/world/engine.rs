@@ -11,6 +11,7 @@ use crate::network::{LinkKind, Network};
 use crate::properties::Violation;
 use crate::queue::{Queue, QueueEntry, QueuedEvent};
 use crate::shared_vec::SharedVec;
+use crate::story::StoryLine;
 use crate::trace::{DeliveryStatus, EventKind, LossReason, Trace};
 use crate::value::{Health, StagePosition};
 use std::rc::Rc;
@@ -94,6 +95,8 @@ pub(super) struct Engine<T: ?Sized> {
     pub history: SharedVec<Operation>,
     pub forgotten: PrunedOperations,
     pub checks_properties: bool,
+    /// Why the protocol has ended the run, if it has.
+    pub halt_reason: Option<StoryLine>,
     loop_guard: ZeroDelayLoopGuard,
     pub protocol: T,
 }
@@ -133,6 +136,7 @@ impl<T> Engine<T> {
             history: SharedVec::new(),
             forgotten: PrunedOperations::default(),
             checks_properties: true,
+            halt_reason: None,
             loop_guard: ZeroDelayLoopGuard::default(),
             protocol: typed,
         }
@@ -148,7 +152,9 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
     /// Runs until `until`; see [`crate::Sim::run`].
     pub fn run(&mut self, until: When, mut trace: Option<&mut Trace>) -> RunOutcome {
         let violated = self.violations.len();
-        while let Some(key) = self.peek_next_event().filter(|key| key.at <= until.at) {
+        while self.halt_reason.is_none()
+            && let Some(key) = self.peek_next_event().filter(|key| key.at <= until.at)
+        {
             if self.events >= until.events && self.is_event(key) {
                 // More happens before `until.at`: time stands just before that.
                 self.now = self.now.max(key.at.min(until.at));
@@ -168,6 +174,9 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
                 return RunOutcome::Violated;
             }
         }
+        if self.halt_reason.is_some() {
+            return RunOutcome::Stuck;
+        }
         if until.at != Micros::MAX {
             self.now = self.now.max(until.at);
         }
@@ -176,7 +185,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
 
     /// Whether time no longer passes: see [`RunOutcome::Stuck`].
     pub fn is_stuck(&self) -> bool {
-        self.loop_guard.endless
+        self.loop_guard.endless || self.halt_reason.is_some()
     }
 
     /// How many messages are in flight.

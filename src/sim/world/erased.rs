@@ -145,6 +145,8 @@ pub trait ErasedProtocol {
 
     /// The properties.
     fn properties(&self) -> &'static [PropertyDescription];
+    /// Whether crashed nodes are expected to stay down.
+    fn is_crash_stop(&self) -> bool;
     /// Lets the monitors look at what a node has become.
     fn check_after_event(
         &mut self,
@@ -160,6 +162,8 @@ pub trait ErasedProtocol {
     fn is_liveness_fulfilled(&self, property: usize) -> bool;
     /// Since when the `eventually` property at this position has been waited for, if it is.
     fn waiting_since(&self, property: usize) -> Option<Micros>;
+    /// What is missing during that wait, if the protocol says.
+    fn describe_wait(&self, property: usize) -> Option<crate::StoryLine>;
 
     /// The protocol's parameters.
     fn params(&self) -> &'static [Param];

@@ -70,7 +70,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         if let Some(trace) = &mut trace {
             trace.inputs.push(InputRecord { when, input: input.clone(), applied: true });
         }
-        let applied = self.apply(input, &mut trace);
+        let applied = self.halt_reason.is_none() && self.apply(input, &mut trace);
         self.reset_loop_guard(self.now);
         if applied {
             self.last_input_at = self.now;

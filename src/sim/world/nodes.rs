@@ -214,11 +214,11 @@ impl<P: ProtocolView> ErasedProtocol for ProtocolState<P> {
     }
 
     fn check_command(&self, line: &CommandCall, names: &[String]) -> Result<(), CommandError> {
-        read_command::<P>(line, names).map(drop)
+        P::parse_command(&self.config, line, names).map(drop)
     }
 
     fn parse_and_store_command(&mut self, line: &CommandCall, names: &[String]) -> Result<(), CommandError> {
-        self.effects.0.command = Some(read_command::<P>(line, names)?);
+        self.effects.0.command = Some(P::parse_command(&self.config, line, names)?);
         Ok(())
     }
 
@@ -262,7 +262,11 @@ impl<P: ProtocolView> ErasedProtocol for ProtocolState<P> {
     }
 
     fn properties(&self) -> &'static [PropertyDescription] {
-        P::PROPERTIES
+        P::properties(&self.config)
+    }
+
+    fn is_crash_stop(&self) -> bool {
+        P::is_crash_stop(&self.config)
     }
 
     fn check_after_event(
@@ -302,8 +306,12 @@ impl<P: ProtocolView> ErasedProtocol for ProtocolState<P> {
         P::waiting_since(property, &self.monitors)
     }
 
+    fn describe_wait(&self, property: usize) -> Option<crate::StoryLine> {
+        P::describe_wait(property, &self.monitors)
+    }
+
     fn params(&self) -> &'static [Param] {
-        P::Config::params()
+        self.config.own_params()
     }
 
     fn setting(&self, key: &str) -> Option<i64> {
@@ -347,12 +355,6 @@ impl<P: ProtocolView> ErasedProtocol for ProtocolState<P> {
             }
         }
     }
-}
-
-fn read_command<P: ProtocolView>(line: &CommandCall, names: &[String]) -> Result<P::Command, CommandError> {
-    let known = P::COMMANDS.iter().find(|(command, _)| command.name == line.name);
-    let (_, read) = known.ok_or_else(|| CommandError::Unknown(line.name.clone()))?;
-    read(line, names)
 }
 
 /// Adds the bytes of a part.

@@ -14,6 +14,7 @@ use crate::panel::Panel;
 use crate::param::Config;
 use crate::properties::{PropertyKind, PropertyStatus, Verdict};
 use crate::shared_vec::SharedVec;
+use crate::story::StoryLine;
 use crate::trace::{DeliveryStatus, Trace};
 use crate::value::{ClockDial, Countdown, Health, InspectorField, NodeView, Value};
 use crate::view::{CommandGestures, ProtocolView};
@@ -71,8 +72,10 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         let PropertyKind::Eventually(within) = kind else { return PropertyStatus::Holds };
         let mut nodes = (0..self.nodes.len()).map(NodeId::from);
         let faulty = self.network.is_partitioned()
-            || nodes.any(|node| {
-                self.protocol.health(node) != Health::Up && !self.protocol.is_initially_down(node)
+            || nodes.any(|node| match self.protocol.health(node) {
+                Health::Up => false,
+                Health::Crashed if self.protocol.is_crash_stop() => false,
+                Health::Crashed | Health::Paused => !self.protocol.is_initially_down(node),
             });
         let is_recent = |since: Micros| self.now < since.saturating_add(within);
         if faulty || is_recent(self.last_input_at) {
@@ -127,6 +130,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
             property: *property,
             standing: self.standing(i, property.kind),
             violation: self.violations.iter().find(|violation| violation.property == i).cloned(),
+            awaited: self.protocol.describe_wait(i),
         };
         let all = self.protocol.properties().iter().enumerate();
         all.filter(|(i, _)| self.protocol.is_property_enabled(*i)).map(verdict).collect()
@@ -158,6 +162,10 @@ impl<P: ProtocolView> Sim for World<P> {
 
     fn is_stuck(&self) -> bool {
         self.engine().is_stuck()
+    }
+
+    fn halt_reason(&self) -> Option<&StoryLine> {
+        self.0.halt_reason.as_ref()
     }
 
     fn apply_input(&mut self, input: &Input, trace: Option<&mut Trace>) -> Result<(), InputError> {
@@ -232,7 +240,7 @@ impl<P: ProtocolView> Sim for World<P> {
     }
 
     fn commands(&self) -> Vec<&'static CommandSpec> {
-        P::COMMANDS.iter().map(|(command, _)| command).collect()
+        P::commands(self.config())
     }
 
     fn byzantine_faults(&self) -> &'static [ByzantineFault] {

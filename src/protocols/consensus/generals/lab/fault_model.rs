@@ -19,5 +19,14 @@ fn tolerated(world: &dyn Sim) -> Faults {
     let setting = |key| world.setting(key).unwrap_or_default();
     let enough = setting("signed") > 0 || setting("generals") > 3 * setting("traitors");
     let liars = if enough { setting("traitors") as u16 } else { 0 };
-    Faults { crash: false, pause: false, cut: false, network: false, offset: 0, drift: 0, liars }
+    Faults {
+        crash: false,
+        restart: false,
+        pause: false,
+        cut: false,
+        network: false,
+        offset: 0,
+        drift: 0,
+        liars,
+    }
 }

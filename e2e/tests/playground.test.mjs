@@ -1,0 +1,173 @@
+// The playground: docs/playground.md is what it promises.
+import { readFileSync } from "node:fs";
+import { DOWNLOADS, assert, axe, hostTest, pageTest, sample } from "../lib.mjs";
+import { native, nativeText } from "../native.mjs";
+import { alert, button, dialog, eventually, go, node, seek, select, state, status } from "../lab.mjs";
+import { MISTAKES, addressOf, explanations, inStart, samples, wrongExplanations } from "../playground.mjs";
+
+const code = (page) => page.getByRole("textbox", { name: "Code", exact: true });
+const text = (page) => code(page).evaluate((code) => code.getRootNode().host.text);
+const setText = (page, text) => code(page).evaluate((code, text) => void (code.getRootNode().host.text = text), text);
+const edit = async (page, from, to) => setText(page, (await text(page)).replace(from, to));
+const mistake = (page) => page.locator(".code-mistake");
+const tryIt = (page) => page.getByRole("region", { name: "Playground" }).getByRole("button", { name: "Try to break it" }).click();
+const found = (page) => page.locator('[data-search="found"]').waitFor({ timeout: 60_000 });
+const badge = (page, words) => page.locator("[data-badge]", { hasText: words }).waitFor();
+const PING = "#/playground?example=ping";
+
+pageTest("an edit replays the same faults up to the same moment, and a link carries it all", { route: PING, fresh: true }, async ({ page, context }) => {
+  await seek(page, 100);
+  await (await select(page, "n3")).getByRole("button", { name: "Kill", exact: true }).click();
+  await seek(page, 600);
+  await badge(page, "4 pongs");
+  await code(page).click();
+  await page.keyboard.press("Control+A");
+  await page.keyboard.insertText((await text(page)).replace("+= 1", "+= 10"));
+  await badge(page, "40 pongs");
+  await status(page, "n3", "crashed");
+  assert.equal((await state(page)).time, 600);
+
+  await button(page, "Share this moment").click();
+  const link = await dialog(page, "Share this moment").getByRole("textbox", { name: "Link to this moment" }).inputValue();
+  assert.equal(native("run", link).faithful, true);
+  const other = await context.newPage();
+  await other.goto(link);
+  await badge(other, "40 pongs");
+  assert.match(await text(other), /\+= 10/);
+});
+
+pageTest("a mistake is marked, and loses neither the code nor the run", { route: PING, fresh: true }, async ({ page, url }) => {
+  await seek(page, 600);
+  const { digest } = await state(page);
+  await edit(page, "send(from", 'send("n9"');
+  await mistake(page).getByText("The nodes are: n1, n2, n3.").waitFor();
+  assert.match(await page.locator(".cm-line.mistake").textContent(), /send\("n9"/);
+  assert.ok((await state(page)).time < 100, "the run stops at that event");
+  await edit(page, 'send("n9"', "send(from");
+  await eventually("the same moment again", async () => (await state(page)).digest === digest);
+
+  await edit(page, "Pong(node) {", "Pong(node) {{{");
+  await mistake(page).getByText("SyntaxError").waitFor();
+  assert.equal((await state(page)).digest, digest);
+  await page.reload();
+  await mistake(page).getByText("SyntaxError").waitFor();
+  assert.equal((await state(page)).digest, digest);
+
+  await go(page, url("#/playground?example=ring-election"));
+  await edit(page, "\n", "\n\n");
+  await button(page, "My code").click();
+  await page.getByRole("link", { name: /^Ping / }).click();
+  await mistake(page).waitFor();
+  assert.match(await text(page), /\{\{\{/);
+});
+
+pageTest("the keyboard types, completes and leaves the editor, and an event shows its handler", { route: PING, fresh: true }, async ({ page }) => {
+  await seek(page, 80);
+  const ran = page.getByRole("region", { name: "The code that ran" });
+  await ran.getByRole("row", { name: "pongs 1 2" }).waitFor();
+  assert.match((await page.locator(".cm-line.ran").allTextContents()).join("\n"), /^ {2}Pong\(node\) \{\n.*\n {2}\},$/);
+  await code(page).click();
+  await page.keyboard.press("Control+End");
+  await page.keyboard.type("const spare = (node) => node.broa");
+  await page.getByRole("option", { name: /broadcast/ }).click();
+  assert.match(await text(page), /const spare = \(node\) => node\.broadcast$/);
+  assert.equal(await page.locator("dialog").count(), 0, "typing isn't taken for shortcuts");
+  await page.keyboard.press("Escape");
+  await page.keyboard.press("Tab");
+  assert.notEqual(await page.evaluate(() => document.activeElement.localName), "netsplit-editor");
+  await button(page, "Reference").click();
+  assert.deepEqual(await axe(page, { bothThemes: true }), []);
+});
+
+for (const [index, id] of sample(samples("exercise"), 3).entries()) {
+  const screen = index % 2 ? { size: { width: 390, height: 844 }, touch: true } : {};
+  pageTest(`the exercise ${id}: a worker finds what the command line does, and the solution repairs that run`, { route: `#/playground?exercise=${id}`, fresh: true, ...screen }, async ({ page }) => {
+    await tryIt(page);
+    await found(page);
+    const expected = await Promise.resolve().then(() => nativeText("explore", `#/playground?exercise=${id}`, "--json")).catch(({ stdout }) => JSON.parse(stdout).violation);
+    await button(page, "Play it").click();
+    await seek(page, Math.ceil(expected.at_ms));
+    assert.equal((await state(page)).digest, native("run", expected.link, "--until", `${Math.ceil(expected.at_ms)}ms`).digest);
+    const before = page.url();
+    await setText(page, readFileSync(new URL(`../../tests/playground/solutions/${id}.js`, import.meta.url), "utf8"));
+    await eventually("the run is replayed", () => page.url() !== before);
+    assert.deepEqual(native("run", page.url()).verdicts.filter(({ verdict }) => verdict === "violated"), []);
+    assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
+  });
+}
+
+pageTest("hostile code is stopped as on the command line, and nothing of it becomes HTML", { route: PING, fresh: true }, async ({ page }) => {
+  await code(page).waitFor();
+  assert.deepEqual(wrongExplanations(await page.evaluate(explanations, MISTAKES.map(([, code]) => inStart(code)))), []);
+  await setText(page, inStart('node.say("<img src=x>"); throw "<img src=x>";'));
+  await mistake(page).getByText("<img src=x>").waitFor();
+  assert.equal(await page.locator("#app img").count(), 0);
+});
+
+pageTest("a link whose code can't be loaded still opens in the editor", { route: addressOf("export const nodes = 3;\nwhile (true) {}") }, async ({ page }) => {
+  await mistake(page).getByText("ran for too long").waitFor();
+  await edit(page, "while (true) {}", "");
+  await node(page, "n3").waitFor();
+});
+
+pageTest("two tabs don't overwrite each other's code", { route: PING, fresh: true }, async ({ page, context, url }) => {
+  await edit(page, "nodes = 3", "nodes = 4");
+  await node(page, "n4").waitFor();
+  const other = await context.newPage();
+  await other.goto(url("#/playground"));
+  await node(other, "n4").waitFor();
+  for (const [tab, count] of [[page, 5], [other, 6]]) {
+    await tab.bringToFront();
+    await edit(tab, "nodes = 4", `nodes = ${count}`);
+    await node(tab, `n${count}`).waitFor();
+  }
+  await button(other, "My code").click();
+  await other.getByRole("link", { name: /^Ping / }).nth(1).click();
+  await eventually("the first tab's version", async () => (await text(other).catch(() => "")).includes("nodes = 5"));
+});
+
+pageTest("code is saved as a file and opened again", { route: PING, fresh: true, chromium: DOWNLOADS }, async ({ page }) => {
+  await edit(page, "nodes = 3", "nodes = 4");
+  await button(page, "My code").click();
+  const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Save as a file").click()]);
+  assert.equal(download.suggestedFilename(), "ping.js");
+  const saved = readFileSync(await download.path(), "utf8");
+  await button(page, "My code").click();
+  await page.getByLabel("Open a file…").setInputFiles({ name: "a.js", mimeType: "text/javascript", buffer: Buffer.from(saved.replace("nodes = 4", "nodes = 6")) });
+  await node(page, "n6").waitFor();
+});
+
+const article = (body) => `<!doctype html><html lang="en"><title>Article</title><link rel="icon" href="data:,">${body}`;
+const files = { "/mine.js": nativeText("playground", "raft-election") };
+
+hostTest("three lines of HTML run an author's protocol, without the editor", article(`
+  <script type="module" src="/netsplit.js"></script>
+  <netsplit-lab id="mine" protocol="mine.js"></netsplit-lab>
+  <a data-netsplit="mine" data-do="kill leader">Kill the leader</a>`), { files }, async ({ page, requests }) => {
+  await node(page, "n1").waitFor();
+  await page.evaluate(() => document.getElementById("mine").seek(600));
+  await button(page, "Kill the leader").click();
+  await page.locator('[data-node][data-status="crashed"]').waitFor();
+  const link = await page.evaluate(() => document.getElementById("mine").link());
+  assert.equal(native("run", link).faithful, true);
+  assert.deepEqual(requests.filter((url) => /editor|codemirror/.test(url)), []);
+});
+
+hostTest("a broken protocol is refused instead of shown", article('<script type="module" src="/netsplit.js"></script><netsplit-lab protocol="broken.js"></netsplit-lab>'),
+  { files: { "/broken.js": "\nexport const nodes = ;" } }, async ({ page }) => {
+    await alert(page).getByText("This protocol can't be loaded. Line 2: SyntaxError").waitFor();
+  });
+
+hostTest("a frame runs a protocol of its site", article('<iframe title="Mine" width="700" height="420" src="/?embed#/playground?from=/mine.js"></iframe>'), { files }, async ({ page }) => {
+  await node(page.frameLocator("iframe"), "n3").waitFor();
+});
+
+hostTest("other pages download nothing of it", article(""), {}, async ({ page, requests, url }) => {
+  for (const route of ["#/", "#/quorum", "#/lesson/leader-election"]) {
+    await page.goto(url(`/${route}`));
+    await page.locator("[data-node]").first().waitFor();
+  }
+  await page.goto(url("/#/playground-less"));
+  await alert(page).waitFor();
+  assert.deepEqual(requests.map((address) => new URL(address).pathname).filter((path) => path.includes("playground")), []);
+});

@@ -1,0 +1,64 @@
+//! `netsplit playground`, and reading a protocol from a `.js` file.
+
+use crate::table::table;
+use netsplit::labs::{self, Lab};
+use netsplit::playground::program_id;
+use netsplit::playground::samples::{self, EXAMPLES, EXERCISES};
+use netsplit_text::tr;
+use std::path::Path;
+
+#[derive(clap::Args)]
+pub struct Args {
+    /// The example or exercise whose code is printed
+    name: Option<String>,
+}
+
+/// Prints an example or an exercise, or lists them all.
+pub fn playground(args: &Args) -> Result<String, String> {
+    let Some(name) = &args.name else {
+        let row = |kind: &str, id: &str, title: &str| [id, kind, tr(title)].map(str::to_owned).to_vec();
+        let examples = EXAMPLES.iter().map(|one| row("example", one.id, one.title));
+        let rows: Vec<_> =
+            examples.chain(EXERCISES.iter().map(|one| row("exercise", one.id, one.title))).collect();
+        return Ok(table(&rows, 0..0));
+    };
+    let example = samples::example(name).map(|example| example.source.to_owned());
+    let exercise = || samples::exercise(name).map(|one| format!("{}\n{}", comment(tr(one.task)), one.start));
+    example.or_else(exercise).ok_or_else(|| {
+        format!("there is no example or exercise called `{name}`. `netsplit playground` lists them")
+    })
+}
+
+/// A text as lines of a JavaScript comment.
+fn comment(text: &str) -> String {
+    let mut lines = vec!["//".to_owned()];
+    for word in text.split_whitespace() {
+        match lines.last_mut().filter(|line| line.len() + word.len() < 90) {
+            Some(line) => *line += &format!(" {word}"),
+            None => lines.push(format!("// {word}")),
+        }
+    }
+    lines.join("\n") + "\n"
+}
+
+/// Whether a file's name says that it holds a protocol.
+pub fn is_protocol(path: &str) -> bool {
+    Path::new(path).extension().is_some_and(|extension| extension == "js" || extension == "mjs")
+}
+
+/// The lab of the protocol in a file, which might be a solution to an exercise.
+pub fn read_protocol(path: &str, exercise: Option<&str>) -> Result<&'static Lab, String> {
+    if let Some(id) = exercise.filter(|id| samples::exercise(id).is_none()) {
+        let known: Vec<&str> = EXERCISES.iter().map(|exercise| exercise.id).collect();
+        return Err(format!(
+            "--exercise {id}: there is no such exercise. Choose one of these: {}",
+            known.join(", ")
+        ));
+    }
+    let source = std::fs::read_to_string(path).map_err(|why| format!("cannot read {path}: {why}"))?;
+    let lab = labs::find(&program_id(&source, exercise)).expect("any text is a program");
+    match lab.program().and_then(|program| program.load_mistake.as_ref()) {
+        Some(mistake) => Err(format!("{path}: {mistake}")),
+        None => Ok(lab),
+    }
+}

@@ -1,0 +1,62 @@
+//! Labs that run somebody's own protocol. In the page, the interpreter is loaded only when such a lab is opened.
+
+use super::{Card, Lab, Protocol};
+use crate::languages::{self, learn_texts};
+use crate::lazy::{Lazy, LoadError, LoadFuture, lazy};
+use crate::playground::samples::{EXAMPLES, EXERCISES, Example, Exercise};
+use crate::playground::{self, ID_PREFIX, Program};
+use netsplit_text::msg;
+use std::sync::{Mutex, PoisonError};
+
+/// The card that all these labs share.
+pub static PLAYGROUND: Card = Card { id: "playground", title: msg!("Playground"), family: None };
+
+/// The way into the playground's code.
+pub struct Playground {
+    /// Its examples.
+    pub examples: &'static [Example],
+    /// Its exercises.
+    pub exercises: &'static [Exercise],
+    prepare: fn() -> LoadFuture<()>,
+    open: fn(&str) -> Option<&'static Lab>,
+}
+
+static LOADED: Lazy<&'static Playground> = lazy!(playground: &'static Playground = const { &Playground { examples: &EXAMPLES, exercises: &EXERCISES, prepare, open } });
+
+/// The playground, if it's loaded.
+pub fn playground() -> Option<&'static Playground> {
+    LOADED.get()
+}
+
+/// Whether the lab or page of this id needs the playground.
+pub(super) fn is_needed_for(id: &str) -> bool {
+    id == PLAYGROUND.id || id.starts_with(ID_PREFIX)
+}
+
+pub(super) async fn load() -> Result<(), LoadError> {
+    (LOADED.load().await?.prepare)().await
+}
+
+pub(super) fn find(id: &str) -> Option<&'static Lab> {
+    (playground()?.open)(id)
+}
+
+fn prepare() -> LoadFuture<()> {
+    Box::pin(async {
+        // Without its texts it speaks English.
+        let _ = learn_texts(&languages::PLAYGROUND).await;
+        if playground::prepare().await { Ok(()) } else { Err(LoadError) }
+    })
+}
+
+fn open(id: &str) -> Option<&'static Lab> {
+    static LABS: Mutex<Vec<&'static Lab>> = Mutex::new(Vec::new());
+    let program = Program::open(id)?;
+    let mut labs = LABS.lock().unwrap_or_else(PoisonError::into_inner);
+    let known = labs.iter().rev().copied().find(|lab| std::ptr::eq(lab.about, &raw const program.about));
+    Some(known.unwrap_or_else(|| {
+        let lab = Box::leak(Box::new(Lab { about: &program.about, protocol: Protocol::Program(program) }));
+        labs.push(lab);
+        lab
+    }))
+}

@@ -1,0 +1,73 @@
+//! The event whose handler is highlighted, with its node's state before and after.
+
+use netsplit::draw::describe;
+use netsplit::draw::numbers::thousands;
+use netsplit::playback::Selection;
+use netsplit::player::Player;
+use netsplit::sim::{DeliveryStatus, EventKind, NodeId, Value};
+use netsplit_text::t;
+use yew::prelude::*;
+
+/// The selected event, or the one that received the selected message; otherwise the latest, while the run is paused.
+pub fn shown_event(player: &Player, selection: Option<Selection>) -> Option<u64> {
+    let selected = match selection {
+        Some(Selection::Event(event)) => Some(event),
+        Some(Selection::Message(number)) => match player.trace().message(number)?.fate {
+            DeliveryStatus::Arrived(event) => Some(event),
+            DeliveryStatus::Flying | DeliveryStatus::Lost(_) => None,
+        },
+        _ => None,
+    };
+    let latest = (!player.is_playing()).then(|| player.current_instant().events);
+    selected.filter(|event| *event <= player.recording_end().events).or(latest)
+}
+
+/// A node's own fields after an event, without the clocks that the simulator adds.
+fn fields_after(player: &Player, event: u64, node: NodeId) -> Vec<(&'static str, String)> {
+    let fields = player.world_after_event(event).map(|world| world.inspect_node(node).fields);
+    let own = fields.into_iter().flatten().filter_map(|field| match field.value {
+        Value::Text(text) => Some((field.name, text)),
+        _ => None,
+    });
+    own.collect()
+}
+
+pub fn event_view(player: &Player, number: u64) -> Html {
+    let (trace, names) = (player.trace(), player.node_names());
+    let Some(event) = trace.event(number) else { return Html::default() };
+    let earlier = (1..number).rev().map_while(|number| Some((number, trace.event(number)?)));
+    let previous = { earlier }.find(|(_, earlier)| earlier.node == event.node);
+    let mut before = previous.map(|(number, _)| fields_after(player, number, event.node)).unwrap_or_default();
+    if event.kind == EventKind::Start {
+        before.retain(|(name, _)| name.starts_with("disk."));
+    }
+    let after = fields_after(player, number, event.node);
+    let value = |fields: &[(&str, String)], name: &str| {
+        fields.iter().find(|(known, _)| *known == name).map_or("–".to_owned(), |(_, value)| value.clone())
+    };
+    let deleted = before.iter().filter(|(name, _)| after.iter().all(|(kept, _)| kept != name));
+    let rows: Vec<_> = after
+        .iter()
+        .chain(deleted)
+        .map(|(name, _)| (*name, value(&before, name), value(&after, name)))
+        .collect();
+    let changed_first = [true, false]
+        .into_iter()
+        .flat_map(|changed| rows.iter().filter(move |(_, old, new)| (old != new) == changed));
+    let row = |(name, old, new): &(&str, String, String)| {
+        html! { <tr class={if old == new { "" } else { "changed" }}><th scope="row">{ *name }</th><td>{ old }</td><td>{ new }</td></tr> }
+    };
+    let title =
+        t!("Event {number} at {who}", number = thousands(number), who = describe::name(names, event.node));
+    html! {
+        <section class="ran-event" aria-label={t!("The code that ran")} tabindex="0">
+            <h3>{ format!("{title}: {}", describe::happened(trace, number, names)) }</h3>
+            if !rows.is_empty() {
+                <table class="ledger">
+                    <thead><tr><th scope="col">{ t!("Field") }</th><th scope="col">{ t!("Before") }</th><th scope="col">{ t!("After") }</th></tr></thead>
+                    <tbody>{ for changed_first.map(row) }</tbody>
+                </table>
+            }
+        </section>
+    }
+}

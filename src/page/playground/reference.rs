@@ -1,0 +1,195 @@
+//! The language in brief, for the page's help and the editor's completions.
+
+use super::text_with_code_view;
+use netsplit_text::{msg, t, tr};
+use yew::prelude::*;
+
+/// An example of each export, and what it's for.
+const EXPORTS: [(&str, &str); 10] = [
+    (
+        "export const nodes = 3;",
+        msg!(
+            "This is the only export you need. A number from 1 to 16 creates the nodes n1, n2 and so \
+                 on. You can also list names and kinds: `[\"a\", \"b\", { name: \"c1\", kind: \"client\" \
+                 }]`."
+        ),
+    ),
+    (
+        "export function start(node) { … }",
+        msg!(
+            "This runs when a node boots, and again after every restart. Any field that you add to \
+                 `node`, such as `node.votes`, is kept in memory and is lost in a crash. To initialise a \
+                 value on disk without overwriting it after a restart, write `node.disk.term ??= 0`."
+        ),
+    ),
+    (
+        "export const on = {\n  Ping(node, message, from) { … },\n};",
+        msg!(
+            "These handlers run when a timer fires or a message arrives. Every timer name and every \
+                 message type must be a key of `on`. A timer's handler needs only `node`; a message's \
+                 handler also gets the data and the sender's name."
+        ),
+    ),
+    (
+        "export const properties = {\n  \"One leader\": (all, notes) => …,\n};",
+        msg!(
+            "A safety property is checked after every event. Return `true` if it holds. Otherwise, \
+                 return `false` or a sentence that says what is wrong. `all` contains every node except \
+                 those that are down. `notes` is an object that is kept between events, so you can use it \
+                 to record what happened earlier."
+        ),
+    ),
+    (
+        "export const eventually = {\n  \"Has a leader\": (all) => …,\n};",
+        msg!(
+            "A liveness property is written like a safety property, but it can be false for a while. \
+                 It's violated if it stays false for 2 seconds while there are no active faults and a \
+                 majority of the nodes are running."
+        ),
+    ),
+    (
+        "export const faults = [\"crash\", \"restart\", \"pause\", \"partition\", \"network\", \"clock\"];",
+        msg!(
+            "“Try to break it” uses these faults; the default is all of them except `clock`. With \
+                 `crash` but without `restart`, fewer than half of the nodes crash, and they stay down. \
+                 `network` loses, duplicates and delays messages."
+        ),
+    ),
+    (
+        "export const look = (node) => ({ role, badge, term });",
+        msg!(
+            "The stage shows a node's `role`, its `term` and a `badge` of up to 16 characters; all \
+                 three are optional. These roles have their own appearance: `leader`, `primary`, \
+                 `coordinator`, `candidate`, `waiting`, `holder`, `sender`, `done`, `committed`, `failed`, \
+                 `aborted` and `client`."
+        ),
+    ),
+    (
+        "export const commands = {\n  write(node, { key = \"x\", value }) { … },\n};",
+        msg!(
+            "Each command is a button on every client, or on every node if there are no clients. The \
+                 names in braces become its inputs. “Try to break it” runs commands too. If an input has a \
+                 numeric default or no default, it gets a random number from 1 to 99."
+        ),
+    ),
+    (
+        "export const settings = {\n  timeout: { value: 200, unit: \"ms\", about: \"…\" },\n};",
+        msg!(
+            "A setting is a whole number or a switch that you can change under “Settings”. Read it as \
+                 `settings.timeout.value`. A setting that defaults to `true` appears as a rule that you can \
+                 switch off."
+        ),
+    ),
+    ("export const title = \"My election\";", msg!("This name appears on the page and under “My code”.")),
+];
+
+/// The members of `node`: name, parameters and description.
+pub const MEMBERS: [(&str, &str, &str); 13] = [
+    ("id", "", msg!("This is the node's name, such as `\"n1\"`.")),
+    (
+        "kind",
+        "",
+        msg!(
+            "This is the node's kind, as listed in `nodes`; the default is `\"node\"`. “Try to break \
+                 it” never crashes a node whose kind is `\"client\"`."
+        ),
+    ),
+    (
+        "others",
+        "",
+        msg!("This array contains the names of all other nodes, including clients and crashed nodes."),
+    ),
+    (
+        "disk",
+        "",
+        msg!(
+            "This object starts empty and survives a crash. Any other field that you add to `node` is \
+                 kept in memory and is lost in a crash. Memory and disk can hold numbers, strings, \
+                 booleans, arrays, plain objects, sets and maps."
+        ),
+    ),
+    (
+        "now",
+        "",
+        msg!(
+            "This is the time on the node's own clock, in milliseconds. Clock faults can make it differ \
+                 from the time on other nodes."
+        ),
+    ),
+    (
+        "send",
+        "(to, type, message)",
+        msg!(
+            "The node sends a copy of `message` to one node or to an array of nodes. `type` must be a \
+                 key of `on`, and `message` is optional. Messages can overtake each other, and faults can \
+                 lose or duplicate them."
+        ),
+    ),
+    (
+        "broadcast",
+        "(type, message)",
+        msg!(
+            "The node sends the message to every node in `node.others`, but not to itself. `type` must \
+                 be a key of `on`."
+        ),
+    ),
+    (
+        "timer",
+        "(name, ms)",
+        msg!(
+            "The node runs the handler `name` once, after `ms` milliseconds; `name` must be a key of \
+                 `on`. Setting a timer again replaces it. A crash cancels all of the node's timers."
+        ),
+    ),
+    (
+        "cancel",
+        "(name)",
+        msg!("The node cancels the timer with this name. If that timer isn't set, nothing happens."),
+    ),
+    (
+        "random",
+        "(low, high)",
+        msg!(
+            "This returns a whole number from `low` to `high`, inclusive. Use it instead of \
+                 `Math.random`, so that the run can be replayed."
+        ),
+    ),
+    (
+        "say",
+        "(text)",
+        msg!(
+            "This adds a sentence to the story, after the node's name: `node.say(\"votes for n2.\")`. \
+                 If your code never calls it, Netsplit writes the story for you."
+        ),
+    ),
+    (
+        "invoke",
+        "(operation, key, value)",
+        msg!(
+            "This records the start of a client's `\"read\"` or `\"write\"` and returns a number to \
+                 pass to `node.respond`. It sends no message. If your code calls it, Netsplit checks that \
+                 the operations are linearizable."
+        ),
+    ),
+    (
+        "respond",
+        "(number, value)",
+        msg!(
+            "This records the end of the operation with this number; call it on the node that invoked \
+                 the operation. For a read, pass the value that was read, or `null` if the key was never \
+                 written."
+        ),
+    ),
+];
+
+pub fn reference_view() -> Html {
+    let entry = |code: String, about: &str| html! { <div><dt>{ code }</dt><dd>{ text_with_code_view(tr(about)) }</dd></div> };
+    html! {
+        <>
+            <h3>{ t!("What a node can do") }</h3>
+            <dl class="reference">{ for MEMBERS.iter().map(|(name, parameters, about)| entry(format!("node.{name}{parameters}"), about)) }</dl>
+            <h3>{ t!("What the file exports") }</h3>
+            <dl class="reference">{ for EXPORTS.iter().map(|(code, about)| entry((*code).to_owned(), about)) }</dl>
+        </>
+    }
+}

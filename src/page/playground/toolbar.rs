@@ -1,0 +1,139 @@
+//! The menus and buttons above the code.
+
+use super::drafts::{self, Draft, query_for};
+use super::reference::reference_view;
+use crate::platform;
+use netsplit::draw::icons::{self, icon};
+use netsplit::playback::Msg;
+use netsplit::playback::search::SearchCardAction;
+use netsplit::playground::SOURCE_BYTES_MAX;
+use netsplit::playground::samples::{self, EXAMPLES, EXERCISES};
+use netsplit_text::{t, tr};
+use wasm_bindgen_futures::JsFuture;
+use web_sys::HtmlInputElement;
+use yew::platform::spawn_local;
+use yew::prelude::*;
+
+const EMPTY_PROTOCOL: &str = "export const nodes = 3;\n\nexport function start(node) {\n}\n\nexport const on = {\n};\n\nexport const properties = {\n};\n";
+
+#[derive(Clone, Copy, PartialEq)]
+pub enum Menu {
+    Examples,
+    Exercises,
+    MyCode,
+    Reference,
+}
+
+/// What the toolbar asks of the workbench.
+#[derive(Clone, Copy)]
+pub enum Action {
+    /// Opens a menu, or closes it if it's open.
+    Toggle(Menu),
+    SaveFile,
+    Delete(u32),
+}
+
+pub fn toolbar_view(
+    open: Option<Menu>,
+    draft: &Draft,
+    act: &Callback<Action>,
+    dispatch: &Callback<Msg>,
+) -> Html {
+    let menu = |menu: Menu, label: &'static str| {
+        let onclick = act.reform(move |event: MouseEvent| {
+            event.prevent_default();
+            Action::Toggle(menu)
+        });
+        let is_open = open == Some(menu);
+        html! {
+            <details open={is_open}>
+                <summary class="btn ghost" role="button" aria-expanded={is_open.to_string()} {onclick}>{ label }</summary>
+                if is_open {
+                    <div class="code-menu" role="group" aria-label={label} tabindex="0">{ menu_view(menu, draft, act, dispatch) }</div>
+                }
+            </details>
+        }
+    };
+    html! {
+        <div class="code-tools">
+            { menu(Menu::Examples, t!("Examples")) }
+            { menu(Menu::Exercises, t!("Exercises")) }
+            { menu(Menu::MyCode, t!("My code")) }
+            { menu(Menu::Reference, t!("Reference")) }
+            <span class="grow"></span>
+            <button type="button" class="btn ghost wide-only" aria-label={t!("Settings")} title={t!("Settings")}
+                onclick={dispatch.reform(|_| Msg::ToggleSettings)}>{ icon(icons::CONTROLS) }</button>
+            { search_button_view("btn primary wide-only", draft, dispatch) }
+        </div>
+    }
+}
+
+/// On a phone this button stands below the code, because the toolbar is full.
+pub fn search_button_view(class: &'static str, draft: &Draft, dispatch: &Callback<Msg>) -> Html {
+    let onclick = dispatch.reform(|_| Msg::Search(SearchCardAction::OpenAndStart));
+    html! { <button type="button" {class} {onclick} disabled={draft.text != draft.running}>{ t!("Try to break it") }</button> }
+}
+
+fn link(query: &str, label: &str) -> Html {
+    html! { <a class="scene" href={format!("#/playground?{query}")}>{ label }</a> }
+}
+
+fn menu_view(menu: Menu, draft: &Draft, act: &Callback<Action>, dispatch: &Callback<Msg>) -> Html {
+    let sample = |key: &str, id: &str, title: &str| link(&format!("{key}={id}"), tr(title));
+    match menu {
+        Menu::Examples => EXAMPLES.iter().map(|one| sample("example", one.id, one.title)).collect(),
+        Menu::Exercises => EXERCISES.iter().map(|one| sample("exercise", one.id, one.title)).collect(),
+        Menu::MyCode => my_code_view(draft, act, dispatch),
+        Menu::Reference => reference_view(),
+    }
+}
+
+fn my_code_view(current: &Draft, act: &Callback<Action>, dispatch: &Callback<Msg>) -> Html {
+    let item = |draft: &Draft| {
+        let number = draft.number.unwrap_or_default();
+        let name = format!("{}, {}", tr(&draft.title), draft.date);
+        let onclick = act.reform(move |_| Action::Delete(number));
+        html! {
+            <li>
+                <a class="scene" href={format!("#/playground?draft={number}")}>{ tr(&draft.title) }{ " " }<small class="hint">{ &draft.date }</small></a>
+                <button type="button" class="btn ghost small" aria-label={t!("Delete {name}", name)} {onclick}>{ "✕" }</button>
+            </li>
+        }
+    };
+    let (exercise, dispatch) = (current.exercise.clone(), dispatch.clone());
+    let onchange =
+        Callback::from(move |event: Event| spawn_local(open_file(event, exercise.clone(), dispatch.clone())));
+    let all = drafts::all();
+    html! {
+        <>
+            { link(&query_for(EMPTY_PROTOCOL, ""), t!("New protocol")) }
+            <label class="scene">{ t!("Open a file…") }<input class="unseen" type="file" accept=".js,.mjs,text/javascript" {onchange} /></label>
+            <button type="button" class="scene" onclick={act.reform(|_| Action::SaveFile)}>{ t!("Save as a file") }</button>
+            if let Some(exercise) = samples::exercise(&current.exercise) {
+                { link(&query_for(exercise.start, exercise.id), t!("Start this exercise again")) }
+            }
+            if !all.is_empty() {
+                <h3>{ t!("Saved in this browser") }</h3>
+                <ul>{ for all.iter().map(item) }</ul>
+            }
+        </>
+    }
+}
+
+/// Opens the file that was chosen. During an exercise, it counts as a solution.
+async fn open_file(event: Event, exercise: String, dispatch: Callback<Msg>) {
+    let field = event.target_unchecked_into::<HtmlInputElement>();
+    let Some(file) = field.files().and_then(|files| files.get(0)) else { return };
+    let fits = file.size() <= SOURCE_BYTES_MAX as f64;
+    let text =
+        if fits { JsFuture::from(file.text()).await.ok().and_then(|text| text.as_string()) } else { None };
+    field.set_value("");
+    match text {
+        Some(text) => platform::go(&format!("#/playground?{}", query_for(&text, &exercise))),
+        None => dispatch.emit(Msg::ShowError(t!(
+            "{file} can't be opened. Choose a JavaScript file of up to {limit} KB.",
+            file = file.name(),
+            limit = SOURCE_BYTES_MAX / 1_000
+        ))),
+    }
+}

@@ -1,0 +1,244 @@
+//! The code beside the stage. Every edit replays the run with the new code.
+
+use super::drafts::{self, Draft};
+use super::editor::{Editor, Marks};
+use super::event::{event_view, shown_event};
+use super::text_with_code_view;
+use super::toolbar::{Action, Menu, search_button_view, toolbar_view};
+use crate::page::memo::memo_view_by_version;
+use crate::platform::{self, Listener};
+use gloo_timers::callback::Timeout;
+use netsplit::labs;
+use netsplit::playback::{Msg, PlayerHandle, Selection};
+use netsplit::player::EditReplayer;
+use netsplit::playground::{Mistake, Program, program_id};
+use netsplit_text::{t, tr};
+use wasm_bindgen::JsCast;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// The pause in typing after which the code is run, ms.
+const TYPING_PAUSE_MS: u32 = 150;
+
+/// Properties of the workbench.
+#[derive(Clone, Properties, PartialEq)]
+pub struct WorkbenchProps {
+    /// The player of a lab that runs a program.
+    pub player: PlayerHandle,
+    /// What is selected.
+    pub selection: Option<Selection>,
+    /// To the page.
+    pub dispatch: Callback<Msg>,
+}
+
+pub enum Event {
+    Edited(String),
+    TypingPaused,
+    Toolbar(Action),
+    CloseMenu,
+    GoToLine(u32),
+}
+
+pub struct Workbench {
+    draft: Draft,
+    /// `None` until there is something to save.
+    is_saved: Option<bool>,
+    /// Why the text in the editor can't be loaded. The last version that could goes on running meanwhile.
+    load_mistake: Option<&'static Mistake>,
+    replayer: EditReplayer,
+    pause: Option<Timeout>,
+    menu: Option<Menu>,
+    element: NodeRef,
+    editor: Option<Editor>,
+    are_marks_stale: bool,
+    _closers: [Listener; 2],
+}
+
+fn program(ctx: &Context<Workbench>) -> &'static Program {
+    ctx.props().player.get().lab().program().expect("only a program's lab has a workbench")
+}
+
+impl Component for Workbench {
+    type Message = Event;
+    type Properties = WorkbenchProps;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        let draft = Draft::of(program(ctx));
+        if draft.text != draft.running {
+            ctx.link().send_message(Event::TypingPaused);
+        }
+        let closer = |name: &'static str| {
+            let link = ctx.link().clone();
+            platform::listen(name, move |event| {
+                if closes_menu(event) {
+                    link.send_message(Event::CloseMenu);
+                }
+            })
+        };
+        Workbench {
+            is_saved: draft.number.map(|_| true),
+            draft,
+            load_mistake: None,
+            replayer: EditReplayer::default(),
+            pause: None,
+            menu: None,
+            element: NodeRef::default(),
+            editor: None,
+            are_marks_stale: false,
+            _closers: ["pointerdown", "keydown"].map(closer),
+        }
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, event: Event) -> bool {
+        match event {
+            Event::Edited(text) => {
+                // Saved before it runs, whatever running it does to the page.
+                self.draft.text = text;
+                self.is_saved = Some(self.draft.save());
+                let link = ctx.link().clone();
+                self.pause =
+                    Some(Timeout::new(TYPING_PAUSE_MS, move || link.send_message(Event::TypingPaused)));
+                return false;
+            }
+            Event::TypingPaused => self.run_draft(ctx),
+            Event::GoToLine(line) => self.editor.iter().for_each(|editor| editor.go_to_line(line)),
+            Event::CloseMenu => return self.menu.take().is_some(),
+            Event::Toolbar(Action::Toggle(menu)) => self.menu = (self.menu != Some(menu)).then_some(menu),
+            Event::Toolbar(Action::SaveFile) => self.save_file(ctx),
+            Event::Toolbar(Action::Delete(number)) => {
+                if platform::confirm(t!("Delete this code from the browser? This can't be undone.")) {
+                    drafts::delete(number);
+                    self.is_saved.take_if(|_| self.draft.number.take_if(|own| *own == number).is_some());
+                }
+            }
+        }
+        true
+    }
+
+    fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
+        if first {
+            let edited = ctx.link().callback(Event::Edited);
+            self.editor = self.element.cast().map(|element| Editor::open(element, &self.draft.text, edited));
+        }
+        let player = ctx.props().player.get();
+        let event = shown_event(&player, ctx.props().selection).filter(|_| self.load_mistake.is_none());
+        let handler = event.and_then(|event| program(ctx).handler_of_event(player.trace(), event));
+        let marks = Marks {
+            mistake: self.mistake(ctx).map_or(0, |(line, _)| line),
+            handler: handler.map_or((0, 0), |handler| (handler.line, handler.line_count)),
+        };
+        // Until the edit has run, the lines are those of the old text.
+        if let (Some(editor), None) = (&mut self.editor, &self.pause) {
+            editor.mark(marks, std::mem::take(&mut self.are_marks_stale));
+        }
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let WorkbenchProps { player, selection, dispatch } = ctx.props();
+        let mistake = self.mistake(ctx);
+        let event = shown_event(&player.get(), *selection).filter(|_| mistake.is_none()).map(|event| {
+            let player = player.clone();
+            let version = if player.get().is_playing() {
+                program(ctx).source.as_ptr() as u64
+            } else {
+                player.revision()
+            };
+            memo_view_by_version((version, event), move || event_view(&player.get(), event))
+        });
+        html! {
+            <section class="workbench" aria-label={t!("Playground")}>
+                <h2 class="unseen">{ t!("Code") }</h2>
+                { toolbar_view(self.menu, &self.draft, &ctx.link().callback(Event::Toolbar), dispatch) }
+                if let Some(exercise) = program(ctx).exercise {
+                    <details class="task" open=true>
+                        <summary>{ t!("Your task") }</summary>
+                        <p>{ text_with_code_view(tr(exercise.task)) }</p>
+                        <p class="hint">{ t!("Press “Try to break it” to check your solution. It always uses the original faults and properties.") }</p>
+                    </details>
+                }
+                <netsplit-editor ref={self.element.clone()}></netsplit-editor>
+                <div role="status">{ for mistake.map(|(line, text)| self.mistake_view(ctx, line, &text)) }</div>
+                // Always one child here: otherwise Yew would match the siblings wrongly, and replace the editor.
+                { event.unwrap_or_default() }
+                { self.status_view(dispatch) }
+            </section>
+        }
+    }
+}
+
+/// Escape closes a menu, and so does pressing anywhere else.
+fn closes_menu(event: &web_sys::Event) -> bool {
+    if let Some(key) = event.dyn_ref::<KeyboardEvent>() {
+        return key.key() == "Escape";
+    }
+    let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+    target.and_then(|target| target.closest(".code-tools details").ok()?).is_none()
+}
+
+impl Workbench {
+    /// Replays the run with the text in the editor, if that can be loaded.
+    fn run_draft(&mut self, ctx: &Context<Self>) {
+        (self.pause, self.are_marks_stale) = (None, true);
+        let WorkbenchProps { player, dispatch, .. } = ctx.props();
+        let Some(lab) = labs::find(&program_id(&self.draft.text, Some(&self.draft.exercise))) else { return };
+        self.load_mistake = lab.program().and_then(|program| program.load_mistake.as_ref());
+        if self.load_mistake.is_some() {
+            return;
+        }
+        self.draft.running.clone_from(&self.draft.text);
+        lab.about.title.clone_into(&mut self.draft.title);
+        self.is_saved = Some(self.draft.save());
+        platform::set_title(&format!("{} · Netsplit", tr(lab.about.title)));
+        let replayed = self.replayer.replay(&mut player.get_mut(), lab);
+        dispatch.emit(replayed.map_or_else(|why| Msg::ShowError(format!("{why}.")), |()| Msg::CodeChanged));
+    }
+
+    /// The line and the explanation of what keeps the code from loading, or else of what has stopped the run.
+    fn mistake(&self, ctx: &Context<Self>) -> Option<(u32, String)> {
+        let loading = self.load_mistake.map(|mistake| (mistake.line, mistake.explanation()));
+        loading.or_else(|| Mistake::halting(ctx.props().player.get().world()))
+    }
+
+    fn save_file(&mut self, ctx: &Context<Self>) {
+        let title = self.draft.title.to_ascii_lowercase();
+        let words: Vec<&str> =
+            title.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty()).collect();
+        let stem = [self.draft.exercise.clone(), words.join("-")].into_iter().find(|stem| !stem.is_empty());
+        let name = format!("{}.js", stem.as_deref().unwrap_or("protocol"));
+        if platform::save_text(&name, "text/javascript", &self.draft.text).is_err() {
+            ctx.props().dispatch.emit(Msg::ShowError(
+                t!("Your browser couldn't save the file. Copy the code instead.").into(),
+            ));
+        }
+        self.menu = None;
+    }
+
+    fn mistake_view(&self, ctx: &Context<Self>, line: u32, explanation: &str) -> Html {
+        html! {
+            <div class="code-mistake" data-line={line.to_string()}>
+                <p>
+                    if line > 0 {
+                        <button type="button" class="textlink" onclick={ctx.link().callback(move |_| Event::GoToLine(line))}>{ t!("Line {line}:", line) }</button>{ " " }
+                    }
+                    { text_with_code_view(explanation) }
+                </p>
+                if self.load_mistake.is_some() && program(ctx).load_mistake.is_none() { <p>{ t!("Netsplit will keep running, searching and sharing the last version that loaded until you fix this.") }</p> }
+            </div>
+        }
+    }
+
+    fn status_view(&self, dispatch: &Callback<Msg>) -> Html {
+        html! {
+            <p class="code-status">
+                { match self.is_saved {
+                    None => Html::default(),
+                    Some(true) => html! { <span class="chip">{ t!("Saved in this browser") }</span> },
+                    Some(false) => html! { <span class="chip unsaved">{ t!("This browser can't store your code. Save it as a file.") }</span> },
+                } }
+                <span class="replay-hint">{ t!("Every edit replays the same run with the new code.") }</span>
+                <span class="typing-hint">{ t!("To leave the editor, press Escape and then Tab.") }</span>
+                { search_button_view("btn primary narrow-only", &self.draft, dispatch) }
+            </p>
+        }
+    }
+}

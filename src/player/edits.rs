@@ -1,0 +1,64 @@
+//! Replaying a run after its code has been edited, and looking at single events of it.
+
+use super::Player;
+use super::retention::replay_inputs_until;
+use crate::labs::Lab;
+use crate::scenario::{Scenario, ScenarioError};
+use crate::sim::{Sim, When};
+
+/// Remembers the run as it was before a series of edits. Half-finished code might stop early or lack a node, and that
+/// must not cost the reader their faults or their moment.
+#[derive(Default)]
+pub struct EditReplayer {
+    last: Option<Replay>,
+}
+
+struct Replay {
+    /// What was to be replayed.
+    wanted: Scenario,
+    was_playing: bool,
+    /// What came of it, to tell whether the reader has done anything since.
+    result: Scenario,
+}
+
+impl EditReplayer {
+    /// Replaces the player's run with the same run in another lab. Other branches and the undo history belong to the old code, and go.
+    ///
+    /// # Errors
+    /// When the run's settings contradict each other there; then nothing has changed.
+    pub fn replay(&mut self, player: &mut Player, lab: &'static Lab) -> Result<(), ScenarioError> {
+        let current = player.to_scenario();
+        let (wanted, was_playing) = match self.last.take().filter(|last| is_same_run(&last.result, &current))
+        {
+            Some(last) if last.result.shown == current.shown => (last.wanted, last.was_playing),
+            Some(last) => (Scenario { shown: current.shown, ..last.wanted }, player.is_playing()),
+            None => (current, player.is_playing()),
+        };
+        let (mut replayed, _) = Player::from_scenario(&wanted.replayed_in(lab))?;
+        (replayed.pace, replayed.cues, replayed.revision) =
+            (player.pace, player.cues, player.revision + replayed.revision);
+        replayed.set_playing(was_playing && !replayed.world().is_stuck());
+        *player = replayed;
+        self.last = Some(Replay { wanted, was_playing, result: player.to_scenario() });
+        Ok(())
+    }
+}
+
+/// Whether two scenarios do the same things, whatever moment they show.
+fn is_same_run(a: &Scenario, b: &Scenario) -> bool {
+    let mut pairs = a.inputs.iter().zip(&b.inputs);
+    (a.seed, &a.settings, a.inputs.len()) == (b.seed, &b.settings, b.inputs.len())
+        && pairs.all(|(a, b)| a.when.at == b.when.at && a.input == b.input)
+}
+
+impl Player {
+    /// The world just after event `n`, before any action that follows it.
+    pub fn world_after_event(&self, n: u64) -> Option<Box<dyn Sim>> {
+        let (branch, after) = (self.current_branch(), self.instant_after_event(n)?);
+        let before = When { events: n - 1, ..after };
+        let earlier = &branch.inputs[..branch.inputs.partition_point(|timed| timed.when <= before)];
+        let (mut world, mut seen) = branch.nearest_snapshot(before, |_| true)?;
+        replay_inputs_until(&mut *world, &mut seen, earlier, after, None);
+        Some(world)
+    }
+}

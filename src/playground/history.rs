@@ -1,0 +1,54 @@
+//! Linearizability, within a budget. Judging it takes exponential time in the number of open operations, and a program
+//! can open as many as it likes.
+
+use netsplit_kit::linear::LinearizabilityMonitor;
+use netsplit_kit::model::Model;
+use netsplit_sim::{OperationUpdates, PropertyReport};
+
+/// With more open operations than this on one key, or in all, the verdict is unknown from then on.
+const OPEN_PER_KEY_MAX: usize = 8;
+const OPEN_MAX: usize = 64;
+/// What an operation costs from a run's budget, in steps; each one that is open beside it multiplies the second part by four.
+const OPERATION_STEPS: (u64, u64) = (20_000, 40);
+
+#[derive(Clone, Default)]
+pub struct HistoryMonitor {
+    monitor: LinearizabilityMonitor,
+    /// The key of each open operation.
+    open: Vec<String>,
+    has_given_up: bool,
+}
+
+impl HistoryMonitor {
+    /// Judges what has happened in an event, unless that takes more steps than are left. Returns how many it takes.
+    pub fn observe(
+        &mut self,
+        updates: &OperationUpdates,
+        steps_left: u64,
+        property: usize,
+        report: &mut PropertyReport,
+    ) -> u64 {
+        if self.has_given_up || updates.is_empty() {
+            return 0;
+        }
+        let begun = updates.history.iter_from(updates.first_new_operation as usize);
+        self.open.extend(begun.map(|operation| operation.key.clone()));
+        let open_on = |key: &String| self.open.iter().filter(|open| *open == key).count();
+        let most = self.open.iter().take(OPEN_MAX).map(open_on).max().unwrap_or(0);
+        if most > OPEN_PER_KEY_MAX || self.open.len() > OPEN_MAX {
+            self.has_given_up = true;
+            report.mark_undecided(property);
+            return 0;
+        }
+        for ended in updates.ended.iter().filter_map(|number| updates.operation_by_number(*number)) {
+            if let Some(index) = self.open.iter().position(|key| *key == ended.key) {
+                self.open.swap_remove(index);
+            }
+        }
+        let steps = updates.ended.len() as u64 * (OPERATION_STEPS.0 + (OPERATION_STEPS.1 << (2 * most)));
+        if steps <= steps_left {
+            self.monitor.observe(Model::KeyValue, updates, property, report);
+        }
+        steps
+    }
+}

@@ -1,0 +1,192 @@
+//! What a protocol exports, checked.
+
+use crate::interner::shortened;
+use crate::mistake::Mistake;
+use crate::sandbox::{self, Environment};
+use netsplit_kit::Faults;
+use netsplit_sim::{Config, NetworkConfig, Param, Unit};
+
+const NODES_MAX: usize = 16;
+/// The most handlers, settings, commands, arguments or properties.
+const ENTRIES_MAX: usize = 64;
+const NAME_CHARS_MAX: usize = 24;
+/// Names that addresses use for something else.
+const ADDRESS_KEYS: [&str; 7] = ["seed", "scenario", "challenge", "example", "exercise", "code", "from"];
+
+/// A function that the protocol exports.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Handler {
+    /// Its key: `RequestVote`.
+    pub name: &'static str,
+    /// Its first line, counted from 1.
+    pub line: u32,
+    pub line_count: u32,
+}
+
+/// A command's arguments, each with its name and its default.
+pub type Arguments = Vec<(String, String)>;
+
+/// What a protocol exports. Everything here is data; the functions stay in the sandbox.
+#[derive(Clone, Debug)]
+pub struct Manifest {
+    pub title: String,
+    /// The name and the kind of each node.
+    pub nodes: Vec<(String, &'static str)>,
+    pub params: Vec<Param>,
+    pub start: Option<Handler>,
+    pub handlers: Vec<Handler>,
+    pub commands: Vec<Handler>,
+    /// Those of each command.
+    pub arguments: Vec<Arguments>,
+    pub safety: Vec<Handler>,
+    pub liveness: Vec<Handler>,
+    pub faults: Faults,
+}
+
+type Function = (String, u32, u32);
+/// A setting's name, stored value, unit and description.
+type Setting = (String, i64, String, String);
+/// What `runtime.js` replies to an empty request.
+type Description = (
+    String,
+    Vec<(String, String)>,
+    Vec<Setting>,
+    Option<Function>,
+    Vec<Function>,
+    Vec<Function>,
+    Vec<Function>,
+    Vec<Function>,
+    Vec<Arguments>,
+    Option<Vec<String>>,
+);
+
+const DEFAULT_FAULTS: Faults = Faults { offset: 0, drift: 0, ..Faults::ALL };
+
+impl Manifest {
+    /// Stands in for a protocol that can't be loaded: it has a node for the mistake to happen on.
+    pub fn placeholder() -> Self {
+        Manifest {
+            title: String::new(),
+            nodes: vec![("n1".to_owned(), "node")],
+            params: Vec::new(),
+            start: None,
+            handlers: Vec::new(),
+            commands: Vec::new(),
+            arguments: Vec::new(),
+            safety: Vec::new(),
+            liveness: Vec::new(),
+            faults: DEFAULT_FAULTS,
+        }
+    }
+
+    /// Loads a protocol and reads its exports.
+    pub fn read(source: &'static str) -> Result<Self, Mistake> {
+        Manifest::describe(source).map_err(|mistake| {
+            let line = mistake.concerned_export().map_or(0, |name| declaration_line(source, name));
+            mistake.or_at_line(line)
+        })
+    }
+
+    fn describe(source: &'static str) -> Result<Self, Mistake> {
+        let reply = sandbox::call(source, "{}", Environment::default());
+        let json = reply.result.as_ref().map_err(Clone::clone)?;
+        let description: Description =
+            serde_json::from_str(json).map_err(|_| Mistake::new("tampered", &[]))?;
+        let (title, nodes, settings, start, on, commands, safety, liveness, arguments, faults) = description;
+        check_count("settings", settings.len())?;
+        for list in &arguments {
+            check_count("commands", list.len())?;
+        }
+        let argument_names = arguments.iter().flatten().map(|(name, _)| name);
+        let mut names = commands.iter().map(|(name, ..)| name).chain(argument_names);
+        names.try_for_each(|name| check_name(name, "commands"))?;
+        Ok(Manifest {
+            title: shortened(&title, 60),
+            nodes: read_nodes(nodes)?,
+            params: settings.into_iter().map(read_setting).collect::<Result<_, _>>()?,
+            start: start.map(read_function),
+            handlers: read_functions("on", on)?,
+            commands: read_functions("commands", commands)?,
+            arguments,
+            safety: read_functions("properties", safety)?,
+            liveness: read_functions("eventually", liveness)?,
+            faults: faults.map_or(Ok(DEFAULT_FAULTS), |names| read_faults(&names))?,
+        })
+    }
+}
+
+/// The line that declares a top-level name, or 0.
+pub fn declaration_line(source: &str, name: &str) -> u32 {
+    let declares = |line: &str| {
+        let mut words = line.split(|c: char| !c.is_alphanumeric()).skip_while(|word| *word == "export");
+        matches!(words.next(), Some("const" | "let" | "var" | "function")) && words.next() == Some(name)
+    };
+    source.lines().position(declares).map_or(0, |index| index as u32 + 1)
+}
+
+fn check_count(export: &str, count: usize) -> Result<(), Mistake> {
+    if count > ENTRIES_MAX {
+        Err(Mistake::new("too-many", &[export, &ENTRIES_MAX.to_string()]))
+    } else {
+        Ok(())
+    }
+}
+
+/// These names appear in addresses and in lines such as `kill n1`.
+fn check_name(name: &str, export: &str) -> Result<(), Mistake> {
+    let is_plain = name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_' || c == '-');
+    if is_plain && name.starts_with(|c: char| c.is_ascii_alphabetic()) && name.len() <= NAME_CHARS_MAX {
+        return Ok(());
+    }
+    Err(Mistake::new("name", &[name, export]))
+}
+
+fn read_nodes(nodes: Vec<(String, String)>) -> Result<Vec<(String, &'static str)>, Mistake> {
+    if !(1..=NODES_MAX).contains(&nodes.len()) {
+        return Err(Mistake::new("nodes", &[]));
+    }
+    for (index, (name, kind)) in nodes.iter().enumerate() {
+        check_name(name, "nodes").and(check_name(kind, "nodes"))?;
+        if nodes[..index].iter().any(|(earlier, _)| earlier == name) {
+            return Err(Mistake::new("duplicate-node", &[name]));
+        }
+    }
+    Ok(nodes.into_iter().map(|(name, kind)| (name, &*kind.leak())).collect())
+}
+
+fn read_setting((name, default, unit, about): Setting) -> Result<Param, Mistake> {
+    check_name(&name, "settings")?;
+    if ADDRESS_KEYS.contains(&&*name) || NetworkConfig::params().iter().any(|param| param.key == name) {
+        return Err(Mistake::new("setting-taken", &[&name]));
+    }
+    let (unit, max) = match &*unit {
+        "switch" => (Unit::Switch, 1),
+        "ms" => (Unit::Ms, default.max(60_000_000)),
+        _ => (Unit::Count, default.max(1_000_000)),
+    };
+    // A switch that starts on is a rule that readers can switch off.
+    let rule = unit == Unit::Switch && default == 1;
+    let (key, about) = (&*name.leak(), shortened(&about, 200).leak());
+    Ok(Param { key, label: key, about, unit, min: 0, max, default, live: rule, rule })
+}
+
+fn read_function((name, line, line_count): Function) -> Handler {
+    Handler { name: name.leak(), line, line_count }
+}
+
+fn read_functions(export: &str, functions: Vec<Function>) -> Result<Vec<Handler>, Mistake> {
+    check_count(export, functions.len())?;
+    let short = |(name, line, count): Function| (shortened(&name, 120), line, count);
+    Ok(functions.into_iter().map(short).map(read_function).collect())
+}
+
+fn read_faults(names: &[String]) -> Result<Faults, Mistake> {
+    const KNOWN: [&str; 6] = ["crash", "restart", "pause", "partition", "network", "clock"];
+    if names.iter().any(|name| !KNOWN.contains(&name.as_str())) {
+        return Err(Mistake::new("faults", &[]));
+    }
+    let [crash, restart, pause, cut, network, clock] =
+        KNOWN.map(|known| names.iter().any(|name| name == known));
+    let (offset, drift) = if clock { (Faults::ALL.offset, Faults::ALL.drift) } else { (0, 0) };
+    Ok(Faults { crash: crash || restart, restart, pause, cut, network, offset, drift, liars: 0 })
+}

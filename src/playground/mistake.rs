@@ -1,0 +1,331 @@
+//! Mistakes in a protocol's code, and the sentences that explain them.
+
+use crate::interner::shortened;
+use netsplit_sim::{Sim, StoryLine, Value, story};
+use netsplit_text::t;
+
+story! {
+    all STORY;
+    AT_LINE "playground.mistake-at-line" "Line {0}: {1}";
+    ANYWHERE "playground.mistake" "{0}";
+}
+
+/// What `fail` in `runtime.js` puts in front of a code.
+const MARKER: &str = "Error: netsplit:";
+/// Parts of JavaScript or the browser that people might expect.
+const ABSENT: [&str; 12] = [
+    "Date",
+    "performance",
+    "setTimeout",
+    "setInterval",
+    "clearTimeout",
+    "Promise",
+    "fetch",
+    "window",
+    "document",
+    "localStorage",
+    "require",
+    "process",
+];
+
+const METHODS: [&str; 8] = ["send", "broadcast", "timer", "cancel", "random", "say", "invoke", "respond"];
+
+/// A mistake in a protocol's code.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Mistake {
+    /// Counted from 1; 0 if no line is to blame.
+    pub line: u32,
+    pub(crate) code: String,
+    pub(crate) details: Vec<String>,
+}
+
+impl Mistake {
+    pub(crate) fn new(code: &str, details: &[&str]) -> Self {
+        Mistake {
+            line: 0,
+            code: code.to_owned(),
+            details: details.iter().map(|text| shortened(text, 200)).collect(),
+        }
+    }
+
+    /// An exception that nothing has caught.
+    pub(crate) fn thrown(message: &str, line: u32) -> Self {
+        let ours = message.strip_prefix(MARKER).and_then(|json| serde_json::from_str(json).ok());
+        if let Some((fallback, code, details)) = ours {
+            return Mistake { line, code, details }.or_at_line(fallback);
+        }
+        let undefined =
+            message.strip_prefix("ReferenceError: ").and_then(|rest| rest.strip_suffix(" is not defined"));
+        let says = |words: &[&str]| words.iter().any(|words| message.contains(words));
+        let mistake = match undefined {
+            Some(name) if ABSENT.contains(&name) => Mistake::new("absent", &[name]),
+            _ if says(&["not extensible", "is read-only", "could not delete"]) => {
+                Mistake::new("read-only", &[message])
+            }
+            _ if says(&["could not load module"]) => Mistake::new("import", &[]),
+            _ if says(&["RegExp are not supported"]) => Mistake::new("unsupported", &[]),
+            _ if says(&["circular reference"]) => Mistake::new("circular", &[]),
+            _ if says(&["call stack size", "stack overflow"]) => Mistake::new("too-deep", &[]),
+            _ => Mistake::new("thrown", &[message]),
+        };
+        mistake.or_at_line(line)
+    }
+
+    /// `QuickJS` doesn't say what isn't a function. If the line calls something on `node` that isn't built in, that's it.
+    #[must_use]
+    pub(crate) fn naming_unknown_method(self, source: &str) -> Self {
+        let line = source
+            .lines()
+            .nth((self.line as usize).wrapping_sub(1))
+            .filter(|_| self.details == ["TypeError: not a function"]);
+        let mut called =
+            line.unwrap_or_default().split("node.").skip(1).filter_map(|rest| Some(rest.split_once('(')?.0));
+        let unknown = called.find(|name| name.chars().all(char::is_alphanumeric) && !METHODS.contains(name));
+        unknown.map_or(self.clone(), |name| {
+            Mistake::new("no-method", &[name, &METHODS.join(", ")]).or_at_line(self.line)
+        })
+    }
+
+    /// Blames this line, unless one is known already.
+    #[must_use]
+    pub(crate) fn or_at_line(self, line: u32) -> Self {
+        Mistake { line: if self.line == 0 { line } else { self.line }, ..self }
+    }
+
+    /// The export that is to blame, for a mistake that was found after the code had run.
+    pub(crate) fn concerned_export(&self) -> Option<&str> {
+        match &*self.code {
+            "nodes" | "duplicate-node" => Some("nodes"),
+            "setting" | "setting-taken" => Some("settings"),
+            "faults" => Some("faults"),
+            "name" | "not-exported" | "not-function" | "not-functions" => {
+                self.details.last().map(String::as_str)
+            }
+            "too-many" => self.details.first().map(String::as_str),
+            _ => None,
+        }
+    }
+
+    /// The line and the explanation of the mistake that has halted a run, if one has.
+    pub fn halting(world: &dyn Sim) -> Option<(u32, String)> {
+        match world.halt_reason()?.args.as_slice() {
+            [Value::Int(line), Value::Text(text)] => Some((*line as u32, text.clone())),
+            [Value::Text(text)] => Some((0, text.clone())),
+            _ => None,
+        }
+    }
+
+    pub(crate) fn story_line(&self) -> StoryLine {
+        match self.line {
+            0 => ANYWHERE.fill_placeholders([self.explanation().into()]),
+            line => AT_LINE.fill_placeholders([line.into(), self.explanation().into()]),
+        }
+    }
+
+    /// What is wrong and what to do about it, without the line.
+    pub fn explanation(&self) -> String {
+        let details =
+            [0, 1, 2].map(|index| shortened(self.details.get(index).map_or("", String::as_str), 200));
+        let [a, b, c] = [&*details[0], &*details[1], &*details[2]];
+        let explained = in_exports(&self.code, a, b).or_else(|| in_handler(&self.code, a, b, c));
+        explained
+            .or_else(|| in_language(&self.code, a))
+            .or_else(|| over_a_limit(&self.code, a))
+            .unwrap_or_else(|| a.to_owned())
+    }
+}
+
+impl std::fmt::Display for Mistake {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str(&self.story_line().plain_text(&[]))
+    }
+}
+
+fn in_exports(code: &str, name: &str, other: &str) -> Option<String> {
+    Some(match code {
+        "not-exported" => {
+            t!("`{name}` isn't exported, so it would be ignored. Put `export` in front of it.", name)
+        }
+        "nodes" => {
+            t!("`nodes` must be a number from 1 to 16, or an array of up to 16 names. For example: `export \
+             const nodes = 3;`")
+            .into()
+        }
+        "name" => t!(
+            "`{name}` can't be used as a name here. Use up to 24 letters, digits, `_` and `-`, and \
+             start with a letter.",
+            name
+        ),
+        "duplicate-node" => t!("Two nodes are called `{name}`. Give each node a name of its own.", name),
+        "not-function" => t!("`{name}` must be a function that takes `node`.", name),
+        "not-functions" => t!("`{name}` must be an object that contains only functions.", name),
+        "too-many" => t!("`{name}` has more than {limit} entries. Remove some of them.", name, limit = other),
+        "setting" => {
+            t!("The setting `{name}` needs a `value`: either a whole number (0 or more) or a boolean.", name)
+        }
+        "setting-taken" => t!("Netsplit already uses the name `{name}`. Rename this setting.", name),
+        "faults" => {
+            t!("`faults` must be an array of fault names. Choose from: crash, restart, pause, partition, \
+             network, clock.")
+            .into()
+        }
+        "null-character" => {
+            t!("The code can't contain a null character. Remove it, or save the file as UTF-8.").into()
+        }
+        "import" => t!("A protocol can't import other files. Put all of its code in this one.").into(),
+        "exercise" => t!("You can't change `{name}` in this exercise. Restore the original.", name),
+        "no-exercise" => {
+            t!("There is no exercise called `{name}`. Available exercises: {known}", name, known = other)
+        }
+        _ => return None,
+    })
+}
+
+fn in_handler(code: &str, first: &str, second: &str, third: &str) -> Option<String> {
+    let (name, found) = (first, first);
+    Some(match code {
+        "no-node" => t!(
+            "`node.send` needs a node, but `{name}` doesn't exist. The nodes are: {known}.",
+            name,
+            known = second
+        ),
+        "no-handler" => t!(
+            "`node.{method}` needs the name of a handler, but `on` has none called `{name}`. It has: \
+                 {known}.",
+            method = first,
+            name = second,
+            known = if third.is_empty() { "–" } else { third }
+        ),
+        "no-method" => {
+            t!("`node.{name}` isn't a function. The built-in functions are: {known}.", name, known = second)
+        }
+        "delay" => t!("`node.timer` needs a delay in milliseconds, but it got `{found}`.", found),
+        "range" => t!(
+            "`node.random` needs two whole numbers, the lower one first, but it got `{first}` and \
+             `{second}`.",
+            first,
+            second
+        ),
+        "operation" => {
+            t!("`node.invoke` needs the operation `read` or `write`, but it got `{found}`.", found)
+        }
+        "respond" => t!(
+            "`node.respond` needs a number that `node.invoke` has returned on this node, but it got \
+             `{found}`.",
+            found
+        ),
+        "reserved" => t!(
+            "`node.{name}` is built in, so you can't replace it. Use another name for your own data.",
+            name
+        ),
+        "outside-handler" => t!(
+            "You can call `node.{name}` only in a handler, a command or `start`. `look` and the \
+             properties can read a node's state and clock, but they can't make the node act or pick \
+             random numbers.",
+            name
+        ),
+        "not-data" => t!(
+            "`{name}` can't be stored or sent. Use only numbers, strings, booleans, arrays, plain \
+             objects, sets and maps.",
+            name
+        ),
+        "circular" => {
+            t!("An object that contains itself can't be stored or sent. Store a node's `id` instead of the \
+             node.")
+            .into()
+        }
+        "verdict" => t!(
+            "The property “{name}” returned `{found}`. Return `true` if it holds. Otherwise, return \
+                 `false` or a sentence that says what is wrong.",
+            name,
+            found = second
+        ),
+        _ => return None,
+    })
+}
+
+/// What ordinary JavaScript allows, but a protocol must not do.
+fn in_language(code: &str, name: &str) -> Option<String> {
+    Some(match code {
+        "math-random" => {
+            t!("`Math.random` would make every run different. Use `node.random(low, high)`.").into()
+        }
+        "async" => {
+            t!("A handler can't be `async`. To do something later, set a timer with `node.timer`.").into()
+        }
+        "absent" => t!(
+            "`{name}` doesn't exist in the playground. Use `node.now` for the time, `node.timer` to \
+             wait and `node.send` to communicate.",
+            name
+        ),
+        "unsupported" => {
+            t!("The playground doesn't support this part of JavaScript. It has no regular expressions, \
+             `BigInt`, trigonometry or asynchronous code.")
+            .into()
+        }
+        "shared-variable" => t!(
+            "This handler changes `{name}`, but nodes can't share a variable. Use `node.{name}` \
+             instead.",
+            name
+        ),
+        "shared-value" => {
+            t!("Values at the top level of the file can't be changed, because all nodes would share them. \
+             Keep data that changes in `node`.")
+            .into()
+        }
+        "read-only" => t!(
+            "{error}. Constants and values at the top level of the file can't be changed. Keep data \
+             that changes in `node`.",
+            error = name
+        ),
+        _ => return None,
+    })
+}
+
+fn over_a_limit(code: &str, limit: &str) -> Option<String> {
+    Some(match code {
+        "steps" => {
+            t!("The code was stopped here because it ran for too long. Look for a loop that never ends.")
+                .into()
+        }
+        "memory" => {
+            t!("The code has run out of memory. Look for an array or a string that keeps growing.").into()
+        }
+        "too-deep" => {
+            t!("Function calls or data are nested too deeply. Look for a function that keeps calling \
+             itself.")
+            .into()
+        }
+        "source-size" => t!("The code is longer than {limit} KB. Shorten it.", limit),
+        "state-size" => t!(
+            "The stored data has grown beyond {limit} KB. Remove entries that are no longer needed.",
+            limit
+        ),
+        "message-size" => {
+            t!("A message or a client's value is larger than {limit} KB. Send less at a time.", limit)
+        }
+        "effects" => t!(
+            "This handler sends messages, sets timers or calls `node.say` more than {limit} times in \
+             one event. Check its loops.",
+            limit
+        ),
+        "storm" => t!(
+            "The nodes are sending more than {limit} messages a second. Look for a handler that \
+             forwards every message, even one it has seen before.",
+            limit
+        ),
+        "run-steps" => {
+            t!("The run ends here because it has used all the computing time it's allowed. Start over, or \
+             make the handlers do less.")
+            .into()
+        }
+        "tampered" => {
+            t!("The code has changed a built-in function that the playground needs. Remove that change.")
+                .into()
+        }
+        "no-interpreter" => {
+            t!("The interpreter couldn't start. Close some tabs to free memory, then reload the page.").into()
+        }
+        _ => return None,
+    })
+}

@@ -1,0 +1,330 @@
+//! A node of a program. Each event is a call into the sandbox, which returns the new state and a list of effects.
+
+use crate::config::ProgramConfig;
+use crate::manifest::Handler;
+use crate::mistake::Mistake;
+use crate::program::CLIENT;
+use crate::sandbox::Environment;
+use crate::view::{Look, message_label};
+use netsplit_sim::{
+    Context, MS, Micros, NodeId, NodeSpec, Outcome, Protocol, StagePosition, Value, narrate, story,
+};
+use serde::{Deserialize, Serialize};
+use serde_json::value::RawValue;
+use std::rc::Rc;
+
+story! {
+    all STORY;
+    SAYS "playground.says" "{0} {1}";
+    BECOMES "playground.becomes" "{0} changes its role to {1}." => "role changed";
+    RECEIVES "playground.receives" "{0} receives {1} from {2}.";
+    SENDS "playground.sends" "{0} sends {1} to {2}.";
+}
+
+/// The most that a node's memory and disk can hold together, as JSON.
+pub const STATE_BYTES_MAX: usize = 32_000;
+const MESSAGE_BYTES_MAX: usize = 8_000;
+const EFFECTS_MAX: usize = 500;
+/// What an effect costs from a run's budget, and each of its bytes. This bounds the memory that a run needs outside the sandbox.
+const EFFECT_STEPS: u64 = 2_000;
+const BYTE_STEPS: u64 = 20;
+/// A timer that fired immediately could keep time from passing.
+const TIMER_MIN: Micros = MS;
+const TIMER_MAX: Micros = 1_000_000_000 * MS;
+
+/// What a node loses when it crashes.
+#[derive(Clone, Debug, Serialize)]
+pub struct Node {
+    /// The fields of `node`, as JSON.
+    pub memory: Rc<str>,
+    /// The seed for the next handler that calls `node.random`. Other events leave it alone, so that adding a message to a
+    /// protocol doesn't change its random numbers.
+    seed: u32,
+    /// The client operations that are open: the number that the code knows, and the simulator's.
+    operations: Vec<(u32, u32)>,
+    #[serde(skip)]
+    pub look: Rc<Look>,
+    /// For the monitors: what went wrong in the last event.
+    #[serde(skip)]
+    pub mistake: Option<Rc<Mistake>>,
+}
+
+/// What survives a crash.
+#[derive(Clone, Debug, Serialize)]
+pub struct Disk {
+    /// `node.disk`, as JSON.
+    pub json: Rc<str>,
+    /// Numbers of operations aren't reused after a restart, because a late reply might still carry one.
+    next_operation: u32,
+    /// The steps that this node has used. They are left out of the digest, so that a faster interpreter keeps old links valid.
+    #[serde(skip)]
+    pub steps: u64,
+    #[serde(skip)]
+    pub messages_sent: u64,
+}
+
+/// An entry of `on`, which names a timer or a type of message.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+pub struct HandlerName {
+    pub name: &'static str,
+    #[serde(skip)]
+    index: u16,
+}
+
+#[derive(Clone, Debug, Serialize)]
+pub struct Message {
+    pub kind: HandlerName,
+    pub json: Rc<str>,
+}
+
+#[derive(Debug)]
+pub struct Command {
+    /// Its position in `commands`.
+    pub index: usize,
+    /// Its arguments.
+    pub json: String,
+}
+
+/// What a handler has asked for. Handlers and nodes are given by their positions.
+#[derive(Deserialize)]
+#[serde(rename_all = "lowercase")]
+enum Effect<'a> {
+    Send(Vec<u16>, u16, #[serde(borrow)] &'a RawValue),
+    Timer(u16, Micros),
+    Cancel([u16; 1]),
+    Say([String; 1]),
+    /// Whether it's a write, the key and the value.
+    Invoke(bool, String, Option<String>),
+    Respond(u32, Option<String>),
+}
+
+/// The reply of `handle` in `runtime.js`: memory, disk, effects and look.
+type Handled<'a> = (&'a RawValue, &'a RawValue, Vec<Effect<'a>>, Look);
+
+/// What makes a handler run.
+struct Event<'a> {
+    /// The key of its table in `runtime.js`.
+    table: &'static str,
+    index: usize,
+    handler: Option<&'a Handler>,
+    /// A message or a command's arguments, as JSON.
+    payload: &'a str,
+    from: Option<NodeId>,
+}
+
+impl Protocol for Node {
+    type Kind = &'static str;
+    type Message = Message;
+    type Timer = HandlerName;
+    type Command = Command;
+    type Config = ProgramConfig;
+    type Disk = Disk;
+
+    fn roster(config: &ProgramConfig) -> Vec<NodeSpec<Self>> {
+        let nodes = &config.program.manifest.nodes;
+        let has_servers = nodes.iter().any(|(_, kind)| *kind != CLIENT);
+        let spec = |(name, kind): &(String, &'static str)| NodeSpec {
+            name: name.clone(),
+            kind: *kind,
+            role: kind,
+            place: if *kind == CLIENT && has_servers { StagePosition::Side } else { StagePosition::Ring },
+            disk: Disk { json: "{}".into(), next_operation: 1, steps: 0, messages_sent: 0 },
+        };
+        nodes.iter().map(spec).collect()
+    }
+
+    fn start(_: &'static str, cx: &mut Context<Self>) -> Self {
+        let program = cx.config.program;
+        let mut node = Node {
+            memory: "{}".into(),
+            seed: draw_seed(cx),
+            operations: Vec::new(),
+            look: Rc::default(),
+            mistake: None,
+        };
+        match &program.load_mistake {
+            Some(mistake) => node.mistake = Some(Rc::new(mistake.clone())),
+            None => node.run(
+                &Event {
+                    table: "start",
+                    index: 0,
+                    handler: program.manifest.start.as_ref(),
+                    payload: "{}",
+                    from: None,
+                },
+                cx,
+            ),
+        }
+        node
+    }
+
+    fn on_message(&mut self, from: NodeId, message: Message, cx: &mut Context<Self>) {
+        self.run(
+            &Event { payload: &message.json, from: Some(from), ..Event::on(message.kind, cx.config) },
+            cx,
+        );
+    }
+
+    fn on_timer(&mut self, timer: HandlerName, cx: &mut Context<Self>) {
+        self.run(&Event::on(timer, cx.config), cx);
+    }
+
+    fn on_command(&mut self, Command { index, json }: Command, cx: &mut Context<Self>) {
+        let handler = cx.config.program.manifest.commands.get(index);
+        self.run(&Event { table: "command", index, handler, payload: &json, from: None }, cx);
+    }
+}
+
+impl Event<'_> {
+    fn on(name: HandlerName, config: &ProgramConfig) -> Self {
+        let index = usize::from(name.index);
+        Event {
+            table: "on",
+            index,
+            handler: config.program.manifest.handlers.get(index),
+            payload: "{}",
+            from: None,
+        }
+    }
+}
+
+fn draw_seed(cx: &mut Context<Node>) -> u32 {
+    cx.random(0, u32::MAX.into()) as u32
+}
+
+fn tampered() -> Mistake {
+    Mistake::new("tampered", &[])
+}
+
+/// Refuses more than `limit` bytes with the mistake of this code.
+pub fn check_size(bytes: usize, limit: usize, code: &str) -> Result<(), Mistake> {
+    if bytes > limit { Err(Mistake::new(code, &[&(limit / 1_000).to_string()])) } else { Ok(()) }
+}
+
+impl Node {
+    fn run(&mut self, event: &Event, cx: &mut Context<Self>) {
+        if let Err(mistake) = self.try_run(event, cx) {
+            let mistake = mistake.naming_unknown_method(cx.config.program.source);
+            self.mistake = Some(Rc::new(mistake.or_at_line(event.handler.map_or(0, |handler| handler.line))));
+        }
+    }
+
+    fn try_run(&mut self, event: &Event, cx: &mut Context<Self>) -> Result<(), Mistake> {
+        let Event { table, index, payload, from, .. } = *event;
+        let (me, Disk { json: disk, next_operation, .. }) = (cx.me.0, &*cx.disk);
+        let sender = from.map_or(-1, |from| i32::from(from.0));
+        let request = format!(
+            r#""table":"{table}","handler":{index},"node":{me},"operation":{next_operation},"memory":{},"disk":{disk},"payload":{payload},"from":{sender}"#,
+            self.memory
+        );
+        let reply = cx.config.call(&request, Environment { now: cx.now, seed: self.seed });
+        cx.disk.steps += u64::from(reply.steps);
+        if reply.read_seed {
+            self.seed = draw_seed(cx);
+        }
+        let json = reply.result.as_ref().map_err(Clone::clone)?;
+        let (memory, disk, effects, look): Handled = serde_json::from_str(json).map_err(|_| tampered())?;
+        check_size(memory.get().len() + disk.get().len(), STATE_BYTES_MAX, "state-size")?;
+        if effects.iter().map(Effect::count).sum::<usize>() > EFFECTS_MAX {
+            return Err(Mistake::new("effects", &[&EFFECTS_MAX.to_string()]));
+        }
+        let look = look.fitted();
+        let has_changed = replace(&mut self.memory, memory.get()) | replace(&mut cx.disk.json, disk.get());
+        // Code that calls `node.say` tells its own story.
+        let is_narrated = !cx.config.program.source.contains(".say(");
+        if let (Some(from), Some(handler), true) = (from, event.handler, is_narrated && has_changed) {
+            narrate!(cx, RECEIVES, message_label(handler.name, payload), from);
+        }
+        if let Some(role) = look.role().filter(|role| table != "start" && self.look.role() != Some(role)) {
+            narrate!(cx, BECOMES, role);
+        }
+        self.look = Rc::new(look);
+        for effect in effects {
+            self.apply(effect, is_narrated && has_changed, cx)?;
+        }
+        Ok(())
+    }
+
+    fn apply(&mut self, effect: Effect, is_narrated: bool, cx: &mut Context<Self>) -> Result<(), Mistake> {
+        let manifest = &cx.config.program.manifest;
+        let handler = |index: u16| {
+            manifest
+                .handlers
+                .get(usize::from(index))
+                .map(|handler| HandlerName { name: handler.name, index })
+                .ok_or_else(tampered)
+        };
+        check_size(effect.bytes(), MESSAGE_BYTES_MAX, "message-size")?;
+        cx.disk.steps += effect.count() as u64 * (EFFECT_STEPS + effect.bytes() as u64 * BYTE_STEPS);
+        match effect {
+            Effect::Send(receivers, index, json) => {
+                if receivers.iter().any(|to| usize::from(*to) >= manifest.nodes.len()) {
+                    return Err(tampered());
+                }
+                let message = Message { kind: handler(index)?, json: json.get().into() };
+                for to in &receivers {
+                    cx.send(NodeId(*to), message.clone());
+                }
+                cx.disk.messages_sent += receivers.len() as u64;
+                if is_narrated && !receivers.is_empty() {
+                    let receivers = receivers.iter().map(|to| Value::Node(NodeId(*to)));
+                    narrate!(
+                        cx,
+                        SENDS,
+                        message_label(message.kind.name, &message.json),
+                        Value::List(receivers.collect())
+                    );
+                }
+            }
+            Effect::Timer(index, delay) => {
+                cx.set_timer(handler(index)?, delay.clamp(TIMER_MIN, TIMER_MAX));
+            }
+            Effect::Cancel([index]) => cx.cancel_timer(handler(index)?),
+            Effect::Say([sentence]) => narrate!(cx, SAYS, sentence),
+            Effect::Invoke(is_write, key, value) => {
+                let number = cx.begin_operation(
+                    if is_write { "write" } else { "read" },
+                    &key,
+                    value.as_deref().filter(|_| is_write),
+                );
+                self.operations.push((cx.disk.next_operation, number));
+                cx.disk.next_operation += 1;
+                check_size(self.operations.len() * 8, STATE_BYTES_MAX, "state-size")?;
+            }
+            // A second response is ignored: a duplicated message easily causes one.
+            Effect::Respond(own, value) => {
+                if let Some(index) = self.operations.iter().position(|(known, _)| *known == own) {
+                    cx.end_operation(self.operations.remove(index).1, Outcome::Ok(value));
+                }
+            }
+        }
+        Ok(())
+    }
+}
+
+impl Effect<'_> {
+    /// A message counts once for each receiver.
+    fn count(&self) -> usize {
+        if let Effect::Send(receivers, ..) = self { receivers.len().max(1) } else { 1 }
+    }
+
+    fn bytes(&self) -> usize {
+        let length = |value: &Option<String>| value.as_ref().map_or(0, String::len);
+        match self {
+            Effect::Send(.., json) => json.get().len(),
+            Effect::Say([sentence]) => sentence.len(),
+            Effect::Invoke(_, key, value) => key.len() + length(value),
+            Effect::Respond(_, value) => length(value),
+            Effect::Timer(..) | Effect::Cancel(_) => 0,
+        }
+    }
+}
+
+/// Replaces a text if it differs, and says whether it did. Snapshots go on sharing one that doesn't.
+pub fn replace(text: &mut Rc<str>, new: &str) -> bool {
+    let differs = **text != *new;
+    if differs {
+        *text = new.into();
+    }
+    differs
+}

@@ -1,0 +1,264 @@
+//! A protocol in JavaScript, with everything that a lab needs to know about it.
+
+use crate::config::ProgramConfig;
+use crate::manifest::{Arguments, Handler, Manifest, declaration_line};
+use crate::mistake::Mistake;
+use crate::node::Node;
+use crate::samples::{self, Exercise};
+use crate::{mistake, node, properties};
+use netsplit_kit::model::Model;
+use netsplit_kit::{About, FaultModel, Faults, Measured, Opening, Participants};
+use netsplit_sim::{
+    ArgumentKind, ArgumentSpec, CommandCall, CommandIssuer, CommandSpec, EventKind, Input, MS, Param,
+    PropertyDescription, RandomStream, SettingError, Sim, StoryLine, StoryTemplate, Trace, World,
+    configure_from,
+};
+use netsplit_text::{capital, msg};
+use std::collections::BTreeMap;
+use std::sync::{Mutex, PoisonError};
+
+/// How the id of a program's lab begins.
+pub const ID_PREFIX: &str = "js:";
+/// The longest protocol. A link has to hold it.
+pub const SOURCE_BYTES_MAX: usize = 64_000;
+/// The longest argument of a command, in characters.
+pub const ARGUMENT_CHARS_MAX: usize = 100;
+pub const CLIENT: &str = "client";
+
+/// The id of the lab that runs this code. It contains the code, so whatever names a lab (a link, a scenario file, a
+/// worker's job) can carry a program. An exercise brings its own faults and properties.
+pub fn program_id(source: &str, exercise: Option<&str>) -> String {
+    [ID_PREFIX, exercise.unwrap_or_default(), "\n", source].concat()
+}
+
+type Build = fn(&'static Program, &[(String, i64)], u64) -> Result<Box<dyn Sim>, SettingError>;
+
+/// A protocol in JavaScript.
+pub struct Program {
+    /// Its lab.
+    pub about: About,
+    /// The code.
+    pub source: &'static str,
+    /// The exercise that it's meant to solve.
+    pub exercise: Option<&'static Exercise>,
+    /// Why the code can't be loaded. Such a program still has a run, which stops at its first event.
+    pub load_mistake: Option<Mistake>,
+    /// The same as a sentence, for the page's main module, which doesn't have the explanations.
+    pub load_error: Option<StoryLine>,
+    /// Its settings.
+    pub params: &'static [Param],
+    /// The faults that it claims to tolerate.
+    pub faults: Faults,
+    /// What its author should know if the search finds nothing.
+    pub passing_remark: Option<&'static str>,
+    /// Makes a world from settings and a seed. It's a pointer so that the page's main module doesn't need the interpreter.
+    pub build: Build,
+    pub(crate) manifest: Manifest,
+    /// The program whose properties are checked instead of its own. It runs in another interpreter, out of this one's reach.
+    pub(crate) examiner: Option<&'static Program>,
+    pub(crate) properties: Vec<PropertyDescription>,
+    pub(crate) commands: Vec<CommandSpec>,
+}
+
+/// Labs refer to their parts with `&'static`, so programs are never freed. Each takes about twice the size of its code.
+static PROGRAMS: Mutex<BTreeMap<&'static str, &'static Program>> = Mutex::new(BTreeMap::new());
+
+impl Program {
+    /// The program of a [`program_id`], or `None` if this isn't one. In a browser, wait for [`crate::prepare`] first.
+    pub fn open(id: &str) -> Option<&'static Program> {
+        let programs = || PROGRAMS.lock().unwrap_or_else(PoisonError::into_inner);
+        let source_start = id.strip_prefix(ID_PREFIX).and(id.find('\n'))? + 1;
+        if let Some(known) = programs().get(id) {
+            return Some(known);
+        }
+        let id: &'static str = id.to_owned().leak();
+        let program = Box::leak(Box::new(Program::new(
+            id,
+            &id[ID_PREFIX.len()..source_start - 1],
+            &id[source_start..],
+        )));
+        Some(programs().entry(id).or_insert(program))
+    }
+
+    fn new(id: &'static str, exercise_id: &str, source: &'static str) -> Self {
+        let exercise = samples::exercise(exercise_id);
+        let examiner = exercise.and_then(|exercise| Program::open(&program_id(exercise.start, None)));
+        let loaded = if exercise.is_none() && !exercise_id.is_empty() {
+            let known: Vec<&str> = samples::EXERCISES.iter().map(|exercise| exercise.id).collect();
+            Err(Mistake::new("no-exercise", &[exercise_id, &known.join(", ")]))
+        } else {
+            load(source, examiner)
+        };
+        let load_mistake = loaded.as_ref().err().cloned();
+        let manifest = loaded.unwrap_or_else(|_| Manifest::placeholder());
+        let rules = examiner.map_or(&manifest, |examiner| &examiner.manifest);
+        let has_clients = examiner.map_or(source, |examiner| examiner.source).contains(".invoke(");
+        let title = match (exercise, &*manifest.title) {
+            (Some(exercise), _) => exercise.title,
+            (None, "") => msg!("My protocol"),
+            (None, title) => title.to_owned().leak(),
+        };
+        Program {
+            about: about(id, title, &manifest, has_clients),
+            source,
+            exercise,
+            load_error: load_mistake.as_ref().map(Mistake::story_line),
+            load_mistake,
+            params: manifest.params.clone().leak(),
+            faults: rules.faults,
+            passing_remark: passing_remark(&manifest, exercise, has_clients),
+            build,
+            examiner,
+            properties: properties::descriptions(rules, has_clients),
+            commands: commands(&manifest, has_clients),
+            manifest,
+        }
+    }
+
+    /// The function that ran in an event of this trace.
+    pub fn handler_of_event(&self, trace: &Trace, event: u64) -> Option<&Handler> {
+        let Manifest { start, handlers, commands, .. } = &self.manifest;
+        let (table, name) = match trace.event(event)?.kind {
+            EventKind::Start => return start.as_ref(),
+            EventKind::Timer(name) => (handlers, name),
+            EventKind::Deliver(number) => (handlers, trace.message(number)?.style.kind.id()),
+            EventKind::Command => {
+                let mut given =
+                    trace.inputs.iter().filter(|record| record.applied && record.when.events + 1 == event);
+                let Input::Command { command, .. } = &given.next_back()?.input else { return None };
+                (commands, command.name.as_str())
+            }
+            EventKind::Disconnect(_) => return None,
+        };
+        table.iter().find(|handler| handler.name == name)
+    }
+}
+
+fn load(source: &'static str, examiner: Option<&Program>) -> Result<Manifest, Mistake> {
+    if source.len() > SOURCE_BYTES_MAX {
+        return Err(Mistake::new("source-size", &[&(SOURCE_BYTES_MAX / 1_000).to_string()]));
+    }
+    if let Some(index) = source.lines().position(|line| line.contains('\0')) {
+        // The sandbox would take it for the end of the code, and ignore what the editor shows after it.
+        return Err(Mistake::new("null-character", &[]).or_at_line(index as u32 + 1));
+    }
+    let manifest = Manifest::read(source)?;
+    let Some(Program { manifest: original, .. }) = examiner else { return Ok(manifest) };
+    let signatures = |manifest: &Manifest| -> Vec<(&str, Arguments)> {
+        manifest.commands.iter().map(|command| command.name).zip(manifest.arguments.clone()).collect()
+    };
+    let changed = [
+        ("nodes", manifest.nodes != original.nodes),
+        ("commands", signatures(&manifest) != signatures(original)),
+    ];
+    match changed.into_iter().find(|(_, is_changed)| *is_changed) {
+        Some((name, _)) => Err(Mistake::new("exercise", &[name]).or_at_line(declaration_line(source, name))),
+        None => Ok(manifest),
+    }
+}
+
+fn passing_remark(
+    manifest: &Manifest,
+    exercise: Option<&Exercise>,
+    has_clients: bool,
+) -> Option<&'static str> {
+    match (exercise, manifest.safety.is_empty() && !has_clients, manifest.liveness.is_empty()) {
+        (Some(_), ..) => Some(msg!("Your solution passes this exercise.")),
+        (None, true, true) => {
+            Some(msg!("Your code exports no properties yet, so the search only looked for errors."))
+        }
+        (None, _, true) => Some(msg!(
+            "A protocol that does nothing would pass too. To check that yours makes progress, export \
+                 “eventually”."
+        )),
+        (None, _, false) => None,
+    }
+}
+
+fn build(
+    program: &'static Program,
+    settings: &[(String, i64)],
+    seed: u64,
+) -> Result<Box<dyn Sim>, SettingError> {
+    let (config, network) = configure_from(ProgramConfig::new(program), settings)?;
+    Ok(Box::new(World::<Node>::new(config, network, seed)))
+}
+
+/// The kinds of node, each once: either the clients' or all the others'.
+fn kinds(manifest: &Manifest, clients: bool) -> Vec<&'static str> {
+    let mut kinds = Vec::new();
+    for (_, kind) in &manifest.nodes {
+        if (*kind == CLIENT) == clients && !kinds.contains(kind) {
+            kinds.push(*kind);
+        }
+    }
+    kinds
+}
+
+/// Commands are offered at the clients if there are any, and otherwise at every node.
+fn commands(manifest: &Manifest, has_clients: bool) -> Vec<CommandSpec> {
+    let clients = kinds(manifest, true);
+    let at: &[&str] = if clients.is_empty() { kinds(manifest, false) } else { clients }.leak();
+    let argument = |(name, default): &(String, String)| ArgumentSpec {
+        name: name.clone().leak(),
+        default: crate::interner::shortened(default, ARGUMENT_CHARS_MAX).leak(),
+        kind: ArgumentKind::Text(ARGUMENT_CHARS_MAX),
+    };
+    let command = |(handler, arguments): (&Handler, &Arguments)| CommandSpec {
+        name: handler.name,
+        label: capital(handler.name).leak(),
+        about: "",
+        at,
+        issuer: if has_clients { CommandIssuer::ImplicitClient } else { CommandIssuer::User },
+        arguments: arguments.iter().map(argument).collect::<Vec<_>>().leak(),
+    };
+    manifest.commands.iter().zip(&manifest.arguments).map(command).collect()
+}
+
+/// What the search does between faults. An argument keeps its default, unless that is a number.
+fn random_command(cast: &Participants, rng: &mut RandomStream) -> Option<Input> {
+    let mut pick = |count: usize| Some(rng.random_in_range(0, count.checked_sub(1)? as u64) as usize);
+    let command = cast.commands[pick(cast.commands.len())?];
+    let nodes: Vec<_> = command.at.iter().flat_map(|kind| cast.with(kind)).collect();
+    let node = nodes[pick(nodes.len())?];
+    let argument = |argument: &ArgumentSpec| {
+        let number = argument.default.parse::<i64>().map(|_| rng.random_in_range(1, 99).to_string());
+        (argument.name.to_owned(), number.unwrap_or_else(|_| argument.default.to_owned()))
+    };
+    let args = command.arguments.iter().map(argument).collect();
+    Some(Input::Command { node, command: CommandCall { name: command.name.to_owned(), args } })
+}
+
+fn about(id: &'static str, title: &'static str, manifest: &Manifest, has_clients: bool) -> About {
+    static STORY: [&[&StoryTemplate]; 3] = [node::STORY, properties::STORY, mistake::STORY];
+    About {
+        id,
+        title,
+        group: msg!("Playground"),
+        hook: "",
+        also: "",
+        about: "",
+        source: "",
+        simplifications: &[],
+        opening: Opening::plain(""),
+        scenes: &[],
+        family: None,
+        comparisons: &[],
+        challenges: &[],
+        story: &STORY,
+        experiments: &[],
+        fault_model: FaultModel {
+            targets: kinds(manifest, false).leak(),
+            // `Program::faults` takes its place.
+            tolerated: |_| Faults::ALL,
+            required_settings: &[],
+            prologues: &[],
+            clusters: &[],
+            command: random_command,
+            length: 1_500 * MS,
+            gap: 30 * MS,
+        },
+        judged: has_clients.then_some(Model::KeyValue),
+        measured: Measured { loads: &[], sizes: &[] },
+    }
+}

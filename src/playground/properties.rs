@@ -1,0 +1,174 @@
+//! A program's properties, and the limits on its whole run.
+
+use crate::config::ProgramConfig;
+use crate::history::HistoryMonitor;
+use crate::interner::shortened;
+use crate::manifest::{Handler, Manifest};
+use crate::mistake::Mistake;
+use crate::node::{Node, STATE_BYTES_MAX, check_size, replace};
+use crate::sandbox::Environment;
+use netsplit_kit::linear;
+use netsplit_sim::{
+    Health, Label, MS, Micros, MonitorContext, NetworkConfig, NodeState, Properties, PropertyDescription,
+    PropertyKind, PropertyReport, StoryLine, label, story,
+};
+use netsplit_text::msg;
+use serde_json::value::RawValue;
+use std::rc::Rc;
+
+story! {
+    all STORY;
+    EXPLAINED "playground.violated" "{0}";
+    UNEXPLAINED "playground.false" "The property returned false.";
+}
+
+/// How long an entry of `eventually` can stay false once the faults have ended.
+const DEADLINE: Micros = 2_000 * MS;
+/// The steps that a whole run can take. A link can make the page compute this much before it shows anything.
+const RUN_STEPS_MAX: u64 = 600_000_000;
+/// Running out of steps this early is a mistake. Later it only means that the run has been long.
+const EARLY: Micros = 5_000 * MS;
+/// More messages than this in a simulated second, on average, are taken for a storm.
+const MESSAGES_PER_SECOND_MAX: u64 = 10_000;
+
+/// The entries of `properties` and `eventually`, then linearizability if there are clients, then the absence of mistakes.
+pub fn descriptions(manifest: &Manifest, has_clients: bool) -> Vec<PropertyDescription> {
+    let own = |kind: PropertyKind| {
+        move |property: &Handler| PropertyDescription {
+            label: Label::untranslated(property.name),
+            about: "",
+            kind,
+        }
+    };
+    let built_in = |label, about| PropertyDescription { label, about, kind: PropertyKind::Safety };
+    let safety = manifest.safety.iter().map(own(PropertyKind::Safety));
+    let liveness = manifest.liveness.iter().map(own(PropertyKind::Eventually(DEADLINE)));
+    let linearizability = has_clients.then(|| built_in(label!("Linearizability"), linear::ABOUT));
+    let no_errors = built_in(label!("No errors"), msg!("The code doesn't throw an error or exceed a limit."));
+    safety.chain(liveness).chain(linearizability).chain([no_errors]).collect()
+}
+
+#[derive(Clone, Default)]
+pub struct Monitors {
+    /// The properties' second argument, as JSON; `None` until they have run.
+    notes: Option<Rc<str>>,
+    /// For each property that is false: since when, and the sentence that it has returned, which might be empty.
+    false_since: Vec<Option<(Micros, Rc<str>)>>,
+    history: HistoryMonitor,
+    /// The steps that the properties have used.
+    steps: u64,
+}
+
+impl Properties for Node {
+    type Monitors = Monitors;
+
+    const PROPERTIES: &'static [PropertyDescription] = &[];
+
+    fn properties(config: &ProgramConfig) -> &'static [PropertyDescription] {
+        &config.program.properties
+    }
+
+    fn is_crash_stop(config: &ProgramConfig) -> bool {
+        config.program.faults.crash && !config.program.faults.restart
+    }
+
+    fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
+        let program = seen.config.program;
+        let no_errors = program.properties.len() - 1;
+        let own = seen.nodes[seen.node.index()].state.as_ref().and_then(|node| node.mistake.as_deref());
+        let checked = own.cloned().map_or(Ok(()), Err).and_then(|()| monitors.check_own(seen, report));
+        if let Err(mistake) = checked.and_then(|()| check_message_rate(seen)) {
+            report.add_violation(no_errors, &[seen.node], mistake.story_line());
+            return report.halt(mistake.story_line());
+        }
+        let used = monitors.steps + seen.nodes.iter().map(|node| node.disk.steps).sum::<u64>();
+        let mut cost = 0;
+        if program.about.judged.is_some() {
+            cost = monitors.history.observe(
+                &seen.operations,
+                RUN_STEPS_MAX.saturating_sub(used),
+                no_errors - 1,
+                report,
+            );
+            monitors.steps += cost;
+        }
+        if used + cost > RUN_STEPS_MAX {
+            let reason = Mistake::new("run-steps", &[]).story_line();
+            if seen.when.at < EARLY {
+                report.add_violation(no_errors, &[seen.node], reason.clone());
+            }
+            report.halt(reason);
+        }
+    }
+
+    fn do_liveness_assumptions_hold(nodes: &[NodeState<Self>], _: &ProgramConfig, _: &NetworkConfig) -> bool {
+        2 * nodes.iter().filter(|node| node.health == Health::Crashed).count() < nodes.len()
+    }
+
+    fn waiting_since(property: usize, monitors: &Monitors) -> Option<Micros> {
+        monitors.false_since.get(property)?.as_ref().map(|(since, _)| *since)
+    }
+
+    fn describe_wait(property: usize, monitors: &Monitors) -> Option<StoryLine> {
+        let (_, sentence) = monitors.false_since.get(property)?.as_ref()?;
+        Some(EXPLAINED.fill_placeholders([(&**sentence).into()]))
+    }
+}
+
+fn explained(sentence: &str) -> StoryLine {
+    if sentence.is_empty() {
+        UNEXPLAINED.fill_placeholders([])
+    } else {
+        EXPLAINED.fill_placeholders([sentence.into()])
+    }
+}
+
+fn check_message_rate(seen: &MonitorContext<Node>) -> Result<(), Mistake> {
+    let sent: u64 = seen.nodes.iter().map(|node| node.disk.messages_sent).sum();
+    if sent > MESSAGES_PER_SECOND_MAX * (1_000 + seen.when.at / MS) / 1_000 {
+        return Err(Mistake::new("storm", &[&MESSAGES_PER_SECOND_MAX.to_string()]));
+    }
+    Ok(())
+}
+
+impl Monitors {
+    /// Runs the properties that the program, or its examiner, exports.
+    fn check_own(&mut self, seen: &MonitorContext<Node>, report: &mut PropertyReport) -> Result<(), Mistake> {
+        let examiner = seen.config.program.examiner.map(ProgramConfig::new);
+        let judge = examiner.as_ref().unwrap_or(seen.config);
+        let Manifest { safety, liveness, .. } = &judge.program.manifest;
+        let is_booting = seen.nodes.iter().any(|node| node.health == Health::Up && node.state.is_none());
+        if is_booting || safety.len() + liveness.len() == 0 {
+            return Ok(());
+        }
+        let state = |(index, node): (usize, &NodeState<Node>)| {
+            Some(format!("[{index},{},{}]", node.state.as_ref()?.memory, node.disk.json))
+        };
+        let states: Vec<String> = seen.nodes.iter().enumerate().filter_map(state).collect();
+        let notes = self.notes.get_or_insert_with(|| "{}".into());
+        let reply = judge.call(
+            &format!(r#""states":[{}],"notes":{notes}"#, states.join(",")),
+            Environment { now: seen.when.at, seed: 0 },
+        );
+        self.steps += u64::from(reply.steps);
+        // The examiner's lines aren't those in the editor.
+        let blame = |mistake: &Mistake| Mistake {
+            line: if examiner.is_some() { 0 } else { mistake.line },
+            ..mistake.clone()
+        };
+        let json = reply.result.as_ref().map_err(blame)?;
+        let (verdicts, new_notes): (Vec<Option<String>>, &RawValue) =
+            serde_json::from_str(json).map_err(|_| Mistake::new("tampered", &[]))?;
+        check_size(new_notes.get().len(), STATE_BYTES_MAX, "state-size")?;
+        replace(notes, new_notes.get());
+        self.false_since.resize(safety.len() + liveness.len(), None);
+        for (index, (known, verdict)) in self.false_since.iter_mut().zip(verdicts).enumerate() {
+            let since = known.as_ref().map_or(seen.when.at, |(since, _)| *since);
+            *known = verdict.map(|sentence| (since, shortened(&sentence, 300).into()));
+            if let Some((_, sentence)) = known.as_ref().filter(|_| index < safety.len()) {
+                report.add_violation(index, &[seen.node], explained(sentence));
+            }
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,234 @@
+// Runs inside the sandbox, beside the protocol: it provides `node` and turns a request into a call of a handler.
+// The sandbox resets these variables before every request. The protocol can tamper with anything here, so the Rust side
+// trusts no reply; the checks below exist because only they can name the line of a mistake.
+(readNow, readSeed, readVariables) => {
+  const { stringify, parse } = JSON;
+  const { keys, entries, values, freeze, getPrototypeOf, setPrototypeOf, defineProperty } = Object;
+  const { isArray } = Array;
+
+  // mistake.rs has the sentence for each code. `culprit` is the function to blame if no line of the protocol is running.
+  let culprit;
+  const fail = (code, ...details) => {
+    throw new Error(`netsplit:${stringify([culprit?.lineNumber ?? 0, code, details.map(shown)])}`);
+  };
+  const shown = (value) => (typeof value === "object" ? stringify(value) ?? "" : String(value)).slice(0, 120).toWellFormed();
+  const isRecord = (value) => typeof value === "object" && value !== null && getPrototypeOf(value) === Object.prototype;
+
+  // State and messages are JSON, with a tag on the values that JSON lacks.
+  function tag(key, value) {
+    const type = typeof value;
+    if (type === "number") return value - value === 0 ? value : { $Number: String(value) };
+    if (type === "object") {
+      if (value === null || isArray(value)) return value;
+      const prototype = getPrototypeOf(value);
+      if (prototype === Object.prototype || prototype === null) return value;
+      if (value instanceof Set) return { $Set: [...value] };
+      if (value instanceof Map) return { $Map: [...value] };
+    } else if (type !== "function" && type !== "symbol") return value;
+    fail("not-data", key);
+  }
+  function untag(value) {
+    if (typeof value !== "object" || value === null) return value;
+    for (const key in value) if (typeof value[key] === "object") value[key] = untag(value[key]);
+    if (value.$Set) return new Set(value.$Set);
+    if (value.$Map) return new Map(value.$Map);
+    return value.$Number ? Number(value.$Number) : value;
+  }
+  const encode = (value) => stringify(value, tag) ?? "null";
+
+  let effects, seed, settingValues, nextOperation;
+  const emit = (kind, fields) => {
+    if (!effects) fail("outside-handler", kind);
+    effects.push(`{"${kind}":[${fields}]}`);
+  };
+  const asList = (key, value) => (value instanceof Set || value instanceof Map ? [...value] : value);
+  const say = (...words) => {
+    const sentence = words.map((word) => (typeof word === "object" ? stringify(word, asList) : String(word))).join(" ");
+    emit("say", stringify(sentence.slice(0, 300).toWellFormed()));
+  };
+
+  // Mulberry32.
+  function nextRandom() {
+    seed = ((seed ?? readSeed()) + 0x6d2b79f5) | 0;
+    let bits = Math.imul(seed ^ (seed >>> 15), seed | 1);
+    bits ^= bits + Math.imul(bits ^ (bits >>> 7), bits | 61);
+    return ((bits ^ (bits >>> 14)) >>> 0) / 2 ** 32;
+  }
+
+  for (const name of ["Promise", "queueMicrotask", "BigInt"]) delete globalThis[name];
+  Math.random = () => fail("math-random");
+  const log = (...words) => effects && say(...words);
+  globalThis.console = { log, info: log, warn: log, error: log };
+  globalThis.structuredClone = (value) => untag(parse(encode(value)));
+
+  // A change to a value outside `node` would be gone by the next event, so it's better refused.
+  function freezeDeeply(value) {
+    if (typeof value !== "object" || value === null || Object.isFrozen(value)) return;
+    const isCollection = value instanceof Set || value instanceof Map;
+    if (isCollection) for (const name of ["add", "set", "delete", "clear"]) defineProperty(value, name, { value: () => fail("shared-value") });
+    freeze(value);
+    for (const part of isCollection ? value.values() : values(value)) freezeDeeply(part);
+  }
+
+  const EXPORTS = ["title", "nodes", "settings", "start", "on", "commands", "properties", "eventually", "faults", "look"];
+
+  function readNodes(nodes) {
+    const isCount = Number.isInteger(nodes) && nodes >= 1 && nodes <= 16;
+    const list = isCount ? Array.from({ length: nodes }, (_, index) => `n${index + 1}`) : nodes;
+    if (!isArray(list)) fail("nodes");
+    return list.map((node) => ({ name: String(node?.name ?? node), kind: String(node?.kind ?? "node") }));
+  }
+
+  // The names and defaults in a command's second parameter: `{ key = "x", value }`.
+  function readArguments(command) {
+    const pattern = String(command).split(")")[0].split("{")[1]?.split("}")[0] ?? "";
+    return pattern.split(",").filter((part) => part.trim()).map((part) => {
+      const [name, preset = "1"] = part.split("=").map((side) => side.trim());
+      return [name.split(":")[0].trim(), "\"'`".includes(preset[0]) ? preset.slice(1, -1) : preset];
+    });
+  }
+
+  return (protocol) => {
+    const { title = "", settings = {}, start, on = {}, commands = {}, properties = {}, eventually = {}, faults, look } = protocol;
+    const variables = readVariables(true);
+    for (const name of EXPORTS) if (name in variables && !(name in protocol)) fail("not-exported", name);
+    const nodes = readNodes(protocol.nodes);
+    const names = nodes.map(({ name }) => name);
+    const handlerNames = keys(on);
+    for (const [name, table] of entries({ on, commands, properties, eventually })) {
+      if (!isRecord(table) || values(table).some((entry) => typeof entry !== "function")) fail("not-functions", name);
+    }
+    for (const [name, entry] of entries({ start, look })) if (entry !== undefined && typeof entry !== "function") fail("not-function", name);
+    if (faults !== undefined && !isArray(faults)) fail("faults");
+
+    const describeSetting = ([name, setting], index) => {
+      const { value, unit = "", about = "" } = setting ?? {};
+      const scale = unit === "ms" ? 1000 : 1;
+      const isSwitch = typeof value === "boolean";
+      const stored = isSwitch || typeof value === "number" ? value * scale : NaN;
+      if (!Number.isSafeInteger(stored) || stored < 0) fail("setting", name);
+      settingValues.push(stored);
+      defineProperty(setting, "value", { get: () => (isSwitch ? settingValues[index] > 0 : settingValues[index] / scale) });
+      return [name, stored, isSwitch ? "switch" : String(unit), String(about)];
+    };
+    const describeFunction = ([name, code]) => [name, code.lineNumber ?? 0, String(code).split("\n").length];
+    settingValues = [];
+    const manifest = stringify([
+      String(title),
+      nodes.map(({ name, kind }) => [name, kind]),
+      entries(settings).map(describeSetting),
+      start ? describeFunction(["start", start]) : null,
+      ...[on, commands, properties, eventually].map((table) => entries(table).map(describeFunction)),
+      values(commands).map(readArguments),
+      faults?.map(String) ?? null,
+    ]);
+    values(variables).forEach(freezeDeeply);
+    const reassignable = entries(readVariables(false)).filter(([, value]) => typeof value !== "function");
+
+    const handlerIndex = (method, name) => {
+      const index = handlerNames.indexOf(name);
+      return index < 0 ? fail("no-handler", method, name, handlerNames.join(", ")) : index;
+    };
+    const send = (method, receivers, name, message = {}) => {
+      const indices = receivers.map((to) => (names.includes(to) ? names.indexOf(to) : fail("no-node", to, names.join(", "))));
+      emit("send", `[${indices.join()}],${handlerIndex(method, name)},${encode(message)}`);
+    };
+    const asText = (value) => (value === undefined || value === null ? "null" : stringify(typeof value === "string" ? value : encode(value)));
+
+    const handlers = { start: [start], on: values(on), command: values(commands) };
+    const conditions = [...entries(properties), ...entries(eventually)];
+    const disks = [];
+    const prototypes = nodes.map(({ name: id, kind }, index) => {
+      const others = names.filter((other) => other !== id);
+      const members = {
+        id: () => id,
+        kind: () => kind,
+        others: () => others.slice(),
+        now: readNow,
+      };
+      const methods = {
+        send: (to, name, message) => send("send", isArray(to) ? to : [to], name, message),
+        broadcast: (name, message) => send("broadcast", others, name, message),
+        timer(name, ms) {
+          const handler = handlerIndex("timer", name);
+          if (typeof ms !== "number" || !(ms >= 0 && ms <= 1e9)) fail("delay", ms);
+          emit("timer", `${handler},${Math.round(ms * 1000)}`);
+        },
+        cancel: (name) => emit("cancel", handlerIndex("cancel", name)),
+        random(low, high) {
+          if (!effects) fail("outside-handler", "random");
+          if (!Number.isInteger(low) || !Number.isInteger(high) || low > high) fail("range", low, high);
+          return low + Math.floor(nextRandom() * (high - low + 1));
+        },
+        say,
+        invoke(operation, key, value) {
+          if (operation !== "read" && operation !== "write") fail("operation", operation);
+          emit("invoke", `${operation === "write"},${stringify(String(key))},${asText(value)}`);
+          return nextOperation++;
+        },
+        respond(number, value) {
+          if (!Number.isInteger(number) || number < 1 || number >= nextOperation) fail("respond", number);
+          emit("respond", `${number},${asText(value)}`);
+        },
+      };
+      const prototype = {};
+      for (const [name, method] of entries(methods)) members[name] = () => method;
+      for (const [name, get] of entries(members)) defineProperty(prototype, name, { get, set: () => fail("reserved", name) });
+      const set = (disk) => (disks[index] = isRecord(disk) ? disk : fail("reserved", "disk"));
+      return defineProperty(prototype, "disk", { get: () => disks[index], set });
+    });
+    const asNode = (index, memory, disk) => {
+      disks[index] = disk;
+      return setPrototypeOf(memory, prototypes[index]);
+    };
+
+    // What follows runs for every event, so it avoids spreading and destructuring arrays, which are slow in QuickJS.
+    function describeLook(node) {
+      const { role, badge, term } = (look ? (culprit = look)(node) : { role: node.role, term: node.term ?? node.disk.term }) ?? {};
+      const isShown = (text) => text || text === 0;
+      const badges = isArray(badge) ? badge.filter(isShown).map(shown) : isShown(badge) ? [shown(badge)] : [];
+      return stringify([role ? shown(role) : null, badges, term >= 0 && Number.isSafeInteger(term) ? term : null]);
+    }
+
+    function handle({ table, handler: number, node: index, operation, memory, disk, payload, from }) {
+      const node = asNode(index, memory, disk);
+      effects = [];
+      nextOperation = operation;
+      culprit = handlers[table][number];
+      if (culprit?.(node, payload, names[from])?.then) fail("async");
+      if (reassignable.length > 0) {
+        const now = readVariables(false);
+        for (const [name, value] of reassignable) if (!Object.is(now[name], value)) fail("shared-variable", name);
+      }
+      const reply = `[${encode({ ...node })},${encode(disks[index])},[${effects.join()}],`;
+      effects = undefined;
+      return `${reply}${describeLook(node)}]`;
+    }
+
+    function check({ states, notes }) {
+      const all = states.map((state) => {
+        const memory = state[1];
+        // A solution could hide these behind fields of its own, to deceive its examiner.
+        delete memory.id, delete memory.kind, delete memory.disk, delete memory.others;
+        return asNode(state[0], memory, state[2]);
+      });
+      const judge = (condition) => {
+        culprit = condition[1];
+        const verdict = culprit(all.slice(), notes);
+        if (typeof verdict === "string") return verdict.slice(0, 300).toWellFormed();
+        return verdict === true ? null : verdict === false ? "" : fail("verdict", condition[0], verdict);
+      };
+      return `[${stringify(conditions.map(judge))},${encode(notes)}]`;
+    }
+
+    // QuickJS creates a built-in method when it's first used. Doing that now puts it in the snapshot.
+    for (const name of ["map", "filter", "slice", "join", "push", "indexOf", "includes", "some", "every", "find"]) Array.prototype[name];
+    "".slice(0).toWellFormed(Number.isSafeInteger, Math.round, Math.floor, Math.max);
+
+    return (request) => {
+      if (request.hasTags) untag(request);
+      settingValues = request.settings;
+      return request.table ? handle(request) : request.states ? check(request) : manifest;
+    };
+  };
+};

@@ -1,0 +1,128 @@
+//! The interpreter. `vendor/sandbox.c` is the other side of this module.
+
+mod cache;
+#[cfg(not(target_family = "wasm"))]
+mod native;
+#[cfg(target_family = "wasm")]
+mod web;
+
+#[cfg(not(target_family = "wasm"))]
+use native as host;
+#[cfg(target_family = "wasm")]
+use web as host;
+
+pub use host::prepare;
+
+use crate::mistake::Mistake;
+use cache::Cache;
+use host::Instance;
+use std::cell::RefCell;
+use std::rc::Rc;
+
+static MODULE: &[u8] = include_bytes!("quickjs.wasm");
+const RUNTIME: &str = include_str!("../runtime.js");
+
+/// The steps that one call can take. A step is one pass through any loop of the interpreter: about a bytecode instruction.
+const CALL_STEPS_MAX: u32 = 3_000_000;
+const LOAD_STEPS_MAX: u32 = 20_000_000;
+/// Each interpreter has 16 MB of memory. An exercise needs two.
+const INTERPRETERS_MAX: usize = 4;
+/// The five numbers in front of the text in the exchange.
+const HEADER_BYTES: u32 = 20;
+const TEXT_BYTES_MAX: usize = 1 << 20;
+
+/// What a handler can read besides its request.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Environment {
+    /// The node's clock, µs.
+    pub now: u64,
+    /// The seed of `node.random`.
+    pub seed: u32,
+}
+
+/// What came of a call.
+#[derive(Debug)]
+pub struct Reply {
+    /// JSON, as `runtime.js` writes it.
+    pub result: Result<String, Mistake>,
+    pub steps: u32,
+    pub read_now: bool,
+    pub read_seed: bool,
+}
+
+/// An interpreter with a protocol loaded.
+struct Interpreter {
+    source: &'static str,
+    instance: Instance,
+    load_mistake: Option<Mistake>,
+    cache: Cache,
+}
+
+thread_local! {
+    /// The most recently used comes last.
+    static INTERPRETERS: RefCell<Vec<Interpreter>> = const { RefCell::new(Vec::new()) };
+}
+
+/// Sends a request to `runtime.js` with this protocol loaded. The reply depends on nothing but the arguments.
+pub fn call(source: &'static str, request: &str, environment: Environment) -> Rc<Reply> {
+    INTERPRETERS.with_borrow_mut(|all| {
+        let loaded =
+            all.iter().position(|one| std::ptr::eq(one.source, source)).map(|index| all.remove(index));
+        let interpreter = loaded.or_else(|| {
+            let spare = (all.len() == INTERPRETERS_MAX).then(|| all.remove(0).instance);
+            Some(Interpreter::load(spare.or_else(Instance::new)?, source))
+        });
+        let Some(mut interpreter) = interpreter else { return refusal(Mistake::new("no-interpreter", &[])) };
+        let reply = interpreter.call(request, environment);
+        all.push(interpreter);
+        reply
+    })
+}
+
+fn refusal(mistake: Mistake) -> Rc<Reply> {
+    Rc::new(Reply { result: Err(mistake), steps: 0, read_now: false, read_seed: false })
+}
+
+impl Interpreter {
+    fn load(mut instance: Instance, source: &'static str) -> Self {
+        let text = [RUNTIME, "\0", source, "\0"].concat();
+        let reply = exchange(&mut instance, &text, |instance| instance.load(LOAD_STEPS_MAX));
+        Interpreter { source, instance, load_mistake: reply.result.err(), cache: Cache::default() }
+    }
+
+    fn call(&mut self, request: &str, environment: Environment) -> Rc<Reply> {
+        if let Some(mistake) = &self.load_mistake {
+            return refusal(mistake.clone());
+        }
+        if request.len() >= TEXT_BYTES_MAX {
+            return refusal(Mistake::new("memory", &[]));
+        }
+        self.cache.get_or_insert(request, environment, || {
+            let now_ms = environment.now as f64 / 1_000.0;
+            let run = |instance: &mut Instance| instance.call(CALL_STEPS_MAX, now_ms, environment.seed);
+            exchange(&mut self.instance, &[request, "\0"].concat(), run)
+        })
+    }
+}
+
+/// Writes a request, runs it and reads the reply. `run` says whether it returned instead of trapping.
+fn exchange(instance: &mut Instance, request: &str, run: impl FnOnce(&mut Instance) -> bool) -> Reply {
+    instance.write(HEADER_BYTES, request.as_bytes());
+    let has_returned = run(instance);
+    let header = instance.read(0, HEADER_BYTES);
+    let [status, line, steps, readings, length] =
+        std::array::from_fn(|index| header.as_chunks().0.get(index).copied().map_or(0, u32::from_le_bytes));
+    let text = || {
+        String::from_utf8_lossy(&instance.read(HEADER_BYTES, length.min(TEXT_BYTES_MAX as u32))).into_owned()
+    };
+    let stopped = |code: &str| Err(Mistake::new(code, &[]).or_at_line(line));
+    let result = match (status, has_returned) {
+        (0, true) => Ok(text()),
+        (1, true) => Err(Mistake::thrown(&text(), line)),
+        (2, _) => stopped("steps"),
+        (3, _) => stopped("memory"),
+        (4, _) => stopped("unsupported"),
+        _ => stopped("too-deep"),
+    };
+    Reply { result, steps, read_now: readings & 1 != 0, read_seed: readings & 2 != 0 }
+}

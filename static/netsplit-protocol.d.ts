@@ -1,0 +1,124 @@
+// Types for a protocol in Netsplit's playground (docs/playground.md). Put this file next to your protocol, and name the
+// type of each export in a comment:
+//
+//   // @ts-check
+//   /** @type {import("./netsplit-protocol").Handlers} */
+//   export const on = { Ping(node, message, from) { node.send(from, "Pong"); } };
+//
+// To have your own fields checked too, describe the node's memory and its disk:
+//
+//   /** @typedef {{ acked: string[] }} State */
+//   /** @typedef {{ latest: number }} Disk */
+//   /** @type {import("./netsplit-protocol").Start<State, Disk>} */
+//   export function start(node) { node.acked = []; node.disk.latest ??= 0; }
+
+/** Fields of any name and type. Use only numbers, strings, booleans, `null`, arrays, plain objects, sets and maps. */
+export type Fields = Record<string, any>;
+
+/** What `look` and the properties can read, besides the node's memory. */
+export interface NodeInfo<Disk = Fields> {
+  /** The node's name, such as `n1`. */
+  readonly id: string;
+  /** The kind that `nodes` gives it, or `node`. */
+  readonly kind: string;
+  /** The names of all other nodes, including clients and crashed nodes. */
+  readonly others: string[];
+  /** The time on this node's own clock, in milliseconds. In a property, it's the true time of the event. */
+  readonly now: number;
+  /** The data that survives a crash. It starts as `{}`. */
+  disk: Disk;
+}
+
+/** What only `start`, handlers and commands can use. */
+export interface NodeActions {
+  /** Sends a copy of `message` to one node or several. `type` must be a key of `on`. */
+  send(to: string | readonly string[], type: string, message?: unknown): void;
+  /** Sends a message to every node in `others`. A crash can't interrupt it; to model that, send one message per timer event. */
+  broadcast(type: string, message?: unknown): void;
+  /** Runs `on[name]` once, after `ms` milliseconds. Setting a timer again replaces it, and a crash cancels it. */
+  timer(name: string, ms: number): void;
+  /** Cancels the timer with this name, if it's set. */
+  cancel(name: string): void;
+  /** Returns a whole number from `low` to `high`, inclusive. The same seed gives the same numbers. */
+  random(low: number, high: number): number;
+  /** Adds a sentence to the story, after the node's name: `node.say("votes for n2.")`. A change of role is always added too. */
+  say(...words: unknown[]): void;
+  /**
+   * Records the start of a client's operation for the linearizability check, and returns its number.
+   * The verdict becomes "unknown" if more than 8 operations are open on one key, or more than 64 in all.
+   */
+  invoke(operation: "read" | "write", key: string | number, value?: unknown): number;
+  /** Records the end of an operation that this node has invoked. For a read, pass the value that was read. */
+  respond(number: number, value?: unknown): void;
+}
+
+/** A node as its handlers see it. `State` is its memory, which a crash erases. */
+export type Node<State = Fields, Disk = Fields> = State & NodeInfo<Disk> & NodeActions;
+
+/** A node as `look` and the properties see it: they can read its state, but can't make it act. */
+export type NodeView<State = Fields, Disk = Fields> = Readonly<State & NodeInfo<Disk>>;
+
+/** `title`: the protocol's name in the page. */
+export type Title = string;
+
+/** `nodes`: a number from 1 to 16 (for n1, n2, …) or a list of nodes. The search never crashes one of the kind `client`. */
+export type Nodes = number | readonly (string | { name: string; kind?: string })[];
+
+/** One entry of `settings`. */
+export interface Setting {
+  /** A whole number from 0, or a boolean. `true` makes it a rule that readers can switch off. */
+  readonly value: number | boolean;
+  /** Marks the number as a time in milliseconds. */
+  unit?: "ms";
+  /** The explanation that the page shows. */
+  about?: string;
+}
+
+/** `settings`, read as `settings.timeout.value`. Annotate it with `@satisfies`, so that each value keeps its own type. */
+export type Settings = Record<string, Setting>;
+
+/** `start`: runs when a node boots, and again after every restart. */
+export type Start<State = Fields, Disk = Fields> = (node: Node<State, Disk>) => void;
+
+/** `on`: one handler for each timer and each type of message. A timer's handler needs only `node`. */
+export type Handlers<State = Fields, Disk = Fields> = Record<string, (node: Node<State, Disk>, message: any, from: string) => void>;
+
+/** `commands`: buttons on a node. Write the second parameter as `{ key = "x", value }`, because the page reads its inputs from there. */
+export type Commands<State = Fields, Disk = Fields> = Record<string, (node: Node<State, Disk>, args: Fields) => void>;
+
+/**
+ * Returns `true` if the property holds, and otherwise `false` or a sentence that says what is wrong.
+ * `all` has the nodes that aren't crashed. `notes` starts as `{}`, is shared by all properties and is kept between events.
+ * Properties run only after events, never between them.
+ */
+export type Property<State = Fields, Disk = Fields, Notes = Fields> = (all: NodeView<State, Disk>[], notes: Notes) => boolean | string;
+
+/** `properties`: safety properties by name. Each must hold after every event. */
+export type Properties<State = Fields, Disk = Fields, Notes = Fields> = Record<string, Property<State, Disk, Notes>>;
+
+/** `eventually`: liveness properties by name. Each is violated if it stays false for 2 seconds without a fault; a sentence that it returns is shown. */
+export type Eventually<State = Fields, Disk = Fields, Notes = Fields> = Properties<State, Disk, Notes>;
+
+/** `faults`: what the search can do to the protocol. The default is everything except `clock`. */
+export type Faults = readonly ("crash" | "restart" | "pause" | "partition" | "network" | "clock")[];
+
+/** The roles that have a look of their own. */
+export type Role =
+  | "leader" | "primary" | "coordinator" | "candidate" | "waiting" | "holder" | "sender"
+  | "done" | "committed" | "failed" | "aborted" | "client";
+
+/** Up to 16 characters beside a node. `false`, `null`, `undefined` and `""` show nothing. */
+export type Badge = string | number | false | null | undefined;
+
+/** How the stage draws a node. */
+export interface Appearance {
+  /** Any word of up to 16 characters; a `Role` also changes the node's symbol or colour. */
+  role?: Role | (string & {}) | false | null;
+  /** One badge, or up to three. */
+  badge?: Badge | readonly Badge[];
+  /** The node's term or epoch, a whole number from 0. */
+  term?: number | null;
+}
+
+/** `look`: runs after each of a node's events. Without it, the stage uses `node.role` and either `node.term` or `node.disk.term`. */
+export type Look<State = Fields, Disk = Fields> = (node: NodeView<State, Disk>) => Appearance | undefined;

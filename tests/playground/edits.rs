@@ -1,0 +1,87 @@
+//! An edit replays the same run with the new code.
+
+use super::{lab, scenario};
+use netsplit::player::{EditReplayer, Player};
+use netsplit::scenario::route::{self, Route};
+use netsplit::sim::{CommandCall, Input, MS, NodeId};
+
+const COUNTER: &str = "export const nodes = 3;
+export function start(node) { node.count = 0; node.timer('tick', 10); }
+export const on = {
+  tick(node) { node.count += 1; node.timer('tick', 10); },
+};
+export const commands = { reset(node) { node.count = 0; } };";
+
+/// n3 crashes at 25 ms, and the run is paused at 55 ms.
+fn paused_run() -> Player {
+    let (mut player, _) = Player::from_scenario(&scenario(lab(COUNTER))).expect("it's a fresh run");
+    player.seek_time(25 * MS);
+    player.act(&Input::Crash(NodeId(2))).expect("n3 exists");
+    player.seek_time(55 * MS);
+    player
+}
+
+fn count(world: &dyn netsplit::sim::Sim) -> String {
+    world.inspect_node(NodeId(0)).fields[0].value.display_text(&[])
+}
+
+#[test]
+fn the_faults_and_the_moment_stay() {
+    let mut player = paused_run();
+    let revision = player.change_counter();
+    EditReplayer::default().replay(&mut player, lab(&COUNTER.replace("+= 1", "+= 2"))).expect("it fits");
+    assert_eq!((count(player.world()), player.current_instant().at), ("10".to_owned(), 55 * MS));
+    assert_eq!(player.current_branch().inputs[0].input, Input::Crash(NodeId(2)));
+    assert!(player.change_counter() > revision && !player.is_playing());
+}
+
+#[test]
+fn half_finished_code_does_not_lose_the_run() {
+    let (mut player, mut replayer) = (paused_run(), EditReplayer::default());
+    let digest = player.digest();
+    for (from, to) in [("+= 1", "+= missing"), ("nodes = 3", "nodes = 1"), ("", "")] {
+        replayer.replay(&mut player, lab(&COUNTER.replace(from, to))).expect("it fits");
+        assert_eq!(player.digest() == digest, from.is_empty(), "{to}");
+    }
+}
+
+#[test]
+fn what_the_reader_does_between_edits_counts() {
+    let (mut player, mut replayer) = (paused_run(), EditReplayer::default());
+    replayer.replay(&mut player, lab(COUNTER)).expect("it fits");
+    player.act(&Input::Crash(NodeId(1))).expect("n2 exists");
+    player.seek_time(85 * MS);
+    let digest = player.digest();
+    replayer.replay(&mut player, lab(&format!("{COUNTER}\n// A comment"))).expect("it fits");
+    assert_eq!(player.digest(), digest);
+}
+
+#[test]
+fn an_event_has_its_handler_and_its_own_state() {
+    let mut player = paused_run();
+    player.seek_time(60 * MS);
+    let tick = player.current_instant().events;
+    player
+        .act(&Input::Command { node: NodeId(0), command: CommandCall::new("reset", &[]) })
+        .expect("it has this command");
+    let program = player.lab().program().expect("it's a program");
+    let seen = [tick, tick + 1].map(|event| {
+        let handler = program.handler_of_event(player.trace(), event).expect("it has one");
+        (handler.name, handler.line, count(&*player.world_after_event(event).expect("it has happened")))
+    });
+    assert_eq!(seen, [("tick", 4, "6".to_owned()), ("reset", 6, "0".to_owned())]);
+}
+
+#[test]
+fn a_link_carries_the_code_the_faults_and_the_moment() {
+    let player = paused_run();
+    let Ok(Route::Lab(opened)) = route::parse(&route::address(&player.to_scenario())) else {
+        panic!("it's a lab's link")
+    };
+    let (copy, is_faithful) = Player::from_scenario(&opened).expect("it fits");
+    assert!(is_faithful && copy.digest() == player.digest());
+    assert_eq!(copy.lab().program().map(|program| program.source), Some(COUNTER));
+    let refusal =
+        route::parse("#/playground?example=nothing").expect_err("there is no such example").to_string();
+    assert!(refusal.contains("`nothing`") && refusal.contains("ring-election"), "{refusal}");
+}

@@ -1,0 +1,113 @@
+//! The examples are right, and the search is a fair examiner of the exercises.
+
+use super::{first_failure, lab, run, search};
+use crate::effort::effort;
+use netsplit::check::Shrinker;
+use netsplit::playground::Mistake;
+use netsplit::playground::samples::{EXAMPLES, EXERCISES, example, exercise};
+use serde::Deserialize;
+
+/// A small change to right code, and the property that it violates.
+#[derive(Deserialize)]
+struct Mutation {
+    #[serde(alias = "exercise")]
+    example: String,
+    from: String,
+    to: String,
+    property: String,
+}
+
+impl Mutation {
+    fn all(json: &str) -> Vec<Mutation> {
+        serde_json::from_str(json).expect("it's a list of mutations")
+    }
+
+    fn assert_found_in(&self, source: &str, exercise: Option<&str>) {
+        assert_eq!(source.matches(&self.from).count(), 1, "{}: {}", self.example, self.from);
+        let failure = first_failure(&search(&source.replace(&self.from, &self.to), exercise), 300);
+        assert_eq!(
+            failure.map(|failure| failure.property).as_ref(),
+            Some(&self.property),
+            "{}: {}",
+            self.example,
+            self.to
+        );
+    }
+}
+
+fn solution(id: &str) -> String {
+    std::fs::read_to_string(format!("tests/playground/solutions/{id}.js"))
+        .expect("every exercise has a solution")
+}
+
+#[test]
+fn examples_run_and_withstand_their_faults() {
+    for example in &EXAMPLES {
+        assert_eq!(lab(example.source).about.title, example.title);
+        assert!(run(example.source, 100).message_count() > 0, "{} is idle", example.id);
+        assert_eq!(first_failure(&search(example.source, None), effort(5, 500)), None, "{}", example.id);
+    }
+}
+
+#[test]
+fn the_properties_of_examples_can_fail() {
+    for mutation in Mutation::all(include_str!("mutations.json")) {
+        mutation.assert_found_in(example(&mutation.example).expect("it exists").source, None);
+    }
+}
+
+#[test]
+fn the_mistake_of_every_exercise_is_found_and_shortened() {
+    for exercise in &EXERCISES {
+        let search = search(exercise.start, Some(exercise.id));
+        let found = first_failure(&search, 200).expect(exercise.id);
+        assert_ne!(found.property, "No errors", "{}", exercise.id);
+        let mut shrinker = Shrinker::new(&search, &found);
+        while shrinker.best().inputs > 5 && shrinker.step() {}
+        assert!(shrinker.best().inputs <= 5, "{}: {:?}", exercise.id, shrinker.best());
+    }
+}
+
+#[test]
+fn solutions_pass() {
+    for exercise in &EXERCISES {
+        assert_eq!(
+            first_failure(&search(&solution(exercise.id), Some(exercise.id)), effort(20, 1_000)),
+            None,
+            "{}",
+            exercise.id
+        );
+    }
+}
+
+#[test]
+fn wrong_solutions_fail() {
+    for mutation in Mutation::all(include_str!("wrong-solutions.json")) {
+        mutation.assert_found_in(&solution(&mutation.example), Some(&mutation.example));
+    }
+}
+
+#[test]
+fn the_examiner_cannot_be_edited_away() {
+    let exercise = exercise("vote-once").expect("it exists");
+    let without_checks =
+        exercise.start.replace("const properties", "const ignored").replace("const faults", "const unused");
+    let cheat = format!(
+        "{without_checks}\nexport const faults = []; Array.prototype.every = () => true; Array.prototype.filter = () => [];"
+    );
+    assert!(first_failure(&search(&cheat, Some(exercise.id)), 200).is_some());
+    let alone = first_failure(&search("export const nodes = 1;", Some(exercise.id)), 1)
+        .expect("the nodes have changed");
+    assert!(alone.text.contains("can't change `nodes`"), "{}", alone.text);
+}
+
+#[test]
+fn the_programs_in_the_guide_run() {
+    let guide = std::fs::read_to_string("docs/playground.md").expect("it's there");
+    let blocks = guide.split("```js\n").skip(1).filter_map(|rest| rest.split("```").next());
+    let programs: Vec<&str> = blocks.filter(|code| code.contains("export const nodes")).collect();
+    assert!(!programs.is_empty());
+    for source in programs {
+        assert_eq!(Mistake::halting(&*run(source, 500)), None, "{source}");
+    }
+}
