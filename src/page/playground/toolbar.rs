@@ -5,7 +5,6 @@ use super::reference::reference_view;
 use crate::platform;
 use netsplit::draw::icons::{self, icon};
 use netsplit::playback::Msg;
-use netsplit::playback::search::SearchCardAction;
 use netsplit::playground::SOURCE_BYTES_MAX;
 use netsplit::playground::samples::{self, EXAMPLES, EXERCISES};
 use netsplit_text::{t, tr};
@@ -29,6 +28,7 @@ pub enum Menu {
 pub enum Action {
     /// Opens a menu, or closes it if it's open.
     Toggle(Menu),
+    Search,
     SaveFile,
     Delete(u32),
 }
@@ -63,14 +63,14 @@ pub fn toolbar_view(
             <span class="grow"></span>
             <button type="button" class="btn ghost wide-only" aria-label={t!("Settings")} title={t!("Settings")}
                 onclick={dispatch.reform(|_| Msg::ToggleSettings)}>{ icon(icons::CONTROLS) }</button>
-            { search_button_view("btn primary wide-only", draft, dispatch) }
+            { search_button_view("btn primary wide-only", draft, act) }
         </div>
     }
 }
 
 /// On a phone this button stands below the code, because the toolbar is full.
-pub fn search_button_view(class: &'static str, draft: &Draft, dispatch: &Callback<Msg>) -> Html {
-    let onclick = dispatch.reform(|_| Msg::Search(SearchCardAction::OpenAndStart));
+pub fn search_button_view(class: &'static str, draft: &Draft, act: &Callback<Action>) -> Html {
+    let onclick = act.reform(|_| Action::Search);
     html! { <button type="button" {class} {onclick} disabled={draft.text != draft.running}>{ t!("Try to break it") }</button> }
 }
 

@@ -9,6 +9,7 @@ use crate::page::memo::memo_view_by_version;
 use crate::platform::{self, Listener};
 use gloo_timers::callback::Timeout;
 use netsplit::labs;
+use netsplit::playback::search::SearchCardAction;
 use netsplit::playback::{Msg, PlayerHandle, Selection};
 use netsplit::player::EditReplayer;
 use netsplit::playground::{Mistake, Program, program_id};
@@ -104,6 +105,15 @@ impl Component for Workbench {
             Event::GoToLine(line) => self.editor.iter().for_each(|editor| editor.go_to_line(line)),
             Event::CloseMenu => return self.menu.take().is_some(),
             Event::Toolbar(Action::Toggle(menu)) => self.menu = (self.menu != Some(menu)).then_some(menu),
+            Event::Toolbar(Action::Search) => {
+                // The last edit might still be waiting for a pause in typing.
+                if self.pause.is_some() {
+                    self.run_draft(ctx);
+                }
+                if self.load_mistake.is_none() {
+                    ctx.props().dispatch.emit(Msg::Search(SearchCardAction::OpenAndStart));
+                }
+            }
             Event::Toolbar(Action::SaveFile) => self.save_file(ctx),
             Event::Toolbar(Action::Delete(number)) => {
                 if platform::confirm(t!("Delete this code from the browser? This can't be undone.")) {
@@ -160,7 +170,7 @@ impl Component for Workbench {
                 <div role="status">{ for mistake.map(|(line, text)| self.mistake_view(ctx, line, &text)) }</div>
                 // Always one child here: otherwise Yew would match the siblings wrongly, and replace the editor.
                 { event.unwrap_or_default() }
-                { self.status_view(dispatch) }
+                { self.status_view(ctx) }
             </section>
         }
     }
@@ -227,7 +237,7 @@ impl Workbench {
         }
     }
 
-    fn status_view(&self, dispatch: &Callback<Msg>) -> Html {
+    fn status_view(&self, ctx: &Context<Self>) -> Html {
         html! {
             <p class="code-status">
                 { match self.is_saved {
@@ -237,7 +247,7 @@ impl Workbench {
                 } }
                 <span class="replay-hint">{ t!("Every edit replays the same run with the new code.") }</span>
                 <span class="typing-hint">{ t!("To leave the editor, press Escape and then Tab.") }</span>
-                { search_button_view("btn primary narrow-only", &self.draft, dispatch) }
+                { search_button_view("btn primary narrow-only", &self.draft, &ctx.link().callback(Event::Toolbar)) }
             </p>
         }
     }

@@ -60,7 +60,13 @@ fn now(search: &SearchState, lab: &Lab, dispatch: &Callback<Msg>) -> Html {
         SearchPhase::Found(it, whole) => found(search, it, *whole, dispatch),
         SearchPhase::NothingFound { late } => {
             let words = describe::describe_nothing_found(search, lab.about.title, *late);
-            let remark = lab.program().and_then(|program| program.passing_remark).map_or("", tr);
+            // A few schedules, or schedules from one moment, don't show that an exercise is solved.
+            let is_thorough = search.schedule_and_event_counts().0 >= 1_000 && !search.request().from_shown;
+            let remark = lab
+                .program()
+                .filter(|_| is_thorough)
+                .and_then(|program| program.passing_remark)
+                .map_or("", tr);
             nothing(search, [&words, remark].join(" ").trim_end(), dispatch)
         }
         SearchPhase::Stopped => html! { <p>{ describe::describe_stopped(search) }</p> },
