@@ -25,7 +25,10 @@ export async function explanations(programs) {
   for (const program of programs) {
     const before = location.hash;
     editor.text = program;
-    while (location.hash === before) await new Promise((resolve) => setTimeout(resolve, 20));
+    for (const end = performance.now() + 30_000; location.hash === before; ) {
+      if (performance.now() > end) throw new Error(`this was never run: ${program}`);
+      await new Promise((resolve) => setTimeout(resolve, 20));
+    }
     await new Promise((resolve) => setTimeout(resolve, 20));
     found.push(document.querySelector(".code-mistake")?.textContent ?? "!");
   }

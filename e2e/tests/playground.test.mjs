@@ -54,6 +54,7 @@ pageTest("a mistake is marked, and loses neither the code nor the run", { route:
   assert.equal((await state(page)).digest, digest);
 
   await go(page, url("#/playground?example=ring-election"));
+  await page.getByRole("heading", { name: "Ring election" }).waitFor();
   await edit(page, "\n", "\n\n");
   await button(page, "My code").click();
   await page.getByRole("link", { name: /^Ping / }).click();
@@ -88,10 +89,12 @@ for (const [index, id] of sample(samples("exercise"), 3).entries()) {
     await button(page, "Play it").click();
     await seek(page, Math.ceil(expected.at_ms));
     assert.equal((await state(page)).digest, native("run", expected.link, "--until", `${Math.ceil(expected.at_ms)}ms`).digest);
+    await page.locator("[data-node]").first().evaluate((node) => node.getBoundingClientRect().bottom < innerHeight).then(assert.ok);
     const before = page.url();
     await setText(page, readFileSync(new URL(`../../tests/playground/solutions/${id}.js`, import.meta.url), "utf8"));
     await eventually("the run is replayed", () => page.url() !== before);
     assert.deepEqual(native("run", page.url()).verdicts.filter(({ verdict }) => verdict === "violated"), []);
+    await page.getByText("Nothing is violated in the replay").waitFor();
     assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
   });
 }

@@ -127,6 +127,12 @@ pub fn show_element(id: &str) {
     }
 }
 
+/// Scrolls until the first element that matches a selector is in view; false when there is none.
+pub fn scroll_to(selector: &str) -> bool {
+    let element = window().document().and_then(|document| document.query_selector(selector).ok()?);
+    element.map(|element| element.scroll_into_view()).is_some()
+}
+
 /// Milliseconds since the page was opened.
 pub fn now() -> f64 {
     window().performance().map_or(0.0, |performance| performance.now())
@@ -134,8 +140,8 @@ pub fn now() -> f64 {
 
 /// The present moment as the reader writes it.
 pub fn local_date_and_time() -> String {
-    let language = window().navigator().language().unwrap_or_else(|| "en".to_owned());
-    js_sys::Date::new_0().to_locale_string(&language, &JsValue::UNDEFINED).into()
+    // Not `navigator.language`: some systems put a name there that makes this call throw.
+    js_sys::Date::new_0().to_locale_string("default", &JsValue::UNDEFINED).into()
 }
 
 /// A seed that is different every time. `digits` is its maximum length, up to 15.

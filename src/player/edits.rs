@@ -4,7 +4,7 @@ use super::Player;
 use super::retention::replay_inputs_until;
 use crate::labs::Lab;
 use crate::scenario::{Scenario, ScenarioError};
-use crate::sim::{Sim, When};
+use crate::sim::{Micros, PropertyStatus, Sim, When};
 
 /// Remembers the run as it was before a series of edits. Half-finished code might stop early or lack a node, and that
 /// must not cost the reader their faults or their moment.
@@ -17,8 +17,19 @@ struct Replay {
     /// What was to be replayed.
     wanted: Scenario,
     was_playing: bool,
+    /// How far the run had been recorded, µs.
+    until: Micros,
     /// What came of it, to tell whether the reader has done anything since.
     result: Scenario,
+}
+
+/// How new code fares in the whole recorded run, which can reach beyond the moment shown.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ReplayOutcome {
+    /// How far it was replayed, µs.
+    pub until: Micros,
+    /// A property that is violated by then.
+    pub violated: Option<&'static str>,
 }
 
 impl EditReplayer {
@@ -26,21 +37,35 @@ impl EditReplayer {
     ///
     /// # Errors
     /// When the run's settings contradict each other there; then nothing has changed.
-    pub fn replay(&mut self, player: &mut Player, lab: &'static Lab) -> Result<(), ScenarioError> {
+    pub fn replay(&mut self, player: &mut Player, lab: &'static Lab) -> Result<ReplayOutcome, ScenarioError> {
         let current = player.to_scenario();
-        let (wanted, was_playing) = match self.last.take().filter(|last| is_same_run(&last.result, &current))
-        {
+        let last = self.last.take().filter(|last| is_same_run(&last.result, &current));
+        let until = player.recording_end().at.max(last.as_ref().map_or(0, |last| last.until));
+        let (wanted, was_playing) = match last {
             Some(last) if last.result.shown == current.shown => (last.wanted, last.was_playing),
             Some(last) => (Scenario { shown: current.shown, ..last.wanted }, player.is_playing()),
             None => (current, player.is_playing()),
         };
-        let (mut replayed, _) = Player::from_scenario(&wanted.replayed_in(lab))?;
+        let whole = Scenario { shown: When::after_all_events_at(until), ..wanted.clone() };
+        let (mut replayed, _) = Player::from_scenario(&whole.replayed_in(lab))?;
+        let violated = replayed
+            .world()
+            .verdicts()
+            .into_iter()
+            .find(|verdict| verdict.standing == PropertyStatus::Violated);
+        let outcome = ReplayOutcome {
+            until: replayed.current_instant().at,
+            violated: violated.map(|verdict| verdict.property.label.text()),
+        };
+        if wanted.shown.at < outcome.until {
+            replayed.seek_time(wanted.shown.at);
+        }
         (replayed.pace, replayed.cues, replayed.revision) =
             (player.pace, player.cues, player.revision + replayed.revision);
         replayed.set_playing(was_playing && !replayed.world().is_stuck());
         *player = replayed;
-        self.last = Some(Replay { wanted, was_playing, result: player.to_scenario() });
-        Ok(())
+        self.last = Some(Replay { wanted, was_playing, until, result: player.to_scenario() });
+        Ok(outcome)
     }
 }
 

@@ -21,7 +21,7 @@ mod wait;
 pub use branch::{Branch, Setup};
 pub use cues::{Cues, SCENE_SECONDS};
 pub use describe::describe_input;
-pub use edits::EditReplayer;
+pub use edits::{EditReplayer, ReplayOutcome};
 pub use goal::GoalProgress;
 pub use navigate::{StepSize, StopReason};
 pub use pace::SpeedMode;

@@ -66,6 +66,9 @@ impl Mistake {
             _ if says(&["RegExp are not supported"]) => Mistake::new("unsupported", &[]),
             _ if says(&["circular reference"]) => Mistake::new("circular", &[]),
             _ if says(&["call stack size", "stack overflow"]) => Mistake::new("too-deep", &[]),
+            _ if says(&["SyntaxError: Unexpected identifier", "SyntaxError: expecting '}'"]) => {
+                Mistake::new("punctuation", &[message])
+            }
             _ => Mistake::new("thrown", &[message]),
         };
         mistake.or_at_line(line)
@@ -190,7 +193,8 @@ fn in_handler(code: &str, first: &str, second: &str, third: &str) -> Option<Stri
             known = second
         ),
         "no-handler" => t!(
-            "`node.{method}` needs the name of a handler, but `on` has none called `{name}`. It has: \
+            "`node.{method}` needs the name of a handler, but `{name}` isn't in `on`. The \
+             available handlers are: \
                  {known}.",
             method = first,
             name = second,
@@ -247,6 +251,9 @@ fn in_handler(code: &str, first: &str, second: &str, third: &str) -> Option<Stri
 /// What ordinary JavaScript allows, but a protocol must not do.
 fn in_language(code: &str, name: &str) -> Option<String> {
     Some(match code {
+        "punctuation" => {
+            t!("{error}. Look for a missing comma or bracket just before this point.", error = name)
+        }
         "math-random" => {
             t!("`Math.random` would make every run different. Use `node.random(low, high)`.").into()
         }

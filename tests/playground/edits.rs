@@ -85,3 +85,18 @@ fn a_link_carries_the_code_the_faults_and_the_moment() {
         route::parse("#/playground?example=nothing").expect_err("there is no such example").to_string();
     assert!(refusal.contains("`nothing`") && refusal.contains("ring-election"), "{refusal}");
 }
+
+#[test]
+fn an_edit_is_judged_on_the_whole_recording_even_after_rewinding() {
+    let (mut player, mut replayer) = (paused_run(), EditReplayer::default());
+    player.seek_time(15 * MS);
+    for (limit, violated) in [(3, Some("Small")), (9, None)] {
+        let source =
+            format!("{COUNTER} export const properties = {{ Small: (all) => all[0].count < {limit} }};");
+        let outcome = replayer.replay(&mut player, lab(&source)).expect("it fits");
+        assert_eq!(
+            (outcome.until, outcome.violated, player.current_instant().at),
+            (55 * MS, violated, 15 * MS)
+        );
+    }
+}

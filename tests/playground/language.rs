@@ -66,6 +66,7 @@ fn mistakes_in_a_whole_file_say_where_and_why() {
             4,
             "ran for too long",
         ),
+        ("export const nodes = 1, on = {\n  a() {}\n  b() {}\n};", 3, "missing comma"),
         ("import x from 'y';", 0, "can't import"),
         ("export const nodes = 1;\nwhile (true) {}", 2, "ran for too long"),
         ("export const nodes = 1;\0 export const on = 1;", 1, "can't contain"),

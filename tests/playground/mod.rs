@@ -19,7 +19,7 @@ fn scenario(lab: &Lab) -> Scenario {
     Scenario { lab: lab.about.id.to_owned(), seed: 1, ..Scenario::default() }
 }
 
-/// The world after so many milliseconds, or where it has halted.
+/// The world at this time, or where it has halted.
 fn run(source: &str, ms: u64) -> Box<dyn Sim> {
     let mut world = lab(source).build(&[], 1).expect("the default settings are valid");
     Scenario { shown: When::after_all_events_at(ms * MS), ..Scenario::default() }.play(&mut *world, None);

@@ -32,6 +32,8 @@ pub struct SearchRunner {
     said: String,
     /// Whether the card is to have the focus as soon as it is drawn.
     wants_focus: bool,
+    /// Whether its top is to be scrolled into view. The playground's panel is so low that the result can be out of sight.
+    wants_scroll: bool,
 }
 
 impl SearchRunner {
@@ -44,6 +46,7 @@ impl SearchRunner {
             since_drawn: 0.0,
             said: String::new(),
             wants_focus: false,
+            wants_scroll: false,
         }
     }
 
@@ -51,9 +54,10 @@ impl SearchRunner {
         Rc::make_mut(&mut self.state)
     }
 
-    /// Gives the card the focus if it is to have it and is drawn.
+    /// Gives the card the focus, or scrolls to it, if that is wanted and the card is drawn.
     pub fn focus_card_if_requested(&mut self) {
         self.wants_focus = self.wants_focus && !platform::focus("hunt-go");
+        self.wants_scroll = self.wants_scroll && !platform::scroll_to(".hunt");
     }
 
     /// Stops the search and drops its result, which was about other code. The form stays as it is.
@@ -116,6 +120,8 @@ impl LoadedLabPanels {
             SearchCardAction::PlayAndCloseDrawer => {
                 self.play_found(playback);
                 self.close(Drawer::Panels);
+                // On a phone, the stage is below the code.
+                platform::scroll_to(".playground .stage-place");
             }
             SearchCardAction::CopyLink => self.copy_found(),
             SearchCardAction::SaveScenario => self.save_found(playback),
@@ -144,6 +150,7 @@ impl LoadedLabPanels {
         let scenario = playback.player().to_scenario();
         let search = &mut self.search;
         search.began = platform::now();
+        search.wants_scroll = is_program(playback);
         let workers = platform::cores_to_spare();
         let jobs = search.state().start_and_create_jobs(&scenario, workers);
         search.state().workers = workers;
@@ -216,10 +223,7 @@ impl LoadedLabPanels {
         if matches!(self.search.state.phase, SearchPhase::Found(_, true)) {
             self.dispatch.emit(Msg::Search(SearchCardAction::PlayBesideCard));
         }
-        if is_program(playback) {
-            // The playground's panel is so low that the result might be out of sight.
-            platform::show_element("hunt");
-        }
+        self.search.wants_scroll = is_program(playback);
         self.announce_search(playback);
     }
 

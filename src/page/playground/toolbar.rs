@@ -13,7 +13,7 @@ use web_sys::HtmlInputElement;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-const EMPTY_PROTOCOL: &str = "export const nodes = 3;\n\nexport function start(node) {\n}\n\nexport const on = {\n};\n\nexport const properties = {\n};\n";
+const EMPTY_PROTOCOL: &str = include_str!("../../../static/playground/new.js");
 
 #[derive(Clone, Copy, PartialEq)]
 pub enum Menu {

@@ -8,10 +8,11 @@ use super::toolbar::{Action, Menu, search_button_view, toolbar_view};
 use crate::page::memo::memo_view_by_version;
 use crate::platform::{self, Listener};
 use gloo_timers::callback::Timeout;
+use netsplit::draw::numbers::clock;
 use netsplit::labs;
 use netsplit::playback::search::SearchCardAction;
 use netsplit::playback::{Msg, PlayerHandle, Selection};
-use netsplit::player::EditReplayer;
+use netsplit::player::{EditReplayer, ReplayOutcome};
 use netsplit::playground::{Mistake, Program, program_id};
 use netsplit_text::{t, tr};
 use wasm_bindgen::JsCast;
@@ -47,12 +48,22 @@ pub struct Workbench {
     /// Why the text in the editor can't be loaded. The last version that could goes on running meanwhile.
     load_mistake: Option<&'static Mistake>,
     replayer: EditReplayer,
+    /// What the last edit did to the run, and how many branches and actions that run had.
+    outcome: Option<(ReplayOutcome, RunSize)>,
     pause: Option<Timeout>,
     menu: Option<Menu>,
     element: NodeRef,
     editor: Option<Editor>,
     are_marks_stale: bool,
     _closers: [Listener; 2],
+}
+
+/// It changes when the reader acts or starts another run.
+type RunSize = (usize, usize);
+
+fn run_size(ctx: &Context<Workbench>) -> RunSize {
+    let player = ctx.props().player.get();
+    (player.branches().len(), player.current_branch().inputs.len())
 }
 
 fn program(ctx: &Context<Workbench>) -> &'static Program {
@@ -81,6 +92,7 @@ impl Component for Workbench {
             draft,
             load_mistake: None,
             replayer: EditReplayer::default(),
+            outcome: None,
             pause: None,
             menu: None,
             element: NodeRef::default(),
@@ -200,7 +212,8 @@ impl Workbench {
         self.is_saved = Some(self.draft.save());
         platform::set_title(&format!("{} · Netsplit", tr(lab.about.title)));
         let replayed = self.replayer.replay(&mut player.get_mut(), lab);
-        dispatch.emit(replayed.map_or_else(|why| Msg::ShowError(format!("{why}.")), |()| Msg::CodeChanged));
+        self.outcome = replayed.as_ref().ok().map(|outcome| (*outcome, run_size(ctx)));
+        dispatch.emit(replayed.map_or_else(|why| Msg::ShowError(format!("{why}.")), |_| Msg::CodeChanged));
     }
 
     /// The line and the explanation of what keeps the code from loading, or else of what has stopped the run.
@@ -232,9 +245,19 @@ impl Workbench {
                     }
                     { text_with_code_view(explanation) }
                 </p>
-                if self.load_mistake.is_some() && program(ctx).load_mistake.is_none() { <p>{ t!("Netsplit will keep running, searching and sharing the last version that loaded until you fix this.") }</p> }
+                if self.load_mistake.is_some() && program(ctx).load_mistake.is_none() { <p>{ t!("Until you fix this, the stage shows the last version that loaded successfully.") }</p> }
             </div>
         }
+    }
+
+    fn outcome_text(&self, ctx: &Context<Self>) -> Option<String> {
+        let (outcome, _) =
+            self.outcome.filter(|(_, size)| *size == run_size(ctx) && self.load_mistake.is_none())?;
+        let time = clock(outcome.until as f64);
+        Some(match outcome.violated {
+            None => t!("Nothing is violated in the replay up to {time}.", time),
+            Some(property) => t!("“{property}” is violated in the replay up to {time}.", property, time),
+        })
     }
 
     fn status_view(&self, ctx: &Context<Self>) -> Html {
@@ -245,6 +268,7 @@ impl Workbench {
                     Some(true) => html! { <span class="chip">{ t!("Saved in this browser") }</span> },
                     Some(false) => html! { <span class="chip unsaved">{ t!("This browser can't store your code. Save it as a file.") }</span> },
                 } }
+                <span class="replay-outcome" role="status">{ self.outcome_text(ctx) }</span>
                 <span class="replay-hint">{ t!("Every edit replays the same run with the new code.") }</span>
                 <span class="typing-hint">{ t!("To leave the editor, press Escape and then Tab.") }</span>
                 { search_button_view("btn primary narrow-only", &self.draft, &ctx.link().callback(Event::Toolbar)) }

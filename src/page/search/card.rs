@@ -28,7 +28,7 @@ fn ask(dispatch: &Callback<Msg>, ask: SearchCardAction) -> Callback<MouseEvent> 
 /// The button, and the card once it has been pressed.
 pub fn search_card_view(search: &SearchState, player: &Player, dispatch: &Callback<Msg>) -> Html {
     html! {
-        <section id="hunt" class="sect hunt" aria-label={t!("Search for a violation")} data-search={search.phase.as_str()} data-schedules={search.schedule_and_event_counts().0.to_string()}>
+        <section class="sect hunt" aria-label={t!("Search for a violation")} data-search={search.phase.as_str()} data-schedules={search.schedule_and_event_counts().0.to_string()}>
             <div class="row hunt-head">
                 { search_button(dispatch) }
                 if search.open {
@@ -62,12 +62,8 @@ fn now(search: &SearchState, lab: &Lab, dispatch: &Callback<Msg>) -> Html {
             let words = describe::describe_nothing_found(search, lab.about.title, *late);
             // A few schedules, or schedules from one moment, don't show that an exercise is solved.
             let is_thorough = search.schedule_and_event_counts().0 >= 1_000 && !search.request().from_shown;
-            let remark = lab
-                .program()
-                .filter(|_| is_thorough)
-                .and_then(|program| program.passing_remark)
-                .map_or("", tr);
-            nothing(search, [&words, remark].join(" ").trim_end(), dispatch)
+            let remark = lab.program().filter(|_| is_thorough).and_then(|program| program.passing_remark);
+            html! { <>if let Some(remark) = remark { <p><b>{ tr(remark) }</b></p> }{ nothing(search, &words, dispatch) }</> }
         }
         SearchPhase::Stopped => html! { <p>{ describe::describe_stopped(search) }</p> },
         SearchPhase::Refused(why) => html! { <p class="problem">{ why }</p> },

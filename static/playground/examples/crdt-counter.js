@@ -16,7 +16,7 @@ export function start(node) {
   if (node.disk.counts) return;
   // Each replica has its own entry, so increments never conflict.
   node.disk.counts = { [node.id]: 0 };
-  // Only the properties read this number.
+  // This count is used only to check the properties below.
   node.disk.increments = 0;
   if (node.id !== "n3") increment(node);
 }
@@ -35,7 +35,7 @@ export const on = {
     node.timer("gossip", settings.gossip.value);
   },
   // The merge is commutative, associative and idempotent, so it doesn't
-  // matter how often or in what order states arrive.
+  // matter how often, or in what order, the replicas' states arrive.
   State(node, theirs, from) {
     const { counts } = node.disk;
     const before = valueOf(node);
@@ -47,7 +47,8 @@ export const on = {
   },
 };
 
-// `notes` keeps track of a replica's increments while it is down.
+// `all` leaves out crashed replicas, so `notes` remembers how many
+// increments each replica made before it crashed.
 function totalIncrements(all, notes) {
   for (const node of all) notes[node.id] = node.disk.increments;
   return sum(notes);

@@ -63,7 +63,8 @@ export const properties = {
 export const eventually = {
   "All running nodes deliver the same messages"(all) {
     const union = new Set(all.flatMap(delivered));
-    return all.every((node) => delivered(node).length === union.size);
+    const behind = all.find((node) => delivered(node).length < union.size);
+    return !behind || `${behind.id} lacks a delivered message.`;
   },
   "Unless n1 crashes, it delivers all five messages"(all) {
     const sender = all.find((node) => node.id === "n1");
