@@ -46,7 +46,7 @@ const timed = (page, action, value) => page.evaluate(async ([action, value]) => 
 }, [action, value]);
 
 const own = await downloaded("#/playground");
-for (const lab of ["raft", "quorum"]) console.log(`download: ${(own - (await downloaded(`#/${lab}?seed=1`))).toFixed(0)} KiB gzip more than ${lab}`);
+for (const lab of ["raft", "quorum"]) console.log(`download: ${(own - (await downloaded(`#/${lab}?seed=1`))).toFixed(1)} KiB gzip more than ${lab}`);
 
 for (const [name, source] of [["Raft's election", RAFT], ["the same, uncached", UNCACHED]]) {
   console.log(`\n${name}`);

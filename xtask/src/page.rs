@@ -76,6 +76,8 @@ fn compile(profile: Profile) -> Outcome<PathBuf> {
 fn shrink(folder: &Path) -> Outcome {
     let mut files = entries(folder)?;
     files.retain(|file| file.extension().is_some_and(|end| end == "js" || end == "css"));
+    // Not the examples beside them, which people read.
+    files.extend(["editor.js", "playground.css"].map(|name| folder.join("playground").join(name)));
     let mut esbuild = command("esbuild");
     esbuild.args(["--minify", "--charset=utf8", "--log-level=warning", "--allow-overwrite"]);
     esbuild.arg(format!("--outdir={}", folder.display())).args(files);

@@ -62,7 +62,9 @@ fn check(verdict: &Verdict, names: &[String], glossary: Glossary, dispatch: &Cal
                 <b>{ property.label.text() }</b><span class={class!("verdict", class)}>{ tr(verdict.standing.as_str()) }</span></div>
             <p class="statement">{ text_with_glossary_tooltips_view(tr(property.about), glossary) }</p>
             { deadline(property.kind) }
-            if let Some(awaited) = &verdict.awaited { <p class="statement">{ awaited.plain_text(names) }</p> }
+            if let (Some(awaited), None) = (&verdict.awaited, &verdict.violation) {
+                <p class="statement">{ awaited.plain_text(names) }</p>
+            }
             { violation(verdict, names, glossary, dispatch) }
         </li>
     }
