@@ -230,9 +230,8 @@ impl Node {
         }
         let look = look.fitted();
         let has_changed = replace(&mut self.memory, memory.get()) | replace(&mut cx.disk.json, disk.get());
-        // Code that calls `node.say` tells its own story.
-        let is_narrated = !cx.config.program.source.contains(".say(");
-        if let (Some(from), Some(handler), true) = (from, event.handler, is_narrated && has_changed) {
+        let is_narrated = has_changed && !cx.config.program.tells_own_story;
+        if let (Some(from), Some(handler), true) = (from, event.handler, is_narrated) {
             narrate!(cx, RECEIVES, message_label(handler.name, payload), from);
         }
         if let Some(role) = look.role().filter(|role| table != "start" && self.look.role() != Some(role)) {
@@ -240,7 +239,7 @@ impl Node {
         }
         self.look = Rc::new(look);
         for effect in effects {
-            self.apply(effect, is_narrated && has_changed, cx)?;
+            self.apply(effect, is_narrated, cx)?;
         }
         Ok(())
     }

@@ -53,6 +53,8 @@ pub struct Program {
     pub passing_remark: Option<&'static str>,
     /// Makes a world from settings and a seed. It's a pointer so that the page's main module doesn't need the interpreter.
     pub build: Build,
+    /// Whether the code calls `node.say`. If it doesn't, its messages make up the story.
+    pub(crate) tells_own_story: bool,
     pub(crate) manifest: Manifest,
     /// The program whose properties are checked instead of its own. It runs in another interpreter, out of this one's reach.
     pub(crate) examiner: Option<&'static Program>,
@@ -108,6 +110,7 @@ impl Program {
             faults: rules.faults,
             passing_remark: passing_remark(&manifest, exercise, has_clients),
             build,
+            tells_own_story: source.contains(".say("),
             examiner,
             properties: properties::descriptions(rules, has_clients),
             commands: commands(&manifest, has_clients),

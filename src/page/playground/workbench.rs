@@ -130,7 +130,9 @@ impl Component for Workbench {
             Event::Toolbar(Action::Delete(number)) => {
                 if platform::confirm(t!("Delete this code from the browser? This can't be undone.")) {
                     drafts::delete(number);
-                    self.is_saved.take_if(|_| self.draft.number.take_if(|own| *own == number).is_some());
+                    if self.draft.number == Some(number) {
+                        (self.draft.number, self.is_saved) = (None, None);
+                    }
                 }
             }
         }
