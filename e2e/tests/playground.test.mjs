@@ -195,6 +195,23 @@ hostTest("three lines of HTML run an author's protocol, without the editor", art
   assert.deepEqual(requests.filter((url) => /editor|codemirror/.test(url)), []);
 });
 
+hostTest("a host page stays responsive while its commands wait for a slow protocol", article(`
+  <script type="module" src="/netsplit.js"></script><netsplit-lab id="slow" protocol="slow.js"></netsplit-lab>`), { files: { "/slow.js": `
+  export const nodes = 2, start = (node) => node.timer("tick", 100);
+  export const on = { tick(node) { node.at = node.now; for (let i = 0; i < 2e5; i++); node.timer("tick", 100); } };` } }, async ({ page }) => {
+  await node(page, "n1").waitFor();
+  const { times, time } = await page.evaluate(async () => {
+    const [lab, times] = [document.getElementById("slow"), new Set()];
+    const watch = setInterval(() => times.add(lab.state.time));
+    await Promise.all([lab.seek(4_000), lab.input("kill n1")]);
+    clearInterval(watch);
+    return { times: [...times], time: lab.state.time };
+  });
+  assert.equal(time, 4_000);
+  assert.ok(times.some((seen) => seen > 1_000 && seen < 4_000), `the page saw only ${times}`);
+  await page.locator('[data-node][data-status="crashed"]').waitFor();
+});
+
 hostTest("a broken protocol is refused instead of shown", article('<script type="module" src="/netsplit.js"></script><netsplit-lab protocol="broken.js"></netsplit-lab>'),
   { files: { "/broken.js": "\nexport const nodes = ;" } }, async ({ page }) => {
     await alert(page).getByText("This protocol can't be loaded. Line 2: SyntaxError").waitFor();

@@ -1,14 +1,13 @@
 //! What scripts call: `static/netsplit.js` and `static/frame.js`.
 
+use super::lab::host_commands::{EmbedCommandInterpreter, HostCommand};
 use super::lab::host_mode::{EmbedControls, EmbedOptions, HostMode};
-use super::lab::pending_commands::{CommandWaitingForRole, EmbedCommandInterpreter};
 use super::lab::{Event, LabPage, Props};
 use super::route_loader::{self, RouteLoadResult};
 use crate::platform;
 use js_sys::{Function, Object, Promise, Reflect};
 use netsplit::lazy::{Lazy, lazy};
-use netsplit::playback::Msg;
-use netsplit::playback::embed_command::{EmbedCommandAction, interpret_embed_command};
+use netsplit::playback::embed_command::interpret_embed_command;
 use netsplit::playback::host_events::EmbedHostEvent;
 use netsplit::player::Player;
 use netsplit::scenario::route::{self, Route};
@@ -88,7 +87,7 @@ pub async fn embed(
     let route = match route_loader::parse_and_load_route(&address).await? {
         RouteLoadResult::Route(route @ (Route::Lab(_) | Route::Lesson { .. })) => route,
         RouteLoadResult::Route(_) => {
-            return Err(JsError::new(t!("this can't be embedded. Choose a lab or a lesson")));
+            return Err(JsError::new(t!("This page can't be embedded. Choose a lab or a lesson.")));
         }
         RouteLoadResult::Refused(why) => return Err(JsError::new(&why)),
     };
@@ -135,10 +134,6 @@ impl Engine {
     /// Does what a line asks for. The promise is kept when it is done, and broken with the reason when it can't be. One that `waits`
     /// for whoever has the part that it names (`kill leader`) is done once somebody has it.
     pub fn ask(&self, line: &str, waits: bool) -> Promise {
-        if let Some(page) = self.app.get_component() {
-            page.finish_catching_up();
-        }
-        let asked = self.look(|player| (self.ask)(line, player));
         Promise::new(&mut |keep, break_off| {
             let answer = Callback::from(move |why: Option<String>| {
                 let _ = match why {
@@ -146,15 +141,8 @@ impl Engine {
                     Some(why) => break_off.call1(&JsValue::NULL, &js_sys::Error::new(&why)),
                 };
             });
-            self.app.send_message(match &asked {
-                EmbedCommandAction::Do(msg) => Event::HostRequest(msg.clone(), answer),
-                EmbedCommandAction::WaitFor(role) if waits => {
-                    Event::WaitForRole(CommandWaitingForRole::new(line, self.ask, role, answer))
-                }
-                EmbedCommandAction::WaitFor(why) => {
-                    Event::HostRequest(Msg::ShowError(format!("{why}.")), answer)
-                }
-            });
+            let command = HostCommand { line: line.to_owned(), read: self.ask, waits, answer };
+            self.app.send_message(Event::HostCommand(command));
         })
     }
 

@@ -2,6 +2,9 @@
 //! what to draw, announce and put in the URL. The pages in `src/page` are views of it.
 
 pub mod achievement;
+mod announcements;
+mod catching_up;
+mod cause_replay;
 mod comparison_target;
 pub mod embed_command;
 mod handle;
@@ -30,6 +33,7 @@ pub use screen_reader::{describe_current_moment, describe_events_since, describe
 use crate::player::{Cues, Player, Setup, Side, StopReason};
 use crate::scenario::{Scenario, ScenarioError};
 use crate::sim::{Input, Micros, SortedSet, When};
+use cause_replay::CauseReplay;
 use netsplit_text::{capital, t, tr};
 use std::cell::{Ref, RefMut};
 use std::rc::Rc;
@@ -40,12 +44,6 @@ const PANEL_REFRESH_SECONDS: f64 = 0.1;
 const URL_UPDATE_SECONDS: f64 = 2.0;
 /// After this many events the URL is updated less often, because it includes a hash of the growing state.
 const URL_SLOWDOWN_EVENTS: u64 = 200_000;
-/// What happens is said once in so many seconds at most.
-const ANNOUNCEMENT_INTERVAL_SECONDS: f64 = 1.0;
-/// A cause is shown for so many seconds.
-const SECONDS_PER_CAUSE: f64 = 1.1;
-/// Causes that *Why?* goes back, at most.
-const CAUSES_MAX: usize = 7;
 
 /// What needs redrawing after time has advanced.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -67,17 +65,6 @@ type GoalStatus = (Option<(When, usize)>, bool);
 
 fn goal_status(player: &Player) -> GoalStatus {
     player.goal_progress().map_or((None, false), |now| (now.reached, now.missed))
-}
-
-/// A causal past that is being played.
-struct CauseReplay {
-    side: Side,
-    /// Its events, causes first.
-    chain: Vec<u64>,
-    /// How many have been shown.
-    shown: usize,
-    /// Seconds until the next.
-    wait: f64,
 }
 
 /// One run, or two in step, with the user's selection, tool and notices.
@@ -302,35 +289,6 @@ impl Playback {
         }
     }
 
-    /// Whether a run is still on its way to the moment that was asked for.
-    pub fn is_catching_up(&self) -> bool {
-        self.current_players.iter().any(|run| run.get().is_catching_up())
-    }
-
-    /// Catches up for the rest of the slice, and says on arrival what there is to say. `seconds` have passed since the last call.
-    pub fn catch_up(&mut self, seconds: f64) -> AdvanceOutcome {
-        for run in self.runs.player_handles() {
-            let Some(arrival) = run.get_mut().catch_up() else { continue };
-            let fell_short = Notice::fell_short(&run.get(), arrival.asked);
-            if fell_short.is_some() {
-                self.set_playing(false);
-            }
-            let is_edit = std::mem::take(&mut self.is_replaying_edit);
-            let violation = Notice::for_latest_violation(&run.get()).filter(|_| is_edit);
-            let other_version = (!arrival.is_faithful).then_some(Notice::OtherVersion);
-            self.notice = other_version.or(fell_short).or(violation).or(self.notice.take());
-        }
-        if !self.is_catching_up() {
-            return AdvanceOutcome::Jumped;
-        }
-        self.current_players = self.runs.player_handles();
-        self.throttled_age += seconds;
-        if self.throttled_age >= PANEL_REFRESH_SECONDS {
-            self.update_throttled();
-        }
-        AdvanceOutcome::TimePassed
-    }
-
     /// The slower parts see the players as the quicker ones do.
     fn update_throttled(&mut self) {
         self.throttled.clone_from(&self.current_players);
@@ -546,74 +504,5 @@ impl Playback {
     ) -> Result<(), ScenarioError> {
         self.clear_selection();
         self.player_mut().play_scenario_as_new_branch(run, name, earliest)
-    }
-
-    fn start_cause_replay(&mut self, side: Side, event: u64) {
-        let chain = self.current_player(side).get().causes_to_replay(event, CAUSES_MAX);
-        self.highlight = Rc::new(chain.iter().copied().collect());
-        self.set_playing(false);
-        self.cause_replay = Some(CauseReplay { side, chain, shown: 0, wait: 0.0 });
-    }
-
-    /// Shows the next cause when it is time.
-    fn advance_cause_replay(&mut self, seconds: f64) -> AdvanceOutcome {
-        let Some(why) = &mut self.cause_replay else { return AdvanceOutcome::Unchanged };
-        why.wait -= seconds;
-        if why.wait > 0.0 {
-            return AdvanceOutcome::Unchanged;
-        }
-        let (side, next) = (why.side, why.chain.get(why.shown).copied());
-        (why.shown, why.wait) = (why.shown + 1, SECONDS_PER_CAUSE);
-        let Some(event) = next else {
-            self.cause_replay = None;
-            return AdvanceOutcome::TimePassed;
-        };
-        let when = self.current_player(side).get().instant_after_event(event);
-        if let Some(when) = when {
-            self.runs.seek(side, when);
-        }
-        (self.side, self.selection) = (side, Some(Selection::Event(event)));
-        AdvanceOutcome::Jumped
-    }
-
-    /// Says something to screen readers now.
-    pub fn announce_to_screen_reader(&mut self, words: String) {
-        self.announcement = words;
-        self.mark_announced();
-    }
-
-    /// Nothing that has happened so far is said any more.
-    fn mark_announced(&mut self) {
-        self.announced =
-            self.current_players.iter().map(|run| run.get().story_line_count_at_playhead()).collect();
-        self.speech_age = 0.0;
-    }
-
-    /// Says where a step has led: whoever sees the page sees the newest line change.
-    fn announce_position(&mut self) {
-        let words = self.sides().map(|(side, run)| self.on_side(side, describe_current_moment(&run.get())));
-        let words = words.collect::<Vec<_>>().join(" ");
-        self.announce_to_screen_reader(words);
-    }
-
-    fn sides(&self) -> impl Iterator<Item = (Side, &PlayerHandle)> {
-        Side::BOTH.into_iter().zip(&self.current_players)
-    }
-
-    /// Says what has happened, at most once a second; whether that is something else than was said before.
-    fn announce_news(&mut self) -> bool {
-        if self.speech_age < ANNOUNCEMENT_INTERVAL_SECONDS {
-            return false;
-        }
-        let news = |((side, run), told): ((Side, &PlayerHandle), &usize)| {
-            Some(self.on_side(side, describe_events_since(&run.get(), *told)?))
-        };
-        let said = self.sides().zip(&self.announced).filter_map(news).collect::<Vec<_>>().join(" ");
-        self.mark_announced();
-        let new = !said.is_empty() && said != self.announcement;
-        if new {
-            self.announcement = said;
-        }
-        new
     }
 }

@@ -3,7 +3,6 @@
 use super::retention::{DETAILED_EVENTS_MAX, RerecordedTraceSection};
 use super::slices::is_slice_over;
 use crate::labs::{Lab, Settings};
-use crate::playground::steps_so_far;
 use crate::scenario::{DryRun, Goal, Scenario, has_reached};
 use crate::sim::{RunOutcome, SettingError, Sim, TimedInput, Trace, When};
 use netsplit_text::{t, tr};
@@ -11,7 +10,7 @@ use std::rc::Rc;
 
 /// Events between snapshots at first; doubles whenever there are too many of them.
 const SNAPSHOT_EVENTS: u64 = 1_000;
-/// The same for a program, in its interpreter's steps: about a hundred ordinary events, or a single slow one.
+/// The same in [steps](Sim::steps_taken), if the protocol counts them: about a hundred ordinary events, or a single slow one.
 const SNAPSHOT_STEPS: u64 = 1_500_000;
 /// The minimum spacing per node: in a swarm, a snapshot costs as much as thousands of events.
 const SNAPSHOT_EVENTS_A_NODE: u64 = 2;
@@ -79,6 +78,9 @@ pub(super) struct Snapshot {
     pub world: Rc<dyn Sim>,
     /// How many inputs it has seen.
     pub inputs: usize,
+    /// The first instant from which a seek ends here or later. Inputs that follow each other immediately are replayed together, so
+    /// this is where they began.
+    pub reached_from: When,
     /// What goes on from here when the run is recorded again.
     pub trace: Trace,
 }
@@ -108,7 +110,8 @@ pub struct Branch {
     pub(super) snapshots: Vec<Snapshot>,
     events_between_snapshots: u64,
     steps_between_snapshots: u64,
-    steps_since_snapshot: u64,
+    /// The instants before and after the latest inputs that followed each other immediately.
+    latest_inputs: Option<(When, When)>,
     /// Whether the head last stopped because the slice of time was over.
     pub(super) is_interrupted: bool,
     /// The share of its usual speed at which its scene is played, once that is known.
@@ -119,7 +122,14 @@ impl Branch {
     /// A run from its start.
     pub(super) fn new(setup: Setup, inputs: Vec<TimedInput>) -> Result<Self, SettingError> {
         let head = setup.lab.build(&setup.settings, setup.seed)?;
-        let start = Snapshot { world: Rc::from(head.fork()), inputs: 0, trace: Trace::default() };
+        let start = Snapshot {
+            world: Rc::from(head.fork()),
+            inputs: 0,
+            reached_from: When::default(),
+            trace: Trace::default(),
+        };
+        // Their budget of steps keeps slow runs short, and recording them again would take long.
+        let detailed_events_max = head.steps_taken().map_or(DETAILED_EVENTS_MAX, |_| u64::MAX);
         let nodes = head.node_names().len();
         let titled = setup.scene.and_then(|id| setup.lab.titled(id));
         let name = match titled {
@@ -134,7 +144,7 @@ impl Branch {
             violations: Vec::new(),
             recorded: Trace::default(),
             replayed: None,
-            detailed_events_max: DETAILED_EVENTS_MAX,
+            detailed_events_max,
             head,
             head_inputs: 0,
             recording_end: When::default(),
@@ -142,7 +152,7 @@ impl Branch {
             snapshots: vec![start],
             events_between_snapshots: SNAPSHOT_EVENTS.max(SNAPSHOT_EVENTS_A_NODE * nodes as u64),
             steps_between_snapshots: SNAPSHOT_STEPS,
-            steps_since_snapshot: 0,
+            latest_inputs: None,
             is_interrupted: false,
             tempo: None,
         })
@@ -172,7 +182,7 @@ impl Branch {
             snapshots: self.copy_snapshots(),
             events_between_snapshots: self.events_between_snapshots,
             steps_between_snapshots: self.steps_between_snapshots,
-            steps_since_snapshot: self.steps_since_snapshot,
+            latest_inputs: None,
             is_interrupted: false,
             tempo: None,
         };
@@ -183,9 +193,10 @@ impl Branch {
     }
 
     fn copy_snapshots(&self) -> Vec<Snapshot> {
-        let copy = |Snapshot { world, inputs, trace }: &Snapshot| Snapshot {
+        let copy = |Snapshot { world, inputs, reached_from, trace }: &Snapshot| Snapshot {
             world: world.clone(),
             inputs: *inputs,
+            reached_from: *reached_from,
             trace: trace.clone(),
         };
         self.snapshots.iter().map(copy).collect()
@@ -199,6 +210,7 @@ impl Branch {
         self.snapshots.retain(|snapshot| snapshot.inputs <= seen && snapshot.world.when() <= when);
         self.violations.retain(|violation| *violation <= when);
         (self.head, self.head_inputs, self.cursor) = (world, seen, when);
+        self.latest_inputs.take_if(|(_, after)| *after != when);
         self.rerecord_pruned_details();
         if let Some(replayed) = self.replayed.take() {
             self.recorded = replayed.trace;
@@ -223,18 +235,17 @@ impl Branch {
         self.inputs.extend(inputs.filter(possible));
     }
 
-    /// Runs the head until `until`, writing the trace, applying inputs as they come. A program stops earlier if the slice of time is
-    /// over, but not before it has run one event.
+    /// Runs the head until `until`, writing the trace, applying inputs as they come. A run with slow events stops earlier if the slice
+    /// of time is over, but not before it has run one event.
     pub(super) fn simulate_until(&mut self, until: When) {
-        let is_program = self.setup.lab.program().is_some();
-        let (mut events, mut steps) = (self.head.when().events, steps_so_far());
+        let (is_slow, mut events) = (self.has_slow_events(), self.head.when().events);
         self.is_interrupted = false;
         loop {
             let mut pause = self.prune_old_details().min(self.next_snapshot());
-            if is_program {
+            if is_slow {
                 if self.head.when().events > events {
-                    self.count_steps(steps_so_far() - steps);
-                    (events, steps) = (self.head.when().events, steps_so_far());
+                    self.snapshot_if_slow_to_replay();
+                    events = self.head.when().events;
                     self.is_interrupted = !self.head.is_stuck() && is_slice_over();
                     if self.is_interrupted {
                         return;
@@ -259,8 +270,8 @@ impl Branch {
             if self.head.when().events >= self.next_snapshot() {
                 self.snapshot();
             }
-            // A program's last event has to be counted too.
-            if self.head.when().events >= pause && (is_program || self.head.when().events < goal.events) {
+            // The last slow event has to be counted too.
+            if self.head.when().events >= pause && (is_slow || self.head.when().events < goal.events) {
                 continue;
             }
             let Some(next) = next.filter(|next| has_reached(&mut *self.head, *next)) else { return };
@@ -278,15 +289,30 @@ impl Branch {
         // It was checked when it was done, or when the run was opened.
         let _ = self.head.apply_input(&stamped.input, Some(&mut self.recorded));
         self.head_inputs += 1;
+        self.latest_inputs = Some((self.start_of_inputs_ending_at(here), self.head.when()));
         if self.head.violation_count() > violated {
             self.violations.push(self.head.when());
         }
     }
 
-    /// Takes a snapshot if the events since the last one would take long to replay.
-    fn count_steps(&mut self, steps: u64) {
-        self.steps_since_snapshot += steps;
-        if self.steps_since_snapshot >= self.steps_between_snapshots {
+    /// Where the inputs that have led straight to this instant began; the instant itself if there are none.
+    fn start_of_inputs_ending_at(&self, when: When) -> When {
+        self.latest_inputs.filter(|(_, after)| *after == when).map_or(when, |(before, _)| before)
+    }
+
+    /// Whether a single event can take a noticeable time.
+    pub(super) fn has_slow_events(&self) -> bool {
+        self.head.steps_taken().is_some()
+    }
+
+    fn snapshot_if_slow_to_replay(&mut self) {
+        let last = self.snapshots.last().and_then(|snapshot| snapshot.world.steps_taken());
+        if self
+            .head
+            .steps_taken()
+            .zip(last)
+            .is_some_and(|(now, last)| now - last >= self.steps_between_snapshots)
+        {
             self.snapshot();
         }
     }
@@ -298,8 +324,8 @@ impl Branch {
 
     fn snapshot(&mut self) {
         let (world, trace) = (Rc::from(self.head.fork()), self.recorded.empty_continuation());
-        self.snapshots.push(Snapshot { world, inputs: self.head_inputs, trace });
-        self.steps_since_snapshot = 0;
+        let reached_from = self.start_of_inputs_ending_at(self.head.when());
+        self.snapshots.push(Snapshot { world, inputs: self.head_inputs, reached_from, trace });
         while self.snapshots.len() > copies_max(&*self.head).min(SNAPSHOTS_MAX) {
             let mut place = 0;
             self.snapshots.retain(|_| {
@@ -311,14 +337,8 @@ impl Branch {
         }
     }
 
-    /// The last snapshot at or before `when`, and how many inputs it has seen, if its instant is `worth` going to.
-    pub(super) fn nearest_snapshot(
-        &self,
-        when: When,
-        worth: impl Fn(When) -> bool,
-    ) -> Option<(Box<dyn Sim>, usize)> {
-        let after = self.snapshots.partition_point(|snapshot| snapshot.world.when() <= when);
-        let snapshot = &self.snapshots[after.saturating_sub(1)];
-        worth(snapshot.world.when()).then(|| (snapshot.world.fork(), snapshot.inputs))
+    /// The last of the snapshots that are early enough, or else the start of the run.
+    pub(super) fn last_snapshot(&self, is_early_enough: impl Fn(&Snapshot) -> bool) -> &Snapshot {
+        &self.snapshots[self.snapshots.partition_point(is_early_enough).saturating_sub(1)]
     }
 }

@@ -103,7 +103,8 @@ impl Player {
         let (branch, after) = (self.current_branch(), self.instant_after_event(n)?);
         let before = When { events: n - 1, ..after };
         let earlier = &branch.inputs[..branch.inputs.partition_point(|timed| timed.when <= before)];
-        let (mut world, mut seen) = branch.nearest_snapshot(before, |_| true)?;
+        let snapshot = branch.last_snapshot(|snapshot| snapshot.world.when() <= before);
+        let (mut world, mut seen) = (snapshot.world.fork(), snapshot.inputs);
         replay_inputs_until(&mut *world, &mut seen, earlier, after, None);
         Some(world)
     }

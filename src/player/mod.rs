@@ -456,9 +456,11 @@ impl Player {
         self.move_playhead_to(when);
     }
 
-    /// Shows the last snapshot at or before `when`, if its instant is `worth` going to.
+    /// Shows the last snapshot on the way to `when`, if its instant is `worth` going to.
     fn return_to_snapshot(&mut self, when: When, worth: impl Fn(When) -> bool) {
-        if let Some((world, inputs)) = self.current_branch().nearest_snapshot(when, worth) {
+        let snapshot = self.current_branch().last_snapshot(|snapshot| snapshot.reached_from <= when);
+        if worth(snapshot.world.when()) {
+            let (world, inputs) = (snapshot.world.fork(), snapshot.inputs);
             // The frame was of another world, even if no event has to be run from here.
             (self.world_at_playhead, self.inputs_at_playhead, self.frame) = (world, inputs, Rc::default());
         }

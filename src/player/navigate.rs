@@ -299,8 +299,8 @@ impl Player {
             branch.cursor = when;
             branch.simulate_until(when);
         }
-        // A program's events are too slow to run twice.
-        if branch.setup.lab.program().is_none() {
+        // Slow events aren't run twice if that can be avoided.
+        if !branch.has_slow_events() {
             self.replay(when);
         } else if goes_to_head {
             (self.world_at_playhead, self.inputs_at_playhead) = (branch.head.fork(), branch.head_inputs);

@@ -123,8 +123,7 @@ impl Branch {
             return;
         }
         let from = shown.saturating_sub(DETAILED_EVENTS_BEFORE_PLAYHEAD);
-        let after = self.snapshots.partition_point(|snapshot| snapshot.world.when().events <= from);
-        let snapshot = &self.snapshots[after.saturating_sub(1)];
+        let snapshot = self.last_snapshot(|snapshot| snapshot.world.when().events <= from);
         let near = |replayed: &RerecordedTraceSection| {
             has_details_around(&replayed.trace, shown) && replayed.world.when() >= snapshot.world.when()
         };

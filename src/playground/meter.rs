@@ -1,5 +1,5 @@
-//! Counts the steps of all programs on this thread. One event can take a thousand times as long as another, so the
-//! player spaces its snapshots by steps. No run depends on this count.
+//! Counts the steps of all programs on this thread. Tests use it as a clock that doesn't depend on the machine. No run
+//! depends on this count.
 
 use std::cell::Cell;
 

@@ -76,6 +76,10 @@ impl Properties for Node {
         config.program.faults.crash && !config.program.faults.restart
     }
 
+    fn steps_taken(monitors: &Monitors, nodes: &[NodeState<Self>]) -> Option<u64> {
+        Some(monitors.steps_with(nodes))
+    }
+
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         let program = seen.config.program;
         let no_errors = program.properties.len() - 1;
@@ -85,7 +89,7 @@ impl Properties for Node {
             report.add_violation(no_errors, &[seen.node], mistake.story_line());
             return report.halt(mistake.story_line());
         }
-        let used = monitors.steps + seen.nodes.iter().map(|node| node.disk.steps).sum::<u64>();
+        let used = monitors.steps_with(seen.nodes);
         let mut cost = 0;
         if program.about.judged.is_some() {
             cost = monitors.history.observe(
@@ -106,8 +110,13 @@ impl Properties for Node {
         }
     }
 
-    fn do_liveness_assumptions_hold(nodes: &[NodeState<Self>], _: &ProgramConfig, _: &NetworkConfig) -> bool {
-        2 * nodes.iter().filter(|node| node.health == Health::Crashed).count() < nodes.len()
+    fn do_liveness_assumptions_hold(
+        nodes: &[NodeState<Self>],
+        _: &ProgramConfig,
+        network: &NetworkConfig,
+    ) -> bool {
+        network.loss == 0
+            && 2 * nodes.iter().filter(|node| node.health == Health::Crashed).count() < nodes.len()
     }
 
     fn waiting_since(property: usize, monitors: &Monitors) -> Option<Micros> {
@@ -165,6 +174,11 @@ fn mentions(sentence: &str, name: &str) -> bool {
 }
 
 impl Monitors {
+    /// The steps of the properties and of all handlers together.
+    fn steps_with(&self, nodes: &[NodeState<Node>]) -> u64 {
+        self.steps + nodes.iter().map(|node| node.disk.steps).sum::<u64>()
+    }
+
     /// Runs the properties that the program, or its examiner, exports.
     fn check_own(&mut self, seen: &MonitorContext<Node>, report: &mut PropertyReport) -> Result<(), Mistake> {
         let examiner = seen.config.program.examiner.map(ProgramConfig::new);

@@ -125,6 +125,8 @@ pub trait Sim {
     fn is_stuck(&self) -> bool;
     /// Why the protocol has ended the run for good, if it has: see [`PropertyReport::halt`](crate::PropertyReport::halt).
     fn halt_reason(&self) -> Option<&StoryLine>;
+    /// See [`Properties::steps_taken`](crate::Properties::steps_taken).
+    fn steps_taken(&self) -> Option<u64>;
     /// Applies an input at the current instant.
     ///
     /// # Errors

@@ -181,6 +181,11 @@ pub trait Properties: Protocol {
     fn is_crash_stop(_config: &Self::Config) -> bool {
         false
     }
+    /// For a protocol whose events can be very slow: the work that the run has taken so far, in interpreter steps. Such a protocol
+    /// must [halt](PropertyReport::halt) the run after a fixed number of them.
+    fn steps_taken(_monitors: &Self::Monitors, _nodes: &[NodeState<Self>]) -> Option<u64> {
+        None
+    }
     /// Judges the properties after an event; must cost a constant amount of work in the usual case.
     fn check_after_event(
         monitors: &mut Self::Monitors,

@@ -122,3 +122,13 @@ fn edits_in_slices_keep_the_moment_even_if_one_interrupts_another() {
     );
     assert!(matches!(playback.notice, Some(Notice::Violation { .. })));
 }
+
+#[test]
+fn a_seek_to_just_before_many_commands_does_not_run_them_again() {
+    let link = slow_link();
+    let (mut player, _) = Player::from_scenario(&link).expect("it fits");
+    in_a_slice(|| player.seek(link.inputs[0].when));
+    let mut expected = lab(SLOW).build(&[], 1).expect("the default settings are valid");
+    Scenario { shown: When::after_all_events_at(10 * MS), ..link }.play(&mut *expected, None);
+    assert_eq!(player.digest(), expected.digest());
+}

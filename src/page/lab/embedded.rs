@@ -131,21 +131,6 @@ impl LabPage {
         }
     }
 
-    /// Does what the page around it asks for, and answers why it could not be done, if it couldn't.
-    pub(super) fn handle_host_request(&mut self, msg: Msg, answer: &Callback<Option<String>>) {
-        // What could not be done before this is no answer to it.
-        if matches!(self.playback.notice, Some(Notice::Error(_))) {
-            self.playback.notice = None;
-        }
-        self.finish_catching_up();
-        self.handle_msg(msg);
-        self.refresh_after_change();
-        answer.emit(match &self.playback.notice {
-            Some(Notice::Error(why)) => Some(why.clone()),
-            _ => None,
-        });
-    }
-
     /// Stops requesting animation frames while the lab is out of view.
     pub(super) fn set_animation_suspended(&mut self, ctx: &Context<Self>, rests: bool) {
         self.frames = (!rests).then(|| self.frames.take().unwrap_or_else(|| frames(ctx)));

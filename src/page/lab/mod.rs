@@ -4,9 +4,10 @@
 mod banner;
 mod embedded;
 mod goal;
+pub mod host_commands;
 pub mod host_mode;
 mod lesson;
-pub mod pending_commands;
+mod pending_commands;
 mod update;
 
 use super::dialogs::{Props as Asked, active_dialog_view};
@@ -19,6 +20,7 @@ use super::playground::{WORKBENCH, WorkbenchProps};
 use super::stage::{StageProps, stage_view};
 use crate::platform::{self, FrameLoop, Listener, SizeObserver};
 use banner::notice_banner_view;
+use host_commands::{HostCommand, HostQueue};
 use host_mode::HostMode;
 use netsplit::draw::class::class;
 use netsplit::draw::numbers::clock;
@@ -26,7 +28,7 @@ use netsplit::draw::stage::look::Highlights;
 use netsplit::lazy::LoadError;
 use netsplit::playback::host_events::EmbedHostReporter;
 use netsplit::playback::{Dialog, Msg, Notice, Playback};
-use netsplit::player::{Player, Side, start_slice, stop_slicing};
+use netsplit::player::{Player, Side, start_slice};
 use netsplit::scenario::route::Route;
 use netsplit::sim::format_decimal;
 use netsplit_text::{t, tr};
@@ -70,10 +72,10 @@ pub enum Event {
     Again,
     /// Something happens around the stage.
     Panels(lab_panels::Event),
-    /// The page around it asks for something, and wants to hear why it could not be done, if it couldn't.
-    HostRequest(Msg, Callback<Option<String>>),
-    /// It asks for something that nobody can do yet.
-    WaitForRole(CommandWaitingForRole),
+    /// The page around it sends a command.
+    HostCommand(HostCommand),
+    /// It's time to catch up further, for the sake of that page's commands.
+    ResumeHostCommands,
     /// It is out of view, or in view again.
     Suspend(bool),
     /// It is the one of several that speaks, or no longer.
@@ -97,6 +99,7 @@ pub struct LabPage {
     host_reporter: EmbedHostReporter,
     /// Whether it speaks to screen readers.
     voice: bool,
+    host_queue: HostQueue,
     /// What somebody's page has asked for and is done later.
     pending_commands: Vec<CommandWaitingForRole>,
     size: (f64, f64),
@@ -135,6 +138,7 @@ impl Component for LabPage {
             dialog: None,
             reduced: platform::media("(prefers-reduced-motion: reduce)"),
             voice: !place.is_embedded(),
+            host_queue: HostQueue::default(),
             pending_commands: Vec::new(),
             place,
             host_reporter,
@@ -247,12 +251,6 @@ impl LabPage {
     /// Its player.
     pub fn player(&self) -> std::cell::Ref<'_, Player> {
         self.playback.player()
-    }
-
-    /// Gets to the moment that was asked for, however long that takes. The commands of a host page rely on it.
-    pub fn finish_catching_up(&self) {
-        stop_slicing();
-        self.playback.player_mut().catch_up();
     }
 
     /// Whether something of it is still being loaded.

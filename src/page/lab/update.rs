@@ -33,8 +33,8 @@ impl LabPage {
                 self.handle_msg(msg);
                 self.refresh_after_change();
             }
-            Event::HostRequest(msg, answer) => self.handle_host_request(msg, &answer),
-            Event::WaitForRole(awaited) => self.defer_command_until_role_exists(awaited),
+            Event::HostCommand(command) => self.receive_host_command(ctx, command),
+            Event::ResumeHostCommands => self.run_host_commands(ctx),
             Event::Suspend(rests) => self.set_animation_suspended(ctx, rests),
             Event::SetSpeaking(voice) => self.voice = voice,
         }

@@ -156,6 +156,8 @@ pub trait ErasedProtocol {
         asked: OperationUpdates,
         report: &mut PropertyReport,
     );
+    /// The work that the run has taken, if the protocol counts it.
+    fn steps_taken(&self) -> Option<u64>;
     /// Whether the property at this position is promised.
     fn is_property_enabled(&self, property: usize) -> bool;
     /// Whether what the `eventually` properties assume is the case.

@@ -294,6 +294,10 @@ impl<P: ProtocolView> ErasedProtocol for ProtocolState<P> {
         P::check_after_event(&mut self.monitors, &seen, report);
     }
 
+    fn steps_taken(&self) -> Option<u64> {
+        P::steps_taken(&self.monitors, &self.slots)
+    }
+
     fn is_property_enabled(&self, property: usize) -> bool {
         P::is_property_enabled(property, &self.config)
     }

@@ -168,6 +168,10 @@ impl<P: ProtocolView> Sim for World<P> {
         self.0.halt_reason.as_ref()
     }
 
+    fn steps_taken(&self) -> Option<u64> {
+        self.0.protocol.steps_taken()
+    }
+
     fn apply_input(&mut self, input: &Input, trace: Option<&mut Trace>) -> Result<(), InputError> {
         World::apply_input(self, input, trace)
     }

@@ -1,0 +1,86 @@
+//! Commands from a host page. They run in order, and each is answered once the run has caught up with it.
+
+use super::{Event, LabPage};
+use gloo_timers::future::TimeoutFuture;
+use netsplit::playback::embed_command::EmbedCommandAction;
+use netsplit::playback::{AdvanceOutcome, Msg, Notice};
+use netsplit::player::Player;
+use std::collections::VecDeque;
+use yew::prelude::*;
+
+/// Reads what a line asks of a run.
+pub type EmbedCommandInterpreter = fn(&str, &Player) -> EmbedCommandAction;
+
+/// Is told why a command failed, or `None` if it succeeded.
+pub type Answer = Callback<Option<String>>;
+
+pub struct HostCommand {
+    pub line: String,
+    pub read: EmbedCommandInterpreter,
+    /// Whether it waits for a node to take the role that it names.
+    pub waits: bool,
+    pub answer: Answer,
+}
+
+#[derive(Default)]
+pub struct HostQueue {
+    commands: VecDeque<HostCommand>,
+    /// The answer to the command that the run is catching up with.
+    unanswered: Option<Answer>,
+}
+
+impl LabPage {
+    pub(super) fn receive_host_command(&mut self, ctx: &Context<Self>, command: HostCommand) {
+        let is_idle = self.host_queue.commands.is_empty() && self.host_queue.unanswered.is_none();
+        self.host_queue.commands.push_back(command);
+        if is_idle {
+            self.run_host_commands(ctx);
+        }
+    }
+
+    /// Runs as many commands as fit into this slice of time.
+    pub(super) fn run_host_commands(&mut self, ctx: &Context<Self>) {
+        if self.playback.is_catching_up() && self.playback.catch_up(0.0) == AdvanceOutcome::Jumped {
+            self.refresh_after_change();
+        }
+        while !self.playback.is_catching_up() {
+            if let Some(answer) = self.host_queue.unanswered.take() {
+                self.answer_host(&answer);
+            }
+            let Some(command) = self.host_queue.commands.pop_front() else { return };
+            let action = (command.read)(&command.line, &self.player());
+            match action {
+                EmbedCommandAction::WaitFor(role) if command.waits => {
+                    self.defer_command_until_role_exists(command, &role);
+                }
+                action => {
+                    self.perform_host_action(action);
+                    self.host_queue.unanswered = Some(command.answer);
+                }
+            }
+        }
+        // A lab that is out of view gets no animation frames.
+        ctx.link().send_future(async {
+            TimeoutFuture::new(0).await;
+            Event::ResumeHostCommands
+        });
+    }
+
+    /// Does it now, or says that no node has the role.
+    pub(super) fn perform_host_action(&mut self, action: EmbedCommandAction) {
+        // An earlier error must not be taken for this command's.
+        self.playback.notice.take_if(|notice| matches!(notice, Notice::Error(_)));
+        self.handle_msg(match action {
+            EmbedCommandAction::Do(msg) => msg,
+            EmbedCommandAction::WaitFor(why) => Msg::ShowError(format!("{why}.")),
+        });
+        self.refresh_after_change();
+    }
+
+    pub(super) fn answer_host(&self, answer: &Answer) {
+        answer.emit(match &self.playback.notice {
+            Some(Notice::Error(why)) => Some(why.clone()),
+            _ => None,
+        });
+    }
+}

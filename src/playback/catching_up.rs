@@ -1,0 +1,34 @@
+//! Getting to a moment over several frames, when a run is slow to compute (`src/player/slices.rs`).
+
+use super::{AdvanceOutcome, Notice, PANEL_REFRESH_SECONDS, Playback};
+
+impl Playback {
+    /// Whether a run is still on its way to the moment that was asked for.
+    pub fn is_catching_up(&self) -> bool {
+        self.current_players.iter().any(|run| run.get().is_catching_up())
+    }
+
+    /// Catches up for the rest of the slice, and says on arrival what there is to say. `seconds` have passed since the last call.
+    pub fn catch_up(&mut self, seconds: f64) -> AdvanceOutcome {
+        for run in self.runs.player_handles() {
+            let Some(arrival) = run.get_mut().catch_up() else { continue };
+            let fell_short = Notice::fell_short(&run.get(), arrival.asked);
+            if fell_short.is_some() {
+                self.set_playing(false);
+            }
+            let is_edit = std::mem::take(&mut self.is_replaying_edit);
+            let violation = Notice::for_latest_violation(&run.get()).filter(|_| is_edit);
+            let other_version = (!arrival.is_faithful).then_some(Notice::OtherVersion);
+            self.notice = other_version.or(fell_short).or(violation).or(self.notice.take());
+        }
+        if !self.is_catching_up() {
+            return AdvanceOutcome::Jumped;
+        }
+        self.current_players = self.runs.player_handles();
+        self.throttled_age += seconds;
+        if self.throttled_age >= PANEL_REFRESH_SECONDS {
+            self.update_throttled();
+        }
+        AdvanceOutcome::TimePassed
+    }
+}
