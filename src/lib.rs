@@ -7,8 +7,6 @@
 pub mod check;
 #[cfg(feature = "draw")]
 pub mod draw;
-#[cfg(feature = "draw")]
-pub mod import;
 pub mod labs;
 pub mod languages;
 pub mod lazy;
@@ -19,6 +17,8 @@ pub mod practice;
 pub mod protocols;
 pub mod scenario;
 
+#[cfg(feature = "draw")]
+pub use netsplit_import as import;
 pub use netsplit_kit as kit;
 pub use netsplit_playground as playground;
 pub use netsplit_sim as sim;

@@ -12,12 +12,13 @@ const MAY_USE: &[(&str, &[&str])] = &[
     ("kit", &["sim"]),
     ("protocols", &["sim", "kit"]),
     ("playground", &["sim", "kit"]),
+    ("checkers", &["sim", "kit"]),
     ("labs", &["sim", "kit", "protocols", "playground"]),
     ("scenario", &["sim", "kit", "playground", "labs"]),
-    ("check", &["sim", "kit", "labs", "scenario"]),
+    ("check", &["sim", "kit", "checkers", "labs", "scenario"]),
     ("practice", &["sim", "kit", "labs", "scenario", "check"]),
-    ("import", &["sim", "kit", "check"]),
-    ("player", &["sim", "kit", "playground", "labs", "scenario", "check"]),
+    ("import", &["sim", "kit", "checkers"]),
+    ("player", &["sim", "kit", "labs", "scenario", "check"]),
     ("lesson", &["sim", "kit", "labs", "scenario", "player"]),
     ("playback", &["sim", "kit", "labs", "scenario", "check", "player", "lesson"]),
     ("draw", &["sim", "kit", "labs", "scenario", "check", "practice", "import", "player"]),
@@ -43,8 +44,18 @@ const MAY_USE: &[(&str, &[&str])] = &[
 ];
 
 /// Layers whose code decides what happens in a run.
-const DETERMINISTIC: &[&str] =
-    &["sim", "kit", "protocols", "playground", "check", "scenario", "lesson", "practice", "import"];
+const DETERMINISTIC: &[&str] = &[
+    "sim",
+    "kit",
+    "protocols",
+    "playground",
+    "checkers",
+    "check",
+    "scenario",
+    "lesson",
+    "practice",
+    "import",
+];
 
 /// Layers that must not know which protocol they run, record or show.
 const PROTOCOL_BLIND: &[&str] = &["sim", "player", "lesson", "playback", "draw", "page"];

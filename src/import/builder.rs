@@ -1,7 +1,7 @@
 //! Puts a [`Run`] together from events that arrive in order of time.
 
 use super::{Event, Finding, ImportError, NodeState, Run, shortened};
-use crate::sim::Micros;
+use netsplit_sim::Micros;
 use std::collections::BTreeMap;
 
 /// The most lanes of a run.

@@ -2,7 +2,7 @@
 //! Ordering of Events in a Distributed System*, 1978).
 
 use super::Run;
-use crate::sim::Causality;
+use netsplit_sim::Causality;
 
 /// The causal past and future of one event.
 #[derive(Clone, Debug, PartialEq, Eq)]

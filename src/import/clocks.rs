@@ -7,7 +7,7 @@
 use super::builder::Builder;
 use super::pattern::{self, Pattern};
 use super::{Arrow, Axis, Check, Finding, Format, ImportError, Log, Run, head, numbered};
-use crate::sim::PropertyStatus;
+use netsplit_sim::PropertyStatus;
 use netsplit_text::t;
 
 /// Within so many lines a log must have its first clock.

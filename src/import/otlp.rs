@@ -4,7 +4,7 @@
 use super::builder::{Builder, TIME_MAX, printable};
 use super::json::{self, LineNumbers};
 use super::{Arrow, Axis, Check, Finding, Format, ImportError, Log, Outcome, Run, Span, head};
-use crate::sim::{MS, Micros, PropertyStatus};
+use netsplit_sim::{MS, Micros, PropertyStatus};
 use netsplit_text::t;
 use serde::Deserialize;
 use serde_json::Value;

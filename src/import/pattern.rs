@@ -32,6 +32,8 @@ pub struct Pattern {
     regex: Regex,
     /// How many lines one match covers.
     lines: usize,
+    /// Whether the group `event` takes the rest of its line. It's then compiled as an empty group, which saves most of the time.
+    has_open_end: bool,
 }
 
 /// What an expression found in one entry of a log. Missing groups are empty.
@@ -52,7 +54,16 @@ impl Pattern {
     /// # Errors
     /// When it's malformed, too large, or has no group for the node.
     pub fn new(source: &str) -> Result<Self, PatternError> {
-        let pattern = Pattern { regex: compile(source)?, lines: source.matches(r"\n").count() + 1 };
+        let regex = compile(source)?;
+        // With a flag, `.` can mean something else.
+        let has_flags = source.split("(?").skip(1).any(|rest| !rest.starts_with(['<', ':', 'P']));
+        let start = source
+            .trim_end_matches('$')
+            .strip_suffix("(?<event>.*)")
+            .filter(|start| !has_flags && !start.ends_with('\\'));
+        let shorter = start.and_then(|start| compile(&format!("{start}(?<event>)")).ok());
+        let lines = source.matches(r"\n").count() + 1;
+        let pattern = Pattern { has_open_end: shorter.is_some(), regex: shorter.unwrap_or(regex), lines };
         if pattern.has_group("node") || pattern.has_group("host") {
             Ok(pattern)
         } else {
@@ -92,9 +103,13 @@ impl Pattern {
         let group = |names: &[&str]| {
             names.iter().find_map(|name| groups.name(name)).map_or("", |found| found.as_str().trim())
         };
+        let rest_of_line = groups
+            .name("event")
+            .filter(|_| self.has_open_end)
+            .and_then(|start| window[start.end()..].split(['\r', '\n']).next());
         let fields = Fields {
             node: group(&["node", "host"]),
-            event: group(&["event", "text"]),
+            event: rest_of_line.map_or_else(|| group(&["event", "text"]), str::trim),
             clock: group(&["clock"]),
             time: group(&["time", "timestamp", "date"]),
             topic: group(&["topic"]),

@@ -1,7 +1,7 @@
 //! Searching a run by text, node, topic and time.
 
 use super::{Cone, Event, Run};
-use crate::sim::{Causality, Micros, parse_fixed_point};
+use netsplit_sim::{Causality, Micros, parse_fixed_point};
 use netsplit_text::{t, unmarked};
 
 /// Which events to show.

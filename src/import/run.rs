@@ -1,6 +1,8 @@
 //! What a file was found to contain.
 
-use crate::sim::{Glyph, GlyphShape, Health, Label, MS, Micros, PropertyStatus, Tone, format_decimal, label};
+use netsplit_sim::{
+    Glyph, GlyphShape, Health, Label, MS, Micros, PropertyStatus, Tone, format_decimal, label,
+};
 use netsplit_text::{marked, t};
 
 /// The formats that are read.
@@ -301,10 +303,21 @@ pub struct Finding {
     pub message: String,
     /// Where to look for the cause; can be empty.
     pub hint: String,
+    /// What probably led to it, if the log shows that. It's shown instead of the hint.
+    pub cause: Option<Cause>,
     /// The events that show it, in order; never empty.
     pub events: Vec<u32>,
     /// The event at which it has become visible.
     pub at: u32,
+}
+
+/// The likely cause of a [`Finding`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Cause {
+    /// The event that shows it.
+    pub event: u32,
+    /// What happened there, and what to check.
+    pub message: String,
 }
 
 impl Finding {
@@ -312,6 +325,13 @@ impl Finding {
     pub(super) fn new(kind: &'static str, mut events: Vec<u32>, message: String, hint: &str) -> Self {
         events.sort_unstable();
         events.dedup();
-        Finding { kind, message, hint: hint.to_owned(), at: events.last().copied().unwrap_or(0), events }
+        Finding {
+            kind,
+            message,
+            hint: hint.to_owned(),
+            cause: None,
+            at: events.last().copied().unwrap_or(0),
+            events,
+        }
     }
 }

@@ -3,7 +3,7 @@
 use super::builder::Builder;
 use super::json::{self, LineNumbers};
 use super::{Arrow, Format, ImportError, Log, NodeState, head};
-use crate::sim::{Epoch, GlyphShape, Health, Micros, Tone};
+use netsplit_sim::{Epoch, GlyphShape, Health, Micros, Tone};
 use netsplit_text::{msg, t};
 use serde::Deserialize;
 use serde_json::Value;

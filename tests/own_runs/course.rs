@@ -190,6 +190,19 @@ fn an_expression_reads_any_columns() {
 }
 
 #[test]
+fn a_last_group_takes_the_rest_of_its_line_and_no_more() {
+    for (source, text, event) in [
+        (r"(?<node>\w+):(?<event>.*)", "a: one two\r\nb: three", "one two"),
+        (r"(?<node>\w+)\n(?<event>.*)$", "a\none\nb\ntwo", "one"),
+        (r"(?<node>\w+)!|x(?<event>.*)", "a! one", ""),
+        (r"(?U)(?<node>\w+):(?<event>.*)", "a: one", ""),
+    ] {
+        let (.., fields) = Pattern::new(source).unwrap().entries(text).next().unwrap();
+        assert_eq!(fields.unwrap().event, event, "{source}");
+    }
+}
+
+#[test]
 fn each_counterpart_shows_what_it_promises() {
     let cases: [(&[&str], &str); 7] = [
         (&["LEAD S0 became leader T1", "LEAD S1 became leader T1"], "has already voted"),
@@ -247,4 +260,44 @@ fn a_lower_commit_index_is_doubtful_in_a_test_that_restarts_servers() {
     let run =
         run("=== RUN TestPersist1\nS0 sets commitIndex to 5\nS0 sets commitIndex to 3\nS0 {\"S0\":1}\n");
     assert_eq!((run.findings.len(), run.checks[1].status), (0, PropertyStatus::Unknown));
+}
+
+/// The line of the first finding's likely cause.
+fn cause(lines: &[&str]) -> Option<u32> {
+    let run = run(&log(lines));
+    run.findings[0].cause.as_ref().map(|cause| run.event(cause.event).line)
+}
+
+#[test]
+fn a_vote_from_an_earlier_term_explains_two_leaders() {
+    for (vote, line) in
+        [("granted in T2", Some(2)), ("granted in T3", None), ("reply T2 granted=false", None)]
+    {
+        let vote = format!("VOTE S0 <- S2 vote {vote}");
+        let lines =
+            ["TIMR S0 became candidate T3", &vote, "LEAD S0 became leader T3", "LEAD S1 became leader T3"];
+        assert_eq!(cause(&lines), line, "{vote}");
+    }
+}
+
+#[test]
+fn a_log_that_shrinks_without_a_conflict_explains_different_commands() {
+    let with = |grown: &str, between: &str, shrunk: &str| {
+        let [grown, between, shrunk] = [grown, between, shrunk].map(|words| format!("LOG2 S1 {words}"));
+        let (start, end) = (
+            ["TERM S1 became follower T2", "LOG2 S1 lastLogIndex=5"],
+            ["APLY S0 applied index=5 command=1", "APLY S1 applied index=5 command=2"],
+        );
+        cause(&[&start[..], &[&grown, &between, &shrunk], &end].concat())
+    };
+    assert_eq!(with("last index now 7", "idle", "lastLogIndex 7 -> 4"), Some(5));
+    assert_eq!(with("last index now 7", "idle", "lastLogIndex 7 -> 5"), None, "the entry is still there");
+    assert_eq!(
+        with("last index now 5", "idle", "last index now 4"),
+        None,
+        "an old leader's entries can conflict"
+    );
+    assert_eq!(with("last index now 7", "became follower T3", "last index now 4"), None);
+    assert_eq!(with("last index now 7", "idle", "<- S2 RequestVote lastLogIndex=4"), None);
+    assert_eq!(with("last index now 7", "idle", "lastIncludedIndex=4"), None);
 }

@@ -215,7 +215,11 @@ fn to_text(path: &Path, log: &Log, runs: &[(usize, &Run)]) -> String {
         for finding in &run.findings {
             let _ = writeln!(out, "\n  {}", finding.message);
             out.extend(finding.events.iter().map(|event| line(run, *event, 140)));
-            out.extend((!finding.hint.is_empty()).then(|| format!("    {}\n", finding.hint)));
+            if let Some(cause) = &finding.cause {
+                let _ = write!(out, "    Likely cause: {}\n{}", cause.message, line(run, cause.event, 140));
+            } else if !finding.hint.is_empty() {
+                let _ = writeln!(out, "    {}", finding.hint);
+            }
         }
         out.extend(run.board.as_ref().map(|board| format!("board     {board}\n")));
     }
@@ -235,7 +239,8 @@ fn to_json(log: &Log, runs: &[(usize, &Run)]) -> String {
             |check| json!({ "name": check.name, "status": check.status.as_str(), "detail": check.detail }),
         );
         let findings = run.findings.iter().map(|finding| {
-            json!({ "kind": finding.kind, "message": finding.message, "hint": finding.hint, "lines": run.lines_of(&finding.events) })
+            let cause = finding.cause.as_ref().map(|cause| json!({ "message": cause.message, "line": run.event(cause.event).line }));
+            json!({ "kind": finding.kind, "message": finding.message, "hint": finding.hint, "cause": cause, "lines": run.lines_of(&finding.events) })
         });
         json!({
             "run": index + 1, "title": run.title, "nodes": run.nodes(), "topics": run.topics, "events": run.events.len(),

@@ -1,9 +1,9 @@
 //! The columns at the start of a line: time, term, topic and node, in any order, with or without brackets.
 
-use crate::import::Fields;
-use crate::import::builder::{Builder, TIME_MAX};
-use crate::import::error::ImportError;
-use crate::sim::{MS, Micros, parse_fixed_point};
+use crate::Fields;
+use crate::builder::{Builder, TIME_MAX};
+use crate::error::ImportError;
+use netsplit_sim::{MS, Micros, parse_fixed_point};
 use std::borrow::Cow;
 
 /// A line, taken apart.

@@ -1,8 +1,8 @@
 //! The moment in our own Raft that is most like a moment in a student's log.
 
 use super::monitor::{COMMIT_GOES_BACK, DIFFERENT_COMMANDS, TWO_LEADERS, TWO_VOTES};
-use crate::import::{NodeState, Run};
-use crate::sim::{Health, Tone};
+use crate::{NodeState, Run};
+use netsplit_sim::{Health, Tone};
 use netsplit_text::t;
 
 /// A moment of the lab, to hold against one's own run.

@@ -69,7 +69,11 @@ pub struct Facts<'a> {
     pub term: Option<u64>,
     pub fault: Option<Fault>,
     pub votes_for: Option<u16>,
+    /// The term that a vote was cast in, if the node receives one.
+    pub vote_from_term: Option<u64>,
     pub commit: Option<CommitIndex>,
+    /// The index of the last entry in the node's log.
+    pub last_index: Option<u64>,
     /// The index and the command.
     pub applies: Option<(u64, &'a str)>,
     pub message: Option<Message>,
@@ -85,6 +89,11 @@ impl<'a> Facts<'a> {
             || votes_for.is_some()
             || fault == Some(Fault::Restart)
             || line.follows(Update, Term);
+        let message = line.message(votes_for.is_some());
+        let is_vote_received = message
+            .is_some_and(|message| !message.is_outgoing && message.rpc == Some(Rpc::RequestVote))
+            && line.has(Grant)
+            && ![Not, No, Deny].into_iter().any(|word| line.has(word));
         Facts {
             peer: line.first_peer().map(|(_, lane)| lane),
             becomes,
@@ -92,9 +101,11 @@ impl<'a> Facts<'a> {
             term: is_about_term.then(|| line.term()).flatten(),
             fault,
             votes_for,
+            vote_from_term: is_vote_received.then(|| line.term()).flatten(),
             commit: line.commit(),
+            last_index: last_index(words),
             applies: applies(words),
-            message: line.message(votes_for.is_some()),
+            message,
         }
     }
 }
@@ -315,6 +326,20 @@ fn number_or_change(words: &[Word]) -> Option<(Option<u64>, u64)> {
         [Number(now), ..] => Some((None, now)),
         _ => None,
     }
+}
+
+/// `last index now 5` or `lastLogIndex 4 -> 5`. In a line about a vote or a snapshot, that is a field of the request.
+fn last_index(words: &Words) -> Option<u64> {
+    let all = &words.all;
+    let index =
+        (0..all.len()).filter(|place| all[*place] == Foreign && words.is(*place, "last")).find_map(|place| {
+            match all[place + 1..] {
+                [Index, ref rest @ ..] => number_or_change(rest),
+                [Foreign, Index, ref rest @ ..] if words.is(place + 1, "log") => number_or_change(rest),
+                _ => None,
+            }
+        });
+    index.map(|(_, now)| now).filter(|_| !all.contains(&Vote) && !all.contains(&Snapshot))
 }
 
 /// The index and the command of a line that applies one.

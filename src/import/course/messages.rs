@@ -2,9 +2,9 @@
 
 use super::facts::Message;
 use super::words::Word;
-use crate::import::Arrow;
-use crate::import::builder::Builder;
-use crate::sim::{MS, Micros, Tone};
+use crate::Arrow;
+use crate::builder::Builder;
+use netsplit_sim::{MS, Micros, Tone};
 use std::collections::BTreeMap;
 
 /// Messages that are younger than this arrive in the order in which they were sent, µs. The tester's usual delay is shorter.

@@ -1,9 +1,10 @@
 //! The debug logs that students of MIT's 6.5840 (formerly 6.824) and similar courses print from their Raft.
 //!
 //! No two students print the same, so a line is read in steps: `columns` finds its time, topic and node, `words` reduces the
-//! rest to keywords, and `facts` looks for the usual ways of saying things. `messages` and `monitor` put the facts together.
+//! rest to keywords, and `facts` looks for the usual ways of saying things. `messages`, `monitor` and `causes` put the facts together.
 //! Whatever is doubtful is left out, because a false accusation costs a student more time than a missing one.
 
+mod causes;
 mod columns;
 mod counterpart;
 mod facts;
@@ -16,11 +17,11 @@ pub use counterpart::{Counterpart, counterpart};
 
 use super::builder::Builder;
 use super::{Axis, Finding, Format, ImportError, Log, Pattern, Run, numbered};
-use crate::sim::{MS, Micros};
 use columns::{Columns, Node, Time};
 use facts::Facts;
 use messages::Messages;
 use monitor::Monitor;
+use netsplit_sim::{MS, Micros};
 use netsplit_text::t;
 use runner::RunnerLine;
 use words::Words;

@@ -1,10 +1,11 @@
 //! Follows each server's state through the log, and checks those of Raft's safety properties that a log can show (Ongaro
 //! and Ousterhout, *In Search of an Understandable Consensus Algorithm*, 2014, Figures 2 and 3).
 
+use super::causes::Causes;
 use super::facts::{CommitIndex, Facts, Fault, Role};
-use crate::import::builder::{Builder, printable};
-use crate::import::{Check, Finding, NodeState};
-use crate::sim::{Epoch, Glyph, GlyphShape, Health, PropertyStatus, Tone, label};
+use crate::builder::{Builder, printable};
+use crate::{Check, Finding, NodeState};
+use netsplit_sim::{Epoch, Glyph, GlyphShape, Health, PropertyStatus, Tone, label};
 use netsplit_text::{msg, t, tn};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -40,6 +41,7 @@ pub struct Monitor {
     applied: BTreeMap<(Option<u16>, u64), (String, u32)>,
     /// The pairs of servers that are known to differ, because one difference shifts all later commands.
     diverged: BTreeSet<(u16, u16)>,
+    causes: Causes,
     commit_lines: u64,
     apply_lines: u64,
     /// The first line in which a commit index is lower, perhaps because of a restart that wasn't printed.
@@ -77,7 +79,8 @@ impl Monitor {
             (_, Some(Role::Follower)) => server.election_term = None,
             _ => {}
         }
-        state.glyph = glyph(server.role, term);
+        let role = server.role;
+        state.glyph = glyph(role, term);
         if facts.becomes.is_some() {
             state.health = Health::Up;
         }
@@ -89,6 +92,9 @@ impl Monitor {
             };
         if let Some(term) = column.or(facts.term.max(server.election_term)).filter(|_| is_elected) {
             self.elected(builder, event, term);
+        }
+        if let Some(term) = term {
+            self.causes.observe(lane, event, role, term, facts);
         }
         if let Some((candidate, term)) = vote.zip(stated) {
             self.voted(builder, event, candidate, term);
@@ -128,7 +134,11 @@ impl Monitor {
             let hint = t!("Usually a server voted twice, perhaps because it didn't persist votedFor before \
                     replying. Or a candidate counted votes from an earlier term, or the same voter twice \
                     (Raft paper, §5.2).");
-            builder.report(Finding::new(TWO_LEADERS, vec![earlier, event], message, hint));
+            let cause = [event, earlier]
+                .into_iter()
+                .find_map(|won| self.causes.of_election(builder, builder.run.event(won).lane, term));
+            builder
+                .report(Finding { cause, ..Finding::new(TWO_LEADERS, vec![earlier, event], message, hint) });
         }
     }
 
@@ -211,7 +221,11 @@ impl Monitor {
              replicas (§5.4.2), or win with an outdated log (§5.4.1)? Did a follower commit beyond what \
              the leader had sent?"
         );
-        builder.report(Finding::new(DIFFERENT_COMMANDS, vec![*earlier, event], message, hint));
+        let cause = self.causes.of_lost_entry(builder, index);
+        builder.report(Finding {
+            cause,
+            ..Finding::new(DIFFERENT_COMMANDS, vec![*earlier, event], message, hint)
+        });
     }
 
     /// Says which checks the log allowed.

@@ -1,7 +1,7 @@
 //! Reduces the words of a line to a few keywords, so that `commitIndex=5` and `Commit idx: 5` look the same.
 
 use super::columns::{Node, SERVER_WORDS};
-use crate::sim::SortedMap;
+use netsplit_sim::SortedMap;
 
 /// What a word means, whatever its form.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -189,7 +189,7 @@ impl<'a> Words<'a> {
         self.all.clear();
         self.ends.clear();
         self.nodes.clear();
-        let text = crate::import::head(text, LENGTH_MAX);
+        let text = crate::head(text, LENGTH_MAX);
         self.lower.clear();
         self.lower.push_str(text);
         self.lower.make_ascii_lowercase();
@@ -210,6 +210,11 @@ impl<'a> Words<'a> {
     /// The text that follows the word at `place`.
     pub fn text_after(&self, place: usize) -> &'a str {
         &self.text[self.ends[place]..]
+    }
+
+    /// Whether the word at `place` ends in these lower-case letters.
+    pub fn is(&self, place: usize, word: &str) -> bool {
+        self.lower[..self.ends[place]].ends_with(word)
     }
 
     fn word_at(&mut self, text: &'a str, at: usize, is_node: impl Fn(&str) -> bool) -> (Option<Word>, usize) {

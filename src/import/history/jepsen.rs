@@ -2,15 +2,17 @@
 //! lines that Jepsen prints while a test runs.
 
 use super::{Record, add, judge};
-use crate::check::lines::EventType;
-use crate::import::builder::Builder;
-use crate::import::json::{self, LineNumbers};
-use crate::import::{Format, ImportError, Log, head, numbered};
+use crate::builder::Builder;
+use crate::json::{self, LineNumbers};
+use crate::{Format, ImportError, Log, head, numbered};
 use clojure_reader::edn::{self, Edn};
-use serde_json::{Value, json};
+use netsplit_checkers::lines::EventType;
+use serde_json::Value;
 
 /// What is nested deeper is dropped, because it would overflow the stack.
 const DEPTH_MAX: usize = 60;
+/// The entries of an event's map that matter.
+const FIELDS: [&str; 6] = ["process", "type", "f", "value", "key", "time"];
 const TYPES: [(&str, EventType); 4] = [
     ("invoke", EventType::Invoke),
     ("ok", EventType::Ok),
@@ -31,7 +33,7 @@ pub fn read(text: &str) -> Result<Log, ImportError> {
     } else {
         let lines = LineNumbers::new(text);
         for (line, raw) in maps(text).into_iter().map(|raw| (lines.of(raw), raw)) {
-            let record = parse(raw).and_then(|map| record(line, map, raw));
+            let record = fields(raw).and_then(|fields| record(line, fields, raw));
             record.map_or_else(|| unread.push((line, raw)), |record| records.push(record));
         }
     }
@@ -85,10 +87,35 @@ fn maps(text: &str) -> Vec<&str> {
     found
 }
 
+fn is_json(text: &str) -> bool {
+    text.trim_start_matches(['{', ' ', '\r', '\n', '\t']).starts_with('"')
+}
+
+/// The values of [`FIELDS`] in a map.
+fn fields(text: &str) -> Option<[Option<Value>; 6]> {
+    if is_json(text) {
+        let mut map: serde_json::Map<_, _> = serde_json::from_str(text).ok()?;
+        return Some(FIELDS.map(|name| map.remove(name)));
+    }
+    let Edn::Map(entries) = &edn::read_string(text).ok()? else { return None };
+    let mut fields = [const { None }; 6];
+    for (key, value) in entries {
+        if let Edn::Key(key) | Edn::Symbol(key) | Edn::Str(key) = key
+            && let Some(place) = FIELDS.iter().position(|name| *name == key.trim_start_matches(':'))
+        {
+            fields[place] = Some(to_json(value, 1));
+        }
+    }
+    Some(fields)
+}
+
 /// One value in JSON or EDN.
 fn parse(text: &str) -> Option<Value> {
-    let is_json = text.trim_start_matches(['{', ' ', '\r', '\n', '\t']).starts_with('"');
-    if is_json { serde_json::from_str(text).ok() } else { Some(to_json(&edn::read_string(text).ok()?, 0)) }
+    if is_json(text) {
+        serde_json::from_str(text).ok()
+    } else {
+        Some(to_json(&edn::read_string(text).ok()?, 0))
+    }
 }
 
 /// Keywords and symbols become strings, sets become arrays, and tags are dropped.
@@ -118,20 +145,19 @@ fn plain(value: Value) -> String {
     }
 }
 
-fn record(line: u32, mut map: Value, raw: &str) -> Option<Record> {
-    let map = map.as_object_mut()?;
-    let kind = plain(map.remove("type")?);
+fn record(line: u32, [process, kind, f, value, key, time]: [Option<Value>; 6], raw: &str) -> Option<Record> {
+    let kind = plain(kind?);
     let (_, kind) = TYPES.into_iter().find(|(name, _)| *name == kind)?;
-    let (f, value) = (plain(map.remove("f")?), map.remove("value").unwrap_or_default());
+    let (f, value) = (plain(f?), value.unwrap_or_default());
     // In Porcupine's key–value tests, an unwritten key reads as the empty string.
     let value = if value == "" && (f == "get" || f == "put") { Value::Null } else { value };
     Some(Record {
         line,
-        at: map.get("time").and_then(Value::as_u64).map(|nanos| nanos / 1_000),
-        process: Some(plain(map.remove("process")?)).filter(|process| process != "nemesis"),
+        at: time.as_ref().and_then(Value::as_u64).map(|nanos| nanos / 1_000),
+        process: Some(plain(process?)).filter(|process| process != "nemesis"),
         kind,
         f,
-        key: map.get("key").filter(|key| !key.is_null()).map(Value::to_string).unwrap_or_default(),
+        key: key.filter(|key| !key.is_null()).map(|key| key.to_string()).unwrap_or_default(),
         value,
         text: if raw.contains('\n') {
             raw.split_whitespace().collect::<Vec<_>>().join(" ")
@@ -158,7 +184,7 @@ fn printed(line: u32, raw: &str) -> Option<Record> {
     // An error can follow the value.
     let value =
         parse(rest.trim_start().split('\t').next()?).or((process == ":nemesis").then_some(Value::Null))?;
-    record(line, json!({ "process": process, "type": kind, "f": f, "value": value }), raw)
+    record(line, [Some(process.into()), Some(kind.into()), Some(f.into()), Some(value), None, None], raw)
 }
 
 /// Jepsen's independent keys, as in Maelstrom's `lin-kv`, make every value a pair of key and value.

@@ -1,17 +1,17 @@
 //! Hands a history to the checker that fits its operations.
 
 use super::{Operation, part};
-use crate::check::consistency_board::{self, of_history};
-use crate::check::events;
-use crate::check::history::{History, Op};
-use crate::check::linear::{self, Judged};
-use crate::check::lines::EventType;
-use crate::check::transactions::{self, Verdict};
-use crate::import::builder::{Builder, printable};
-use crate::import::{Check, Finding};
-use crate::kit::model::{Answer, Call, Datum, Model};
-use crate::kit::transactions::Level;
-use crate::sim::PropertyStatus;
+use crate::builder::{Builder, printable};
+use crate::{Check, Finding};
+use netsplit_checkers::consistency_board::{self, of_history};
+use netsplit_checkers::events;
+use netsplit_checkers::history::{History, Op};
+use netsplit_checkers::linear::{self, Judged};
+use netsplit_checkers::lines::EventType;
+use netsplit_checkers::transactions::{self, Verdict};
+use netsplit_kit::model::{Answer, Call, Datum, Model};
+use netsplit_kit::transactions::Level;
+use netsplit_sim::PropertyStatus;
 use netsplit_text::{capital, t, tn, tr};
 use serde_json::json;
 

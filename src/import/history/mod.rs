@@ -10,8 +10,8 @@ pub use porcupine::read as read_porcupine;
 
 use super::builder::{Builder, printable};
 use super::{Axis, ImportError, Outcome, Span};
-use crate::check::lines::EventType;
-use crate::sim::Micros;
+use netsplit_checkers::lines::EventType;
+use netsplit_sim::Micros;
 use netsplit_text::t;
 use serde_json::Value;
 use std::collections::BTreeMap;

@@ -4,9 +4,9 @@
 //! reads might have seen. Then a linearization of the whole history would also be one of the part, and a part that has none
 //! is a proof.
 
-use crate::check::history::{History, Op};
-use crate::check::linear::{self, Judged};
-use crate::kit::model::{Answer, Call, Datum};
+use netsplit_checkers::history::{History, Op};
+use netsplit_checkers::linear::{self, Judged};
+use netsplit_kit::model::{Answer, Call, Datum};
 
 /// How many pairs of operations and configurations are looked at before the part found so far has to do.
 const EFFORT: u64 = 20_000_000;

@@ -3,11 +3,11 @@
 //! page's result is reported.
 
 use super::{Record, add, judge};
-use crate::check::lines::EventType;
-use crate::import::builder::Builder;
-use crate::import::json::{self, LineNumbers};
-use crate::import::{Check, Finding, Format, ImportError, Log};
-use crate::sim::PropertyStatus;
+use crate::builder::Builder;
+use crate::json::{self, LineNumbers};
+use crate::{Check, Finding, Format, ImportError, Log};
+use netsplit_checkers::lines::EventType;
+use netsplit_sim::PropertyStatus;
 use netsplit_text::t;
 use serde::Deserialize;
 use serde::de::IgnoredAny;
@@ -59,9 +59,9 @@ impl Element {
 pub fn read(text: &str) -> Result<Log, ImportError> {
     let starts =
         ["const data = ", "var data = "].into_iter().filter_map(|before| Some(text.split_once(before)?.1));
-    let json = starts.into_iter().find(|json| {
-        crate::import::head(json, 200).contains("\"History\"") || json.starts_with("{\"Partitions\"")
-    });
+    let json = starts
+        .into_iter()
+        .find(|json| crate::head(json, 200).contains("\"History\"") || json.starts_with("{\"Partitions\""));
     let json = json.ok_or(ImportError::Unrecognised)?;
     let (line, repaired) = (LineNumbers::new(text).of(json), json::repaired(json));
     let data = parse(repaired.as_deref().unwrap_or(json)).unwrap_or_default();
@@ -166,7 +166,7 @@ fn report_own_result(builder: &mut Builder, partitions: &[Partition], mut events
             left.get_mut(step.index).map(Option::take);
         }
         if let Some(first) = left.into_iter().flatten().min_by_key(|[_, end]| *end) {
-            let operation = crate::import::shortened(&builder.run.event(first[1]).text, 80);
+            let operation = crate::shortened(&builder.run.event(first[1]).text, 80);
             let message = t!(
                 "The longest linearization that Porcupine found stops before this operation: \
                 {operation}",

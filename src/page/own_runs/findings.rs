@@ -13,6 +13,8 @@ const LINES_MAX: usize = 16;
 
 pub fn findings_view(part: &PartProps) -> Html {
     let (log, run) = (&part.opened.log, part.opened.run());
+    let mut checks: Vec<&Check> = run.checks.iter().collect();
+    checks.sort_by_key(|check| check.status != PropertyStatus::Violated);
     html! {
         <section class="own-findings" aria-label={t!("Findings")}>
             if log.is_truncated { <p class="own-error">{ t!("The JSON is truncated or corrupt partway \
@@ -20,7 +22,7 @@ pub fn findings_view(part: &PartProps) -> Html {
             if run.findings.is_empty() && !run.checks.is_empty() { <h2>{ t!("No findings") }</h2> }
             if !run.findings.is_empty() { <h2>{ t!("Findings") }{ " " }<b>{ run.findings.len() }</b></h2> }
             <ol>{ for run.findings.iter().enumerate().map(|(index, finding)| finding_view(part, index, finding)) }</ol>
-            <ul class="own-checks" aria-label={t!("Checks")}>{ for run.checks.iter().map(check_view) }</ul>
+            <ul class="own-checks" aria-label={t!("Checks")}>{ for checks.into_iter().map(check_view) }</ul>
         </section>
     }
 }
@@ -72,8 +74,13 @@ fn finding_view(part: &PartProps, index: usize, finding: &Finding) -> Html {
             <button class="own-finding-title" aria-current={is_shown.to_string()} onclick={part.act.reform(move |_| Action::ShowFinding(index))}>
                 { &finding.message }
             </button>
-            <p class="own-row">{ for events[events.len().saturating_sub(LINES_MAX)..].iter().map(line) }</p>
-            if is_shown && !finding.hint.is_empty() { <p class="hint">{ &finding.hint }</p> }
+            <p class="own-row">{ for events[events.len().saturating_sub(LINES_MAX)..].iter().map(&line) }</p>
+            if let Some(cause) = finding.cause.as_ref().filter(|_| is_shown) {
+                <p class="own-row"><b>{ t!("Likely cause") }</b>{ line(&cause.event) }</p>
+                <p class="hint">{ &cause.message }</p>
+            } else if is_shown && !finding.hint.is_empty() {
+                <p class="hint">{ &finding.hint }</p>
+            }
         </li>
     }
 }

@@ -175,9 +175,9 @@ pub const MEMBERS: [(&str, &str, &str); 13] = [
         "respond",
         "(number, value)",
         msg!(
-            "This records the end of the operation with this number; call it on the node that invoked \
-                 the operation. For a read, pass the value that was read, or `null` if the key was never \
-                 written."
+            "This records that a client operation has finished. Call it on the same node that called \
+                 `node.invoke`, and pass the number that call returned as `number`. For a read, `value` is \
+                 the value read, or `null` if the key was never written."
         ),
     ),
 ];

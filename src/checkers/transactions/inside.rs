@@ -2,7 +2,7 @@
 //! Gotsman, *A Framework for Transactional Consistency Models with Atomic Visibility*, 2015).
 
 use super::{Cases, History, Objects, Step, Transaction};
-use crate::kit::transactions::Phenomenon;
+use netsplit_kit::transactions::Phenomenon;
 use std::collections::BTreeMap;
 
 /// What a transaction knows of an object.

@@ -6,7 +6,7 @@
 //! Checking Transactional Consistency*, 2019, §4).
 
 use super::{End, Judged, Objects, Step, Transaction};
-use crate::kit::transactions::Dependency;
+use netsplit_kit::transactions::Dependency;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Which part of its transaction an event is.

@@ -3,8 +3,8 @@
 use super::history::{History, Op};
 use super::lines::{self, EventType, Line, Processes, datum, key, word, wrong};
 pub use super::lines::{Reason, Unreadable};
-use crate::kit::model::{Answer, Call, Datum, Model};
-use crate::sim::{Micros, Operation, Outcome, SharedVec};
+use netsplit_kit::model::{Answer, Call, Datum, Model};
+use netsplit_sim::{Micros, Operation, Outcome, SharedVec};
 use serde_json::{Map, Value, json};
 
 /// A history, and the words of its file.
@@ -143,8 +143,8 @@ impl Draft {
     }
 }
 
-/// The name of a function that has several.
-pub(crate) fn function(f: &str) -> &str {
+/// The usual name of an operation that has several.
+pub fn function(f: &str) -> &str {
     match f {
         "get" => "read",
         "put" => "write",
@@ -153,7 +153,10 @@ pub(crate) fn function(f: &str) -> &str {
 }
 
 /// The call that an event makes.
-pub(crate) fn call(model: Model, f: &str, value: Option<&Value>) -> Result<Call, Reason> {
+///
+/// # Errors
+/// When the model has no such operation, or the value doesn't fit it.
+pub fn call(model: Model, f: &str, value: Option<&Value>) -> Result<Call, Reason> {
     if !model.functions().contains(&f) {
         let known = model.functions().iter().map(|f| format!("`{f}`")).collect::<Vec<_>>().join(", ");
         return Err(Reason::Function { f: f.to_owned(), model: model.name(), known });
@@ -179,7 +182,10 @@ pub(crate) fn call(model: Model, f: &str, value: Option<&Value>) -> Result<Call,
 }
 
 /// The answer that an `ok` gives.
-pub(crate) fn answer(model: Model, call: &Call, value: Option<&Value>) -> Result<Answer, Reason> {
+///
+/// # Errors
+/// When the value doesn't fit the call.
+pub fn answer(model: Model, call: &Call, value: Option<&Value>) -> Result<Answer, Reason> {
     match (model, call, value) {
         (_, call, _) if !call.asks() => Ok(Answer::Done),
         (Model::Set, _, Some(Value::Array(members))) => {

@@ -5,7 +5,7 @@ use super::effects::{Effects, Spot};
 use super::line::OrderSearch;
 use super::model::{Atomicity, Infer, Rules, Tie};
 use super::order::Order;
-use crate::sim::sorted_indices;
+use netsplit_sim::sorted_indices;
 
 /// Why something comes before something else.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

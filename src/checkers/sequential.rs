@@ -12,8 +12,8 @@ use super::clients::effect_times;
 use super::history::{History, Op};
 use super::linear::{self, Judged};
 use super::seen::{Bits, Configuration, SeenConfigurations};
-use crate::kit::model::State;
-use crate::sim::{SortedMap, float_sort_key, sorted_indices};
+use netsplit_kit::model::State;
+use netsplit_sim::{SortedMap, float_sort_key, sorted_indices};
 
 /// Judges a whole history, all keys together; `limit` is the number of configurations looked at before the search is
 /// given up. In a history that is not sequentially consistent, `prefix` is the longest order found, and `unplaced` the

@@ -21,7 +21,7 @@ pub use course::{Counterpart, counterpart};
 pub use error::{EXAMPLES, ImportError};
 pub use pattern::{Fields, Pattern, PatternError};
 pub use query::{Query, TextFilter};
-pub use run::{Arrow, Axis, Check, Event, Finding, Format, Log, NodeState, Outcome, Run, Span};
+pub use run::{Arrow, Axis, Cause, Check, Event, Finding, Format, Log, NodeState, Outcome, Run, Span};
 
 use std::borrow::Cow;
 

@@ -4,7 +4,7 @@
 //! `x=1` wrote 1 under x, `x?1` read 1 there, `x?` found nothing. Other characters than letters, digits and `-_.` are written as in addresses, `%20`.
 
 use super::{BARS_MAX, Board, BoardOperation, Step};
-use crate::sim::sorted_indices;
+use netsplit_sim::sorted_indices;
 use netsplit_text::t;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 use std::fmt::Write;

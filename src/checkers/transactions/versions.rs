@@ -7,7 +7,7 @@
 //! inferred here: the order of two writes that no reads connect, even if one had ended before the other began.
 
 use super::{Cases, History, Step, Writers};
-use crate::kit::transactions::{Dependency, Edge, Graph, Phenomenon};
+use netsplit_kit::transactions::{Dependency, Edge, Graph, Phenomenon};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A version of an object: its key, and the value written last; none = the initial one.

@@ -1,8 +1,8 @@
 //! A history as the judges read it: what each process asked, what it was told, and in which order that happened.
 
-use crate::kit::linear::{Ended, call_of, outcome_of};
-use crate::kit::model::{Answer, Call, Datum, Model};
-use crate::sim::{Operation, SharedVec, SortedMap};
+use netsplit_kit::linear::{Ended, call_of, outcome_of};
+use netsplit_kit::model::{Answer, Call, Datum, Model};
+use netsplit_sim::{Operation, SharedVec, SortedMap};
 use std::rc::Rc;
 
 /// One operation that had an effect, or may have had one, or observed something.

@@ -4,7 +4,7 @@
 //! other (Peter Fishburn, *Intransitive Indifference with Unequal Indifference Intervals*, 1970), which makes a shorter one.
 
 use super::History;
-use crate::kit::transactions::{Anomaly, Dependency, Edge, Graph, Phenomenon};
+use netsplit_kit::transactions::{Anomaly, Dependency, Edge, Graph, Phenomenon};
 
 /// The shortest cycle that closes by the order in time; the client's own order, if both are the same client's.
 pub fn time_cycle(history: &History, graph: &Graph) -> Option<Anomaly> {

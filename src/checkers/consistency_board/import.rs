@@ -1,9 +1,9 @@
 //! Histories of runs and files, put on a board.
 
 use super::{BARS_MAX, Board, BoardOperation, Step};
-use crate::check::history::{History, Op};
-use crate::kit::model::{Answer, Call, Datum, Model};
-use crate::sim::{Operation, SharedVec, SortedMap, SortedSet};
+use crate::history::{History, Op};
+use netsplit_kit::model::{Answer, Call, Datum, Model};
+use netsplit_sim::{Operation, SharedVec, SortedMap, SortedSet};
 use netsplit_text::t;
 use std::rc::Rc;
 
@@ -129,10 +129,10 @@ impl Lanes {
 ///
 /// # Errors
 /// What is wrong with which line.
-#[cfg(feature = "draw")]
+#[cfg(feature = "json")]
 pub fn of_file(bytes: &[u8]) -> Result<Board, NotOnBoard> {
-    use crate::check::events;
-    use crate::check::transactions::{End, Objects, file};
+    use crate::events;
+    use crate::transactions::{End, Objects, file};
     let unreadable = |why: &dyn std::fmt::Display| NotOnBoard::File(why.to_string());
     let are_transactions = bytes.windows(4).any(|part| part == b"txn\"");
     if !are_transactions {
@@ -159,7 +159,7 @@ pub fn of_file(bytes: &[u8]) -> Result<Board, NotOnBoard> {
 }
 
 /// A step as the file says it, which has been read before: `["w","x",1]`.
-#[cfg(feature = "draw")]
+#[cfg(feature = "json")]
 fn said_step(step: &serde_json::Value) -> Option<Step> {
     let text = |place: usize| {
         let value = step.get(place).filter(|value| !value.is_null())?.to_string();

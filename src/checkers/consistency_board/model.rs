@@ -1,7 +1,7 @@
 //! Consistency models as what they insist on.
 
-use crate::check::sessions::Guarantee;
-use crate::kit::transactions::Level;
+use crate::sessions::Guarantee;
+use netsplit_kit::transactions::Level;
 use netsplit_text::msg;
 
 /// A promise about what the clients of a store are told. For single operations, or for transactions.
@@ -164,7 +164,7 @@ impl Consistency {
     }
 }
 
-/// The rules of a guarantee without its company (see [`crate::check::sessions`]), for those that are another's company.
+/// The rules of a guarantee without its company (see [`crate::sessions`]), for those that are another's company.
 pub(super) fn alone(company: Guarantee) -> Rules {
     match company {
         MonotonicWrites => Rules { own: Own { write_write: Before, ..FREE }, ..GUARANTEE },

@@ -4,8 +4,8 @@ use super::edges::EDGES;
 use super::facts::{Contradiction, Facts, Reason};
 use super::model::{Consistency, Rules, alone};
 use super::{Board, Spot};
-use crate::check::sessions::Guarantee;
-use crate::sim::PropertyStatus;
+use crate::sessions::Guarantee;
+use netsplit_sim::PropertyStatus;
 
 /// What a model says to a board.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -4,7 +4,7 @@ use super::facts::{OrderReason, Reason};
 use super::judge::{Judged, judge};
 use super::model::Consistency;
 use super::{Board, Spot, Step};
-use crate::sim::SortedSet;
+use netsplit_sim::SortedSet;
 
 /// A part of a board that a model forbids by itself, though without any of its bars it would not.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -21,8 +21,8 @@
 //! A write of unknown outcome comes after what its session did before; nothing need come after it.
 
 use super::history::{History, Op};
-use crate::kit::model::{Answer, Call, Datum, Model};
-use crate::sim::SortedMap;
+use netsplit_kit::model::{Answer, Call, Datum, Model};
+use netsplit_sim::SortedMap;
 use netsplit_text::{msg, t, tr};
 use std::collections::BTreeMap;
 

@@ -1,6 +1,6 @@
 //! The configurations that a search has been in, so that it enters none twice (Lowe 2017, Porcupine).
 
-use crate::kit::model::State;
+use netsplit_kit::model::State;
 use smallvec::SmallVec;
 use std::hash::{Hash, Hasher};
 

@@ -1,10 +1,8 @@
 //! Histories of transactions in files: JSON lines as Jepsen's, described in `docs/histories.md`.
 
 use super::{End, History, Objects, Step, Transaction};
-use crate::check::lines::{
-    self, EventType, Line, Processes, Reason, Unreadable, datum, key, short, word, wrong,
-};
-use crate::kit::model::Datum;
+use crate::lines::{self, EventType, Line, Processes, Reason, Unreadable, datum, key, short, word, wrong};
+use netsplit_kit::model::Datum;
 use serde_json::{Map, Value};
 use std::collections::BTreeMap;
 

@@ -1,6 +1,6 @@
 //! Histories in files, line by line: what all of them have in common. The format is described in `docs/histories.md`.
 
-use crate::kit::model::Datum;
+use netsplit_kit::model::Datum;
 use serde_json::{Map, Value};
 use std::collections::BTreeMap;
 

@@ -5,7 +5,7 @@
 //! §4.1). Most events can't spoil anything and are taken immediately. Only blind writes leave a choice.
 
 use super::events::{Event, Events, Write};
-use crate::check::seen::Bits;
+use crate::seen::Bits;
 use std::collections::BTreeSet;
 
 /// What the search comes to.

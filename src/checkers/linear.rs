@@ -12,8 +12,8 @@
 
 use super::history::{History, Op};
 use super::seen::{Bits, Configuration, SeenConfigurations};
-use crate::kit::model::{Call, State};
-use crate::sim::sorted_indices;
+use netsplit_kit::model::{Call, State};
+use netsplit_sim::sorted_indices;
 
 /// What is known of one key.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -7,7 +7,7 @@ use super::model::Consistency::{
     self, Causal, Eventual, Linearizable, ReadCommitted, Sequential, Serializable, Session,
     SnapshotIsolation, StrictSerializable,
 };
-use crate::check::sessions::Guarantee::{MonotonicReads, MonotonicWrites, ReadYourWrites, WritesFollowReads};
+use crate::sessions::Guarantee::{MonotonicReads, MonotonicWrites, ReadYourWrites, WritesFollowReads};
 use netsplit_text::msg;
 
 /// Two models, one of which promises all that the other does and more.

@@ -10,7 +10,7 @@
 //! passes only if `order` finds an order of its transactions and `replay` confirms it.
 
 mod events;
-#[cfg(feature = "draw")]
+#[cfg(feature = "json")]
 pub mod file;
 mod inside;
 mod order;
@@ -18,8 +18,8 @@ mod replay;
 mod time;
 mod versions;
 
-use crate::kit::transactions::{Anomaly, Dependency, Edge, Graph, Level, Phenomenon};
 use events::{Event, Events, Part};
+use netsplit_kit::transactions::{Anomaly, Dependency, Edge, Graph, Level, Phenomenon};
 use order::Outcome;
 use std::collections::{BTreeMap, BTreeSet};
 use versions::Versions;

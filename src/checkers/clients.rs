@@ -2,8 +2,8 @@
 
 use super::history::{History, Op};
 use super::linear::{Judged, judge};
-use crate::kit::model::Model;
-use crate::sim::{Micros, Operation, PropertyStatus, SharedVec};
+use netsplit_kit::model::Model;
+use netsplit_sim::{Micros, Operation, PropertyStatus, SharedVec};
 
 /// Whether the operations of a run are linearizable, and why.
 #[derive(Clone, Debug, PartialEq)]

@@ -3,7 +3,7 @@
 use super::facts::{OrderReason, Reason};
 use super::model::{Atomicity, Rules, Tie};
 use super::{Board, BoardOperation, Step};
-use crate::sim::{SortedMap, sorted_indices};
+use netsplit_sim::{SortedMap, sorted_indices};
 use std::rc::Rc;
 
 /// A bar, or one of its steps.

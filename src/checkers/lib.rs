@@ -1,0 +1,15 @@
+//! Checkers for client histories: linearizability, weaker consistency models, session guarantees and isolation levels.
+//! They know nothing about the system that the clients used.
+
+pub mod clients;
+pub mod consistency_board;
+#[cfg(feature = "json")]
+pub mod events;
+pub mod history;
+pub mod linear;
+#[cfg(feature = "json")]
+pub mod lines;
+mod seen;
+pub mod sequential;
+pub mod sessions;
+pub mod transactions;
