@@ -99,7 +99,7 @@ fn chips(handle: &PlayerHandle, dispatch: &Callback<Msg>) -> Html {
         <div class="chips">
             <span class="chip">{ t!("seed") }{ " " }<b>{ player.current_branch().setup.seed }</b></span>
             <span class="chip wide-only"><b>{ roster(&player.frame()) }</b></span>
-            <span class="chip wide-only">{ t!("Delay") }{ " " }<b>{ delay }</b></span>
+            <span class="chip wide-only">{ t!(noun: "Delay") }{ " " }<b>{ delay }</b></span>
             <span class="chip wide-only">{ t!("Loss") }{ " " }<b>{ shown("loss") }{ "%" }</b></span>
             { rewound_notice_view(handle, dispatch) }
         </div>

@@ -133,6 +133,9 @@ fn to_text(ran: &Ran) -> String {
     }
     out += "\nproperties\n";
     let verdicts = ran.world.verdicts();
+    if verdicts.is_empty() {
+        out += "  none with these settings\n";
+    }
     let width =
         verdicts.iter().map(|verdict| verdict.property.label.text().chars().count()).max().unwrap_or(0);
     for verdict in verdicts {

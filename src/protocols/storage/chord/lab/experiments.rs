@@ -25,7 +25,7 @@ impl Trial for Steps {
         measures: &[Measure {
             key: "steps",
             label: msg!("Hops per lookup"),
-            kind: Kind::Numbers(msg!("nodes")),
+            kind: Kind::Numbers(msg!("hops")),
         }],
         axis: "nodes",
         heading: None,

@@ -61,6 +61,10 @@ pub static ABOUT: About = About {
             "The Berkeley master is never replaced, so the clocks drift apart while it's down. In the real \
              algorithm, the other computers elect a new master."
         ),
+        msg!(
+            "The Berkeley master uses every reply that arrives before its deadline. The real algorithm also \
+             discards replies whose round-trip time exceeds a limit."
+        ),
     ],
     opening: Opening::plain("clock set"),
     scenes: scenes::SCENES,

@@ -10,7 +10,7 @@ use netsplit_text::{marked, msg};
 netsplit_sim::config! {
     /// A hundred miners, and blocks that take a while to reach them.
     pub struct Forks {
-        delay: u64 = 1_000, 0..=20_000, Unit::Percent, live, "Delay",
+        delay: u64 = 1_000, 0..=20_000, Unit::Percent, live, "Propagation delay",
             "How long a block takes to reach the other miners, as a percentage of the block interval. \
              Bitcoin in 2013: about 2%.";
     }
