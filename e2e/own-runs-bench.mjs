@@ -31,8 +31,8 @@ const pan = async () => {
 };
 
 for (const [name, query] of cases) {
-  // Not `newPage`, whose screen shows only ten frames a second.
-  const page = await browser.newPage({ viewport: SIZES.laptop });
+  // Not `newPage`, whose screen shows only ten frames a second. A service worker would download the whole site meanwhile.
+  const page = await browser.newPage({ viewport: SIZES.laptop, serviceWorkers: "block" });
   await page.goto(`${server.url}/#/open${query}`);
   await page.locator("input[type=file]").waitFor({ state: "attached" });
   const opened = await page.evaluate(open, LONG[name](200_000));

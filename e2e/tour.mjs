@@ -76,6 +76,15 @@ async function visit([route, sign]) {
   return complaints.splice(0);
 }
 
+async function drop(text) {
+  const { until, complaints } = globalThis.tour;
+  const dataTransfer = new DataTransfer();
+  dataTransfer.items.add(new File([text], "mine.log"));
+  document.querySelector("main").dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
+  await until("a finding", () => document.querySelector("[data-finding=two-leaders]"));
+  return complaints.splice(0);
+}
+
 async function follow(link, digest) {
   const { until, shown, loaded, go, complaints } = globalThis.tour;
   const there = go(link);
@@ -174,6 +183,11 @@ export function tour(engine, launch, missing) {
       assert.deepEqual(await browser.run(visit, page), []);
     });
   }
+  stop("a dropped log opens", async () => {
+    await home();
+    await browser.run(visit, ["#/lessons", "[data-lesson]"]);
+    assert.deepEqual(await browser.run(drop, "000010 LEAD S0 became leader T1\n000020 LEAD S1 became leader T1\n"), []);
+  });
   stop("every dialog", async () => {
     await home();
     await browser.run(visit, ["#/raft?seed=7", "[data-lab] [data-node]"]);

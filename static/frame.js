@@ -119,13 +119,22 @@ function refuse(why) {
 
 // What the page around it may send, and what is done then; each says what it wants of the message.
 const ASKED = {
-  play: () => engine.ask("play", false),
-  pause: () => engine.ask("pause", false),
-  seek: ({ time }) => (Number.isFinite(time) ? engine.ask(`seek ${time}`, false) : wrong("`time` should be a number: ms of simulated time")),
-  input: ({ line, waits }) => (typeof line === "string" && line.length <= 500 ? engine.ask(line, waits === true) : wrong("`line` should be a text of at most 500 characters")),
-  link: () => ({ link: engine.link() }),
-  state: () => engine.state(),
+  play: () => ask("play"),
+  pause: () => ask("pause"),
+  seek: ({ time }) => (Number.isFinite(time) ? ask(`seek ${time}`) : wrong("`time` should be a number: ms of simulated time")),
+  input: ({ line, waits }) => (typeof line === "string" && line.length <= 500 ? ask(line, waits === true) : wrong("`line` should be a text of at most 500 characters")),
+  link: () => settled.then(() => ({ link: engine.link() })),
+  state: () => settled.then(() => engine.state()),
 };
+
+// A slow protocol takes its time over a command, and a later question must not overtake it.
+let settled = Promise.resolve();
+
+function ask(line, waits = false) {
+  const done = engine.ask(line, waits);
+  if (!waits) settled = done.catch(() => {});
+  return done;
+}
 
 function wrong(why) {
   throw new Error(why);

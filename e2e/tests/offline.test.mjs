@@ -95,6 +95,16 @@ offlineTest("exercises are kept only once the reader has practised", {}, async (
   await button(page, "Check").waitFor();
 });
 
+offlineTest("a log opens offline once its page has been visited", {}, async ({ context, page, server, base }) => {
+  await open(page, `${base}#/open`);
+  await kept(page);
+  await server.close();
+  await context.setOffline(true);
+  await page.goto("about:blank");
+  await open(page, `${base}#/open?from=own_runs/course.log`);
+  await page.locator("[data-finding=two-leaders]").waitFor();
+});
+
 for (const [when, first] of [["first", "#/playground"], ["later", "#/lessons"]]) {
   offlineTest(`all of the playground works offline if it was opened ${when}`, {}, async ({ context, page, server, base }) => {
     await open(page, base + first);

@@ -31,6 +31,14 @@ pageTest("a log dropped on a lab opens without leaving the browser, and is still
   await selected(page, 282);
 });
 
+pageTest("a finding leads to its likely cause", { route: "#/open", fresh: true }, async ({ page }) => {
+  const said = ["S0 became candidate T3", "S0 <- S2 vote granted in T2", "S0 became leader T3", "S1 became leader T3"];
+  await choose(page, "stale.log", said.map((words, i) => `00${i}000 VOTE ${words}\n`).join(""));
+  await findings(page).getByText("a stale vote from term 2").waitFor();
+  await button(page, "line 2").click();
+  await selected(page, 2);
+});
+
 pageTest("lines are found by text, node, topic, number and time", from("course.log"), async ({ page }) => {
   await page.getByRole("searchbox", { name: "Search the log" }).fill('"now leader"');
   await eventually("seven elections", async () => (await shown(page)).length === 7);

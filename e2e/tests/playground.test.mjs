@@ -198,7 +198,7 @@ hostTest("three lines of HTML run an author's protocol, without the editor", art
 hostTest("a host page stays responsive while its commands wait for a slow protocol", article(`
   <script type="module" src="/netsplit.js"></script><netsplit-lab id="slow" protocol="slow.js"></netsplit-lab>`), { files: { "/slow.js": `
   export const nodes = 2, start = (node) => node.timer("tick", 100);
-  export const on = { tick(node) { node.at = node.now; for (let i = 0; i < 2e5; i++); node.timer("tick", 100); } };` } }, async ({ page }) => {
+  export const on = { tick(node) { node.at = node.now; for (let i = 0; i < 2e5; i++); if (node.now >= 6000) node.say("Late."); node.timer("tick", 100); } };` } }, async ({ page }) => {
   await node(page, "n1").waitFor();
   const { times, time } = await page.evaluate(async () => {
     const [lab, times] = [document.getElementById("slow"), new Set()];
@@ -210,6 +210,15 @@ hostTest("a host page stays responsive while its commands wait for a slow protoc
   assert.equal(time, 4_000);
   assert.ok(times.some((seen) => seen > 1_000 && seen < 4_000), `the page saw only ${times}`);
   await page.locator('[data-node][data-status="crashed"]').waitFor();
+  const [stepped, refusal] = await page.evaluate(async () => {
+    const lab = document.getElementById("slow");
+    await lab.input("step");
+    const [time, seeking] = [lab.state.time, lab.seek(20_000).catch((error) => error.message)];
+    setTimeout(() => lab.remove());
+    return [time, await seeking];
+  });
+  assert.equal(stepped, 6_000);
+  assert.match(refusal, /closed/);
 });
 
 hostTest("a broken protocol is refused instead of shown", article('<script type="module" src="/netsplit.js"></script><netsplit-lab protocol="broken.js"></netsplit-lab>'),

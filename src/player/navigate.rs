@@ -1,7 +1,7 @@
 //! Getting to an instant: by playing, seeking, stepping.
 
 use super::slices::{CatchUp, is_slice_over};
-use super::{Branch, Player, SpeedMode, pace, retention};
+use super::{Player, SpeedMode, pace, retention};
 use crate::sim::{Micros, NodeId, StoryRecord, Trace, When};
 
 /// How far ahead a step looks for something to stop at, simulated µs and events.
@@ -184,28 +184,35 @@ impl Player {
     /// Goes to the next stop of this kind and pauses there; false when there is none in reach.
     pub fn step_forward(&mut self, step: StepSize) -> bool {
         self.set_playing(false);
-        loop {
-            if let Some(when) = self.next_step_target(step) {
-                self.move_playhead_to(when);
-                return true;
-            }
+        // A slow run goes as far as there was time to look.
+        let furthest = (!self.look_for_step(step)).then(|| self.current_branch().head.when());
+        let Some(when) = self.next_step_target(step).or(furthest) else { return false };
+        self.move_playhead_to(when);
+        true
+    }
+
+    /// Records until it's known where a step forward goes. Returns false if the slice of time ends first.
+    pub fn look_for_step(&mut self, step: StepSize) -> bool {
+        while self.next_step_target(step).is_none() {
             if !self.extend_recording_for_step() {
-                // A slow program goes as far as there was time to look.
-                let Branch { is_interrupted, head, .. } = self.current_branch();
-                let Some(when) = is_interrupted.then(|| head.when()) else { return false };
-                self.move_playhead_to(when);
-                return true;
+                return self.is_lookahead_exhausted();
             }
         }
+        true
+    }
+
+    fn is_lookahead_exhausted(&self) -> bool {
+        let (here, head) = (self.current_instant(), self.current_branch().last_recorded_instant());
+        head.at >= here.at + STEP_LOOKAHEAD_US_AND_EVENTS.0
+            || head.events >= here.events + STEP_LOOKAHEAD_US_AND_EVENTS.1
+            || self.current_branch().is_stuck()
     }
 
     /// Runs the head a little further in search of a stop; false when it is as far as one is looked for.
     pub(super) fn extend_recording_for_step(&mut self) -> bool {
         let (here, head) = (self.current_instant(), self.current_branch().last_recorded_instant());
-        let far = head.at >= here.at + STEP_LOOKAHEAD_US_AND_EVENTS.0
-            || head.events >= here.events + STEP_LOOKAHEAD_US_AND_EVENTS.1;
         let is_out_of_time = self.current_branch().is_interrupted && head > here && is_slice_over();
-        if far || is_out_of_time || self.current_branch().is_stuck() {
+        if is_out_of_time || self.is_lookahead_exhausted() {
             return false;
         }
         let ahead = When { at: head.at + STEP_LOOKAHEAD_US_AND_EVENTS.0 / 400, events: head.events + 2_000 };

@@ -301,3 +301,30 @@ fn a_log_that_shrinks_without_a_conflict_explains_different_commands() {
     assert_eq!(with("last index now 7", "idle", "<- S2 RequestVote lastLogIndex=4"), None);
     assert_eq!(with("last index now 7", "idle", "lastIncludedIndex=4"), None);
 }
+
+#[test]
+fn the_planted_bug_of_figure_8_is_traced_to_its_commit() {
+    let run = run(&file("raft-figure8.log"));
+    let cause = run.findings[0].cause.as_ref().expect("the log prints new commands");
+    assert!(run.event(cause.event).text.contains("(entry of term"), "{cause:?}");
+}
+
+#[test]
+fn committing_an_earlier_terms_entry_explains_different_commands() {
+    let with = |first: &str, second: &str| {
+        let [first, second] = [first, second].map(|words| format!("CLNT S0 {words}"));
+        cause(&[
+            "LEAD S0 became leader T2",
+            &first,
+            "LEAD S0 became leader T4",
+            &second,
+            "CMIT S0 commitIndex 0 -> 2",
+            "APLY S0 applied index=2 command=1",
+            "APLY S1 applied index=2 command=3",
+        ])
+    };
+    assert_eq!(with("new command 1 at index 2", "idle"), Some(5));
+    assert_eq!(with("new command 1 at index 2", "new command 5 at index 3"), Some(5));
+    assert_eq!(with("new command 5 at index 1", "new command 1 at index 2"), None);
+    assert_eq!(with("idle", "idle"), None, "the log doesn't print new commands");
+}

@@ -5,8 +5,21 @@ mod marks;
 pub mod stage;
 pub mod waterfall;
 
-/// The class that gives a topic its colour. Colours repeat, so a topic's name is always shown too.
+/// The class that gives a topic its colour and shape. They repeat, so a topic's name is always shown too.
 pub fn topic_class(topic: Option<u16>) -> &'static str {
-    const CLASSES: [&str; 6] = ["topic-0", "topic-1", "topic-2", "topic-3", "topic-4", "topic-5"];
+    const CLASSES: [&str; 12] = [
+        "topic-0",
+        "topic-1",
+        "topic-2",
+        "topic-3",
+        "topic-4",
+        "topic-5",
+        "topic-0 square",
+        "topic-1 square",
+        "topic-2 square",
+        "topic-3 square",
+        "topic-4 square",
+        "topic-5 square",
+    ];
     topic.map_or("topic-none", |topic| CLASSES[usize::from(topic) % CLASSES.len()])
 }

@@ -131,9 +131,11 @@ impl Monitor {
         let [first, second] = [earlier, event].map(|event| node(builder, event));
         if first != second {
             let message = t!("Two leaders in term {term}: {first} and {second}.", term, first, second);
-            let hint = t!("Usually a server voted twice, perhaps because it didn't persist votedFor before \
-                    replying. Or a candidate counted votes from an earlier term, or the same voter twice \
-                    (Raft paper, §5.2).");
+            let hint = t!(
+                "This usually means that a server voted twice, perhaps because it didn't persist votedFor \
+                before replying. A candidate might also have counted a vote from an earlier term, or \
+                counted the same vote twice (Raft paper, §5.2)."
+            );
             let cause = [event, earlier]
                 .into_iter()
                 .find_map(|won| self.causes.of_election(builder, builder.run.event(won).lane, term));
@@ -267,8 +269,9 @@ impl Monitor {
                     Some(line) => (
                         PropertyStatus::Unknown,
                         t!(
-                            "A commit index goes back in line {line}, which is fine after a restart. Print “S0 restarted” \
-                        whenever a server starts.",
+                            "A commit index decreases on line {line}. That's fine after a restart, but Netsplit can't \
+                tell whether the server restarted. Print a line like “S0 restarted” whenever a server \
+                starts.",
                             line
                         ),
                     ),

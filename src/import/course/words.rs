@@ -124,7 +124,7 @@ const MEANINGS: &[(Word, &str)] = &[
          moves moved raise raised increase increased",
     ),
     (Word::Commit, "commit commits committed committing comm ci cmi"),
-    (Word::Index, "index idx ind"),
+    (Word::Index, "index idx ind slot"),
     (Word::Entry, "entry"),
     (Word::Apply, "apply applies applied applying"),
     (Word::Command, "command cmd op value"),
@@ -214,7 +214,7 @@ impl<'a> Words<'a> {
 
     /// Whether the word at `place` ends in these lower-case letters.
     pub fn is(&self, place: usize, word: &str) -> bool {
-        self.lower[..self.ends[place]].ends_with(word)
+        self.lower.as_bytes()[..self.ends[place]].ends_with(word.as_bytes())
     }
 
     fn word_at(&mut self, text: &'a str, at: usize, is_node: impl Fn(&str) -> bool) -> (Option<Word>, usize) {

@@ -4,7 +4,8 @@ use super::{Event, LabPage};
 use gloo_timers::future::TimeoutFuture;
 use netsplit::playback::embed_command::EmbedCommandAction;
 use netsplit::playback::{AdvanceOutcome, Msg, Notice};
-use netsplit::player::Player;
+use netsplit::player::{Player, StepSize};
+use netsplit_text::t;
 use std::collections::VecDeque;
 use yew::prelude::*;
 
@@ -29,9 +30,24 @@ pub struct HostQueue {
     unanswered: Option<Answer>,
 }
 
+impl HostQueue {
+    pub fn is_idle(&self) -> bool {
+        self.commands.is_empty() && self.unanswered.is_none()
+    }
+
+    /// Refuses the commands that are left, so that the host doesn't wait for ever.
+    pub fn cancel(&mut self) {
+        for answer in
+            self.unanswered.take().into_iter().chain(self.commands.drain(..).map(|command| command.answer))
+        {
+            answer.emit(Some(t!("The lab was closed before this command finished.").to_owned()));
+        }
+    }
+}
+
 impl LabPage {
     pub(super) fn receive_host_command(&mut self, ctx: &Context<Self>, command: HostCommand) {
-        let is_idle = self.host_queue.commands.is_empty() && self.host_queue.unanswered.is_none();
+        let is_idle = self.host_queue.is_idle();
         self.host_queue.commands.push_back(command);
         if is_idle {
             self.run_host_commands(ctx);
@@ -50,6 +66,11 @@ impl LabPage {
             let Some(command) = self.host_queue.commands.pop_front() else { return };
             let action = (command.read)(&command.line, &self.player());
             match action {
+                // Where a step ends must not depend on the speed of the machine.
+                EmbedCommandAction::Do(Msg::Forward(step)) if !self.pause_and_look_for(step) => {
+                    self.host_queue.commands.push_front(command);
+                    break;
+                }
                 EmbedCommandAction::WaitFor(role) if command.waits => {
                     self.defer_command_until_role_exists(command, &role);
                 }
@@ -64,6 +85,11 @@ impl LabPage {
             TimeoutFuture::new(0).await;
             Event::ResumeHostCommands
         });
+    }
+
+    fn pause_and_look_for(&mut self, step: StepSize) -> bool {
+        self.playback.set_playing(false);
+        self.playback.player_mut().look_for_step(step)
     }
 
     /// Does it now, or says that no node has the role.

@@ -180,6 +180,11 @@ impl Component for LabPage {
         self.handle_event(ctx, event)
     }
 
+    fn destroy(&mut self, _: &Context<Self>) {
+        self.host_queue.cancel();
+        self.cancel_pending_commands();
+    }
+
     fn view(&self, ctx: &Context<Self>) -> Html {
         let player = self.playback.player();
         let is_busy = self.is_loading() || player.is_catching_up();

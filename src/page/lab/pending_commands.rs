@@ -60,7 +60,10 @@ impl LabPage {
 
     /// Does what has waited longest, if it can be done by now.
     pub(super) fn run_next_pending_command(&mut self) {
-        let first = self.pending_commands.first().filter(|_| !self.playback.is_catching_up());
+        let first = self
+            .pending_commands
+            .first()
+            .filter(|_| self.host_queue.is_idle() && !self.playback.is_catching_up());
         let Some(CommandWaitingForRole { command, until, .. }) = first else { return };
         let action = (command.read)(&command.line, &self.player());
         if matches!(action, EmbedCommandAction::WaitFor(_)) && self.player().current_instant().at < *until {
