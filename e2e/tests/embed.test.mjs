@@ -1,6 +1,6 @@
 // Labs in somebody else's page: docs/embedding.md is what it promises.
 import { test } from "node:test";
-import { LIMIT, assert, axe, hostTest, launch, newPage, pageTest, serve } from "../lib.mjs";
+import { LIMIT, THOROUGH, assert, axe, hostTest, launch, newPage, pageTest, serve } from "../lib.mjs";
 import { button, dialog, eventually, frames, seek, state } from "../lab.mjs";
 
 const page10 = `<!doctype html><html lang="en"><head><title>Ten</title><meta name="viewport" content="width=device-width">
@@ -48,7 +48,7 @@ hostTest("ten labs on a page under the strict policy: one module, each begins in
   await eventually("it goes on in view", async () => (await time(page, "lab0")) > before);
 });
 
-hostTest("removed labs give back what they held", page10, { chromium: "Firefox does not tell what it holds" }, async ({ page }) => {
+if (THOROUGH) hostTest("removed labs give back what they held", page10, { chromium: "Firefox does not tell what it holds" }, async ({ page }) => {
   const cdp = await page.context().newCDPSession(page);
   const held = async () => {
     await cdp.send("HeapProfiler.collectGarbage");

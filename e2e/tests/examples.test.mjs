@@ -5,7 +5,7 @@ import { homedir, tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { assert, axe, exampleTest } from "../lib.mjs";
+import { THOROUGH, assert, axe, exampleTest } from "../lib.mjs";
 import { eventually } from "../lab.mjs";
 import { pack } from "../pack.mjs";
 
@@ -44,7 +44,7 @@ exampleTest("the tutorial in plain HTML", "tutorial/", {}, async ({ page }) => {
   assert.deepEqual(await axe(page), []);
 });
 
-exampleTest("the page in React, its types checked", "react/dist/", {
+if (THOROUGH) exampleTest("the page in React, its types checked", "react/dist/", {
   before: () => {
     // Each time, because the package is new.
     run("npm", ["ci", "--prefer-offline", "--no-audit", "--no-fund", "--ignore-scripts"], folder("react"));

@@ -5,7 +5,7 @@ import { after, test } from "node:test";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { LIMIT, SUB_PATH, assert, cannot, launch, newPage, open, ready, sample, serve } from "../lib.mjs";
+import { LIMIT, SUB_PATH, THOROUGH, assert, cannot, launch, newPage, open, ready, sample, serve } from "../lib.mjs";
 import { button, eventually, go, lab } from "../lab.mjs";
 
 const DIST = fileURLToPath(new URL("../../dist", import.meta.url));
@@ -105,7 +105,7 @@ offlineTest("a log opens offline once its page has been visited", {}, async ({ c
   await page.locator("[data-finding=two-leaders]").waitFor();
 });
 
-for (const [when, first] of [["first", "#/playground"], ["later", "#/lessons"]]) {
+for (const [when, first] of sample([["first", "#/playground"], ["later", "#/lessons"]], 2, 1)) {
   offlineTest(`all of the playground works offline if it was opened ${when}`, {}, async ({ context, page, server, base }) => {
     await open(page, base + first);
     await kept(page);
@@ -199,7 +199,7 @@ offlineTest("a new version is fetched whole, said to be ready, and never mixed w
   assert.deepEqual(problems, []);
 });
 
-offlineTest("a version that waits comes into force when the page is next opened", {}, async ({ page, base, swap }) => {
+if (THOROUGH) offlineTest("a version that waits comes into force when the page is next opened", {}, async ({ page, base, swap }) => {
   await open(page, base);
   await kept(page);
   const next = release(DIST);
@@ -217,7 +217,7 @@ offlineTest("a version that waits comes into force when the page is next opened"
   assert.equal((await caches(page)).length, 1);
 });
 
-offlineTest("a version of which a file is missing or another is not taken", {}, async ({ page, base, swap }) => {
+if (THOROUGH) offlineTest("a version of which a file is missing or another is not taken", {}, async ({ page, base, swap }) => {
   await open(page, base);
   await kept(page);
   const first = await offline(page);

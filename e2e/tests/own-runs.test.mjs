@@ -25,8 +25,10 @@ pageTest("a log dropped on a lab opens without leaving the browser, and is still
   await button(page, "line 282").click();
   await axe(page, { bothThemes: true });
 
+  assert.equal(await link(page, "Show the same in Raft").getAttribute("href"), "#/raft?scenario=split-vote&at=212");
   await link(page, "Show the same in Raft").click();
-  await eventually("the lab at the split vote", async () => (await state(page)).time === 212);
+  // The lab plays on from there.
+  await eventually("the lab at the split vote", async () => (await state(page)).time >= 212);
   await page.goBack();
   await selected(page, 282);
 });

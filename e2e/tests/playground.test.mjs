@@ -202,6 +202,7 @@ hostTest("a host page stays responsive while its commands wait for a slow protoc
   await node(page, "n1").waitFor();
   const { times, time } = await page.evaluate(async () => {
     const [lab, times] = [document.getElementById("slow"), new Set()];
+    await lab.pause();
     const watch = setInterval(() => times.add(lab.state.time));
     await Promise.all([lab.seek(4_000), lab.input("kill n1")]);
     clearInterval(watch);

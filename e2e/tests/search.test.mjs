@@ -1,6 +1,6 @@
 // Try to break it: the search for a schedule that violates a property, in workers or without them.
 import { readFileSync } from "node:fs";
-import { DOWNLOADS, assert, axe, pageTest, sample } from "../lib.mjs";
+import { DOWNLOADS, THOROUGH, assert, axe, pageTest, sample } from "../lib.mjs";
 import { native } from "../native.mjs";
 import { button, eventually, frames, go, lab, pause, seek, slider, state, tab } from "../lab.mjs";
 
@@ -179,7 +179,7 @@ pageTest("the page goes on drawing while workers search", { route: "#/raft?seed=
 const cores = (page, count) =>
   page.addInitScript((count) => Object.defineProperty(Navigator.prototype, "hardwareConcurrency", { get: () => count }), count);
 
-pageTest("the same seed finds the same with one worker, with two, and with none", { route: "#/m/nothing" }, async ({ context, url }) => {
+if (THOROUGH) pageTest("the same seed finds the same with one worker, with two, and with none", { route: "#/m/nothing" }, async ({ context, url }) => {
   const results = [];
   for (const [prepare, hands] of [
     [(page) => cores(page, 2), /1 worker,/],

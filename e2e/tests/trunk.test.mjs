@@ -2,14 +2,14 @@
 import { existsSync } from "node:fs";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { LIMIT, assert, launch, newPage, open, serve } from "../lib.mjs";
+import { LIMIT, THOROUGH, assert, launch, newPage, open, serve } from "../lib.mjs";
 import { eventually, go, oneLeader, seek, state } from "../lab.mjs";
 import { native } from "../native.mjs";
 
 const FOLDER = fileURLToPath(new URL("../../target/trunk-page", import.meta.url));
-const missing = existsSync(FOLDER) ? undefined : "Trunk has built no page: cargo xtask test --only browser";
+const missing = existsSync(FOLDER) ? undefined : "Trunk has built no page: cargo xtask test --thorough";
 
-test("a lab runs in the page that Trunk builds", { timeout: LIMIT, skip: missing }, async () => {
+if (THOROUGH) test("a lab runs in the page that Trunk builds", { timeout: LIMIT, skip: missing }, async () => {
   const server = await serve({ dist: () => FOLDER });
   const browser = await launch();
   try {

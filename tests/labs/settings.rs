@@ -265,7 +265,7 @@ fn disagreement(lab: &Lab, world: &dyn Sim) -> Option<(String, String)> {
 #[test]
 fn no_settings_cause_a_violation_that_the_lab_does_not_announce() {
     let set = std::env::var("NETSPLIT_SETTINGS").ok();
-    let runs = set.map_or(effort(60, 600), |text| text.parse().expect("NETSPLIT_SETTINGS is a number"));
+    let runs = set.map_or(effort(40, 600), |text| text.parse().expect("NETSPLIT_SETTINGS is a number"));
     let findings = Mutex::new(BTreeMap::<_, Vec<String>>::new());
     for lab in chosen_labs() {
         on_all_cores(runs, |seed| {

@@ -94,7 +94,9 @@ impl Program {
 
 /// Takes them from conda-forge where there is micromamba, because compiling them takes seven minutes.
 fn for_tests() -> Outcome {
-    let missing: Vec<Program> = FOR_TESTS.into_iter().filter(|program| !program.is_installed()).collect();
+    let is_needed = |program: &Program| program.name != "trunk" || crate::verify::is_thorough();
+    let missing: Vec<Program> =
+        FOR_TESTS.into_iter().filter(|program| is_needed(program) && !program.is_installed()).collect();
     let Some(first) = missing.first() else { return Ok(()) };
     if on_path("micromamba").is_some() {
         let mut add = command("micromamba");

@@ -12,6 +12,10 @@ use std::time::Instant;
 /// The variable by which tests know that they are to try everything.
 const THOROUGH: &str = "NETSPLIT_THOROUGH";
 
+pub fn is_thorough() -> bool {
+    std::env::var_os(THOROUGH).is_some()
+}
+
 /// `cargo xtask test`
 pub fn test(only: Option<&str>) -> Outcome {
     let began = Instant::now();
@@ -44,7 +48,7 @@ fn everything() -> Outcome<String> {
     std::thread::scope(|lanes| {
         let (built, program) = mpsc::channel();
         let natively = lanes.spawn(move || native(|| built.send(()).unwrap_or_default()));
-        let page = web::build().and_then(|()| web::build_with_trunk());
+        let page = web::build().and_then(|()| if is_thorough() { web::build_with_trunk() } else { Ok(()) });
         // What runs natively is compared with what runs in the browser. Whatever fails before that program is there is told by its own lane.
         let browsers = page.and_then(|()| match program.recv() {
             Ok(()) => in_browsers(None, Some(command_line())),
@@ -97,7 +101,7 @@ fn native(built: impl FnOnce()) -> Outcome {
     let mut plain = cargo(&["test", "--locked", "--lib", "--config", "profile.test.opt-level=0"]);
     plain.args(groups.iter().flat_map(|group| ["--package", group]));
     step("unit tests of the protocols", plain)?;
-    if std::env::var_os(THOROUGH).is_some() { docs() } else { Ok(()) }
+    if is_thorough() { docs() } else { Ok(()) }
 }
 
 /// Fails on broken links in the documentation.
@@ -132,7 +136,7 @@ fn browser(engine: Option<&str>) -> Outcome<String> {
     if !web::is_built() {
         web::build()?;
     }
-    if !web::trunk_page().is_dir() {
+    if is_thorough() && !web::trunk_page().is_dir() {
         web::build_with_trunk()?;
     }
     // What runs natively is compared with what runs in the browser.
