@@ -3,7 +3,7 @@
 use super::{Playback, PlayerHandle, describe_current_moment, describe_events_since};
 use crate::player::Side;
 
-/// What happens is said once in so many seconds at most.
+/// The shortest time between two announcements.
 const ANNOUNCEMENT_INTERVAL_SECONDS: f64 = 1.0;
 
 impl Playback {
