@@ -74,6 +74,7 @@ impl Setup {
 }
 
 /// A world on the way, to replay from.
+#[derive(Clone)]
 pub(super) struct Snapshot {
     pub world: Rc<dyn Sim>,
     /// How many inputs it has seen.
@@ -179,7 +180,7 @@ impl Branch {
             head_inputs: inputs,
             recording_end: when,
             cursor: when,
-            snapshots: self.copy_snapshots(),
+            snapshots: self.snapshots.clone(),
             events_between_snapshots: self.events_between_snapshots,
             steps_between_snapshots: self.steps_between_snapshots,
             latest_inputs: None,
@@ -190,16 +191,6 @@ impl Branch {
         branch.setup.goal = branch.setup.goal.filter(|goal| goal.given as usize <= inputs);
         branch.truncate(world.fork(), inputs, Vec::new());
         branch
-    }
-
-    fn copy_snapshots(&self) -> Vec<Snapshot> {
-        let copy = |Snapshot { world, inputs, reached_from, trace }: &Snapshot| Snapshot {
-            world: world.clone(),
-            inputs: *inputs,
-            reached_from: *reached_from,
-            trace: trace.clone(),
-        };
-        self.snapshots.iter().map(copy).collect()
     }
 
     /// Forgets what came after `world`, which has seen `seen` of the inputs, and goes on from there; `later` are the

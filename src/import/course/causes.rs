@@ -66,7 +66,7 @@ impl Causes {
     }
 
     fn observe_leader(&mut self, event: u32, term: u64, facts: &Facts) {
-        if let Some(index) = facts.starts {
+        if let Some(index) = facts.new_command_index {
             self.first_commands.entry(term).or_insert(index);
         }
         let is_new = |commit: &CommitIndex| {

@@ -75,7 +75,7 @@ pub struct Facts<'a> {
     /// The index of the last entry in the node's log.
     pub last_index: Option<u64>,
     /// The index of a new command, if the node is a leader.
-    pub starts: Option<u64>,
+    pub new_command_index: Option<u64>,
     /// The index and the command.
     pub applies: Option<(u64, &'a str)>,
     pub message: Option<Message>,
@@ -106,7 +106,7 @@ impl<'a> Facts<'a> {
             vote_from_term: is_vote_received.then(|| line.term()).flatten(),
             commit: line.commit(),
             last_index: last_index(words),
-            starts: starts(words),
+            new_command_index: new_command_index(words),
             applies: applies(words),
             message,
         }
@@ -332,13 +332,14 @@ fn number_or_change(words: &[Word]) -> Option<(Option<u64>, u64)> {
 }
 
 /// `new command 7 at index 3`, `Start(7) index=3` or `from client, index 3`.
-fn starts(words: &Words) -> Option<u64> {
+fn new_command_index(words: &Words) -> Option<u64> {
     let all = &words.all;
     let index = (0..all.len()).find_map(|place| match all[place..] {
         [Index, Number(index), ..] if !all[..place].ends_with(&[Previous]) => Some(index),
         _ => None,
     })?;
-    let is_new = |place: usize| matches!(all[place], Command | Start) || words.is(place, "client");
+    let is_new =
+        |place: usize| matches!(all[place], Command | Start) || words.word_ends_with(place, "client");
     let is_other = all.iter().any(|word| matches!(word, Apply | Commit | Not | Snapshot | Node(_)));
     ((0..all.len()).any(is_new) && !is_other).then_some(index)
 }
@@ -346,13 +347,14 @@ fn starts(words: &Words) -> Option<u64> {
 /// `last index now 5` or `lastLogIndex 4 -> 5`. In a line about a vote or a snapshot, that is a field of the request.
 fn last_index(words: &Words) -> Option<u64> {
     let all = &words.all;
-    let index =
-        (0..all.len()).filter(|place| all[*place] == Foreign && words.is(*place, "last")).find_map(|place| {
-            match all[place + 1..] {
-                [Index, ref rest @ ..] => number_or_change(rest),
-                [Foreign, Index, ref rest @ ..] if words.is(place + 1, "log") => number_or_change(rest),
-                _ => None,
+    let index = (0..all.len())
+        .filter(|place| all[*place] == Foreign && words.word_ends_with(*place, "last"))
+        .find_map(|place| match all[place + 1..] {
+            [Index, ref rest @ ..] => number_or_change(rest),
+            [Foreign, Index, ref rest @ ..] if words.word_ends_with(place + 1, "log") => {
+                number_or_change(rest)
             }
+            _ => None,
         });
     index.map(|(_, now)| now).filter(|_| !all.contains(&Vote) && !all.contains(&Snapshot))
 }

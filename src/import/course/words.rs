@@ -213,7 +213,7 @@ impl<'a> Words<'a> {
     }
 
     /// Whether the word at `place` ends in these lower-case letters.
-    pub fn is(&self, place: usize, word: &str) -> bool {
+    pub fn word_ends_with(&self, place: usize, word: &str) -> bool {
         self.lower.as_bytes()[..self.ends[place]].ends_with(word.as_bytes())
     }
 
