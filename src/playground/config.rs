@@ -1,9 +1,8 @@
 //! A program with values for its settings.
 
 use crate::program::{Program, program_id};
-use crate::sandbox::{self, Environment, Reply};
+use crate::sandbox::Request;
 use netsplit_sim::{Config, Param};
-use std::rc::Rc;
 
 #[derive(Clone)]
 pub struct ProgramConfig {
@@ -18,22 +17,16 @@ impl ProgramConfig {
         ProgramConfig { program, values: program.params.iter().map(|param| param.default).collect() }
     }
 
-    /// Sends `runtime.js` a request with the settings and these fields of a JSON object.
-    pub fn call(&self, fields: &str, environment: Environment) -> Rc<Reply> {
-        let settings: Vec<String> = self.values.iter().map(i64::to_string).collect();
-        let request =
-            format!(r#"{{"hasTags":{},"settings":[{}],{fields}}}"#, has_tags(fields), settings.join(","));
-        sandbox::call(self.program.source, &request, environment)
+    /// A request to this entry point of `runtime.js`, with the settings as its first argument.
+    pub fn request(&self, entry_point: &str) -> Request {
+        let mut request = Request::new(entry_point);
+        request.list(|settings| self.values.iter().for_each(|value| _ = settings.number(*value)));
+        request
     }
 
     fn index_of(&self, key: &str) -> Option<usize> {
         self.program.params.iter().position(|param| param.key == key)
     }
-}
-
-/// Whether this JSON might hold a set, a map or an infinite number, which `runtime.js` has to restore.
-pub fn has_tags(json: &str) -> bool {
-    json.contains("{\"$")
 }
 
 impl Default for ProgramConfig {

@@ -2,7 +2,7 @@
 
 use crate::interner::shortened;
 use crate::mistake::Mistake;
-use crate::sandbox::{self, Environment};
+use crate::sandbox::{self, Environment, Request};
 use netsplit_kit::Faults;
 use netsplit_sim::{Config, NetworkConfig, Param, Unit};
 
@@ -88,7 +88,7 @@ impl Manifest {
     }
 
     fn describe(source: &'static str) -> Result<Self, Mistake> {
-        let reply = sandbox::call(source, "{}", Environment::default());
+        let reply = sandbox::call(source, Request::new("describe"), Environment::default());
         let json = reply.result.as_ref().map_err(Clone::clone)?;
         let description: Description =
             serde_json::from_str(json).map_err(|_| Mistake::new("tampered", &[]))?;

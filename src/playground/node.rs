@@ -4,7 +4,7 @@ use crate::config::ProgramConfig;
 use crate::manifest::Handler;
 use crate::mistake::Mistake;
 use crate::program::CLIENT;
-use crate::sandbox::Environment;
+use crate::sandbox::{self, Environment};
 use crate::view::{Look, message_label};
 use netsplit_sim::{
     Context, MS, Micros, NodeId, NodeSpec, Outcome, Protocol, StagePosition, Value, narrate, story,
@@ -211,13 +211,12 @@ impl Node {
 
     fn try_run(&mut self, event: &Event, cx: &mut Context<Self>) -> Result<(), Mistake> {
         let Event { table, index, payload, from, .. } = *event;
-        let (me, Disk { json: disk, next_operation, .. }) = (cx.me.0, &*cx.disk);
-        let sender = from.map_or(-1, |from| i32::from(from.0));
-        let request = format!(
-            r#""table":"{table}","handler":{index},"node":{me},"operation":{next_operation},"memory":{},"disk":{disk},"payload":{payload},"from":{sender}"#,
-            self.memory
-        );
-        let reply = cx.config.call(&request, Environment { now: cx.now, seed: self.seed });
+        let mut request = cx.config.request("handle");
+        request.word(table).number(index as i64).number(cx.me.0.into()).number(cx.disk.next_operation.into());
+        request.json(&self.memory).json(&cx.disk.json).json(payload);
+        request.number(from.map_or(-1, |from| from.0.into()));
+        let environment = Environment { now: cx.now, seed: self.seed };
+        let reply = sandbox::call(cx.config.program.source, request, environment);
         cx.disk.steps += u64::from(reply.steps);
         if reply.read_seed {
             self.seed = draw_seed(cx);

@@ -1,13 +1,13 @@
 //! A program's properties, and the limits on its whole run.
 
-use crate::config::{ProgramConfig, has_tags};
+use crate::config::ProgramConfig;
 use crate::history::HistoryMonitor;
 use crate::interner::shortened;
 use crate::manifest::{Handler, Manifest};
 use crate::meter;
 use crate::mistake::Mistake;
 use crate::node::{Node, STATE_BYTES_MAX, check_size, replace};
-use crate::sandbox::{Environment, Reply};
+use crate::sandbox::{self, Environment, Reply};
 use netsplit_kit::linear;
 use netsplit_sim::{
     Health, Label, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
@@ -155,16 +155,16 @@ fn run_properties(
     notes: &str,
     left_out: Option<NodeId>,
 ) -> Rc<Reply> {
-    let state = |(index, node): (usize, &NodeState<Node>)| {
-        let memory = &node.state.as_ref().filter(|_| left_out != Some(NodeId::from(index)))?.memory;
-        let disk = &node.disk.json;
-        Some(format!("[{index},{memory},{disk},{}]", has_tags(memory) || has_tags(disk)))
-    };
-    let states: Vec<String> = seen.nodes.iter().enumerate().filter_map(state).collect();
-    judge.call(
-        &format!(r#""states":[{}],"notes":{notes}"#, states.join(",")),
-        Environment { now: seen.when.at, seed: 0 },
-    )
+    let mut request = judge.request("check");
+    request.list(|states| {
+        for (index, node) in seen.nodes.iter().enumerate() {
+            if let Some(state) = node.state.as_ref().filter(|_| left_out != Some(NodeId::from(index))) {
+                states.number(index as i64).json(&state.memory).json(&node.disk.json);
+            }
+        }
+    });
+    request.json(notes);
+    sandbox::call(judge.program.source, request, Environment { now: seen.when.at, seed: 0 })
 }
 
 /// Whether a name is one of the words of a sentence.

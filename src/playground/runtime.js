@@ -1,8 +1,8 @@
 // Runs inside the sandbox, beside the protocol: it provides `node` and turns a request into a call of a handler.
 // The sandbox resets these variables before every request. The protocol can tamper with anything here, so the Rust side
 // trusts no reply; the checks below exist because only they can name the line of a mistake.
-(readNow, readSeed, readVariables) => {
-  const { stringify, parse } = JSON;
+(readNow, readSeed, readVariables, toJson, copy) => {
+  const { stringify } = JSON;
   const { keys, entries, values, freeze, getPrototypeOf, setPrototypeOf, defineProperty } = Object;
   const { isArray } = Array;
 
@@ -14,27 +14,8 @@
   const shown = (value) => (typeof value === "object" ? stringify(value) ?? "" : String(value)).slice(0, 120).toWellFormed();
   const isRecord = (value) => typeof value === "object" && value !== null && getPrototypeOf(value) === Object.prototype;
 
-  // State and messages are JSON, with a tag on the values that JSON lacks.
-  function tag(key, value) {
-    const type = typeof value;
-    if (type === "number") return value - value === 0 ? value : { $Number: String(value) };
-    if (type === "object") {
-      if (value === null || isArray(value)) return value;
-      const prototype = getPrototypeOf(value);
-      if (prototype === Object.prototype || prototype === null) return value;
-      if (value instanceof Set) return { $Set: [...value] };
-      if (value instanceof Map) return { $Map: [...value] };
-    } else if (type !== "function" && type !== "symbol") return value;
-    fail("not-data", key);
-  }
-  function untag(value) {
-    if (typeof value !== "object" || value === null) return value;
-    for (const key in value) if (typeof value[key] === "object") value[key] = untag(value[key]);
-    if (value.$Set) return new Set(value.$Set);
-    if (value.$Map) return new Map(value.$Map);
-    return value.$Number ? Number(value.$Number) : value;
-  }
-  const encode = (value) => stringify(value, tag) ?? "null";
+  const refuse = (key) => fail("not-data", key);
+  const encode = (value) => toJson(value, refuse);
 
   let effects, seed, settingValues, nextOperation;
   const emit = (kind, fields) => {
@@ -44,7 +25,7 @@
   const asList = (key, value) => (value instanceof Set || value instanceof Map ? [...value] : value);
   const say = (...words) => {
     const sentence = words.map((word) => (typeof word === "object" ? stringify(word, asList) : String(word))).join(" ");
-    emit("say", stringify(sentence.slice(0, 300).toWellFormed()));
+    emit("say", encode(sentence.slice(0, 300).toWellFormed()));
   };
 
   // Mulberry32.
@@ -59,7 +40,7 @@
   Math.random = () => fail("math-random");
   const log = (...words) => effects && say(...words);
   globalThis.console = { log, info: log, warn: log, error: log };
-  globalThis.structuredClone = (value) => untag(parse(encode(value)));
+  globalThis.structuredClone = (value) => copy(value, refuse);
 
   // A change to a value outside `node` would be gone by the next event, so it's better refused.
   function freezeDeeply(value) {
@@ -133,7 +114,7 @@
       const indices = receivers.map((to) => (names.includes(to) ? names.indexOf(to) : fail("no-node", to, names.join(", "))));
       emit("send", `[${indices.join()}],${handlerIndex(method, name)},${encode(message)}`);
     };
-    const asText = (value) => (value === undefined || value === null ? "null" : stringify(typeof value === "string" ? value : encode(value)));
+    const asText = (value) => (value === undefined || value === null ? "null" : encode(typeof value === "string" ? value : encode(value)));
 
     const handlers = { start: [start], on: values(on), command: values(commands) };
     const conditions = [...entries(properties), ...entries(eventually)];
@@ -158,7 +139,7 @@
       say,
       invoke(operation, key, value) {
         if (operation !== "read" && operation !== "write") fail("operation", operation);
-        emit("invoke", `${operation === "write"},${stringify(String(key))},${asText(value)}`);
+        emit("invoke", `${operation === "write"},${encode(String(key))},${asText(value)}`);
         return nextOperation++;
       },
       respond(number, value) {
@@ -200,10 +181,11 @@
       const { role, badge, term } = (look ? (culprit = look)(node) : { role: node.role, term: node.term ?? node.disk.term }) ?? {};
       const isShown = (text) => text || text === 0;
       const badges = isArray(badge) ? badge.filter(isShown).map(shown) : isShown(badge) ? [shown(badge)] : [];
-      return stringify([role ? shown(role) : null, badges, term >= 0 && Number.isSafeInteger(term) ? term : null]);
+      return encode([role ? shown(role) : null, badges, term >= 0 && Number.isSafeInteger(term) ? term : null]);
     }
 
-    function handle({ table, handler: number, node: index, operation, memory, disk, payload, from }) {
+    function handle(currentSettings, table, number, index, operation, memory, disk, payload, from) {
+      settingValues = currentSettings;
       const node = asNode(index, memory, disk);
       effects = [];
       running = index;
@@ -214,38 +196,35 @@
         const now = readVariables(false);
         for (const [name, value] of reassignable) if (!Object.is(now[name], value)) fail("shared-variable", name);
       }
-      const reply = `[${encode({ ...node })},${encode(disks[index])},[${effects.join()}],`;
+      const reply = `[${toJson(node, refuse, true)},${encode(disks[index])},[${effects.join()}],`;
       effects = undefined;
-      return `${reply}${describeLook(node)},${stringify(missing)}]`;
+      return `${reply}${describeLook(node)},${encode(missing)}]`;
     }
 
-    function check({ states, notes }) {
+    // `states` has three entries for each node that is up: its index, its memory and its disk.
+    function check(currentSettings, states, notes) {
+      settingValues = currentSettings;
       setPrototypeOf(common, watcher);
-      const all = states.map((state) => {
-        if (state[3]) untag(state);
-        const memory = state[1];
+      const all = [];
+      for (let at = 0; at < states.length; at += 3) {
+        const memory = states[at + 1];
         // A solution could hide these behind fields of its own, to deceive its examiner.
         delete memory.id, delete memory.kind, delete memory.disk, delete memory.others;
-        return asNode(state[0], memory, state[2]);
-      });
+        all.push(asNode(states[at], memory, states[at + 2]));
+      }
       const judge = (condition) => {
         culprit = condition[1];
         const verdict = culprit(all.slice(), notes);
         if (typeof verdict === "string") return verdict.slice(0, 300).toWellFormed();
         return verdict === true ? null : verdict === false ? "" : fail("verdict", condition[0], verdict);
       };
-      return `[${stringify(conditions.map(judge))},${encode(notes)},${stringify(missing)}]`;
+      return `[${encode(conditions.map(judge))},${encode(notes)},${encode(missing)}]`;
     }
 
     // QuickJS creates a built-in method when it's first used. Doing that now puts it in the snapshot.
     for (const name of ["map", "filter", "slice", "join", "push", "indexOf", "includes", "some", "every", "find"]) Array.prototype[name];
     "".slice(0).toWellFormed(Number.isSafeInteger, Math.round, Math.floor, Math.max);
 
-    return (request) => {
-      // Each of `states` says itself whether it has tags.
-      if (request.hasTags) untag(request.states ? request.notes : request);
-      settingValues = request.settings;
-      return request.table ? handle(request) : request.states ? check(request) : manifest;
-    };
+    return { describe: () => manifest, handle, check };
   };
 };

@@ -6,6 +6,7 @@ mod elections;
 mod language;
 mod samples;
 mod slices;
+mod state;
 
 use netsplit::check::{Failure, Search, SearchQuestion};
 use netsplit::labs::{self, Lab};

@@ -3,18 +3,32 @@
 use super::{Environment, Reply};
 use std::collections::BTreeMap;
 use std::rc::Rc;
+use twox_hash::XxHash64;
 
 /// When the cache holds this much, it starts afresh.
 const BYTES_MAX: usize = 16 << 20;
 /// Roughly what an entry takes besides its texts.
 const ENTRY_BYTES: usize = 256;
 
+struct Entry {
+    request: Box<str>,
+    environment: Environment,
+    reply: Rc<Reply>,
+}
+
 #[derive(Default)]
 pub struct Cache {
-    /// The first reply to a request is kept under that request. If the handler reads its environment, each further reply
-    /// is kept under the environment and the request together.
-    replies: BTreeMap<Box<str>, (Environment, Rc<Reply>)>,
+    /// The first reply to a request is kept under the request's hash. If the handler reads its environment, each further reply
+    /// is kept under a hash of both. Requests have long beginnings in common, so comparing them would be slow.
+    entries: BTreeMap<u64, Entry>,
     bytes: usize,
+}
+
+impl Entry {
+    fn answers(&self, request: &str, environment: Environment) -> bool {
+        let has_read_environment = self.reply.read_now || self.reply.read_seed;
+        (self.environment == environment || !has_read_environment) && *self.request == *request
+    }
 }
 
 impl Cache {
@@ -25,25 +39,21 @@ impl Cache {
         environment: Environment,
         ask: impl FnOnce() -> Reply,
     ) -> Rc<Reply> {
-        let key = match self.replies.get(request) {
-            None => request.to_owned(),
-            Some((first, reply)) if *first == environment || !(reply.read_now || reply.read_seed) => {
-                return reply.clone();
-            }
-            Some(_) => {
-                let key = format!("{} {} {request}", environment.now, environment.seed);
-                if let Some((_, reply)) = self.replies.get(&*key) {
-                    return reply.clone();
-                }
-                key
-            }
-        };
+        let mut key = XxHash64::oneshot(0, request.as_bytes());
+        let mut known = self.entries.get(&key);
+        if known.is_some_and(|first| !first.answers(request, environment)) {
+            key = XxHash64::oneshot(key ^ u64::from(environment.seed), &environment.now.to_le_bytes());
+            known = self.entries.get(&key).filter(|entry| entry.answers(request, environment));
+        }
+        if let Some(entry) = known {
+            return entry.reply.clone();
+        }
         let reply = Rc::new(ask());
-        self.bytes += ENTRY_BYTES + key.len() + reply.result.as_ref().map_or(0, String::len);
+        self.bytes += ENTRY_BYTES + request.len() + reply.result.as_ref().map_or(0, String::len);
         if self.bytes > BYTES_MAX {
             *self = Cache::default();
         } else {
-            self.replies.insert(key.into(), (environment, reply.clone()));
+            self.entries.insert(key, Entry { request: request.into(), environment, reply: reply.clone() });
         }
         reply
     }

@@ -3,6 +3,7 @@
 mod cache;
 #[cfg(not(target_family = "wasm"))]
 mod native;
+mod request;
 #[cfg(target_family = "wasm")]
 mod web;
 
@@ -12,6 +13,7 @@ use native as host;
 use web as host;
 
 pub use host::prepare;
+pub use request::Request;
 
 use crate::meter;
 use crate::missing_field::unassigned_names;
@@ -72,7 +74,7 @@ thread_local! {
 }
 
 /// Sends a request to `runtime.js` with this protocol loaded. The reply depends on nothing but the arguments.
-pub fn call(source: &'static str, request: &str, environment: Environment) -> Rc<Reply> {
+pub fn call(source: &'static str, request: Request, environment: Environment) -> Rc<Reply> {
     INTERPRETERS.with_borrow_mut(|all| {
         let loaded =
             all.iter().position(|one| std::ptr::eq(one.source, source)).map(|index| all.remove(index));
@@ -81,7 +83,7 @@ pub fn call(source: &'static str, request: &str, environment: Environment) -> Rc
             Some(Interpreter::load(spare.or_else(Instance::new)?, source))
         });
         let Some(mut interpreter) = interpreter else { return refusal(Mistake::new("no-interpreter", &[])) };
-        let reply = interpreter.call(request, environment);
+        let reply = interpreter.call(&request.finish(), environment);
         all.push(interpreter);
         meter::count(reply.steps.into());
         reply
@@ -128,7 +130,7 @@ impl Interpreter {
         self.cache.get_or_insert(request, environment, || {
             let now_ms = environment.now as f64 / 1_000.0;
             let run = |instance: &mut Instance| instance.call(CALL_STEPS_MAX, now_ms, environment.seed);
-            exchange(&mut self.instance, &[request, "\0"].concat(), run)
+            exchange(&mut self.instance, request, run)
         })
     }
 }
