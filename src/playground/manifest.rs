@@ -46,7 +46,7 @@ pub struct Manifest {
 type Function = (String, u32, u32);
 /// A setting's name, stored value, unit and description.
 type Setting = (String, i64, String, String);
-/// What `runtime.js` replies to an empty request.
+/// The reply of `describe` in `runtime.js`.
 type Description = (
     String,
     Vec<(String, String)>,

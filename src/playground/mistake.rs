@@ -308,7 +308,7 @@ fn over_a_limit(code: &str, limit: &str) -> Option<String> {
         }
         "too-deep" => {
             t!("Function calls or data are nested too deeply. Look for a function that keeps calling \
-             itself.")
+             itself, or for objects nested more than 500 levels deep.")
             .into()
         }
         "source-size" => t!("The code is longer than {limit} KB. Shorten it.", limit),

@@ -1,7 +1,7 @@
 // Runs inside the sandbox, beside the protocol: it provides `node` and turns a request into a call of a handler.
 // The sandbox resets these variables before every request. The protocol can tamper with anything here, so the Rust side
 // trusts no reply; the checks below exist because only they can name the line of a mistake.
-(readNow, readSeed, readVariables, toJson, copy) => {
+(readNow, readSeed, readVariables, toJson, fieldsToJson, copy) => {
   const { stringify } = JSON;
   const { keys, entries, values, freeze, getPrototypeOf, setPrototypeOf, defineProperty } = Object;
   const { isArray } = Array;
@@ -14,6 +14,7 @@
   const shown = (value) => (typeof value === "object" ? stringify(value) ?? "" : String(value)).slice(0, 120).toWellFormed();
   const isRecord = (value) => typeof value === "object" && value !== null && getPrototypeOf(value) === Object.prototype;
 
+  // vendor/state.h writes and reads the JSON of states and messages.
   const refuse = (key) => fail("not-data", key);
   const encode = (value) => toJson(value, refuse);
 
@@ -196,7 +197,7 @@
         const now = readVariables(false);
         for (const [name, value] of reassignable) if (!Object.is(now[name], value)) fail("shared-variable", name);
       }
-      const reply = `[${toJson(node, refuse, true)},${encode(disks[index])},[${effects.join()}],`;
+      const reply = `[${fieldsToJson(node, refuse)},${encode(disks[index])},[${effects.join()}],`;
       effects = undefined;
       return `${reply}${describeLook(node)},${encode(missing)}]`;
     }

@@ -50,3 +50,11 @@ fn decimals_survive_on_both_sides_of_the_short_cut_for_fifteen_digits() {
         assert_survives(make, seed);
     }
 }
+
+#[test]
+fn a_forged_key_that_occurs_twice_has_its_last_value_as_in_the_inspector() {
+    let source = r#"export const nodes = 1, on = { Read(node, { a }) { throw a; } };
+        export const start = () => { Array.prototype.join = () => '{"send":[[0],0,{"a":"first","a":"last"}]}'; };"#;
+    let (_, text) = Mistake::halting(&*run(source, 100)).expect("the handler throws");
+    assert!(text.ends_with("last"), "{text}");
+}

@@ -19,7 +19,7 @@ struct Entry {
 #[derive(Default)]
 pub struct Cache {
     /// The first reply to a request is kept under the request's hash. If the handler reads its environment, each further reply
-    /// is kept under a hash of both. Requests have long beginnings in common, so comparing them would be slow.
+    /// is kept under a hash of both. Requests share long prefixes, so a map of their texts would be slow.
     entries: BTreeMap<u64, Entry>,
     bytes: usize,
 }

@@ -24,7 +24,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 static MODULE: &[u8] = include_bytes!("quickjs.wasm");
-/// The runtime is part of the download, and the interpreter copies its text for every call, so it's compacted.
+/// The runtime is part of the download, so it's compacted.
 static RUNTIME: &[u8] = {
     const SOURCE: &[u8] = include_bytes!("../runtime.js");
     const COMPACT: ([u8; SOURCE.len()], usize) = without_comments_and_indentation(SOURCE);
@@ -152,6 +152,7 @@ fn exchange(instance: &mut Instance, request: &str, run: impl FnOnce(&mut Instan
         (2, _) => stopped("steps"),
         (3, _) => stopped("memory"),
         (4, _) => stopped("unsupported"),
+        // Either the status says so, or the host's own stack has overflowed.
         _ => stopped("too-deep"),
     };
     Reply { result, steps, read_now: readings & 1 != 0, read_seed: readings & 2 != 0 }

@@ -16,7 +16,7 @@ impl Request {
         request
     }
 
-    /// Adds a value that is already JSON.
+    /// Adds a value that is already JSON. It must be valid, because the sandbox doesn't check it.
     pub fn json(&mut self, json: &str) -> &mut Self {
         if !self.0.ends_with('[') {
             self.0.push(',');
