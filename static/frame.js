@@ -1,6 +1,6 @@
 // The page in an <iframe src="…/?embed#/raft">: one lab that fills the frame, and messages from and to the page around
 // it. docs/embedding.md describes them. Loaded by boot.js when the address has `?embed`.
-import { isSparing, labOf, load, pictureOf } from "./netsplit.js";
+import { isSparing, labOf, load, pictureOf, text, titleOf } from "./netsplit.js";
 import { say, wanted } from "./words.js";
 
 const VERSION = 1;
@@ -80,6 +80,7 @@ function picture(place, wake) {
   still.append(button);
   const isLesson = lab === "lesson";
   if (isLesson) labOf(id ?? new URLSearchParams(query).get("from") ?? "").then(draw, () => {});
+  else if (lab === "playground") codeOf(new URLSearchParams(query)).then((code) => still.prepend(title(code)), () => {});
   else draw(lab);
   still.addEventListener("click", async () => {
     [button.disabled, button.textContent] = [true, say("Loading…", language)];
@@ -90,8 +91,16 @@ function picture(place, wake) {
   place.append(still);
 }
 
-const flag = (text) => (text === null ? undefined : !["off", "false", "no"].includes(text));
-const again = (text) => (text === null ? undefined : text || "10000");
+const title = (code) => Object.assign(document.createElement("p"), { textContent: titleOf(code) });
+
+// The protocol that an address holds or names. Like the lab itself, this reads no file from another site.
+async function codeOf(query) {
+  const file = new URL(query.get("from") ?? "about:blank", HOME);
+  return file.origin === location.origin ? text(file) : query.get("code") ?? "";
+}
+
+const flag = (value) => (value === null ? undefined : !["off", "false", "no"].includes(value));
+const again = (value) => (value === null ? undefined : value || "10000");
 
 function heard(type, detail) {
   if (type === "milestone") tell("story", detail);

@@ -46,7 +46,7 @@ function expect(lab) {
 
 const sheets = () => Promise.all(FILES.styles.split(" ").map(async (file) => sheet(await text(here(file)))));
 
-async function text(address) {
+export async function text(address) {
   const answer = await fetch(address);
   if (!answer.ok) throw new Error(`${address} could not be loaded: the server answered ${answer.status}`);
   return answer.text();
@@ -98,6 +98,7 @@ const FRAME = sheet(`
   .words:empty { display: none; }
   .words[role="alert"] { border: 1px solid #c4302b; }
   .still:has(img[hidden]) .begin { inset: 0; }
+  .still > .title { position: absolute; inset: auto 16px calc(50% + 40px); margin: 0; font-size: 20px; font-weight: 600; text-align: center; }
   .still:has([role="alert"]) img { opacity: .3; }
   .still:has([role="alert"]) .begin { inset: 24px 0 auto; }
   @media print { .begin { display: none; } }
@@ -132,6 +133,9 @@ export async function labOf(lesson) {
   return (await text(lesson)).match(/^lab:\s*(\S+)/m)?.[1];
 }
 
+// A protocol has no picture of ours, so its title stands in for one.
+export const titleOf = (code) => code.match(/\btitle\s*=\s*(["'`])(.{1,80}?)\1/)?.[2] ?? "";
+
 const labs = new Set();
 
 // Where a finger points, or data are dear, nothing is loaded that nobody has asked for.
@@ -147,6 +151,7 @@ class NetsplitLab extends HTMLElement {
   #app;
   #still = document.createElement("div");
   #picture = document.createElement("img");
+  #title = document.createElement("p");
   #button = document.createElement("button");
   #words = document.createElement("p");
   #size = sheet("");
@@ -167,10 +172,11 @@ class NetsplitLab extends HTMLElement {
     this.#frame.setAttribute("part", "frame");
     this.#still.className = "still";
     this.#picture.alt = "";
+    this.#title.className = "title";
     this.#words.className = "words";
     this.#button.className = "begin";
     this.#button.type = "button";
-    this.#still.append(this.#picture, this.#button, this.#words);
+    this.#still.append(this.#picture, this.#title, this.#button, this.#words);
     this.#still.addEventListener("click", () => this.#press());
     this.#frame.append(this.#still);
     shadow.append(this.#frame);
@@ -283,13 +289,15 @@ class NetsplitLab extends HTMLElement {
     this.#picture.className = given && !ours ? "" : "ours";
   }
 
-  // A lesson that waits to be played has the picture of its lab.
+  // A lesson that waits to be played has the picture of its lab, and a protocol has its title.
   async #learn() {
-    const lesson = this.getAttribute("lesson");
-    if (!lesson || this.#isEager() || this.querySelector("img")) return;
-    const lab = await labOf(lesson).catch(() => undefined);
-    if (this.getAttribute("lesson") !== lesson) return;
-    this.#taught = lab;
+    const [lesson, protocol] = ["lesson", "protocol"].map((name) => this.getAttribute(name));
+    this.#title.textContent = "";
+    if (!(lesson || protocol) || this.#isEager() || this.querySelector("img")) return;
+    const found = await (lesson ? labOf(lesson) : text(protocol).then(titleOf)).catch(() => undefined);
+    if (this.getAttribute("lesson") !== lesson || this.getAttribute("protocol") !== protocol) return;
+    if (lesson) this.#taught = found;
+    else this.#title.textContent = found ?? "";
     this.#draw();
   }
 

@@ -240,3 +240,43 @@ hostTest("other pages download nothing of it", article(""), {}, async ({ page, r
   await alert(page).waitFor();
   assert.deepEqual(requests.map((address) => new URL(address).pathname).filter((path) => path.includes("playground")), []);
 });
+
+hostTest("on a phone, a protocol that waits to be played shows its title", article(`<script type="module" src="/netsplit.js"></script>
+  <netsplit-lab protocol="mine.js" height="300"></netsplit-lab><iframe title="Mine" width="360" height="300" src="/?embed#/playground?from=/mine.js"></iframe>`),
+{ files, size: "phone", touch: true }, async ({ page, requests }) => {
+  for (const place of [page, page.frameLocator("iframe")]) await place.getByText("Raft election").waitFor();
+  assert.deepEqual(requests.filter((url) => url.endsWith(".wasm")), []);
+});
+
+// Every node leads as soon as it has missed a few heartbeats, so pausing n1 is enough for two leaders.
+const TAKEOVER = `export const nodes = 4, faults = ["pause"];
+export function start(node) { node.role = node.id === "n1" ? "leader" : "follower"; node.missed = 0; node.timer("tick", 50); }
+export const on = {
+  tick(node) { if (node.role === "leader") node.broadcast("Heartbeat"); else if (++node.missed > 12) node.role = "leader"; node.timer("tick", 50); },
+  Heartbeat(node) { node.missed = 0; },
+};
+export const properties = { "One leader": (all) => all.filter(({ role }) => role === "leader").length < 2 };`;
+
+hostTest("a violation in an embed stands below the nodes", article(`<script type="module" src="/netsplit.js"></script>
+  <netsplit-lab id="mine" protocol="mine.js" style="width: 700px"></netsplit-lab>`), { files: { "/mine.js": TAKEOVER } }, async ({ page }) => {
+  await node(page, "n1").waitFor();
+  await page.evaluate(async () => {
+    for (const line of ["seek 100", "pause n1", "seek 740", "play"]) await document.getElementById("mine").input(line);
+  });
+  const banner = alert(page).filter({ hasText: "One leader" });
+  await eventually("the lowest node is clear of it", async () => {
+    const [lowest, below] = await Promise.all([node(page, "n3").boundingBox(), banner.boundingBox()]);
+    return lowest.y + lowest.height <= below.y;
+  });
+});
+
+pageTest("the causes of a violation include the fault, and the list follows the replay", { route: addressOf(TAKEOVER), fresh: true }, async ({ page }) => {
+  await tryIt(page);
+  await found(page);
+  await button(page, "Replay what led to this").click();
+  const list = page.getByRole("region", { name: "What led to this" }).getByRole("list");
+  await list.getByText("freezes n1").waitFor();
+  const last = list.getByRole("listitem").last();
+  await last.and(page.locator("[aria-current]")).waitFor();
+  assert.ok((await list.evaluate((list) => list.scrollTop)) > 0);
+});

@@ -1,6 +1,7 @@
 //! What events and messages are, in a few words: for captions, tooltips and lists.
 
 use super::numbers::milliseconds;
+use crate::player::Player;
 use crate::sim::{
     DeliveryStatus, EventKind, LossReason, MessageRecord, NodeFrame, NodeId, Trace, Value, When,
 };
@@ -38,6 +39,44 @@ pub fn told(trace: &Trace, n: u64, names: &[String]) -> Vec<String> {
 pub fn cause(trace: &Trace, n: u64, names: &[String]) -> String {
     let node = trace.event(n).map_or("?", |record| name(names, record.node));
     t!("{node}: {what}", node, what = happened(trace, n, names))
+}
+
+/// A line in the list of what led to an event.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Cause {
+    /// The instant just after it.
+    pub when: When,
+    /// Its number; none for a fault.
+    pub event: Option<u64>,
+    /// What the story says about it, or else what it was.
+    pub text: String,
+}
+
+/// The most faults in a list of causes.
+const FAULTS_MAX: usize = 8;
+
+/// These events in words, earliest first. For a program, the latest faults before them are listed too: a pause or a partition
+/// isn't an event, but it's usually what a student has to understand.
+pub fn causes(player: &Player, events: &[u64]) -> Vec<Cause> {
+    let (trace, names) = (player.trace(), player.node_names());
+    let of_event = |&event: &u64| {
+        let told = told(trace, event, names);
+        let text = if told.is_empty() { cause(trace, event, names) } else { told.join(" ") };
+        Some(Cause { when: player.instant_after_event(event)?, event: Some(event), text })
+    };
+    let mut all: Vec<Cause> = events.iter().filter_map(of_event).collect();
+    let Some(end) = all.last().map(|last| last.when).filter(|_| player.lab().program().is_some()) else {
+        return all;
+    };
+    let earlier = (0..trace.story_index_after(end)).rev().map_while(|index| trace.story.get(index));
+    let faults: Vec<_> = earlier.filter(|line| line.event.is_none()).take(FAULTS_MAX).collect();
+    all.extend(faults.iter().rev().map(|line| Cause {
+        when: line.when,
+        event: None,
+        text: line.line.plain_text(names),
+    }));
+    all.sort_by_key(|cause| cause.when);
+    all
 }
 
 /// An event in a line, to choose it by: `14 · B [1,2,0] · [1,0,0] from A`.

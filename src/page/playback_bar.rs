@@ -257,7 +257,7 @@ pub fn rewound_notice_view(player: &PlayerHandle, dispatch: &Callback<Msg>) -> H
         player.is_rewound().then(|| (player.recording_end().at - player.current_instant().at) as f64 / 1e6);
     let back = dispatch.reform(|_: MouseEvent| Msg::SeekToEnd);
     let ago = |seconds: f64| {
-        let time = format!("{} s", shown(seconds, 1));
+        let time = format!("{} s", shown(seconds, if seconds < 0.1 { 3 } else { 1 }));
         let said = t!("{time} ago", time);
         // Where there is little room the time stands alone.
         let (before, after) = said.split_once(&time).unwrap_or_default();

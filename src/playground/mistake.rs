@@ -236,16 +236,6 @@ fn in_handler(code: &str, first: &str, second: &str, third: &str) -> Option<Stri
              random numbers.",
             name
         ),
-        "not-data" => t!(
-            "`{name}` can't be stored or sent. Use only numbers, strings, booleans, arrays, plain \
-             objects, sets and maps.",
-            name
-        ),
-        "circular" => {
-            t!("An object that contains itself can't be stored or sent. Store a node's `id` instead of the \
-             node.")
-            .into()
-        }
         "verdict" => t!(
             "The property “{name}” returned `{found}`. Return `true` if it holds. Otherwise, return \
                  `false` or a sentence that says what is wrong.",
@@ -261,6 +251,21 @@ fn in_language(code: &str, name: &str) -> Option<String> {
     Some(match code {
         "punctuation" => {
             t!("{error}. Look for a missing comma or bracket just before this point.", error = name)
+        }
+        "not-data" if name.is_empty() => {
+            t!("This value isn't plain data. Use only numbers, strings, booleans, arrays, plain objects, \
+             sets and maps.")
+            .into()
+        }
+        "not-data" => t!(
+            "`{name}` can't be stored or sent. Use only numbers, strings, booleans, arrays, plain \
+             objects, sets and maps.",
+            name
+        ),
+        "circular" => {
+            t!("An object that contains itself can't be stored or sent. Store a node's `id` instead of the \
+             node.")
+            .into()
         }
         "math-random" => {
             t!("`Math.random` would make every run different. Use `node.random(low, high)`.").into()

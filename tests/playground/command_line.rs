@@ -58,3 +58,13 @@ fn a_protocol_is_run_and_drawn_like_a_lab() {
     ]);
     assert_eq!((code, output.trim()), (2, "netsplit: Line 2: ReferenceError: missing is not defined"));
 }
+
+#[test]
+fn a_figure_of_a_time_that_the_code_never_reaches_is_refused() {
+    let source =
+        "export const nodes = 1, start = (node) => node.timer('tick', 80), on = { tick: () => missing };";
+    let path = file("throws-later.js", source);
+    assert_eq!(netsplit(&["render", &path, "--at", "80ms"]).0, 0);
+    let (code, output) = netsplit(&["render", &path, "--at", "81ms"]);
+    assert_eq!((code, output.trim()), (2, "netsplit: Line 1: ReferenceError: missing is not defined"));
+}

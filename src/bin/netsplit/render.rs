@@ -85,6 +85,12 @@ pub fn render(args: &Args) -> Result<String, String> {
 fn lab_figure(args: &Args, scenario: &Scenario) -> Result<String, String> {
     let (player, _) = Player::from_scenario(scenario).map_err(|why| why.to_string())?;
     crate::common::check_reached(player.world(), scenario.shown, "--at")?;
+    // The instant of a mistake can still be drawn, but not a later one.
+    if let Some(why) =
+        player.world().stuck_explanation().filter(|_| player.world().when().at < scenario.shown.at)
+    {
+        return Err(why);
+    }
     Ok(export::svg(&player, &options(args, FigureContent::Stage)?).map_err(|why| why.to_string())?.svg)
 }
 

@@ -21,7 +21,7 @@ use super::stage::{StageProps, stage_view};
 use crate::platform::{self, FrameLoop, Listener, SizeObserver};
 use banner::notice_banner_view;
 use host_commands::{HostCommand, HostQueue};
-use host_mode::HostMode;
+use host_mode::{EmbedControls, HostMode};
 use netsplit::draw::class::class;
 use netsplit::draw::numbers::clock;
 use netsplit::draw::stage::look::Highlights;
@@ -218,6 +218,8 @@ fn frames(ctx: &Context<LabPage>) -> FrameLoop {
 
 /// What stays free at the top and at the bottom of a lesson's stage, where no tools lie over it, CSS pixels.
 const BARE: (f64, f64) = (16.0, 16.0);
+/// The same in an embed without tools. A short notice can appear in its top left corner.
+const PLAIN_EMBED: (f64, f64) = (24.0, 8.0);
 /// From this size on a lesson's stage is drawn large, CSS pixels.
 const ROOMY: (f64, f64) = (620.0, 320.0);
 
@@ -341,9 +343,8 @@ impl LabPage {
         // A result lies over the goal and its caption, so that the nodes that brought it about stay in sight.
         let (result, other) =
             (notice.filter(|said| said.is_result()), notice.filter(|said| !said.is_result()));
-        // A violation stays until the reader has looked at the nodes, so it must not cover them. An embed is too low for that.
-        let stands_below =
-            |said: &&Notice| matches!(said, Notice::Violation { .. }) && !self.place.is_embedded();
+        // A violation stays until the reader has looked at the nodes, so it must not cover them.
+        let stands_below = |said: &&Notice| matches!(said, Notice::Violation { .. });
         let (violation, other) = (other.filter(stands_below), other.filter(|said| !stands_below(said)));
         html! {
             <div class="stage-place">
@@ -404,10 +405,17 @@ impl LabPage {
             big: self.panels.as_ref().is_some_and(|panels| panels.is_presenting())
                 || self.should_enlarge_lesson_stage(),
             reduced: self.reduced,
-            insets: self.is_lesson_without_tools().then_some(BARE),
+            insets: self.stage_insets(),
             light: self.highlights(),
             dispatch: self.dispatch.clone(),
         })
+    }
+
+    /// What stays free at the top and the bottom of a stage that has no tools over it.
+    fn stage_insets(&self) -> Option<(f64, f64)> {
+        let is_plain_embed =
+            matches!(&self.place, HostMode::Embedded(options) if options.controls != EmbedControls::Full);
+        self.is_lesson_without_tools().then_some(BARE).or(is_plain_embed.then_some(PLAIN_EMBED))
     }
 
     /// Whether a lesson's text stands beside the stage, in letters that ask for large ones there.

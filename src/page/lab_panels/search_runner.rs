@@ -111,7 +111,13 @@ impl LoadedLabPanels {
                 state.form.seed = state.request().seed.wrapping_add(1);
                 self.begin_search(playback);
             }
-            SearchCardAction::Cancel => self.search.cancel(),
+            SearchCardAction::Cancel => {
+                self.search.cancel();
+                // Otherwise the previous failure would stay on the stage, beside the description of this one.
+                if is_program(playback) {
+                    self.play_found(playback);
+                }
+            }
             SearchCardAction::Close => {
                 self.search.cancel();
                 self.search.state().open = false;

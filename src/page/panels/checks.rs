@@ -42,7 +42,7 @@ pub fn property_checks_view(props: &ChecksProps) -> Html {
     let events = player.current_instant().events;
     html! {
         <>
-        { search_card_view(&props.search, &player, &props.dispatch) }
+        if !verdicts.is_empty() || props.search.open { { search_card_view(&props.search, &player, &props.dispatch) } }
         <section class="sect" aria-label={t!("Checks")}>
             <h3>{ t!("Checked after every event ({events} so far)", events = thousands(events)) }</h3>
             if verdicts.is_empty() { <p class="hint">{ t!("With these settings, the lab checks no properties.") }</p> }

@@ -177,7 +177,7 @@ impl Component for Workbench {
                 { toolbar_view(self.menu, &self.draft, &ctx.link().callback(Event::Toolbar), dispatch) }
                 if let Some(exercise) = program(ctx).exercise {
                     <details class="task" open=true>
-                        <summary>{ t!("Your task") }</summary>
+                        <summary>{ t!("Your task") }<span class="task-title">{ ": " }{ tr(program(ctx).about.title) }</span></summary>
                         <p>{ text_with_code_view(tr(exercise.task)) }</p>
                         <p class="hint">{ t!("Press “Try to break it” to check your solution. It always uses the original faults and properties.") }</p>
                     </details>

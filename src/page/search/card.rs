@@ -62,7 +62,17 @@ fn now(search: &SearchState, lab: &Lab, dispatch: &Callback<Msg>) -> Html {
         SearchPhase::NothingFound { late } => {
             let words = describe::describe_nothing_found(search, lab.about.title, *late);
             let remark = lab.program().filter(|_| search.has_passed()).map(passing_remark);
-            html! { <>{ remark.unwrap_or_default() }{ nothing(search, &words, dispatch) }</> }
+            // An exercise's faults can't be changed.
+            let can_narrow = *late && lab.program().is_some_and(|program| program.exercise.is_none());
+            html! {
+                <>
+                    { remark.unwrap_or_default() }
+                    { nothing(search, &words, dispatch) }
+                    if can_narrow {
+                        <p class="hint">{ t!("A rare bug can take more schedules to find. Increase “Seconds”, or export “faults” with just one kind of fault to focus the search.") }</p>
+                    }
+                </>
+            }
         }
         SearchPhase::Stopped => html! { <p>{ describe::describe_stopped(search) }</p> },
         SearchPhase::Refused(why) => html! { <p class="problem">{ why }</p> },
@@ -128,7 +138,7 @@ fn shrinking(found: &FoundFailure) -> Html {
         left = found.failure.inputs,
         tried = thousands(found.tried),
     );
-    html! { <p class="num">{ words }</p> }
+    html! { <><p class="num">{ words }</p><p class="hint">{ &found.failure.text }</p></> }
 }
 
 fn found(search: &SearchState, it: &FoundFailure, whole: bool, dispatch: &Callback<Msg>) -> Html {

@@ -154,22 +154,22 @@ pub fn describe_stopped(search: &SearchState) -> String {
 pub fn describe_discovery_and_shrinking(found: &FoundFailure, whole: bool) -> String {
     let run = thousands(found.failure.run);
     let inputs = tn!(found.first.into(), "{n} action", "{n} actions");
-    let shorter = tn!(found.tried, "{n} shorter one", "{n} shorter ones");
+    let variants = tn!(found.tried, "{n} variant of that schedule", "{n} variants of that schedule");
     if whole {
         t!(
-            "Found in schedule {run}, which had {inputs}. The search then tried {shorter} and found that \
+            "Found in schedule {run}, which had {inputs}. The search then tried {variants} and found that \
              nothing more can be left out.",
             run,
             inputs,
-            shorter,
+            variants,
         )
     } else {
         t!(
-            "Found in schedule {run}, which had {inputs}. The search then tried {shorter} until you stopped \
+            "Found in schedule {run}, which had {inputs}. The search then tried {variants} until you stopped \
              it. An even shorter schedule might exist.",
             run,
             inputs,
-            shorter,
+            variants,
         )
     }
 }
