@@ -10,6 +10,10 @@ import { serve } from "./server.mjs";
 const RAFT = readFileSync(new URL("../static/playground/examples/raft-election.js", import.meta.url), "utf8").replace(/nodes = \d/, "nodes = 5");
 const UNCACHED = `${RAFT}\nfor (const [name, handler] of Object.entries(on)) on[name] = (node, ...rest) => { node.at = node.now; handler(node, ...rest); };`;
 
+const LEASES = readFileSync(new URL("lease-election.js", import.meta.url), "utf8");
+// Counting a lease from the arrival of an acknowledgement is wrong once the leader can be paused.
+const LATE_LEASES = LEASES.replace("?? 0, msg.sent)", "?? 0, node.now)");
+
 // Every event stays just below the limit for one call.
 const GREEDY = `export const nodes = 1, start = (node) => node.timer("tick", 100);
 export const on = { tick(node) { node.at = node.now; for (let i = 0; i < 2.5e5; i++); node.timer("tick", 100); } };`;
@@ -59,6 +63,12 @@ const timed = (page, action, value) => page.evaluate(async ([action, value]) => 
   return { first, all, gap };
 }, [action, value]);
 
+async function searchSpeed(page) {
+  await button(page, "Try to break it").click();
+  await page.waitForTimeout(5_000);
+  console.log(`search: ${(await page.locator(".hunt-now").innerText()).replaceAll("\n", " ")}`);
+}
+
 const inWords = ({ first, all, gap }) => `first change after ${first.toFixed(0)} ms, done after ${all.toFixed(0)} ms, longest frame ${gap.toFixed(0)} ms`;
 
 const own = await downloaded("#/playground");
@@ -81,12 +91,18 @@ for (const [name, source] of [["Raft's election", RAFT], ["the same, uncached", 
     for (const share of [0.37, 0.91, 0.12, 0.68, 0.49, 0.25, 0.79]) seeks.push((await timed(page, "seek", Math.round(end * share))).all);
     console.log(`seek within them: median ${median(seeks).toFixed(0)} ms, longest ${Math.max(...seeks).toFixed(0)} ms`);
     console.log(`edit at their end: ${inWords(await timed(page, "seek", end).then(() => timed(page, "edit", source)))}`);
-
-    await button(page, "Try to break it").click();
-    await page.waitForTimeout(5_000);
-    console.log(`search: ${(await page.locator(".hunt-now").innerText()).replaceAll("\n", " ")}`);
+    await searchSpeed(page);
   });
 }
+
+console.log("\nan election with leases");
+await visit(addressOf(LEASES), searchSpeed);
+await visit(addressOf(LATE_LEASES), async (page) => {
+  await button(page, "Try to break it").click();
+  const start = performance.now();
+  await page.locator('[data-search="found"]').waitFor({ timeout: 120_000 });
+  console.log(`finding and shrinking a mistake: ${((performance.now() - start) / 1_000).toFixed(1)} s`);
+});
 
 await visit(addressOf(GREEDY), async (page) => {
   await pause(page);

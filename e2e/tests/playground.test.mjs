@@ -258,7 +258,7 @@ export const on = {
 export const properties = { "One leader": (all) => all.filter(({ role }) => role === "leader").length < 2 };`;
 
 hostTest("a violation in an embed stands below the nodes", article(`<script type="module" src="/netsplit.js"></script>
-  <netsplit-lab id="mine" protocol="mine.js" style="width: 700px"></netsplit-lab>`), { files: { "/mine.js": TAKEOVER } }, async ({ page }) => {
+  <netsplit-lab id="mine" protocol="mine.js"></netsplit-lab>`), { files: { "/mine.js": TAKEOVER } }, async ({ page }) => {
   await node(page, "n1").waitFor();
   await page.evaluate(async () => {
     for (const line of ["seek 100", "pause n1", "seek 740", "play"]) await document.getElementById("mine").input(line);
@@ -273,7 +273,7 @@ hostTest("a violation in an embed stands below the nodes", article(`<script type
 pageTest("the causes of a violation include the fault, and the list follows the replay", { route: addressOf(TAKEOVER), fresh: true }, async ({ page }) => {
   await tryIt(page);
   await found(page);
-  await button(page, "Replay what led to this").click();
+  await button(alert(page), "Replay what led to this").click();
   const list = page.getByRole("region", { name: "What led to this" }).getByRole("list");
   await list.getByText("freezes n1").waitFor();
   const last = list.getByRole("listitem").last();

@@ -17,6 +17,9 @@ use std::ops::Range;
 const TRIED_MAX: u64 = 60_000;
 /// Other seeds with which an input is tried to be left out.
 const SEEDS: u64 = 60;
+/// Once shrinking a program's schedule has taken this many events, no other seeds are tried. They rarely help, and each
+/// costs a whole run in the interpreter while a student waits.
+const PROGRAM_EVENTS_FOR_SEEDS: u64 = 70_000;
 /// Inputs of which all pairs are tried to be left out, at most.
 const PAIRS_MAX: usize = 24;
 /// Units that times are rounded to, µs, coarsest first.
@@ -79,6 +82,8 @@ pub struct Shrinker {
     next: usize,
     improved: bool,
     tried: u64,
+    /// The events of all candidates so far.
+    events: u64,
 }
 
 impl Shrinker {
@@ -102,6 +107,7 @@ impl Shrinker {
             next: 0,
             improved: false,
             tried: 0,
+            events: 0,
         };
         let all = shrinker.best.clone();
         shrinker.is_their_absence = !shrinker.happens_anyway(&all);
@@ -160,6 +166,7 @@ impl Shrinker {
     fn consider(&mut self, mut candidate: Candidate) -> bool {
         self.tried += 1;
         let Some(outcome) = self.ground.play(&candidate, self.length) else { return false };
+        self.events += outcome.events;
         let same = outcome.broken.as_ref().is_some_and(|broken| broken.property == self.property);
         candidate.inputs.truncate(outcome.applied.len());
         let size = size(&candidate, &outcome);
@@ -216,7 +223,14 @@ impl Shrinker {
         pair.into()
     }
 
+    fn can_afford_other_seeds(&self) -> bool {
+        self.ground.lab.program().is_none() || self.events < PROGRAM_EVENTS_FOR_SEEDS
+    }
+
     fn without_two_by_another_seed(&self, number: usize) -> Next {
+        if !self.can_afford_other_seeds() {
+            return Next::End;
+        }
         let (pair, seed) = (number / SEEDS as usize, number as u64 % SEEDS + 1);
         match self.without_two(pair) {
             Next::Try(trial) => Next::Try(Candidate { seed, ..trial }),
@@ -233,7 +247,7 @@ impl Shrinker {
     /// Another seed makes other chances: with one of them an input may be dispensable.
     fn without_one_by_another_seed(&self, number: usize) -> Next {
         let (place, seed) = (number / SEEDS as usize, number as u64 % SEEDS + 1);
-        if place >= self.best.inputs.len() || self.best.inputs.len() > 40 {
+        if place >= self.best.inputs.len() || self.best.inputs.len() > 40 || !self.can_afford_other_seeds() {
             return Next::End;
         }
         Next::Try(Candidate { seed, ..self.without(place..place + 1) })

@@ -218,8 +218,8 @@ fn frames(ctx: &Context<LabPage>) -> FrameLoop {
 
 /// What stays free at the top and at the bottom of a lesson's stage, where no tools lie over it, CSS pixels.
 const BARE: (f64, f64) = (16.0, 16.0);
-/// The same in an embed without tools. A short notice can appear in its top left corner.
-const PLAIN_EMBED: (f64, f64) = (24.0, 8.0);
+/// The same in an embed without tools. *Back to now* can appear at its top.
+const PLAIN_EMBED: (f64, f64) = (50.0, 8.0);
 /// From this size on a lesson's stage is drawn large, CSS pixels.
 const ROOMY: (f64, f64) = (620.0, 320.0);
 
