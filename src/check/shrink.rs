@@ -17,8 +17,8 @@ use std::ops::Range;
 const TRIED_MAX: u64 = 60_000;
 /// Other seeds with which an input is tried to be left out.
 const SEEDS: u64 = 60;
-/// Once shrinking a program's schedule has taken this many events, no other seeds are tried. They rarely help, and each
-/// costs a whole run in the interpreter while a student waits.
+/// Once shrinking a program's schedule has taken this many events, no other seeds are tried. Each one costs a whole
+/// run in the interpreter while a student waits.
 const PROGRAM_EVENTS_FOR_SEEDS: u64 = 70_000;
 /// Inputs of which all pairs are tried to be left out, at most.
 const PAIRS_MAX: usize = 24;

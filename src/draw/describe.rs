@@ -69,7 +69,9 @@ pub fn causes(player: &Player, events: &[u64]) -> Vec<Cause> {
         return all;
     };
     let earlier = (0..trace.story_index_after(end)).rev().map_while(|index| trace.story.get(index));
-    let faults: Vec<_> = earlier.filter(|line| line.event.is_none()).take(FAULTS_MAX).collect();
+    // A fault right after the last event has the same instant, but it can't be a cause.
+    let faults: Vec<_> =
+        earlier.filter(|line| line.event.is_none() && line.when < end).take(FAULTS_MAX).collect();
     all.extend(faults.iter().rev().map(|line| Cause {
         when: line.when,
         event: None,
