@@ -2,9 +2,10 @@
 
 use super::{first_failure, search};
 use crate::effort::effort;
+use netsplit::draw::describe;
 use netsplit::player::{Player, describe_input};
-use netsplit::scenario::link;
-use netsplit::sim::Input;
+use netsplit::scenario::{Scenario, link};
+use netsplit::sim::{Input, NodeId, TimedInput};
 
 const ELECTION: &str = include_str!("election.js");
 
@@ -64,4 +65,20 @@ fn the_causes_of_a_violation_include_both_elections() {
 fn a_change_to_the_network_is_described_in_words() {
     let slower = Input::Set { key: "delay_max".to_owned(), value: 357_000 };
     assert_eq!(describe_input(&slower, &[]), "Maximum delay set to 357 ms");
+}
+
+#[test]
+fn the_causes_of_a_violation_list_the_faults_before_it_but_not_one_after_it() {
+    let failure = first_failure(&search(&election(&[IN_MEMORY]), None), 200).expect("it forgets its term");
+    let mut run = link::decode(&failure.link).expect("the search wrote it");
+    let faults = |run: &Scenario| {
+        let (player, _) = Player::from_scenario(run).expect("it fits");
+        let causes = describe::causes(&player, &[run.shown.events]);
+        causes.into_iter().filter(|cause| cause.event.is_none()).collect::<Vec<_>>()
+    };
+    let before = faults(&run);
+    assert_ne!(before, []);
+    run.digest = None;
+    run.inputs.push(TimedInput { when: run.shown, input: Input::Pause(NodeId(0)) });
+    assert_eq!(faults(&run), before);
 }
