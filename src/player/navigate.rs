@@ -2,7 +2,7 @@
 
 use super::slices::{CatchUp, is_slice_over};
 use super::{Player, SpeedMode, pace, retention};
-use crate::sim::{Micros, NodeId, StoryRecord, Trace, When};
+use crate::sim::{EventKind, Micros, NodeId, StoryRecord, Trace, When};
 
 /// How far ahead a step looks for something to stop at, simulated µs and events.
 const STEP_LOOKAHEAD_US_AND_EVENTS: (Micros, u64) = (120_000_000, 400_000);
@@ -21,6 +21,8 @@ const FRAME_MIN: f64 = 1.0 / 60.0;
 
 /// The causes of a violation are followed on this many nodes besides the one where it happened.
 const OTHER_NODES_MAX: usize = 2;
+/// How many of the messages that led a node to its role are replayed.
+const RECEIPTS_MAX: usize = 3;
 
 /// Why playback paused during a tick.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -388,13 +390,28 @@ impl Player {
         let own = self.trace().event(event).map(|record| record.node);
         let others = violation.iter().flat_map(|found| &found.nodes).filter(|node| Some(**node) != own);
         for change in others.take(OTHER_NODES_MAX).filter_map(|node| self.last_role_change(*node, event)) {
-            for cause in self.causal_chain(change, most.div_ceil(2)) {
-                if let Err(place) = chain.binary_search(&cause) {
-                    chain.insert(place, cause);
-                }
-            }
+            chain.extend(self.causal_chain(change, most.div_ceil(2)));
+            chain.extend(self.steps_towards(change));
         }
+        if violation.is_some() {
+            chain.extend(self.steps_towards(event));
+        }
+        chain.sort_unstable();
+        chain.dedup();
         chain
+    }
+
+    /// How the node of an event got the role and term that it had until then, and the latest messages that it has received since.
+    /// For a new leader, these are the start of its election and its votes. A chain of messages leads through only one of them.
+    fn steps_towards(&self, event: u64) -> Vec<u64> {
+        let Some(node) = self.trace().event(event).map(|record| record.node) else { return Vec::new() };
+        let Some(since) = self.last_role_change(node, event) else { return Vec::new() };
+        let is_receipt = |n: &u64| {
+            self.trace()
+                .event(*n)
+                .is_some_and(|record| record.node == node && matches!(record.kind, EventKind::Deliver(_)))
+        };
+        (since..event).rev().filter(is_receipt).take(RECEIPTS_MAX).chain([since]).collect()
     }
 
     /// The event before `before` that gave a node its role and term, or its latest event if they have never changed.

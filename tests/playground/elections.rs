@@ -5,7 +5,7 @@ use crate::effort::effort;
 use netsplit::draw::describe;
 use netsplit::player::{Player, describe_input};
 use netsplit::scenario::{Scenario, link};
-use netsplit::sim::{Input, NodeId, TimedInput};
+use netsplit::sim::{EventKind, Input, NodeId, TimedInput};
 
 const ELECTION: &str = include_str!("election.js");
 
@@ -81,4 +81,21 @@ fn the_causes_of_a_violation_list_the_faults_before_it_but_not_one_after_it() {
     run.digest = None;
     run.inputs.push(TimedInput { when: run.shown, input: Input::Pause(NodeId(0)) });
     assert_eq!(faults(&run), before);
+}
+
+#[test]
+fn the_causes_of_a_violation_show_the_vote_that_was_counted_twice() {
+    let source = election(&[FIVE_NODES, COUNTS_DUPLICATES]);
+    let failure = first_failure(&search(&source, None), 200).expect("it counts duplicates");
+    let run = link::decode(&failure.link).expect("the search wrote it");
+    let (player, _) = Player::from_scenario(&run).expect("it fits");
+    let (trace, causes) = (player.trace(), player.causes_to_replay(run.shown.events, 7));
+    let receipt = |event: &u64| {
+        let record = trace.event(*event)?;
+        let EventKind::Deliver(message) = record.kind else { return None };
+        trace.message(message).map(|message| (record.node, message.name.from, message.label.to_string()))
+    };
+    let receipts: Vec<_> = causes.iter().filter_map(receipt).collect();
+    let is_repeated = |(index, one)| receipts[..index].contains(one);
+    assert!(receipts.iter().enumerate().any(is_repeated), "{receipts:?}");
 }
