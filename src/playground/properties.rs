@@ -31,6 +31,8 @@ const RUN_STEPS_MAX: u64 = 600_000_000;
 const EARLY: Micros = 5_000 * MS;
 /// Properties that take more steps than this aren't run again to see which nodes they depend on.
 const CHEAP_STEPS: u32 = 200_000;
+/// Every snapshot holds on to the last reply, so a long one isn't kept.
+const KEPT_REPLY_BYTES_MAX: usize = 1_000;
 /// More messages than this in a simulated second, on average, are taken for a storm.
 const MESSAGES_PER_SECOND_MAX: u64 = 10_000;
 
@@ -57,6 +59,8 @@ pub struct Monitors {
     notes: Option<Rc<str>>,
     /// For each property that is false: since when, and the sentence that it has returned, which might be empty.
     false_since: Vec<Option<(Micros, Rc<str>)>>,
+    /// The reply that `notes` and `false_since` were read from. Most events get the same one again.
+    last_reply: Option<Rc<str>>,
     history: HistoryMonitor,
     has_been_violated: bool,
     /// The steps that the properties have used.
@@ -197,11 +201,15 @@ impl Monitors {
             ..mistake.clone()
         };
         let json = reply.result.as_ref().map_err(blame)?;
+        if self.last_reply.as_deref() == Some(json) {
+            return Ok(());
+        }
         let (verdicts, new_notes, missing): Checked =
             serde_json::from_str(json).map_err(|_| Mistake::new("tampered", &[]))?;
         judge.program.note_missing_field(missing.as_deref());
         check_size(new_notes.get().len(), STATE_BYTES_MAX, "state-size")?;
         replace(self.notes.insert(old_notes.clone()), new_notes.get());
+        self.last_reply = (json.len() <= KEPT_REPLY_BYTES_MAX).then(|| json.as_str().into());
         self.false_since.resize(safety.len() + liveness.len(), None);
         for (index, (known, verdict)) in self.false_since.iter_mut().zip(verdicts).enumerate() {
             let since = known.as_ref().map(|(since, _)| *since);

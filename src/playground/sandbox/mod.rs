@@ -143,7 +143,8 @@ fn exchange(instance: &mut Instance, request: &str, run: impl FnOnce(&mut Instan
     let [status, line, steps, readings, length] =
         std::array::from_fn(|index| header.as_chunks().0.get(index).copied().map_or(0, u32::from_le_bytes));
     let text = || {
-        String::from_utf8_lossy(&instance.read(HEADER_BYTES, length.min(TEXT_BYTES_MAX as u32))).into_owned()
+        String::from_utf8(instance.read(HEADER_BYTES, length.min(TEXT_BYTES_MAX as u32)))
+            .unwrap_or_else(|invalid| String::from_utf8_lossy(invalid.as_bytes()).into_owned())
     };
     let stopped = |code: &str| Err(Mistake::new(code, &[]).or_at_line(line));
     let result = match (status, has_returned) {
