@@ -350,8 +350,9 @@ class NetsplitLab extends HTMLElement {
     const turn = ++this.#turn;
     this.#say(say("Loading…", this.#language()), "status");
     try {
-      const protocol = this.getAttribute("protocol");
-      expect(protocol ? "playground" : this.getAttribute("lab"));
+      const [protocol, lab] = ["protocol", "lab"].map((name) => this.getAttribute(name));
+      if (!protocol && lab?.endsWith(".js")) throw new Error(`The \`lab\` attribute takes the name of a lab, not a file. Write \`protocol="${lab}"\` instead.`);
+      expect(protocol ? "playground" : lab);
       const [{ embed, EmbedAttributes, styles }, code] = await Promise.all([load(), protocol ? text(protocol) : ""]);
       if (turn !== this.#turn) return await this.#overtaken();
       this.#code = code;
@@ -467,6 +468,9 @@ function adorn(within) {
   }
 }
 
+// By lab. Later presses wait for the warm-up too, or they would overtake the one that began it.
+const warmUps = new WeakMap();
+
 async function press(control) {
   const { netsplit: id, do: line } = control.dataset;
   const lab = document.getElementById(id);
@@ -477,9 +481,9 @@ async function press(control) {
   if (!(lab instanceof NetsplitLab)) return console.error(`netsplit: the element with the id \`${id}\` is no <netsplit-lab>`);
   // What is to be disturbed should have run for a moment, before somebody's eyes.
   if (lab.state === undefined && /^(kill|cut|pause .|byzantine)/.test(line)) {
-    await lab.play().catch(() => {});
-    await new Promise((resolve) => setTimeout(resolve, 1_500));
+    warmUps.set(lab, lab.play().catch(() => {}).then(() => new Promise((resolve) => setTimeout(resolve, 1_500))));
   }
+  await warmUps.get(lab);
   // The lab says itself what could not be done.
   await lab.input(line, { waits: true }).catch(() => {});
 }

@@ -280,3 +280,34 @@ pageTest("the causes of a violation include the fault, and the list follows the 
   await last.and(page.locator("[aria-current]")).waitFor();
   assert.ok((await list.evaluate((list) => list.scrollTop)) > 0);
 });
+
+hostTest("links in the prose run in order during the warm-up, and resume a run after its violation", article(`<script type="module" src="/netsplit.js"></script>
+  <netsplit-lab id="mine" protocol="mine.js"></netsplit-lab>
+  <a data-netsplit="mine" data-do="cut n2">Cut</a> <a data-netsplit="mine" data-do="kill n4">Crash</a> <a data-netsplit="mine" data-do="heal">Repair</a>`),
+{ files: { "/mine.js": TAKEOVER }, size: "phone", touch: true }, async ({ page }) => {
+  await button(page, "Play").waitFor();
+  await page.evaluate(() => document.querySelectorAll("[data-do]").forEach((link) => link.click()));
+  await status(page, "n4", "crashed");
+  await page.locator("[data-cut]").waitFor({ state: "detached" });
+  await page.evaluate(async () => {
+    for (const line of ["start over", "seek 100", "pause n1", "seek 740", "play"]) await document.getElementById("mine").input(line);
+  });
+  await alert(page).filter({ hasText: "One leader" }).waitFor();
+  const { time } = await state(page);
+  await button(page, "Repair").click();
+  await eventually("time passes again", async () => (await state(page)).time > time);
+});
+
+for (const [kind, id] of sample(["example", "exercise"].flatMap((kind) => samples(kind).map((id) => [kind, id])), 14, 1)) {
+  hostTest(`${id} gives the command line's run in an article and in the page, on a phone`, article(`<script type="module" src="/netsplit.js"></script>
+    <netsplit-lab id="mine" protocol="playground/${kind}s/${id}.js"></netsplit-lab>`), { size: "phone", touch: true }, async ({ page, url }) => {
+    const route = `#/playground?${kind}=${id}`;
+    const { digest } = native("run", route, "--until", "600ms");
+    await page.evaluate(() => document.getElementById("mine").seek(600));
+    await eventually("the same digest", async () => (await state(page)).digest === digest);
+    await page.goto(url(`/${route}`));
+    await code(page).waitFor();
+    await seek(page, 600);
+    assert.equal((await state(page)).digest, digest);
+  });
+}

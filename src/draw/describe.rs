@@ -60,7 +60,20 @@ const FAULTS_MAX: usize = 8;
 pub fn causes(player: &Player, events: &[u64]) -> Vec<Cause> {
     let (trace, names) = (player.trace(), player.node_names());
     let of_event = |&event: &u64| {
-        let told = told(trace, event, names);
+        let mut told = told(trace, event, names);
+        // A program's own story rarely says which message it's reacting to.
+        if let Some(message) = trace.message_received_by(event).filter(|_| player.lab().program().is_some()) {
+            if !told.iter().any(|sentence| sentence.contains(&*message.label)) {
+                let (node, sender) = (name(names, message.name.to), name(names, message.name.from));
+                told.insert(
+                    0,
+                    t!("{node} receives {message} from {sender}.", node, message = message.label, sender),
+                );
+            }
+            if message.name.copy > 0 {
+                told.insert(1, t!("The network made this duplicate.").to_owned());
+            }
+        }
         let text = if told.is_empty() { cause(trace, event, names) } else { told.join(" ") };
         Some(Cause { when: player.instant_after_event(event)?, event: Some(event), text })
     };

@@ -87,7 +87,9 @@ pub async fn embed(
     let route = match route_loader::parse_and_load_route(&address).await? {
         RouteLoadResult::Route(route @ (Route::Lab(_) | Route::Lesson { .. })) => route,
         RouteLoadResult::Route(_) => {
-            return Err(JsError::new(t!("This page can't be embedded. Choose a lab or a lesson.")));
+            return Err(JsError::new(t!(
+                "This can't be embedded. Name a lab or a lesson, or use the `protocol` attribute for your own JavaScript file."
+            )));
         }
         RouteLoadResult::Refused(why) => return Err(JsError::new(&why)),
     };

@@ -4,7 +4,9 @@ use super::{LessonAction, Msg};
 use crate::lesson::{ActionError, RoleNotHeld, line};
 use crate::player::{Player, StepSize};
 use crate::scenario::route::{self, RouteError};
-use crate::sim::parse_fixed_point;
+use crate::scenario::text::TextError;
+use crate::sim::{CommandCall, CommandSpec, Input, parse_fixed_point};
+use netsplit_lesson::Role;
 use netsplit_text::t;
 
 /// Why a line cannot be understood.
@@ -22,6 +24,16 @@ pub enum ParseError {
         t!("`{line}` needs a simulated time in milliseconds, for example `seek 1200`", line = .0)
     )]
     Time(String),
+    /// A program has no command with this name and these arguments.
+    #[error("{}", t!(
+        "`{line}` doesn't match any command in this protocol. Check the name and arguments. Available commands: {commands}",
+        line = .0,
+        commands = .1
+    ))]
+    Command(String, String),
+    /// A name that a program never mentions, so there is no point in waiting for it.
+    #[error("{}", t!("`{name}` isn't a node or a role in this protocol. Available nodes: {nodes}", name = .0, nodes = .1))]
+    Name(String, String),
 }
 
 /// What a line comes to at an instant.
@@ -61,8 +73,48 @@ pub fn parse_embed_command(line: &str, player: &Player) -> Result<Msg, ParseErro
         ("new", "run") => Msg::NewRun,
         ("seek", time) => Msg::SeekTime(micros(time).ok_or_else(|| ParseError::Time(line.to_owned()))?),
         ("scenario", id) => Msg::Scene(scene(player, id)?),
-        _ => Msg::Act(line::read(line, player)?),
+        _ => Msg::Act(read_input(line, player)?),
     })
+}
+
+/// Reads an input. An author's own protocol would run with a misspelt argument or role, so those are caught here.
+fn read_input(line: &str, player: &Player) -> Result<Input, ParseError> {
+    let read = line::read(line, player);
+    let Some(program) = player.lab().program() else { return Ok(read?) };
+    let (commands, nodes) = (player.world().commands(), player.node_names());
+    let is_wrong_command = match &read {
+        Ok(Input::Command { command, .. }) => !commands.iter().any(|spec| accepts(spec, command)),
+        Err(ActionError::Text(TextError::Form(text, _))) => {
+            nodes.iter().any(|node| text.split(' ').next() == Some(node))
+        }
+        Err(ActionError::Nobody(why @ RoleNotHeld(Role::One(name, _))))
+            if why.may_come() && !program.source.contains(name) =>
+        {
+            return Err(ParseError::Name(name.clone(), nodes.join(", ")));
+        }
+        _ => false,
+    };
+    if is_wrong_command && !commands.is_empty() {
+        return Err(ParseError::Command(
+            line.to_owned(),
+            commands.into_iter().map(usage).collect::<Vec<_>>().join(", "),
+        ));
+    }
+    Ok(read?)
+}
+
+fn accepts(spec: &CommandSpec, call: &CommandCall) -> bool {
+    spec.name == call.name
+        && call.args.iter().all(|(key, _)| spec.arguments.iter().any(|known| known.name == key))
+}
+
+/// A command with its default arguments: `write key=x value=1`.
+fn usage(spec: &CommandSpec) -> String {
+    let text = spec
+        .arguments
+        .iter()
+        .fold(spec.name.to_owned(), |text, argument| text + " " + argument.name + "=" + argument.default);
+    format!("`{text}`")
 }
 
 /// Milliseconds as µs. What a script has computed may have more decimals than that.

@@ -153,6 +153,10 @@ impl Playback {
         }
         let (mut player, faithful) = Player::from_scenario(&scenario)?;
         let fell_short = Notice::fell_short(&player, scenario.shown.at);
+        // A link doesn't say who changed the network. In the playground, it's usually a failure that a student has reloaded.
+        if player.lab().program().is_some() {
+            player.mark_network_faults_as_injected(&[]);
+        }
         player.set_cues(Cues::PaceAndPause);
         player.set_playing(scenario.digest.is_none() && fell_short.is_none());
         let mut playback = Playback::from_player(player);

@@ -124,10 +124,11 @@ fn requested_run(player: &Player, asked: &Msg) -> Option<(Setup, Vec<TimedInput>
     }
 }
 
-/// The settings in force. An opening scene can keep clients quiet until it ends; the reader didn't ask for that, so a
+/// The reader's settings. An opening scene can keep clients quiet until it ends; the reader didn't ask for that, so a
 /// new run also gets the changes that the opening has yet to make.
 fn settings_for_new_run(player: &Player) -> Settings {
-    let (branch, mut settings) = (player.current_branch(), player.settings());
+    let branch = player.current_branch();
+    let mut settings = player.scenario_without_injected_faults().settings_at(player.current_instant());
     let now = player.current_instant().at;
     for pending in branch.inputs.iter().filter(|input| branch.setup.is_opening && input.when.at > now) {
         if let Input::Set { key, value } = &pending.input {

@@ -59,6 +59,7 @@ impl EditReplayer {
         let (mut replayed, _) = Player::from_scenario(&whole.replayed_in(lab))?;
         (replayed.pace, replayed.cues, replayed.revision) =
             (player.pace, player.cues, player.revision + replayed.revision);
+        replayed.injected_faults = std::mem::take(&mut player.injected_faults);
         replayed.set_playing(was_playing);
         let (finished, at) = (Rc::new(Cell::new(None)), wanted.shown.at);
         let result = finished.clone();

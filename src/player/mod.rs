@@ -5,10 +5,12 @@
 //! is coming; what lies beyond the *edge* (the latest instant ever shown) is thrown away when somebody acts.
 
 mod branch;
+mod causes;
 mod cues;
 mod describe;
 mod edits;
 mod goal;
+mod injected;
 pub mod links;
 mod navigate;
 mod pace;
@@ -91,6 +93,8 @@ pub struct Player {
     cues: Cues,
     /// The branch that actions leave as it is.
     protected: Option<usize>,
+    /// Changes to the network that came from a search.
+    injected_faults: Vec<TimedInput>,
     undo: Vec<Undo>,
     frame: Rc<Frame>,
     /// Plain names that a lesson has given to nodes.
@@ -128,6 +132,7 @@ impl Player {
             haste: 1.0,
             event_budget: navigate::TICK_EVENTS,
             throttled: false,
+            injected_faults: Vec::new(),
             wait: None,
             catch_up: None,
             cues: Cues::None,

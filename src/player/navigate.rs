@@ -2,7 +2,7 @@
 
 use super::slices::{CatchUp, is_slice_over};
 use super::{Player, SpeedMode, pace, retention};
-use crate::sim::{EventKind, Micros, NodeId, StoryRecord, Trace, When};
+use crate::sim::{Micros, StoryRecord, Trace, When};
 
 /// How far ahead a step looks for something to stop at, simulated µs and events.
 const STEP_LOOKAHEAD_US_AND_EVENTS: (Micros, u64) = (120_000_000, 400_000);
@@ -18,11 +18,6 @@ const TICK_EVENTS_MIN: u64 = 20;
 const TICK_SHARE: f64 = 0.36;
 /// The shortest frame, seconds: a quicker screen leaves a tick no less.
 const FRAME_MIN: f64 = 1.0 / 60.0;
-
-/// The causes of a violation are followed on this many nodes besides the one where it happened.
-const OTHER_NODES_MAX: usize = 2;
-/// How many of the messages that led a node to its role are replayed.
-const RECEIPTS_MAX: usize = 3;
 
 /// Why playback paused during a tick.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -362,70 +357,4 @@ fn is_stop(step: StepSize, line: &StoryRecord) -> bool {
     step == StepSize::Story
         || line.milestone.is_some()
         || step == StepSize::Mark && line.id.starts_with("world.")
-}
-
-impl Player {
-    /// The causes of an event, first cause first, the event itself last: at most `most` events, back to the last
-    /// thing done from outside or to a start.
-    pub fn causal_chain(&self, event: u64, most: usize) -> Vec<u64> {
-        let mut chain = vec![event];
-        while chain.len() < most
-            && let Some(cause) =
-                chain.last().and_then(|n| self.trace().event(*n)).and_then(|record| record.cause)
-        {
-            chain.push(cause);
-        }
-        chain.reverse();
-        chain
-    }
-
-    /// The same, but if the event violates a program's property, also how the other nodes involved got their roles. Two
-    /// leaders usually know nothing of each other, so neither is among the other's causes.
-    pub fn causes_to_replay(&self, event: u64, most: usize) -> Vec<u64> {
-        let mut chain = self.causal_chain(event, most);
-        let verdicts =
-            self.current_branch().head.verdicts().into_iter().filter(|_| self.lab().program().is_some());
-        let violation =
-            verdicts.filter_map(|verdict| verdict.violation).find(|found| found.when.events == event);
-        let own = self.trace().event(event).map(|record| record.node);
-        let others = violation.iter().flat_map(|found| &found.nodes).filter(|node| Some(**node) != own);
-        for change in others.take(OTHER_NODES_MAX).filter_map(|node| self.last_role_change(*node, event)) {
-            chain.extend(self.causal_chain(change, most.div_ceil(2)));
-            chain.extend(self.steps_towards(change));
-        }
-        if violation.is_some() {
-            chain.extend(self.steps_towards(event));
-        }
-        chain.sort_unstable();
-        chain.dedup();
-        chain
-    }
-
-    /// How the node of an event got the role and term that it had until then, and the latest messages that it has received since.
-    /// For a new leader, these are the start of its election and its votes. A chain of messages leads through only one of them.
-    fn steps_towards(&self, event: u64) -> Vec<u64> {
-        let Some(node) = self.trace().event(event).map(|record| record.node) else { return Vec::new() };
-        let Some(since) = self.last_role_change(node, event) else { return Vec::new() };
-        let is_receipt = |n: &u64| {
-            self.trace()
-                .event(*n)
-                .is_some_and(|record| record.node == node && matches!(record.kind, EventKind::Deliver(_)))
-        };
-        (since..event).rev().filter(is_receipt).take(RECEIPTS_MAX).chain([since]).collect()
-    }
-
-    /// The event before `before` that gave a node its role and term, or its latest event if they have never changed.
-    fn last_role_change(&self, node: NodeId, before: u64) -> Option<u64> {
-        let earlier = (1..before).rev().map_while(|n| Some((n, self.trace().event(n)?)));
-        let mut own = earlier.filter(|(_, record)| record.node == node);
-        let (latest, last) = own.next()?;
-        let mut since = latest;
-        for (n, record) in own {
-            if record.glyph != last.glyph {
-                return Some(since);
-            }
-            since = n;
-        }
-        Some(latest)
-    }
 }

@@ -10,7 +10,7 @@ const LEAD_IN: f64 = 8.0;
 
 impl Branch {
     /// What it is made of, from its start.
-    fn scenario(&self) -> Scenario {
+    pub(super) fn scenario(&self) -> Scenario {
         Scenario {
             lab: self.setup.lab.about.id.to_owned(),
             settings: self.setup.settings.clone(),
@@ -71,7 +71,9 @@ impl Player {
         earliest: When,
     ) -> Result<(), ScenarioError> {
         let setup = Setup { scene: None, ..Setup::from_scenario(scenario.check()?, scenario) };
+        let earlier = self.current_branch().inputs.clone();
         self.add_run(setup, scenario.inputs.clone())?;
+        self.mark_network_faults_as_injected(&earlier);
         self.branches[self.active].name = name;
         self.seek(scenario.shown);
         self.after_catching_up(earliest, move |player| player.rewind_to_lead_in(earliest));

@@ -4,7 +4,7 @@ use crate::interner::shortened;
 use crate::mistake::Mistake;
 use crate::sandbox::{self, Environment, Request};
 use netsplit_kit::Faults;
-use netsplit_sim::{Config, NetworkConfig, Param, Unit};
+use netsplit_sim::{NetworkConfig, Param, Unit};
 
 const NODES_MAX: usize = 16;
 /// The most handlers, settings, commands, arguments or properties.
@@ -156,7 +156,7 @@ fn read_nodes(nodes: Vec<(String, String)>) -> Result<Vec<(String, &'static str)
 
 fn read_setting((name, default, unit, about): Setting) -> Result<Param, Mistake> {
     check_name(&name, "settings")?;
-    if ADDRESS_KEYS.contains(&&*name) || NetworkConfig::params().iter().any(|param| param.key == name) {
+    if ADDRESS_KEYS.contains(&&*name) || NetworkConfig::has_setting(&name) {
         return Err(Mistake::new("setting-taken", &[&name]));
     }
     let (unit, max) = match &*unit {

@@ -81,12 +81,14 @@ impl Mistake {
             .lines()
             .nth((self.line as usize).wrapping_sub(1))
             .filter(|_| self.details == ["TypeError: not a function"]);
-        let mut called =
-            line.unwrap_or_default().split("node.").skip(1).filter_map(|rest| Some(rest.split_once('(')?.0));
-        let unknown = called.find(|name| name.chars().all(char::is_alphanumeric) && !METHODS.contains(name));
-        unknown.map_or(self.clone(), |name| {
-            Mistake::new("no-method", &[name, &METHODS.join(", ")]).or_at_line(self.line)
-        })
+        let called = suspect_calls(line.unwrap_or_default());
+        let own =
+            called.iter().find_map(|path| path.strip_prefix("node.").filter(|name| !name.contains('.')));
+        match (own, &called[..]) {
+            (Some(name), _) => Mistake::new("no-method", &[name, &METHODS.join(", ")]).or_at_line(self.line),
+            (None, [path]) => Mistake::new("not-callable", &[path]).or_at_line(self.line),
+            _ => self,
+        }
     }
 
     /// Blames this line, unless one is known already.
@@ -184,6 +186,15 @@ fn in_exports(code: &str, name: &str, other: &str) -> Option<String> {
     })
 }
 
+/// What a line calls, such as `node.acks.add`, apart from the built-in functions of `node`.
+fn suspect_calls(line: &str) -> Vec<&str> {
+    let heads = line.split_inclusive('(').filter_map(|piece| piece.strip_suffix('('));
+    let paths =
+        heads.filter_map(|head| head.rsplit(|c: char| !c.is_alphanumeric() && !"._$?".contains(c)).next());
+    let is_built_in = |path: &str| path.strip_prefix("node.").is_some_and(|name| METHODS.contains(&name));
+    paths.filter(|path| !["", "if", "for", "while", "start"].contains(path) && !is_built_in(path)).collect()
+}
+
 fn in_handler(code: &str, first: &str, second: &str, third: &str) -> Option<String> {
     let (name, found) = (first, first);
     Some(match code {
@@ -203,6 +214,10 @@ fn in_handler(code: &str, first: &str, second: &str, third: &str) -> Option<Stri
         "no-method" => {
             t!("`node.{name}` isn't a function. The built-in functions are: {known}.", name, known = second)
         }
+        "not-callable" => t!(
+            "`{name}` isn't a function. Either the name is misspelt or the value isn't the type you expect.",
+            name
+        ),
         "on-disk" => t!(
             "This reads `{name}` from a node's memory, so it gets `undefined`. Did you mean `disk.{name}`?",
             name

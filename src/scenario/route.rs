@@ -339,9 +339,17 @@ fn adjust(scenario: &mut Scenario, key: &str, value: &str) -> Result<(), RouteEr
         scenario.seed = read_seed(value)?;
         return Ok(());
     }
-    let value = find_lab(&scenario.lab)?.param(key)?.parse(value)?;
-    set(&mut scenario.settings, key, value);
+    let lab = find_lab(&scenario.lab)?;
+    let param = lab
+        .param(key)
+        .or_else(|why| lab.params().find(|param| letters(param.key).eq(letters(key))).ok_or(why))?;
+    set(&mut scenario.settings, param.key, param.parse(value)?);
     Ok(())
+}
+
+/// A setting's name without case and separators. As an HTML attribute, `retryMs` arrives as `retryms` or `retry_ms`.
+fn letters(key: &str) -> impl Iterator<Item = u8> {
+    key.bytes().filter(|byte| !b"-_".contains(byte)).map(|byte| byte.to_ascii_lowercase())
 }
 
 fn comparison(lab: &Lab, id: &str) -> Result<&'static Comparison, RouteError> {

@@ -24,6 +24,13 @@ crate::config! {
         t!("the minimum delay must not be greater than the maximum delay").to_owned());
 }
 
+impl NetworkConfig {
+    /// Whether this setting belongs to the network and not to a protocol.
+    pub fn has_setting(key: &str) -> bool {
+        <Self as super::Config>::params().iter().any(|param| param.key == key)
+    }
+}
+
 /// What kind of channel a protocol's links are.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum LinkKind {

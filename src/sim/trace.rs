@@ -320,6 +320,12 @@ impl Trace {
         self.messages.get(usize::try_from(n).ok()?)
     }
 
+    /// The message that arrived in event `n`, if one did.
+    pub fn message_received_by(&self, n: u64) -> Option<&MessageRecord> {
+        let EventKind::Deliver(message) = self.event(n)?.kind else { return None };
+        self.message(message)
+    }
+
     /// The messages that event `n` sent, with their numbers.
     pub fn messages_sent_by(&self, n: u64) -> impl Iterator<Item = (u64, &MessageRecord)> {
         let first = first_index_where(self.messages.len(), |i| {

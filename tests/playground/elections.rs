@@ -4,6 +4,7 @@ use super::{first_failure, search};
 use crate::effort::effort;
 use netsplit::draw::describe;
 use netsplit::player::{Player, describe_input};
+use netsplit::playground::samples::exercise;
 use netsplit::scenario::{Scenario, link};
 use netsplit::sim::{EventKind, Input, NodeId, TimedInput};
 
@@ -98,4 +99,21 @@ fn the_causes_of_a_violation_show_the_vote_that_was_counted_twice() {
     let receipts: Vec<_> = causes.iter().filter_map(receipt).collect();
     let is_repeated = |(index, one)| receipts[..index].contains(one);
     assert!(receipts.iter().enumerate().any(is_repeated), "{receipts:?}");
+}
+
+#[test]
+fn the_causes_name_both_acknowledgements_and_the_request_behind_each() {
+    let start = exercise("count-acks").expect("it exists").start;
+    let failure = first_failure(&search(start, None), 200).expect("it counts one replica twice");
+    let run = link::decode(&failure.link).expect("the search wrote it");
+    let (player, _) = Player::from_scenario(&run).expect("it fits");
+    let events = player.causes_to_replay(run.shown.events, 7);
+    let causes = describe::causes(&player, &events);
+    let (last_receipt, _) =
+        causes.last().and_then(|last| last.text.split_once(". ")).expect("it says what follows");
+    assert!(last_receipt.starts_with("c1 receives Ack"), "{causes:?}");
+    let acks = causes.iter().filter(|cause| cause.text.starts_with(last_receipt));
+    let senders: Vec<u64> =
+        acks.filter_map(|ack| Some(player.trace().message_received_by(ack.event?)?.sent_by)).collect();
+    assert!(senders.len() == 2 && senders.iter().all(|sender| events.contains(sender)), "{causes:?}");
 }

@@ -3,7 +3,9 @@
 mod command_line;
 mod edits;
 mod elections;
+mod embedded;
 mod language;
+mod repeated_search;
 mod samples;
 mod slices;
 mod state;

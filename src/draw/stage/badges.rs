@@ -110,7 +110,8 @@ fn free(
             && layout.spots.iter().zip(looks).all(clear)
             && !placed.iter().any(|plate| rect.overlaps(&plate.rect))
     };
-    let Some(block) = blocks.iter().find(is_free) else { return Vec::new() };
+    let is_covered = |block: &&Rect| layout.covered().iter().any(|chips| block.overlaps(chips));
+    let Some(block) = blocks.iter().filter(is_free).min_by_key(is_covered) else { return Vec::new() };
     let place = |(i, badge): (usize, &Badge)| {
         let width = size(badge, layout.unit).0;
         Rect::new(block.middle().x - width / 2.0, block.at.y + i as f64 * row, width, row - 2.0 * layout.unit)

@@ -74,8 +74,11 @@ impl Layout {
     /// What the page's chips and tools cover, where words would not be read. On a low stage there is room between them.
     pub fn covered(&self) -> [Rect; 2] {
         let (width, height) = self.size;
-        if self.ceiling < CHIPS || height < LOW {
+        if self.ceiling < CHIPS {
             return [Rect::new(0.0, 0.0, 0.0, 0.0); 2];
+        }
+        if height < LOW {
+            return [0.0, width - KEY.0].map(|x| Rect::new(x, 0.0, KEY.0, CHIPS));
         }
         let key = if self.floor < CHIPS { KEY } else { (width, self.floor - 8.0) };
         [Rect::new(0.0, 0.0, width, self.ceiling - 8.0), Rect::new(0.0, height - key.1, key.0, key.1)]

@@ -7,6 +7,7 @@ use super::layout::Layout;
 use crate::draw::class::class;
 use crate::draw::numbers::{px, translate};
 use crate::player::Player;
+use crate::player::links::is_link_cut;
 use crate::sim::{Cut, CutId, Frame, NodeId, SortedSet, StagePosition};
 use netsplit_text::t;
 use std::rc::Rc;
@@ -56,6 +57,13 @@ pub fn links(
         }
     }
     row(&frame).windows(2).for_each(|pair| link(pair[0], pair[1]));
+    // In a partition from the search, two cracks can lie between a client and the nodes on its side.
+    if player.lab().program().is_some() && !frame.cuts.is_empty() {
+        for client in frame.nodes.iter().filter(|node| node.place == StagePosition::Side) {
+            let reachable = ring.iter().filter(|node| !is_link_cut(&frame.cuts, client.id, **node));
+            reachable.for_each(|node| link(client.id.min(*node), client.id.max(*node)));
+        }
+    }
     let crowded = busy.iter().map(|(pair, _)| *pair);
     crowded.chain(used).for_each(|pair| pairs.insert(pair, ()));
     // A hash ring has lines of its own, which routine traffic must not drown out.
@@ -65,7 +73,7 @@ pub fn links(
     let look = |(a, b)| LinkLook {
         a,
         b,
-        cut: crate::player::links::is_link_cut(&frame.cuts, a, b),
+        cut: is_link_cut(&frame.cuts, a, b),
         dim: false,
         faint: ring.len() > FAINT || is_background(a, b),
         busy: busy.get(&(a, b)).copied().filter(|_| !is_background(a, b)).unwrap_or(0),
@@ -162,8 +170,11 @@ pub fn cuts(props: &CutsProps) -> Html {
         }
         _ => html! { <path key={i} d={path(points, true)} stroke-width={px(2.0 * pad)} /> },
     };
+    // If a side is in several pieces, only its tint shows that they belong together.
+    let is_scattered = tinted.is_some_and(|cut_line| cut_line.tints.iter().any(|patches| patches.len() > 1));
+    let scattered = if is_scattered { " scattered" } else { "" };
     let side = |(i, patches): (usize, &Vec<Vec<Point>>)| {
-        html! { <g key={i} class={format!("hull side-{}", i % 4)}>{ for patches.iter().enumerate().map(patch) }</g> }
+        html! { <g key={i} class={format!("hull side-{}{scattered}", i % 4)}>{ for patches.iter().enumerate().map(patch) }</g> }
     };
     let line = |cut_line: &CutLine| {
         let class = class!("seam", (props.selected == Some(cut_line.id)).then_some("chosen"));

@@ -101,6 +101,9 @@ pub fn selection_tooltip_view(
     if !(-20.0..=window.width + 20.0).contains(&x) {
         return Html::default();
     }
+    let fits = |line: &str| line.chars().count() as f64 * LETTER.0 + 26.0 <= window.width;
+    let text: Vec<&str> =
+        text.iter().flat_map(|line| line.splitn(if fits(line) { 1 } else { 3 }, " · ")).collect();
     let letters = text.iter().map(|line| line.chars().count()).max().unwrap_or(0);
     let width = letters as f64 * LETTER.0 + 18.0;
     let height = text.len() as f64 * LETTER.1 + 9.0;
@@ -108,10 +111,10 @@ pub fn selection_tooltip_view(
     let below = y + 12.0 + height < lanes.height();
     let top = if below { y + 11.0 } else { (y - 11.0 - height).max(TOP - 18.0) };
     html! {
-        <g class="st-caption" transform={format!("translate({} {})", px(left), px(top))}>
+        <g class={class!("st-caption", selected.then_some("selected"))} transform={format!("translate({} {})", px(left), px(top))}>
             <rect width={px(width)} height={px(height)} rx="6" />
             { for text.iter().enumerate().map(|(i, line)| html! {
-                <text key={i} x="9" y={px(17.0 + i as f64 * LETTER.1)}>{ line }</text>
+                <text key={i} x="9" y={px(17.0 + i as f64 * LETTER.1)}>{ *line }</text>
             }) }
         </g>
     }

@@ -21,7 +21,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// Below the first of these widths the sentence has a line of its own; below the second buttons have no words. CSS pixels.
-const NARROW: [f64; 2] = [760.0, 480.0];
+pub(super) const NARROW: [f64; 2] = [760.0, 480.0];
 
 /// The tools, which few embeds have.
 static TOOLS: Lazy<fn(&StageOverlayProps) -> Html> =

@@ -75,6 +75,13 @@ impl LabPage {
                     self.defer_command_until_role_exists(command, &role);
                 }
                 action => {
+                    // Links in the prose wait, and their reader wants to see what the action does.
+                    let resumes = command.waits
+                        && matches!(action, EmbedCommandAction::Do(Msg::Act(_)))
+                        && matches!(self.playback.notice, Some(Notice::Violation { .. }));
+                    if resumes && self.active_lesson.is_none() {
+                        self.playback.set_playing(true);
+                    }
                     self.perform_host_action(action);
                     self.host_queue.unanswered = Some(command.answer);
                 }

@@ -218,8 +218,10 @@ fn frames(ctx: &Context<LabPage>) -> FrameLoop {
 
 /// What stays free at the top and at the bottom of a lesson's stage, where no tools lie over it, CSS pixels.
 const BARE: (f64, f64) = (16.0, 16.0);
-/// The same in an embed without tools. *Back to now* can appear at its top.
-const PLAIN_EMBED: (f64, f64) = (50.0, 8.0);
+/// The same in an embed, whose tools and *Back to now* are at its top.
+const EMBED: (f64, f64) = (50.0, 8.0);
+/// The same in an embed that is so narrow that its tools are at the bottom.
+const TOOLS_BELOW: (f64, f64) = (50.0, 54.0);
 /// From this size on a lesson's stage is drawn large, CSS pixels.
 const ROOMY: (f64, f64) = (620.0, 320.0);
 
@@ -413,9 +415,16 @@ impl LabPage {
 
     /// What stays free at the top and the bottom of a stage that has no tools over it.
     fn stage_insets(&self) -> Option<(f64, f64)> {
-        let is_plain_embed =
-            matches!(&self.place, HostMode::Embedded(options) if options.controls != EmbedControls::Full);
-        self.is_lesson_without_tools().then_some(BARE).or(is_plain_embed.then_some(PLAIN_EMBED))
+        match &self.place {
+            _ if self.is_lesson_without_tools() => Some(BARE),
+            HostMode::Embedded(options)
+                if options.controls == EmbedControls::Full && self.size.0 < embedded::NARROW[1] =>
+            {
+                Some(TOOLS_BELOW)
+            }
+            HostMode::Embedded(_) => Some(EMBED),
+            HostMode::Page | HostMode::Measured => None,
+        }
     }
 
     /// Whether a lesson's text stands beside the stage, in letters that ask for large ones there.

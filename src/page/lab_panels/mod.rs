@@ -119,6 +119,11 @@ pub enum Drawer {
     Panels,
 }
 
+/// On a phone, the playground's stage is below the code.
+fn scroll_to_stage() {
+    crate::platform::scroll_to(".playground .stage-place");
+}
+
 struct LoadedLabPanels {
     dispatch: Callback<Msg>,
     happens: Callback<Event>,
@@ -311,7 +316,10 @@ impl LabPanels for LoadedLabPanels {
                 match other {
                     // What these do is seen on the stage.
                     Msg::Scene(_) => self.drawer = None,
-                    Msg::ReplayCauses(_) => self.close(Drawer::Panels),
+                    Msg::ReplayCauses(_) => {
+                        self.close(Drawer::Panels);
+                        scroll_to_stage();
+                    }
                     Msg::CodeChanged => self.search.forget(),
                     _ => {}
                 }

@@ -1,6 +1,6 @@
 //! The page and its search: begins it, hears from those at work, shows what was found.
 
-use super::{Drawer, LoadedLabPanels};
+use super::{Drawer, LoadedLabPanels, scroll_to_stage};
 use crate::page::panels::CHECKS;
 use crate::page::search::{SearchWorkers, WorkerUpdate};
 use crate::page::solved_challenges::mark_solved;
@@ -104,7 +104,13 @@ impl LoadedLabPanels {
     /// Does what the reader asks of the search.
     pub(super) fn handle_search_msg(&mut self, ask: SearchCardAction, playback: &mut Playback) {
         match ask {
-            SearchCardAction::OpenAndStart => self.try_to_break_it(playback),
+            SearchCardAction::OpenAndStart => {
+                // In the playground, a list of causes would hide the card.
+                if is_program(playback) {
+                    self.dispatch.emit(Msg::Select(None));
+                }
+                self.try_to_break_it(playback);
+            }
             SearchCardAction::Restart => self.begin_search(playback),
             SearchCardAction::ContinueWithNextSeed => {
                 let state = self.search.state();
@@ -127,8 +133,6 @@ impl LoadedLabPanels {
             SearchCardAction::PlayAndCloseDrawer => {
                 self.play_found(playback);
                 self.close(Drawer::Panels);
-                // On a phone, the stage is below the code.
-                platform::scroll_to(".playground .stage-place");
             }
             SearchCardAction::CopyLink => self.copy_found(),
             SearchCardAction::SaveScenario => self.save_found(playback),
@@ -154,7 +158,7 @@ impl LoadedLabPanels {
     }
 
     fn begin_search(&mut self, playback: &Playback) {
-        let scenario = playback.player().to_scenario();
+        let scenario = self.search.state.scenario_to_search(&playback.player());
         let search = &mut self.search;
         search.began = platform::now();
         search.wants_scroll = is_program(playback);
@@ -262,6 +266,7 @@ impl LoadedLabPanels {
         if let Err(why) = playback.play_scenario_as_new_branch(&scenario, name, from) {
             playback.notice = Some(Notice::Error(format!("{why}.")));
         }
+        scroll_to_stage();
     }
 
     fn save_found(&self, playback: &mut Playback) {

@@ -8,6 +8,7 @@ use netsplit::draw::numbers::{seconds, thousands};
 use netsplit::draw::words::Glossary;
 use netsplit::playback::search::SearchState;
 use netsplit::playback::{Msg, PlayerHandle};
+use netsplit::player::Player;
 use netsplit::sim::{PropertyKind, PropertyStatus, Verdict};
 use netsplit_text::{t, tr};
 use std::rc::Rc;
@@ -38,7 +39,6 @@ pub struct ChecksProps {
 pub fn property_checks_view(props: &ChecksProps) -> Html {
     let player = props.player.get();
     let verdicts = player.world().verdicts();
-    let glossary = player.lab().words();
     let events = player.current_instant().events;
     html! {
         <>
@@ -47,14 +47,18 @@ pub fn property_checks_view(props: &ChecksProps) -> Html {
             <h3>{ t!("Checked after every event ({events} so far)", events = thousands(events)) }</h3>
             if verdicts.is_empty() { <p class="hint">{ t!("With these settings, the lab checks no properties.") }</p> }
             <ul class="checks">
-                { for verdicts.iter().map(|verdict| check(verdict, player.node_names(), glossary, &props.dispatch)) }
+                { for verdicts.iter().map(|verdict| check(verdict, &player, &props.dispatch)) }
             </ul>
         </section>
         </>
     }
 }
 
-fn check(verdict: &Verdict, names: &[String], glossary: Glossary, dispatch: &Callback<Msg>) -> Html {
+fn check(verdict: &Verdict, player: &Player, dispatch: &Callback<Msg>) -> Html {
+    let (names, glossary) = (player.node_names(), player.lab().words());
+    // Only a running program always says what it's waiting for.
+    let is_true_now =
+        player.lab().program().is_some() && !player.world().is_stuck() && verdict.awaited.is_none();
     let (mark, class) = status_symbol_and_css_class(verdict.standing);
     let property = verdict.property;
     html! {
@@ -65,6 +69,9 @@ fn check(verdict: &Verdict, names: &[String], glossary: Glossary, dispatch: &Cal
             { deadline(property.kind) }
             if let (Some(awaited), None) = (&verdict.awaited, &verdict.violation) {
                 <p class="statement">{ awaited.plain_text(names) }</p>
+            }
+            if is_true_now && verdict.standing == PropertyStatus::Pending {
+                <p class="statement">{ t!("The property holds right now, but the verdict only comes at that deadline.") }</p>
             }
             { violation(verdict, names, glossary, dispatch) }
         </li>

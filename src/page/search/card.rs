@@ -50,10 +50,10 @@ pub fn search_card_view(search: &SearchState, player: &Player, dispatch: &Callba
 
 /// How far it is, or what came of it.
 fn now(search: &SearchState, lab: &Lab, dispatch: &Callback<Msg>) -> Html {
-    let subject = search
-        .searched_scenario()
-        .map(|run| describe::describe_searched_run(&run, search.request()))
-        .unwrap_or_default();
+    let run = search.searched_scenario();
+    let subject =
+        run.as_ref().map(|run| describe::describe_searched_run(run, search.request())).unwrap_or_default();
+    let network = run.and_then(|run| describe::describe_custom_network(lab, &run));
     let body = match &search.phase {
         SearchPhase::NotStarted => return Html::default(),
         SearchPhase::Searching => html! { <>{ progress(search) }{ figures(search) }</> },
@@ -81,6 +81,7 @@ fn now(search: &SearchState, lab: &Lab, dispatch: &Callback<Msg>) -> Html {
     html! {
         <>
             <p class="statement">{ subject }</p>
+            if let Some(network) = network { <p class="hint">{ network }</p> }
             if let Some(assumed) = assumed { <p class="hint">{ assumed }</p> }
             { body }
         </>
@@ -151,13 +152,13 @@ fn found(search: &SearchState, it: &FoundFailure, whole: bool, dispatch: &Callba
             <p class="hunt-found"><span class="bad" aria-hidden="true">{ "✖ " }</span>{ describe::describe_failure(&it.failure) }</p>
             { steps(&it.steps) }
             if !settings.is_empty() { <p class="hint">{ t!("Changed settings: {settings}", settings = settings.join(", ")) }</p> }
-            <p class="hint num">{ describe::describe_discovery_and_shrinking(it, whole) }</p>
             <p class="row">
                 <button type="button" class="btn primary" onclick={ask(dispatch, SearchCardAction::PlayAndCloseDrawer)}>{ t!("Play it") }</button>
                 <button type="button" class="btn" onclick={ask(dispatch, SearchCardAction::CopyLink)}>{ t!("Copy link") }</button>
                 <button type="button" class="btn" onclick={ask(dispatch, SearchCardAction::SaveScenario)}>{ t!("Save scenario") }</button>
             </p>
             <p class="hint" role="status">{ if search.copied { t!("Copied.") } else { "" } }</p>
+            <p class="hint num">{ describe::describe_discovery_and_shrinking(it, whole) }</p>
         </>
     }
 }

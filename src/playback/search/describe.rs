@@ -5,7 +5,7 @@ use crate::check::Failure;
 use crate::labs::{self, Lab};
 use crate::player::describe_input;
 use crate::scenario::{Scenario, link};
-use crate::sim::{Input, Micros, Param, TimedInput, format_decimal};
+use crate::sim::{Input, Micros, NetworkConfig, Param, TimedInput, format_decimal};
 use netsplit_text::{marked, shown, t, thousands, tn, tr};
 
 /// A count that need not be exact when it is large: `412,000`, `38.2 million`.
@@ -66,6 +66,19 @@ pub fn describe_changed_settings(
     let told = |param: &Param| assumed.iter().any(|(key, _)| key == param.key);
     let other = lab.params().filter(|param| fresh && !told(param) && begins(param) != value(&before, param));
     other.map(|param| format!("{} {}", tr(param.label), param.format_with_unit(begins(param)))).collect()
+}
+
+/// How the network of a searched run differs from the lab's usual one, if it does.
+pub fn describe_custom_network(lab: &Lab, run: &Scenario) -> Option<String> {
+    let settings = run.settings_at(run.shown);
+    let describe = |param: &Param| {
+        let value = value(&settings, param);
+        (NetworkConfig::has_setting(param.key) && value != param.default)
+            .then(|| format!("{} {}", tr(param.label), param.format_with_unit(value)))
+    };
+    let settings = lab.params().filter_map(describe).collect::<Vec<_>>().join(", ");
+    (!settings.is_empty())
+        .then(|| t!("Every schedule starts with these custom network settings: {settings}.", settings))
 }
 
 /// What the search adds to the settings, if anything.

@@ -3,8 +3,9 @@
 
 use super::describe;
 use crate::check::{Failure, Job, JobProgress, JobUpdate, SearchProgress, SearchQuestion};
+use crate::player::Player;
 use crate::scenario::{Scenario, link};
-use crate::sim::{Micros, When};
+use crate::sim::{Micros, NetworkConfig, When};
 
 /// The command line marks a solution with as many.
 const SCHEDULES_TO_PASS: u64 = 1_000;
@@ -139,6 +140,22 @@ pub struct SearchState {
 }
 
 impl SearchState {
+    /// The run that the form asks to search. Unless the search continues from the moment shown, it doesn't inherit the
+    /// faults of an earlier one: they would be missing from its report, and lasting loss excuses a lack of progress.
+    pub fn scenario_to_search(&self, player: &Player) -> Scenario {
+        if self.form.from_shown {
+            return player.to_scenario();
+        }
+        let mut run = player.scenario_without_injected_faults();
+        // An exercise is always marked on the default network.
+        if player.lab().program().is_some_and(|program| program.exercise.is_some()) {
+            run.settings = run.settings_at(run.shown);
+            run.settings.retain(|(key, _)| !NetworkConfig::has_setting(key));
+            run.inputs.clear();
+        }
+        run
+    }
+
     /// Begins to search the run of `scenario`, in so many parts; returns their jobs.
     pub fn start_and_create_jobs(&mut self, scenario: &Scenario, parts: usize) -> Vec<Job> {
         let wish = self.form.clone();

@@ -1,0 +1,44 @@
+//! What an author writes around their own protocol: attributes, and actions in the prose.
+
+use super::{lab, scenario};
+use netsplit::playback::Msg;
+use netsplit::playback::embed_command::{EmbedCommandAction, interpret_embed_command};
+use netsplit::player::Player;
+use netsplit::scenario::playground::code_parameter;
+use netsplit::scenario::route::{self, Route};
+
+const CACHE: &str =
+    "export const nodes = ['db', 'cacheB'], settings = { retryMs: { value: 100, unit: 'ms' } };
+    export const commands = { write(node, { price = 3 }) { node.role = 'primary'; } };";
+
+#[test]
+fn a_setting_is_found_however_html_spells_it() {
+    for name in ["retryMs", "retryms", "retry_ms"] {
+        let address = format!("#/playground?{}&{name}=300", code_parameter(CACHE));
+        let Ok(Route::Lab(run)) = route::parse(&address) else { panic!("{name} is refused") };
+        assert_eq!(run.settings, [("retryMs".to_owned(), 300_000)]);
+    }
+}
+
+#[test]
+fn a_misspelt_action_is_explained_with_the_protocols_own_names() {
+    let (mut player, _) = Player::from_scenario(&scenario(lab(CACHE))).expect("it fits");
+    player.seek_time(0);
+    for (line, expected) in [
+        ("db write price=5", "done"),
+        ("db write", "done"),
+        ("db write prise=5", "commands: `write price=3`."),
+        ("db write 5", "commands: `write price=3`."),
+        ("db wirte", "commands: `write price=3`."),
+        ("kill cacheb", "nodes: db, cacheB."),
+        ("kill primary", "waits"),
+        ("restart crashed", "no crashed node right now."),
+    ] {
+        let outcome = match interpret_embed_command(line, &player) {
+            EmbedCommandAction::Do(Msg::ShowError(why)) => why,
+            EmbedCommandAction::Do(_) => "done".to_owned(),
+            EmbedCommandAction::WaitFor(_) => "waits".to_owned(),
+        };
+        assert!(outcome.ends_with(expected), "{line}: {outcome}");
+    }
+}

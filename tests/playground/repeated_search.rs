@@ -1,0 +1,72 @@
+//! A search starts from the reader's settings, and not from the faults that the previous search left on the screen.
+
+use super::{lab, scenario};
+use netsplit::labs::{self, Lab, Settings};
+use netsplit::playback::search::SearchState;
+use netsplit::playback::{Msg, Playback};
+use netsplit::player::{EditReplayer, Side};
+use netsplit::playground::program_id;
+use netsplit::playground::samples::EXERCISES;
+use netsplit::scenario::Scenario;
+use netsplit::sim::{Input, MS, TimedInput, When};
+
+const IDLE: &str = "export const nodes = 2;";
+
+fn set(key: &str) -> Input {
+    Input::Set { key: key.to_owned(), value: 3_000 }
+}
+
+/// A run such as a search might find.
+fn lossy(lab: &Lab) -> Scenario {
+    let inputs = vec![TimedInput { when: When::after_all_events_at(0), input: set("loss") }];
+    Scenario { inputs, shown: When::after_all_events_at(50 * MS), ..scenario(lab) }
+}
+
+fn after_a_search(lab: &Lab) -> Playback {
+    let mut playback = Playback::open(&scenario(lab)).expect("it fits");
+    playback.play_scenario_as_new_branch(&lossy(lab), String::new(), When::default()).expect("it fits");
+    playback.handle_msg(Side::Left, Msg::SeekToEnd);
+    playback
+}
+
+fn searched_settings(playback: &Playback, from_shown: bool) -> Settings {
+    let mut search = SearchState::default();
+    search.form.from_shown = from_shown;
+    let run = search.scenario_to_search(&playback.player());
+    run.settings_at(run.shown)
+}
+
+#[test]
+fn only_the_readers_settings_carry_over() {
+    for lab in [lab(IDLE), labs::all()[0]] {
+        let mut playback = after_a_search(lab);
+        assert_eq!(searched_settings(&playback, true), [("loss".to_owned(), 3_000)]);
+        playback.handle_msg(Side::Left, Msg::Act(set("duplicate")));
+        let chosen = [("duplicate".to_owned(), 3_000)];
+        assert_eq!(searched_settings(&playback, false), chosen);
+        playback.handle_msg(Side::Left, Msg::NewRun);
+        assert_eq!(playback.player().settings(), chosen);
+    }
+}
+
+#[test]
+fn an_edit_or_a_reload_does_not_turn_a_fault_into_a_setting() {
+    let edited = after_a_search(lab(IDLE));
+    EditReplayer::default()
+        .replay(&mut edited.player_mut(), lab("export const nodes = 3;"))
+        .expect("it fits");
+    let reloaded = Playback::open(&edited.player().to_scenario()).expect("it fits");
+    for playback in [edited, reloaded] {
+        assert_ne!(playback.player().settings(), []);
+        assert_eq!(searched_settings(&playback, false), []);
+    }
+}
+
+#[test]
+fn an_exercise_is_searched_on_the_default_network() {
+    let lab = labs::find(&program_id(EXERCISES[0].start, Some(EXERCISES[0].id))).expect("it exists");
+    let run = Scenario { settings: vec![("loss".to_owned(), 10_000)], ..scenario(lab) };
+    let mut playback = Playback::open(&run).expect("it fits");
+    playback.handle_msg(Side::Left, Msg::Act(set("duplicate")));
+    assert_eq!(searched_settings(&playback, false), []);
+}
