@@ -270,7 +270,7 @@ hostTest("a violation in an embed stands below the nodes", article(`<script type
   });
 });
 
-pageTest("the causes of a violation include the fault, and the list follows the replay", { route: addressOf(TAKEOVER), fresh: true }, async ({ page }) => {
+pageTest("the causes of a violation include the fault, and the list follows the replay", { route: addressOf(TAKEOVER), size: { width: 1280, height: 600 }, fresh: true }, async ({ page }) => {
   await tryIt(page);
   await found(page);
   await button(alert(page), "Replay what led to this").click();
@@ -279,6 +279,10 @@ pageTest("the causes of a violation include the fault, and the list follows the 
   const last = list.getByRole("listitem").last();
   await last.and(page.locator("[aria-current]")).waitFor();
   assert.ok((await list.evaluate((list) => list.scrollTop)) > 0);
+  const inspector = page.getByRole("tab", { name: "Inspector" });
+  assert.equal(await inspector.isVisible(), false, "the list has the whole panel");
+  await select(page, "n2");
+  await inspector.waitFor();
 });
 
 hostTest("links in the prose run in order during the warm-up, and resume a run after its violation", article(`<script type="module" src="/netsplit.js"></script>

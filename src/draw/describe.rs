@@ -70,8 +70,12 @@ pub fn causes(player: &Player, events: &[u64]) -> Vec<Cause> {
                     t!("{node} receives {message} from {sender}.", node, message = message.label, sender),
                 );
             }
+            let request = trace.message_received_by(message.sent_by);
+            if let Some(request) = request.filter(|request| request.name.from == message.name.to) {
+                told.insert(1, t!("It's a reply to {request}.", request = request.label));
+            }
             if message.name.copy > 0 {
-                told.insert(1, t!("The network made this duplicate.").to_owned());
+                told.insert(1, t!("This message is a duplicate created by the network.").to_owned());
             }
         }
         let text = if told.is_empty() { cause(trace, event, names) } else { told.join(" ") };

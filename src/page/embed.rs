@@ -88,7 +88,8 @@ pub async fn embed(
         RouteLoadResult::Route(route @ (Route::Lab(_) | Route::Lesson { .. })) => route,
         RouteLoadResult::Route(_) => {
             return Err(JsError::new(t!(
-                "This can't be embedded. Name a lab or a lesson, or use the `protocol` attribute for your own JavaScript file."
+                "This can't be embedded. Specify a lab or a lesson, or use the `protocol` attribute to load \
+                 your own JavaScript file."
             )));
         }
         RouteLoadResult::Refused(why) => return Err(JsError::new(&why)),

@@ -73,12 +73,13 @@ pub fn toolbar_view(
         _ => None,
     };
     let offered = primary_protocol_command(player.world());
-    let whole = player.frame().cuts.is_empty();
+    let repairs = player.inputs_that_heal();
+    let whole = repairs.is_empty();
     html! {
         <div class="tools">
             <div class="tool-group" role="group" aria-label={t!("Tools")}>{ for tools.map(tool) }</div>
             <button class="btn" aria-label={t!("Split the network")} title={t!("Split the network")} onclick={ask(Msg::Dialog(Some(Dialog::Split)))}>{ icon(icons::SPLIT) }<span class="label">{ t!("Split") }</span></button>
-            <button class="btn" aria-label={t!("Heal the network")} title={t!("Heal the network")} disabled={whole} onclick={ask(Msg::Act(Input::HealAll))}>{ icon(icons::HEAL) }<span class="label">{ t!("Heal") }</span></button>
+            <button class="btn" aria-label={t!("Heal the network")} title={t!("Heal the network")} disabled={whole} onclick={ask(Msg::ActAll(repairs))}>{ icon(icons::HEAL) }<span class="label">{ t!("Heal") }</span></button>
             if let Some(command) = offered {
                 <button class="btn" aria-label={tr(command.label)} title={tr(command.about)} onclick={ask(Msg::Dialog(Some(Dialog::Command(command.name, node))))}>{ icon(icons::WRITE) }<span class="label">{ tr(command.label) }</span></button>
             }
@@ -95,12 +96,17 @@ fn chips(handle: &PlayerHandle, dispatch: &Callback<Msg>) -> Html {
     };
     let delay =
         format!("{}–{} ms", shown("delay_min").unwrap_or_default(), shown("delay_max").unwrap_or_default());
+    let repairs = player.inputs_that_heal();
+    let is_injected =
+        |setting: &str| repairs.iter().any(|input| matches!(input, Input::Set { key, .. } if key == setting));
+    let class = |setting: &str| if is_injected(setting) { "chip injected" } else { "chip wide-only" };
     html! {
         <div class="chips">
             <span class="chip">{ t!("seed") }{ " " }<b>{ player.current_branch().setup.seed }</b></span>
             <span class="chip wide-only"><b>{ roster(&player.frame()) }</b></span>
-            <span class="chip wide-only">{ t!(noun: "Delay") }{ " " }<b>{ delay }</b></span>
-            <span class="chip wide-only">{ t!("Loss") }{ " " }<b>{ shown("loss") }{ "%" }</b></span>
+            <span class={class("delay_max")}>{ t!(noun: "Delay") }{ " " }<b>{ delay }</b></span>
+            <span class={class("loss")}>{ t!("Loss") }{ " " }<b>{ shown("loss") }{ "%" }</b></span>
+            if is_injected("duplicate") { <span class="chip injected">{ t!("Duplication") }{ " " }<b>{ shown("duplicate") }{ "%" }</b></span> }
             { rewound_notice_view(handle, dispatch) }
         </div>
     }

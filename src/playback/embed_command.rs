@@ -82,13 +82,18 @@ fn read_input(line: &str, player: &Player) -> Result<Input, ParseError> {
     let read = line::read(line, player);
     let Some(program) = player.lab().program() else { return Ok(read?) };
     let (commands, nodes) = (player.world().commands(), player.node_names());
+    // The code might spell a role in capitals and convert it in `look`.
+    let could_be_role = |name: &str| {
+        let is_node = nodes.iter().any(|node| node.eq_ignore_ascii_case(name));
+        program.source.contains(name) || !is_node && program.source.to_ascii_lowercase().contains(name)
+    };
     let is_wrong_command = match &read {
         Ok(Input::Command { command, .. }) => !commands.iter().any(|spec| accepts(spec, command)),
         Err(ActionError::Text(TextError::Form(text, _))) => {
             nodes.iter().any(|node| text.split(' ').next() == Some(node))
         }
         Err(ActionError::Nobody(why @ RoleNotHeld(Role::One(name, _))))
-            if why.may_come() && !program.source.contains(name) =>
+            if why.may_come() && !could_be_role(name) =>
         {
             return Err(ParseError::Name(name.clone(), nodes.join(", ")));
         }

@@ -155,7 +155,7 @@ impl Playback {
         let fell_short = Notice::fell_short(&player, scenario.shown.at);
         // A link doesn't say who changed the network. In the playground, it's usually a failure that a student has reloaded.
         if player.lab().program().is_some() {
-            player.mark_network_faults_as_injected(&[]);
+            player.mark_as_injected(&scenario.inputs);
         }
         player.set_cues(Cues::PaceAndPause);
         player.set_playing(scenario.digest.is_none() && fell_short.is_none());

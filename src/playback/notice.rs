@@ -114,6 +114,14 @@ impl Notice {
         if player.world().halt_reason().is_some() {
             return Notice::for_stuck_run(player);
         }
+        if let Some(verdict) = player.missed_deadline() {
+            let (label, event) = (verdict.property.label, player.current_instant().events);
+            let missing =
+                verdict.awaited.map(|line| line.plain_text(player.node_names())).unwrap_or_default();
+            let text =
+                t!("“{property}” didn't become true in time. {missing}", property = label.text(), missing);
+            return Some(Notice::Violation { property: label.text(), text, event });
+        }
         let verdicts = player.world().verdicts();
         let all = verdicts.iter().filter_map(|verdict| Some((verdict, verdict.violation.as_ref()?)));
         let (verdict, newest) = all.max_by_key(|(_, violation)| violation.when)?;

@@ -26,6 +26,9 @@ impl Player {
     /// The same, but if the event violates a program's property, also how the other nodes involved got their roles. Two
     /// leaders usually know nothing of each other, so neither is among the other's causes.
     pub fn causes_to_replay(&self, event: u64, most: usize) -> Vec<u64> {
+        if self.is_last_before_missed_deadline(event) {
+            return self.latest_story_events(event, most);
+        }
         let mut chain = self.causal_chain(event, most);
         let verdicts =
             self.current_branch().head.verdicts().into_iter().filter(|_| self.lab().program().is_some());
@@ -46,6 +49,24 @@ impl Player {
         chain.sort_unstable();
         chain.dedup();
         chain
+    }
+
+    /// Where no safety property is violated, each of a branch's violations is a missed deadline.
+    fn is_last_before_missed_deadline(&self, event: u64) -> bool {
+        let here = self.missed_deadline().map(|_| self.current_instant());
+        let is_safe = self.current_branch().head.violation_count() == 0;
+        let mut deadlines = self.current_branch().violations.iter().filter(|_| is_safe).chain(&here);
+        deadlines.any(|when| when.events == event)
+    }
+
+    /// An event, after the latest ones before it that the story mentions. No chain of messages leads to a lack of progress.
+    fn latest_story_events(&self, event: u64, most: usize) -> Vec<u64> {
+        let told = self.trace().story_lines(0..usize::MAX).rev().filter_map(|(_, line)| line.event);
+        let mut events: Vec<u64> =
+            [event].into_iter().chain(told.filter(|n| *n < event).take(most)).collect();
+        events.dedup();
+        events.reverse();
+        events
     }
 
     /// How the node of an event got the role and term that it had until then, and the latest messages that it has received

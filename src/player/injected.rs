@@ -3,28 +3,51 @@
 
 use super::Player;
 use crate::scenario::Scenario;
-use crate::sim::{Input, NetworkConfig, TimedInput};
+use crate::sim::{Config, Input, NetworkConfig, TimedInput};
 
-/// An edit changes the number of events before an input, so only times are compared.
-fn contains(inputs: &[TimedInput], wanted: &TimedInput) -> bool {
-    inputs.iter().any(|timed| timed.when.at == wanted.when.at && timed.input == wanted.input)
+fn changed_setting(timed: &TimedInput) -> Option<&str> {
+    if let Input::Set { key, .. } = &timed.input { Some(key) } else { None }
 }
 
 impl Player {
-    /// Records that the reader didn't choose this branch's changes to the network, apart from those in `chosen`.
-    pub fn mark_network_faults_as_injected(&mut self, chosen: &[TimedInput]) {
-        for timed in &self.branches[self.active].inputs {
-            let is_fault = matches!(&timed.input, Input::Set { key, .. } if NetworkConfig::has_setting(key));
-            if is_fault && !contains(chosen, timed) {
-                self.injected_faults.push(timed.clone());
+    /// Records that the reader didn't choose the changes to the network among these inputs.
+    pub(crate) fn mark_as_injected(&mut self, inputs: &[TimedInput]) {
+        let faults =
+            inputs.iter().filter(|timed| changed_setting(timed).is_some_and(NetworkConfig::has_setting));
+        self.injected_faults.extend(faults.cloned());
+    }
+
+    /// An edit changes the number of events before an input, so only times are compared.
+    fn is_injected(&self, timed: &TimedInput) -> bool {
+        self.injected_faults.iter().any(|fault| fault.when.at == timed.when.at && fault.input == timed.input)
+    }
+
+    /// The inputs that end every partition and every injected network fault at the instant shown.
+    pub fn inputs_that_heal(&self) -> Vec<Input> {
+        let mut inputs = if self.frame().cuts.is_empty() { Vec::new() } else { vec![Input::HealAll] };
+        if self.injected_faults.is_empty() {
+            return inputs;
+        }
+        let chosen = self.scenario_without_injected_faults().settings_at(self.current_instant());
+        for param in NetworkConfig::params() {
+            let value =
+                chosen.iter().find(|(key, _)| key == param.key).map_or(param.default, |(_, value)| *value);
+            let was_injected =
+                self.injected_faults.iter().any(|fault| changed_setting(fault) == Some(param.key));
+            if was_injected && self.world().setting(param.key) != Some(value) {
+                inputs.push(Input::Set { key: param.key.to_owned(), value });
             }
         }
+        inputs
     }
 
     /// The run on the screen without injected network faults. A new run or search takes its settings from this.
     pub fn scenario_without_injected_faults(&self) -> Scenario {
         let mut scenario = Scenario { shown: self.destination(), ..self.current_branch().scenario() };
-        scenario.inputs.retain(|timed| !contains(&self.injected_faults, timed));
+        // The minimum and the maximum delay must fit each other, so both stay if the reader has set either.
+        let is_delay = |timed: &TimedInput| matches!(changed_setting(timed), Some("delay_min" | "delay_max"));
+        let keeps_delays = scenario.inputs.iter().any(|timed| is_delay(timed) && !self.is_injected(timed));
+        scenario.inputs.retain(|timed| !self.is_injected(timed) || keeps_delays && is_delay(timed));
         scenario
     }
 }

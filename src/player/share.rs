@@ -3,7 +3,7 @@
 use super::{Branch, Player, Setup, pace};
 use crate::labs::Settings;
 use crate::scenario::{EVENTS_MAX, Scenario, ScenarioError};
-use crate::sim::{Micros, When};
+use crate::sim::{Input, Micros, PropertyStatus, Verdict, When};
 
 /// A recording is played from this many seconds of watching before the instant that it is about.
 const LEAD_IN: f64 = 8.0;
@@ -71,9 +71,10 @@ impl Player {
         earliest: When,
     ) -> Result<(), ScenarioError> {
         let setup = Setup { scene: None, ..Setup::from_scenario(scenario.check()?, scenario) };
-        let earlier = self.current_branch().inputs.clone();
         self.add_run(setup, scenario.inputs.clone())?;
-        self.mark_network_faults_as_injected(&earlier);
+        // A search from a moment begins with a new seed, and the inputs before that were already there.
+        let first = scenario.inputs.iter().rposition(|timed| matches!(timed.input, Input::Reseed(_)));
+        self.mark_as_injected(&scenario.inputs[first.unwrap_or(0)..]);
         self.branches[self.active].name = name;
         self.seek(scenario.shown);
         self.after_catching_up(earliest, move |player| player.rewind_to_lead_in(earliest));
@@ -81,7 +82,19 @@ impl Player {
         Ok(())
     }
 
+    /// A program's liveness property that is overdue at the instant shown, unless a safety property has been violated.
+    pub fn missed_deadline(&self) -> Option<Verdict> {
+        self.lab().program().filter(|_| self.world().violation_count() == 0)?;
+        self.world().verdicts().into_iter().find(|verdict| verdict.standing == PropertyStatus::Violated)
+    }
+
     fn rewind_to_lead_in(&mut self, earliest: When) {
+        // No event marks a missed deadline, and its causes lie seconds before it.
+        if self.missed_deadline().is_some() {
+            let here = self.current_instant();
+            self.branches[self.active].violations.push(here);
+            return self.seek(earliest);
+        }
         let frames: Vec<f64> =
             pace::frames(self.trace(), self.world(), earliest.at, self.current_instant().at).collect();
         let opens = frames.into_iter().nth_back((LEAD_IN / pace::FRAME) as usize);

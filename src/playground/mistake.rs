@@ -84,9 +84,12 @@ impl Mistake {
         let called = suspect_calls(line.unwrap_or_default());
         let own =
             called.iter().find_map(|path| path.strip_prefix("node.").filter(|name| !name.contains('.')));
+        let has_unnamed_call = line.is_some_and(|line| line.contains("](") || line.contains(")("));
         match (own, &called[..]) {
             (Some(name), _) => Mistake::new("no-method", &[name, &METHODS.join(", ")]).or_at_line(self.line),
-            (None, [path]) => Mistake::new("not-callable", &[path]).or_at_line(self.line),
+            (None, [path]) if !has_unnamed_call && !path.starts_with('.') => {
+                Mistake::new("not-callable", &[path]).or_at_line(self.line)
+            }
             _ => self,
         }
     }
@@ -191,6 +194,7 @@ fn suspect_calls(line: &str) -> Vec<&str> {
     let heads = line.split_inclusive('(').filter_map(|piece| piece.strip_suffix('('));
     let paths =
         heads.filter_map(|head| head.rsplit(|c: char| !c.is_alphanumeric() && !"._$?".contains(c)).next());
+    let paths = paths.map(|path| path.strip_prefix("...").unwrap_or(path));
     let is_built_in = |path: &str| path.strip_prefix("node.").is_some_and(|name| METHODS.contains(&name));
     paths.filter(|path| !["", "if", "for", "while", "start"].contains(path) && !is_built_in(path)).collect()
 }

@@ -9,7 +9,7 @@ use netsplit::scenario::route::{self, Route};
 
 const CACHE: &str =
     "export const nodes = ['db', 'cacheB'], settings = { retryMs: { value: 100, unit: 'ms' } };
-    export const commands = { write(node, { price = 3 }) { node.role = 'primary'; } };";
+    export const commands = { write(node, { price = 3 }) { node.role = 'PRIMARY'.toLowerCase(); } };";
 
 #[test]
 fn a_setting_is_found_however_html_spells_it() {

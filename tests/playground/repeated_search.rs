@@ -70,3 +70,24 @@ fn an_exercise_is_searched_on_the_default_network() {
     playback.handle_msg(Side::Left, Msg::Act(set("duplicate")));
     assert_eq!(searched_settings(&playback, false), []);
 }
+
+#[test]
+fn an_injected_maximum_delay_stays_if_the_readers_minimum_needs_it() {
+    let delay = |key: &str, value| Input::Set { key: key.to_owned(), value };
+    let mut slow = lossy(lab(IDLE));
+    slow.inputs[0].input = delay("delay_max", 400_000);
+    let mut playback = Playback::open(&slow).expect("it fits");
+    playback.handle_msg(Side::Left, Msg::Act(delay("delay_min", 50_000)));
+    playback.handle_msg(Side::Left, Msg::NewRun);
+    assert_eq!(playback.player().current_branch().setup.settings.len(), 2);
+}
+
+#[test]
+fn healing_ends_injected_faults_but_keeps_the_readers_settings() {
+    let mut playback = after_a_search(lab(IDLE));
+    playback.handle_msg(Side::Left, Msg::Act(set("duplicate")));
+    let repairs = playback.player().inputs_that_heal();
+    assert_eq!(repairs, [Input::Set { key: "loss".to_owned(), value: 0 }]);
+    playback.handle_msg(Side::Left, Msg::ActAll(repairs));
+    assert_eq!(playback.player().inputs_that_heal(), []);
+}

@@ -3,8 +3,12 @@
 use super::{first_failure, lab, run, search};
 use crate::effort::effort;
 use netsplit::check::Shrinker;
+use netsplit::draw::describe;
+use netsplit::playback::{Notice, Playback};
 use netsplit::playground::samples::{EXAMPLES, EXERCISES, example, exercise};
 use netsplit::playground::{Mistake, Program};
+use netsplit::scenario::link;
+use netsplit::sim::When;
 use serde::Deserialize;
 
 /// A small change to right code, and the property that it violates.
@@ -115,4 +119,22 @@ fn the_programs_in_the_guide_run() {
     for source in programs {
         assert_eq!(Mistake::halting(&*run(source, 500)), None, "{source}");
     }
+}
+
+#[test]
+fn a_lack_of_progress_is_replayed_from_the_start_and_explained_at_its_deadline() {
+    let start = exercise("sender-crash").expect("it exists").start;
+    let failure = first_failure(&search(start, None), 200).expect("a message is never delivered");
+    let run = link::decode(&failure.link).expect("the search wrote it");
+    let mut playback = Playback::open(&super::scenario(lab(start))).expect("it fits");
+    playback.play_scenario_as_new_branch(&run, String::new(), When::default()).expect("it fits");
+    assert_eq!(playback.player().current_instant().at, 0);
+    while playback.is_playing() && playback.player().current_instant().at <= failure.at {
+        playback.advance_by_real_seconds(0.1, || 0.0);
+    }
+    let Some(Notice::Violation { text, event, .. }) = &playback.notice else { panic!("it didn't pause") };
+    assert!(text.contains("hasn't delivered message"), "{text}");
+    let player = playback.player();
+    let causes = describe::causes(&player, &player.causes_to_replay(*event, 7));
+    assert!(causes.iter().any(|cause| cause.text.contains("delivers")), "{causes:?}");
 }

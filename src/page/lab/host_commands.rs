@@ -79,10 +79,13 @@ impl LabPage {
                     let resumes = command.waits
                         && matches!(action, EmbedCommandAction::Do(Msg::Act(_)))
                         && matches!(self.playback.notice, Some(Notice::Violation { .. }));
-                    if resumes && self.active_lesson.is_none() {
+                    self.perform_host_action(action);
+                    if resumes
+                        && !matches!(self.playback.notice, Some(Notice::Error(_)))
+                        && self.active_lesson.is_none()
+                    {
                         self.playback.set_playing(true);
                     }
-                    self.perform_host_action(action);
                     self.host_queue.unanswered = Some(command.answer);
                 }
             }

@@ -266,7 +266,10 @@ impl LoadedLabPanels {
         if let Err(why) = playback.play_scenario_as_new_branch(&scenario, name, from) {
             playback.notice = Some(Notice::Error(format!("{why}.")));
         }
-        scroll_to_stage();
+        // A reader who has closed the panels has gone back to the code.
+        if self.drawer.is_some() {
+            scroll_to_stage();
+        }
     }
 
     fn save_found(&self, playback: &mut Playback) {

@@ -71,7 +71,7 @@ fn check(verdict: &Verdict, player: &Player, dispatch: &Callback<Msg>) -> Html {
                 <p class="statement">{ awaited.plain_text(names) }</p>
             }
             if is_true_now && verdict.standing == PropertyStatus::Pending {
-                <p class="statement">{ t!("The property holds right now, but the verdict only comes at that deadline.") }</p>
+                <p class="statement">{ t!("The property holds for now, but the result isn't final until the deadline.") }</p>
             }
             { violation(verdict, names, glossary, dispatch) }
         </li>

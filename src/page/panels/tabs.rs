@@ -120,8 +120,10 @@ pub fn TabbedPanels(props: &PanelsProps) -> Html {
     let (handle, dispatch) = (props.player.clone(), props.dispatch.clone());
     let shared =
         PanelProps { player: handle.clone(), selection: props.selection, dispatch: dispatch.clone() };
+    let is_cause_selected =
+        matches!(props.selection, Some(Selection::Event(event)) if props.causes.contains(&event));
     html! {
-        <div class="panels">
+        <div class={if is_cause_selected { "panels cause-selected" } else { "panels" }}>
             <div class="tabs" role="tablist" aria-label={t!("Panels")} ref={list} {onkeydown}>
                 { for titles.iter().enumerate().map(tab) }
             </div>

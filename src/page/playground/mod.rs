@@ -49,12 +49,15 @@ async fn fetch_code(query: String) -> Result<String, String> {
         }
         (None, _) => return Ok(query),
     };
-    let source = platform::fetch_text(&path)
-        .await
-        .map_err(|why| {
-    let error = t!("the protocol `{path}` is unavailable: {why}", path, why);
-    let hint = t!("Relative paths are resolved from Netsplit's folder. To start from your site's root, begin the path with `/`");
-    if value("from=").is_some_and(|path| !path.starts_with('/')) { format!("{error}. {hint}") } else { error }
+    let source = platform::fetch_text(&path).await.map_err(|why| {
+        let error = t!("the protocol `{path}` is unavailable: {why}", path, why);
+        let hint = t!("Relative paths are resolved from Netsplit's folder. To start from your site's root, \
+            begin the path with `/`");
+        if value("from=").is_some_and(|path| !path.starts_with('/')) {
+            format!("{error}. {hint}")
+        } else {
+            error
+        }
     })?;
     let others = query.split('&').filter(|pair| !pair.starts_with("from="));
     Ok(others.fold(code_parameter(&source), |query, pair| query + "&" + pair))

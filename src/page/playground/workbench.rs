@@ -263,7 +263,7 @@ impl Workbench {
         let outcome = self
             .replayer
             .outcome()
-            .filter(|_| self.replayed == Some(run_size(ctx)) && self.load_mistake.is_none())?;
+            .filter(|_| self.replayed == Some(run_size(ctx)) && self.mistake(ctx).is_none())?;
         let time = clock(outcome.until as f64);
         Some(match outcome.violated {
             None => t!("Nothing is violated in the replay up to {time}.", time),

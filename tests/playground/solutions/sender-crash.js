@@ -64,7 +64,9 @@ export const eventually = {
   "All running nodes deliver the same messages"(all) {
     const union = new Set(all.flatMap(delivered));
     const behind = all.find((node) => delivered(node).length < union.size);
-    return !behind || `${behind.id} lacks a delivered message.`;
+    if (!behind) return true;
+    const missing = [...union].find((n) => !delivered(behind).includes(n));
+    return `${behind.id} hasn't delivered message ${missing}.`;
   },
   "Unless n1 crashes, it delivers all five messages"(all) {
     const sender = all.find((node) => node.id === "n1");
