@@ -348,6 +348,7 @@ impl LabPanels for LoadedLabPanels {
         let played = self.opens_on_causes && !playback.is_replaying_causes();
         if played {
             (self.opens_on_causes, self.drawer) = (false, self.drawer.or(Some(Drawer::Panels)));
+            scroll_to_stage();
         }
         self.advance_search(seconds, playback) || played
     }
