@@ -5,6 +5,9 @@ use super::Player;
 use crate::scenario::Scenario;
 use crate::sim::{Config, Input, NetworkConfig, TimedInput};
 
+/// Only the latest are kept, because every input is compared with each of them, and a link can have thousands.
+const FAULTS_MAX: usize = 100;
+
 fn changed_setting(timed: &TimedInput) -> Option<&str> {
     if let Input::Set { key, .. } = &timed.input { Some(key) } else { None }
 }
@@ -15,6 +18,7 @@ impl Player {
         let faults =
             inputs.iter().filter(|timed| changed_setting(timed).is_some_and(NetworkConfig::has_setting));
         self.injected_faults.extend(faults.cloned());
+        self.injected_faults.drain(..self.injected_faults.len().saturating_sub(FAULTS_MAX));
     }
 
     /// An edit changes the number of events before an input, so only times are compared.
