@@ -1,55 +1,67 @@
 //! `netsplit check`.
 
 use crate::say::complain;
-use netsplit::lesson::check::{Finding, findings};
-use netsplit::player::Player;
-use netsplit::scenario::problems::{SourcePos, problems};
-use netsplit::scenario::route::{self, Route};
-use netsplit::scenario::{Scenario, file};
-use netsplit::sim::{FormattedMs, When};
-use netsplit_lesson::Lesson;
+use netsplit_core::lesson::check::{Finding, findings};
+use netsplit_core::player::Player;
+use netsplit_core::scenario::problems::{SourcePos, problems};
+use netsplit_core::scenario::route::{self, Route};
+use netsplit_core::scenario::{Scenario, file};
+use netsplit_lesson_format::Lesson;
+use netsplit_sim::{FormattedMs, When};
 use serde_json::{Value, json};
 use std::path::Path;
 use std::process::ExitCode;
 
+const EXAMPLES: &str = "\
+Examples:
+  # Check a lesson that you are writing
+  netsplit check my-lesson.md
+
+  # Check a link before you share it
+  netsplit check '#/raft?servers=7'
+
+  # Check a scenario file and a list of links, and print the results as JSON
+  netsplit check scenario.json links.txt --json";
+
 #[derive(clap::Args)]
+#[command(after_help = EXAMPLES)]
 pub struct Args {
-    /// Lessons (Markdown), scenario files (JSON), files with a link on each line, or links
+    /// Lessons (`.md`), scenario files (JSON), files with one link per line, or links in quotes.
     #[arg(required = true, value_name = "FILE|LINK")]
     files: Vec<String>,
-    /// Machine-readable
+    /// Print all results, including mistakes and warnings, to standard output as JSON.
     #[arg(long)]
     json: bool,
 }
 
-/// Something that was looked at.
+/// One result of checking a file or a link.
 struct Looked {
-    /// The file, or the beginning of the link.
+    /// The file's name, or the first characters of the link.
     file: String,
     place: SourcePos,
     found: Found,
 }
 
-/// What was found.
 enum Found {
-    /// A scenario that can be opened.
+    /// A valid scenario.
     Scenario {
         scenario: Box<Scenario>,
-        /// Whether it comes out as it was recorded; none when it carries no digest.
+        /// Whether the replay matches the recorded digest; `None` if the scenario has no digest.
         faithful: Option<bool>,
     },
-    /// A lesson that can be given.
+    /// A valid lesson.
     Lesson(Box<Lesson>),
-    /// Something that its author should know.
+    /// A warning, which doesn't affect the exit code.
     Warning(String),
-    /// Something that cannot be.
+    /// A mistake, which makes the check fail.
     ProblemKind(String),
 }
 
 /// The beginning of a file.
 const START: SourcePos = SourcePos { line: 1, column: 1 };
 
-/// Looks at all files; complains on standard error, and returns what to print and the exit code.
+/// Checks every file and returns the text to print and the exit code. Without `--json`, mistakes and warnings
+/// go to standard error.
 pub fn check(args: &Args) -> Result<(String, ExitCode), String> {
     let mut all = Vec::new();
     for name in &args.files {
@@ -117,7 +129,7 @@ fn lesson(name: &str, text: &str) -> Vec<Looked> {
     };
     let mut all: Vec<Looked> = findings(text).into_iter().map(found).collect();
     if !all.iter().any(Looked::is_wrong) {
-        all.push(looked(START, Found::Lesson(Box::new(netsplit_lesson::read(text).0))));
+        all.push(looked(START, Found::Lesson(Box::new(netsplit_lesson_format::read(text).0))));
     }
     all
 }
@@ -137,7 +149,7 @@ fn link(text: &str, file: &str, line: u32) -> Looked {
     Looked { file: file.to_owned(), place: SourcePos { line, column: 1 }, found }
 }
 
-/// Opens what passed its checks, to see whether it comes out as it was recorded.
+/// Replays a valid scenario to see whether the run matches the recorded digest.
 fn opened(scenario: Scenario) -> Found {
     let opened = scenario.digest.map(|_| Player::from_scenario(&scenario)).transpose();
     match opened {

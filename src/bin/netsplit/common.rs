@@ -1,46 +1,59 @@
-//! What several commands ask for: a run, and an instant of it.
+//! Arguments that several commands share, which choose a run and a moment in that run.
 
 use crate::playground::{is_protocol, read_protocol};
-use netsplit::labs::Lab;
-use netsplit::scenario::route::{self, Route};
-use netsplit::scenario::{Scenario, file, find_lab};
-use netsplit::sim::{FormattedMs, MS, Micros, Sim, TimedInput, When};
+use netsplit_core::labs::Lab;
+use netsplit_core::scenario::route::{self, Route};
+use netsplit_core::scenario::{Scenario, file, find_lab};
+use netsplit_sim::{FormattedMs, MS, Micros, Sim, TimedInput, When};
 use std::path::Path;
 
-/// Which run.
 #[derive(clap::Args)]
 pub struct Which {
     #[command(flatten)]
     source: Source,
-    /// The seed of the run
-    #[arg(long)]
+    /// Seed for the run's random numbers [default: the seed of the scenario or link, otherwise 1]
+    #[arg(long, value_name = "SEED")]
     seed: Option<u64>,
 }
 
-/// Which run, with whatever seed.
 #[derive(clap::Args)]
 pub struct Source {
-    /// A lab (see `netsplit list`), a protocol in JavaScript (`.js`), a scenario file, or the link of a moment (`#/m/…`, or a whole address)
+    /// A lab's ID, a scenario file (JSON), a protocol in JavaScript (`.js` or `.mjs`), or a link.
+    ///
+    /// `netsplit list` shows the IDs. Put a link in quotes, because it contains `#`.
+    ///
+    /// An ID such as `retries` starts the lab with its default settings, whereas the link `'#/retries'` plays
+    /// the scenario that the lab opens with in the browser.
     #[arg(value_name = "LAB|FILE|LINK")]
     what: String,
-    /// A parameter, in its own unit: `--set servers=7 --set loss=2.5`
+    /// Change a setting, such as `servers=7` (can be repeated).
+    ///
+    /// Give a number in the setting's own unit but without the unit's symbol, `on` or `off` for a switch, or
+    /// the name of a choice. `netsplit list LAB` shows the settings and their units.
     #[arg(long, value_name = "KEY=VALUE")]
     set: Vec<String>,
-    /// A scenario file, or the id of one of the lab's scenarios or challenges (these with their solutions)
+    /// Use a scenario file, or the ID of one of the lab's scenarios.
+    ///
+    /// `netsplit list LAB` shows the scenarios. The ID of a challenge also works, and plays the challenge
+    /// with its solution. A JavaScript protocol takes only a file, such as one saved by
+    /// `netsplit explore --output`.
     #[arg(long, value_name = "FILE|ID")]
     scenario: Option<String>,
-    /// Checks a protocol in JavaScript with the faults and properties of this exercise (see `netsplit playground`)
+    /// Treat the JavaScript protocol as a solution to this exercise.
+    ///
+    /// The exercise's faults and properties replace those in the file. `netsplit playground` lists the
+    /// exercises.
     #[arg(long, value_name = "ID")]
     exercise: Option<String>,
 }
 
-/// How long a run lasts when nothing says otherwise.
+/// The default length of a run.
 const UNTIL: Micros = 10_000 * MS;
 /// The longest run: a week of simulated time.
 const UNTIL_MAX: Micros = 7 * 24 * 3_600_000 * MS;
 
 impl Which {
-    /// The file that is named, if it's neither a scenario nor a protocol.
+    /// The path of the log to read, if the argument names a log rather than a lab, a scenario or a protocol.
     pub fn log_file(&self) -> Option<&Path> {
         let (name, path) = (&self.source.what, Path::new(&self.source.what));
         let is_scenario = || {
@@ -52,8 +65,8 @@ impl Which {
             .then_some(path)
     }
 
-    /// What the arguments ask for; up to the time of `option` if that is given, else to the scenario's own instant,
-    /// else to its end.
+    /// The scenario that the arguments describe. It stops at `time` if given, otherwise at its saved moment
+    /// or its end. `option` is the flag to name in error messages.
     pub fn until(&self, option: &str, time: Option<&str>) -> Result<Scenario, String> {
         let mut scenario = self.source.scenario(self.seed)?;
         if let Some(text) = time {
@@ -72,7 +85,7 @@ impl Which {
     }
 }
 
-/// Refuses a run that has stopped before the time that was asked for with `option`.
+/// Fails if the recording stopped before the time requested with `option`.
 pub fn check_reached(world: &dyn Sim, asked: When, option: &str) -> Result<(), String> {
     let When { at, events } = world.when();
     if at >= asked.at || events >= asked.events || world.is_stuck() {
@@ -85,7 +98,7 @@ pub fn check_reached(world: &dyn Sim, asked: When, option: &str) -> Result<(), S
 }
 
 impl Source {
-    /// What the arguments ask for, with another seed if one is given.
+    /// The scenario that the arguments describe. If `seed` is given, it replaces the scenario's seed.
     pub fn scenario(&self, seed: Option<u64>) -> Result<Scenario, String> {
         let mut scenario = self.start()?;
         let lab = find_lab(&scenario.lab).map_err(|why| why.to_string())?;
@@ -108,12 +121,12 @@ impl Source {
         Ok(scenario)
     }
 
-    /// Before `--set`.
+    /// The scenario before `--seed` and `--set` are applied.
     fn start(&self) -> Result<Scenario, String> {
         let named = self.scenario.as_deref();
         if is_protocol(&self.what) {
             let lab = read_protocol(&self.what, self.exercise.as_deref())?;
-            // Replaying a saved failure with new code shows whether the code has repaired it.
+            // Replaying a saved failure with new code shows whether the bug is fixed.
             let run =
                 named.map_or(Ok(Scenario { seed: route::DEFAULT_SEED, ..Scenario::default() }), read)?;
             return Ok(run.replayed_in(lab));
@@ -143,7 +156,7 @@ impl Source {
     }
 }
 
-/// A challenge with its solution.
+/// A scenario that plays a challenge and its solution.
 fn solved(lab: &Lab, id: &str) -> Result<Scenario, String> {
     let mut scenario = route::from_challenge(lab, id).map_err(|why| why.to_string())?;
     let solution = lab.challenge(id).map(|challenge| (challenge.solution)()).unwrap_or_default();
@@ -154,7 +167,8 @@ fn solved(lab: &Lab, id: &str) -> Result<Scenario, String> {
     Ok(scenario)
 }
 
-/// Whether a name is that of a file: there is one, or it ends like one. A pipe counts, a folder doesn't.
+/// Whether `name` refers to a file, because the file exists or the name has an extension. A pipe counts as a
+/// file, but a folder doesn't.
 fn is_file(name: &str) -> bool {
     let path = Path::new(name);
     path.exists() && !path.is_dir() || path.extension().is_some()
@@ -172,12 +186,12 @@ fn of_lab(lab: &Lab, scenario: Scenario, name: &str) -> Result<Scenario, String>
     Err(format!("{name} is for the lab `{}`, not `{}`", short_id(&scenario), lab.about.id))
 }
 
-/// The id of a scenario's lab, without any code in it.
+/// The ID of a scenario's lab, without the source code that a playground ID contains.
 pub fn short_id(scenario: &Scenario) -> &'static str {
     find_lab(&scenario.lab).map_or("", |lab| lab.card().id)
 }
 
-/// When a scene is over, else the usual length, but no less than its inputs need.
+/// The time at which a run ends: the end of its scene or the default length, but never before its last input.
 fn end(scenario: &Scenario) -> Micros {
     let lab = find_lab(&scenario.lab).ok();
     let scene = scenario.scene.as_deref().and_then(|id| lab?.scene(id));
@@ -185,7 +199,7 @@ fn end(scenario: &Scenario) -> Micros {
     scene.map_or(UNTIL, |scene| scene.until).max(last)
 }
 
-/// Reads `60s`, `1500ms`, `2m`.
+/// Parses a time such as `60s`, `1500ms` or `2m`.
 pub fn parse_time(option: &str, text: &str) -> Result<Micros, String> {
     let wrong = || format!("{option} {text}: should be a time such as `60s`, `1500ms` or `2m`");
     let (number, scale) = match text {

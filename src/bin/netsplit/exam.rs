@@ -1,19 +1,36 @@
-//! `netsplit exam`: question sheets and solutions, with other numbers for every student.
+//! `netsplit exam`: question sheets and solutions, with different numbers for each student.
 
-use netsplit::draw::practice::{Sheets, html, json, markdown, moodle};
-use netsplit::practice::plan::{self, POINTS, Plan, VARIANTS};
-use netsplit::practice::{Exam, Level, kinds};
-use netsplit::scenario::route::DEFAULT_SEED;
+use netsplit_core::scenario::route::DEFAULT_SEED;
+use netsplit_draw::practice::{Sheets, html, json, markdown, moodle};
+use netsplit_practice::plan::{self, POINTS, Plan, VARIANTS};
+use netsplit_practice::{Exam, Level, kinds};
 use netsplit_text::tr;
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
 
+const EXAMPLES: &str = "\
+Examples:
+  # List the kinds of exercise
+  netsplit exam
+
+  # Print a worksheet with an easy and a medium exercise on vector clocks
+  netsplit exam --kinds vector-clocks --levels 1,2 --seed 42 --only questions
+
+  # Write 30 variants of an exam to the folder `exam` (use a seed of your own)
+  netsplit exam --kinds elections:2:10,ring:1 --variants 30 --seed 730519846201573 --output exam";
+
 #[derive(clap::Args)]
+#[command(after_help = EXAMPLES)]
 pub struct Args {
-    /// The exercises, separated by commas. Write each as `KIND`, `KIND:LEVEL` or `KIND:LEVEL:POINTS`; `all` stands for every kind
+    /// The exercises, separated by commas, each as `KIND`, `KIND:LEVEL` or `KIND:LEVEL:POINTS`.
+    ///
+    /// `all` stands for every kind. An exam can have up to 40 exercises. Leave out this option to list the
+    /// kinds.
     #[arg(long, value_name = "LIST")]
     kinds: Option<String>,
-    /// The level for kinds listed without one: 1 (recognise), 2 (apply) or 3 (construct). List several to get an exercise at each level
+    /// Levels for kinds that don't name one, separated by commas: 1 (recognise), 2 (apply), 3 (construct).
+    ///
+    /// Each of these kinds appears once at every level that you list.
     #[arg(
         long,
         visible_alias = "level",
@@ -23,56 +40,75 @@ pub struct Args {
         requires = "kinds"
     )]
     levels: Vec<String>,
-    /// What an exercise is worth if it's listed without points [default: 4, 6 or 8, depending on the level]
+    /// Points for each exercise that doesn't name its own, from 3 to 100 [default: 4, 6 or 8, by level]
     #[arg(long, value_name = "N", requires = "kinds")]
     points: Option<String>,
-    /// How many variants of the exam to make
+    /// Number of variants, from 1 to 300; each has the same kinds of exercise with different numbers.
     #[arg(long, value_name = "N", default_value = "1", requires = "kinds")]
     variants: String,
-    /// Determines the numbers in every exercise. Keep it secret: anyone who knows it can print the solutions
-    #[arg(long, requires = "kinds")]
+    /// Seed that determines every number in the exam [default: 1]
+    ///
+    /// Anyone who knows the seed can print the solutions. For a real exam, use a random number of about 15
+    /// digits and keep it secret.
+    #[arg(long, value_name = "SEED", requires = "kinds")]
     seed: Option<u64>,
-    /// The title at the top of each sheet
-    #[arg(long, default_value = "", hide_default_value = true, requires = "kinds")]
+    /// Title at the top of each sheet [default: Distributed systems]
+    #[arg(long, value_name = "TEXT", default_value = "", hide_default_value = true, requires = "kinds")]
     title: String,
-    /// Instructions for students, printed below the title [default: a rule for partial credit]
+    /// Instructions to print below the title [default: a rule for partial credit]
     #[arg(long, value_name = "TEXT", default_value = "", hide_default_value = true, requires = "kinds")]
     instructions: String,
-    /// Lays out HTML question sheets for double-sided printing: one exercise per page, and an even number of pages per variant
+    /// Lay out the HTML question sheets for double-sided printing.
+    ///
+    /// Each exercise gets its own page and each variant an even number of pages, so that two students never
+    /// share a sheet of paper.
     #[arg(long, requires = "kinds")]
     double_sided: bool,
-    /// The output format
+    /// Format to print to standard output.
     #[arg(long, value_enum, default_value = "markdown", conflicts_with_all = ["json", "output"], requires = "kinds")]
     format: Format,
-    /// Short for `--format json`
+    /// Print the exam as JSON, like `--format json`.
     #[arg(long, conflicts_with = "output", requires = "kinds")]
     json: bool,
-    /// Prints only these sheets, as Markdown or HTML [default: the questions, then the solutions]
-    #[arg(long, value_enum, conflicts_with_all = ["json", "output"], requires = "kinds")]
+    /// Print only these sheets, in Markdown or HTML [default: questions and solutions]
+    #[arg(
+        long,
+        value_enum,
+        value_name = "SHEETS",
+        conflicts_with_all = ["json", "output"],
+        requires = "kinds"
+    )]
     only: Option<Only>,
-    /// Writes every format into this folder, with questions and solutions in separate files
+    /// Write the exam to this folder in every format, instead of printing it.
+    ///
+    /// The folder is created if necessary. It gets `questions`, `key` and `solutions`, each as HTML and as
+    /// Markdown, along with `exam.json` and `moodle.xml`.
     #[arg(long, short, value_name = "FOLDER", requires = "kinds")]
     output: Option<PathBuf>,
-    /// The address where your students open Netsplit, used in links to the online exercises
+    /// Address at which your students open Netsplit, to put in front of the links in the output.
     #[arg(long, value_name = "URL", default_value = "", hide_default_value = true, requires = "kinds")]
     site: String,
 }
 
 #[derive(Clone, Copy, clap::ValueEnum)]
 enum Format {
+    /// Sheets in Markdown.
     Markdown,
-    /// A page to print from a browser
+    /// A web page, ready to print from a browser.
     Html,
+    /// Questions, solutions and the seed, for other programs to read.
     Json,
-    /// Moodle XML, to import into a question bank
+    /// Questions and solutions in Moodle XML, to import into a question bank.
     Moodle,
 }
 
 #[derive(Clone, Copy, clap::ValueEnum)]
 enum Only {
+    /// The question sheets for the students.
     Questions,
-    /// The answer key: the correct answers without the working
+    /// The answer key, with only the correct answers, for quick marking.
     Key,
+    /// Each answer with its working and a link to the exercise.
     Solutions,
 }
 
@@ -80,6 +116,7 @@ enum Only {
 pub fn exam(args: &Args) -> Result<String, String> {
     let Some(kinds) = &args.kinds else { return Ok(list()) };
     let plan = read_plan(kinds, args).map_err(|why| why.to_string())?;
+    crate::progress::begin(format!("generating {} variants", plan.variants));
     let exam = Exam::of(&plan).ok_or("no exercise was found for this seed. Try another seed")?;
     if args.seed.is_none() {
         crate::say::complain(

@@ -1,38 +1,52 @@
 //! `netsplit experiment`.
 
+use crate::progress;
 use crate::table::table;
-use netsplit::kit::experiment::{
+use netsplit_core::labs;
+use netsplit_kit::experiment::{
     Experiment, Kind, Measure, Plan, Possibility, PublishedFigure, Tally, wilson,
 };
-use netsplit::labs;
 use serde_json::{Map, Value, json};
 use std::fmt::Write;
 use std::sync::atomic::{AtomicU64, Ordering};
 
+const EXAMPLES: &str = "\
+Examples:
+  # Show an experiment's parameters
+  netsplit experiment split-vote --help
+
+  # Measure how often Raft's vote is split when latency is 10% or 20% of the timeout range
+  netsplit experiment split-vote --latency 10,20
+
+  # Measure election times with only four of five servers up, and print them as JSON
+  netsplit experiment election-time --servers 5 --up 4 --trials 500 --json";
+
 #[derive(clap::Args)]
-#[command(
-    after_help = "Examples:\n  netsplit experiment                                  lists the experiments and \
-    their parameters\n  netsplit experiment split-vote --latency 10,20 --trials 20000 --json\n  netsplit experiment \
-    election-time --servers 5 --up 4 --timeout-min 300 --timeout-max 600"
-)]
+#[command(after_help = EXAMPLES)]
 pub struct Args {
-    /// The experiment (`list`, or none: lists them), then its parameters in their own units; `--json`:
-    /// machine-readable; `--jobs J`: on so many threads, which changes nothing but the time it takes
+    /// The experiment's name and its options; leave out the name to list the experiments.
+    ///
+    /// Set a parameter with `--KEY VALUE` or `--KEY=VALUE`, in the parameter's own unit but without the
+    /// unit's symbol. The parameter that the experiment varies takes up to 12 values, separated by commas.
+    /// `netsplit experiment NAME --help` shows the parameters and their defaults.
+    ///
+    /// Every experiment also accepts `--trials N` (runs for each value), `--seed SEED` (default: 1),
+    /// `--jobs N` (threads; default: the number of CPU cores) and `--json`. Put `--language` before the name.
     #[arg(value_name = "NAME [--KEY VALUE]…", trailing_var_arg = true, allow_hyphen_values = true)]
     words: Vec<String>,
 }
 
-/// What is asked for beside the parameters.
+/// The parsed options of an experiment.
 struct Asked {
     plan: Plan,
     jobs: usize,
     json: bool,
 }
 
-/// Trials that a thread takes at a time.
+/// The number of trials that a thread claims at a time.
 const PORTION: u64 = 64;
 
-/// Runs an experiment, or lists them; returns what to print.
+/// Runs an experiment, or lists the experiments, and returns the text to print.
 pub fn experiment(args: &Args) -> Result<String, String> {
     let (name, settings) = match args.words.split_first() {
         Some((name, settings)) if !name.starts_with("--") => (name.as_str(), settings),
@@ -62,7 +76,7 @@ fn find(name: &str) -> Result<&'static Experiment, String> {
     })
 }
 
-/// Reads `--key value` and `--key=value`.
+/// Parses options of the form `--key value` or `--key=value`.
 fn read(experiment: &'static Experiment, settings: &[String]) -> Result<Asked, String> {
     let mut plan = Plan::new(experiment);
     let (mut jobs, mut json) = (std::thread::available_parallelism().map_or(1, usize::from), false);
@@ -93,8 +107,9 @@ fn read(experiment: &'static Experiment, settings: &[String]) -> Result<Asked, S
     Ok(Asked { plan, jobs, json })
 }
 
-/// Runs all trials on so many threads. Which thread runs which is of no account.
+/// Runs all trials on `jobs` threads. The result doesn't depend on which thread runs which trial.
 fn run(plan: &Plan, jobs: usize) -> Vec<Vec<Tally>> {
+    progress::begin_counted("measuring", "trials", Some(plan.total()));
     let next = AtomicU64::new(0);
     let work = || {
         let mut tallies = plan.tallies();
@@ -104,7 +119,11 @@ fn run(plan: &Plan, jobs: usize) -> Vec<Vec<Tally>> {
                 return tallies;
             }
             for number in first..plan.total().min(first + PORTION) {
+                if progress::is_interrupted() {
+                    return tallies;
+                }
                 plan.add(number, &mut tallies);
+                progress::advance(1);
             }
         }
     };
@@ -120,9 +139,9 @@ fn run(plan: &Plan, jobs: usize) -> Vec<Vec<Tally>> {
     merged
 }
 
-/// The quantiles that are printed, per cent.
+/// The percentiles in the JSON output.
 const QUANTILES: [u64; 6] = [5, 25, 75, 95, 99, 100];
-/// Steps in which a distribution is printed.
+/// The number of steps in a distribution in the JSON output.
 const STEPS: usize = 40;
 
 fn to_text(plan: &Plan, tallies: &[Vec<Tally>]) -> String {
@@ -156,7 +175,7 @@ fn to_text(plan: &Plan, tallies: &[Vec<Tally>]) -> String {
     out
 }
 
-/// The heads of a measure's columns.
+/// The column headings of a measure's table.
 fn head(kind: Kind) -> Vec<String> {
     let heads: &[&str] = match kind {
         Kind::Times | Kind::Numbers(_) => &["", "n", "mean", "median", "95%", "99%", "never", "published"],
@@ -166,7 +185,8 @@ fn head(kind: Kind) -> Vec<String> {
     heads.iter().map(|head| (*head).to_owned()).collect()
 }
 
-/// What was measured at a point, below the heads, and whether it agrees with what was published where that is a matter of yes or no.
+/// The cells with the measurements at one point. A yes-or-no result also says whether it agrees with the
+/// published result.
 fn row(kind: Kind, tally: &Tally, published: Option<PublishedFigure>) -> Vec<String> {
     if let Kind::Ways(ways) = kind {
         let found = tally.possibility(ways);
@@ -183,7 +203,7 @@ fn row(kind: Kind, tally: &Tally, published: Option<PublishedFigure>) -> Vec<Str
     let places = if kind == Kind::Times { 1 } else { 4 };
     let value =
         |value: Option<f64>| value.map_or_else(|| "–".to_owned(), |value| format!("{value:.places$}"));
-    // Those that took longer than the trial's patience are not in the mean.
+    // The mean leaves out trials that timed out, so it is only a lower bound.
     let over = if kind == Kind::Times && tally.never() > 0 && tally.happened > 0 { ">" } else { "" };
     let mean = format!("{over}{}", value(tally.mean()));
     let quantiles = [50, 95, 99].map(|at| value(tally.quantile(at)));
@@ -215,7 +235,8 @@ fn to_json(plan: &Plan, tallies: &[Vec<Tally>]) -> String {
     format!("{out:#}\n")
 }
 
-/// A point: what was measured stands in it, or under the names of its measures where there are several.
+/// One point as JSON. A single measure's fields go directly into the object; several measures go under
+/// `measures`, by key.
 fn point_json(plan: &Plan, point: i64, tallies: &[Tally]) -> Value {
     let x = plan.axis().format_plain(point).parse::<f64>().ok();
     let mut out = Map::new();
@@ -293,7 +314,7 @@ fn quantiles(tally: &Tally) -> Map<String, Value> {
     QUANTILES.iter().map(|at| (format!("p{at}"), json!(tally.quantile(*at)))).collect()
 }
 
-/// The experiments with their parameters.
+/// Lists the experiments and their parameters.
 fn listed(settings: &[String]) -> Result<String, String> {
     match settings {
         [] => Ok(all().map(details).collect()),
@@ -306,7 +327,7 @@ fn listed(settings: &[String]) -> Result<String, String> {
 
 fn details(experiment: &'static Experiment) -> String {
     let (about, plan) = (experiment.about, Plan::new(experiment));
-    let option = |param: &'static netsplit::sim::Param| {
+    let option = |param: &'static netsplit_sim::Param| {
         let default = format!("{}{}", plan.show(param), param.unit.suffix());
         let about = format!("({}) {}", param.describe_range(), param.about);
         vec![format!("  --{}", param.key.replace('_', "-")), default, about]
@@ -317,7 +338,7 @@ fn details(experiment: &'static Experiment) -> String {
 
 fn details_json(experiment: &'static Experiment) -> Value {
     let (about, plan) = (experiment.about, Plan::new(experiment));
-    let param = |param: &'static netsplit::sim::Param| {
+    let param = |param: &'static netsplit_sim::Param| {
         json!({
             "key": param.key, "label": param.label, "about": param.about, "unit": param.unit.suffix().trim(),
             "default": plan.show(param), "min": param.format_plain(param.min), "max": param.format_plain(param.max),

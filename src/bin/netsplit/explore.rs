@@ -1,9 +1,11 @@
-//! `netsplit explore`: the search for a violation, on as many threads as asked for.
+//! `netsplit explore`: a multi-threaded search for a violation.
 
 use crate::common::Source;
-use netsplit::check::{Failure, Search, SearchQuestion, Shrinker};
-use netsplit::scenario::{self, Scenario, find_lab, link, route, text::InputFormat};
-use netsplit::sim::{FormattedMs, Input, When};
+use crate::progress;
+use netsplit_core::scenario::text::InputFormat;
+use netsplit_core::scenario::{self, Scenario, find_lab, link, route};
+use netsplit_core::search::{Failure, Search, SearchQuestion, Shrinker};
+use netsplit_sim::{FormattedMs, Input, When};
 use serde_json::json;
 use std::fmt::Write;
 use std::process::ExitCode;
@@ -13,54 +15,77 @@ use std::time::Duration;
 #[expect(clippy::disallowed_types, reason = "how long a search may take; never what it finds")]
 type Watch = std::time::Instant;
 
+const EXAMPLES: &str = "\
+Examples:
+  # Try to break Raft with 1,000 random schedules
+  netsplit explore raft --runs 1000
+
+  # Let servers vote more than once per term, and save the run that goes wrong
+  netsplit explore raft --bug vote_once --output failure.json
+
+  # Replay that run event by event
+  netsplit run failure.json --transcript";
+
 #[derive(clap::Args)]
+#[command(after_help = EXAMPLES)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a switch of the command line")]
 pub struct Args {
     #[command(flatten)]
     source: Source,
-    /// How many schedules are tried: 100,000 unless given, or 1,000 of a protocol in JavaScript
+    /// Maximum number of schedules to try [default: 100000, or 1000 for a JavaScript protocol]
     #[arg(long, value_name = "N")]
     runs: Option<u64>,
-    /// The seed of the search: the same one finds the same thing
-    #[arg(long, default_value_t = 1)]
+    /// Seed for the search; the same seed gives the same schedules.
+    #[arg(long, value_name = "SEED", default_value_t = 1)]
     seed: u64,
-    /// A rule to turn off (see `netsplit list <lab>`); may be given several times
+    /// Switch off one of the protocol's rules, such as `vote_once` in Raft (can be repeated).
+    ///
+    /// `netsplit list LAB` shows the rules. If the bug only appears with certain settings, the search also
+    /// changes those settings and prints them.
     #[arg(long, value_name = "RULE")]
     bug: Vec<String>,
-    /// Threads; all cores unless given. The result is the same
-    #[arg(long, value_name = "J")]
+    /// Number of threads [default: the number of CPU cores]
+    #[arg(long, value_name = "N")]
     jobs: Option<u64>,
-    /// Tries only every Nth schedule, beginning with the Ith (from 1): `--shard 2/8`, for a job array
+    /// Divide the schedules into N shards and try only shard I, such as 2/8.
+    ///
+    /// Use this to spread a search across machines, with the same options on each. --runs counts the
+    /// schedules of all shards together.
     #[arg(long, value_name = "I/N", value_parser = parse_shard, default_value = "1/1")]
     shard: (u64, u64),
-    /// Time limit in seconds, applied separately to the search and to shrinking
-    #[arg(long, value_name = "S")]
+    /// Stop searching after this many seconds of real time [default: no limit]
+    ///
+    /// If a violation is found, shrinking gets the same amount of time again.
+    #[arg(long, value_name = "SECONDS")]
     seconds: Option<f64>,
-    /// Goes on from the moment that a link or file shows, instead of from the start with its settings
+    /// Continue from the moment saved in the link or scenario file.
+    ///
+    /// Without this option, every schedule starts at time 0, and the search keeps only the settings of the
+    /// scenario or link, not its actions.
     #[arg(long)]
     from_shown: bool,
-    /// Draws faults of all kinds, also those that the properties do not promise to withstand
+    /// Inject every kind of fault, even kinds that the protocol isn't designed to tolerate.
     #[arg(long)]
     any_fault: bool,
-    /// Prints the first violation as it was found, without making it short
+    /// Report the failing schedule as it was found, without shrinking it.
     #[arg(long)]
     no_shrink: bool,
-    /// Writes what violates as a scenario file
+    /// If a violation is found, save the failing run to this scenario file.
     #[arg(long, short, value_name = "FILE")]
     output: Option<std::path::PathBuf>,
-    /// Machine-readable
+    /// Print the result as JSON.
     #[arg(long)]
     json: bool,
 }
 
-/// What a search did.
+/// The statistics and the result of a search.
 struct Tried {
     runs: u64,
-    /// Those that came to an instant at which time no longer passes.
+    /// The number of runs in which simulated time stopped advancing.
     stuck: u64,
     events: u64,
     seconds: f64,
-    /// Whether the time limit ended it.
+    /// Whether the time limit or an interruption ended the search.
     is_cut_short: bool,
     found: Option<Failure>,
 }
@@ -73,7 +98,7 @@ fn parse_shard(text: &str) -> Result<(u64, u64), String> {
     }
 }
 
-/// Searches; returns what to print, and exit code 1 when something is violated.
+/// Runs the search and returns the text to print and the exit code, which is 1 if a property is violated.
 pub fn explore(args: &Args) -> Result<(String, ExitCode), String> {
     let question = SearchQuestion {
         run: link::encode(&run_of(args)?),
@@ -87,7 +112,11 @@ pub fn explore(args: &Args) -> Result<(String, ExitCode), String> {
     if let Some(found) = tried.found.as_mut().filter(|_| !args.no_shrink) {
         let mut shrinker = Shrinker::new(&search, found);
         let start = Watch::now();
-        while shrinker.step() && args.seconds.is_none_or(|limit| start.elapsed().as_secs_f64() < limit) {}
+        let has_time = || args.seconds.is_none_or(|limit| start.elapsed().as_secs_f64() < limit);
+        progress::begin_counted("shrinking the failing schedule", "attempts", None);
+        while !progress::is_interrupted() && shrinker.step() && has_time() {
+            progress::advance(1);
+        }
         *found = shrinker.best().clone();
     }
     if let (Some(path), Some(found)) = (&args.output, &tried.found) {
@@ -99,7 +128,7 @@ pub fn explore(args: &Args) -> Result<(String, ExitCode), String> {
     Ok((output, code))
 }
 
-/// What the arguments ask to search.
+/// The scenario to search, with the rules named by `--bug` switched off.
 fn run_of(args: &Args) -> Result<Scenario, String> {
     let mut scenario = args.source.scenario(None)?;
     let lab = find_lab(&scenario.lab).map_err(|why| why.to_string())?;
@@ -116,7 +145,7 @@ fn run_of(args: &Args) -> Result<Scenario, String> {
     Ok(scenario)
 }
 
-/// Tries the schedules of this shard on several threads; the lowest number that violates something counts.
+/// Tries this shard's schedules on several threads and keeps the failing schedule with the lowest number.
 fn tried(question: &SearchQuestion, runs_max: u64, args: &Args) -> Tried {
     let cores = std::thread::available_parallelism().map_or(1, usize::from) as u64;
     let jobs = args.jobs.unwrap_or(cores).max(1);
@@ -124,6 +153,7 @@ fn tried(question: &SearchQuestion, runs_max: u64, args: &Args) -> Tried {
     let (next, runs, events) = (AtomicU64::new(first), AtomicU64::new(0), AtomicU64::new(0));
     let stuck = AtomicU64::new(0);
     let (lowest, late) = (AtomicU64::new(u64::MAX), AtomicBool::new(false));
+    progress::begin_counted("searching", "schedules", Some(runs_max.saturating_sub(first).div_ceil(step)));
     let start = Watch::now();
     let limit = args.seconds.map(Duration::from_secs_f64);
     let language = netsplit_text::spoken();
@@ -138,13 +168,14 @@ fn tried(question: &SearchQuestion, runs_max: u64, args: &Args) -> Tried {
             }
             let attempt = search.attempt(run);
             runs.fetch_add(1, Ordering::Relaxed);
+            progress::advance(1);
             events.fetch_add(attempt.events, Ordering::Relaxed);
             stuck.fetch_add(u64::from(attempt.stuck), Ordering::Relaxed);
             if let Some(failure) = attempt.failure {
                 lowest.fetch_min(failure.run, Ordering::Relaxed);
                 mine = Some(failure);
             }
-            if limit.is_some_and(|limit| start.elapsed() >= limit) {
+            if progress::is_interrupted() || limit.is_some_and(|limit| start.elapsed() >= limit) {
                 late.store(true, Ordering::Relaxed);
             }
         }
@@ -205,7 +236,8 @@ fn to_text(search: &Search, tried: &Tried) -> Result<String, String> {
             writeln!(out, "  {} of them got stuck: time no longer passed, so they say little", tried.stuck);
     }
     if tried.is_cut_short && tried.found.is_none() {
-        out += "  the time ran out before all schedules were tried\n";
+        let why = if progress::is_interrupted() { "the search was interrupted" } else { "the time ran out" };
+        let _ = writeln!(out, "  {why} before all schedules were tried");
     }
     let Some(found) = &tried.found else { return Ok(out + "nothing is violated\n") };
     let scenario = scenario_of(found)?;

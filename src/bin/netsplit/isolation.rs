@@ -1,16 +1,16 @@
 //! `netsplit judge --model transactions`.
 
 use super::judge::{count, exit_code};
-use netsplit::check::transactions::file::{self, File};
-use netsplit::check::transactions::{End, Judged, Verdict, judge as judged};
-use netsplit::kit::transactions::{Anomaly, Dependency, Level};
-use netsplit::sim::PropertyStatus;
+use netsplit_checkers::transactions::file::{self, File};
+use netsplit_checkers::transactions::{End, Judged, Verdict, judge as judged};
+use netsplit_kit::transactions::{Anomaly, Dependency, Level};
+use netsplit_sim::PropertyStatus;
 use netsplit_text::tr;
 use serde_json::{Value, json};
 use std::fmt::{Display, Write};
 use std::process::ExitCode;
 
-/// The level of a name: `snapshot-isolation`.
+/// Parses the name of an isolation level, such as `snapshot-isolation`.
 pub fn level(name: &str) -> Result<Level, String> {
     let plain = name.to_lowercase().replace('-', " ").replace("serialisable", "serializable");
     let known = || Level::ALL.map(|level| level.name().replace(' ', "-")).join(", ");
@@ -18,19 +18,20 @@ pub fn level(name: &str) -> Result<Level, String> {
     level.ok_or_else(|| format!("the levels are {}", known()))
 }
 
-/// What is found of a history that is held to a level.
+/// The result of checking a history against an isolation level.
 struct Report<'a> {
     judged: Judged<'a>,
     level: Level,
     standing: PropertyStatus,
-    /// The order in which the transactions can have committed.
+    /// An order in which the transactions could have committed.
     order: Vec<u32>,
     /// The reason for a verdict that no anomaly explains.
     why: Option<&'static str>,
     strongest: Option<Level>,
 }
 
-/// Judges a history by a level, in at most so many steps for each search; returns what to print, and the exit code.
+/// Checks a history against an isolation level and returns the text to print and the exit code. Each search
+/// takes at most `steps` steps.
 pub fn judge(
     shown: &dyn Display,
     bytes: &[u8],
@@ -39,6 +40,7 @@ pub fn judge(
     json: bool,
 ) -> Result<(String, ExitCode), String> {
     let file = file::read(bytes).map_err(|why| format!("{shown}: {why}"))?;
+    crate::progress::begin("checking the transactions");
     let judged = judged(&file.history);
     let (standing, order, why) = match judged.verdict(level, steps) {
         Verdict::Holds(order) => (PropertyStatus::Holds, order, None),
@@ -56,7 +58,7 @@ pub fn judge(
     Ok((print, exit_code(standing)))
 }
 
-/// The transactions of an anomaly, in its order.
+/// The transactions in an anomaly's cycle, in order.
 fn concerned(anomaly: &Anomaly) -> Vec<u32> {
     let mut all = Vec::new();
     for transaction in anomaly.cycle.iter().flat_map(|edge| [edge.from, edge.to]) {
@@ -144,10 +146,10 @@ fn to_text(shown: &dyn Display, file: &File, report: &Report) -> String {
     out
 }
 
-/// Letters that are shown of what a transaction did.
+/// The maximum number of characters to print of a transaction's steps.
 const SHOWN: usize = 100;
 
-/// A line about a transaction.
+/// Formats a transaction's number, lines, process and steps as one line.
 fn transaction(file: &File, number: u32) -> String {
     let (value, line, answered) = &file.said[number as usize - 1];
     let lines = format!("lines {line}–{}", answered.map_or_else(|| "…".to_owned(), |line| line.to_string()));

@@ -2,72 +2,105 @@
 
 use super::isolation;
 use clap::ValueEnum;
-use netsplit::check::events::{self, FailedCas, File};
-use netsplit::check::history::Op;
-use netsplit::check::linear::{self, Judged};
-use netsplit::check::sequential;
-use netsplit::check::sessions::{self, Guarantee, GuaranteeVerdict, UnknownReason};
-use netsplit::kit::model::{Answer, Call, Datum, Model};
-use netsplit::kit::transactions::Level;
-use netsplit::sim::PropertyStatus;
+use netsplit_checkers::events::{self, FailedCas, File};
+use netsplit_checkers::history::Op;
+use netsplit_checkers::linearizability::{self, Judged};
+use netsplit_checkers::sequential;
+use netsplit_checkers::sessions::{self, Guarantee, GuaranteeVerdict, UnknownReason};
+use netsplit_kit::model::{Answer, Call, Datum, Model};
+use netsplit_kit::transactions::Level;
+use netsplit_sim::PropertyStatus;
 use serde_json::{Value, json};
 use std::fmt::Write;
 use std::io::Read;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
+const EXAMPLES: &str = "\
+Examples:
+  # Record a history of Raft's clients
+  netsplit run raft --set rate=10 --until 5s --history run.jsonl
+
+  # Check whether that history is linearizable
+  netsplit judge --model kv run.jsonl
+
+  # Check your own database's transactions for snapshot isolation
+  netsplit judge --model transactions --level snapshot-isolation jepsen.jsonl";
+
 #[derive(clap::Args)]
+#[command(after_help = EXAMPLES)]
 pub struct Args {
-    /// What the clients used: register, cas, kv, counter, queue, set or mutex; or transactions
-    #[arg(long, value_parser = used)]
+    /// What the clients used: `register`, `cas`, `kv`, `counter`, `queue`, `set`, `mutex` or `transactions`.
+    ///
+    /// A `register` has the operations `read` and `write`; `cas` adds compare-and-set, and `kv` also adds
+    /// `append`. Each key is a separate object. With `transactions`, each operation is a list of reads and of
+    /// writes or appends.
+    #[arg(long, value_name = "MODEL", value_parser = used)]
     model: Used,
-    /// The history: JSON lines, one event a line (docs/histories.md); `-` reads standard input
+    /// The history, with one JSON object per line, or `-` for standard input.
+    ///
+    /// Each line is an event with the fields `process`, `type` (`invoke`, `ok`, `fail` or `info`), `f` (the
+    /// operation), `key` and `value`. The lines must be in the order in which the events happened. See
+    /// `docs/histories.md` for details.
+    #[arg(value_name = "FILE")]
     file: PathBuf,
-    /// What to judge; linearizable unless you say otherwise
+    /// Consistency model to check, for every --model except `transactions` [default: linearizable]
     #[arg(long, value_enum)]
     consistency: Option<Consistency>,
-    /// The isolation level that transactions are held to (such as snapshot-isolation); serialisable unless you say otherwise
-    #[arg(long, value_parser = isolation::level)]
+    /// Isolation level to check, for `--model transactions` [default: serializable]
+    ///
+    /// The levels are `read-uncommitted`, `read-committed`, `repeatable-read`, `snapshot-isolation`,
+    /// `serializable` and `strict-serializable`.
+    ///
+    /// `repeatable-read` follows Adya's definition and forbids write skew, unlike the level of that name in
+    /// some databases.
+    #[arg(long, value_name = "LEVEL", value_parser = isolation::level)]
     level: Option<Level>,
-    /// A `cas` that ends with `fail` found another value, as in Jepsen's tests of etcd; otherwise it only had no effect
+    /// Assume that a compare-and-set fails only if it finds a different value.
+    ///
+    /// By default, a failed operation had no effect and says nothing about the register. This option makes
+    /// the check stricter.
     #[arg(long)]
     failed_cas_compared: bool,
-    /// Machine-readable
+    /// Print the verdict and its details as JSON.
     #[arg(long)]
     json: bool,
-    /// How many configurations are looked at before the answer is "unknown"
+    /// Number of configurations (search states) to try before giving up with the verdict unknown.
+    ///
+    /// The checks for causal consistency, session guarantees and isolation levels count cheaper steps
+    /// instead, and take up to 100 times as many.
     #[arg(long, value_name = "N", default_value_t = 1_000_000, value_parser = clap::value_parser!(u64).range(1..))]
     limit: u64,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum Consistency {
-    /// Each operation takes effect at one instant between its call and its answer
+    /// Each operation appears to take effect at one instant between its request and its response.
     Linearizable,
-    /// Each process's operations take effect in its own order
+    /// One order of all operations explains every response and keeps each client's own order.
     Sequential,
-    /// A write is seen only with those that it depends on, and all writes have one order (causal convergence)
+    /// A write is seen only with the writes that it depends on, and one order of writes settles conflicts.
     Causal,
-    /// The four session guarantees
+    /// All four of the following session guarantees hold.
     Sessions,
-    /// A process sees its own earlier writes
+    /// A client sees its own earlier writes.
     ReadYourWrites,
-    /// A process never loses sight of a write that it has seen
+    /// Once a client has seen a write, all its later reads see that write too.
     MonotonicReads,
-    /// A process's writes are seen in its own order (with monotonic reads)
+    /// A write follows its client's earlier writes, and is never seen without them.
     MonotonicWrites,
-    /// A write comes after those that its process has seen (with monotonic reads)
+    /// A write follows every write that its client has seen, and is never seen without them.
     WritesFollowReads,
-    /// A read returns only what has already been written
+    /// Every value that is read has been or is being written (a finite history can't show more).
     Eventual,
 }
 
-/// What clients used.
+/// The value of `--model`.
 #[derive(Clone, Copy)]
 enum Used {
-    /// One object, or one a key, by single operations.
+    /// Single operations on one object, or on one object per key.
     Objects(Model),
-    /// Several objects at a time.
+    /// Transactions, which can span several objects.
     Transactions,
 }
 
@@ -80,9 +113,9 @@ fn used(name: &str) -> Result<Used, String> {
     model.map(Used::Objects).ok_or_else(|| format!("the models are {}, transactions", known()))
 }
 
-/// What is found of one key, of all keys together, or of one guarantee.
+/// The result for one key, for all keys together, or for one session guarantee.
 struct Part {
-    /// The key as JSON, if it is one of several; or the guarantee.
+    /// The key as JSON if the history has keys, or the name of the guarantee.
     name: Option<Value>,
     standing: PropertyStatus,
     operations: usize,
@@ -91,7 +124,7 @@ struct Part {
     why: Option<String>,
 }
 
-/// Judges a history; returns what to print, and 0, 1 or 3 for yes, no and unknown.
+/// Checks a history and returns the text to print and the exit code.
 pub fn judge(args: &Args) -> Result<(String, ExitCode), String> {
     let shown = args.file.display();
     let bytes = || bytes(args).map_err(|why| format!("cannot read {shown}: {why}"));
@@ -112,12 +145,12 @@ pub fn judge(args: &Args) -> Result<(String, ExitCode), String> {
     }
 }
 
-/// The limit for judges that count steps, each of which costs about a hundredth of a configuration.
+/// `--limit` for checkers that count steps. A step costs about a hundredth as much as a configuration.
 fn steps(args: &Args) -> u64 {
     args.limit.saturating_mul(100)
 }
 
-/// 0, 1 or 3 for yes, no and unknown.
+/// Returns 0 if the property holds, 1 if it is violated, and 3 if the verdict is unknown.
 pub fn exit_code(standing: PropertyStatus) -> ExitCode {
     ExitCode::from(match standing {
         PropertyStatus::Holds => 0,
@@ -127,6 +160,7 @@ pub fn exit_code(standing: PropertyStatus) -> ExitCode {
 }
 
 fn operations(args: &Args, file: &File, consistency: Consistency) -> (String, ExitCode) {
+    crate::progress::begin(format!("checking {} operations", file.history.operations.len()));
     let guarantee = |guarantee: Guarantee| {
         let kept = sessions::judge_one(&file.history, guarantee, steps(args));
         let name = if args.json { guarantee.name() } else { guarantee.full_name() };
@@ -162,7 +196,7 @@ fn bytes(args: &Args) -> std::io::Result<Vec<u8>> {
 }
 
 fn by_key(file: &File, limit: u64) -> Vec<Part> {
-    let judged = linear::judge(&file.history, limit);
+    let judged = linearizability::judge(&file.history, limit);
     let counts = file.history.by_key();
     let keyed = file.history.keys.iter().zip(&counts).zip(judged);
     let mut parts: Vec<Part> =
@@ -175,7 +209,7 @@ fn by_key(file: &File, limit: u64) -> Vec<Part> {
     parts
 }
 
-/// The key as it was in the file.
+/// The key as the JSON value that the file contained.
 fn key_of(key: &str) -> Option<Value> {
     serde_json::from_str(key).ok()
 }
@@ -193,7 +227,7 @@ fn part(name: Option<Value>, operations: usize, judged: Judged) -> Part {
     Part { name, standing, operations, order, wrong, why }
 }
 
-/// What is found of a model that is weaker than sequential consistency.
+/// The result for a consistency model that is weaker than sequential consistency.
 fn weaker(file: &File, name: Option<Value>, kept: GuaranteeVerdict) -> Part {
     let (standing, wrong, why) = match kept {
         GuaranteeVerdict::Holds => (PropertyStatus::Holds, Vec::new(), None),
@@ -225,12 +259,12 @@ impl Consistency {
         }
     }
 
-    /// Whether it asks for one order of all operations.
+    /// Whether this model requires a total order of all operations.
     fn has_order(self) -> bool {
         matches!(self, Consistency::Linearizable | Consistency::Sequential)
     }
 
-    /// Whether it is one or all of the session guarantees.
+    /// Whether this model is one of the session guarantees, or all four.
     fn is_guarantee(self) -> bool {
         !self.has_order() && !matches!(self, Consistency::Causal | Consistency::Eventual)
     }
@@ -254,7 +288,7 @@ fn line(op: &Op) -> u32 {
     op.number
 }
 
-/// The line that ends an operation, if one does.
+/// The line on which an operation ends, if it has one.
 fn last_line(op: &Op) -> Option<u64> {
     Some(op.completed).filter(|line| *line != u64::MAX)
 }
@@ -302,7 +336,7 @@ fn to_json(
     format!("{out:#}\n")
 }
 
-/// The operation in short: `x? = 1`.
+/// A short form of the operation, such as `x? = 1`.
 fn text(file: &File, op: &Op) -> String {
     let name = &*file.history.keys[op.key];
     let key = match key_of(name) {
@@ -332,7 +366,7 @@ fn text(file: &File, op: &Op) -> String {
     format!("{}{answer}", call.text(&key))
 }
 
-/// A value as it stands in the file, so that `1` and `"1"` can be told apart.
+/// A value as it is written in the file, so that `1` and `"1"` look different.
 fn quoted(value: &Datum) -> Datum {
     match value {
         Datum::Null => Datum::Text("null".into()),
@@ -341,7 +375,7 @@ fn quoted(value: &Datum) -> Datum {
     }
 }
 
-/// Operations that are listed of one key.
+/// The maximum number of operations to list for each key or guarantee.
 const LISTED: usize = 10;
 
 fn to_text(

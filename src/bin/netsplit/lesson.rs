@@ -1,15 +1,28 @@
 //! `netsplit lesson`.
 
 use crate::table::table;
-use netsplit::lesson::{self, transcript};
+use netsplit_core::lesson::{self, transcript};
+
+const EXAMPLES: &str = "\
+Examples:
+  # List the built-in lessons
+  netsplit lesson
+
+  # Read the lesson on leader election
+  netsplit lesson leader-election
+
+  # Read the same lesson in German
+  netsplit lesson leader-election --language de";
 
 #[derive(clap::Args)]
+#[command(after_help = EXAMPLES)]
 pub struct Args {
-    /// A lesson (Markdown), or the id of one that comes with Netsplit; without it, lists those
+    /// A built-in lesson's ID or a Markdown file; leave it out to list the lessons.
+    #[arg(value_name = "ID|FILE")]
     lesson: Option<String>,
 }
 
-/// A lesson as its reader meets it, with the times at which things happen (ms).
+/// Returns a lesson's transcript, with times in milliseconds, or the list of lessons.
 pub fn lesson(args: &Args) -> Result<String, String> {
     let Some(name) = &args.lesson else {
         let row = |id: &str| lesson::find(id).map(|lesson| vec![id.to_owned(), lesson.topic, lesson.about]);
@@ -23,9 +36,9 @@ pub fn lesson(args: &Args) -> Result<String, String> {
     Ok(transcript::print(lesson, player))
 }
 
-fn read(name: &str) -> Result<netsplit_lesson::Lesson, String> {
+fn read(name: &str) -> Result<netsplit_lesson_format::Lesson, String> {
     let text = std::fs::read_to_string(name).map_err(|why| format!("cannot read {name}: {why}"))?;
-    let (lesson, problems) = netsplit_lesson::read(&text);
+    let (lesson, problems) = netsplit_lesson_format::read(&text);
     if problems.is_empty() {
         return Ok(lesson);
     }

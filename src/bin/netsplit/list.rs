@@ -1,22 +1,32 @@
 //! `netsplit list`.
 
 use crate::table::table;
-use netsplit::labs::{self, Lab};
-use netsplit::scenario::find_lab;
-use netsplit::sim::Param;
+use netsplit_core::labs::{self, Lab};
+use netsplit_core::scenario::find_lab;
+use netsplit_sim::Param;
 use serde_json::{Value, json};
 use std::fmt::Write;
 
+const EXAMPLES: &str = "\
+Examples:
+  # List all labs
+  netsplit list
+
+  # Show Raft's settings, rules and scenarios
+  netsplit list raft";
+
 #[derive(clap::Args)]
+#[command(after_help = EXAMPLES)]
 pub struct Args {
-    /// A lab, to list what it has
+    /// ID of the lab to describe, such as `raft`; leave it out to list all labs.
+    #[arg(value_name = "LAB")]
     lab: Option<String>,
-    /// Machine-readable
+    /// Print the details of the lab, or of every lab, as JSON.
     #[arg(long)]
     json: bool,
 }
 
-/// The labs, or one lab's parameters, rules, scenarios and properties.
+/// Lists the labs, or one lab's parameters, rules, scenarios and properties.
 pub fn list(args: &Args) -> Result<String, String> {
     let labs: Vec<&Lab> = match &args.lab {
         Some(id) => vec![find_lab(id).map_err(|why| why.to_string())?],

@@ -2,59 +2,84 @@
 
 use crate::common::parse_time;
 use crate::judge::count;
-use netsplit::import::{self, EXAMPLES, ImportError, Log, Pattern, Query, Run, TextFilter, shortened};
+use netsplit_own_runs::{ImportError, Log, Pattern, Query, Run, TextFilter, shortened};
 use serde_json::{Value, json};
 use std::fmt::Write;
 use std::io::Read;
 use std::path::{Path, PathBuf};
 
+const EXAMPLES: &str = "\
+Examples:
+  # Summarise your log and list the problems in it
+  netsplit open raft.log
+
+  # Print the events that could have caused the event on line 120
+  netsplit open raft.log --why 120
+
+  # Read a log in a format of your own
+  netsplit open app.log --regex '(?<time>\\S+) (?<node>\\w+) (?<event>.*)'";
+
 #[derive(clap::Args)]
+#[command(after_help = EXAMPLES)]
 pub struct Args {
-    /// A course log, a vector-clock log, OTLP as JSON, a Jepsen history, Porcupine's page or a Netsplit trace
-    /// (docs/own-runs.md); `-` reads standard input
+    /// The log, trace or history to read, or `-` for standard input.
+    #[arg(value_name = "FILE")]
     file: PathBuf,
     #[command(flatten)]
     options: LogOptions,
-    /// Prints the lines that contain these words; `-word` excludes, `a|b` is either, `"two words"` is a phrase
-    #[arg(long, value_name = "TEXT", allow_hyphen_values = true)]
+    /// Print only events that contain all these words, ignoring case.
+    ///
+    /// `-word` excludes a word, `a|b` matches either word, and `"two words"` matches a phrase.
+    #[arg(long, value_name = "WORDS", allow_hyphen_values = true)]
     find: Option<String>,
-    /// Prints the lines of this node; can be repeated
+    /// Print only the events of this node (can be repeated).
     #[arg(long, value_name = "NAME")]
     node: Vec<String>,
-    /// Prints the lines with this topic; can be repeated
+    /// Print only events with this topic, such as VOTE (can be repeated).
     #[arg(long, value_name = "NAME")]
     topic: Vec<String>,
-    /// Prints the lines from this time on: `3.2s`, `1500ms`
+    /// Print only events at or after this time, such as 1500ms, 60s or 2m.
     #[arg(long, value_name = "TIME")]
     from: Option<String>,
-    /// Prints the lines up to this time
+    /// Print only events at or before this time, such as 1500ms, 60s or 2m.
     #[arg(long, value_name = "TIME")]
     until: Option<String>,
-    /// Prints the lines that could have caused this one
+    /// Print only the event on this line of the file and the events that could have caused it.
+    ///
+    /// With vector clocks, this causal past is exact. Course logs have no message IDs, so Netsplit has to
+    /// guess which send belongs to which receive.
     #[arg(long, value_name = "LINE")]
     why: Option<u32>,
-    /// Machine-readable
+    /// Print the summary or the matching events as JSON.
     #[arg(long)]
     json: bool,
 }
 
-/// How to read a log.
 #[derive(clap::Args)]
 pub struct LogOptions {
-    /// Describes a log's entries with named groups: `node`, and any of `time`, `topic`, `term`, `event`, `clock`
-    #[arg(long, value_name = "EXPRESSION")]
+    /// Parse the log with this regular expression, which must match one entry.
+    ///
+    /// The named group `node` (or `host`) is required; `time`, `topic`, `term`, `event` and `clock` are
+    /// optional. Use `\n` for an entry that spans several lines. Look-around and backreferences aren't
+    /// supported.
+    #[arg(long, value_name = "REGEX")]
     regex: Option<String>,
-    /// One of a log's runs, by its number or by a part of its name
+    /// Choose one of the log's runs by its number (from 1) or by part of its title.
+    ///
+    /// By default, `netsplit open` reads every run, and `netsplit render` draws the first run with a problem,
+    /// or otherwise the first run.
     #[arg(long, value_name = "NUMBER|NAME")]
     run: Option<String>,
 }
 
 impl LogOptions {
-    /// Reads a file, and finds the run that is asked for, if one is.
+    /// Reads a log and finds the index of the run that `--run` names, if that option is given.
     pub fn read(&self, path: &Path) -> Result<(Log, Option<usize>), String> {
         let pattern =
             self.regex.as_deref().map(Pattern::new).transpose().map_err(|why| format!("--regex: {why}"))?;
-        let log = import::read(&text(path)?, pattern.as_ref()).map_err(|why| refusal(path, &why))?;
+        let text = text(path)?;
+        crate::progress::begin(format!("reading {} lines", text.lines().count()));
+        let log = netsplit_own_runs::read(&text, pattern.as_ref()).map_err(|why| refusal(path, &why))?;
         let Some(wanted) = &self.run else { return Ok((log, None)) };
         let by_number = wanted
             .parse()
@@ -70,7 +95,7 @@ impl LogOptions {
     }
 }
 
-/// The text of a file, without reading far beyond the limit.
+/// Reads a file, or standard input for `-`, and stops as soon as the size limit is exceeded.
 pub fn text(path: &Path) -> Result<String, String> {
     let mut bytes = Vec::new();
     let file: std::io::Result<Box<dyn Read>> = if path.as_os_str() == "-" {
@@ -78,17 +103,18 @@ pub fn text(path: &Path) -> Result<String, String> {
     } else {
         std::fs::File::open(path).map(|file| Box::new(file) as _)
     };
-    let read = file.and_then(|file| file.take(import::BYTES_MAX as u64 + 1).read_to_end(&mut bytes));
-    if read.map_err(|why| format!("cannot read {}: {why}", path.display()))? > import::BYTES_MAX {
+    let read =
+        file.and_then(|file| file.take(netsplit_own_runs::BYTES_MAX as u64 + 1).read_to_end(&mut bytes));
+    if read.map_err(|why| format!("cannot read {}: {why}", path.display()))? > netsplit_own_runs::BYTES_MAX {
         return Err(refusal(path, &ImportError::TooLarge));
     }
-    Ok(import::decode(&bytes).into_owned())
+    Ok(netsplit_own_runs::decode(&bytes).into_owned())
 }
 
 fn refusal(path: &Path, why: &ImportError) -> String {
     let mut out = format!("{}: {why}", path.display());
     if matches!(why, ImportError::Unrecognised | ImportError::Empty) {
-        for (format, lines, _) in EXAMPLES {
+        for (format, lines, _) in netsplit_own_runs::EXAMPLES {
             let _ = write!(out, "\n\n{}\n    {}", format.name(), lines.replace('\n', "\n    "));
         }
         out += "\n\n--regex '(?<time>\\S+) (?<node>\\w+) (?<event>.*)'";
@@ -96,7 +122,8 @@ fn refusal(path: &Path, why: &ImportError) -> String {
     out
 }
 
-/// Reads a log; returns what to print: what was found, or the lines that are asked for.
+/// Reads a log and returns the text to print: a summary with the findings, or the events that match the
+/// filters.
 pub fn open(args: &Args) -> Result<String, String> {
     let (log, only) = args.options.read(&args.file)?;
     let runs: Vec<(usize, &Run)> =
@@ -229,7 +256,7 @@ fn to_text(path: &Path, log: &Log, runs: &[(usize, &Run)]) -> String {
 fn event_json(run: &Run, event: u32) -> Value {
     let event = run.event(event);
     let topic = event.topic.map(|topic| &run.topics[usize::from(topic)]);
-    let at = (run.axis == import::Axis::Time).then(|| event.at as f64 / 1_000.0);
+    let at = (run.axis == netsplit_own_runs::Axis::Time).then(|| event.at as f64 / 1_000.0);
     json!({ "line": event.line, "at_ms": at, "node": run.lane(event.lane), "topic": topic, "text": event.text })
 }
 

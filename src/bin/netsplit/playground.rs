@@ -1,15 +1,28 @@
 //! `netsplit playground`, and reading a protocol from a `.js` file.
 
 use crate::table::table;
-use netsplit::labs::{self, Lab};
-use netsplit::playground::program_id;
-use netsplit::playground::samples::{self, EXAMPLES, EXERCISES};
+use netsplit_core::labs::{self, Lab};
+use netsplit_playground::program_id;
+use netsplit_playground::samples::{self, EXERCISES};
 use netsplit_text::tr;
 use std::path::Path;
 
+const EXAMPLES: &str = "\
+Examples:
+  # List the examples and exercises
+  netsplit playground
+
+  # Start your own protocol from an example
+  netsplit playground ping > mine.js
+
+  # Run your protocol and follow it event by event
+  netsplit run mine.js --until 1s --transcript";
+
 #[derive(clap::Args)]
+#[command(after_help = EXAMPLES)]
 pub struct Args {
-    /// The example or exercise whose code is printed
+    /// ID of the example or exercise to print; leave it out to list them all.
+    #[arg(value_name = "ID")]
     name: Option<String>,
 }
 
@@ -17,7 +30,7 @@ pub struct Args {
 pub fn playground(args: &Args) -> Result<String, String> {
     let Some(name) = &args.name else {
         let row = |kind: &str, id: &str, title: &str| [id, kind, tr(title)].map(str::to_owned).to_vec();
-        let examples = EXAMPLES.iter().map(|one| row("example", one.id, one.title));
+        let examples = samples::EXAMPLES.iter().map(|one| row("example", one.id, one.title));
         let rows: Vec<_> =
             examples.chain(EXERCISES.iter().map(|one| row("exercise", one.id, one.title))).collect();
         return Ok(table(&rows, 0..0));
@@ -29,7 +42,7 @@ pub fn playground(args: &Args) -> Result<String, String> {
     })
 }
 
-/// A text as lines of a JavaScript comment.
+/// Wraps text into a JavaScript comment.
 fn comment(text: &str) -> String {
     let mut lines = vec!["//".to_owned()];
     for word in text.split_whitespace() {
@@ -41,12 +54,12 @@ fn comment(text: &str) -> String {
     lines.join("\n") + "\n"
 }
 
-/// Whether a file's name says that it holds a protocol.
+/// Whether the path has the extension of a JavaScript protocol.
 pub fn is_protocol(path: &str) -> bool {
     Path::new(path).extension().is_some_and(|extension| extension == "js" || extension == "mjs")
 }
 
-/// The lab of the protocol in a file, which might be a solution to an exercise.
+/// Loads a JavaScript protocol as a lab, as a solution to `exercise` if that is given.
 pub fn read_protocol(path: &str, exercise: Option<&str>) -> Result<&'static Lab, String> {
     if let Some(id) = exercise.filter(|id| samples::exercise(id).is_none()) {
         let known: Vec<&str> = EXERCISES.iter().map(|exercise| exercise.id).collect();

@@ -2,71 +2,107 @@
 
 use crate::common::{Which, parse_time};
 use crate::open::LogOptions;
-use netsplit::draw::export::{self, FigureOptions, SCALE};
-use netsplit::player::Player;
-use netsplit::scenario::Scenario;
-use netsplit::scenario::route::{self, Route};
-use netsplit::sim::{Micros, When};
+use netsplit_core::player::Player;
+use netsplit_core::scenario::Scenario;
+use netsplit_core::scenario::route::{self, Route};
+use netsplit_draw::export::{self, FigureOptions, SCALE};
+use netsplit_sim::{Micros, When};
 use std::path::{Path, PathBuf};
 
+const EXAMPLES: &str = "\
+Examples:
+  # Draw a Raft cluster during a split vote
+  netsplit render raft --scenario split-vote --at 207ms -o split-vote.svg
+
+  # Draw a leader crash as a space-time diagram
+  netsplit render raft --scenario leader-dies --show diagram --from 0s --until 2s -o crash.svg
+
+  # Draw a dark figure with large text for a slide
+  netsplit render raft --at 1s --theme dark --big --width 1280 --height 720 -o slide.svg";
+
 #[derive(clap::Args)]
+#[command(after_help = EXAMPLES)]
 pub struct Args {
     #[command(flatten)]
     which: Which,
-    /// The instant to draw, in simulated time: `3.2s`, `1500ms`; else that of the link or file, else the end
+    /// The moment to draw, such as 1500ms, 60s or 2m.
+    ///
+    /// By default, this is the moment at which `netsplit run` would stop. For a log, it is the first problem
+    /// found, or otherwise the last event.
     #[arg(long, value_name = "TIME")]
     at: Option<String>,
-    /// The file to write; standard output without it or with `-`
+    /// Write the SVG to this file instead of standard output.
     #[arg(short, long, value_name = "FILE")]
     output: Option<PathBuf>,
-    /// What to draw; unless you say otherwise, the stage of a lab and the diagram of a log
-    #[arg(long, value_enum)]
+    /// What to draw [default: stage for a lab, diagram for a log]
+    #[arg(long, value_enum, value_name = "VIEW")]
     show: Option<FigureContent>,
-    /// When the space-time diagram begins; else it shows what leads up to the instant
+    /// Time at which the diagram starts, such as 500ms (requires --until).
+    ///
+    /// By default, a lab's diagram shows the time leading up to --at, and a log's diagram shows the whole
+    /// run.
     #[arg(long, value_name = "TIME", requires = "until")]
     from: Option<String>,
-    /// When it ends
+    /// Time at which the diagram ends, such as 2s (requires --from).
+    ///
+    /// A lab runs only until --at, so its diagram is empty after that moment.
     #[arg(long, value_name = "TIME", requires = "from")]
     until: Option<String>,
-    /// The colours
+    /// Colour theme.
     #[arg(long, value_enum, default_value = "light")]
     theme: Theme,
-    /// How large a pixel of its width and height is drawn, from 0.5 to 8
-    #[arg(long, default_value_t = 1.0, value_parser = scale)]
+    /// Factor by which to scale the whole figure, from 0.5 to 8.
+    #[arg(long, value_name = "FACTOR", default_value_t = 1.0, value_parser = scale)]
     scale: f64,
-    /// The width, pixels
-    #[arg(long, default_value_t = 960, value_parser = clap::value_parser!(u16).range(SIDE))]
+    /// Width of the figure in pixels before scaling, from 240 to 8000.
+    #[arg(
+        long,
+        value_name = "PIXELS",
+        default_value_t = 960,
+        value_parser = clap::value_parser!(u16).range(SIDE)
+    )]
     width: u16,
-    /// The height of the stage, or of a diagram alone, pixels
-    #[arg(long, default_value_t = 640, value_parser = clap::value_parser!(u16).range(SIDE))]
+    /// Height of the stage in pixels before scaling, from 240 to 8000.
+    ///
+    /// With `--show both`, the diagram adds to this height. A diagram on its own uses the height as a guide,
+    /// but its size also depends on the number of nodes.
+    #[arg(
+        long,
+        value_name = "PIXELS",
+        default_value_t = 640,
+        value_parser = clap::value_parser!(u16).range(SIDE)
+    )]
     height: u16,
-    /// Larger letters and strokes, for a slide
+    /// Use larger text and thicker lines on a lab's stage, for slides.
     #[arg(long)]
     big: bool,
     #[command(flatten)]
     log: LogOptions,
 }
 
-/// How wide and high a figure may be: below, nothing has room; above, letters of 12 pixels are lost.
+/// The range of a figure's width and height in pixels. Nothing fits in a smaller figure, and 12-pixel text is
+/// too small to read in a larger one.
 const SIDE: std::ops::RangeInclusive<i64> = 240..=8_000;
 
 #[derive(Clone, Copy, PartialEq, clap::ValueEnum)]
 enum FigureContent {
-    /// The nodes and what is on its way between them
+    /// The nodes and the messages in flight at one moment.
     Stage,
-    /// The space-time diagram
+    /// A space-time diagram, with a lane for each node and an arrow for each message.
     Diagram,
-    /// The stage, and the diagram below it
+    /// The stage, with the diagram below it.
     Both,
 }
 
 #[derive(Clone, Copy, PartialEq, clap::ValueEnum)]
 enum Theme {
+    /// Dark text on a light background.
     Light,
+    /// Light text on a dark background.
     Dark,
 }
 
-/// Draws an instant of a run; returns what to print.
+/// Draws a moment of a run and returns the text to print, which is empty if the figure goes to a file.
 pub fn render(args: &Args) -> Result<String, String> {
     let figure = if let Some(path) = args.which.log_file() {
         log_figure(args, path)?
@@ -83,9 +119,10 @@ pub fn render(args: &Args) -> Result<String, String> {
 }
 
 fn lab_figure(args: &Args, scenario: &Scenario) -> Result<String, String> {
+    crate::progress::begin("recording the run");
     let (player, _) = Player::from_scenario(scenario).map_err(|why| why.to_string())?;
     crate::common::check_reached(player.world(), scenario.shown, "--at")?;
-    // The instant of a mistake can still be drawn, but not a later one.
+    // If the run got stuck, the moment of the error can still be drawn, but no later moment can.
     if let Some(why) =
         player.world().stuck_explanation().filter(|_| player.world().when().at < scenario.shown.at)
     {
@@ -94,12 +131,12 @@ fn lab_figure(args: &Args, scenario: &Scenario) -> Result<String, String> {
     Ok(export::svg(&player, &options(args, FigureContent::Stage)?).map_err(|why| why.to_string())?.svg)
 }
 
-/// The figure of a log's run: the one that is asked for, or else the first with a finding. The stage shows that finding
-/// unless a time is given.
+/// Draws the run that `--run` names, or otherwise the log's first run with a finding. Without `--at`, the
+/// stage shows that finding.
 fn log_figure(args: &Args, path: &Path) -> Result<String, String> {
     let (log, run) = args.log.read(path)?;
     let at = args.at.as_deref().map(|text| parse_time("--at", text)).transpose()?;
-    // Our own trace is replayed, which gives the very picture that the lab drew.
+    // A Netsplit trace is replayed, so that the figure is exactly the one that the lab drew.
     if let Some(Ok(Route::Lab(scenario))) = log.address.as_deref().map(route::parse) {
         let shown = at.map_or(scenario.shown, When::after_all_events_at);
         return lab_figure(args, &Scenario { shown, digest: None, ..*scenario });
@@ -123,7 +160,7 @@ fn options(args: &Args, usual: FigureContent) -> Result<FigureOptions, String> {
     Ok(FigureOptions { what, size, scale: args.scale, dark, big: args.big, span: span(args)? })
 }
 
-/// The part of the run that the diagram shows, if one is asked for.
+/// The time range of the diagram, if `--from` and `--until` are given.
 fn span(args: &Args) -> Result<Option<(Micros, Micros)>, String> {
     let (Some(from), Some(until)) = (&args.from, &args.until) else { return Ok(None) };
     Ok(Some((parse_time("--from", from)?, parse_time("--until", until)?)))

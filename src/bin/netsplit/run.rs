@@ -1,35 +1,51 @@
 //! `netsplit run`.
 
 use crate::common::{Which, check_reached, short_id};
-use netsplit::check::events;
-use netsplit::draw::out;
-use netsplit::labs::Lab;
-use netsplit::scenario::{EVENTS_MAX, Scenario, find_lab, route, transcript};
-use netsplit::sim::{FormattedMs, Micros, Sim, StoryRecord, Trace, When};
+use crate::progress;
+use netsplit_checkers::events;
+use netsplit_core::labs::Lab;
+use netsplit_core::scenario::{EVENTS_MAX, Scenario, find_lab, route, transcript};
+use netsplit_draw::out;
+use netsplit_sim::{FormattedMs, MS, Micros, Sim, StoryRecord, Trace, When};
 use serde_json::json;
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
 
+const EXAMPLES: &str = "\
+Examples:
+  # Run Raft with seven servers and 10% message loss for five simulated seconds
+  netsplit run raft --set servers=7 --set loss=10 --until 5s
+
+  # Follow a leader crash event by event
+  netsplit run raft --scenario leader-dies --transcript
+
+  # Save a run with another seed as a JSON trace
+  netsplit run raft --seed 42 --until 2s --trace run.json";
+
 #[derive(clap::Args)]
+#[command(after_help = EXAMPLES)]
 pub struct Args {
     #[command(flatten)]
     which: Which,
-    /// How long to run, in simulated time: `60s`, `1500ms`
+    /// Stop at this simulated time, such as 1500ms, 60s or 2m.
+    ///
+    /// By default, the run stops at the moment saved in the link or file. If there is none, it stops at the
+    /// end of the lab's scenario, or otherwise after 10s, but never before its last action.
     #[arg(long, value_name = "TIME")]
     until: Option<String>,
-    /// Machine-readable
+    /// Print the report as JSON.
     #[arg(long)]
     json: bool,
-    /// Writes the trace (JSON) to a file
+    /// Write the run's events and messages to this file as JSON.
     #[arg(long, value_name = "FILE")]
     trace: Option<PathBuf>,
-    /// Writes the trace to a file that ShiViz reads
+    /// Write the run's events to this file as a vector-clock log for ShiViz (up to 100 nodes).
     #[arg(long, value_name = "FILE")]
     shiviz: Option<PathBuf>,
-    /// Writes what clients asked and were told to a file that `judge` reads
+    /// Write the clients' operations to this file as JSON lines, for `netsplit judge`.
     #[arg(long, value_name = "FILE")]
     history: Option<PathBuf>,
-    /// Prints the run as a transcript that a person can read
+    /// Print the run event by event instead of the report (overrides --json).
     #[arg(long)]
     transcript: bool,
 }
@@ -39,11 +55,11 @@ struct Ran {
     scenario: Scenario,
     world: Box<dyn Sim>,
     outline: Trace,
-    /// Whether it came out as it was recorded.
+    /// Whether the run matches the recorded digest, if there is one.
     faithful: bool,
 }
 
-/// Runs a lab; returns what to print.
+/// Runs a lab and returns the text to print.
 pub fn run(args: &Args) -> Result<String, String> {
     let scenario = args.which.until("--until", args.until.as_deref())?;
     if args.trace.is_some() || args.shiviz.is_some() || args.transcript {
@@ -52,7 +68,7 @@ pub fn run(args: &Args) -> Result<String, String> {
     finish(scenario, args)
 }
 
-/// Runs, and says what came of it.
+/// Runs the scenario and returns its report.
 fn finish(scenario: Scenario, args: &Args) -> Result<String, String> {
     let ran = ran(scenario)?;
     if let Some(why) = ran.world.stuck_explanation() {
@@ -71,8 +87,9 @@ fn save(path: &Path, text: &str) -> Result<(), String> {
     std::fs::write(path, text).map_err(|why| format!("cannot write {}: {why}", path.display()))
 }
 
-/// Runs with a whole trace, and writes it out.
+/// Runs the scenario with a full trace, which `--trace`, `--shiviz` and `--transcript` need.
 fn recorded(scenario: &Scenario, args: &Args) -> Result<String, String> {
+    progress::begin("recording the run");
     let shown = When { events: scenario.shown.events.min(EVENTS_MAX), ..scenario.shown };
     let player =
         out::play_scenario(&Scenario { shown, ..scenario.clone() }).map_err(|why| why.to_string())?;
@@ -98,16 +115,35 @@ fn recorded(scenario: &Scenario, args: &Args) -> Result<String, String> {
     finish(scenario.clone(), args)
 }
 
-/// Runs to the scenario's instant, keeping only what is printed.
+/// Runs to the scenario's final moment and records only what the report needs.
 fn ran(mut scenario: Scenario) -> Result<Ran, String> {
     let lab = find_lab(&scenario.lab).map_err(|why| why.to_string())?;
     let mut world = lab.build(&scenario.settings, scenario.seed).map_err(|why| why.to_string())?;
     let mut outline = Trace::milestones_only();
-    scenario.play(&mut *world, Some(&mut outline));
+    play_in_slices(&scenario, &mut *world, &mut outline);
     let digest = world.digest();
     let faithful = scenario.digest.is_none_or(|recorded| recorded == digest as u32);
     (scenario.shown, scenario.digest) = (world.when(), Some(digest as u32));
     Ok(Ran { scenario, world, outline, faithful })
+}
+
+/// Like [`Scenario::play`], but reports progress and stops early if the command is interrupted.
+fn play_in_slices(scenario: &Scenario, world: &mut dyn Sim, trace: &mut Trace) {
+    /// Small enough for a protocol in JavaScript, which handles about a thousand events a second.
+    const SLICE_EVENTS: u64 = 1_000;
+    progress::begin_counted("simulating", "ms", Some(scenario.shown.at / MS));
+    let mut rest = scenario.clone();
+    loop {
+        let before = world.when();
+        rest.shown.events = scenario.shown.events.min(before.events + SLICE_EVENTS);
+        let applied = rest.play(world, Some(&mut *trace));
+        rest.inputs.drain(..applied);
+        let now = world.when();
+        progress::advance(now.at / MS - before.at / MS);
+        if now.events < rest.shown.events || rest.shown == scenario.shown || progress::is_interrupted() {
+            return;
+        }
+    }
 }
 
 fn to_text(ran: &Ran) -> String {

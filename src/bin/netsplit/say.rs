@@ -1,14 +1,16 @@
-//! What goes to standard output and standard error. Nothing else writes there.
+//! Standard output and standard error. No other module writes to them.
 
 use std::fmt::Display;
 use std::io::{self, ErrorKind, Write};
 use std::process::ExitCode;
+use std::sync::atomic::{AtomicBool, Ordering};
 
-/// What a shell says of programs that were ended because nobody reads them any more: 128 and the signal's number.
+/// The exit code that a shell reports for a program killed by a broken pipe: 128 plus the number of
+/// `SIGPIPE`.
 const UNREAD: u8 = 128 + 13;
 
-/// Prints what a command has to say; returns `code`, or another when it could not be said. A reader that goes away, as
-/// `head` does, has read what it wanted.
+/// Prints a command's output and returns `code`, or another exit code if writing fails. A broken pipe gets no
+/// error message, because a reader such as `head` closes the pipe on purpose.
 pub fn print(output: &str, code: ExitCode) -> ExitCode {
     let mut out = io::stdout().lock();
     match out.write_all(output.as_bytes()).and_then(|()| out.flush()) {
@@ -21,7 +23,25 @@ pub fn print(output: &str, code: ExitCode) -> ExitCode {
     }
 }
 
-/// Says what is wrong. If nobody listens there either, nobody can be told.
+/// Prints a message to standard error. If that fails, there is nowhere left to report the failure.
 pub fn complain(why: impl Display) {
+    clear_status();
     let _ = writeln!(io::stderr(), "{why}");
+}
+
+static HAS_STATUS: AtomicBool = AtomicBool::new(false);
+
+/// Moves a terminal's cursor to the start of the line, and erases the line.
+const ERASE_LINE: &str = "\r\x1b[K";
+
+/// Shows a line on a terminal until the next message replaces it.
+pub fn status(line: impl Display) {
+    HAS_STATUS.store(true, Ordering::Relaxed);
+    let _ = write!(io::stderr(), "{ERASE_LINE}{line}");
+}
+
+pub fn clear_status() {
+    if HAS_STATUS.swap(false, Ordering::Relaxed) {
+        let _ = write!(io::stderr(), "{ERASE_LINE}");
+    }
 }

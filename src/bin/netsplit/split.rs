@@ -1,22 +1,31 @@
 //! `netsplit split`.
 
 use crate::table::table;
-use netsplit::check::partition::{Answer, PartitionResult, STRATEGIES, Strategy};
-use netsplit::scenario::route;
+use netsplit_core::partition_comparison::{Answer, PartitionResult, STRATEGIES, Strategy};
+use netsplit_core::scenario::route;
 use netsplit_text::tr;
 use serde_json::{Value, json};
 
+const EXAMPLES: &str = "\
+Examples:
+  # Compare the strategies in a table
+  netsplit split
+
+  # Use another seed, and get links that replay the runs
+  netsplit split --seed 2 --json";
+
 #[derive(clap::Args)]
+#[command(after_help = EXAMPLES)]
 pub struct Args {
-    /// The seed of the runs
-    #[arg(long, default_value_t = route::DEFAULT_SEED)]
+    /// Seed for the runs' random numbers.
+    #[arg(long, value_name = "SEED", default_value_t = route::DEFAULT_SEED)]
     seed: u64,
-    /// Machine-readable
+    /// Print the results as JSON, with a link to each run.
     #[arg(long)]
     json: bool,
 }
 
-/// How every lab of copies bears the same split.
+/// Runs every replication strategy through the same network partition and returns the text to print.
 pub fn split(args: &Args) -> String {
     let rows = STRATEGIES.iter().filter_map(|way| Some((way, way.run(args.seed)?)));
     if args.json {

@@ -1,8 +1,9 @@
-//! Columns.
+//! Plain-text tables.
 
 use std::ops::Range;
 
-/// Columns as wide as their widest cells, two spaces apart: `numbers` at the right, words at the left.
+/// Lays out rows in columns two spaces apart. The columns in `numbers` are right-aligned, and the others are
+/// left-aligned.
 pub fn table(rows: &[Vec<String>], numbers: Range<usize>) -> String {
     let columns = rows.iter().map(Vec::len).max().unwrap_or(0);
     let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0);

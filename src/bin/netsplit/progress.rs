@@ -1,0 +1,142 @@
+//! Shows how far a long command has got, on standard error, and handles Ctrl-C.
+//!
+//! A command announces each long task with [`begin`] or [`begin_counted`]. A background thread reports the task once it
+//! has taken a while, so short commands print nothing.
+
+#![expect(
+    clippy::disallowed_types,
+    reason = "real time decides when progress is shown, never what a run does"
+)]
+
+use crate::say;
+use signal_hook::consts::{SIGINT, SIGTERM};
+use signal_hook::flag;
+use std::io::IsTerminal;
+use std::process::ExitCode;
+use std::sync::atomic::{AtomicBool, AtomicU64, AtomicUsize, Ordering};
+use std::sync::{Arc, LazyLock, Mutex, MutexGuard, PoisonError};
+use std::time::{Duration, Instant};
+
+/// How long a task runs before it is first reported.
+const QUIET: Duration = Duration::from_secs(2);
+/// How often a terminal's progress line is redrawn.
+const TICK: Duration = Duration::from_millis(100);
+/// The time between two reports to a file or pipe, where each report needs a new line.
+const LOG_INTERVAL: Duration = Duration::from_secs(10);
+
+struct Task {
+    /// Completes *interrupted while …*: `searching`.
+    activity: String,
+    /// The unit of work and its total, if known. `None` for a task that doesn't count its work.
+    count: Option<(&'static str, Option<u64>)>,
+    began: Instant,
+    /// How long after `began` the next report is due.
+    next_report: Duration,
+}
+
+static TASK: Mutex<Option<Task>> = Mutex::new(None);
+static DONE: AtomicU64 = AtomicU64::new(0);
+/// The number of the signal that interrupted the command, or 0.
+static SIGNAL: LazyLock<Arc<AtomicUsize>> = LazyLock::new(Arc::default);
+
+fn task() -> MutexGuard<'static, Option<Task>> {
+    TASK.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+/// Starts the thread that reports progress. From here on, the first Ctrl-C asks the command to stop, and the second ends
+/// the process.
+pub fn start() {
+    let is_repeated = Arc::new(AtomicBool::new(false));
+    for signal in [SIGINT, SIGTERM] {
+        // If a handler can't be installed, the signal ends the process as it normally does.
+        let _ = flag::register_conditional_shutdown(signal, 128 + signal, is_repeated.clone());
+        let _ = flag::register(signal, is_repeated.clone());
+        let _ = flag::register_usize(signal, SIGNAL.clone(), signal as usize);
+    }
+    std::thread::spawn(|| {
+        loop {
+            std::thread::sleep(TICK);
+            tick();
+        }
+    });
+}
+
+/// Announces a task that can't stop halfway. An interruption ends the process.
+pub fn begin(activity: impl Into<String>) {
+    replace_task(activity.into(), None);
+}
+
+/// Announces a task that counts its work with [`advance`]. The task must stop soon after [`is_interrupted`] becomes true,
+/// so that the command can print what it has found so far.
+pub fn begin_counted(activity: impl Into<String>, unit: &'static str, total: Option<u64>) {
+    replace_task(activity.into(), Some((unit, total)));
+}
+
+fn replace_task(activity: String, count: Option<(&'static str, Option<u64>)>) {
+    let mut task = task();
+    DONE.store(0, Ordering::Relaxed);
+    *task = Some(Task { activity, count, began: Instant::now(), next_report: QUIET });
+}
+
+pub fn advance(amount: u64) {
+    DONE.fetch_add(amount, Ordering::Relaxed);
+}
+
+pub fn is_interrupted() -> bool {
+    SIGNAL.load(Ordering::Relaxed) != 0
+}
+
+/// Removes the progress line. If the command was interrupted, says how far it got and returns the exit code for that signal.
+pub fn finish() -> Option<ExitCode> {
+    let mut task = task();
+    let code = close(task.take().as_ref());
+    // Otherwise the background thread would end the process while the partial results are printed.
+    SIGNAL.store(0, Ordering::Relaxed);
+    code.map(ExitCode::from)
+}
+
+fn close(task: Option<&Task>) -> Option<u8> {
+    say::clear_status();
+    let signal = SIGNAL.load(Ordering::Relaxed);
+    if signal == 0 {
+        return None;
+    }
+    if let Some(task) = task {
+        say::complain(format_args!("netsplit: interrupted while {}", task.describe()));
+    }
+    Some(128 + signal as u8)
+}
+
+fn tick() {
+    let mut task = task();
+    let stops_itself = task.as_ref().is_some_and(|task| task.count.is_some());
+    if is_interrupted()
+        && !stops_itself
+        && let Some(code) = close(task.as_ref())
+    {
+        std::process::exit(code.into());
+    }
+    let Some(task) = task.as_mut().filter(|task| task.began.elapsed() >= task.next_report) else { return };
+    if std::io::stderr().is_terminal() {
+        say::status(task.describe());
+    } else {
+        task.next_report += LOG_INTERVAL;
+        say::complain(task.describe());
+    }
+}
+
+impl Task {
+    /// `searching: 1200 of 100000 schedules (1%) after 3 s`
+    fn describe(&self) -> String {
+        let (activity, seconds) = (&self.activity, self.began.elapsed().as_secs());
+        let done = DONE.load(Ordering::Relaxed);
+        match self.count {
+            Some((unit, Some(total))) if total > 0 => {
+                let percent = u128::from(done) * 100 / u128::from(total);
+                format!("{activity}: {done} of {total} {unit} ({percent}%) after {seconds} s")
+            }
+            Some((unit, _)) => format!("{activity}: {done} {unit} after {seconds} s"),
+            None => format!("{activity}, after {seconds} s"),
+        }
+    }
+}

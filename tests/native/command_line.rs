@@ -1,0 +1,103 @@
+//! What all commands share: help with examples that work, and stopping cleanly when interrupted.
+
+use std::io::{BufRead, BufReader};
+use std::path::Path;
+use std::process::{Command, Output, Stdio};
+
+const NETSPLIT: &str = env!("CARGO_BIN_EXE_netsplit");
+
+fn stdout(arguments: &[&str]) -> String {
+    let output = Command::new(NETSPLIT).args(arguments).output().expect("the program was built");
+    String::from_utf8(output.stdout).expect("it prints text")
+}
+
+fn commands() -> Vec<String> {
+    let help = stdout(&["-h"]);
+    let list =
+        help.lines().skip_while(|line| *line != "Commands:").skip(1).take_while(|line| !line.is_empty());
+    let names = list.filter_map(|line| line.strip_prefix("  ")?.split(' ').next());
+    names.filter(|name| !["", "help"].contains(name)).map(str::to_owned).collect()
+}
+
+/// The examples run in order and in one folder, because some read a file that an earlier one writes.
+#[cfg(unix)]
+#[test]
+fn every_command_has_examples_that_work() {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("help-examples");
+    let _ = std::fs::remove_dir_all(&folder);
+    std::fs::create_dir_all(&folder).expect("the folder can be made");
+    for (name, text) in READERS_FILES {
+        std::fs::write(folder.join(name), text).expect("the file can be written");
+    }
+    assert!(commands().len() >= 12, "{:?}", commands());
+    for command in commands() {
+        let help = stdout(&["help", &command]);
+        let examples: Vec<&str> = help.lines().filter_map(|line| line.strip_prefix("  netsplit ")).collect();
+        assert!(examples.iter().any(|example| example.starts_with(&command)), "`{command}` has no example");
+        for example in examples {
+            let mut shell = Command::new("sh");
+            shell.args(["-c", &format!("\"$0\" {example}"), NETSPLIT]).current_dir(&folder);
+            let output = shell.output().expect("there is a shell");
+            // Exit code 1 reports a violation, which some examples look for.
+            let complaint = String::from_utf8_lossy(&output.stderr);
+            assert!(matches!(output.status.code(), Some(0 | 1)), "netsplit {example}: {complaint}");
+        }
+    }
+}
+
+/// The files that the examples expect the reader to have.
+const READERS_FILES: &[(&str, &str)] = &[
+    ("raft.log", include_str!("../../static/own_runs/course.log")),
+    ("app.log", "0.1 a starts\n0.2 b starts\n"),
+    ("my-lesson.md", include_str!("../../static/lessons/leader-election.md")),
+    ("scenario.json", include_str!("../cases/chain-other-key.json")),
+    ("links.txt", "#/raft\n"),
+    ("jepsen.jsonl", include_str!("../cases/register-write-skew.jsonl")),
+];
+
+/// Waits for a command's first progress report, and then interrupts it. Returns its output and the rest of its standard error.
+#[cfg(unix)]
+fn interrupted(arguments: &str, activity: &str) -> (String, String) {
+    let mut command = Command::new(NETSPLIT);
+    command.args(arguments.split(' ')).stdout(Stdio::piped()).stderr(Stdio::piped());
+    let mut child = command.spawn().expect("the program was built");
+    let mut reports = BufReader::new(child.stderr.take().expect("it is piped")).lines().map_while(Result::ok);
+    let first = reports.next().unwrap_or_default();
+    let sent = Command::new("sh").args(["-c", &format!("kill -INT {}", child.id())]).status();
+    assert!(sent.is_ok_and(|status| status.success()));
+    let Output { status, stdout, .. } = child.wait_with_output().expect("it ends");
+    assert!(first.starts_with(activity), "{first}");
+    assert_eq!(status.code(), Some(130));
+    (String::from_utf8(stdout).expect("it prints text"), reports.collect())
+}
+
+#[cfg(unix)]
+#[test]
+fn an_interrupted_search_says_how_many_schedules_it_tried() {
+    let (output, report) = interrupted("explore raft --runs 1000000000 --jobs 1", "searching: ");
+    let (tried, _) = output.split_once(" schedules").expect("it prints its statistics");
+    assert!(
+        report.contains(&format!("interrupted while searching: {tried} of 1000000000 schedules")),
+        "{report}"
+    );
+    assert!(output.contains("interrupted before all schedules were tried"), "{output}");
+}
+
+#[cfg(unix)]
+#[test]
+fn an_interrupted_experiment_prints_the_trials_that_it_finished() {
+    let (output, report) = interrupted("experiment choices --trials 100000 --jobs 1 --json", "measuring: ");
+    let result: serde_json::Value = serde_json::from_str(&output).expect("it prints JSON");
+    let series = result["series"].as_array().expect("there is a series");
+    let trials: u64 = series.iter().filter_map(|point| point["n"].as_u64()).sum();
+    assert!(report.contains(&format!("interrupted while measuring: {trials} of ")), "{report}");
+}
+
+#[cfg(unix)]
+#[test]
+fn an_interrupted_run_reports_the_moment_that_it_reached() {
+    let (output, report) = interrupted("run raft --set servers=31 --until 10000m --json", "simulating: ");
+    let result: serde_json::Value = serde_json::from_str(&output).expect("it prints JSON");
+    let ms = result["time_ms"].as_f64().expect("there is a time") as u64;
+    assert!(report.contains(&format!("interrupted while simulating: {ms} of 600000000 ms")), "{report}");
+}
