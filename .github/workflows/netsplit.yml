@@ -31,7 +31,7 @@ jobs:
           key: ${{ hashFiles('xtask/src/tools.rs') }}
           # This folder holds only the image's own rustup.
           cache-bin: false
-      - run: cargo xtask test ${{ github.event_name == 'schedule' && '--thorough' || '' }}
+      - run: cargo xtask test ${{ github.event_name == 'schedule' && '--thorough' || '--full' }}
         env:
           # Firefox refuses to start as root in a home that belongs to another.
           HOME: /root

@@ -1,11 +1,11 @@
-import { assert, axe, open, pageTest, ready, sample } from "../lib.mjs";
-import { button, dialog, eventually, leaders, node, noDialog, oneLeader, seek, select, split, state, tool, write } from "../lab.mjs";
+import { assert, axe, open, pageTest, ready, sample } from "./support/lib.mjs";
+import { button, dialog, eventually, leaders, node, noDialog, oneLeader, seek, select, split, state, tool, write } from "./support/lab.mjs";
 
 const clean = async (page, where, within) => assert.deepEqual(await axe(page, { within, bothThemes: !within }), [], where);
 // What a tab shows; the rest of the page is looked at once.
 const PANEL = ["[role=tabpanel]"];
 
-pageTest("axe finds nothing on the lab while it runs", { route: "#/raft?seed=42" }, async ({ page }) => {
+pageTest("axe finds nothing on the lab while it runs", { route: "#/raft?seed=42", quick: true }, async ({ page }) => {
   await eventually("a leader", async () => (await leaders(page)).length === 1);
   assert.equal((await state(page)).running, true);
   await clean(page, "running");

@@ -1,5 +1,5 @@
-import { assert, pageTest } from "../lib.mjs";
-import { alert, button, cuts, enter, eventually, go, leaders, oneLeader, seek, seekUntil, select, state } from "../lab.mjs";
+import { assert, pageTest } from "./support/lib.mjs";
+import { alert, button, cuts, enter, eventually, go, leaders, oneLeader, seek, seekUntil, select, state } from "./support/lab.mjs";
 
 // A well-formed link with the version byte 99.
 const NEWER = "Y2Zyb20gdGhlIGZ1dHVyZWSh";

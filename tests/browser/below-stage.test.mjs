@@ -1,6 +1,6 @@
 // What stands below the nodes, so that it covers none of them: a lab's featured panel, warnings and violations.
-import { assert, axe, pageTest } from "../lib.mjs";
-import { alert, pause, seek, stage } from "../lab.mjs";
+import { assert, axe, pageTest } from "./support/lib.mjs";
+import { alert, pause, seek, stage } from "./support/lab.mjs";
 
 async function assertBelowStage(page, element) {
   await element.waitFor();

@@ -1,5 +1,5 @@
-import { assert, pageTest } from "../lib.mjs";
-import { button, eventually, lab, node, seek, select, state, status } from "../lab.mjs";
+import { assert, pageTest } from "./support/lib.mjs";
+import { button, eventually, lab, node, seek, select, state, status } from "./support/lab.mjs";
 
 const branches = (page) => page.getByRole("combobox", { name: "Branch" });
 const names = (page) => page.locator("[data-branch]").evaluateAll((all) => all.map((one) => one.dataset.branch));

@@ -1,5 +1,5 @@
-import { assert, pageTest } from "../lib.mjs";
-import { eventually, nodes, seek, seekUntil, select, tab } from "../lab.mjs";
+import { assert, pageTest } from "./support/lib.mjs";
+import { eventually, nodes, seek, seekUntil, select, tab } from "./support/lab.mjs";
 
 const spoken = async (page, name) => (await nodes(page)).find((node) => node.name === name).spoken;
 

@@ -1,4 +1,4 @@
-import { assert, axe, pageTest } from "../lib.mjs";
+import { assert, axe, pageTest } from "./support/lib.mjs";
 
 const find = (page) => page.getByRole("searchbox", { name: "Search" });
 const options = (page) => page.getByRole("option");

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
-import { assert, axe, newPage, pageTest, ready } from "../lib.mjs";
-import { button, dialog, eventually, go, lab, noDialog, node, pause, seek, select, slider, stage, state } from "../lab.mjs";
+import { assert, axe, newPage, pageTest, ready } from "./support/lib.mjs";
+import { button, dialog, eventually, go, lab, noDialog, node, pause, seek, select, slider, stage, state } from "./support/lab.mjs";
 
 const goal = (page) => page.locator("[data-goal]");
 const card = (page) => page.getByRole("group", { name: "Goal reached" });
@@ -164,7 +164,7 @@ pageTest("a caption is text, never markup, and goes with the link", { route: "#/
 });
 
 pageTest("links of version 1 still open", {}, async ({ page, url }) => {
-  const links = readFileSync(new URL("../../tests/golden/links.txt", import.meta.url), "utf8").trim().split("\n");
+  const links = readFileSync(new URL("../golden/links.txt", import.meta.url), "utf8").trim().split("\n");
   assert.equal(links.filter((line) => line.startsWith("AQ")).length, 3);
   for (const line of links) {
     const [payload, digest] = line.split(" ");

@@ -1,6 +1,6 @@
 // Whether what the clients saw is linearizable, as a picture, in words and in the table.
-import { assert, axe, pageTest } from "../lib.mjs";
-import { eventually, oneLeader, seek, state, tab, write } from "../lab.mjs";
+import { assert, axe, pageTest } from "./support/lib.mjs";
+import { eventually, oneLeader, seek, state, tab, write } from "./support/lab.mjs";
 
 const check = (panel, name) => panel.locator(`[data-check="${name}"]`);
 const verdict = (panel, name) => check(panel, name).getAttribute("data-verdict");

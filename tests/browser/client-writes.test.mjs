@@ -1,5 +1,5 @@
-import { assert, pageTest } from "../lib.mjs";
-import { alert, button, cells, dialog, leaders, node, noDialog, oneLeader, seek, seekUntil, servers, split, state, status, tab, tool, write } from "../lab.mjs";
+import { assert, pageTest } from "./support/lib.mjs";
+import { alert, button, cells, dialog, leaders, node, noDialog, oneLeader, seek, seekUntil, servers, split, state, status, tab, tool, write } from "./support/lab.mjs";
 
 const SERVERS = ["n1", "n2", "n3", "n4", "n5"];
 

@@ -1,5 +1,5 @@
-import { assert, pageTest } from "../lib.mjs";
-import { button, dialog, eventually, noDialog, seek, seekUntil, state, tab } from "../lab.mjs";
+import { assert, pageTest } from "./support/lib.mjs";
+import { button, dialog, eventually, noDialog, seek, seekUntil, state, tab } from "./support/lab.mjs";
 
 const badges = (page, node) => page.locator(`[data-badge="${node}"]`).allTextContents();
 const verdict = async (page, name) => (await tab(page, "Checks")).locator(`[data-check="${name}"]`).getAttribute("data-verdict");

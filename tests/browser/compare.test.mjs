@@ -1,5 +1,5 @@
-import { assert, axe, pageTest } from "../lib.mjs";
-import { alert, button, dialog, eventually, go, noDialog, seek, select, slider, status, tool } from "../lab.mjs";
+import { assert, axe, pageTest } from "./support/lib.mjs";
+import { alert, button, dialog, eventually, go, noDialog, seek, select, slider, status, tool } from "./support/lab.mjs";
 
 const side = (page, name) => page.locator(`[data-side="${name}"]`);
 const sides = (page) => ["left", "right"].map((name) => side(page, name));
@@ -52,7 +52,7 @@ const killIn = async (page, name, node) => {
   await bar.getByRole("button", { name: "Kill", exact: true }).click();
 };
 
-pageTest("a one-click comparison shows what a setting changes", { route: "#/raft" }, async ({ page }) => {
+pageTest("a one-click comparison shows what a setting changes", { route: "#/raft", quick: true }, async ({ page }) => {
   await page.getByRole("link", { name: "The difference pre-vote makes" }).click();
   await page.getByRole("region", { name: "Left: Raft" }).waitFor();
   await page.getByRole("region", { name: "Right: Raft" }).waitFor();

@@ -1,6 +1,6 @@
 // The board: bars are drawn, moved and changed, and every model says at once whether that can happen.
-import { assert, axe, pageTest } from "../lib.mjs";
-import { button, eventually, seek, tab } from "../lab.mjs";
+import { assert, axe, pageTest } from "./support/lib.mjs";
+import { button, eventually, seek, tab } from "./support/lab.mjs";
 
 const bar = (page, place) => page.locator(`[data-bar="${place}"]`);
 const drawn = (page) => page.locator("[data-board]").getAttribute("data-board");

@@ -1,5 +1,5 @@
-import { assert, pageTest } from "../lib.mjs";
-import { eventually, seek, state } from "../lab.mjs";
+import { assert, pageTest } from "./support/lib.mjs";
+import { eventually, seek, state } from "./support/lab.mjs";
 
 const note = (page, name) => page.getByRole("region", { name: `Document on ${name}` });
 const field = (page, name) => note(page, name).getByRole("textbox", { name: `Text on ${name}` });

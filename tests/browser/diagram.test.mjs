@@ -1,5 +1,5 @@
-import { assert, pageTest } from "../lib.mjs";
-import { button, eventually, lab, oneLeader, seek, state } from "../lab.mjs";
+import { assert, pageTest } from "./support/lib.mjs";
+import { button, eventually, lab, oneLeader, seek, state } from "./support/lab.mjs";
 
 const drawing = (page) => page.getByRole("group", { name: /^Space-time diagram/ }).or(page.getByRole("img", { name: /^Space-time diagram/ })).first();
 
@@ -46,5 +46,5 @@ pageTest("the diagram is dragged, zoomed and searched without changing the run",
 
   await page.getByRole("searchbox", { name: "Find in the diagram" }).fill("leader");
   await button(page, "Previous match").click();
-  await eventually("a match", async () => (await state(page)).time <= 900);
+  await eventually("a match", async () => (await state(page)).time < 900);
 });

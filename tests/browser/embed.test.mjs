@@ -1,7 +1,7 @@
 // Labs in somebody else's page: docs/embedding.md is what it promises.
 import { test } from "node:test";
-import { LIMIT, THOROUGH, assert, axe, hostTest, launch, newPage, pageTest, serve } from "../lib.mjs";
-import { button, dialog, eventually, frames, seek, state } from "../lab.mjs";
+import { LIMIT, THOROUGH, assert, axe, hostTest, launch, newPage, pageTest, serve } from "./support/lib.mjs";
+import { button, dialog, eventually, frames, seek, state } from "./support/lab.mjs";
 
 const page10 = `<!doctype html><html lang="en"><head><title>Ten</title><meta name="viewport" content="width=device-width">
 <link rel="icon" href="data:,"><script type="module" src="/netsplit.js"></script></head><body><h1>Ten labs</h1>
@@ -103,7 +103,7 @@ hostTest("a lab that is removed before it has come never runs", one('lab="raft"'
   assert.deepEqual(said, ["the lab was removed from its page", "the lab is on no page", undefined]);
 });
 
-hostTest("attributes say what runs", one('lab="raft" seed="9" servers="3" autoplay="off" theme="dark" controls="full"'), {}, async ({ page }) => {
+hostTest("attributes say what runs", one('lab="raft" seed="9" servers="3" autoplay="off" theme="dark" controls="full"'), { quick: true }, async ({ page }) => {
   const lab = await ready(page);
   const now = await state(page);
   assert.deepEqual([now.lab, now.seed, now.running], ["raft", "9", false]);
@@ -116,7 +116,7 @@ hostTest("attributes say what runs", one('lab="raft" seed="9" servers="3" autopl
   await eventually("it is higher", async () => (await lab.boundingBox()).height === 600);
 });
 
-hostTest("it plays, pauses, seeks, does what it is asked, and tells what happens", one('lab="raft" seed="7" autoplay="off"'), {}, async ({ page, url }) => {
+hostTest("it plays, pauses, seeks, does what it is asked, and tells what happens", one('lab="raft" seed="7" autoplay="off"'), { quick: true }, async ({ page, url }) => {
   const lab = await ready(page);
   await record(page);
   await page.evaluate(() => document.getElementById("one").seek(1_000));

@@ -5,9 +5,9 @@ import { homedir, tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { THOROUGH, assert, axe, exampleTest } from "../lib.mjs";
-import { eventually } from "../lab.mjs";
-import { pack } from "../pack.mjs";
+import { THOROUGH, assert, axe, exampleTest } from "./support/lib.mjs";
+import { eventually } from "./support/lab.mjs";
+import { pack } from "../../xtask/scripts/pack.mjs";
 
 const folder = (name) => fileURLToPath(new URL(`../../examples/${name}`, import.meta.url));
 // Where `cargo xtask setup` puts tools, besides where everybody looks.

@@ -1,6 +1,6 @@
-import { SIZES, THOROUGH, assert, axe, pageTest } from "../lib.mjs";
-import { button, dialog, enter, eventually, frames, state } from "../lab.mjs";
-import { native } from "../native.mjs";
+import { SIZES, THOROUGH, assert, axe, pageTest } from "./support/lib.mjs";
+import { button, dialog, enter, eventually, frames, state } from "./support/lab.mjs";
+import { native } from "./support/native.mjs";
 
 // Opens the experiments and chooses one; returns the dialog.
 async function experiment(page, title, settings = {}) {
@@ -89,7 +89,7 @@ pageTest("what cannot be is said, and nothing runs", { route: "#/raft?seed=1" },
   assert.equal(await progress(open), 0);
 });
 
-// It takes a browser half a minute; tests/labs/acid.rs checks the same table.
+// It takes a browser half a minute; tests/native/labs/acid.rs checks the same table.
 if (THOROUGH) pageTest("a table of what can happen fills as it was published", { route: "#/acid?seed=1" }, async ({ page }) => {
   const title = "Phenomena at each isolation level";
   const open = await experiment(page, title);

@@ -1,9 +1,9 @@
 // Pictures of a moment and logs of a run, opened by other programs.
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
-import { DOWNLOADS, assert, axe, pageTest } from "../lib.mjs";
-import { button, dialog, oneLeader, pause, seek, seekUntil } from "../lab.mjs";
-import { nativeFile } from "../native.mjs";
+import { DOWNLOADS, assert, axe, pageTest } from "./support/lib.mjs";
+import { button, dialog, oneLeader, pause, seek, seekUntil } from "./support/lab.mjs";
+import { nativeFile } from "./support/native.mjs";
 
 async function exporting(page) {
   await button(page, "Share this moment").click();
@@ -46,7 +46,7 @@ async function opened(context, svg) {
   return shot;
 }
 
-pageTest("the stage, the diagram and both are saved as SVG and PNG", { route: "#/raft?seed=7", chromium: DOWNLOADS }, async ({ page, context }) => {
+pageTest("the stage, the diagram and both are saved as SVG and PNG", { route: "#/raft?seed=7", chromium: DOWNLOADS, quick: true }, async ({ page, context }) => {
   await oneLeader(page);
   await seekUntil(page, "a message", async () => (await page.locator("[data-message]").count()) > 0, { step: 7 });
   await pause(page);

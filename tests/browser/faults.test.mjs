@@ -1,7 +1,7 @@
-import { assert, pageTest } from "../lib.mjs";
-import { another, button, cuts, eventually, leaders, node, noDialog, oneLeader, seek, seekUntil, select, servers, state, status, tab, tool } from "../lab.mjs";
+import { assert, pageTest } from "./support/lib.mjs";
+import { another, button, cuts, eventually, leaders, node, noDialog, oneLeader, seek, seekUntil, select, servers, state, status, tab, tool } from "./support/lab.mjs";
 
-pageTest("a leader is killed by its bar, another is elected, and the first comes back", { route: "#/raft" }, async ({ page }) => {
+pageTest("a leader is killed by its bar, another is elected, and the first comes back", { route: "#/raft", quick: true }, async ({ page }) => {
   const leader = await oneLeader(page);
   const bar = await select(page, leader.name);
   assert.equal(await node(page, leader.name).getAttribute("aria-pressed"), "true");
@@ -22,7 +22,7 @@ pageTest("a leader is killed by its bar, another is elected, and the first comes
   assert.deepEqual((await leaders(page)).map(({ name }) => name), [next.name]);
 });
 
-pageTest("the kill tool kills and restarts with a click each", { route: "#/raft" }, async ({ page }) => {
+pageTest("the kill tool kills and restarts with a click each", { route: "#/raft", quick: true }, async ({ page }) => {
   await seek(page, 400);
   await tool(page, "Kill");
   for (const name of ["n2", "n5"]) {
@@ -34,7 +34,7 @@ pageTest("the kill tool kills and restarts with a click each", { route: "#/raft"
   assert.equal(await node(page, "n5").getAttribute("data-status"), "crashed");
 });
 
-pageTest("a node is paused and resumed", { route: "#/raft" }, async ({ page }) => {
+pageTest("a node is paused and resumed", { route: "#/raft", quick: true }, async ({ page }) => {
   const leader = await oneLeader(page);
   const bar = await select(page, leader.name);
   await bar.getByRole("button", { name: "Pause node", exact: true }).click();
@@ -49,7 +49,7 @@ pageTest("a node is paused and resumed", { route: "#/raft" }, async ({ page }) =
   });
 });
 
-pageTest("an isolated leader leads nobody, and the others elect another", { route: "#/raft" }, async ({ page }) => {
+pageTest("an isolated leader leads nobody, and the others elect another", { route: "#/raft", quick: true }, async ({ page }) => {
   const leader = await oneLeader(page);
   const bar = await select(page, leader.name);
   await bar.getByRole("button", { name: "Isolate", exact: true }).click();
@@ -61,7 +61,7 @@ pageTest("an isolated leader leads nobody, and the others elect another", { rout
   await seekUntil(page, "the old one steps down", async () => (await leaders(page)).length === 1);
 });
 
-pageTest("what the pointer can do the tables of the inspector can do", { route: "#/raft" }, async ({ page }) => {
+pageTest("what the pointer can do the tables of the inspector can do", { route: "#/raft", quick: true }, async ({ page }) => {
   await oneLeader(page);
   const inspect = await tab(page, "Inspector");
   await inspect.getByText("All nodes", { exact: true }).click();
@@ -84,7 +84,7 @@ pageTest("what the pointer can do the tables of the inspector can do", { route: 
   await eventually(`${name} is gone`, async () => (await inspect.getByRole("button", { name, exact: true }).count()) === 0);
 });
 
-pageTest("a message on the stage is selected by a press near it, and dropped", { route: "#/raft" }, async ({ page }) => {
+pageTest("a message on the stage is selected by a press near it, and dropped", { route: "#/raft", quick: true }, async ({ page }) => {
   await oneLeader(page);
   const flying = page.locator('[data-message][data-fate="arrives"]');
   await seekUntil(page, "a message halfway", async () => (await flying.count()) > 0, { step: 7 });
@@ -94,7 +94,7 @@ pageTest("a message on the stage is selected by a press near it, and dropped", {
   await eventually("it will be lost", async () => (await page.locator('[data-message][data-fate="lost"]').count()) > 0);
 });
 
-pageTest("a clock is set, and what is no number is refused with a reason", { route: "#/raft" }, async ({ page }) => {
+pageTest("a clock is set, and what is no number is refused with a reason", { route: "#/raft", quick: true }, async ({ page }) => {
   await seek(page, 300);
   const bar = await select(page, "n3");
   const form = page.getByRole("dialog", { name: "Set the clock" });

@@ -1,4 +1,4 @@
-import { assert, axe, pageTest } from "../lib.mjs";
+import { assert, axe, pageTest } from "./support/lib.mjs";
 
 pageTest("the glossary lists every word once by the alphabet, and axe finds nothing", { route: "#/" }, async ({ page }) => {
   await page.getByRole("link", { name: "Glossary" }).click();

@@ -1,5 +1,5 @@
-import { assert, pageTest } from "../lib.mjs";
-import { button, dialog, enter, eventually, node, nodes, seek, select, split, tab } from "../lab.mjs";
+import { assert, pageTest } from "./support/lib.mjs";
+import { button, dialog, enter, eventually, node, nodes, seek, select, split, tab } from "./support/lab.mjs";
 
 // What the curves of the epidemic say last: {susceptible, infective, removed}; none before the update begins.
 const curves = (panel) =>

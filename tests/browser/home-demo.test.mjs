@@ -1,10 +1,10 @@
-import { assert, axe, pageTest } from "../lib.mjs";
-import { button, eventually, frames, leaders, node, record, stage, state, status } from "../lab.mjs";
+import { assert, axe, pageTest } from "./support/lib.mjs";
+import { button, eventually, frames, leaders, node, record, stage, state, status } from "./support/lab.mjs";
 
 const hero = (page) => page.getByRole("region", { name: "Try it" });
 const link = (page, name) => hero(page).getByRole("link", { name, exact: true });
 
-pageTest("the first page shows a cluster in trouble that runs and can be killed right there", {}, async ({ page }) => {
+pageTest("the first page shows a cluster in trouble that runs and can be killed right there", { quick: true }, async ({ page }) => {
   await hero(page).waitFor();
   assert.equal((await leaders(page)).length, 2, "who is right?");
   await page.locator("[data-cut]").first().waitFor();

@@ -1,5 +1,5 @@
-import { assert, pageTest } from "../lib.mjs";
-import { button, cuts, dialog, eventually, lab, node, noDialog, oneLeader, seek, state, status } from "../lab.mjs";
+import { assert, pageTest } from "./support/lib.mjs";
+import { button, cuts, dialog, eventually, lab, node, noDialog, oneLeader, seek, state, status } from "./support/lab.mjs";
 
 const focused = (page) => page.evaluate(() => document.activeElement?.dataset?.node);
 const holds = (page, tool) =>

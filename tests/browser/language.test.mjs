@@ -1,8 +1,8 @@
 // The page in another language: all of it, the same runs, and chosen by whoever reads it.
 import { readFileSync } from "node:fs";
-import { assert, axe, hostTest, pageTest, sample } from "../lib.mjs";
-import { button, enter, eventually, frames, noDialog, seek, state } from "../lab.mjs";
-import { native } from "../native.mjs";
+import { assert, axe, hostTest, pageTest, sample } from "./support/lib.mjs";
+import { button, enter, eventually, frames, noDialog, seek, state } from "./support/lab.mjs";
+import { native } from "./support/native.mjs";
 
 const GERMAN = { locale: "de-AT" };
 
@@ -29,7 +29,7 @@ const said = (page) =>
   });
 
 // What is German by the catalogue: also names, and words that German took over. Of a word of the glossary its forms.
-const catalogue = readFileSync(new URL("../../languages/de.po", import.meta.url), "utf8");
+const catalogue = readFileSync(new URL("../../static/languages/de.po", import.meta.url), "utf8");
 const entries = catalogue.split("\n\n").map((entry) => {
   const field = (name) => entry.match(new RegExp(`^${name} ((?:".*"\\n?)+)`, "m"))?.[1].split("\n").map((line) => line.slice(1, -1)).join("") ?? "";
   return { id: field("msgid"), text: field("msgstr") };
@@ -59,7 +59,7 @@ pageTest("the first page speaks the language that the browser prefers", { ...GER
   assert.deepEqual(await axe(page), []);
 });
 
-pageTest("a language is chosen for good, and the moment stays", { route: "#/raft?seed=42" }, async ({ page, url }) => {
+pageTest("a language is chosen for good, and the moment stays", { route: "#/raft?seed=42", quick: true }, async ({ page, url }) => {
   await seek(page, 700);
   const before = await state(page);
   await page.getByRole("combobox", { name: "Language" }).selectOption("de");

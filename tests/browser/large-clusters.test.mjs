@@ -1,6 +1,6 @@
 // A swarm: dots on a canvas, and what hands and keys do there. By simulated time: the runs are paused and sought.
-import { assert, pageTest } from "../lib.mjs";
-import { button, cuts, eventually, node, pause, seek, stage, state } from "../lab.mjs";
+import { assert, pageTest } from "./support/lib.mjs";
+import { button, cuts, eventually, node, pause, seek, stage, state } from "./support/lab.mjs";
 
 const ROUTE = "#/gossip?nodes=1000";
 const census = async (page) => {

@@ -1,7 +1,7 @@
 // What is not needed yet is not loaded; what does not come is said, and asked for again.
-import { assert, pageTest } from "../lib.mjs";
-import { button, dialog, eventually, lab, state } from "../lab.mjs";
-import { native } from "../native.mjs";
+import { assert, pageTest } from "./support/lib.mjs";
+import { button, dialog, eventually, lab, state } from "./support/lab.mjs";
+import { native } from "./support/native.mjs";
 
 // The modules that were fetched beside the main one.
 const loaded = (page) =>

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
-import { SIZES, THOROUGH, assert, axe, pageTest, sample } from "../lib.mjs";
-import { button, eventually, hurry, node, state } from "../lab.mjs";
-import { nativeText } from "../native.mjs";
+import { SIZES, THOROUGH, assert, axe, pageTest, sample } from "./support/lib.mjs";
+import { button, eventually, hurry, node, state } from "./support/lab.mjs";
+import { nativeText } from "./support/native.mjs";
 
 const contents = readFileSync(new URL("../../static/lessons/contents.txt", import.meta.url), "utf8");
 const lessons = contents.trim().split("\n").map((line) => line.split(" ")[0]);
@@ -63,7 +63,7 @@ async function clickThrough() {
 }
 
 // No time passes, so a lesson moves on only when a key is pressed, and no press can arrive just after a step has come to rest.
-// Every lesson is played natively (tests/lessons.rs), but only this test sees whether it fits.
+// Every lesson is played natively (tests/native/lessons.rs), but only this test sees whether it fits.
 for (const id of sample(lessons, 3)) {
   const options = { route: `#/lesson/${id}`, size: "phone", still: true, reducedMotion: true };
   pageTest(`the lesson ${id} is given to its end by a clicker, word for word, and each step fits`, options, async ({ page, url }) => {
@@ -89,7 +89,7 @@ for (const id of sample(lessons, 3)) {
   });
 }
 
-pageTest("a lesson is gone through with the keyboard, and remembered", { route: "#/lesson/leader-election" }, async ({ page }) => {
+pageTest("a lesson is gone through with the keyboard, and remembered", { route: "#/lesson/leader-election", quick: true }, async ({ page }) => {
   const first = await stands(page);
   assert.equal(first.step, "1");
   await becomes(page, "resting");
@@ -164,7 +164,7 @@ pageTest("an unknown lesson is refused with those there are", { route: "#/lesson
   await page.getByRole("alert").getByText(/no lesson called `flying`.*leader-election/).waitFor();
 });
 
-pageTest("axe finds nothing in a lesson", { route: "#/lesson/leader-election?step=2" }, async ({ page }) => {
+pageTest("axe finds nothing in a lesson", { route: "#/lesson/leader-election?step=2", quick: true }, async ({ page }) => {
   await card(page).waitFor();
   assert.deepEqual(await axe(page), []);
 });

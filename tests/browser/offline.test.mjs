@@ -4,11 +4,10 @@ import { cpSync, existsSync, mkdtempSync, readFileSync, readdirSync, renameSync,
 import { after, test } from "node:test";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
-import { LIMIT, SUB_PATH, THOROUGH, assert, cannot, launch, newPage, open, ready, sample, serve } from "../lib.mjs";
-import { button, eventually, go, lab } from "../lab.mjs";
+import { LIMIT, SUB_PATH, THOROUGH, assert, cannot, launch, newPage, open, ready, sample, serve } from "./support/lib.mjs";
+import { DIST } from "../../xtask/scripts/server.mjs";
+import { button, eventually, go, lab } from "./support/lab.mjs";
 
-const DIST = fileURLToPath(new URL("../../dist", import.meta.url));
 const built = existsSync(join(DIST, "sw.js"));
 
 // One browser for all: for its first minute Chromium looks for no new version.

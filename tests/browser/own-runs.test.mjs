@@ -1,8 +1,8 @@
 // The page that opens other programs' logs: docs/own-runs.md is what it promises.
 import { readFileSync } from "node:fs";
-import { assert, axe, pageTest } from "../lib.mjs";
-import { button, eventually, state } from "../lab.mjs";
-import { LONG, choose, example, lines } from "../own-runs.mjs";
+import { assert, axe, pageTest } from "./support/lib.mjs";
+import { button, eventually, state } from "./support/lab.mjs";
+import { LONG, choose, example, lines } from "./support/own-runs.mjs";
 
 const from = (name) => ({ route: `#/open?from=own_runs/${name}`, fresh: true });
 const selected = (page, line) => page.locator(`[role=option][aria-selected=true][data-line="${line}"]`).waitFor();
@@ -23,7 +23,7 @@ pageTest("a log dropped on a lab opens without leaving the browser, and is still
   assert.match(await page.getByRole("region", { name: "Stage" }).getByRole("img").getAttribute("aria-label"), /S1, leader, term 6.*S2, leader, term 6/);
   assert.deepEqual(requests.filter((request) => request.method() !== "GET" || request.url().includes("?")), []);
   await button(page, "line 282").click();
-  await axe(page, { bothThemes: true });
+  assert.deepEqual(await axe(page, { bothThemes: true }), []);
 
   assert.equal(await link(page, "Show the same in Raft").getAttribute("href"), "#/raft?scenario=split-vote&at=212");
   await link(page, "Show the same in Raft").click();
@@ -33,7 +33,7 @@ pageTest("a log dropped on a lab opens without leaving the browser, and is still
   await selected(page, 282);
 });
 
-pageTest("a finding leads to its likely cause", { route: "#/open", fresh: true }, async ({ page }) => {
+pageTest("a finding leads to its likely cause", { route: "#/open", fresh: true, quick: true }, async ({ page }) => {
   const said = ["S0 became candidate T3", "S0 <- S2 vote granted in T2", "S0 became leader T3", "S1 became leader T3"];
   await choose(page, "stale.log", said.map((words, i) => `00${i}000 VOTE ${words}\n`).join(""));
   await findings(page).getByText("a stale vote from term 2").waitFor();
@@ -71,7 +71,7 @@ pageTest("a click on the diagram selects an event, and Why? keeps only its cause
 });
 
 pageTest("each example opens, and leads on to the board or its lab", { route: "#/open", fresh: true }, async ({ page }) => {
-  await axe(page, { bothThemes: true });
+  assert.deepEqual(await axe(page, { bothThemes: true }), []);
   await link(page, /OpenTelemetry/).click();
   await findings(page).getByText(/payments.*38 ms/).waitFor();
   assert.match(await page.getByRole("region", { name: "Waterfall" }).getByRole("img").getAttribute("aria-label"), /payments/);

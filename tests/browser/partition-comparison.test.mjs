@@ -1,7 +1,7 @@
 // One split, borne by every lab of copies: the table says what the command line says, and its rows are runs.
-import { assert, pageTest } from "../lib.mjs";
-import { cuts, state } from "../lab.mjs";
-import { native } from "../native.mjs";
+import { assert, pageTest } from "./support/lib.mjs";
+import { cuts, state } from "./support/lab.mjs";
+import { native } from "./support/native.mjs";
 
 pageTest("the table of one split is that of the command line, and each row opens its run", { route: "#/split?seed=3" }, async ({ page }) => {
   await page.locator("table[aria-busy=false]").waitFor();

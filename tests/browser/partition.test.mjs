@@ -1,12 +1,12 @@
-import { assert, pageTest } from "../lib.mjs";
-import { alert, button, cuts, dialog, eventually, leaders, node, noDialog, oneLeader, seekUntil, split, stroke, tool } from "../lab.mjs";
+import { assert, pageTest } from "./support/lib.mjs";
+import { alert, button, cuts, dialog, eventually, leaders, node, noDialog, oneLeader, seekUntil, split, stroke, tool } from "./support/lab.mjs";
 
 const pill = (page) => page.getByRole("button", { name: /^Heal partition between / });
 const loop = ([x, y], across, down) =>
   Array.from({ length: 13 }, (_, i) => (i / 6) * Math.PI).map((angle) => [x + across * Math.cos(angle), y + down * Math.sin(angle)]);
 const count = (page, wanted) => eventually(`${wanted} cuts`, async () => (await cuts(page).count()) === wanted);
 
-pageTest("dragging across the stage splits the network, and the pill on the cut heals it", { route: "#/raft" }, async ({ page }) => {
+pageTest("dragging across the stage splits the network, and the pill on the cut heals it", { route: "#/raft", quick: true }, async ({ page }) => {
   await oneLeader(page);
   await tool(page, "Cut");
   await stroke(page, [[0.52, 0.3], [0.52, 0.75]]);
@@ -43,7 +43,7 @@ pageTest("a stroke beside all nodes makes no cut and says why", { route: "#/raft
   assert.equal(await cuts(page).count(), 0);
 });
 
-pageTest("the list splits into groups, and one button heals everything", { route: "#/raft" }, async ({ page }) => {
+pageTest("the list splits into groups, and one button heals everything", { route: "#/raft", quick: true }, async ({ page }) => {
   await oneLeader(page);
   await button(page, "Split the network").click();
   const list = dialog(page, "Split the network");

@@ -1,5 +1,5 @@
-import { assert, axe, pageTest } from "../lib.mjs";
-import { button, eventually, go, node, oneLeader, select, stage, state, status, stroke, tool } from "../lab.mjs";
+import { assert, axe, pageTest } from "./support/lib.mjs";
+import { button, eventually, go, node, oneLeader, select, stage, state, status, stroke, tool } from "./support/lab.mjs";
 
 const PHONES = [{ width: 390, height: 844 }, { width: 320, height: 640 }];
 

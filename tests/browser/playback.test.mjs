@@ -1,5 +1,5 @@
-import { assert, pageTest } from "../lib.mjs";
-import { button, eventually, lab, leaders, nodes, oneLeader, pause, play, seek, select, slider, state, tab } from "../lab.mjs";
+import { assert, pageTest } from "./support/lib.mjs";
+import { button, eventually, lab, leaders, nodes, oneLeader, pause, play, seek, select, slider, state, tab } from "./support/lab.mjs";
 
 // What the page shows of an instant, beside the digest of its world.
 async function picture(page) {
@@ -49,7 +49,7 @@ pageTest("milestones are gone to, forward and back", { route: "#/raft" }, async 
   await eventually("a milestone of the past", async () => (await state(page)).time < 1_500);
 });
 
-pageTest("any instant can be returned to, and everything shows it", { route: "#/raft?rate=20" }, async ({ page }) => {
+pageTest("any instant can be returned to, and everything shows it", { route: "#/raft?rate=20", quick: true }, async ({ page }) => {
   await seek(page, 1_500);
   const later = await picture(page);
   assert.equal(await button(page, "Back to now").count(), 0);
@@ -93,7 +93,7 @@ pageTest("any instant can be returned to, and everything shows it", { route: "#/
   assert.ok((await (await tab(page, "Clients")).getByRole("row").count()) > before);
 });
 
-pageTest("play replays the past and then goes on", { route: "#/raft" }, async ({ page }) => {
+pageTest("play replays the past and then goes on", { route: "#/raft", quick: true }, async ({ page }) => {
   await seek(page, 1_000);
   const then = await state(page);
   await seek(page, 900);

@@ -1,9 +1,9 @@
 // The playground: docs/playground.md is what it promises.
 import { readFileSync } from "node:fs";
-import { DOWNLOADS, assert, axe, hostTest, pageTest, sample } from "../lib.mjs";
-import { native, nativeText } from "../native.mjs";
-import { alert, button, dialog, enter, eventually, go, node, pause, record, seek, select, slider, state, status } from "../lab.mjs";
-import { MISTAKES, addressOf, explanations, inStart, samples, wrongExplanations } from "../playground.mjs";
+import { DOWNLOADS, assert, axe, hostTest, pageTest, sample } from "./support/lib.mjs";
+import { native, nativeText } from "./support/native.mjs";
+import { alert, button, dialog, enter, eventually, go, node, pause, record, seek, select, slider, state, status } from "./support/lab.mjs";
+import { MISTAKES, addressOf, explanations, inStart, samples, wrongExplanations } from "./support/playground.mjs";
 
 const code = (page) => page.getByRole("textbox", { name: "Code", exact: true });
 const text = (page) => code(page).evaluate((code) => code.getRootNode().host.text);
@@ -13,10 +13,10 @@ const mistake = (page) => page.locator(".code-mistake");
 const tryIt = (page) => page.getByRole("region", { name: "Playground" }).getByRole("button", { name: "Try to break it" }).click();
 const found = (page) => page.locator('[data-search="found"]').waitFor({ timeout: 60_000 });
 const badge = (page, words) => page.locator("[data-badge]", { hasText: words }).waitFor();
-const solution = (id) => readFileSync(new URL(`../../tests/playground/solutions/${id}.js`, import.meta.url), "utf8");
+const solution = (id) => readFileSync(new URL(`../native/playground/solutions/${id}.js`, import.meta.url), "utf8");
 const PING = "#/playground?example=ping";
 
-pageTest("an edit replays the same faults up to the same moment, and a link carries it all", { route: PING, fresh: true }, async ({ page, context }) => {
+pageTest("an edit replays the same faults up to the same moment, and a link carries it all", { route: PING, fresh: true, quick: true }, async ({ page, context }) => {
   await seek(page, 100);
   await (await select(page, "n3")).getByRole("button", { name: "Kill", exact: true }).click();
   await seek(page, 600);
@@ -37,7 +37,7 @@ pageTest("an edit replays the same faults up to the same moment, and a link carr
   assert.match(await text(other), /\+= 10/);
 });
 
-pageTest("a mistake is marked, and loses neither the code nor the run", { route: PING, fresh: true }, async ({ page, url }) => {
+pageTest("a mistake is marked, and loses neither the code nor the run", { route: PING, fresh: true, quick: true }, async ({ page, url }) => {
   await seek(page, 600);
   const { digest } = await state(page);
   await edit(page, "send(from", 'send("n9"');

@@ -1,8 +1,8 @@
 // Exercises and exams. The right answers come from the command line, so these tests also show that both make the same exercises.
 import { readFileSync } from "node:fs";
-import { DOWNLOADS, assert, axe, pageTest, sample } from "../lib.mjs";
-import { button, eventually, go, lab } from "../lab.mjs";
-import { native, nativeText } from "../native.mjs";
+import { DOWNLOADS, assert, axe, pageTest, sample } from "./support/lib.mjs";
+import { button, eventually, go, lab } from "./support/lab.mjs";
+import { native, nativeText } from "./support/native.mjs";
 
 const exercises = (...args) => native("exam", "--seed", "2027", "--kinds", ...args).variants[0].exercises;
 const link = (page, name) => page.getByRole("link", { name, exact: true });
@@ -43,7 +43,7 @@ pageTest("every kind can be solved with the key from the command line", { route:
   }
 });
 
-pageTest("a wrong answer leads to its run and back, and decides what comes next", { route: "#/practice", fresh: true }, async ({ page, url }) => {
+pageTest("a wrong answer leads to its run and back, and decides what comes next", { route: "#/practice", fresh: true, quick: true }, async ({ page, url }) => {
   await link(page, "Start practising").waitFor();
   assert.deepEqual(await axe(page), []);
   const [exercise] = exercises("vector-clocks:2");

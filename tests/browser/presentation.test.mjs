@@ -1,5 +1,5 @@
-import { SIZES, assert, axe, pageTest, ready } from "../lib.mjs";
-import { button, eventually, frames, hurry, lab, node, select, stage, state, status } from "../lab.mjs";
+import { SIZES, assert, axe, pageTest, ready } from "./support/lib.mjs";
+import { button, eventually, frames, hurry, lab, node, select, stage, state, status } from "./support/lab.mjs";
 
 const card = (page) => page.getByRole("region", { name: "Lesson" });
 const stands = (page) => card(page).evaluate(({ dataset }) => ({ ...dataset }));

@@ -1,7 +1,7 @@
 import { getDocumentProxy } from "unpdf";
-import { SIZES, assert, axe, newPage, pageTest, sample } from "../lib.mjs";
-import { eventually } from "../lab.mjs";
-import { decoded } from "../qr.mjs";
+import { SIZES, assert, axe, newPage, pageTest, sample } from "./support/lib.mjs";
+import { eventually } from "./support/lab.mjs";
+import { decoded } from "./support/qr.mjs";
 
 const ready = (page) => page.locator("[data-handout]").waitFor();
 

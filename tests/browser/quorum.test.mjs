@@ -1,6 +1,6 @@
 // The quorum lab: N, R and W change while it runs, and what a client is told may be old.
-import { assert, axe, pageTest } from "../lib.mjs";
-import { alert, eventually, seek, slider, tab } from "../lab.mjs";
+import { assert, axe, pageTest } from "./support/lib.mjs";
+import { alert, eventually, seek, slider, tab } from "./support/lab.mjs";
 
 const verdict = (panel, name) => panel.locator(`[data-check="${name}"]`).getAttribute("data-verdict");
 

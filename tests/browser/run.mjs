@@ -1,26 +1,37 @@
-// Runs the browser tests and closes with `N passed, N failed`.
-//   node e2e/run.mjs [part of a file name…]
-// All of them in Chromium, and a tour of the labs, pages and dialogs in Firefox and WebKit. ENGINE=firefox: all in Firefox; ENGINE=webkit: its tour.
+// Runs the browser tests and ends with the line `N passed, N failed`.
+//
+//   node tests/browser/run.mjs [--quick] [--page FOLDER] [part of a file name…]
+//
+// By default, all tests run in Chromium on the page in dist/, and a tour of the labs, pages and dialogs runs in Firefox and WebKit.
+//   --quick        runs only the tests that are marked `quick: true`
+//   --page FOLDER  tests another build, such as target/served-page
+// ENGINE=firefox runs all tests in Firefox; ENGINE=webkit runs only its tour.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { readdirSync } from "node:fs";
+import { readFileSync, readdirSync } from "node:fs";
 import { availableParallelism } from "node:os";
+import { resolve } from "node:path";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
-import { ENGINE, LIMIT } from "./browser.mjs";
+import { parseArgs } from "node:util";
+import { ENGINE, LIMIT } from "./support/browser.mjs";
 
 // One more than there are cores, because tests also wait. They go by simulated time, so a slower machine changes nothing.
 const JOBS = Number(process.env.E2E_JOBS ?? Math.min(4, availableParallelism() + 1));
 
-const FOLDERS = { chromium: ["tour/", "tests/"], firefox: ["tour/firefox", "tests/"], webkit: ["tour/webkit"] };
+const FOLDERS = { chromium: ["tour/", "./"], firefox: ["tour/firefox", "./"], webkit: ["tour/webkit"] };
 const here = new URL(".", import.meta.url);
-const wanted = process.argv.slice(2);
+const { values, positionals: wanted } = parseArgs({ allowPositionals: true, options: { quick: { type: "boolean" }, page: { type: "string" } } });
+// The tests run in child processes, which inherit these variables.
+if (values.quick) process.env.NETSPLIT_QUICK = "1";
+if (values.page) process.env.NETSPLIT_PAGE = resolve(values.page);
 const filesIn = (folder) =>
   readdirSync(new URL(folder, here))
     .sort()
     .map((name) => folder + name)
     .filter((name) => name.endsWith(".test.mjs") && FOLDERS[ENGINE].some((part) => name.startsWith(part)))
-    .filter((name) => wanted.length === 0 || wanted.some((part) => name.includes(part)));
+    .filter((name) => wanted.length === 0 || wanted.some((part) => name.includes(part)))
+    .filter((name) => !values.quick || readFileSync(new URL(name, here), "utf8").includes("quick: true"));
 
 // The files of a batch share a process and its browser, which take as long to start as several tests take to run. Batches get
 // smaller and smaller, so that the jobs finish together.
@@ -31,7 +42,7 @@ function* batches(files) {
 let [passed, failed] = [0, 0];
 
 async function runBatch(files) {
-  const words = [`--test-reporter=${new URL("reporter.mjs", here)}`, fileURLToPath(new URL("batch.mjs", here)), ...files];
+  const words = [`--test-reporter=${new URL("support/reporter.mjs", here)}`, fileURLToPath(new URL("support/batch.mjs", here)), ...files];
   const child = spawn(process.execPath, words, { stdio: ["ignore", "pipe", "inherit"] });
   // Every test has a limit; this one is for a browser that hangs between tests or won't close.
   const watchdog = setTimeout(() => child.kill("SIGKILL"), 2 * LIMIT);
@@ -52,7 +63,7 @@ async function runBatch(files) {
 }
 
 const began = performance.now();
-const queue = [...batches(filesIn("tests/"))];
+const queue = [...batches(filesIn("./"))];
 // A tour has a browser of its own.
 queue.splice(JOBS, 0, ...filesIn("tour/").map((tour) => [tour]));
 const job = async () => {

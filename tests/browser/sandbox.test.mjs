@@ -1,9 +1,9 @@
-// The interpreter's module on its own. vendor/README.md says why these things matter.
+// The interpreter's module on its own. crates/playground/vendor/README.md says why these things matter.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 
-const read = (path) => readFileSync(new URL(`../../src/playground/${path}`, import.meta.url));
+const read = (path) => readFileSync(new URL(`../../crates/playground/src/${path}`, import.meta.url));
 const module = new WebAssembly.Module(read("sandbox/quickjs.wasm"));
 
 // Loads a program, and returns the steps that this took.

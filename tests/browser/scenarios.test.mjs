@@ -1,6 +1,6 @@
-import { assert, pageTest, sample } from "../lib.mjs";
-import { alert, button, eventually, pause, play, record, seek, slider, state, tab } from "../lab.mjs";
-import { native } from "../native.mjs";
+import { assert, pageTest, sample } from "./support/lib.mjs";
+import { alert, button, eventually, pause, play, record, seek, slider, state, tab } from "./support/lab.mjs";
+import { native } from "./support/native.mjs";
 
 
 // Presses the scenario's button in the left panel.
@@ -26,7 +26,7 @@ async function playUntil(page, ms) {
   return paused;
 }
 
-// The first of each lab; all of them are watched natively (tests/labs/every.rs).
+// The first of each lab; all of them are watched natively (tests/native/labs/every.rs).
 for (const { id, scenarios: [scene] } of sample(native("list"), 3)) {
   pageTest(`${id}: the scenario "${scene.title}" plays to its end as it does natively`, { route: `#/${id}` }, async ({ page }) => {
     const run = native("run", id, "--scenario", scene.id);

@@ -1,6 +1,6 @@
 // Every size between a phone and a projector: nothing that can be pressed is cut off or covered.
-import { assert, pageTest, sample } from "../lib.mjs";
-import { button, eventually, lab, seek, select, slider, state, status } from "../lab.mjs";
+import { assert, pageTest, sample } from "./support/lib.mjs";
+import { button, eventually, lab, seek, select, slider, state, status } from "./support/lab.mjs";
 
 const SIZES = [[1440, 900], [1280, 720], [1024, 768], [920, 700], [768, 1024], [390, 844], [320, 640]];
 

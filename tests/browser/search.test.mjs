@@ -1,8 +1,8 @@
 // Try to break it: the search for a schedule that violates a property, in workers or without them.
 import { readFileSync } from "node:fs";
-import { DOWNLOADS, THOROUGH, assert, axe, pageTest, sample } from "../lib.mjs";
-import { native } from "../native.mjs";
-import { button, eventually, frames, go, lab, pause, seek, slider, state, tab } from "../lab.mjs";
+import { DOWNLOADS, THOROUGH, assert, axe, pageTest, sample } from "./support/lib.mjs";
+import { native } from "./support/native.mjs";
+import { button, eventually, frames, go, lab, pause, seek, slider, state, tab } from "./support/lab.mjs";
 
 const region = (page) => page.getByRole("region", { name: "Search for a violation", exact: true });
 const field = (page, name) => region(page).getByRole("textbox", { name, exact: true });
@@ -82,7 +82,7 @@ async function playOut(page) {
   });
 }
 
-pageTest("a rule is turned off, the search finds how that breaks the protocol, and it plays", { route: "#/raft?seed=42", chromium: DOWNLOADS }, async ({ page }) => {
+pageTest("a rule is turned off, the search finds how that breaks the protocol, and it plays", { route: "#/raft?seed=42", chromium: DOWNLOADS, quick: true }, async ({ page }) => {
   await page.getByRole("switch", { name: "Keep term and vote on disk", exact: true }).uncheck();
   const before = await state(page);
   await button(page, "Try to break it").click();
@@ -239,7 +239,7 @@ pageTest("a search from the moment shown finds what may still happen, and plays 
 });
 
 // What the native tests find without each rule: [lab, rule, property, inputs], of every lab the rule whose absence shows first.
-const golden = readFileSync(new URL("../../tests/golden/rules.txt", import.meta.url), "utf8");
+const golden = readFileSync(new URL("../golden/rules.txt", import.meta.url), "utf8");
 const found = [...golden.matchAll(/^(\S+) without (\S+): (.+), in schedule (\d+), by (\d+) inputs: /gm)];
 const soonest = new Map(found.sort((one, other) => other[4] - one[4]).map((one) => [one[1], one]));
 

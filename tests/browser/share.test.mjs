@@ -1,6 +1,6 @@
-import { SUB_PATH, assert, newPage, pageTest, ready } from "../lib.mjs";
-import { alert, button, dialog, eventually, go, nodes, noDialog, oneLeader, seek, select, split, state, status, write } from "../lab.mjs";
-import { decoded } from "../qr.mjs";
+import { SUB_PATH, assert, newPage, pageTest, ready } from "./support/lib.mjs";
+import { alert, button, dialog, eventually, go, nodes, noDialog, oneLeader, seek, select, split, state, status, write } from "./support/lab.mjs";
+import { decoded } from "./support/qr.mjs";
 
 // Something worth sharing: a dead leader, a split, a write, an instant in the past.
 async function story(page) {
@@ -30,7 +30,7 @@ async function shared(page) {
 const same = ({ lab, seed, time, events, digest }) => ({ lab, seed, time, events, digest });
 
 for (const base of ["/", SUB_PATH]) {
-  pageTest(`the link of a moment shows that moment to somebody else, at ${base}`, { route: "#/raft?seed=11", base }, async ({ page, context }) => {
+  pageTest(`the link of a moment shows that moment to somebody else, at ${base}`, { route: "#/raft?seed=11", base, quick: true }, async ({ page, context }) => {
     const moment = await story(page);
     const seen = await nodes(page);
     const { link } = await shared(page);
@@ -52,7 +52,7 @@ for (const base of ["/", SUB_PATH]) {
   });
 }
 
-pageTest("the address holds the moment: a reload loses nothing", { route: "#/raft?seed=11" }, async ({ page }) => {
+pageTest("the address holds the moment: a reload loses nothing", { route: "#/raft?seed=11", quick: true }, async ({ page }) => {
   const moment = await story(page);
   await page.reload();
   await ready(page);

@@ -1,11 +1,11 @@
-// Screenshots to look at, in two themes and three sizes: node e2e/shots.mjs [ROUTE…]  ("" is the catalogue)
+// Screenshots to look at, in two themes and three sizes: node tests/browser/shots.mjs [ROUTE…]  ("" is the catalogue)
 import { mkdirSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { SIZES, THEMES, launch, newPage, open } from "./browser.mjs";
-import { serve } from "./server.mjs";
+import { SIZES, THEMES, launch, newPage, open } from "./support/browser.mjs";
+import { serve } from "../../xtask/scripts/server.mjs";
 
 const routes = process.argv.length > 2 ? process.argv.slice(2) : ["#/", "#/raft?seed=42"];
-const folder = fileURLToPath(new URL("shots/", import.meta.url));
+const folder = fileURLToPath(new URL("../../target/shots/", import.meta.url));
 const settle_ms = Number(process.env.SETTLE_MS ?? 4000);
 mkdirSync(folder, { recursive: true });
 
@@ -20,7 +20,7 @@ for (const route of routes) {
       await page.waitForTimeout(settle_ms);
       const name = `${route.replaceAll(/[^a-z0-9]+/gi, "-").replaceAll(/^-|-$/g, "") || "catalogue"}-${size}-${theme}.png`;
       await page.screenshot({ path: folder + name });
-      console.log(`e2e/shots/${name}`);
+      console.log(`target/shots/${name}`);
       for (const problem of problems) console.error(`  ${problem}`);
       complaints += problems.length;
       await context.close();

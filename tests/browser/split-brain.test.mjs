@@ -1,5 +1,5 @@
-import { assert, pageTest } from "../lib.mjs";
-import { seek, tab } from "../lab.mjs";
+import { assert, pageTest } from "./support/lib.mjs";
+import { seek, tab } from "./support/lab.mjs";
 
 const badges = (page, node) => page.locator(`[data-badge="${node}"]`).allTextContents();
 const verdict = async (page, name) => (await tab(page, "Checks")).locator(`[data-check="${name}"]`).getAttribute("data-verdict");

@@ -1,5 +1,5 @@
-import { assert, pageTest } from "../lib.mjs";
-import { eventually, seek, seekUntil, tab } from "../lab.mjs";
+import { assert, pageTest } from "./support/lib.mjs";
+import { eventually, seek, seekUntil, tab } from "./support/lab.mjs";
 
 const terminal = (page, name) => page.getByRole("region", { name: `Terminal on ${name}` });
 const lines = (page, name) => terminal(page, name).getByRole("log").locator("li").allInnerTexts();

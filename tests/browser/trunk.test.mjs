@@ -1,15 +1,13 @@
 // The page that Trunk builds, as everybody gets it who knows Yew and types `trunk serve`.
-import { existsSync } from "node:fs";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { LIMIT, THOROUGH, assert, launch, newPage, open, serve } from "../lib.mjs";
-import { eventually, go, oneLeader, seek, state } from "../lab.mjs";
-import { native } from "../native.mjs";
+import { LIMIT, assert, launch, newPage, open, serve } from "./support/lib.mjs";
+import { eventually, go, oneLeader, seek, state } from "./support/lab.mjs";
+import { native } from "./support/native.mjs";
 
 const FOLDER = fileURLToPath(new URL("../../target/trunk-page", import.meta.url));
-const missing = existsSync(FOLDER) ? undefined : "Trunk has built no page: cargo xtask test --thorough";
 
-if (THOROUGH) test("a lab runs in the page that Trunk builds", { timeout: LIMIT, skip: missing }, async () => {
+test("a lab runs in the page that Trunk builds", { timeout: LIMIT }, async () => {
   const server = await serve({ dist: () => FOLDER });
   const browser = await launch();
   try {

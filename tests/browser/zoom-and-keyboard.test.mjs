@@ -1,7 +1,7 @@
 // Every page for whoever enlarges it, and for whoever has no pointer.
-import { misfits, unreached } from "../access.mjs";
-import { THOROUGH, assert, axe, pageTest, sample } from "../lib.mjs";
-import { button, dialog, eventually, nodes, noDialog, seek } from "../lab.mjs";
+import { misfits, unreached } from "./support/access.mjs";
+import { THOROUGH, assert, axe, pageTest, sample } from "./support/lib.mjs";
+import { button, dialog, eventually, nodes, noDialog, seek } from "./support/lab.mjs";
 
 // Each page, and what is opened on it first.
 const PAGES = [

@@ -1,24 +1,26 @@
 // What authors take into their sites, made of dist/ and npm/: `netsplit-<version>.tgz`, a package for npm, and `netsplit-<version>.zip`
 // for whoever copies files. They are in target/packages/, with the package's folder beside them.
-// As a program: node e2e/pack.mjs
+// As a program: node xtask/scripts/pack.mjs
 import { execFileSync } from "node:child_process";
 import { cpSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
-import { join, sep } from "node:path";
+import { basename, join, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { zipSync } from "fflate";
 
-const ROOT = fileURLToPath(new URL("..", import.meta.url));
+const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 const OUT = join(ROOT, "target/packages");
 const FOLDER = join(OUT, "netsplit");
 // What the archive has of it; the rest is for npm.
 const BY_HAND = ["README.md", "LICENSE-APACHE", "LICENSE-MIT", "docs", "netsplit"];
+// The documents that are only about working on Netsplit itself.
+const FOR_DEVELOPERS = ["CONTRIBUTING.md", "architecture.md", "benchmarks.md", "pictures"];
 
 // Returns the package's folder.
 export function pack() {
   rmSync(OUT, { recursive: true, force: true });
-  cpSync(join(ROOT, "npm"), FOLDER, { recursive: true });
+  cpSync(join(ROOT, "xtask/npm"), FOLDER, { recursive: true });
   cpSync(join(ROOT, "dist"), join(FOLDER, "netsplit"), { recursive: true });
-  cpSync(join(ROOT, "docs"), join(FOLDER, "docs"), { recursive: true });
+  cpSync(join(ROOT, "docs"), join(FOLDER, "docs"), { recursive: true, filter: (path) => !FOR_DEVELOPERS.includes(basename(path)) });
   for (const licence of ["LICENSE-APACHE", "LICENSE-MIT"]) cpSync(join(ROOT, licence), join(FOLDER, licence));
 
   const [, version] = readFileSync(join(ROOT, "Cargo.toml"), "utf8").match(/^version = "(.+)"$/m);

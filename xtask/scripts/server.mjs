@@ -1,6 +1,6 @@
 // A static server for dist/, as strict as the strictest host we promise to run on: it sends the
 // Content-Security-Policy as a header, serves the same files under a sub-path, and compresses.
-// As a program: node e2e/server.mjs [port [lesson]]; the lesson, a file anywhere, is then served as /lesson.md. With --folder it
+// As a program: node xtask/scripts/server.mjs [port [lesson]]; the lesson, a file anywhere, is then served as /lesson.md. With --folder it
 // serves that one for as long as its input is open.
 import { createHash } from "node:crypto";
 import { readFile } from "node:fs/promises";
@@ -13,8 +13,8 @@ import { gzipSync } from "node:zlib";
 export const CSP =
   "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; img-src 'self' data: blob:";
 export const SUB_PATH = "/some/sub/path/";
-const EXAMPLES = fileURLToPath(new URL("../examples", import.meta.url));
-const DIST = fileURLToPath(new URL("../dist", import.meta.url));
+const EXAMPLES = fileURLToPath(new URL("../../examples", import.meta.url));
+export const DIST = process.env.NETSPLIT_PAGE ?? fileURLToPath(new URL("../../dist", import.meta.url));
 
 export const TYPES = {
   ".css": "text/css; charset=utf-8",

@@ -1,4 +1,4 @@
-// Prints what a visitor downloads: node e2e/sizes.mjs dist
+// Prints what a visitor downloads: node xtask/scripts/sizes.mjs dist
 import { readFileSync, readdirSync } from "node:fs";
 import { join, relative } from "node:path";
 import { gzipSync } from "node:zlib";

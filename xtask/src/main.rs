@@ -1,4 +1,4 @@
-//! `cargo xtask`: the project's own commands. Each does its set-up first and skips what is there.
+//! `cargo xtask`: the project's own commands. Each command first installs any missing tools that it needs.
 
 mod files;
 mod modules;
@@ -15,20 +15,24 @@ use std::process::ExitCode;
 const USAGE: &str = "\
 cargo xtask <command>
 
-  serve [--port N] [--release]   build the page, serve it at http://127.0.0.1:8080/ and rebuild on every change
-  build                          leave a dist/ that any static host serves under any path
-  package                        build, and leave an npm package and a zip archive of it in target/packages/
-  test [--only native|web|browser]
-                                 everything CI runs: format, lints, native tests, the web build, the browser tests
-  test --thorough                the same with more random cases, and with every lab where `test` takes a sample
-  test --engine firefox|webkit   the browser tests in Firefox; a tour of everything in WebKit
-  lesson FILE [--port N]         show a lesson that you are writing, and show it again whenever the file changes
-  new-lab GROUP/NAME             begin a protocol with a small one that runs: src/protocols/GROUP/NAME
-  reword OLD NEW                 change an English text wherever it is, and mark its translations for review
-  reword FILE                    the same for a list: a line `- old text`, after it a line `+ new text`
-  check                          format, lints and docs
-  setup                          install the tools the other commands need, at pinned versions
-  shots [ROUTE…]                 screenshots of routes in two themes and three sizes, into e2e/shots/
+  serve [--port N] [--release]  Serve the page at http://127.0.0.1:8080/ and rebuild it on every change
+  test                          Check formatting, and run the native tests and a sample of the browser tests
+  test --full                   Also run the lints, and test the published page in Chromium, Firefox and WebKit
+  test --thorough               Like --full, but with more random cases and every lab instead of a sample
+  test --only native            Run the tests that need no browser
+  test --only browser           Build the published page and run all the browser tests
+  test --only slow              Run only the steps that --full adds
+  test --engine firefox|webkit  Run the browser tests in Firefox, or the tour in WebKit
+  check                         Check formatting, run the lints and build the documentation
+  build                         Build the published page in dist/, for any static host
+  package                       Build an npm package and a zip archive in target/packages/
+  shots [ROUTE…]                Save screenshots in two themes and three sizes to target/shots/
+  lesson FILE [--port N]        Preview a lesson, and reload it whenever the file changes
+  new-lab GROUP/NAME            Start a new protocol from a small working template
+  reword OLD NEW                Change an English string everywhere and mark its translations for review
+  reword FILE                   Do the same for a file with pairs of lines: `- old text`, `+ new text`
+  template                      Write target/messages.pot, the starting point for a new translation
+  setup                         Install all tools in advance; otherwise each command installs what it needs
 ";
 
 fn main() -> ExitCode {
@@ -51,11 +55,10 @@ fn main() -> ExitCode {
 pub enum Failure {
     /// The command line itself was wrong.
     Usage(String),
-    /// A step failed; the message says which, and what to do.
+    /// A step failed; the message names the step and the remedy.
     Step(String),
 }
 
-/// What every step returns.
 pub type Outcome<T = ()> = Result<T, Failure>;
 
 /// A failed step, for `map_err` and `?`.
@@ -66,17 +69,14 @@ pub fn failed<T>(message: impl Into<String>) -> Outcome<T> {
 fn dispatch(args: &[&str]) -> Outcome {
     match args {
         ["serve", rest @ ..] => web::serve(rest),
-        ["build"] => web::build().and_then(|()| web::first_node()),
+        ["build"] => web::build(),
         ["package"] => web::package(),
         ["lesson", file, rest @ ..] => web::lesson(file, rest),
-        ["test"] => verify::test(None),
-        ["test", "--thorough"] => verify::thoroughly(),
-        ["test", "--only", part] => verify::test(Some(part)),
-        ["test", "--engine", engine] => verify::engine(engine),
+        ["test", options @ ..] => verify::test(options),
         ["check"] => verify::check(),
         ["setup"] => tools::setup(),
         ["new-lab", path] => new_lab::new_lab(path),
-        ["reword", rest @ ..] => reword(rest),
+        ["reword", ..] | ["template"] => wording(args),
         ["shots", routes @ ..] => verify::shots(routes),
         [] | ["help" | "--help" | "-h"] => {
             print!("{USAGE}");
@@ -86,9 +86,9 @@ fn dispatch(args: &[&str]) -> Outcome {
     }
 }
 
-/// `cargo xtask reword`: in a crate of its own, because it needs a parser that no other command does.
-fn reword(args: &[&str]) -> Outcome {
-    let mut reword = run::cargo(&["run", "--quiet", "--package", "netsplit-wording", "--"]);
-    reword.args(args);
-    run::step("reword", reword)
+/// `reword` and `template` live in a crate of their own, because no other command needs a Rust parser.
+fn wording(args: &[&str]) -> Outcome {
+    let mut wording = run::cargo(&["run", "--quiet", "--package", "netsplit-wording", "--"]);
+    wording.args(args);
+    run::step("wording", wording)
 }

@@ -1,4 +1,4 @@
-//! The page's modules: what `lazy!` (src/lazy.rs) declares becomes files that are loaded when they are needed.
+//! The page's modules: what `lazy!` (crates/core/src/lazy.rs) declares becomes files that are loaded when they are needed.
 //!
 //! What cargo has linked is parted first; then wasm-bindgen binds the main part, and the others are put beside it.
 
@@ -79,7 +79,7 @@ pub fn place(linked: &Path, work: &Path, page: &Path) -> Outcome<Modules> {
     files.sort();
     let [main, script] = [MAIN_MODULE, MAIN_SCRIPT].map(|name| bound.join(name));
     let mut shrink = command("node");
-    shrink.arg("e2e/shrink.mjs").arg(&script).arg(&main).args(&files);
+    shrink.arg("xtask/scripts/shrink.mjs").arg(&script).arg(&main).args(&files);
     run(shrink)?;
     let mut parts: Vec<String> =
         files.iter().filter_map(|file| stem(file).strip_prefix("split_")).map(str::to_owned).collect();
@@ -321,11 +321,11 @@ fn lessons() -> Outcome<Vec<String>> {
     Ok(lessons)
 }
 
-/// The ids of all labs in their order: each is a line of the registry (src/labs/mod.rs), `two_phase_commit, atomic_commit: …`.
+/// The ids of all labs in their order: each is a line of the registry (crates/core/src/labs/mod.rs), `two_phase_commit, atomic_commit: …`.
 fn labs() -> Outcome<Vec<String>> {
-    let labs = labs_in(&read_text(&root().join("src/labs/mod.rs"))?);
+    let labs = labs_in(&read_text(&root().join("crates/core/src/labs/mod.rs"))?);
     if labs.is_empty() {
-        failed("src/labs/mod.rs lists no labs as xtask/src/modules.rs expects it")
+        failed("crates/core/src/labs/mod.rs lists no labs as xtask/src/modules.rs expects it")
     } else {
         Ok(labs)
     }

@@ -13,28 +13,30 @@ struct Place<'a> {
 
 pub fn new_lab(path: &str) -> Outcome {
     let place = Place::read(path)?;
-    let protocols = root().join("src/protocols");
-    let (group, folder) = (protocols.join(place.group), protocols.join(path));
+    let protocols = root().join("crates/protocols");
+    let group = protocols.join(place.group).join("src");
+    let folder = group.join(place.name);
     if !group.join("lib.rs").exists() {
         let groups = entries(&protocols)?;
         let groups = groups.iter().filter(|path| path.is_dir()).filter_map(|path| path.file_name()?.to_str());
         let groups = groups.collect::<Vec<_>>().join(", ");
         return failed(format!("there is no group `{}`: choose one of {groups}", place.group));
     }
-    let tests = root().join(format!("tests/labs/{}.rs", place.name));
+    let tests = root().join(format!("tests/native/labs/{}.rs", place.name));
     if let Some(there) = [&folder, &tests].into_iter().find(|path| path.exists()) {
         return failed(format!("{} is there already: choose another name", there.display()));
     }
     copy(&root().join("examples/lab"), &folder, &place)?;
     std::fs::rename(folder.join("tests.rs"), &tests).map_err(|error| cannot("write", &tests, &error))?;
     change(&group.join("lib.rs"), |text| Some(with_module(text, place.name)))?;
-    change(&root().join("src/labs/mod.rs"), |text| place.entered(text))?;
+    change(&root().join("crates/core/src/labs/mod.rs"), |text| place.entered(text))?;
     step("format", cargo(&["fmt", "--all"]))?;
     println!(
-        "\nIt is in src/protocols/{path}, and is the alternating bit protocol until you change it. Now:"
+        "\nThe new lab is in {}. It runs the alternating bit protocol until you change it. Try it:",
+        folder.display()
     );
     println!("  cargo run --profile quick -- run {} --scenario lost-ack --transcript", place.id());
-    println!("CONTRIBUTING.md, \"Adding a protocol\", says what is what.");
+    println!("\"Adding a protocol\" in docs/CONTRIBUTING.md explains its files.");
     Ok(())
 }
 
@@ -67,11 +69,12 @@ impl<'a> Place<'a> {
     /// The registry with the new lab, last.
     fn entered(&self, text: &str) -> Option<String> {
         let Place { group, name } = self;
-        let (before, rest) = text.split_once("use crate::sim::")?;
-        let (list, rest) = rest.split_once("}\n\n/// The cards of all labs.")?;
+        let (before, rest) = text.split_once("use netsplit_sim::")?;
+        let (between, rest) = rest.split_once("\nlabs! {\n")?;
+        let (labs, rest) = rest.split_once("}\n")?;
         Some(format!(
-            "{before}use crate::protocols::{group}::{name};\nuse crate::sim::{list}    \
-             {name}, {name}: ABOUT;\n}}\n\n/// The cards of all labs.{rest}"
+            "{before}use netsplit_{group}::{name};\nuse netsplit_sim::{between}\nlabs! {{\n\
+             {labs}    {name}, {name}: ABOUT;\n}}\n{rest}"
         ))
     }
 }
@@ -104,9 +107,10 @@ mod tests {
     fn a_new_lab_is_entered_where_the_others_are() {
         let place = Place::read("consensus/multi_paxos").unwrap_or_else(|_| panic!("it is a place"));
         assert!(Place::read("paxos").is_err() && Place::read("consensus/Multi-Paxos").is_err());
-        let registry = std::fs::read_to_string(root().join("src/labs/mod.rs")).expect("there is a registry");
+        let registry =
+            std::fs::read_to_string(root().join("crates/core/src/labs/mod.rs")).expect("there is a registry");
         let entered = place.entered(&registry).expect("it is as expected");
-        assert!(entered.contains("use crate::protocols::consensus::multi_paxos;"));
+        assert!(entered.contains("use netsplit_consensus::multi_paxos;"));
         assert!(entered.contains("multi_paxos, multi_paxos: ABOUT;\n}\n"));
         assert_eq!(with_module("pub mod a;\n", "b"), "pub mod a;\npub mod b;\n");
         assert_eq!(

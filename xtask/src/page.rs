@@ -1,11 +1,11 @@
-//! The page's folder: what cargo has compiled, and the files that index.html names.
+//! Assembles the page's folder from the compiled WebAssembly and the files that index.html names.
 //!
-//! Lines of index.html with `data-trunk` mean what they mean to Trunk, with two differences: all style sheets become one file,
-//! because a phone waits for each request, and the program is several modules.
+//! The `data-trunk` lines of index.html mean the same as in Trunk, with two differences: the style sheets are joined into
+//! one file, because each request delays a phone, and the published program is split into several modules.
 
 use crate::files::{cannot, entries, make_folder, read, read_text, write};
 use crate::modules::{self, Modules};
-use crate::run::{cargo, command, root, run, step};
+use crate::run::{cargo, command, in_parallel, root, run, step};
 use crate::tools::{self, WASM_TARGET};
 use crate::{Outcome, failed};
 use std::hash::Hasher;
@@ -19,7 +19,7 @@ pub enum Profile {
 }
 
 impl Profile {
-    /// Cargo's name for it.
+    /// The name of the Cargo profile.
     fn name(self) -> &'static str {
         match self {
             Profile::Web => "web",
@@ -28,11 +28,11 @@ impl Profile {
     }
 }
 
-/// Makes the page in a folder, in the place of what was there.
+/// Builds the page into a folder, replacing the folder's contents.
 pub fn make(folder: &Path, profile: Profile) -> Outcome {
     let linked = compile(profile)?;
-    // A folder for each way to compile, so that `serve` and a build do not meet.
-    let work = root().join("target/page").join(profile.name());
+    // Each destination has its own working folder, so that `serve` can keep running during a build or a test.
+    let work = root().join("target/page").join(folder.file_name().unwrap_or_default());
     let fresh = work.join("fresh");
     let _ = std::fs::remove_dir_all(&fresh);
     make_folder(&fresh)?;
@@ -50,7 +50,7 @@ pub fn make(folder: &Path, profile: Profile) -> Outcome {
     std::fs::rename(&fresh, folder).map_err(|error| cannot("write", folder, &error))
 }
 
-/// Compiles the page, on a bare machine beside the tools that come after it.
+/// Compiles the page, and meanwhile installs the tools that process the result.
 fn compile(profile: Profile) -> Outcome<PathBuf> {
     tools::wasm_target()?;
     let name = profile.name();
@@ -60,23 +60,22 @@ fn compile(profile: Profile) -> Outcome<PathBuf> {
     let features = if profile == Profile::Web { "web,code-splitting" } else { "web" };
     build.args(["--no-default-features", "--features", features, "--bin", "netsplit-web"]);
     if profile == Profile::Web {
-        // The program is split by its relocations: they say which code needs which (xtask/src/modules.rs).
+        // The splitter needs the relocations to see which code calls which.
         build.args(["--", "-C", "link-arg=--emit-relocs"]);
     }
-    std::thread::scope(|lanes| {
-        let tools = lanes.spawn(tools::for_web);
-        let compiled = step("the page", build);
-        tools.join().expect(tools::TOLD).and(compiled)
-    })?;
+    let install = || {
+        tools::wasm_bindgen()?;
+        if profile == Profile::Web { tools::for_publishing() } else { Ok(()) }
+    };
+    in_parallel(install, || step(&format!("the page ({name})"), build))?;
     Ok(root().join("target").join(WASM_TARGET).join(name).join("netsplit-web.wasm"))
 }
 
-/// Leaves spaces and comments out of the scripts and style sheets of the page's folder. Their names stay, with the hashes of what was
-/// written: it does the same.
+/// Minifies the page's scripts and style sheets. Their names keep the hashes of the unminified text.
 fn shrink(folder: &Path) -> Outcome {
     let mut files = entries(folder)?;
     files.retain(|file| file.extension().is_some_and(|end| end == "js" || end == "css"));
-    // Not the examples beside them, which people read.
+    // The playground's examples stay readable.
     files.extend(["editor.js", "playground.css"].map(|name| folder.join("playground").join(name)));
     let mut esbuild = command("esbuild");
     esbuild.args(["--minify", "--charset=utf8", "--log-level=warning", "--allow-overwrite"]);
@@ -84,7 +83,7 @@ fn shrink(folder: &Path) -> Outcome {
     run(esbuild)
 }
 
-/// Puts the files that the page names into its folder. Returns its text with their names, and the name of the joined one.
+/// Copies the files that the page names into its folder. Returns the rewritten HTML and the name of the joined style sheet.
 fn put_files(page: &str, folder: &Path, modules: &Modules) -> Outcome<(String, String)> {
     let (mut text, mut styles, mut first) = (String::new(), Vec::new(), None);
     for line in page.lines() {
@@ -123,24 +122,24 @@ fn put_files(page: &str, folder: &Path, modules: &Modules) -> Outcome<(String, S
     }
 }
 
-/// Screens on which the program is wanted at once. A frame that has no size yet is none.
-const AT_ONCE: &str = "(pointer: fine), (max-aspect-ratio: 2/3) and (min-width: 1px)";
+/// The screens that need the program immediately: those with a mouse, and a phone's whole page, which is narrower than a frame.
+const PRELOAD_MEDIA: &str = "(pointer: fine), (max-aspect-ratio: 2/3) and (min-width: 1px)";
 
-/// Where static/boot.js finds the names of the modules, and the browser what will be needed first. Not in a frame on a phone, which
-/// is a picture until it is touched: such a frame is less narrow than a phone's whole page.
+/// The tags that give static/boot.js the modules' names, and preload the first files. A frame on a phone preloads nothing,
+/// because it shows a picture until it is touched.
 fn names(Modules { name, parts, labs }: &Modules) -> String {
     let split = if parts.is_empty() { String::new() } else { preloaded(&format!("{name}-modules")) };
     let (parts, labs, script) = (parts.join(" "), labs.join(" "), preloaded(name));
     format!(
         "  <meta name=\"netsplit\" data-module=\"./{name}.js\" data-wasm=\"./{name}_bg.wasm\" data-parts=\"{parts}\" data-labs=\"{labs}\">\n  \
-           <link rel=\"preload\" media=\"{AT_ONCE}\" href=\"./{name}_bg.wasm\" crossorigin=\"anonymous\" as=\"fetch\" type=\"application/wasm\">\n\
+           <link rel=\"preload\" media=\"{PRELOAD_MEDIA}\" href=\"./{name}_bg.wasm\" crossorigin=\"anonymous\" as=\"fetch\" type=\"application/wasm\">\n\
          {script}{split}"
     )
 }
 
 fn preloaded(script: &str) -> String {
     format!(
-        "  <link rel=\"modulepreload\" media=\"{AT_ONCE}\" href=\"./{script}.js\" crossorigin=\"anonymous\">\n"
+        "  <link rel=\"modulepreload\" media=\"{PRELOAD_MEDIA}\" href=\"./{script}.js\" crossorigin=\"anonymous\">\n"
     )
 }
 
@@ -148,7 +147,7 @@ fn attribute<'a>(tag: &'a str, key: &str) -> Option<&'a str> {
     tag.split_once(&format!(" {key}=\""))?.1.split('"').next()
 }
 
-/// Writes a file with a hash of what is in it in its name, which it returns.
+/// Writes a file under a name that includes a hash of its content, and returns that name.
 fn hashed(file: &Path, content: &[u8], folder: &Path) -> Outcome<String> {
     let mut hash = std::hash::DefaultHasher::new();
     hash.write(content);
@@ -158,7 +157,7 @@ fn hashed(file: &Path, content: &[u8], folder: &Path) -> Outcome<String> {
     Ok(name)
 }
 
-/// Copies a file, or a folder with all that is in it.
+/// Copies a file, or a folder recursively.
 fn copy(from: &Path, folder: &Path) -> Outcome {
     let to = folder.join(from.file_name().unwrap_or_default());
     if !from.is_dir() {

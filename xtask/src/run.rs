@@ -1,9 +1,10 @@
-//! Running other programs, and saying so.
+//! Runs other programs and reports each step.
 
 use crate::{Outcome, failed};
 use std::ffi::OsStr;
+use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::{Command, ExitStatus, Stdio};
 use std::sync::Mutex;
 use std::time::Instant;
 
@@ -43,7 +44,7 @@ pub fn npm(args: &[&str]) -> Command {
 /// `PATH` with our tools first.
 pub fn tool_path() -> std::ffi::OsString {
     let tools = [crate::tools::tools_root(), crate::tools::conda_root()].map(|root| root.join("bin"));
-    let ours = tools.into_iter().chain([root().join("e2e/node_modules/.bin")]);
+    let ours = tools.into_iter().chain([root().join("xtask/scripts/node_modules/.bin")]);
     let theirs = std::env::var_os("PATH").unwrap_or_default();
     let all: Vec<PathBuf> = ours.chain(std::env::split_paths(&theirs)).collect();
     std::env::join_paths(all).expect("PATH was split from a valid PATH")
@@ -57,39 +58,67 @@ pub fn shown(command: &Command) -> String {
     words.join(" ")
 }
 
-/// What the steps so far took, in their order.
-static TOOK: Mutex<Vec<String>> = Mutex::new(Vec::new());
+/// The name and duration of each finished step.
+static TIMINGS: Mutex<Vec<String>> = Mutex::new(Vec::new());
 
-/// What the steps so far took: `lints 14 s · docs 1 s`.
-pub fn took() -> String {
-    TOOK.lock().expect("no step panics").join(" · ")
-}
-
-/// Notes how long a step took that is over now.
-pub fn note_time(what: &str, began: Instant) {
-    let seconds = began.elapsed().as_secs_f64();
-    TOOK.lock().expect("no step panics").push(format!("{what} {seconds:.0} s"));
+/// How long each step has taken: `lints 14 s · docs 1 s`.
+pub fn timings() -> String {
+    TIMINGS.lock().expect("no step panics").join(" · ")
 }
 
 /// Runs a command as a named step: prints the name, the output, and the time it took.
-pub fn step(what: &str, mut command: Command) -> Outcome {
+pub fn step(what: &str, command: Command) -> Outcome {
+    timed(what, command, Command::status)
+}
+
+/// Like [`step`], but also returns the last line that the command printed.
+pub fn step_with_last_line(what: &str, command: Command) -> Outcome<String> {
+    let mut last = String::new();
+    timed(what, command, |command| {
+        let mut child = command.stdout(Stdio::piped()).spawn()?;
+        let output = child.stdout.take().map(BufReader::new);
+        for line in output.into_iter().flat_map(BufRead::lines).map_while(Result::ok) {
+            println!("{line}");
+            last = line;
+        }
+        child.wait()
+    })?;
+    Ok(last)
+}
+
+fn timed(
+    what: &str,
+    mut command: Command,
+    run: impl FnOnce(&mut Command) -> std::io::Result<ExitStatus>,
+) -> Outcome {
     println!("\n── {what}: {}", shown(&command));
     let began = Instant::now();
-    let status = match command.status() {
+    let status = match run(&mut command) {
         Ok(status) => status,
         Err(error) => return failed(format!("{what}: cannot start `{}`: {error}", shown(&command))),
     };
-    if status.success() {
-        println!("── {what}: ok, {:.1} s", began.elapsed().as_secs_f64());
-        note_time(what, began);
-        Ok(())
-    } else {
-        let seconds = began.elapsed().as_secs_f64();
-        failed(format!("{what} failed after {seconds:.1} s. To repeat it: {}", shown(&command)))
+    let seconds = began.elapsed().as_secs_f64();
+    if !status.success() {
+        return failed(format!("{what} failed after {seconds:.1} s. To repeat it: {}", shown(&command)));
     }
+    println!("── {what}: ok, {seconds:.1} s");
+    TIMINGS.lock().expect("no step panics").push(format!("{what} {seconds:.0} s"));
+    Ok(())
 }
 
-/// Runs a command, whose warnings nobody needs to see: they are shown when it fails.
+/// Runs two jobs at the same time, and returns the second one's result if both succeed.
+pub fn in_parallel<A: Send, B>(
+    first: impl FnOnce() -> Outcome<A> + Send,
+    second: impl FnOnce() -> Outcome<B>,
+) -> Outcome<B> {
+    std::thread::scope(|scope| {
+        let first = scope.spawn(first);
+        let second = second();
+        first.join().expect("a job returns its failure instead of panicking").and(second)
+    })
+}
+
+/// Runs a command and hides its standard error unless it fails.
 pub fn run(mut command: Command) -> Outcome {
     let done = command.stdout(Stdio::inherit()).output();
     match done {

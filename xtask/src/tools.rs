@@ -1,20 +1,20 @@
-//! Set-up: every tool at its pinned version, installed when missing, left alone when there.
+//! Installs missing tools at their pinned versions. Each command asks only for the tools that it uses.
 
 use crate::run::{cargo, command, npm, output_of, root, shown, step};
 use crate::{Outcome, failed};
 use std::path::PathBuf;
 use std::process::Command;
 
-/// That of `wasm_split_helpers` in Cargo.lock must go with it.
+/// Its version must be compatible with that of `wasm_split_helpers` in Cargo.lock.
 const SPLITTER: &str = "wasm_split_cli_support";
 const SPLITTER_VERSION: &str = "0.2.4";
-/// Programs that only tests need, at versions that conda-forge has too.
+/// Programs that only the full tests need, at versions that conda-forge has too.
 const FOR_TESTS: [Program; 2] = [
-    // Serving and watching a book are not needed.
     Program {
         name: "mdbook",
         version: "0.5.2",
-        why: "it builds one of examples/",
+        why: "it builds one of the examples",
+        // Leaves out the features for serving and watching a book.
         options: &["--no-default-features"],
     },
     Program { name: "trunk", version: "0.21.14", why: "a test opens the page that it builds", options: &[] },
@@ -22,12 +22,12 @@ const FOR_TESTS: [Program; 2] = [
 const NODE_MAJOR_MIN: u32 = 20;
 pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
 
-/// Where our cargo-installed tools live: shared between clones, apart from the person's own.
+/// Where our cargo-installed tools live: shared between clones, but separate from the user's own.
 pub fn tools_root() -> PathBuf {
     cargo_home().join("netsplit-tools")
 }
 
-/// Where those of conda-forge are.
+/// Where the tools from conda-forge are installed.
 pub fn conda_root() -> PathBuf {
     tools_root().join("conda")
 }
@@ -40,40 +40,38 @@ fn cargo_home() -> PathBuf {
     PathBuf::from(home.unwrap_or_default()).join(".cargo")
 }
 
-/// Everything: `cargo xtask setup`.
+/// `cargo xtask setup`
 pub fn setup() -> Outcome {
-    for_native()?;
+    rustfmt()?;
+    clippy()?;
     wasm_target()?;
-    for_web()?;
-    for_browser()?;
+    wasm_bindgen()?;
+    for_publishing()?;
+    browsers(Browsers::All)?;
+    mdbook_and_trunk()?;
     println!("set-up complete");
     Ok(())
 }
 
-/// What formatting and lints need.
-pub fn for_native() -> Outcome {
-    component("rustfmt", &["fmt", "--version"])?;
+pub fn rustfmt() -> Outcome {
+    component("rustfmt", &["fmt", "--version"])
+}
+
+pub fn clippy() -> Outcome {
     component("clippy", &["clippy", "--version"])
 }
 
-/// What building the page needs besides the compiler.
-pub fn for_web() -> Outcome {
-    node_packages()?;
-    let why = "its version must be that of wasm-bindgen in Cargo.lock";
-    // Its other programs, and the network, are for tests in browsers.
+pub fn wasm_bindgen() -> Outcome {
+    let why = "its version must match that of wasm-bindgen in Cargo.lock";
+    // The crate's other programs, and its HTTP client, are only for running tests in browsers.
     let only = ["--no-default-features", "--bin", "wasm-bindgen"];
-    cargo_tool("wasm-bindgen-cli", &locked_version("wasm-bindgen")?, why, &only)?;
-    splitter()
+    cargo_tool("wasm-bindgen-cli", &locked_version("wasm-bindgen")?, why, &only)
 }
 
-/// What the browser tests need beyond that. Says where Chromium is through `CHROMIUM`.
-pub fn for_browser() -> Outcome<Option<PathBuf>> {
-    node_packages()?;
-    std::thread::scope(|lanes| {
-        let programs = lanes.spawn(for_tests);
-        let browsers = browsers();
-        programs.join().expect(TOLD).and(browsers)
-    })
+/// The tools that split and shrink the published page.
+pub fn for_publishing() -> Outcome {
+    node_packages("xtask/scripts", "binaryen and esbuild shrink the published page")?;
+    splitter()
 }
 
 /// A program from crates.io, and the options that `cargo install` gets.
@@ -85,23 +83,21 @@ struct Program {
 }
 
 impl Program {
-    /// Whether it is installed, in this version or one that differs only in its last number.
+    /// Whether the program is installed. The patch version may differ.
     fn is_installed(&self) -> bool {
         let series = |version: &str| version.rsplit_once('.').map(|(series, _)| series.to_owned());
         installed(self.name).is_some_and(|found| series(&found) == series(self.version))
     }
 }
 
-/// Takes them from conda-forge where there is micromamba, because compiling them takes seven minutes.
-fn for_tests() -> Outcome {
-    let is_needed = |program: &Program| program.name != "trunk" || crate::verify::is_thorough();
-    let missing: Vec<Program> =
-        FOR_TESTS.into_iter().filter(|program| is_needed(program) && !program.is_installed()).collect();
+/// Installs from conda-forge if micromamba is available, because compiling the two programs takes seven minutes.
+pub fn mdbook_and_trunk() -> Outcome {
+    let missing: Vec<Program> = FOR_TESTS.into_iter().filter(|program| !program.is_installed()).collect();
     let Some(first) = missing.first() else { return Ok(()) };
     if on_path("micromamba").is_some() {
         let mut add = command("micromamba");
         add.args(["create", "--yes", "--quiet", "--channel", "conda-forge", "--prefix"]).arg(conda_root());
-        // All of them: it replaces what was in the folder.
+        // micromamba replaces the whole folder, so it also needs the programs that are already there.
         add.args(FOR_TESTS.map(|program| format!("{}={}", program.name, program.version)));
         if install(first.name, first.why, add).is_ok() {
             return Ok(());
@@ -112,14 +108,10 @@ fn for_tests() -> Outcome {
         .try_for_each(|program| cargo_tool(program.name, program.version, program.why, program.options))
 }
 
-/// Why a lane that installs ends in an [`Outcome`].
-pub const TOLD: &str = "a failed set-up is told, not panicked about";
-
 fn say(what: &str, why: &str, command: &Command) {
     println!("\nset-up: {what} is missing ({why}); installing with: {}", shown(command));
 }
 
-/// Installs with `command`; a failure names that command, to be repeated by hand.
 fn install(what: &str, why: &str, command: Command) -> Outcome {
     say(what, why, &command);
     step(&format!("install {what}"), command)
@@ -131,7 +123,7 @@ fn component(name: &str, probe: &[&str]) -> Outcome {
     }
     let mut add = command("rustup");
     add.args(["component", "add", name]);
-    install(name, "`cargo xtask test` runs it", add)
+    install(name, "it checks the code", add)
 }
 
 /// The compiler's target for the page.
@@ -161,7 +153,7 @@ fn cargo_tool(krate: &str, version: &str, why: &str, more: &[&str]) -> Outcome {
     install(&format!("{krate} {version}"), &why, add)
 }
 
-/// The version that a program tells of itself: `wasm-bindgen 0.2.129`, `mdbook v0.5.4`.
+/// The version that a program reports: `wasm-bindgen 0.2.129`, `mdbook v0.5.4`.
 fn installed(program: &str) -> Option<String> {
     let mut probe = command(program);
     probe.arg("--version");
@@ -177,7 +169,7 @@ fn cargo_install(krate: &str, version: &str) -> Command {
     let root = root.to_string_lossy();
     let mut add =
         cargo(&["install", "--quiet", "--locked", "--root", &root, krate, "--version", version, "--force"]);
-    // Optimising them takes longer than all that they will ever do, but for what reads and writes modules.
+    // Optimising a tool takes longer than it saves, except for the libraries that read and write WebAssembly.
     add.env("CARGO_PROFILE_RELEASE_LTO", "off").env("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "16");
     add.env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0").env_remove("CARGO_TARGET_DIR");
     for package in OPTIMISED {
@@ -186,7 +178,7 @@ fn cargo_install(krate: &str, version: &str) -> Command {
     add
 }
 
-/// The program `wasm-split-cli` does not tell its version, so cargo's list of what it installed does.
+/// `wasm-split-cli` has no `--version`, so this looks in Cargo's list of installed crates.
 fn splitter() -> Outcome {
     let installed = std::fs::read_to_string(tools_root().join(".crates.toml")).unwrap_or_default();
     if installed.contains(&format!("\"{SPLITTER} {SPLITTER_VERSION} ")) {
@@ -194,7 +186,7 @@ fn splitter() -> Outcome {
     }
     let mut add = cargo_install(SPLITTER, SPLITTER_VERSION);
     add.args(["--features", "build-binary"]);
-    install(&format!("{SPLITTER} {SPLITTER_VERSION}"), "it parts the page into modules", add)
+    install(&format!("{SPLITTER} {SPLITTER_VERSION}"), "it splits the page into modules", add)
 }
 
 /// The version of a crate in Cargo.lock.
@@ -216,29 +208,27 @@ fn version_in_lock<'a>(lock: &'a str, krate: &str) -> Option<&'a str> {
     lines.nth(1)?.strip_prefix("version = \"")?.strip_suffix('"')
 }
 
-/// wasm-opt, playwright-core, axe and jsqr, as `e2e/package-lock.json` pins them.
-fn node_packages() -> Outcome {
+/// Installs the npm packages that a folder's `package-lock.json` pins.
+fn node_packages(folder: &str, why: &str) -> Outcome {
     node()?;
-    let lock_path = root().join("e2e/package-lock.json");
-    let stamp_path = root().join("e2e/node_modules/.netsplit-lock");
-    let lock = std::fs::read(&lock_path).unwrap_or_default();
+    let stamp_path = root().join(folder).join("node_modules/.netsplit-lock");
+    let lock = std::fs::read(root().join(folder).join("package-lock.json")).unwrap_or_default();
     if std::fs::read(&stamp_path).is_ok_and(|stamp| stamp == lock) {
         return Ok(());
     }
+    if output_of(npm(&["--version"])).is_none() {
+        return failed("npm is missing (it comes with Node.js; on Debian: apt-get install npm)");
+    }
     let mut add = npm(&["ci", "--no-audit", "--no-fund", "--ignore-scripts"]);
-    add.current_dir(root().join("e2e"));
-    install(
-        "e2e/node_modules",
-        "wasm-opt (binaryen), playwright-core, axe and jsqr, pinned in e2e/package-lock.json",
-        add,
-    )?;
+    add.current_dir(root().join(folder));
+    install(&format!("{folder}/node_modules"), why, add)?;
     match std::fs::write(&stamp_path, lock) {
         Ok(()) => Ok(()),
         Err(error) => failed(format!("cannot write {}: {error}", stamp_path.display())),
     }
 }
 
-fn node() -> Outcome {
+pub fn node() -> Outcome {
     let mut probe = command("node");
     probe.arg("--version");
     let found = output_of(probe).unwrap_or_default();
@@ -246,36 +236,41 @@ fn node() -> Outcome {
     let found = if found.is_empty() { "none".to_owned() } else { found };
     if major.is_none_or(|major| major < NODE_MAJOR_MIN) {
         return failed(format!(
-            "Node.js {NODE_MAJOR_MIN} or newer is needed for wasm-opt and the browser tests (found: {found}). \
+            "Node.js {NODE_MAJOR_MIN} or newer is needed to serve and test the page (found: {found}). \
              Install it from https://nodejs.org/, or with: nvm install {NODE_MAJOR_MIN}"
         ));
-    }
-    if output_of(npm(&["--version"])).is_none() {
-        return failed("npm is missing (it comes with Node.js; on Debian: apt-get install npm)");
     }
     Ok(())
 }
 
-/// A Chromium to test in: `$CHROMIUM`, an installed one, or a new one from apt or Playwright; and, where there is apt, the
-/// other engines, which tests leave out where they are missing, and say so. `None` means Playwright's own, which it finds
-/// by itself.
-fn browsers() -> Outcome<Option<PathBuf>> {
+/// The browsers that a test run needs.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Browsers {
+    Chromium,
+    /// Also Firefox and WebKit, where apt can install them. Without them, their tests are skipped.
+    All,
+}
+
+/// Installs Playwright and the browsers. Returns the path of Chromium, or `None` for Playwright's own copy.
+pub fn browsers(wanted: Browsers) -> Outcome<Option<PathBuf>> {
+    node_packages("tests/browser", "Playwright and axe drive the browser tests")?;
     let named = std::env::var_os("CHROMIUM").map(PathBuf::from);
     if let Some(path) = named.as_ref().filter(|path| !path.is_file()) {
         return failed(format!("CHROMIUM names {}, which is not a file", path.display()));
     }
     let chromium = named.or_else(installed_chromium);
     if on_path("apt-get").is_some() {
-        let others = ENGINES.into_iter().filter(|(program, _)| on_path(program).is_none());
+        let others =
+            ENGINES.into_iter().filter(|(program, _)| wanted == Browsers::All && on_path(program).is_none());
         let others: Vec<&str> = others.map(|(_, package)| package).collect();
-        // Not every Debian's child has all of them: Ubuntu's Firefox is a snap.
+        // Some distributions lack one of the packages: Ubuntu's Firefox is a snap.
         if packages(&others).is_err() {
             for package in others.into_iter().filter(|package| packages(&[package]).is_err()) {
-                println!("There is no {package} here: tests that need it are left out.");
+                println!("{package} can't be installed here, so the tests that need it are skipped.");
             }
         }
-        // Not every Debian's child has the one without windows.
-        if chromium.is_none() && packages(&[WITHOUT_WINDOWS]).is_err() {
+        // Some distributions have no headless package.
+        if chromium.is_none() && packages(&[HEADLESS_CHROMIUM]).is_err() {
             packages(&["chromium"])?;
         }
         return match chromium.or_else(installed_chromium) {
@@ -285,7 +280,7 @@ fn browsers() -> Outcome<Option<PathBuf>> {
     }
     if chromium.is_none() {
         let mut add = command("node");
-        add.args(["e2e/node_modules/playwright-core/cli.js", "install", "chromium"]);
+        add.args(["tests/browser/node_modules/playwright-core/cli.js", "install", "chromium"]);
         install("chromium", TESTED_IN, add)?;
     }
     Ok(chromium)
@@ -293,14 +288,13 @@ fn browsers() -> Outcome<Option<PathBuf>> {
 
 const TESTED_IN: &str = "the browser tests run in it";
 
-/// Chromium without windows, a package of Debian's: the tests take a quarter less time in it.
-const WITHOUT_WINDOWS: &str = "chromium-headless-shell";
+/// Debian's headless Chromium, in which the tests take a quarter less time.
+const HEADLESS_CHROMIUM: &str = "chromium-headless-shell";
 
-/// What the tours in Firefox and WebKit need: programs, and Debian's packages that have them.
+/// The programs that the tours in Firefox and WebKit need, each with its Debian package.
 const ENGINES: [(&str, &str); 3] =
     [("firefox-esr", "firefox-esr"), ("WebKitWebDriver", "webkit2gtk-driver"), ("Xvfb", "xvfb")];
 
-/// Debian's packages, if any are missing.
 fn packages(missing: &[&str]) -> Outcome {
     if missing.is_empty() {
         return Ok(());
@@ -310,14 +304,13 @@ fn packages(missing: &[&str]) -> Outcome {
     install(&missing.join(", "), TESTED_IN, as_root(&add)?)
 }
 
-/// A Chromium that is there already.
 pub fn installed_chromium() -> Option<PathBuf> {
     let fixed = [
         "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
         "/Applications/Chromium.app/Contents/MacOS/Chromium",
         r"C:\Program Files\Google\Chrome\Application\chrome.exe",
     ];
-    let named = [WITHOUT_WINDOWS, "chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
+    let named = [HEADLESS_CHROMIUM, "chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
     named
         .into_iter()
         .find_map(on_path)
@@ -329,7 +322,7 @@ fn on_path(program: &str) -> Option<PathBuf> {
     std::env::split_paths(&path).map(|folder| folder.join(program)).find(|file| file.is_file())
 }
 
-/// A command that needs root: as it is for root, else through sudo.
+/// A command that needs root. It goes through sudo unless the user is root.
 fn as_root(words: &[&str]) -> Outcome<Command> {
     let mut id = command("id");
     id.arg("-u");
@@ -349,7 +342,7 @@ mod tests {
     use super::version_in_lock;
 
     #[test]
-    fn the_version_is_that_of_the_crate_named_exactly() {
+    fn the_locked_version_is_found_by_exact_crate_name() {
         let lock = "[[package]]\nname = \"wasm-bindgen-macro\"\nversion = \"1.0.0\"\n\n\
                     [[package]]\nname = \"wasm-bindgen\"\nversion = \"0.2.129\"\n";
         assert_eq!(version_in_lock(lock, "wasm-bindgen"), Some("0.2.129"));

@@ -1,66 +1,78 @@
-//! `cargo xtask test`: the steps, in the order in which they are quick to fail.
+//! `cargo xtask test`: two tiers of tests.
+//!
+//! The quick tier runs the native tests, and a sample of the browser tests on the development build of the page. The
+//! slow tier adds everything that takes long to compile or install: the lints, the published build, and other browsers.
 
-use crate::files::entries;
-use crate::run::{cargo, command, note_time, root, step, took};
-use crate::{Failure, Outcome, tools, web};
-use std::io::{BufRead, BufReader};
-use std::path::PathBuf;
-use std::process::{Command, Stdio};
+use crate::page::{self, Profile};
+use crate::run::{cargo, command, in_parallel, root, step, step_with_last_line, timings};
+use crate::tools::{self, Browsers};
+use crate::{Failure, Outcome, web};
+use std::process::Command;
 use std::sync::mpsc;
 use std::time::Instant;
 
-/// The variable by which tests know that they are to try everything.
+/// The environment variable that tells tests to try every case instead of a sample.
 const THOROUGH: &str = "NETSPLIT_THOROUGH";
 
-pub fn is_thorough() -> bool {
-    std::env::var_os(THOROUGH).is_some()
-}
-
-/// `cargo xtask test`
-pub fn test(only: Option<&str>) -> Outcome {
+/// `cargo xtask test [OPTIONS]`
+pub fn test(options: &[&str]) -> Outcome {
     let began = Instant::now();
-    let browsers = match only {
-        None => Some(everything()?),
-        Some("native") => {
-            format()?;
-            native(|| ())?;
-            None
-        }
-        Some("web") => {
-            web::build()?;
-            None
-        }
-        Some("browser") => Some(browser(None)?),
-        Some(other) => {
-            return Err(Failure::Usage(format!("--only takes native, web or browser, not `{other}`")));
-        }
+    let summary = match options {
+        [] => quick_tier()?,
+        ["--full"] => quick_tier().and_then(|_| slow_tier())?,
+        ["--thorough"] => return thorough(),
+        ["--only", "slow"] => slow_tier()?,
+        ["--only", "native"] => format().and_then(|()| native(|| ())).map(|()| String::new())?,
+        ["--only", "browser"] => browser("chromium")?,
+        ["--engine", engine @ ("firefox" | "webkit")] => browser(engine)?,
+        _ => return Err(Failure::Usage(format!("`test` has no option `{}`", options.join(" ")))),
     };
-    println!("\n{}\nall steps passed in {:.0} s", took(), began.elapsed().as_secs_f64());
-    // How many tests passed in browsers closes a whole run.
-    browsers.iter().for_each(|summary| println!("{summary}"));
+    println!("\n{}\nall steps passed in {:.0} s\n{summary}", timings(), began.elapsed().as_secs_f64());
     Ok(())
 }
 
-/// Two lanes: the native steps; and the page, then the tests in browsers. What compiles last in either keeps one core busy.
-fn everything() -> Outcome<String> {
+/// Returns the browser tests' summary line, like [`slow_tier`].
+fn quick_tier() -> Outcome<String> {
     format()?;
     tools::wasm_target()?;
-    std::thread::scope(|lanes| {
-        let (built, program) = mpsc::channel();
-        let natively = lanes.spawn(move || native(|| built.send(()).unwrap_or_default()));
-        let page = web::build().and_then(|()| if is_thorough() { web::build_with_trunk() } else { Ok(()) });
-        // What runs natively is compared with what runs in the browser. Whatever fails before that program is there is told by its own lane.
-        let browsers = page.and_then(|()| match program.recv() {
-            Ok(()) => in_browsers(None, Some(command_line())),
-            Err(_) => Ok(String::new()),
-        });
-        natively.join().expect(tools::TOLD).and(browsers)
-    })
+    let (built, is_built) = mpsc::channel();
+    let in_browser = || {
+        // Not the folder of `serve`, which might be running.
+        let folder = root().join("target/tested-page");
+        in_parallel(|| tools::browsers(Browsers::Chromium), || page::make(&folder, Profile::Serve))?;
+        // Browser tests compare the page with the command line. If that fails to build, the other thread reports why.
+        if is_built.recv().is_err() {
+            return Ok(String::new());
+        }
+        let mut run = browser_tests(Browsers::Chromium)?;
+        run.arg("--quick").arg("--page").arg(folder);
+        step_with_last_line("a sample of the browser tests", run)
+    };
+    in_parallel(move || native(|| built.send(()).unwrap_or_default()), in_browser)
 }
 
-/// The program that the native tests have built for themselves.
-fn command_line() -> PathBuf {
-    root().join("target/debug").join(format!("netsplit{}", std::env::consts::EXE_SUFFIX))
+/// Reuses what the quick tier has compiled.
+fn slow_tier() -> Outcome<String> {
+    tools::wasm_target()?;
+    build_native_tests()?;
+    let without_browser = || {
+        lints()?;
+        let second_opinion = ["test", "--locked", "--test", "stateright", "--test", "automerge"];
+        step("second opinion", cargo(&second_opinion))?;
+        if std::env::var_os(THOROUGH).is_some() { docs() } else { Ok(()) }
+    };
+    let in_browsers = || {
+        build_pages()?;
+        step_with_last_line("browser tests", browser_tests(Browsers::All)?)
+    };
+    in_parallel(without_browser, in_browsers)
+}
+
+/// Runs both tiers in a new process, so that every step inherits the variable.
+fn thorough() -> Outcome {
+    let mut again = cargo(&["xtask", "test", "--full"]);
+    again.env(THOROUGH, "1");
+    step("all tests, thoroughly", again)
 }
 
 /// `cargo xtask check`
@@ -70,38 +82,17 @@ pub fn check() -> Outcome {
     docs()
 }
 
-/// With the page's features, too: it compiles natively as well, and so nothing is checked twice.
-fn lints() -> Outcome {
-    let lint =
-        ["clippy", "--locked", "--workspace", "--all-targets", "--all-features", "--", "-D", "warnings"];
-    step("lints", cargo(&lint))
-}
-
-/// First, because it is the quickest to fail; with the set-up that the lints need, too.
 fn format() -> Outcome {
-    tools::for_native()?;
+    tools::rustfmt()?;
     step("format", cargo(&["fmt", "--all", "--check"]))
 }
 
-/// The native steps; `built` is told when the tests and the command line are built.
-fn native(built: impl FnOnce()) -> Outcome {
-    lints()?;
-    let groups = protocol_groups()?;
-    let tests = || {
-        let mut tests = cargo(&["test", "--locked", "--workspace", "--tests"]);
-        tests.args(groups.iter().flat_map(|group| ["--exclude", group]));
-        tests
-    };
-    let mut build = tests();
-    build.arg("--no-run");
-    step("building the native tests", build)?;
-    built();
-    step("native tests", tests())?;
-    // A library is compiled once more for its unit tests. Those of the protocols run briefly, and compile far faster unoptimised.
-    let mut plain = cargo(&["test", "--locked", "--lib", "--config", "profile.test.opt-level=0"]);
-    plain.args(groups.iter().flat_map(|group| ["--package", group]));
-    step("unit tests of the protocols", plain)?;
-    if is_thorough() { docs() } else { Ok(()) }
+/// The page also compiles natively, so one run with all features covers both programs.
+fn lints() -> Outcome {
+    tools::clippy()?;
+    let mut lints = cargo(&["clippy", "--locked", "--workspace", "--all-targets", "--all-features"]);
+    lints.args(["--", "-D", "warnings"]);
+    step("lints", lints)
 }
 
 /// Fails on broken links in the documentation.
@@ -111,82 +102,55 @@ fn docs() -> Outcome {
     step("docs", docs)
 }
 
-/// The packages in `src/protocols`.
-fn protocol_groups() -> Outcome<Vec<String>> {
-    let folders = entries(&root().join("src/protocols"))?.into_iter().filter(|path| path.is_dir());
-    Ok(folders.filter_map(|folder| Some(format!("netsplit-{}", folder.file_name()?.to_str()?))).collect())
+/// Also builds the command line, as `target/debug/netsplit`.
+fn build_native_tests() -> Outcome {
+    step("building the native tests", cargo(&["test", "--locked", "--no-run"]))
 }
 
-/// `cargo xtask test --thorough`: the same command again, with the variable that the tests look for.
-pub fn thoroughly() -> Outcome {
-    let mut again = cargo(&["xtask", "test"]);
-    again.env(THOROUGH, "1");
-    step("all tests, thoroughly", again)
+/// Calls `on_built` as soon as the command line can be used.
+fn native(on_built: impl FnOnce()) -> Outcome {
+    build_native_tests()?;
+    on_built();
+    step("native tests", cargo(&["test", "--locked"]))?;
+    step("xtask's tests", cargo(&["test", "--locked", "--profile", "dev", "--package", "xtask"]))
 }
 
-/// `cargo xtask test --engine firefox|webkit`: the browser tests as far as that engine runs them.
-pub fn engine(name: &str) -> Outcome {
-    if !["firefox", "webkit"].contains(&name) {
-        return Err(Failure::Usage(format!("--engine takes firefox or webkit, not `{name}`")));
-    }
-    browser(Some(name)).map(|summary| println!("{summary}"))
+/// Builds the published page and Trunk's, and meanwhile installs what their tests need.
+fn build_pages() -> Outcome {
+    let install = || tools::browsers(Browsers::All).and_then(|_| tools::mdbook_and_trunk());
+    in_parallel(install, web::build)?;
+    web::build_with_trunk()
 }
 
-fn browser(engine: Option<&str>) -> Outcome<String> {
-    if !web::is_built() {
-        web::build()?;
-    }
-    if is_thorough() && !web::trunk_page().is_dir() {
-        web::build_with_trunk()?;
-    }
-    // What runs natively is compared with what runs in the browser.
-    step("the command line", cargo(&["build", "--locked", "--profile", "test", "--bin", "netsplit"]))?;
-    in_browsers(engine, None)
+/// Runs all the browser tests that an engine supports.
+fn browser(engine: &str) -> Outcome<String> {
+    build_native_tests()?;
+    build_pages()?;
+    let mut run = browser_tests(Browsers::All)?;
+    run.env("ENGINE", engine);
+    step_with_last_line("browser tests", run)
 }
 
-/// The browser tests, with a command line that is there, if it is known which. Gives their last line, which sums them up.
-fn in_browsers(engine: Option<&str>, program: Option<PathBuf>) -> Outcome<String> {
-    let mut run = in_browser("e2e/run.mjs")?;
-    if let Some(engine) = engine {
-        run.env("ENGINE", engine);
-    }
-    if let Some(program) = program {
-        run.env("NETSPLIT_BIN", program);
-    }
-    let failed =
-        || Failure::Step("browser tests failed. To repeat them: cargo xtask test --only browser".into());
-    println!("\n── browser tests: node e2e/run.mjs");
-    let began = Instant::now();
-    let mut run = run.stdout(Stdio::piped()).spawn().map_err(|_| failed())?;
-    let mut last = String::new();
-    let output = run.stdout.take().map(BufReader::new);
-    for line in output.into_iter().flat_map(BufRead::lines).map_while(Result::ok) {
-        println!("{}", std::mem::replace(&mut last, line));
-    }
-    if run.wait().is_ok_and(|status| status.success()) {
-        note_time("browser tests", began);
-        return Ok(last);
-    }
-    println!("{last}");
-    Err(failed())
+fn browser_tests(browsers: Browsers) -> Outcome<Command> {
+    let mut run = browser_script("tests/browser/run.mjs", browsers)?;
+    let command_line = format!("target/debug/netsplit{}", std::env::consts::EXE_SUFFIX);
+    run.env("NETSPLIT_BIN", root().join(command_line));
+    Ok(run)
 }
 
 /// `cargo xtask shots`
 pub fn shots(routes: &[&str]) -> Outcome {
-    if !web::is_built() {
-        web::build()?;
-    }
-    let mut node = in_browser("e2e/shots.mjs")?;
-    node.args(routes);
-    step("screenshots", node)
+    let folder = root().join("target/tested-page");
+    page::make(&folder, Profile::Serve)?;
+    let mut shots = browser_script("tests/browser/shots.mjs", Browsers::Chromium)?;
+    shots.env("NETSPLIT_PAGE", folder).args(routes);
+    step("screenshots", shots)
 }
 
-/// A node script that drives the browser.
-fn in_browser(script: &str) -> Outcome<Command> {
-    let chromium = tools::for_browser()?;
+fn browser_script(script: &str, browsers: Browsers) -> Outcome<Command> {
     let mut node = command("node");
     node.arg(script);
-    if let Some(chromium) = chromium {
+    if let Some(chromium) = tools::browsers(browsers)? {
         node.env("CHROMIUM", chromium);
     }
     Ok(node)

@@ -10,34 +10,20 @@ use std::time::{Duration, SystemTime};
 
 const PORT: u16 = 8080;
 
-/// Leaves the page in `dist/`, and says what it weighs.
+/// Builds the published page in `dist/` and prints its download sizes.
 pub fn build() -> Outcome {
     let dist = root().join("dist");
     page::make(&dist, Profile::Web)?;
     offline::write(&dist)?;
     let mut sizes = command("node");
-    sizes.args(["e2e/sizes.mjs", "dist"]);
-    step("what a visitor downloads", sizes)
+    sizes.args(["xtask/scripts/sizes.mjs", "dist"]);
+    step("download sizes", sizes)
 }
 
-/// Whether `dist/` is what [`build`] has left there, and not Trunk.
-pub fn is_built() -> bool {
-    root().join("dist").join(offline::WORKER).is_file()
-}
-
-/// Where [`build_with_trunk`] leaves the page.
-pub fn trunk_page() -> PathBuf {
-    root().join("target/trunk-page")
-}
-
-/// Builds the page as `trunk serve` does, for e2e/tests/trunk.test.mjs.
+/// Builds the page as `trunk serve` does, for tests/browser/trunk.test.mjs.
 pub fn build_with_trunk() -> Outcome {
-    tools::for_browser()?;
     let mut trunk = command("trunk");
-    trunk.args(["build", "--locked", "--skip-version-check", "--dist"]).arg(trunk_page());
-    // The one test that opens this page gains little by optimising, and this profile's macros are compiled already.
-    trunk.args(["--cargo-profile", "dev"]);
-    trunk.env("CARGO_PROFILE_DEV_DEBUG", "false").env("RUSTFLAGS", "-C strip=symbols");
+    trunk.args(["build", "--locked", "--skip-version-check", "--dist"]).arg(root().join("target/trunk-page"));
     step("the page with Trunk", trunk)
 }
 
@@ -45,19 +31,8 @@ pub fn build_with_trunk() -> Outcome {
 pub fn package() -> Outcome {
     build()?;
     let mut pack = command("node");
-    pack.arg("e2e/pack.mjs");
-    step("what authors take into their sites", pack)
-}
-
-/// Measures the page in `dist/`, if there is a Chromium that can; the page is whole without that.
-pub fn first_node() -> Outcome {
-    let Some(chromium) = tools::installed_chromium() else { return Ok(()) };
-    let mut first = command("node");
-    first.arg("e2e/first-node.mjs").env("CHROMIUM", chromium);
-    if step("how soon a slow phone shows something", first).is_err() {
-        println!("that could not be measured");
-    }
-    Ok(())
+    pack.arg("xtask/scripts/pack.mjs");
+    step("the npm package and the zip archive", pack)
 }
 
 /// `cargo xtask serve`
@@ -68,18 +43,19 @@ pub fn serve(args: &[&str]) -> Outcome {
             "port {port} is not free ({error}). Choose another: cargo xtask serve --port N"
         ));
     }
+    tools::node()?;
     let profile = if release { Profile::Web } else { Profile::Serve };
-    // `dist/` is left to `build`. (Not `target/serve`: there cargo keeps the profile `serve`.)
+    // `dist/` belongs to `build`, and `target/serve` to Cargo's profile of that name.
     let folder = root().join("target/served-page");
     let mut built = newest();
     page::make(&folder, profile)?;
     let mut server = command("node");
-    server.args(["e2e/server.mjs", &port.to_string(), "--folder"]).arg(&folder);
-    // It ends when this process does, however that ends: then its input is closed.
+    server.args(["xtask/scripts/server.mjs", &port.to_string(), "--folder"]).arg(&folder);
+    // The server exits when its input closes, so it never outlives this process.
     let server = server.stdin(Stdio::piped()).spawn();
     let mut server = server.map_err(|error| Failure::Step(format!("cannot start node: {error}")))?;
-    println!("\nNetsplit is at http://127.0.0.1:{port}/, and is built again on every change.");
-    println!("Reload the page to see it; Ctrl-C stops.\n");
+    println!("\nNetsplit is at http://127.0.0.1:{port}/ and is rebuilt whenever you save a file.");
+    println!("Reload the page to see the change. Press Ctrl-C to stop.\n");
     while matches!(server.try_wait(), Ok(None)) {
         std::thread::sleep(Duration::from_millis(300));
         let changed = newest();
@@ -94,17 +70,16 @@ pub fn serve(args: &[&str]) -> Outcome {
     failed("the server has ended")
 }
 
-/// What the page is made of.
-const SOURCES: [&str; 9] =
-    ["src", "lesson", "text", "languages", "build.rs", "static", "index.html", "Cargo.toml", "Cargo.lock"];
+const SOURCES: [&str; 6] = ["src", "crates", "static", "index.html", "Cargo.toml", "Cargo.lock"];
 
-/// When any of it last changed.
+/// The time of the latest change to the page's sources.
 fn newest() -> Option<SystemTime> {
     let mut paths: Vec<PathBuf> = SOURCES.iter().map(|path| root().join(path)).collect();
     let mut newest = None;
     while let Some(path) = paths.pop() {
         newest = newest.max(path.metadata().and_then(|data| data.modified()).ok());
-        paths.extend(std::fs::read_dir(path).into_iter().flatten().flatten().map(|entry| entry.path()));
+        let entries = std::fs::read_dir(path).into_iter().flatten().flatten().map(|entry| entry.path());
+        paths.extend(entries.filter(|path| !path.ends_with("node_modules")));
     }
     newest
 }
@@ -114,13 +89,13 @@ pub fn lesson(file: &str, args: &[&str]) -> Outcome {
     let (port, _) = serve_options(args)?;
     let path = std::fs::canonicalize(file)
         .map_err(|error| Failure::Usage(format!("cannot read the lesson {file}: {error}")))?;
-    if !is_built() {
-        build()?;
-    }
+    tools::node()?;
+    let folder = root().join("target/lesson-page");
+    page::make(&folder, Profile::Serve)?;
     println!("\nThe lesson is at http://127.0.0.1:{port}/#/lesson?from=lesson.md&watch=on");
-    println!("It is shown again whenever {file} changes; Ctrl-C stops.\n");
+    println!("It reloads whenever you save {file}. Press Ctrl-C to stop.\n");
     let mut node = command("node");
-    node.args(["e2e/server.mjs", &port.to_string()]).arg(path);
+    node.args(["xtask/scripts/server.mjs", &port.to_string()]).arg(path).env("NETSPLIT_PAGE", folder);
     step("preview", node)
 }
 

@@ -1,2 +1,2 @@
-// Runs several files of tests in one process: node e2e/batch.mjs tests/time.test.mjs tests/write.test.mjs
-await Promise.all(process.argv.slice(2).map((file) => import(`./${file}`)));
+// Runs several test files in one process. Their paths are relative to tests/browser.
+await Promise.all(process.argv.slice(2).map((file) => import(`../${file}`)));

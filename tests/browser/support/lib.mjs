@@ -1,7 +1,7 @@
 // What every browser test stands on: dist/ on a strict server, a Chromium, and a page that must stay free of
 // errors. A test file says:
 //
-//   import { assert, pageTest } from "../lib.mjs";
+//   import { assert, pageTest } from "./support/lib.mjs";
 //   pageTest("kills the leader", { route: "#/raft?seed=7" }, async ({ page }) => { … });
 import assert from "node:assert/strict";
 import { mkdirSync, readFileSync } from "node:fs";
@@ -10,8 +10,8 @@ import { extname } from "node:path";
 import { after, test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { ENGINE, LIMIT, THOROUGH, launch, newPage } from "./browser.mjs";
-import * as kept from "./kept.mjs";
-import { CSP, SUB_PATH, TYPES, serve } from "./server.mjs";
+import * as pool from "./page-pool.mjs";
+import { CSP, SUB_PATH, TYPES, serve } from "../../../xtask/scripts/server.mjs";
 
 export { LIMIT, SIZES, THEMES, THOROUGH, launch, newPage, open, ready, sample } from "./browser.mjs";
 export { SUB_PATH, assert, serve };
@@ -36,18 +36,24 @@ after(async () => {
 //   problems  a regular expression of complaints that the test provokes on purpose
 //   chromium  why it runs in Chromium alone
 //   fresh     true if it matters that nothing was on this page before
+//   before    is called with a fresh page before the address is opened
+//   quick     true if `cargo xtask test` runs it too, on a page that isn't split and doesn't work offline
 // The body gets {page, context, problems, url}: `url(route)` is an address on the same server.
 export function pageTest(name, options, body) {
+  if (!isSelected(options)) return;
   const { route = "", base = "/" } = options;
   test(name, { timeout: LIMIT, skip: cannot(options) }, async () => {
     const { server, browser } = await shared();
     const url = (to) => `${server.url}${base}${to}`;
     await onPage(name, browser, options, async (opened) => {
-      await kept.begin(opened, url(route));
+      await options.before?.(opened.page);
+      await pool.begin(opened, url(route));
       await body({ ...opened, url });
     });
   });
 }
+
+const isSelected = ({ quick }) => quick || !("NETSPLIT_QUICK" in process.env);
 
 // Why a test that saves a file runs in Chromium alone.
 export const DOWNLOADS = "a stock Firefox tells Playwright of no download";
@@ -57,7 +63,7 @@ export const cannot = ({ chromium }) => ENGINE !== "chromium" && chromium;
 
 // Visits a page of a test's own, which may complain of nothing but what the test provokes.
 async function onPage(name, browser, options, visit) {
-  const opened = kept.take(options) ?? (await newPage(browser, options));
+  const opened = pool.take(options) ?? (await newPage(browser, options));
   const { context, page, problems } = opened;
   let whole = false;
   try {
@@ -70,7 +76,7 @@ async function onPage(name, browser, options, visit) {
     if (problems.length > 0) error.message += `\nthe page said:\n${problems.join("\n")}`;
     throw error;
   } finally {
-    if (!whole || !(await kept.keep(opened, options))) await context.close();
+    if (!whole || !(await pool.keep(opened, options))) await context.close();
   }
 }
 
@@ -80,6 +86,7 @@ async function onPage(name, browser, options, visit) {
 //   problems  a regular expression of complaints that the test provokes on purpose
 // The body gets {page, context, url, requests}: the addresses of all that was fetched.
 export function hostTest(name, html, options, body) {
+  if (!isSelected(options)) return;
   test(name, { timeout: LIMIT, skip: cannot(options) }, async () => {
     const { browser } = await shared();
     const headers = { "content-security-policy": CSP };
@@ -112,9 +119,9 @@ export function exampleTest(name, path, options, body) {
   });
 }
 
-// The last thing seen by a test that failed, in e2e/test-results/.
+// The last thing seen by a test that failed, in target/test-results/.
 async function picture(page, name) {
-  const folder = fileURLToPath(new URL("test-results/", import.meta.url));
+  const folder = fileURLToPath(new URL("../../../target/test-results/", import.meta.url));
   mkdirSync(folder, { recursive: true });
   const file = name.replaceAll(/[^a-z0-9]+/gi, "-").slice(0, 80);
   await page.screenshot({ path: `${folder}${file}.png` }).catch(() => {});

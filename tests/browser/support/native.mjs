@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
-const root = fileURLToPath(new URL("..", import.meta.url));
+const root = fileURLToPath(new URL("../../..", import.meta.url));
 let program;
 
 // NETSPLIT_BIN, or what cargo builds; `cargo xtask test` has built it before, so that this takes no time.

@@ -1,7 +1,7 @@
 // Opening files on the page `#/open`, and making long ones.
 import { fileURLToPath } from "node:url";
 
-export const example = (name) => fileURLToPath(new URL(`../static/own_runs/${name}`, import.meta.url));
+export const example = (name) => fileURLToPath(new URL(`../../../static/own_runs/${name}`, import.meta.url));
 export const lines = (page) => page.getByRole("listbox", { name: "Lines" });
 
 export const choose = (page, name, text) =>

@@ -9,8 +9,8 @@ const left = new Map();
 const MARKS = ["addInitScript", "emulateMedia", "exposeBinding", "exposeFunction", "route", "setContent", "setViewportSize"];
 
 // What a page is like; none if it is for one test alone.
-function kind({ size, theme, touch, reducedMotion, still, locale, route = "", base = "/", offline, fresh, problems }) {
-  const shared = ENGINE === "chromium" && base === "/" && route.startsWith("#") && !offline && !fresh && !problems;
+function kind({ size, theme, touch, reducedMotion, still, locale, route = "", base = "/", offline, fresh, before, problems }) {
+  const shared = ENGINE === "chromium" && base === "/" && route.startsWith("#") && !offline && !fresh && !before && !problems;
   return shared ? JSON.stringify([size, theme, touch, reducedMotion, still, locale]) : undefined;
 }
 

@@ -5,7 +5,7 @@ import { after, test } from "node:test";
 import { LIMIT, PATIENCE, sample } from "./browser.mjs";
 import { native } from "./native.mjs";
 import { MISTAKES, explanations, inStart, samples, wrongExplanations } from "./playground.mjs";
-import { serve } from "./server.mjs";
+import { serve } from "../../../xtask/scripts/server.mjs";
 
 // Besides the labs: what stands there once the page does.
 const PAGES = [

@@ -1,6 +1,6 @@
-import { newPage } from "../browser.mjs";
-import { FIREFOX, launch } from "../firefox.mjs";
-import { tour } from "../tour.mjs";
+import { newPage } from "../support/browser.mjs";
+import { FIREFOX, launch } from "../support/firefox.mjs";
+import { tour } from "../support/tour.mjs";
 
 // One page, as the tour drives it.
 async function page() {
