@@ -4,8 +4,8 @@
 mod page;
 mod platform;
 
-use netsplit::check::{self, Job};
-use netsplit::{labs, languages};
+use netsplit_core::search::{self, Job};
+use netsplit_core::{labs, languages};
 use page::App;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -29,7 +29,7 @@ async fn begin(job: Vec<u8>) -> Option<platform::Work> {
     let (language, job): (String, Job) = postcard::from_bytes(&job).ok()?;
     let _ = languages::learn(&language).await;
     labs::load(&job.lab()?).await.ok()?;
-    let mut session = check::BEGIN.load().await.ok()?(job);
+    let mut session = search::BEGIN.load().await.ok()?(job);
     Some(Box::new(move |enough| {
         let update = session.work(enough);
         let told = postcard::to_allocvec(&update).expect("an update is plain data, which postcard can write");

@@ -1,4 +1,4 @@
-// Loads the parts of the page (src/lazy.rs). The build writes below which files each consists of (xtask/src/modules.rs); the main
+// Loads the parts of the page (crates/core/src/lazy.rs). The build writes below which files each consists of (xtask/src/modules.rs); the main
 // module calls these functions.
 import { initSync } from "./{module}.js";
 

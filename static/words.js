@@ -1,5 +1,5 @@
 // Which language is spoken, and what scripts say in it before the module is there, or without it. Everything else that
-// is said is in the catalogues (docs/translating.md); tests/messages.rs holds this table to them.
+// is said is in the catalogues (docs/translating.md); tests/native/translations.rs holds this table to them.
 
 const WORDS = {
   de: {

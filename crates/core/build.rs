@@ -1,22 +1,21 @@
-//! Compiles what the page would else need parsers for: the lessons in `static/lessons` and the message catalogues in
-//! `languages`. What cannot be read fails the build with the place of the mistake.
+//! Compiles the lessons and the message catalogues in `static`, so that the page needs no parser for either. A malformed
+//! file fails the build with the position of the mistake.
 
-use netsplit_lesson::{Heading, Lesson};
+use netsplit_lesson_format::{Heading, Lesson};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
-/// The lessons, and `contents.txt`: their names in the order of the table of contents, with ` exam` behind those that somebody
-/// takes who has ninety minutes. Those in other languages are in
-/// a folder for each.
-const LESSONS: &str = "static/lessons";
+/// The English lessons, a folder for each other language, and `contents.txt`, which lists the lessons in order. There,
+/// ` exam` marks those on the ninety-minute path.
+const LESSONS: &str = "../../static/lessons";
 
 /// The message catalogues: `de.po`.
-const LANGUAGES: &str = "languages";
+const LANGUAGES: &str = "../../static/languages";
 
-/// The protocols: each a folder in that of its group.
-const PROTOCOLS: &str = "src/protocols";
+/// A crate for each group of protocols, with a folder for each protocol in its `src`.
+const PROTOCOLS: &str = "../protocols";
 
 fn main() {
     // A new protocol changes the list of labs, whereas an edit to a protocol changes nothing here.
@@ -45,7 +44,6 @@ fn read(file: &Path) -> String {
     fs::read_to_string(file).unwrap_or_else(|why| panic!("{}: {why}", file.display()))
 }
 
-/// The folder for what is built.
 fn out() -> PathBuf {
     PathBuf::from(env::var("OUT_DIR").expect("cargo names the folder for what is built"))
 }
@@ -54,7 +52,6 @@ fn write(name: &str, contents: impl AsRef<[u8]>) {
     fs::write(out().join(name), contents).expect("the folder for what is built can be written");
 }
 
-/// The catalogues, in order.
 fn catalogues() -> Vec<PathBuf> {
     let entries = fs::read_dir(LANGUAGES).unwrap_or_else(|why| panic!("{LANGUAGES}: {why}"));
     let files = entries.flatten().map(|entry| entry.path());
@@ -76,19 +73,18 @@ fn lessons(ids: &[&str], folder: &Path, code: &str) -> String {
     list + "]"
 }
 
-/// The table of contents as the page reads it, of the lessons in these files.
+/// The compiled table of contents. `file` maps a lesson's id to its path without the extension.
 fn headings(ids: &[&str], file: impl Fn(&str) -> PathBuf) -> Vec<u8> {
     let heading = |id: &&str| Heading::of(id, &lesson(&file(id).with_extension("md")));
     compiled(&ids.iter().map(heading).collect::<Vec<_>>())
 }
 
-/// Plain data as the page reads it.
 fn compiled(data: &impl serde::Serialize) -> Vec<u8> {
     postcard::to_allocvec(data).expect("postcard can write plain data")
 }
 
 fn lesson(file: &Path) -> Lesson {
-    let (lesson, problems) = netsplit_lesson::read(&read(file));
+    let (lesson, problems) = netsplit_lesson_format::read(&read(file));
     let problems: Vec<String> = problems
         .iter()
         .map(|problem| {
@@ -106,32 +102,37 @@ fn protocols() -> BTreeSet<String> {
         entries.flatten().map(|entry| entry.path()).filter(|path| path.is_dir()).collect::<Vec<_>>()
     };
     let groups = folders(Path::new(PROTOCOLS));
-    let protocols = groups.iter().flat_map(|group| folders(group));
+    let protocols = groups.iter().flat_map(|group| folders(&group.join("src")));
     protocols.filter_map(|folder| Some(folder.file_name()?.to_str()?.to_owned())).collect()
 }
 
-/// The parts of a catalogue to which belongs what stands in a file, by its path: that of its protocol, with `catalogue` what
-/// the first page says of all labs, with `find` what its search finds, with `words` what the glossary does, with `practice`
-/// what exercises and exams do, with `playground` and `own_runs` what those pages do; all else is the page's.
+/// Names the downloads that need the strings of a source file. A protocol's strings come with that protocol, but the
+/// first page (`catalogue`), its search box (`find`) and the glossary (`words`) show some of them without loading it.
 fn parts_with<'a>(file: &'a str, protocols: &BTreeSet<String>) -> Vec<&'a str> {
     let steps: Vec<&str> = file.trim_end_matches(".rs").split('/').collect();
     match steps[..] {
-        ["src", "protocols", _, protocol, ref inside @ ..] if protocols.contains(protocol) => match inside {
-            ["lab", "mod", ..] => vec![protocol, "catalogue"],
-            ["lab", "scenes" | "comparisons" | "challenges", ..] => vec![protocol, "find"],
-            ["lab", "glossary", ..] => vec!["words"],
-            _ => vec![protocol],
-        },
-        ["src", "kit", "glossary"] => vec!["words"],
-        ["src", "practice", ..] | ["src", "draw" | "page", "practice" | "exam", ..] => vec!["practice"],
-        ["src", "playground", ..] | ["src", "page", "playground", ..] => vec!["playground"],
-        ["src", "import", ..] | ["src", "draw" | "page", "own_runs", ..] => vec!["own_runs"],
+        ["crates", "protocols", _, "src", protocol, ref inside @ ..] if protocols.contains(protocol) => {
+            match inside {
+                ["lab", "mod", ..] => vec![protocol, "catalogue"],
+                ["lab", "scenes" | "comparisons" | "challenges", ..] => vec![protocol, "find"],
+                ["lab", "glossary", ..] => vec!["words"],
+                _ => vec![protocol],
+            }
+        }
+        ["crates", "kit", "src", "glossary"] => vec!["words"],
+        ["crates", "practice", ..]
+        | ["crates", "draw", "src", "practice", ..]
+        | ["src", "page", "practice" | "exam", ..] => vec!["practice"],
+        ["crates", "playground", ..] | ["src", "page", "playground", ..] => vec!["playground"],
+        ["crates", "own-runs", ..]
+        | ["crates", "draw", "src", "own_runs", ..]
+        | ["src", "page", "own_runs", ..] => vec!["own_runs"],
         _ => vec!["page"],
     }
 }
 
-/// Writes the parts of a catalogue, `de-raft` and so on, and returns them as a Rust list. What is not translated is left out; what is
-/// marked for review (`fuzzy`) is not.
+/// Writes the parts of a catalogue (`de-raft` and so on) and returns them as a Rust list. Untranslated messages are left
+/// out, but those marked for review (`fuzzy`) are kept.
 fn parts(code: &str, file: &Path, protocols: &BTreeSet<String>) -> String {
     let catalogue = polib::po_file::parse(file).unwrap_or_else(|why| panic!("{}: {why}", file.display()));
     let names = protocols.iter().map(String::as_str).chain([
@@ -158,7 +159,7 @@ fn parts(code: &str, file: &Path, protocols: &BTreeSet<String>) -> String {
         if let Some(other) = known.insert(key, id) {
             panic!("{}: {other:?} and {id:?} have the same key: reword one of them", file.display());
         }
-        // An empty list is one file without a name, which is the page's.
+        // A message without references yields one empty path, and so goes to the page's part.
         for place in message.source().split(char::is_whitespace) {
             for name in parts_with(place, protocols) {
                 parts.entry(name).or_default().insert(key, texts.clone());
@@ -170,7 +171,7 @@ fn parts(code: &str, file: &Path, protocols: &BTreeSet<String>) -> String {
         let name = format!("{code}-{name}");
         let mut part = netsplit_text::write_part(&messages);
         if messages.is_empty() {
-            // Two without a text would be the same to the linker, which then makes no file of either.
+            // The linker would merge empty parts, and the splitter would then write no file for them.
             part.extend(name.bytes());
         }
         write(&name, part);

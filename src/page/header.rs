@@ -2,8 +2,8 @@
 
 use super::language::language_picker_view;
 use super::theme;
-use netsplit::draw::icons::{self, icon, logo};
-use netsplit::scenario::ExerciseVisit;
+use netsplit_core::scenario::ExerciseVisit;
+use netsplit_draw::icons::{self, icon, logo};
 use netsplit_text::t;
 use yew::prelude::*;
 

@@ -1,8 +1,8 @@
 //! Keys that are pressed on a page: whether they are its, and what they ask for.
 
 use crate::platform::{self, Listener};
-use netsplit::playback::keys::{KeyPress, msg_for_key};
-use netsplit::playback::{LessonAction, Msg, PlayerHandle, Selection};
+use netsplit_core::controls::keys::{KeyPress, msg_for_key};
+use netsplit_core::controls::{LessonAction, Msg, PlayerHandle, Selection};
 use yew::html::Scope;
 use yew::prelude::*;
 

@@ -1,8 +1,8 @@
 //! The reader's language: what their browser prefers until they choose (`static/words.js`).
 
 use crate::platform;
-use netsplit::draw::icons::{self, icon};
-use netsplit::languages;
+use netsplit_core::languages;
+use netsplit_draw::icons::{self, icon};
 use netsplit_text::{spoken, t};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;

@@ -1,6 +1,6 @@
 //! Parts of the page whose code is loaded when they are first drawn.
 
-use netsplit::lazy::{Lazy, LoadError, LoadFuture};
+use netsplit_core::lazy::{Lazy, LoadError, LoadFuture};
 use netsplit_text::t;
 use std::any::Any;
 use std::rc::Rc;

@@ -1,5 +1,5 @@
 //! The page: what the browser does for a playback: events, dialogs, storage, fetches. What it draws with is in
-//! [`netsplit::draw`]. Nothing here names a protocol, and its modules use each other one way.
+//! [`netsplit_draw`]. Nothing here names a protocol, and its modules use each other one way.
 
 mod app;
 mod bench;

@@ -3,10 +3,12 @@
 
 use super::header::page_header;
 use crate::platform;
-use netsplit::check::partition::{Answer, ONE, PartitionResult, STRATEGIES, Strategy, TWO, WritesOutcome};
-use netsplit::labs;
-use netsplit::lazy::{Lazy, lazy};
-use netsplit::scenario::route::{self, Route};
+use netsplit_core::labs;
+use netsplit_core::lazy::{Lazy, lazy};
+use netsplit_core::partition_comparison::{
+    Answer, ONE, PartitionResult, STRATEGIES, Strategy, TWO, WritesOutcome,
+};
+use netsplit_core::scenario::route::{self, Route};
 use netsplit_text::{t, tr};
 use std::rc::Rc;
 use yew::platform::spawn_local;

@@ -1,8 +1,8 @@
 //! Sentences on the page: node names bold, values but numbers italic, technical words with their definitions.
 
-use netsplit::draw::numbers::fixed;
-use netsplit::draw::words::{Glossary, Piece, split_at_formulas, split_at_terms};
-use netsplit::sim::SentencePart;
+use netsplit_draw::numbers::fixed;
+use netsplit_draw::words::{Glossary, Piece, split_at_formulas, split_at_terms};
+use netsplit_sim::SentencePart;
 use netsplit_text::tr;
 use std::cell::Cell;
 use web_sys::HtmlElement;

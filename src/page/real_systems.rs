@@ -2,11 +2,11 @@
 
 use super::header::page_header;
 use crate::platform;
-use netsplit::labs::systems::about::ABOUT;
-use netsplit::labs::systems::names::{NAMES, Name};
-use netsplit::labs::systems::{Piece, pieces};
-use netsplit::lazy::{Lazy, lazy};
-use netsplit::scenario::route::Route;
+use netsplit_core::labs::systems::about::ABOUT;
+use netsplit_core::labs::systems::names::{NAMES, Name};
+use netsplit_core::labs::systems::{Piece, pieces};
+use netsplit_core::lazy::{Lazy, lazy};
+use netsplit_core::scenario::route::Route;
 use netsplit_text::{t, tr};
 use std::rc::Rc;
 use yew::prelude::*;

@@ -4,10 +4,10 @@ use super::exam::PREPARE_EXAM;
 use super::lesson::{LOAD_LESSON, OPEN_LESSON};
 use super::playground::FETCH_CODE;
 use super::practice::PREPARE_PRACTICE;
-use netsplit::lazy::LoadError;
-use netsplit::scenario::playground;
-use netsplit::scenario::route::{self, Route};
-use netsplit::{labs, languages};
+use netsplit_core::lazy::LoadError;
+use netsplit_core::scenario::playground;
+use netsplit_core::scenario::route::{self, Route};
+use netsplit_core::{labs, languages};
 
 /// What an address asks for.
 pub enum RouteLoadResult {

@@ -1,8 +1,8 @@
 //! The control of a parameter: a switch, a choice, or a number in its unit.
 
-use netsplit::draw::class::class;
-use netsplit::draw::numbers::capital;
-use netsplit::sim::{Label, Param, Unit, choice_name_to_id};
+use netsplit_draw::class::class;
+use netsplit_draw::numbers::capital;
+use netsplit_sim::{Label, Param, Unit, choice_name_to_id};
 use netsplit_text::{marked, tr, unmarked};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;

@@ -1,8 +1,8 @@
 //! Which challenges have been solved in this browser.
 
 use crate::platform;
-use netsplit::playback::current_challenge;
-use netsplit::player::Player;
+use netsplit_core::controls::current_challenge;
+use netsplit_core::player::Player;
 
 /// Under which name it is remembered what has been solved: the ids of lab and challenge, one word each.
 const SOLVED: &str = "netsplit.solved";

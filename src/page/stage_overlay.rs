@@ -1,11 +1,13 @@
 //! What floats over the stage: facts at the left, tools at the right.
 
 use super::playback_bar::rewound_notice_view;
-use netsplit::draw::icons::{self, icon};
-use netsplit::draw::stage::key::legend;
-use netsplit::playback::{Dialog, Msg, Playback, PlayerHandle, Selection, Tool, primary_protocol_command};
-use netsplit::player::Side;
-use netsplit::sim::Input;
+use netsplit_core::controls::{
+    Dialog, Msg, Playback, PlayerHandle, Selection, Tool, primary_protocol_command,
+};
+use netsplit_core::player::Side;
+use netsplit_draw::icons::{self, icon};
+use netsplit_draw::stage::key::legend;
+use netsplit_sim::Input;
 use netsplit_text::{counted, marked, msg, t, tr};
 use yew::prelude::*;
 
@@ -113,7 +115,7 @@ fn chips(handle: &PlayerHandle, dispatch: &Callback<Msg>) -> Html {
 }
 
 /// `5 servers, 2 clients`.
-fn roster(frame: &netsplit::sim::Frame) -> String {
+fn roster(frame: &netsplit_sim::Frame) -> String {
     let mut kinds: Vec<(&str, usize)> = Vec::new();
     for node in &frame.nodes {
         match kinds.iter_mut().find(|(kind, _)| *kind == node.kind) {

@@ -1,8 +1,8 @@
 //! Warnings about the settings. They stand below the stage, where they cover no node.
 
 use super::memo::memo_view_by_version;
-use netsplit::playback::Playback;
-use netsplit::player::{Player, Side};
+use netsplit_core::controls::Playback;
+use netsplit_core::player::{Player, Side};
 use yew::prelude::*;
 
 /// One line for each warning. If it has a colon, the rest is shown when the line is opened.

@@ -1,18 +1,18 @@
 //! What the judges of client histories cost: `cargo bench --bench judge`. A history of 10,000 operations over 10 keys is
 //! to be judged in under a second.
 
-#[path = "../tests/made/mod.rs"]
-mod made;
+#[path = "../native/random_histories/mod.rs"]
+mod random_histories;
 
 use criterion::{Criterion, criterion_group, criterion_main};
-use made::transactions::Isolation;
-use made::{Shape, spoilt};
-use netsplit::check::consistency_board::{self, Consistency};
-use netsplit::check::history::History;
-use netsplit::check::linear::{self, Judged};
-use netsplit::check::{sequential, sessions, transactions};
-use netsplit::kit::model::{Answer, Call, Datum};
-use netsplit::sim::PropertyStatus;
+use netsplit_checkers::consistency_board::{self, Consistency};
+use netsplit_checkers::history::History;
+use netsplit_checkers::linearizability::{self, Judged};
+use netsplit_checkers::{sequential, sessions, transactions};
+use netsplit_kit::model::{Answer, Call, Datum};
+use netsplit_sim::PropertyStatus;
+use random_histories::transactions::Isolation;
+use random_histories::{Shape, spoilt};
 
 const LIMIT: u64 = 100_000_000;
 /// What clients are called.
@@ -24,7 +24,7 @@ fn benches(c: &mut Criterion) {
     let mut group = c.benchmark_group("10,000 operations over 10 keys");
     group.sample_size(10);
     let good = |history: &History| {
-        let judged = linear::judge(history, LIMIT);
+        let judged = linearizability::judge(history, LIMIT);
         judged.iter().all(|judged| matches!(judged, Judged::Linearizable(_)))
     };
     let of = |clients| Shape { operations: 10_000, clients, keys: 10, unknown: 0, distinct: false };
@@ -34,14 +34,14 @@ fn benches(c: &mut Criterion) {
         ("50 clients, every value written once", Shape { distinct: true, ..of(50) }),
         ("10 clients, 1 in 100 of unknown outcome", Shape { unknown: 100, ..of(10) }),
     ] {
-        let history = made::history(7, shape);
+        let history = random_histories::history(7, shape);
         assert!(good(&history));
         group.bench_function(format!("linearizable, {name}"), |b| b.iter(|| good(&history)));
         let spoilt = spoilt(history, 500);
         assert!(!good(&spoilt));
         group.bench_function(format!("not linearizable, {name}"), |b| b.iter(|| good(&spoilt)));
     }
-    let history = made::history(7, of(10));
+    let history = random_histories::history(7, of(10));
     group.bench_function("sequentially consistent, 10 clients", |b| {
         b.iter(|| sequential::judge(&history, LIMIT));
     });
@@ -58,7 +58,7 @@ fn isolation(c: &mut Criterion) {
     group.sample_size(10);
     for isolation in [Isolation::Serial, Isolation::Snapshot, Isolation::Committed] {
         for clients in [10, 50] {
-            let history = made::transactions::history(7, 10_000, clients, isolation);
+            let history = random_histories::transactions::history(7, 10_000, clients, isolation);
             let judged = transactions::judge(&history);
             assert_eq!(judged.anomalies.is_empty(), isolation == Isolation::Serial);
             let name = format!("{isolation:?}, {clients} clients");
@@ -74,7 +74,7 @@ fn board(c: &mut Criterion) {
     group.sample_size(10);
     for operations in [100, 1_000] {
         let shape = Shape { operations, clients: 10, keys: 3, unknown: 0, distinct: false };
-        let mut history = made::history(7, shape);
+        let mut history = random_histories::history(7, shape);
         history.operations.retain(|op| !matches!(op.call, Call::Cas(..)));
         relabel(&mut history);
         let drawn = |history: &History| {

@@ -1,1 +1,1 @@
-//! Benchmarks: `cargo bench`. What they measure is in BENCHMARKS.md.
+//! Benchmarks: `cargo bench`. What they measure is in docs/benchmarks.md.

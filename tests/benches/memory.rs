@@ -1,9 +1,9 @@
 //! What a lab takes up that is left running: `cargo bench --bench memory`, or with ids of labs behind `--`. For an hour and a
 //! half with the lab's own settings, and for a quarter of an hour with as many requests as can be set.
 
-use netsplit::labs::{self, Lab, Settings};
-use netsplit::player::{Player, Setup};
-use netsplit::sim::Micros;
+use netsplit_core::labs::{self, Lab, Settings};
+use netsplit_core::player::{Player, Setup};
+use netsplit_sim::Micros;
 use stats_alloc::{INSTRUMENTED_SYSTEM, Region, StatsAlloc};
 use std::alloc::System;
 

@@ -1,12 +1,12 @@
 //! What the simulator costs, on an idle and a busy five-node Raft: `cargo bench`.
 
 use criterion::{BatchSize, Criterion, Throughput, criterion_group, criterion_main};
-use netsplit::check::{Search, SearchQuestion};
-use netsplit::labs;
-use netsplit::player::{Player, Setup};
-use netsplit::protocols::consensus::raft::{Config, Raft};
-use netsplit::scenario::{Scenario, link};
-use netsplit::sim::{Micros, NetworkConfig, Sim, Trace, When, World};
+use netsplit_consensus::raft::{Config, Raft};
+use netsplit_core::labs;
+use netsplit_core::player::{Player, Setup};
+use netsplit_core::scenario::{Scenario, link};
+use netsplit_core::search::{Search, SearchQuestion};
+use netsplit_sim::{Micros, NetworkConfig, Sim, Trace, When, World};
 use std::hint::black_box;
 
 /// Events per measurement.

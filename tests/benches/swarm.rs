@@ -2,9 +2,9 @@
 //! than the logarithm of the number of nodes.
 
 use criterion::{BatchSize, BenchmarkId, Criterion, Throughput, criterion_group, criterion_main};
-use netsplit::labs::{self, Settings};
-use netsplit::player::{Player, Setup};
-use netsplit::sim::{Input, Micros, NodeId, NodeSet, Sim, When};
+use netsplit_core::labs::{self, Settings};
+use netsplit_core::player::{Player, Setup};
+use netsplit_sim::{Input, Micros, NodeId, NodeSet, Sim, When};
 use std::hint::black_box;
 
 /// Events per measurement.

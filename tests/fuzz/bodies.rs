@@ -1,19 +1,19 @@
-//! What is tried with every piece of data: shared by the targets of `cargo fuzz` and by `tests/fuzz.rs`.
+//! What is tried with every piece of data: shared by the targets of `cargo fuzz` and by `tests/native/fuzz.rs`.
 //!
 //! Nothing may panic, whatever comes in; what can be read can be written and is then read as the same; what passes its
 //! checks can be opened and runs.
 
-use netsplit::check::events;
-use netsplit::check::linear::{self, Judged};
-use netsplit::check::{sequential, sessions};
-use netsplit::kit::model::Model;
-use netsplit::labs::{self, Lab};
-use netsplit::player::Player;
-use netsplit::scenario::problems::problems;
-use netsplit::scenario::route::{self, Route};
-use netsplit::scenario::text::InputFormat;
-use netsplit::scenario::{Scenario, file, link};
-use netsplit::sim::{Micros, When};
+use netsplit_checkers::events;
+use netsplit_checkers::linearizability::{self, Judged};
+use netsplit_checkers::{sequential, sessions};
+use netsplit_core::labs::{self, Lab};
+use netsplit_core::player::Player;
+use netsplit_core::scenario::problems::problems;
+use netsplit_core::scenario::route::{self, Route};
+use netsplit_core::scenario::text::InputFormat;
+use netsplit_core::scenario::{Scenario, file, link};
+use netsplit_kit::model::Model;
+use netsplit_sim::{Micros, When};
 
 /// Events that an opened scenario is run for.
 const EVENTS: u64 = 2_000;
@@ -75,7 +75,7 @@ pub fn input_line(data: &[u8]) {
 pub fn history(data: &[u8]) {
     for model in Model::ALL {
         let Ok(file) = events::read(data, model) else { continue };
-        let judged = linear::judge(&file.history, CONFIGURATIONS);
+        let judged = linearizability::judge(&file.history, CONFIGURATIONS);
         let _ = sessions::judge(&file.history, CONFIGURATIONS);
         let sequential = sequential::judge(&file.history, CONFIGURATIONS);
         if judged.iter().all(|judged| matches!(judged, Judged::Linearizable(_))) {
@@ -99,12 +99,12 @@ fn play(scenario: &Scenario) {
     player.seek(When::default());
     player.seek(when);
     assert_eq!(player.world().digest(), digest, "the same instant, the same state");
-    let _ = netsplit::draw::export::svg(&player, &HOW);
-    let _ = netsplit::draw::out::shiviz(&player);
+    let _ = netsplit_draw::export::svg(&player, &HOW);
+    let _ = netsplit_draw::out::shiviz(&player);
 }
 
-const HOW: netsplit::draw::export::FigureOptions = netsplit::draw::export::FigureOptions {
-    what: netsplit::draw::export::FigureContent::Both,
+const HOW: netsplit_draw::export::FigureOptions = netsplit_draw::export::FigureOptions {
+    what: netsplit_draw::export::FigureContent::Both,
     size: (960.0, 640.0),
     scale: 1.0,
     dark: false,
@@ -138,7 +138,7 @@ fn scenarios() -> Vec<(String, Scenario)> {
         let all: Vec<(String, Scenario)> = scenes
             .chain(challenges)
             .map(|(kind, id)| match route::parse(&format!("{}?{kind}={id}", lab.about.id)) {
-                Ok(Route::Lab(scenario)) => (id.to_owned(), *scenario),
+                Ok(Route::Lab(scenario)) => (format!("{}-{kind}-{id}", lab.about.id), *scenario),
                 other => panic!("a lab's own {kind} `{id}` can be opened: {other:?}"),
             })
             .collect();

@@ -1,13 +1,13 @@
 //! Every challenge can be done in exactly its par, and not with less of what does it.
 
 use crate::labs::support::chosen_labs;
-use netsplit::check::{Failure, Search, SearchQuestion, Shrinker};
-use netsplit::kit::script::run_command;
-use netsplit::kit::{Aim, Challenge, GOAL_TIMEOUT};
-use netsplit::labs::{Lab, find};
-use netsplit::player::{Player, StopReason};
-use netsplit::scenario::{Goal, Scenario, file, link, route};
-use netsplit::sim::{Input, MS, Micros, NodeId};
+use netsplit_core::labs::{Lab, find};
+use netsplit_core::player::{Player, StopReason};
+use netsplit_core::scenario::{Goal, Scenario, file, link, route};
+use netsplit_core::search::{Failure, Search, SearchQuestion, Shrinker};
+use netsplit_kit::lab::{Aim, Challenge, GOAL_TIMEOUT};
+use netsplit_kit::script::run_command;
+use netsplit_sim::{Input, MS, Micros, NodeId};
 use std::collections::BTreeSet;
 
 const N2: NodeId = NodeId(1);
@@ -234,7 +234,7 @@ fn what_cannot_be_a_goal_is_refused_with_what_would_do() {
 /// The last lines of `tests/golden/links.txt`: a goal to violate, with something given and done, and one to reach.
 #[test]
 fn published_goals_stay_readable() {
-    let links = include_str!("golden/links.txt").lines().filter(|line| line.starts_with("Ag"));
+    let links = include_str!("../golden/links.txt").lines().filter(|line| line.starts_with("Ag"));
     let goals: Vec<_> = links
         .map(|line| link::decode(line.split(' ').next().expect("a payload")).expect("it was published"))
         .map(|scenario| {

@@ -24,7 +24,7 @@ const GOOD: &str = r#"{ "version": 1, "lab": "raft", "inputs": [ { "at_ms": 5, "
 
 /// A link of today's format, with its digest.
 fn link() -> String {
-    let kept = include_str!("golden/links.txt");
+    let kept = include_str!("../golden/links.txt");
     format!("https://example.org/#/m/{}", kept.split_whitespace().next().expect("there is one"))
 }
 

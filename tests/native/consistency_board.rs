@@ -1,12 +1,12 @@
 //! The board beside other judges: those for long histories, and going through all orders.
 
-use netsplit::check::consistency_board::{
+use netsplit_checkers::consistency_board::{
     Board, Consistency, EDGES, Edge, Judged, Step, UnknownReason, judge, read, smallest_forbidden_part, write,
 };
-use netsplit::check::history::{History, Op};
-use netsplit::check::sessions::{self, Guarantee, GuaranteeVerdict};
-use netsplit::check::{linear, sequential};
-use netsplit::kit::model::{Answer, Call, Model};
+use netsplit_checkers::history::{History, Op};
+use netsplit_checkers::sessions::{self, Guarantee, GuaranteeVerdict};
+use netsplit_checkers::{linearizability, sequential};
+use netsplit_kit::model::{Answer, Call, Model};
 use proptest::prelude::*;
 
 /// How much is tried before it is given up.
@@ -48,7 +48,7 @@ fn is_timely(board: &Board) -> bool {
 /// The board as the other judges read it.
 fn history(board: &Board) -> History {
     let mut history = History::new(Model::Register);
-    for place in netsplit::sim::sorted_indices(board.bars.iter().map(|bar| bar.from.into())) {
+    for place in netsplit_sim::sorted_indices(board.bars.iter().map(|bar| bar.from.into())) {
         let bar = &board.bars[place];
         for step in &bar.steps {
             let key = history.key(step.key());
@@ -210,8 +210,8 @@ proptest! {
     #[test]
     fn single_operations_are_judged_as_by_the_other_judges(board in singles().prop_filter("the future", is_timely)) {
         let history = history(&board);
-        let other = |judged: &linear::Judged| matches!(judged, linear::Judged::Linearizable(_));
-        let linearizable = linear::judge(&history, 1_000_000).iter().all(other);
+        let other = |judged: &linearizability::Judged| matches!(judged, linearizability::Judged::Linearizable(_));
+        let linearizable = linearizability::judge(&history, 1_000_000).iter().all(other);
         prop_assert_eq!(allows(&board, Consistency::Linearizable), Some(linearizable), "{}", write(&board));
         let sequential = other(&sequential::judge(&history, 1_000_000));
         prop_assert_eq!(allows(&board, Consistency::Sequential), Some(sequential), "{}", write(&board));
@@ -286,7 +286,7 @@ fn expected(verdicts: &str) -> Vec<(Consistency, bool)> {
 /// The litmus tests of the literature on memory models and isolation levels.
 #[test]
 fn litmus_tests() {
-    for line in include_str!("cases/litmus.txt").lines() {
+    for line in include_str!("../cases/litmus.txt").lines() {
         let [name, bars, verdicts] = line.split(" | ").collect::<Vec<_>>()[..] else { panic!("{line}") };
         let expected = expected(verdicts.trim());
         assert!(!expected.is_empty(), "{line}");

@@ -1,8 +1,8 @@
-//! Random data against everything that reads what comes from outside: a bounded run of the targets in `fuzz/`, with
-//! what stable Rust allows (no guidance by coverage).
+//! Feeds mutated input to every parser of outside data: a short run of the targets in `tests/fuzz`, on stable Rust and
+//! therefore without coverage guidance.
 //!
-//! The corpus in `fuzz/corpus` is mutated for `NETSPLIT_FUZZ_SECONDS` a target, if it is set. What fails is kept
-//! in `fuzz/corpus` by hand, once it is mended. `UPDATE_GOLDEN=1` writes the real examples of the corpus anew.
+//! `NETSPLIT_FUZZ_SECONDS` sets the time for each target. Once you have fixed a failure, add its input to
+//! `tests/fuzz/regressions/<target>`. The test also leaves its examples in `target/tmp/fuzz-corpus`, as seeds for `cargo fuzz`.
 
 #![expect(clippy::disallowed_types, reason = "real time bounds how much is tried, not what")]
 
@@ -10,9 +10,9 @@
 mod bodies;
 
 use crate::effort::effort;
-use netsplit::check::events;
-use netsplit::kit::model::Model;
-use netsplit::sim::{NodeId, RandomStream};
+use netsplit_checkers::events;
+use netsplit_kit::model::Model;
+use netsplit_sim::{NodeId, RandomStream};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
@@ -23,15 +23,21 @@ const EXAMPLES: usize = 40;
 /// The longest data that is tried.
 const LENGTH_MAX: usize = 4_096;
 
-fn corpus(target: &str) -> Vec<Vec<u8>> {
-    let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("fuzz/corpus").join(target);
-    if crate::kept::anew() {
-        std::fs::create_dir_all(&folder).expect("the folder can be made");
-        for (name, data) in bodies::examples(target) {
-            std::fs::write(folder.join(name), data).expect("an example can be written");
-        }
-    }
-    let files = std::fs::read_dir(&folder).expect("fuzz/corpus is part of the sources");
+/// Generates the target's valid examples, and saves them for `cargo fuzz`.
+fn examples(target: &str) -> Vec<Vec<u8>> {
+    let folder = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("fuzz-corpus").join(target);
+    std::fs::create_dir_all(&folder).expect("the folder can be made");
+    let save = |(name, data): (String, Vec<u8>)| {
+        std::fs::write(folder.join(name), &data).expect("an example can be written");
+        data
+    };
+    bodies::examples(target).into_iter().map(save).collect()
+}
+
+/// The inputs that once made the target fail.
+fn regressions(target: &str) -> Vec<Vec<u8>> {
+    let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/fuzz/regressions").join(target);
+    let files = std::fs::read_dir(folder).into_iter().flatten();
     let mut files: Vec<PathBuf> = files.map(|file| file.expect("a file").path()).collect();
     files.sort();
     files.iter().map(|file| std::fs::read(file).expect("a file can be read")).collect()
@@ -48,15 +54,14 @@ fn seconds() -> Duration {
 
 /// Tries the corpus as it is, then mutations of it until the time is up.
 fn fuzz(target: &str, body: fn(&[u8])) {
-    let corpus = corpus(target);
-    assert!(corpus.len() >= 5, "{target}: {} examples", corpus.len());
-    // Other tests play every scenario, so a sample of the examples will do. What has once failed is always tried.
-    let examples: Vec<Vec<u8>> = bodies::examples(target).into_iter().map(|(_, data)| data).collect();
-    let (usual, kept): (Vec<_>, Vec<_>) = corpus.iter().partition(|data| examples.contains(data));
-    let stride = effort(usual.len().div_ceil(EXAMPLES), 1).max(1);
-    for data in kept.into_iter().chain(usual.into_iter().step_by(stride)) {
+    let (examples, regressions) = (examples(target), regressions(target));
+    assert!(examples.len() >= 5, "{target}: {} examples", examples.len());
+    // Other tests play every scenario, so a sample of the examples is enough.
+    let stride = effort(examples.len().div_ceil(EXAMPLES), 1);
+    for data in regressions.iter().chain(examples.iter().step_by(stride)) {
         body(data);
     }
+    let corpus = [examples, regressions].concat();
     let (began, mut tried) = (Instant::now(), 0);
     while began.elapsed() < seconds() {
         let data = mutated(&corpus, &mut RandomStream::new(tried, NodeId(0)));

@@ -1,7 +1,7 @@
 //! One glossary for the whole field: no word is defined twice, and the lessons' words are all in it.
 
-use netsplit::{labs, lesson};
-use netsplit_lesson::{Action, Block, Inline};
+use netsplit_core::{labs, lesson};
+use netsplit_lesson_format::{Action, Block, Inline};
 use std::collections::BTreeMap;
 
 /// Set off in a lesson, but no words of the field: a variable, and what somebody says or does in plain English.

@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 /// Whether files are to be written anew: with `UPDATE_GOLDEN` set.
-pub fn anew() -> bool {
+pub fn is_updating() -> bool {
     std::env::var_os("UPDATE_GOLDEN").is_some()
 }
 
@@ -19,7 +19,7 @@ fn place(path: &str) -> PathBuf {
 /// Compares what came out now with the file that keeps it, by its path in the sources; returns how they differ. With
 /// `UPDATE_GOLDEN` set the file is written instead.
 pub fn difference(path: &str, now: &str) -> Option<String> {
-    if anew() {
+    if is_updating() {
         std::fs::write(place(path), now).unwrap_or_else(|why| panic!("{path} cannot be written: {why}"));
         return None;
     }
@@ -45,10 +45,10 @@ fn short(line: &str) -> String {
 }
 
 /// Fails if anything differs, and says how these tests are told to keep it.
-pub fn none(differences: &[String], tests: &str) {
+pub fn assert_unchanged(differences: &[String], tests: &str) {
     assert!(
         differences.is_empty(),
-        "{}\nlook at it, then keep it: UPDATE_GOLDEN=1 cargo test --test all {tests}",
+        "{}\nIf the change is intended, update the files: UPDATE_GOLDEN=1 cargo test --test all {tests}",
         differences.join("\n")
     );
 }

@@ -1,15 +1,15 @@
 //! The judges against brute force: every small history is judged as trying all orders judges it.
 
-use netsplit::check::history::{History, Op};
-use netsplit::check::judge_operations;
-use netsplit::check::linear::{self, Judged};
-use netsplit::check::schedule::Plan;
-use netsplit::check::sequential;
-use netsplit::kit::Faults;
-use netsplit::kit::linear::{Finding, LinearizabilityMonitor};
-use netsplit::kit::model::{Answer, Call, Datum, Model, State};
-use netsplit::labs;
-use netsplit::sim::{MS, NodeId, Operation, PropertyStatus, RandomStream, RunOutcome, SharedVec, Sim, When};
+use netsplit_checkers::clients::judge_operations;
+use netsplit_checkers::history::{History, Op};
+use netsplit_checkers::linearizability::{self, Judged};
+use netsplit_checkers::sequential;
+use netsplit_core::labs;
+use netsplit_core::search::schedule::Plan;
+use netsplit_kit::lab::Faults;
+use netsplit_kit::linearizability_monitor::{Finding, LinearizabilityMonitor};
+use netsplit_kit::model::{Answer, Call, Datum, Model, State};
+use netsplit_sim::{MS, NodeId, Operation, PropertyStatus, RandomStream, RunOutcome, SharedVec, Sim, When};
 use proptest::prelude::*;
 
 const LIMIT: u64 = 1_000_000;
@@ -146,7 +146,7 @@ impl Growing {
     fn compare(&self) -> bool {
         let expected = linearizable(&self.history);
         assert_eq!(self.caught.is_none(), expected, "the monitor on {:#?}", self.history.operations);
-        let judged = linear::judge(&self.history, LIMIT).remove(0);
+        let judged = linearizability::judge(&self.history, LIMIT).remove(0);
         match judged {
             Judged::Linearizable(order) => {
                 assert!(expected, "the search on {:#?}", self.history.operations);

@@ -1,13 +1,14 @@
 //! The judges of histories: examples from the literature and from other checkers, and files of all kinds.
 
-use crate::made::{self, Shape};
-use netsplit::check::events::{self, FailedCas, Unreadable};
-use netsplit::check::linear::{self, Judged};
-use netsplit::check::{judge_operations, sequential, sessions};
-use netsplit::kit::items::Items;
-use netsplit::kit::model::Model;
-use netsplit::labs;
-use netsplit::sim::{MS, PropertyStatus, When};
+use crate::random_histories::{self, Shape};
+use netsplit_checkers::clients::judge_operations;
+use netsplit_checkers::events::{self, FailedCas, Unreadable};
+use netsplit_checkers::linearizability::{self, Judged};
+use netsplit_checkers::{sequential, sessions};
+use netsplit_core::labs;
+use netsplit_kit::items::Items;
+use netsplit_kit::model::Model;
+use netsplit_sim::{MS, PropertyStatus, When};
 use proptest::prelude::*;
 use serde_json::json;
 use std::collections::BTreeSet;
@@ -45,7 +46,8 @@ fn verdicts(model: Model, events: &[&str]) -> String {
         () if judged.iter().any(|judged| matches!(judged, Judged::Not { .. })) => 'n',
         () => '?',
     };
-    let (alone, together) = (linear::judge(&file.history, LIMIT), sequential::judge(&file.history, LIMIT));
+    let (alone, together) =
+        (linearizability::judge(&file.history, LIMIT), sequential::judge(&file.history, LIMIT));
     [letter(&alone), letter(&[together])].iter().collect()
 }
 
@@ -177,7 +179,7 @@ fn jepsen_etcd() {
     assert_eq!(verdicts(Model::CasRegister, &refused), "yy", "a cas can fail for any reason");
     let compared =
         events::read_with(lines(&refused).as_bytes(), Model::CasRegister, FailedCas::Compared).unwrap();
-    assert!(matches!(linear::judge(&compared.history, LIMIT)[..], [Judged::Not { .. }]));
+    assert!(matches!(linearizability::judge(&compared.history, LIMIT)[..], [Judged::Not { .. }]));
 }
 
 /// Store buffering (Dekker): both processes miss the other's write.
@@ -314,11 +316,11 @@ fn a_generous_reader() {
     assert_eq!((file.skipped, file.processes), (1, vec!["0".to_owned(), "\"0\"".to_owned()]));
     assert_eq!(file.history.operations.len(), 3);
     assert_eq!(file.history.operations.iter().map(|op| op.number).collect::<Vec<_>>(), [3, 5, 6]);
-    let judged = linear::judge(&file.history, LIMIT).remove(0);
+    let judged = linearizability::judge(&file.history, LIMIT).remove(0);
     assert_eq!(judged, Judged::Linearizable(vec![0, 1]), "the write of unknown outcome was read");
     let strings = lines(&["0 invoke write 1", "0 ok write 1", "0 invoke read"])
         + "{\"process\":\"0\",\"type\":\"ok\",\"value\":\"1\"}";
-    let judged = linear::judge(&read(Model::Register, &strings).history, LIMIT).remove(0);
+    let judged = linearizability::judge(&read(Model::Register, &strings).history, LIMIT).remove(0);
     assert!(matches!(judged, Judged::Not { .. }), "1 is not \"1\"");
 }
 
@@ -329,15 +331,15 @@ fn a_run_can_be_written_and_judged() {
     let mut world = lab.build(&settings, 3).expect("the settings can be");
     for at in 1..20 {
         world.run(When::after_all_events_at(at * 1_000 * MS), None);
-        let node = netsplit::sim::NodeId(if at % 3 == 0 { 5 } else { (at % 5) as u16 });
+        let node = netsplit_sim::NodeId(if at % 3 == 0 { 5 } else { (at % 5) as u16 });
         let input =
-            if at % 2 == 0 { netsplit::sim::Input::Crash(node) } else { netsplit::sim::Input::Restart(node) };
+            if at % 2 == 0 { netsplit_sim::Input::Crash(node) } else { netsplit_sim::Input::Restart(node) };
         world.apply_input(&input, None).expect("a crash can be");
     }
     let file = read(Model::KeyValue, &events::write(world.client_operations(), world.node_names()));
     assert_eq!(file.history.operations.len(), world.client_operations().len());
     assert!(world.client_operations().len() > 100);
-    let judged = linear::judge(&file.history, LIMIT);
+    let judged = linearizability::judge(&file.history, LIMIT);
     assert!(judged.iter().all(|judged| matches!(judged, Judged::Linearizable(_))));
     assert_eq!(
         judge_operations(world.client_operations(), Model::KeyValue, LIMIT).standing,
@@ -350,10 +352,11 @@ fn a_run_can_be_written_and_judged() {
 fn one_wrong_read_is_found_among_many_keys() {
     for (seed, distinct) in (0..6).flat_map(|seed| [(seed, false), (seed, true)]) {
         let shape = Shape { operations: 10_000, clients: 50, keys: 10, unknown: 100, distinct };
-        let history = made::history(seed, shape);
-        let judged = linear::judge(&history, LIMIT);
+        let history = random_histories::history(seed, shape);
+        let judged = linearizability::judge(&history, LIMIT);
         assert!(judged.iter().all(|judged| matches!(judged, Judged::Linearizable(_))), "seed {seed}");
-        let judged = linear::judge(&made::spoilt(history, 100 + 200 * seed as usize), LIMIT);
+        let judged =
+            linearizability::judge(&random_histories::spoilt(history, 100 + 200 * seed as usize), LIMIT);
         let violated = judged.iter().filter(|judged| matches!(judged, Judged::Not { .. })).count();
         assert_eq!(violated, 1, "seed {seed}");
     }
@@ -406,7 +409,7 @@ proptest! {
             bytes[at] = byte;
         }
         if let Ok(file) = events::read(&bytes, Model::ALL[which]) {
-            let _ = linear::judge(&file.history, 10_000);
+            let _ = linearizability::judge(&file.history, 10_000);
             let _ = sequential::judge(&file.history, 10_000);
             let _ = sessions::judge(&file.history, 10_000);
         }

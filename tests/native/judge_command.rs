@@ -1,10 +1,10 @@
 //! `netsplit judge` on the command line: the documented examples, options, output and exit codes.
 
 use crate::judge::{LIMIT, lines};
-use netsplit::check::consistency_board::Consistency;
-use netsplit::check::history::{History, Op};
-use netsplit::check::linear::{self, Judged};
-use netsplit::kit::model::{Answer, Call, Datum, Model};
+use netsplit_checkers::consistency_board::Consistency;
+use netsplit_checkers::history::{History, Op};
+use netsplit_checkers::linearizability::{self, Judged};
+use netsplit_kit::model::{Answer, Call, Datum, Model};
 use serde_json::{Value, json};
 use std::path::PathBuf;
 use std::process::{Command, Output};
@@ -27,7 +27,7 @@ fn text(bytes: &[u8]) -> String {
 /// The examples of the document, as they stand there.
 #[test]
 fn the_documents_examples() {
-    let doc = include_str!("../docs/histories.md");
+    let doc = include_str!("../../docs/histories.md");
     let blocks = |fence: &str| -> Vec<&str> {
         doc.split(fence).skip(1).map(|rest| rest.split_once("```").unwrap().0).collect()
     };
@@ -43,7 +43,7 @@ fn the_documents_examples() {
 
 #[test]
 fn transactions_are_held_to_a_level() {
-    let doc = include_str!("../docs/histories.md");
+    let doc = include_str!("../../docs/histories.md");
     let skew = doc.rsplit_once("```json\n").unwrap().1.split_once("```").unwrap().0;
     let path = file("skew.jsonl", skew);
     let judge = |more: &[&str]| {
@@ -142,7 +142,7 @@ fn large_objects_are_judged() {
                 completed: invoked + 1,
             });
         }
-        matches!(linear::judge(&history, LIMIT)[..], [Judged::Linearizable(_)])
+        matches!(linearizability::judge(&history, LIMIT)[..], [Judged::Linearizable(_)])
     };
     let values = || (0..20_000).map(Datum::Int);
     let members = Answer::Members(values().collect());

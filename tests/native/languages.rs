@@ -1,10 +1,10 @@
 //! What is said must not decide what happens: every scene is the same run in every language, and is told in one.
 
-use netsplit::kit::Scene;
-use netsplit::labs::{self, Lab};
-use netsplit::languages;
-use netsplit::scenario::transcript;
-use netsplit::sim::{Frame, InspectorField, RunOutcome, Trace, When};
+use netsplit_core::labs::{self, Lab};
+use netsplit_core::languages;
+use netsplit_core::scenario::transcript;
+use netsplit_kit::lab::Scene;
+use netsplit_sim::{Frame, InspectorField, RunOutcome, Trace, When};
 
 /// Words of English that are none in another language's sentences.
 const ENGLISH: &[&str] = &[
@@ -29,7 +29,7 @@ fn play(lab: &'static Lab, scene: &'static Scene) -> End {
         scene.settings.iter().map(|(key, value)| ((*key).to_owned(), *value)).collect();
     let mut world = lab.build(&settings, scene.seed).expect("a scene's settings can be");
     let mut trace = Trace::default();
-    let run = |world: &mut dyn netsplit::sim::Sim, until, trace: &mut Trace| {
+    let run = |world: &mut dyn netsplit_sim::Sim, until, trace: &mut Trace| {
         while world.run(When::after_all_events_at(until), Some(trace)) == RunOutcome::Violated {}
     };
     for (at, input) in (scene.script)() {
@@ -55,7 +55,7 @@ fn play(lab: &'static Lab, scene: &'static Scene) -> End {
 
 /// Everything that people read of a node.
 fn words(frame: &Frame) -> Vec<String> {
-    let node = |view: &netsplit::sim::NodeView| {
+    let node = |view: &netsplit_sim::NodeView| {
         let captions = view.caption.iter().cloned();
         let badges = view.badges.iter().map(|badge| badge.text.clone());
         let fields = view.fields.iter().map(|InspectorField { value, .. }| value.display_text(&[]));

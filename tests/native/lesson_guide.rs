@@ -1,8 +1,8 @@
 //! A reader who does what a lesson does not expect.
 
-use netsplit::lesson::{self, Answer, Guide, OffScript, Preview, State, check, transcript};
-use netsplit::player::{Player, SpeedMode, StopReason};
-use netsplit::sim::{Health, Input, NodeId};
+use netsplit_core::lesson::{self, Answer, Guide, OffScript, Preview, State, check, transcript};
+use netsplit_core::player::{Player, SpeedMode, StopReason};
+use netsplit_sim::{Health, Input, NodeId};
 use std::rc::Rc;
 
 const LESSON: &str = "---\nlab: raft\ntopic: T\nabout: A.\nsettings: clients=0\n---\n# T\n\
@@ -18,7 +18,7 @@ fn begin() -> (Guide, Player) {
 }
 
 fn begin_with(text: &str) -> (Guide, Player) {
-    let (lesson, problems) = netsplit_lesson::read(text);
+    let (lesson, problems) = netsplit_lesson_format::read(text);
     assert_eq!(problems, []);
     let mut player = lesson::player(&lesson).expect("the lab is there");
     let guide = Guide::begin(Rc::new(lesson), &mut player);

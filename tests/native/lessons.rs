@@ -2,13 +2,13 @@
 //!
 //! `UPDATE_GOLDEN=1 cargo test --test all lessons` writes the transcripts anew; read the difference before you commit it.
 
-use crate::kept;
+use crate::golden_files;
 use crate::labs::support::chosen_labs;
 use crate::wordless::speak_without_words;
-use netsplit::languages;
-use netsplit::lesson::{self, Guide, State, check, handout, transcript};
-use netsplit::player::Player;
-use netsplit_lesson::{Action as Told, Answers, Block, Inline, Lesson, Question};
+use netsplit_core::languages;
+use netsplit_core::lesson::{self, Guide, State, check, handout, transcript};
+use netsplit_core::player::Player;
+use netsplit_lesson_format::{Action as Told, Answers, Block, Inline, Lesson, Question};
 use std::path::PathBuf;
 use std::rc::Rc;
 
@@ -70,9 +70,12 @@ fn every_lesson_is_its_golden_transcript() {
         let written = transcript::print(blanked(lesson), player);
         assert!(!written.contains("STUCK"), "{id}:\n{written}");
         let lines: Vec<&str> = written.lines().map(str::trim_end).collect();
-        differ.extend(kept::difference(&format!("tests/golden/lesson-{id}.txt"), &(lines.join("\n") + "\n")));
+        differ.extend(golden_files::difference(
+            &format!("tests/golden/lesson-{id}.txt"),
+            &(lines.join("\n") + "\n"),
+        ));
     }
-    kept::none(&differ, "lessons");
+    golden_files::assert_unchanged(&differ, "lessons");
 }
 
 #[test]
@@ -108,7 +111,8 @@ fn every_lesson_can_be_handed_out() {
         let lesson = lesson::find(id).expect("it was compiled");
         let steps = lesson.steps.len();
         let questions = lesson.steps.iter().flat_map(|step| &step.moves);
-        let questions = questions.filter(|one| matches!(one.what, netsplit_lesson::Action::Ask(_))).count();
+        let questions =
+            questions.filter(|one| matches!(one.what, netsplit_lesson_format::Action::Ask(_))).count();
         let mut player = lesson::player(&lesson).unwrap_or_else(|why| panic!("{id}: {why}"));
         let sheets = handout::sheets(lesson, &mut player, |guide, player| (guide.step(), player.digest()));
         assert!(sheets.iter().map(|sheet| sheet.figure.0).eq(0..steps), "{id}");

@@ -1,12 +1,12 @@
 //! Runs that are so long that the details of their beginning are forgotten: every instant must still be there.
 
-use netsplit::labs;
-use netsplit::playback::{AdvanceOutcome, Msg, Notice, Playback};
-use netsplit::player::{ActOutcome, Player, Setup, Side, SpeedMode, StepSize, StopReason};
-use netsplit::scenario::link::{decode, encode};
-use netsplit::scenario::route::{self, Route};
-use netsplit::scenario::{EVENTS_MAX, Scenario};
-use netsplit::sim::*;
+use netsplit_core::controls::{AdvanceOutcome, Msg, Notice, Playback};
+use netsplit_core::labs;
+use netsplit_core::player::{ActOutcome, Player, Setup, Side, SpeedMode, StepSize, StopReason};
+use netsplit_core::scenario::link::{decode, encode};
+use netsplit_core::scenario::route::{self, Route};
+use netsplit_core::scenario::{EVENTS_MAX, Scenario};
+use netsplit_sim::*;
 
 const SECOND: Micros = 1_000 * MS;
 /// How many events the player keeps in full here, beside those around the instant shown.
@@ -143,7 +143,7 @@ fn other_branches_are_put_away_and_come_back() {
         player.add_run(setup, Vec::new()).expect("valid settings");
         player.seek_time(60 * SECOND);
     }
-    let kept = |branch: &netsplit::player::Branch| {
+    let kept = |branch: &netsplit_core::player::Branch| {
         let events = &branch.whole_run_trace().events;
         events.len() - events.first_kept_index()
     };
@@ -220,7 +220,7 @@ fn error(playback: &Playback) -> &str {
 #[cfg(target_os = "linux")]
 #[test]
 fn a_link_with_very_many_messages_in_flight_fits_into_memory() {
-    let link = include_str!("cases/memory-raft.link").trim();
+    let link = include_str!("../cases/memory-raft.link").trim();
     let mut shell = std::process::Command::new("sh");
     shell.args(["-c", r#"ulimit -v 1000000; exec "$0" render "$1""#, env!("CARGO_BIN_EXE_netsplit"), link]);
     let output = shell.output().expect("it can be started");

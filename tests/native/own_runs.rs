@@ -7,7 +7,7 @@ mod histories;
 mod hostile;
 mod traces;
 
-use netsplit::import::{self, Log, Run};
+use netsplit_own_runs::{Log, Run};
 
 /// The text of a test file or of one of the page's examples.
 fn file(name: &str) -> String {
@@ -15,7 +15,7 @@ fn file(name: &str) -> String {
 }
 
 fn path(name: &str) -> String {
-    let paths = ["tests/own_runs/files", "static/own_runs"]
+    let paths = ["tests/native/own_runs/files", "static/own_runs"]
         .map(|folder| format!("{}/{folder}/{name}", env!("CARGO_MANIFEST_DIR")));
     paths
         .into_iter()
@@ -24,7 +24,7 @@ fn path(name: &str) -> String {
 }
 
 fn read(text: &str) -> Log {
-    import::read(text, None).unwrap_or_else(|why| panic!("{why}\n{text}"))
+    netsplit_own_runs::read(text, None).unwrap_or_else(|why| panic!("{why}\n{text}"))
 }
 
 /// The only run of a text.

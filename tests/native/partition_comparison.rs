@@ -1,11 +1,13 @@
 //! `netsplit split` and the page `#/split`: how each replication strategy handles the same partition.
 
-use netsplit::check::judge_operations;
-use netsplit::check::partition::{Answer, ONE, PartitionResult, STRATEGIES, Strategy, WritesOutcome};
-use netsplit::kit::model::Model;
-use netsplit::scenario::route::{self, Route};
-use netsplit::scenario::{Scenario, file};
-use netsplit::sim::{MS, PropertyStatus, When};
+use netsplit_checkers::clients::judge_operations;
+use netsplit_core::partition_comparison::{
+    Answer, ONE, PartitionResult, STRATEGIES, Strategy, WritesOutcome,
+};
+use netsplit_core::scenario::route::{self, Route};
+use netsplit_core::scenario::{Scenario, file};
+use netsplit_kit::model::Model;
+use netsplit_sim::{MS, PropertyStatus, When};
 
 fn table(seed: u64) -> Vec<(&'static Strategy, PartitionResult)> {
     STRATEGIES.iter().map(|way| (way, way.run(seed).expect("natively every lab is there"))).collect()
@@ -39,7 +41,7 @@ fn the_table_says_the_same_for_every_seed() {
 
 #[test]
 fn a_replaced_primary_returns_stale_data() {
-    let scenario = file::read(include_str!("cases/split-primary-read.json")).expect("it is a scenario");
+    let scenario = file::read(include_str!("../cases/split-primary-read.json")).expect("it is a scenario");
     assert_eq!(linearizability(scenario), PropertyStatus::Violated);
     assert!(
         table(1).iter().any(|(way, borne)| way.lab == "primary-backup" && borne.counterexample.is_some())

@@ -1,11 +1,11 @@
 //! The player: seeking, branching, undoing and sharing must all lead to the same worlds.
 
-use netsplit::labs;
-use netsplit::player::{ActOutcome, Player, Setup, SpeedMode, StepSize};
-use netsplit::scenario::Scenario;
-use netsplit::scenario::link::{LinkError, decode, encode};
-use netsplit::scenario::route::{self, Route};
-use netsplit::sim::*;
+use netsplit_core::labs;
+use netsplit_core::player::{ActOutcome, Player, Setup, SpeedMode, StepSize};
+use netsplit_core::scenario::Scenario;
+use netsplit_core::scenario::link::{LinkError, decode, encode};
+use netsplit_core::scenario::route::{self, Route};
+use netsplit_sim::*;
 
 const N1: NodeId = NodeId(0);
 const N2: NodeId = NodeId(1);
@@ -226,7 +226,7 @@ fn a_long_link_to_a_swarm_is_checked_at_once() {
     let scenario = Scenario {
         lab: "gossip".to_owned(),
         settings: vec![("nodes".to_owned(), 10_000)],
-        inputs: (0..netsplit::scenario::INPUTS_MAX as u64).map(input).collect(),
+        inputs: (0..netsplit_core::scenario::INPUTS_MAX as u64).map(input).collect(),
         ..Scenario::default()
     };
     assert!(scenario.check().is_ok());
@@ -305,7 +305,7 @@ fn an_address_names_the_labs_that_it_is_about() {
 /// Links that were published must stay readable: never change these, add to them.
 #[test]
 fn old_links_stay_readable() {
-    for (line, link) in include_str!("golden/links.txt").lines().enumerate() {
+    for (line, link) in include_str!("../golden/links.txt").lines().enumerate() {
         let (payload, expected) = link.split_once(' ').expect("payload and digest");
         let scenario = decode(payload).unwrap_or_else(|why| panic!("line {}: {why}", line + 1));
         assert_eq!(encode(&scenario), payload, "line {}: is written otherwise now", line + 1);
@@ -322,7 +322,7 @@ fn a_link_cannot_ask_for_more_than_can_be_held() {
     let shown = When::after_all_events_at(u64::MAX / 2);
     let scenario = Scenario { lab: "raft".to_owned(), seed: 1, shown, ..Scenario::default() };
     let (player, _) = Player::from_scenario(&scenario).expect("it fits its lab");
-    assert_eq!(player.current_instant().events, netsplit::scenario::EVENTS_MAX);
+    assert_eq!(player.current_instant().events, netsplit_core::scenario::EVENTS_MAX);
 }
 
 /// What the index of a trace counts is what counting message by message finds, after acting in the past too.

@@ -1,12 +1,12 @@
 //! Figures: well formed, complete without style sheets, the same in both themes, and nothing off the page.
 
-use crate::kept;
+use crate::golden_files;
 use crate::wordless::speak_without_words;
-use netsplit::draw::export::{FigureContent, FigureOptions, sketch, still, svg};
-use netsplit::player::{Player, Setup};
-use netsplit::scenario::file;
-use netsplit::scenario::route::{self, Route};
-use netsplit::sim::{MS, When};
+use netsplit_core::player::{Player, Setup};
+use netsplit_core::scenario::file;
+use netsplit_core::scenario::route::{self, Route};
+use netsplit_draw::export::{FigureContent, FigureOptions, sketch, still, svg};
+use netsplit_sim::{MS, When};
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::process::{Command, Output};
@@ -63,8 +63,8 @@ fn the_structure_of_a_split() {
     let how =
         FigureOptions { what: FigureContent::Stage, size, scale: 1.0, dark: false, big: false, span: None };
     let drawn = svg(&player, &how).expect("a stage can be drawn").svg;
-    let differs = kept::difference("tests/golden/figure-split.txt", &structure(&drawn));
-    kept::none(differs.as_slice(), "render");
+    let differs = golden_files::difference("tests/golden/figure-split.txt", &structure(&drawn));
+    golden_files::assert_unchanged(differs.as_slice(), "render");
 }
 
 /// Everything that a program without style sheets, scripts or this page's fonts would stumble on.
@@ -240,7 +240,7 @@ fn a_swarm_has_a_figure() {
 #[test]
 fn every_lab_has_a_picture_for_embeds() {
     let mut differ = Vec::new();
-    for lab in netsplit::labs::all() {
+    for lab in netsplit_core::labs::all() {
         let id = lab.about.id;
         for (name, [width, height]) in
             [(id.to_owned(), ["720", "330"]), (format!("{id}-narrow"), ["360", "310"])]
@@ -256,11 +256,12 @@ fn every_lab_has_a_picture_for_embeds() {
                     "--theme",
                     theme,
                 ]);
-                differ.extend(kept::difference(&format!("static/figures/{name}-{theme}.svg"), &drawn));
+                differ
+                    .extend(golden_files::difference(&format!("static/figures/{name}-{theme}.svg"), &drawn));
             }
         }
     }
-    kept::none(&differ, "render");
+    golden_files::assert_unchanged(&differ, "render");
 }
 
 /// The pictures of the stage that stand in the page until it runs (`static/boot.js`): `UPDATE_GOLDEN=1 cargo test --test all render`
@@ -270,16 +271,16 @@ fn every_lab_has_a_still_for_its_page() {
     // The room at a desk of 1440 × 900 and on a phone of 390 × 844, and what the page's tools cover there.
     let shapes = [("wide", (860.0, 561.0), (50.0, 8.0)), ("tall", (390.0, 626.0), (50.0, 54.0))];
     let mut differ = Vec::new();
-    for lab in netsplit::labs::all() {
+    for lab in netsplit_core::labs::all() {
         let opening = route::from_opening(lab).expect("it opens on a scene that it has");
-        let playback = netsplit::playback::Playback::open(&opening).expect("it can be opened");
+        let playback = netsplit_core::controls::Playback::open(&opening).expect("it can be opened");
         let player = playback.player();
         for (shape, size, insets) in shapes {
             let path = format!("static/stills/{}-{shape}.svg", lab.about.id);
-            differ.extend(kept::difference(&path, &still(&player, size, insets)));
+            differ.extend(golden_files::difference(&path, &still(&player, size, insets)));
         }
     }
-    kept::none(&differ, "render");
+    golden_files::assert_unchanged(&differ, "render");
 }
 
 /// The small pictures on the first page (`src/page/catalogue/thumbnail.rs`): `UPDATE_GOLDEN=1 cargo test --test all render` draws them anew.
@@ -289,8 +290,11 @@ fn every_lab_has_a_sketch_for_the_map() {
         let player = Player::new(Setup::new(lab, Vec::new(), 1)).expect("the lab's own settings");
         format!("{}|{}\n", lab.about.id, sketch(&player, (160.0, 80.0)))
     };
-    let all: String = netsplit::labs::all().into_iter().map(sketch).collect();
-    kept::none(&kept::difference("static/sketches.txt", &all).into_iter().collect::<Vec<_>>(), "render");
+    let all: String = netsplit_core::labs::all().into_iter().map(sketch).collect();
+    golden_files::assert_unchanged(
+        &golden_files::difference("static/sketches.txt", &all).into_iter().collect::<Vec<_>>(),
+        "render",
+    );
 }
 
 /// At that instant c1 waits in the corner, and the coordinator beside it has a caption, too.

@@ -1,9 +1,9 @@
-//! How the search goes about it; what it finds of each lab's rules is in `tests/labs`.
+//! How the search goes about it; what it finds of each lab's rules is in `tests/native/labs`.
 
-use netsplit::check::{Failure, Search, SearchQuestion, Shrinker};
-use netsplit::player::Player;
-use netsplit::scenario::{Scenario, link};
-use netsplit::sim::{Input, MS, NodeId, TimedInput, When};
+use netsplit_core::player::Player;
+use netsplit_core::scenario::{Scenario, link};
+use netsplit_core::search::{Failure, Search, SearchQuestion, Shrinker};
+use netsplit_sim::{Input, MS, NodeId, TimedInput, When};
 
 fn scenario(settings: &[(&str, i64)]) -> Scenario {
     let settings = settings.iter().map(|(key, value)| ((*key).to_owned(), *value)).collect();

@@ -1,8 +1,8 @@
 //! The judge of session guarantees against brute force: every small history, and longer ones at random.
 
-use netsplit::check::history::{History, Op};
-use netsplit::check::sessions::{self, Guarantee, GuaranteeVerdict};
-use netsplit::kit::model::{Answer, Call, Datum, Model};
+use netsplit_checkers::history::{History, Op};
+use netsplit_checkers::sessions::{self, Guarantee, GuaranteeVerdict};
+use netsplit_kit::model::{Answer, Call, Datum, Model};
 use proptest::prelude::*;
 
 const LIMIT: u64 = 1_000_000;

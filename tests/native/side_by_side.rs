@@ -1,11 +1,13 @@
 //! Two runs side by side: the same time, the same actions, the same draws, whatever differs between them.
 
-use netsplit::labs;
-use netsplit::player::{ActOutcome, InputOutcome, Player, PlayerPair, Side, SpeedMode, StepSize, StopReason};
-use netsplit::scenario::pair::{counterpart, of_comparison, restart_both};
-use netsplit::scenario::route::{self, Route, comparison_address};
-use netsplit::scenario::{Scenario, find_lab};
-use netsplit::sim::*;
+use netsplit_core::labs;
+use netsplit_core::player::{
+    ActOutcome, InputOutcome, Player, PlayerPair, Side, SpeedMode, StepSize, StopReason,
+};
+use netsplit_core::scenario::pair::{counterpart, of_comparison, restart_both};
+use netsplit_core::scenario::route::{self, Route, comparison_address};
+use netsplit_core::scenario::{Scenario, find_lab};
+use netsplit_sim::*;
 
 const N1: NodeId = NodeId(0);
 const N2: NodeId = NodeId(1);

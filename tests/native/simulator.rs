@@ -1,7 +1,7 @@
 //! The world, tried with a protocol small enough to know by heart.
 
-use crate::toy::{Letters, ToyConfig, Wires};
-use netsplit::sim::*;
+use crate::toy_protocol::{Letters, ToyConfig, Wires};
+use netsplit_sim::*;
 
 const N1: NodeId = NodeId(0);
 const N2: NodeId = NodeId(1);

@@ -6,41 +6,19 @@
 use crate::tidy_support::{self, Source, contrast, quotation, sources, sources_in, themes};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What each layer may use of the others: imports point one way.
+/// The layers that share a crate, and which other layers each of them may use. Between crates, Cargo enforces the direction.
 const MAY_USE: &[(&str, &[&str])] = &[
-    ("sim", &[]),
-    ("kit", &["sim"]),
-    ("protocols", &["sim", "kit"]),
-    ("playground", &["sim", "kit"]),
-    ("checkers", &["sim", "kit"]),
-    ("labs", &["sim", "kit", "protocols", "playground"]),
-    ("scenario", &["sim", "kit", "playground", "labs"]),
-    ("check", &["sim", "kit", "checkers", "labs", "scenario"]),
-    ("practice", &["sim", "kit", "labs", "scenario", "check"]),
-    ("import", &["sim", "kit", "checkers"]),
-    ("player", &["sim", "kit", "labs", "scenario", "check"]),
-    ("lesson", &["sim", "kit", "labs", "scenario", "player"]),
-    ("playback", &["sim", "kit", "labs", "scenario", "check", "player", "lesson"]),
-    ("draw", &["sim", "kit", "labs", "scenario", "check", "practice", "import", "player"]),
+    ("lazy", &[]),
+    ("languages", &["lazy"]),
+    ("labs", &["lazy", "languages", "protocols"]),
+    ("scenario", &["labs"]),
+    ("search", &["lazy", "labs", "scenario"]),
+    ("partition_comparison", &["labs", "scenario"]),
+    ("player", &["labs", "scenario"]),
+    ("lesson", &["lazy", "languages", "labs", "scenario", "player"]),
+    ("controls", &["labs", "scenario", "search", "player", "lesson"]),
     ("platform", &[]),
-    (
-        "page",
-        &[
-            "sim",
-            "kit",
-            "labs",
-            "scenario",
-            "check",
-            "practice",
-            "import",
-            "player",
-            "lesson",
-            "playback",
-            "draw",
-            "platform",
-            "playground",
-        ],
-    ),
+    ("page", &["platform"]),
 ];
 
 /// Layers whose code decides what happens in a run.
@@ -50,22 +28,22 @@ const DETERMINISTIC: &[&str] = &[
     "protocols",
     "playground",
     "checkers",
-    "check",
+    "search",
+    "partition_comparison",
     "scenario",
     "lesson",
     "practice",
-    "import",
+    "own-runs",
 ];
 
 /// Layers that must not know which protocol they run, record or show.
-const PROTOCOL_BLIND: &[&str] = &["sim", "player", "lesson", "playback", "draw", "page"];
+const PROTOCOL_BLIND: &[&str] = &["sim", "player", "lesson", "controls", "draw", "page"];
 
 /// Layers with so many modules that these, too, must use each other one way.
-const LARGE: &[&str] = &["playback", "draw", "page"];
+const LARGE: &[&str] = &["controls", "draw", "page"];
 
 /// Where there are Rust files.
-const WITH_COMMENTS: &[&str] =
-    &["src", "tests", "examples", "benches", "fuzz", "lesson", "second-opinion", "text", "xtask"];
+const WITH_COMMENTS: &[&str] = &["src", "crates", "tests", "examples", "xtask"];
 
 /// Fails with one line for each complaint: `file:line: what: why`.
 fn report(complaints: &[String]) {
@@ -92,13 +70,11 @@ fn imports_point_one_way() {
     for source in sources() {
         let Some(allowed) = rules.get(source.layer.as_str()) else { continue };
         for (number, used) in source.uses() {
-            let fine = used == source.layer
-                || allowed.contains(&used.as_str())
-                || !rules.contains_key(used.as_str());
+            let fine = used == source.layer || allowed.contains(&used.as_str());
             if !fine && !source.excused(number) {
                 let (path, layer) = (&source.path, &source.layer);
                 let listed =
-                    if allowed.is_empty() { "nothing of ours".to_owned() } else { allowed.join(", ") };
+                    if allowed.is_empty() { "no other layer".to_owned() } else { allowed.join(", ") };
                 complaints
                     .push(format!("{path}:{number}: `{layer}` uses `{used}`: {layer} may use {listed}"));
             }
@@ -117,7 +93,7 @@ fn modules_of_a_large_layer_use_each_other_one_way() {
             uses.entry(module).or_default().extend(used);
         }
         if let Some(circle) = tidy_support::circle(&uses) {
-            complaints.push(format!("src/{layer}: {} use each other in a circle", circle.join(" → ")));
+            complaints.push(format!("{layer}: {} use each other in a circle", circle.join(" → ")));
         }
     }
     report(&complaints);
@@ -142,7 +118,7 @@ fn no_protocol_is_named_outside_its_folder() {
 
 #[test]
 fn nothing_in_a_run_depends_on_hash_order_or_the_clock() {
-    // `Instant` alone may be a word of ours; clippy.toml bans the type of that name, however it is imported.
+    // `Instant` alone may be a word of ours; .clippy.toml bans the type of that name, however it is imported.
     let banned =
         ["HashMap", "HashSet", "RandomState", "SystemTime", "std::time", "time::Instant", "thread_rng"];
     let why =
@@ -171,9 +147,10 @@ fn floats_go_through_libm() {
 
 #[test]
 fn only_the_page_touches_the_browser() {
-    let layers: Vec<&str> = MAY_USE.iter().map(|(layer, _)| *layer).collect();
+    let sources = sources();
+    let layers: BTreeSet<&str> = sources.iter().map(|source| source.layer.as_str()).collect();
     // In a browser, the playground asks it to run the interpreter.
-    let with_browser = ["page", "platform", "playground"];
+    let with_browser = ["", "page", "platform", "playground"];
     let blind: Vec<&str> = layers.into_iter().filter(|layer| !with_browser.contains(layer)).collect();
     let why = "only `page` and `platform` are compiled for the web alone";
     let banned = ["web_sys", "js_sys", "wasm_bindgen", "gloo_timers", "gloo_events"];
@@ -223,6 +200,15 @@ fn comments_quote_nobody() {
         }
     }
     report(&complaints);
+}
+
+#[test]
+fn the_top_level_stays_small() {
+    let entries = std::fs::read_dir(".").expect("tests run in the project's root").flatten();
+    let names = entries.map(|entry| entry.file_name().to_string_lossy().into_owned());
+    let visible: Vec<String> =
+        names.filter(|name| !name.starts_with('.') && !["target", "dist"].contains(&name.as_str())).collect();
+    assert!(visible.len() <= 15, "docs/architecture.md says where new files belong: {visible:?}");
 }
 
 #[test]
@@ -340,11 +326,12 @@ fn the_rules_see_what_they_look_for() {
     assert!(tidy_support::colour("href=\"#/lesson\" #[derive(Clone)] r#\"text\"#").is_none());
 
     let code = "use crate::{sim::{World, ids}, kit};\n// use crate::page;\nlet a = '\"'; crate::labs::all(); /* crate::page */\n";
-    let source = tidy_support::Source::new("src/kit/log.rs", code.to_owned());
+    let source = tidy_support::Source::new("crates/kit/src/log.rs", code.to_owned());
     let used = source.uses();
     let names: Vec<(usize, &str)> = used.iter().map(|(line, name)| (*line, name.as_str())).collect();
     assert_eq!(names, [(1, "sim"), (1, "kit"), (3, "labs")]);
-    let source = tidy_support::Source::new("src/player/mod.rs", "use netsplit_time::clocks;".to_owned());
+    let source =
+        tidy_support::Source::new("crates/core/src/player/mod.rs", "use netsplit_time::clocks;".to_owned());
     assert_eq!(source.uses(), [(1, "protocols".to_owned())]);
 
     let siblings = |path: &str, code: &str| {
@@ -356,6 +343,11 @@ fn the_rules_see_what_they_look_for() {
     assert_eq!(siblings("src/page/lab/mod.rs", code), ("lab".to_owned(), used));
     let code = "use super::super::memo; use super::header;";
     assert_eq!(siblings("src/page/lab/update.rs", code).1, ["memo".to_owned()].into());
+    let code = "use crate::stage::Layout; use netsplit_sim::World;";
+    assert_eq!(
+        siblings("crates/draw/src/export/mod.rs", code),
+        ("export".to_owned(), ["stage".to_owned()].into())
+    );
     let uses = |all: &[(&str, &str)]| {
         all.iter().map(|(a, b)| ((*a).to_owned(), [(*b).to_owned()].into())).collect::<BTreeMap<_, _>>()
     };
@@ -367,7 +359,7 @@ fn the_rules_see_what_they_look_for() {
 #[test]
 fn long_quotations_are_found_in_comments_only() {
     let found = |code: &str| {
-        let comments = Source::new("src/kit/log.rs", code.to_owned()).comments();
+        let comments = Source::new("crates/kit/src/log.rs", code.to_owned()).comments();
         comments.iter().find_map(|(line, comment)| Some((*line, quotation(comment)?)))
     };
     for quoting in [

@@ -1,8 +1,8 @@
 //! A protocol small enough to know by heart: a beacon pings everybody else on a timer, they write down what came
 //! and answer. It is there to test the world, so its messages, timers and disk are as plain as can be.
 
-use netsplit::sim::*;
-use netsplit::{config, story};
+use netsplit_sim::*;
+use netsplit_sim::{config, story};
 use serde::Serialize;
 
 config! {

@@ -1,9 +1,9 @@
 //! What leaves the program as a text: the trace as JSON and as a log for ShiViz.
 
-use crate::kept;
-use netsplit::draw::out::{self, NoVectorClocks};
-use netsplit::player::Player;
-use netsplit::scenario::{Scenario, file, route};
+use crate::golden_files;
+use netsplit_core::player::Player;
+use netsplit_core::scenario::{Scenario, file, route};
+use netsplit_draw::out::{self, NoVectorClocks};
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::process::Command;
@@ -87,11 +87,9 @@ fn files_are_named_by_what_they_show() {
     assert_eq!(out::stem(&player(SPLIT)), "raft-seed3-1.740s");
     let scene = route::parse("#/raft?scenario=figure-8").expect("a scene");
     let route::Route::Lab(scene) = scene else { panic!("a scene is of a lab") };
-    let (player, _) = Player::from_scenario(&Scenario {
-        shown: netsplit::sim::When::after_all_events_at(40_250),
-        ..*scene
-    })
-    .expect("it fits its lab");
+    let (player, _) =
+        Player::from_scenario(&Scenario { shown: netsplit_sim::When::after_all_events_at(40_250), ..*scene })
+            .expect("it fits its lab");
     assert_eq!(out::stem(&player), "raft-figure-8-0.040s");
 }
 
@@ -99,7 +97,7 @@ fn files_are_named_by_what_they_show() {
 #[test]
 fn every_scene_and_challenge_has_a_short_address() {
     let mut seen = 0;
-    for lab in netsplit::labs::all() {
+    for lab in netsplit_core::labs::all() {
         let (id, about) = (lab.about.id, lab.about);
         let scenes = about.scenes.iter().map(|scene| format!("#/{id}?scenario={}", scene.id));
         let challenges =
@@ -138,17 +136,20 @@ fn every_scene_and_challenge_has_a_short_address() {
 /// The example in the documentation is what is written, word for word.
 #[test]
 fn the_documentation_shows_a_real_log() {
-    let doc = kept::text("docs/traces.md");
+    let doc = golden_files::text("docs/traces.md");
     let example =
         doc.split("```text\n").nth(1).and_then(|rest| rest.split("```").next()).expect("an example");
-    let scenario = Scenario { shown: netsplit::sim::When::after_all_events_at(300_000), ..raft() };
+    let scenario = Scenario { shown: netsplit_sim::When::after_all_events_at(300_000), ..raft() };
     let log = out::shiviz(&out::play_scenario(&scenario).expect("it fits its lab")).expect("few nodes");
     let (written, shown): (Vec<&str>, Vec<&str>) = (log.lines().collect(), example.lines().collect());
     // Its sentences may have been reworded since, but not its clocks.
     let is_shown = |lines: &&[&str]| lines.iter().skip(1).step_by(2).eq(shown.iter().skip(1).step_by(2));
     let real = written.windows(shown.len()).find(is_shown).expect("the log has these clocks");
     let now = doc.replace(example, &format!("{}\n", real.join("\n")));
-    kept::none(kept::difference("docs/traces.md", &now).as_slice(), "out");
+    golden_files::assert_unchanged(
+        golden_files::difference("docs/traces.md", &now).as_slice(),
+        "trace_export",
+    );
     let json = out::json(&out::play_scenario(&scenario).expect("it fits its lab"));
     let trace: serde_json::Value = serde_json::from_str(&json).expect("JSON");
     for list in ["events", "messages", "story"] {

@@ -1,9 +1,9 @@
 //! The judge of transactions: histories that the literature made known, all serial orders of small ones, random ones.
 
-use crate::made::transactions::{self as made, Isolation};
-use netsplit::check::transactions::file::{self, File};
-use netsplit::check::transactions::{End, History, Objects, Step, Transaction, Verdict, judge};
-use netsplit::kit::transactions::Level;
+use crate::random_histories::transactions::{self as random_transactions, Isolation};
+use netsplit_checkers::transactions::file::{self, File};
+use netsplit_checkers::transactions::{End, History, Objects, Step, Transaction, Verdict, judge};
+use netsplit_kit::transactions::Level;
 use proptest::prelude::*;
 use serde_json::{Value, json};
 
@@ -263,7 +263,7 @@ fn databases_keep_their_level() {
     let shown = |isolation, level: Level| {
         let mut all: Vec<&str> = Vec::new();
         for seed in 0..10 {
-            let history = made::history(seed, 1_000, 10, isolation);
+            let history = random_transactions::history(seed, 1_000, 10, isolation);
             let judged = judge(&history);
             assert!(holds(&history, level), "{isolation:?}, seed {seed}");
             assert!(holds(&as_registers(history.clone()), level), "{isolation:?}, seed {seed}, on registers");

@@ -1,8 +1,8 @@
 //! Every text that people are told is marked, and every catalogue in `languages` has all of them.
-//! `UPDATE_GOLDEN=1 cargo test --test all messages` writes `messages.pot` anew and brings the catalogues up to date.
+//! `UPDATE_GOLDEN=1 cargo test --test all translations` brings the catalogues up to date.
 
-use crate::kept;
-use netsplit::{labs, languages};
+use crate::golden_files;
+use netsplit_core::{labs, languages};
 use netsplit_text::spoken;
 use netsplit_wording::catalogue::{print, template, updated};
 use netsplit_wording::{Message, Source, holes, messages, root, sources, unmarked};
@@ -13,7 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 fn catalogues() -> Vec<(&'static str, PathBuf)> {
-    let file = |code: &'static str| (code, root().join("languages").join(code).with_extension("po"));
+    let file = |code: &'static str| (code, root().join("static/languages").join(code).with_extension("po"));
     languages::names().skip(1).map(|(code, _)| file(code)).collect()
 }
 
@@ -23,8 +23,10 @@ fn report(complaints: &[String]) {
 
 #[test]
 fn the_template_lists_every_message() {
-    let written = template(&messages(&sources()));
-    kept::none(kept::difference("languages/messages.pot", &written).as_slice(), "messages");
+    let wanted = messages(&sources());
+    let template = po_file::parse_from_reader(template(&wanted).as_bytes()).expect("it is a PO file");
+    assert_eq!(template.count(), wanted.len());
+    assert!(wanted.iter().all(|message| find(&template, message).is_some_and(|it| !it.is_translated())));
 }
 
 /// What is wrong with a translation. One that is marked for review is there: readers see it.
@@ -64,7 +66,7 @@ fn every_catalogue_is_complete() {
     for (code, file) in catalogues() {
         let mut known = read(&file);
         let rule = known.metadata.plural_rules.clone();
-        if kept::anew() {
+        if golden_files::is_updating() {
             known = updated(&known, &wanted, &BTreeMap::new());
             std::fs::write(&file, print(&known)).expect("languages can be written");
         }
@@ -88,18 +90,21 @@ fn every_catalogue_is_complete() {
         }
         languages::learn_at_once(code);
         match RULES.iter().find(|(text, _)| *text == rule.expr) {
-            None => complaints
-                .push(format!("{code}.po: the rule {} is none of RULES in tests/messages.rs", rule.expr)),
+            None => complaints.push(format!(
+                "{code}.po: the rule {} is none of RULES in tests/native/translations.rs",
+                rule.expr
+            )),
             Some((_, form)) if (0..=200).any(|n| form(n) != (spoken().form)(n)) => {
-                complaints
-                    .push(format!("src/languages.rs: {code} has another rule of plurals than {code}.po"));
+                complaints.push(format!(
+                    "crates/core/src/languages.rs: {code} has another rule of plurals than {code}.po"
+                ));
             }
             Some(_) => {}
         }
     }
     assert!(
         complaints.is_empty(),
-        "\n{}\n{} in all; UPDATE_GOLDEN=1 cargo test --test all messages puts in what is missing, to be translated\n",
+        "\n{}\n{} in all; UPDATE_GOLDEN=1 cargo test --test all translations puts in what is missing, to be translated\n",
         complaints.join("\n"),
         complaints.len()
     );

@@ -1,6 +1,6 @@
 //! Each lab uses the words that its topic is examined in: `vocabulary.txt` lists them.
 
-use netsplit::labs;
+use netsplit_core::labs;
 use netsplit_wording::{messages, sources};
 
 /// Whether a text has a term as words of its own, in capitals or not.

@@ -1,7 +1,7 @@
 //! What the clients of a run saw, judged, and the picture of it: points on the bars of their operations.
 
 use super::history::{History, Op};
-use super::linear::{Judged, judge};
+use super::linearizability::{Judged, judge};
 use netsplit_kit::model::Model;
 use netsplit_sim::{Micros, Operation, PropertyStatus, SharedVec};
 

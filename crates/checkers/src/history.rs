@@ -1,6 +1,6 @@
 //! A history as the judges read it: what each process asked, what it was told, and in which order that happened.
 
-use netsplit_kit::linear::{Ended, call_of, outcome_of};
+use netsplit_kit::linearizability_monitor::{Ended, call_of, outcome_of};
 use netsplit_kit::model::{Answer, Call, Datum, Model};
 use netsplit_sim::{Operation, SharedVec, SortedMap};
 use std::rc::Rc;

@@ -3,11 +3,9 @@
 
 pub mod clients;
 pub mod consistency_board;
-#[cfg(feature = "json")]
 pub mod events;
 pub mod history;
-pub mod linear;
-#[cfg(feature = "json")]
+pub mod linearizability;
 pub mod lines;
 mod seen;
 pub mod sequential;

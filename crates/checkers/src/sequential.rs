@@ -10,7 +10,7 @@
 
 use super::clients::effect_times;
 use super::history::{History, Op};
-use super::linear::{self, Judged};
+use super::linearizability::{self, Judged};
 use super::seen::{Bits, Configuration, SeenConfigurations};
 use netsplit_kit::model::State;
 use netsplit_sim::{SortedMap, float_sort_key, sorted_indices};
@@ -25,7 +25,7 @@ pub fn judge(history: &History, limit: u64) -> Judged {
 /// One order for all keys from those that explain each as linearizable (Herlihy and Wing 1990, theorem 1).
 fn linearized(history: &History, limit: u64) -> Option<Judged> {
     let (mut places, mut instants) = (Vec::new(), Vec::new());
-    for judged in linear::judge(history, limit) {
+    for judged in linearizability::judge(history, limit) {
         let Judged::Linearizable(order) = judged else { return None };
         let spans: Vec<_> = order
             .iter()

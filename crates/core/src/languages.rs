@@ -1,4 +1,4 @@
-//! The languages besides English: a line here, a catalogue `languages/<code>.po` and lessons in `static/lessons/<code>`, which
+//! The languages besides English: a line here, a catalogue `static/languages/<code>.po` and lessons in `static/lessons/<code>`, which
 //! `build.rs` compiles. In the page they are files of their own, loaded by whoever reads that language: the lessons, what
 //! the page says, what each protocol says, and what is said of labs that are not loaded.
 

@@ -50,6 +50,6 @@ pub fn join(names: &[&dyn Name]) -> AttrValue {
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __class {
-    ($($name:expr),* $(,)?) => { $crate::draw::class::join(&[$(&$name as &dyn $crate::draw::class::Name),*]) };
+    ($($name:expr),* $(,)?) => { $crate::class::join(&[$(&$name as &dyn $crate::class::Name),*]) };
 }
 pub use __class as class;

@@ -1,8 +1,8 @@
 //! What events and messages are, in a few words: for captions, tooltips and lists.
 
 use super::numbers::milliseconds;
-use crate::player::Player;
-use crate::sim::{
+use netsplit_core::player::Player;
+use netsplit_sim::{
     DeliveryStatus, EventKind, LossReason, MessageRecord, NodeFrame, NodeId, Trace, Value, When,
 };
 use netsplit_text::{t, tr};

@@ -3,8 +3,8 @@
 //! Our drawings are flat: each picture keeps its own most frequent colours as they are, and pixels that stay as they
 //! were are left out, so that nothing flickers and files stay small.
 
-use crate::sim::{Micros, SortedMap, sorted_indices};
 use gif::{DisposalMethod, Encoder, EncodingError, Frame, Repeat};
+use netsplit_sim::{Micros, SortedMap, sorted_indices};
 use std::borrow::Cow;
 
 /// Hundredths of a second that each picture is shown: 12.5 a second.

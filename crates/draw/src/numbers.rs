@@ -1,6 +1,6 @@
 //! Numbers as the page prints them.
 
-use crate::sim::{Micros, format_decimal};
+use netsplit_sim::{Micros, format_decimal};
 use netsplit_text::decimal_mark;
 
 pub use netsplit_text::{capital, clock, fixed, seconds, shown, thousands};

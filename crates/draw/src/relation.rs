@@ -2,7 +2,7 @@
 //! the papers.
 
 use super::describe::name;
-use crate::sim::{Causality, EventKind, EventRecord, LogicalClock, LogicalClockDisplay, Trace};
+use netsplit_sim::{Causality, EventKind, EventRecord, LogicalClock, LogicalClockDisplay, Trace};
 use netsplit_text::t;
 
 /// Events looked through for a pair, at most.

@@ -68,7 +68,7 @@ fn still(address: &str, look: &Look, home: &str) -> String {
     let [picture, link, title] =
         [&format!("{home}figures/{}-{theme}.svg", look.lab), &format!("{home}{address}"), &look.title]
             .map(|text| escaped(text));
-    if look.lab == crate::labs::PLAYGROUND.id {
+    if look.lab == netsplit_core::labs::PLAYGROUND.id {
         return format!("  <a href=\"{link}\">{title}</a>");
     }
     format!(

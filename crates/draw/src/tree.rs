@@ -3,7 +3,7 @@
 use super::class::class;
 use super::describe::name;
 use super::numbers::px;
-use crate::sim::{BlockBranchStatus, BlockTree, BlockTreeNode};
+use netsplit_sim::{BlockBranchStatus, BlockTree, BlockTreeNode};
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! What becomes of two writes to one key whose servers did not know of each other.
 
-use super::versions::{Siblings, Version};
+use super::dotted_versions::{Siblings, Version};
 use netsplit_sim::{Context, Protocol, SortedSet, narrate};
 use std::rc::Rc;
 

@@ -3,7 +3,7 @@
 //!
 //! This is the plain vector, as printed there, for a store in which whoever writes takes in all that its replica keeps:
 //! then a number stands for all writes up to it. Where a writer may have seen a replica's second write but not its first
-//! it would lose the first; [`super::versions`] names every write for that, and costs more to carry and to read.
+//! it would lose the first; [`super::dotted_versions`] names every write for that, and costs more to carry and to read.
 
 use netsplit_sim::NodeId;
 use serde::Serialize;

@@ -1,7 +1,7 @@
 //! Linearizability, within a budget. Judging it takes exponential time in the number of open operations, and a program
 //! can open as many as it likes.
 
-use netsplit_kit::linear::LinearizabilityMonitor;
+use netsplit_kit::linearizability_monitor::LinearizabilityMonitor;
 use netsplit_kit::model::Model;
 use netsplit_sim::{OperationUpdates, PropertyReport};
 

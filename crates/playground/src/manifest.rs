@@ -3,7 +3,7 @@
 use crate::interner::shortened;
 use crate::mistake::Mistake;
 use crate::sandbox::{self, Environment, Request};
-use netsplit_kit::Faults;
+use netsplit_kit::lab::Faults;
 use netsplit_sim::{NetworkConfig, Param, Unit};
 
 const NODES_MAX: usize = 16;

@@ -6,8 +6,8 @@ use crate::mistake::Mistake;
 use crate::node::Node;
 use crate::samples::{self, Exercise};
 use crate::{mistake, node, properties};
+use netsplit_kit::lab::{About, FaultModel, Faults, Measured, Opening, Participants};
 use netsplit_kit::model::Model;
-use netsplit_kit::{About, FaultModel, Faults, Measured, Opening, Participants};
 use netsplit_sim::{
     ArgumentKind, ArgumentSpec, CommandCall, CommandIssuer, CommandSpec, EventKind, Input, MS, Param,
     PropertyDescription, RandomStream, SettingError, Sim, StoryLine, StoryTemplate, Trace, World,

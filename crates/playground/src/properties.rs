@@ -8,7 +8,7 @@ use crate::meter;
 use crate::mistake::Mistake;
 use crate::node::{Node, STATE_BYTES_MAX, check_size, replace};
 use crate::sandbox::{self, Environment, Reply};
-use netsplit_kit::linear;
+use netsplit_kit::linearizability_monitor;
 use netsplit_sim::{
     Health, Label, MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties,
     PropertyDescription, PropertyKind, PropertyReport, StoryLine, label, story,
@@ -48,7 +48,8 @@ pub fn descriptions(manifest: &Manifest, has_clients: bool) -> Vec<PropertyDescr
     let built_in = |label, about| PropertyDescription { label, about, kind: PropertyKind::Safety };
     let safety = manifest.safety.iter().map(own(PropertyKind::Safety));
     let liveness = manifest.liveness.iter().map(own(PropertyKind::Eventually(DEADLINE)));
-    let linearizability = has_clients.then(|| built_in(label!("Linearizability"), linear::ABOUT));
+    let linearizability =
+        has_clients.then(|| built_in(label!("Linearizability"), linearizability_monitor::ABOUT));
     let no_errors = built_in(label!("No errors"), msg!("The code doesn't throw an error or exceed a limit."));
     safety.chain(liveness).chain(linearizability).chain([no_errors]).collect()
 }

@@ -33,7 +33,7 @@ macro_rules! example {
             #[cfg(target_family = "wasm")]
             source: "",
             #[cfg(not(target_family = "wasm"))]
-            source: include_str!(concat!("../../static/playground/examples/", $id, ".js")),
+            source: include_str!(concat!("../../../static/playground/examples/", $id, ".js")),
         }
     };
 }
@@ -44,7 +44,7 @@ macro_rules! exercise {
             id: $id,
             title: $title,
             task: $task,
-            start: include_str!(concat!("../../static/playground/exercises/", $id, ".js")),
+            start: include_str!(concat!("../../../static/playground/exercises/", $id, ".js")),
         }
     };
 }

@@ -165,7 +165,7 @@ fn fields(json: &str, disk: bool) -> Vec<InspectorField> {
     entries(json).into_iter().take(FIELDS_MAX).map(field).collect()
 }
 
-/// JSON with room to wrap, and without the tags that `vendor/state.h` puts on sets, maps and infinite numbers.
+/// JSON with room to wrap, and without the tags that `crates/playground/vendor/state.h` puts on sets, maps and infinite numbers.
 fn readable(json: &str) -> String {
     let mut text = String::new();
     // For each open brace, whether it belongs to a tag.

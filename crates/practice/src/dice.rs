@@ -1,6 +1,6 @@
 //! The random choices of a generator.
 
-use crate::sim::{NodeId, RandomStream};
+use netsplit_sim::{NodeId, RandomStream};
 use std::ops::RangeInclusive;
 
 /// Random choices that are the same on every machine.

@@ -2,8 +2,8 @@
 
 use super::dice::Dice;
 use super::exercise::Exercise;
-use crate::labs::{self, Lab};
-use crate::scenario::Evidence;
+use netsplit_core::labs::{self, Lab};
+use netsplit_core::scenario::Evidence;
 use netsplit_text::t;
 
 /// How many runs a generator may discard before it has a good one. It usually needs a handful.

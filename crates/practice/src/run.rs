@@ -1,8 +1,8 @@
 //! A run that a generator plays, recorded so that any moment of it can become a link.
 
-use crate::labs::Lab;
-use crate::scenario::{CAPTION_MAX, Scenario, route};
-use crate::sim::{Input, Micros, NodeId, RunOutcome, Sim, TimedInput, Trace, Value, When};
+use netsplit_core::labs::Lab;
+use netsplit_core::scenario::{CAPTION_MAX, Scenario, route};
+use netsplit_sim::{Input, Micros, NodeId, RunOutcome, Sim, TimedInput, Trace, Value, When};
 use std::rc::Rc;
 
 /// A run in progress. Cloning it branches it.

@@ -105,7 +105,7 @@ impl LogicalClock {
 mod tests {
     use super::*;
 
-    /// The worked example of PROTOCOLS.md: A sends [1,0,0]; B receives [1,1,0]; B sends [1,2,0]; C receives [1,2,1].
+    /// A worked example: A sends [1,0,0]; B receives [1,1,0]; B sends [1,2,0]; C receives [1,2,1].
     #[test]
     fn the_worked_example() {
         let [mut a, mut b, mut c] = [0, 1, 2].map(|_| LogicalClock::new(3));

@@ -2,7 +2,7 @@
 //! the name under which a catalogue has it in another language.
 //!
 //! [`t!`] says a sentence, [`tn!`] one in which a number decides, [`msg!`] marks one that is said elsewhere by [`tr`]: a
-//! name in a table. The catalogues are `languages/*.po`; a test reads the sources for these marks and holds every
+//! name in a table. The catalogues are `static/languages/*.po`; a test reads the sources for these marks and holds every
 //! catalogue to them. What is not learnt ([`speak`], [`learn`]) is said in English.
 //!
 //! What is said must not decide what happens: neither a node's state nor a message may hold a text from here.

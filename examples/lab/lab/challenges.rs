@@ -3,8 +3,8 @@
 
 use super::scenes::EVEN;
 use crate::alternating_bit::{RECEIVER, SENDER};
+use netsplit_kit::lab::{Aim, Challenge};
 use netsplit_kit::script::delay;
-use netsplit_kit::{Aim, Challenge};
 use netsplit_sim::MS;
 
 pub static CHALLENGES: &[Challenge] = &[Challenge {

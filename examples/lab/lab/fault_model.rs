@@ -1,6 +1,6 @@
 //! Which faults the protocol tolerates. By default, the search for violations uses only these.
 
-use netsplit_kit::{FaultModel, Faults};
+use netsplit_kit::lab::{FaultModel, Faults};
 use netsplit_sim::MS;
 
 /// One bit is not enough where messages overtake each other, as they do with `network`. They get lost by cuts, too.

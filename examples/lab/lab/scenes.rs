@@ -1,8 +1,8 @@
 //! Scenarios: settings, a seed, and what happens when.
 
 use crate::alternating_bit::{RECEIVER, SENDER};
+use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::lose;
-use netsplit_kit::{Aim, Scene};
 use netsplit_sim::{Input, MS, Micros};
 
 /// There is always something to send, and every message takes 20 ms, so that a script can say what is on its way.

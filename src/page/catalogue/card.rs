@@ -2,10 +2,10 @@
 
 use super::thumbnail::lab_thumbnail_view;
 use crate::page::lesson::progress::load_progress;
-use netsplit::lesson::progress::Progress;
-use netsplit::scenario::route;
-use netsplit::{labs, lesson};
-use netsplit_lesson::Heading;
+use netsplit_core::lesson::progress::Progress;
+use netsplit_core::scenario::route;
+use netsplit_core::{labs, lesson};
+use netsplit_lesson_format::Heading;
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 

@@ -3,11 +3,11 @@
 use crate::page::header::page_header;
 use crate::page::lesson::progress::load_progress;
 use crate::platform;
-use netsplit::lazy::{Lazy, lazy};
-use netsplit::lesson;
-use netsplit::lesson::progress::Progress;
-use netsplit::scenario::route::{self, LessonSource, Route};
-use netsplit_lesson::Heading;
+use netsplit_core::lazy::{Lazy, lazy};
+use netsplit_core::lesson;
+use netsplit_core::lesson::progress::Progress;
+use netsplit_core::scenario::route::{self, LessonSource, Route};
+use netsplit_lesson_format::Heading;
 use netsplit_text::t;
 use std::rc::Rc;
 use yew::prelude::*;

@@ -1,13 +1,13 @@
 //! What *Find* finds. In the page it is loaded with the first visit to the field.
 
 use crate::page::glossary;
-use netsplit::draw::words::head;
-use netsplit::labs::find::{SearchEntry, find};
-use netsplit::labs::systems::names::NAMES;
-use netsplit::labs::{self, Card, Title};
-use netsplit::lazy::{Lazy, lazy};
-use netsplit::lesson;
-use netsplit::scenario::route;
+use netsplit_core::labs::find::{SearchEntry, find};
+use netsplit_core::labs::systems::names::NAMES;
+use netsplit_core::labs::{self, Card, Title};
+use netsplit_core::lazy::{Lazy, lazy};
+use netsplit_core::lesson;
+use netsplit_core::scenario::route;
+use netsplit_draw::words::head;
 use netsplit_text::{t, tr};
 use std::rc::Rc;
 

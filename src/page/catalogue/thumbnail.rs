@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-/// A line for each lab, written by `tests/render.rs`: its id, its links as a path, and each node as its place, radius and tone.
+/// A line for each lab, written by `tests/native/render.rs`: its id, its links as a path, and each node as its place, radius and tone.
 const SKETCHES: &str = include_str!("../../../static/sketches.txt");
 
 /// The picture of a lab; an empty one if there is none yet.

@@ -6,11 +6,11 @@ mod view;
 use super::keys;
 use super::presentation::{ConnectToNotesWindow, NotesEvent, Presentation};
 use crate::platform::{self, FrameLoop, Listener, SizeObserver};
-use netsplit::lazy::LoadError;
-use netsplit::playback::{AdvanceOutcome, Dialog, Msg, Notice, Playback};
-use netsplit::player::{PlayerPair, Side, start_slice};
-use netsplit::scenario::Scenario;
-use netsplit::scenario::route::{self, Route};
+use netsplit_core::controls::{AdvanceOutcome, Dialog, Msg, Notice, Playback};
+use netsplit_core::lazy::LoadError;
+use netsplit_core::player::{PlayerPair, Side, start_slice};
+use netsplit_core::scenario::Scenario;
+use netsplit_core::scenario::route::{self, Route};
 use std::rc::Rc;
 use yew::prelude::*;
 

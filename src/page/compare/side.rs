@@ -5,12 +5,12 @@ use crate::page::memo::memo_view_by_version;
 use crate::page::panels::status_symbol_and_css_class;
 use crate::page::prose::sentence_view;
 use crate::page::stage::{StageProps, stage_view};
-use netsplit::draw::class::class;
-use netsplit::draw::numbers::{capital, seconds, shown, thousands};
-use netsplit::draw::stage::look::Highlights;
-use netsplit::playback::{Msg, PlayerHandle};
-use netsplit::player::{Player, RunStats, Side};
-use netsplit::sim::{Micros, format_decimal};
+use netsplit_core::controls::{Msg, PlayerHandle};
+use netsplit_core::player::{Player, RunStats, Side};
+use netsplit_draw::class::class;
+use netsplit_draw::numbers::{capital, seconds, shown, thousands};
+use netsplit_draw::stage::look::Highlights;
+use netsplit_sim::{Micros, format_decimal};
 use netsplit_text::{t, tn, tr};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -93,7 +93,7 @@ impl ComparePage {
 }
 
 fn differing(own: &Player, other: &Player) -> Html {
-    let chip = |param: &'static netsplit::sim::Param| {
+    let chip = |param: &'static netsplit_sim::Param| {
         let value = own.world().setting(param.key)?;
         let differs = other.world().setting(param.key).is_some_and(|theirs| theirs != value);
         let words = format!("{} ", tr(param.label));
@@ -184,7 +184,7 @@ fn count(mine: &Row, theirs: &Row) -> Html {
 fn verdicts(own: &Player, other: &Player) -> Html {
     let theirs = other.world().verdicts();
     let mine = own.world().verdicts();
-    let law = |verdict: &netsplit::sim::Verdict| {
+    let law = |verdict: &netsplit_sim::Verdict| {
         let name = verdict.property.label.id();
         let (mark, class) = status_symbol_and_css_class(verdict.standing);
         let same = theirs
@@ -205,7 +205,7 @@ fn milestones(player: &Player, dispatch: &Callback<Msg>) -> Html {
     let end = trace.story_index_after(player.current_instant());
     let told = trace.story_lines(0..end).rev();
     let told = told.filter(|(_, line)| line.line.milestone.is_some()).take(MILESTONES);
-    let line = |(place, line): (usize, &netsplit::sim::StoryRecord)| {
+    let line = |(place, line): (usize, &netsplit_sim::StoryRecord)| {
         let (when, time) = (line.when, seconds(line.when.at));
         let go = dispatch.reform(move |_: MouseEvent| Msg::Seek(when));
         html! {

@@ -7,10 +7,10 @@ use crate::page::playback_bar::playback_controls_view;
 use crate::page::presentation::presenter_buttons_view;
 use crate::page::stage_overlay::toolbar_view;
 use crate::page::theme;
-use netsplit::draw::class::class;
-use netsplit::draw::icons::{self, icon, logo};
-use netsplit::playback::{Dialog, Msg, Notice, Playback, PlayerHandle, Selection, caption_of_run};
-use netsplit::player::Side;
+use netsplit_core::controls::{Dialog, Msg, Notice, Playback, PlayerHandle, Selection, caption_of_run};
+use netsplit_core::player::Side;
+use netsplit_draw::class::class;
+use netsplit_draw::icons::{self, icon, logo};
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 

@@ -2,8 +2,8 @@
 
 use super::{BoardPage, EDGES, Event, open_file};
 use crate::platform;
-use netsplit::check::consistency_board::{Board, Edge, Step};
-use netsplit::draw::icons::{self, icon};
+use netsplit_checkers::consistency_board::{Board, Edge, Step};
+use netsplit_draw::icons::{self, icon};
 use netsplit_text::{t, tr};
 use std::rc::Rc;
 use web_sys::{HtmlInputElement, HtmlSelectElement};

@@ -1,11 +1,11 @@
 //! The bars, a lane for each client.
 
 use super::{BoardPage, Event, Judgements};
-use netsplit::check::consistency_board::{Judged, Spot, Step};
-use netsplit::draw::class::class;
-use netsplit::draw::consistency_board::chart::{BAR, Chart, LANE, effects};
-use netsplit::draw::consistency_board::words::{cut, label, letters, spoken};
-use netsplit::draw::numbers::px;
+use netsplit_checkers::consistency_board::{Judged, Spot, Step};
+use netsplit_draw::class::class;
+use netsplit_draw::consistency_board::chart::{BAR, Chart, LANE, effects};
+use netsplit_draw::consistency_board::words::{cut, label, letters, spoken};
+use netsplit_draw::numbers::px;
 use netsplit_text::t;
 use yew::html::Scope;
 use yew::prelude::*;

@@ -10,14 +10,14 @@ use super::header::{back_to_exercise, page_header};
 use crate::platform;
 use crate::platform::SizeObserver;
 use gloo_timers::callback::Timeout;
-use netsplit::check::consistency_board::{
+use netsplit_checkers::consistency_board::{
     self, Board, BoardOperation, Consistency, EDGES, ForbiddenPart, Judged, Step,
 };
-use netsplit::draw::consistency_board::chart::{Chart, Hit};
-use netsplit::lazy::{Lazy, lazy};
-use netsplit::scenario::ExerciseVisit;
-use netsplit::scenario::route::Route;
-use netsplit::sim::PropertyStatus;
+use netsplit_core::lazy::{Lazy, lazy};
+use netsplit_core::scenario::ExerciseVisit;
+use netsplit_core::scenario::route::Route;
+use netsplit_draw::consistency_board::chart::{Chart, Hit};
+use netsplit_sim::PropertyStatus;
 use netsplit_text::t;
 use pointer::DragState;
 use std::rc::Rc;

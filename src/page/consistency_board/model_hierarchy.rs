@@ -1,11 +1,11 @@
 //! The map of models, each as it stands to what is on the board.
 
 use super::{BoardPage, EDGES, Event};
-use netsplit::check::consistency_board::{Consistency, Edge};
-use netsplit::draw::class::class;
-use netsplit::draw::consistency_board::map::{HEIGHT, SIZE, lines, place};
-use netsplit::draw::numbers::{capital, px};
-use netsplit::sim::PropertyStatus;
+use netsplit_checkers::consistency_board::{Consistency, Edge};
+use netsplit_draw::class::class;
+use netsplit_draw::consistency_board::map::{HEIGHT, SIZE, lines, place};
+use netsplit_draw::numbers::{capital, px};
+use netsplit_sim::PropertyStatus;
 use netsplit_text::{t, tr};
 use yew::html::Scope;
 use yew::prelude::*;

@@ -2,8 +2,8 @@
 
 use super::BoardPage;
 use crate::platform;
-use netsplit::check::consistency_board::{Board, BoardOperation, DEFAULT_TICKS};
-use netsplit::draw::consistency_board::chart::Hit;
+use netsplit_checkers::consistency_board::{Board, BoardOperation, DEFAULT_TICKS};
+use netsplit_draw::consistency_board::chart::Hit;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -1,10 +1,10 @@
 //! What the model that is asked says, and why.
 
 use super::{BoardPage, Judgements};
-use netsplit::check::consistency_board::Judged;
-use netsplit::draw::class::class;
-use netsplit::draw::consistency_board::words::{allowed, doubt, sentences};
-use netsplit::draw::numbers::capital;
+use netsplit_checkers::consistency_board::Judged;
+use netsplit_draw::class::class;
+use netsplit_draw::consistency_board::words::{allowed, doubt, sentences};
+use netsplit_draw::numbers::capital;
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 

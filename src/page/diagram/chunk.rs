@@ -1,13 +1,13 @@
 //! The pieces of the diagram that are in sight. Each is rendered again only when its numbers have changed.
 
 use crate::page::memo::memo_view;
-use netsplit::draw::diagram::causal::{Focus, Highlighter};
-use netsplit::draw::diagram::piece::chunk_view;
-use netsplit::draw::diagram::scale::{CHUNK, Lanes, chunk_span};
-use netsplit::draw::diagram::scene::{ChunkContext, Detail, Scene, detail, events_between, room};
-use netsplit::draw::numbers::px;
-use netsplit::playback::PlayerHandle;
-use netsplit::sim::{LogicalClockDisplay, SortedMap};
+use netsplit_core::controls::PlayerHandle;
+use netsplit_draw::diagram::causal::{Focus, Highlighter};
+use netsplit_draw::diagram::piece::chunk_view;
+use netsplit_draw::diagram::scale::{CHUNK, Lanes, chunk_span};
+use netsplit_draw::diagram::scene::{ChunkContext, Detail, Scene, detail, events_between, room};
+use netsplit_draw::numbers::px;
+use netsplit_sim::{LogicalClockDisplay, SortedMap};
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! The diagram's own buttons: follow, zoom, find, lanes.
 
-use netsplit::playback::{Msg, PlayerHandle, Selection};
+use netsplit_core::controls::{Msg, PlayerHandle, Selection};
 use netsplit_text::t;
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
@@ -18,7 +18,7 @@ pub struct ControlsProps {
     /// Whether the view was moved away from the playhead.
     pub panned: bool,
     /// The lanes that are hidden.
-    pub hidden: Rc<netsplit::sim::SortedSet<u16>>,
+    pub hidden: Rc<netsplit_sim::SortedSet<u16>>,
     /// What the reader looks for.
     pub query: AttrValue,
     /// The selected event, where a search goes on from.
@@ -105,7 +105,7 @@ fn Find(props: &FindProps) -> Html {
                 let player = player.get();
                 let from = from.unwrap_or(player.current_instant().events);
                 let edge = player.recording_end().events;
-                let n = netsplit::draw::diagram::find::next(
+                let n = netsplit_draw::diagram::find::next(
                     player.trace(),
                     player.node_names(),
                     query.trim(),

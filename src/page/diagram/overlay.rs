@@ -1,13 +1,13 @@
 //! What lies over the diagram's content: the playhead, what is selected or hovered, and captions.
 
 use super::pointer::MessageDrag;
-use netsplit::draw::class::class;
-use netsplit::draw::describe;
-use netsplit::draw::diagram::hit::Pick;
-use netsplit::draw::diagram::scale::{Lanes, TOP, Window};
-use netsplit::draw::diagram::scene::message_endpoints;
-use netsplit::draw::numbers::px;
-use netsplit::player::Player;
+use netsplit_core::player::Player;
+use netsplit_draw::class::class;
+use netsplit_draw::describe;
+use netsplit_draw::diagram::hit::Pick;
+use netsplit_draw::diagram::scale::{Lanes, TOP, Window};
+use netsplit_draw::diagram::scene::message_endpoints;
+use netsplit_draw::numbers::px;
 use yew::prelude::*;
 
 /// Width of a caption's letter and height of its line, px.

@@ -1,11 +1,11 @@
 //! What the pointer does in the diagram: drag to pan, pinch or Ctrl+wheel to zoom, hover, click.
 
-use netsplit::draw::diagram::hit::{self, Pick};
-use netsplit::draw::diagram::scale::{Lanes, View, Window, clamp_scale};
-use netsplit::playback::{Msg, PlayerHandle, Selection};
-use netsplit::player::Player;
-use netsplit::player::links::command_for_drag;
-use netsplit::sim::NodeId;
+use netsplit_core::controls::{Msg, PlayerHandle, Selection};
+use netsplit_core::player::Player;
+use netsplit_core::player::links::command_for_drag;
+use netsplit_draw::diagram::hit::{self, Pick};
+use netsplit_draw::diagram::scale::{Lanes, View, Window, clamp_scale};
+use netsplit_sim::NodeId;
 use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::{Element, PointerEvent};
@@ -249,7 +249,7 @@ fn choose(player: &Player, pick: Pick) -> Vec<Msg> {
         Pick::Event(n) => player.instant_after_event(n).map(Msg::Seek),
         Pick::Message(n) => {
             let (now, message) = (player.current_instant(), player.trace().message(n));
-            let in_air = |m: &netsplit::sim::MessageRecord| m.sent_by <= now.events && m.ends > now.at;
+            let in_air = |m: &netsplit_sim::MessageRecord| m.sent_by <= now.events && m.ends > now.at;
             match message.filter(|message| !in_air(message)) {
                 Some(message) => player.instant_after_event(message.sent_by).map(Msg::Seek),
                 None => Some(Msg::SetRunning(false)),

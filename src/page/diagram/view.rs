@@ -6,16 +6,16 @@ use super::overlay;
 use super::pointer::{DiagramPointerHandler, MessageDrag, PointerState};
 use crate::page::memo::memo_view;
 use gloo_events::{EventListener, EventListenerOptions};
-use netsplit::draw::class::class;
-use netsplit::draw::diagram::backdrop::{self, Area, patterns};
-use netsplit::draw::diagram::causal::Focus;
-use netsplit::draw::diagram::hit::Pick;
-use netsplit::draw::diagram::piece;
-use netsplit::draw::diagram::scale::{BOTTOM, LABEL, Lanes, TOP, View, Window, first_scale, gutter};
-use netsplit::draw::numbers::{px, within};
-use netsplit::playback::{Msg, PlayerHandle, Selection};
-use netsplit::player::Player;
-use netsplit::sim::{SWARM_THRESHOLD, SortedSet};
+use netsplit_core::controls::{Msg, PlayerHandle, Selection};
+use netsplit_core::player::Player;
+use netsplit_draw::class::class;
+use netsplit_draw::diagram::backdrop::{self, Area, patterns};
+use netsplit_draw::diagram::causal::Focus;
+use netsplit_draw::diagram::hit::Pick;
+use netsplit_draw::diagram::piece;
+use netsplit_draw::diagram::scale::{BOTTOM, LABEL, Lanes, TOP, View, Window, first_scale, gutter};
+use netsplit_draw::numbers::{px, within};
+use netsplit_sim::{SWARM_THRESHOLD, SortedSet};
 use netsplit_text::{t, tn};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -134,7 +134,7 @@ pub fn SpaceTimeDiagram(props: &DiagramProps) -> Html {
         if let Some(pointer) = &*latest.borrow() {
             pointer.zoom_to(
                 pointer.window.scale * factor,
-                pointer.window.width * netsplit::draw::diagram::scale::PLAYHEAD,
+                pointer.window.width * netsplit_draw::diagram::scale::PLAYHEAD,
             );
         }
     });
@@ -430,7 +430,7 @@ fn lane_names(props: &LaneNames) -> Html {
     let player = props.player.get();
     let names = player.node_names();
     let every = props.lanes.named_every();
-    let lane = |(row, (node, y)): (usize, (netsplit::sim::NodeId, f64))| {
+    let lane = |(row, (node, y)): (usize, (netsplit_sim::NodeId, f64))| {
         let hide = props.toggle.reform(move |event: MouseEvent| {
             event.stop_propagation();
             node.0

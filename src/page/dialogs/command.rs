@@ -1,9 +1,9 @@
 //! The arguments of a command, as a form.
 
-use netsplit::draw::numbers::capital;
-use netsplit::playback::{Msg, PlayerHandle, requesting_client};
-use netsplit::player::Player;
-use netsplit::sim::{
+use netsplit_core::controls::{Msg, PlayerHandle, requesting_client};
+use netsplit_core::player::Player;
+use netsplit_draw::numbers::capital;
+use netsplit_sim::{
     ArgumentKind, ArgumentSpec, CommandCall, CommandIssuer, CommandSpec, Frame, GlyphShape, Health, Input,
     NodeId, SortedMap,
 };
@@ -108,11 +108,11 @@ pub fn CommandForm(props: &Props) -> Html {
             target.set(select.and_then(|select| select.value().parse().ok().map(NodeId)));
         })
     };
-    let option = |node: &netsplit::sim::NodeFrame| {
+    let option = |node: &netsplit_sim::NodeFrame| {
         let name = &player.node_names()[node.id.index()];
         html! { <option key={node.id.0} value={node.id.0.to_string()} selected={*target == Some(node.id)}>{ format!("{name}, {}", node.glyph.role.text()) }</option> }
     };
-    let field = |argument: &'static netsplit::sim::ArgumentSpec| {
+    let field = |argument: &'static netsplit_sim::ArgumentSpec| {
         let oninput = {
             let values = values.clone();
             Callback::from(move |event: InputEvent| {

@@ -1,10 +1,10 @@
 //! What to compare a run with: the same lab with other settings, another lab of its family, another branch.
 
 use crate::page::setting_controls::setting_control_view;
-use netsplit::labs::{self, Card, Lab};
-use netsplit::playback::{ComparisonTarget, Msg, PlayerHandle};
-use netsplit::player::Player;
-use netsplit::sim::{Param, SortedMap};
+use netsplit_core::controls::{ComparisonTarget, Msg, PlayerHandle};
+use netsplit_core::labs::{self, Card, Lab};
+use netsplit_core::player::Player;
+use netsplit_sim::{Param, SortedMap};
 use netsplit_text::{t, tr};
 use web_sys::HtmlSelectElement;
 use yew::platform::spawn_local;

@@ -1,8 +1,8 @@
 //! What to copy to have this lab in a page of one's own.
 
 use crate::platform;
-use netsplit::draw::snippet::{Form, Look, snippet};
-use netsplit::playback::PlayerHandle;
+use netsplit_core::controls::PlayerHandle;
+use netsplit_draw::snippet::{Form, Look, snippet};
 use netsplit_text::{msg, spoken, t, tr};
 use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
@@ -32,7 +32,7 @@ const CONTROLS: [(&str, &str); 3] = [
 
 /// What can be embedded: a label and an address each, the first of which is meant mostly.
 fn addresses(props: &Props) -> Vec<(&'static str, String)> {
-    use netsplit::scenario::route;
+    use netsplit_core::scenario::route;
     let player = props.player.get();
     let scenario = player.to_scenario();
     let lesson = props.lesson.clone().map(|address| (t!("The lesson, from this step"), address));

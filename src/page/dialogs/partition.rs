@@ -1,7 +1,7 @@
 //! Splitting without dragging: each node is put into a group.
 
-use netsplit::playback::{Msg, PlayerHandle};
-use netsplit::sim::{Frame, Input, NodeId, NodeSet, SWARM_THRESHOLD, StagePosition};
+use netsplit_core::controls::{Msg, PlayerHandle};
+use netsplit_sim::{Frame, Input, NodeId, NodeSet, SWARM_THRESHOLD, StagePosition};
 use netsplit_text::t;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

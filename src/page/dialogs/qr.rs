@@ -1,6 +1,6 @@
 //! The QR code of a link, small beside it or as large as the screen.
 
-use netsplit::draw::qr::Qr;
+use netsplit_draw::qr::Qr;
 use netsplit_text::t;
 use yew::prelude::*;
 

@@ -1,11 +1,11 @@
 //! Sharing: the link of the moment with a caption, what was done, and a QR code.
 
 use crate::platform;
-use netsplit::draw::class::class;
-use netsplit::draw::qr::{self, Qr};
-use netsplit::playback::achievement::describe_achievement;
-use netsplit::playback::{Dialog, Msg, PlayerHandle};
-use netsplit::scenario::{CAPTION_MAX, EVENTS_MAX, Scenario, route};
+use netsplit_core::controls::achievement::describe_achievement;
+use netsplit_core::controls::{Dialog, Msg, PlayerHandle};
+use netsplit_core::scenario::{CAPTION_MAX, EVENTS_MAX, Scenario, route};
+use netsplit_draw::class::class;
+use netsplit_draw::qr::{self, Qr};
 use netsplit_text::{t, tn};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

@@ -1,7 +1,7 @@
 //! A node's clock.
 
-use netsplit::playback::{Msg, PlayerHandle};
-use netsplit::sim::{Input, NodeId, format_decimal, parse_fixed_point};
+use netsplit_core::controls::{Msg, PlayerHandle};
+use netsplit_sim::{Input, NodeId, format_decimal, parse_fixed_point};
 use netsplit_text::{marked, t, unmarked};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

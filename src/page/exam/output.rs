@@ -1,9 +1,9 @@
 //! What a teacher takes away: paper, files and links.
 
 use crate::platform;
-use netsplit::draw::practice::{Sheets, json, markdown, moodle};
-use netsplit::practice::plan::Plan;
-use netsplit::practice::{Address, Exam};
+use netsplit_draw::practice::{Sheets, json, markdown, moodle};
+use netsplit_practice::plan::Plan;
+use netsplit_practice::{Address, Exam};
 use netsplit_text::{t, tn};
 use yew::prelude::*;
 

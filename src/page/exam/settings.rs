@@ -2,8 +2,8 @@
 
 use super::field::Field;
 use crate::platform;
-use netsplit::practice::plan::{self, INSTRUCTIONS_MAX, Item, POINTS, Plan, PlanError, TITLE_MAX, VARIANTS};
-use netsplit::practice::{Exam, Kind, Level, Points, kinds};
+use netsplit_practice::plan::{self, INSTRUCTIONS_MAX, Item, POINTS, Plan, PlanError, TITLE_MAX, VARIANTS};
+use netsplit_practice::{Exam, Kind, Level, Points, kinds};
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 

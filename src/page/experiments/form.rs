@@ -2,8 +2,8 @@
 
 use super::view::Event;
 use crate::page::setting_controls::setting_control_view;
-use netsplit::kit::experiment::{Experiment, Plan};
-use netsplit::sim::Param;
+use netsplit_kit::experiment::{Experiment, Plan};
+use netsplit_sim::Param;
 use netsplit_text::{t, tr};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;

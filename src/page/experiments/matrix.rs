@@ -1,7 +1,7 @@
 //! The picture of an experiment that finds out what can happen: a table, in whose cells words change as trials go on.
 
-use netsplit::draw::experiments::numbers::{Drawn, Row, words};
-use netsplit::kit::experiment::{Measure, Plan, Possibility};
+use netsplit_draw::experiments::numbers::{Drawn, Row, words};
+use netsplit_kit::experiment::{Measure, Plan, Possibility};
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 

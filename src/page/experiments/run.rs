@@ -1,8 +1,8 @@
 //! A run of an experiment, a slice in every frame, so that the page stays as it is.
 
 use crate::platform;
-use netsplit::draw::experiments::numbers::{self, Row};
-use netsplit::kit::experiment::{Plan, Tally};
+use netsplit_draw::experiments::numbers::{self, Row};
+use netsplit_kit::experiment::{Plan, Tally};
 use std::rc::Rc;
 
 /// What trials may take of a frame, ms.

@@ -1,7 +1,7 @@
 //! What the page says at once: an error, a violation, a second future.
 
-use netsplit::draw::class::class;
-use netsplit::playback::{ComparisonTarget, Dialog, Msg, Notice};
+use netsplit_core::controls::{ComparisonTarget, Dialog, Msg, Notice};
+use netsplit_draw::class::class;
 use netsplit_text::t;
 use yew::prelude::*;
 

@@ -1,8 +1,8 @@
 //! The goal of a run, and its caption: the line over the stage.
 
-use netsplit::draw::class::class;
-use netsplit::playback::achievement::{describe_action_count, describe_challenge_result, describe_goal};
-use netsplit::playback::{PlayerHandle, caption_of_run};
+use netsplit_core::controls::achievement::{describe_action_count, describe_challenge_result, describe_goal};
+use netsplit_core::controls::{PlayerHandle, caption_of_run};
+use netsplit_draw::class::class;
 use netsplit_text::t;
 use yew::prelude::*;
 

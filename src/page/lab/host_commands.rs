@@ -2,9 +2,9 @@
 
 use super::{Event, LabPage};
 use gloo_timers::future::TimeoutFuture;
-use netsplit::playback::embed_command::EmbedCommandAction;
-use netsplit::playback::{AdvanceOutcome, Msg, Notice};
-use netsplit::player::{Player, StepSize};
+use netsplit_core::controls::embed_command::EmbedCommandAction;
+use netsplit_core::controls::{AdvanceOutcome, Msg, Notice};
+use netsplit_core::player::{Player, StepSize};
 use netsplit_text::t;
 use std::collections::VecDeque;
 use yew::prelude::*;

@@ -1,9 +1,9 @@
 //! Where the page of a lab is shown, and what somebody else's page wants of it.
 
-use netsplit::playback::host_events::EmbedHostEvent;
-use netsplit::playback::{Msg, Playback, Tool};
-use netsplit::player::{Cues, Player};
-use netsplit::sim::Micros;
+use netsplit_core::controls::host_events::EmbedHostEvent;
+use netsplit_core::controls::{Msg, Playback, Tool};
+use netsplit_core::player::{Cues, Player};
+use netsplit_sim::Micros;
 use netsplit_text::t;
 use std::rc::Rc;
 

@@ -1,8 +1,8 @@
 //! The lesson that is given on this page, if one is.
 
 use super::LabPage;
-use netsplit::playback::{LessonAction, Selection};
-use netsplit::player::Side;
+use netsplit_core::controls::{LessonAction, Selection};
+use netsplit_core::player::Side;
 use yew::prelude::*;
 
 impl LabPage {

@@ -3,10 +3,10 @@
 
 use super::LabPage;
 use super::host_commands::HostCommand;
-use netsplit::lesson::{RoleNotHeld, word};
-use netsplit::playback::embed_command::EmbedCommandAction;
-use netsplit::player::Cues;
-use netsplit::sim::{MS, Micros};
+use netsplit_core::controls::embed_command::EmbedCommandAction;
+use netsplit_core::lesson::{RoleNotHeld, word};
+use netsplit_core::player::Cues;
+use netsplit_sim::{MS, Micros};
 use netsplit_text::t;
 use yew::Callback;
 

@@ -1,10 +1,10 @@
 //! The challenges in the left panel.
 
 use crate::page::solved_challenges::{is_solved, load_solved_challenges};
-use netsplit::draw::class::class;
-use netsplit::kit::Challenge;
-use netsplit::playback::{Msg, current_challenge};
-use netsplit::player::Player;
+use netsplit_core::controls::{Msg, current_challenge};
+use netsplit_core::player::Player;
+use netsplit_draw::class::class;
+use netsplit_kit::lab::Challenge;
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 

@@ -3,8 +3,8 @@
 use crate::page::language::language_picker_view;
 use crate::page::presentation::presenter_buttons_view;
 use crate::page::theme;
-use netsplit::draw::icons::{self, icon, logo};
-use netsplit::playback::{Dialog, LessonAction, Msg, PlayerHandle};
+use netsplit_core::controls::{Dialog, LessonAction, Msg, PlayerHandle};
+use netsplit_draw::icons::{self, icon, logo};
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 

@@ -1,9 +1,9 @@
 //! The line over the stage of a run that was opened with a rule switched off, as the end of a lesson does.
 
 use crate::page::search::search_button;
-use netsplit::playback::Msg;
-use netsplit::player::Player;
-use netsplit::sim::Param;
+use netsplit_core::controls::Msg;
+use netsplit_core::player::Player;
+use netsplit_sim::Param;
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 

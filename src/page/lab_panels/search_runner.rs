@@ -5,13 +5,13 @@ use crate::page::panels::CHECKS;
 use crate::page::search::{SearchWorkers, WorkerUpdate};
 use crate::page::solved_challenges::mark_solved;
 use crate::platform;
-use netsplit::check::JobUpdate;
-use netsplit::playback::search::describe::{failure_branch_name, screen_reader_text};
-use netsplit::playback::search::{
+use netsplit_core::controls::search::describe::{failure_branch_name, screen_reader_text};
+use netsplit_core::controls::search::{
     SearchCardAction, SearchPhase, SearchRequest, SearchState, WorkerInstruction,
 };
-use netsplit::playback::{Msg, Notice, Playback};
-use netsplit::scenario::{link, print, route};
+use netsplit_core::controls::{Msg, Notice, Playback};
+use netsplit_core::scenario::{link, print, route};
+use netsplit_core::search::JobUpdate;
 use netsplit_text::{t, tr};
 use std::rc::Rc;
 use yew::Callback;

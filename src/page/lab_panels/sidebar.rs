@@ -4,14 +4,14 @@ use crate::page::search::search_button;
 use crate::page::setting_controls::{
     read_and_reset_input, setting_control_view, setting_slider_view, should_use_slider,
 };
-use netsplit::draw::class::class;
-use netsplit::draw::icons::{self, icon};
-use netsplit::kit::Scene;
-use netsplit::labs::Lab;
-use netsplit::playback::{Dialog, Msg, PlayerHandle};
-use netsplit::player::{Player, Setup};
-use netsplit::scenario::RoleBinding;
-use netsplit::sim::{Input, Param};
+use netsplit_core::controls::{Dialog, Msg, PlayerHandle};
+use netsplit_core::labs::Lab;
+use netsplit_core::player::{Player, Setup};
+use netsplit_core::scenario::RoleBinding;
+use netsplit_draw::class::class;
+use netsplit_draw::icons::{self, icon};
+use netsplit_kit::lab::Scene;
+use netsplit_sim::{Input, Param};
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 
@@ -94,7 +94,7 @@ fn about_view(lab: &Lab) -> Html {
 /// What the lab can be compared with, side by side.
 fn comparisons(lab: &Lab, dispatch: &Callback<Msg>) -> Html {
     let open = dispatch.reform(|_: MouseEvent| Msg::Dialog(Some(Dialog::Compare)));
-    let item = |comparison: &'static netsplit::kit::Comparison| {
+    let item = |comparison: &'static netsplit_kit::lab::Comparison| {
         let href = format!("#/compare?left={}&comparison={}", lab.about.id, comparison.id);
         html! { <li key={comparison.id}><a class="scene" {href} title={tr(comparison.about)}>{ tr(comparison.title) }</a></li> }
     };

@@ -4,15 +4,15 @@ use super::card::{LessonCardProps, lesson_card_view};
 use super::progress::save_progress;
 use super::speaker;
 use crate::page::memo::memo_view_by_version;
-use netsplit::draw::stage::look::{Highlights, Words};
-use netsplit::lazy::{Lazy, lazy};
-use netsplit::lesson::progress::Progress;
-use netsplit::lesson::{self, Answer, Guide, State};
-use netsplit::playback::presentation_messages::LessonStatus;
-use netsplit::playback::{LessonAction, Msg, PlayerHandle, Selection};
-use netsplit::player::Player;
-use netsplit::scenario::route::{self, LessonSource};
-use netsplit_lesson::Answers;
+use netsplit_core::controls::presentation_messages::LessonStatus;
+use netsplit_core::controls::{LessonAction, Msg, PlayerHandle, Selection};
+use netsplit_core::lazy::{Lazy, lazy};
+use netsplit_core::lesson::progress::Progress;
+use netsplit_core::lesson::{self, Answer, Guide, State};
+use netsplit_core::player::Player;
+use netsplit_core::scenario::route::{self, LessonSource};
+use netsplit_draw::stage::look::{Highlights, Words};
+use netsplit_lesson_format::Answers;
 use netsplit_text::t;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -172,7 +172,7 @@ impl ActiveLesson for GuidedLesson {
 
     fn css_classes(&self) -> String {
         let mut classes = if self.is_summing_up() { "teaching summing-up" } else { "teaching" }.to_owned();
-        for part in netsplit_lesson::PARTS.iter().filter(|part| self.shows(part)) {
+        for part in netsplit_lesson_format::PARTS.iter().filter(|part| self.shows(part)) {
             classes += " with-";
             classes += part;
         }

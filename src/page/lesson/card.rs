@@ -3,13 +3,13 @@
 use super::auto_scroll::ScrollToNewestText;
 use super::rich_text::{inline_text_view, text_block_view};
 use super::summaries;
-use netsplit::draw::class::class;
-use netsplit::draw::words::Glossary;
-use netsplit::lesson::{Answer, Guide, OffScript, Preview, State, section_text};
-use netsplit::playback::{LessonAction, Msg};
-use netsplit::player::Player;
-use netsplit::scenario::route;
-use netsplit_lesson::{Answers, Choice, Question, Section};
+use netsplit_core::controls::{LessonAction, Msg};
+use netsplit_core::lesson::{Answer, Guide, OffScript, Preview, State, section_text};
+use netsplit_core::player::Player;
+use netsplit_core::scenario::route;
+use netsplit_draw::class::class;
+use netsplit_draw::words::Glossary;
+use netsplit_lesson_format::{Answers, Choice, Question, Section};
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 

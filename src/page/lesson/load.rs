@@ -1,10 +1,10 @@
 //! Loading a lesson and its lab.
 
 use crate::platform;
-use netsplit::lazy::{Lazy, LoadError, LoadFuture, lazy};
-use netsplit::scenario::route::LessonSource;
-use netsplit::{labs, lesson};
-use netsplit_lesson::{Lesson, SourcePos};
+use netsplit_core::lazy::{Lazy, LoadError, LoadFuture, lazy};
+use netsplit_core::scenario::route::LessonSource;
+use netsplit_core::{labs, lesson};
+use netsplit_lesson_format::{Lesson, SourcePos};
 use netsplit_text::t;
 
 /// Loads a lesson and its lab; says why it cannot be given, if it can't.
@@ -53,7 +53,8 @@ async fn read(path: &str) -> Result<Result<Lesson, String>, LoadError> {
     if problems.is_empty() {
         return Ok(Ok(lesson));
     }
-    let line = |problem: &netsplit_lesson::Problem| in_place(problem.place, &problem.wrong.to_string());
+    let line =
+        |problem: &netsplit_lesson_format::Problem| in_place(problem.place, &problem.wrong.to_string());
     let lines: Vec<String> = problems.iter().map(line).collect();
     Ok(Err(format!("{}\n{}", t!("fix these mistakes in `{path}`:", path), lines.join("\n"))))
 }

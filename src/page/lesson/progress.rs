@@ -1,8 +1,8 @@
 //! How far this browser's reader has come in each lesson.
 
 use crate::platform;
-use netsplit::lesson;
-use netsplit::lesson::progress::{Progress, of, with};
+use netsplit_core::lesson;
+use netsplit_core::lesson::progress::{Progress, of, with};
 
 /// Under which name it is remembered.
 const STORED: &str = "netsplit.lessons";

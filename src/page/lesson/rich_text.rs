@@ -1,8 +1,8 @@
 //! What a lesson says, as the page shows it: always text, never markup from outside.
 
 use crate::page::prose::text_with_glossary_tooltips_view;
-use netsplit::draw::words::Glossary;
-use netsplit::lesson::{Said, Speech};
+use netsplit_core::lesson::{Said, Speech};
+use netsplit_draw::words::Glossary;
 use yew::prelude::*;
 
 /// What is said at once.

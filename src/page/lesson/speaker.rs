@@ -1,11 +1,11 @@
 //! A lesson as whoever teaches it has it before them: what it says, what it does not say, and what comes next.
 
 use super::card::continue_button_label_and_disabled;
-use netsplit::lesson::{Guide, Said, plain, section_text};
-use netsplit::playback::presentation_messages::{LessonStatus, QuizAnswerOption};
-use netsplit::player::Player;
-use netsplit::sim::NodeId;
-use netsplit_lesson::{Action, Answers, Block, Choice, Inline, Section, Step};
+use netsplit_core::controls::presentation_messages::{LessonStatus, QuizAnswerOption};
+use netsplit_core::lesson::{Guide, Said, plain, section_text};
+use netsplit_core::player::Player;
+use netsplit_lesson_format::{Action, Answers, Block, Choice, Inline, Section, Step};
+use netsplit_sim::NodeId;
 
 /// How a lesson stands.
 pub fn lesson_status_for_notes_window(guide: &Guide, player: &Player) -> LessonStatus {

@@ -2,10 +2,10 @@
 
 use super::print::{paper_header, section_prose, use_paper};
 use crate::platform;
-use netsplit::lazy::{Lazy, lazy};
-use netsplit::lesson;
-use netsplit::scenario::route::{self, Route};
-use netsplit_lesson::Lesson;
+use netsplit_core::lazy::{Lazy, lazy};
+use netsplit_core::lesson;
+use netsplit_core::scenario::route::{self, Route};
+use netsplit_lesson_format::Lesson;
 use netsplit_text::t;
 use std::rc::Rc;
 use yew::prelude::*;

@@ -2,9 +2,9 @@
 
 use super::state::Action;
 use super::viewer::PartProps;
-use netsplit::draw::class::class;
-use netsplit::import::{Check, Finding, Format, counterpart};
-use netsplit::sim::PropertyStatus;
+use netsplit_draw::class::class;
+use netsplit_own_runs::{Check, Finding, Format, counterpart};
+use netsplit_sim::PropertyStatus;
 use netsplit_text::t;
 use yew::prelude::*;
 

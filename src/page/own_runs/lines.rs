@@ -2,9 +2,9 @@
 
 use super::state::Action;
 use super::viewer::{PartProps, on_key, use_size};
-use netsplit::draw::class::class;
-use netsplit::draw::own_runs::topic_class;
-use netsplit::import::Format;
+use netsplit_draw::class::class;
+use netsplit_draw::own_runs::topic_class;
+use netsplit_own_runs::Format;
 use netsplit_text::t;
 use web_sys::Element;
 use yew::prelude::*;

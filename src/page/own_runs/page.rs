@@ -8,11 +8,11 @@ use super::{DROPPED, Draw};
 use crate::page::header::page_header;
 use crate::platform;
 use gloo_timers::future::TimeoutFuture;
-use netsplit::draw::class::class;
-use netsplit::import::{self, ImportError, Pattern};
-use netsplit::languages;
-use netsplit::lazy::LoadError;
-use netsplit::scenario::route::{Route, is_on_this_site};
+use netsplit_core::languages;
+use netsplit_core::lazy::LoadError;
+use netsplit_core::scenario::route::{Route, is_on_this_site};
+use netsplit_draw::class::class;
+use netsplit_own_runs::{ImportError, Pattern};
 use netsplit_text::t;
 use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 use std::cell::RefCell;
@@ -176,8 +176,9 @@ impl OwnRunsPage {
             .then(|| Pattern::new(&self.pattern))
             .transpose()
             .map_err(|why| why.to_string());
-        let log = pattern
-            .and_then(|pattern| import::read(&source.text, pattern.as_ref()).map_err(|why| why.to_string()));
+        let log = pattern.and_then(|pattern| {
+            netsplit_own_runs::read(&source.text, pattern.as_ref()).map_err(|why| why.to_string())
+        });
         let result = log
             .map(|log| Rc::new(Opened::new(source.name.clone(), log)))
             .map_err(|why| format!("{}: {why}", source.name));
@@ -199,7 +200,7 @@ pub fn address(pattern: &str, from: Option<&str>) -> String {
 
 async fn read_file(file: &File) -> Result<Source, String> {
     let name = file.name();
-    if file.size() > import::BYTES_MAX as f64 {
+    if file.size() > netsplit_own_runs::BYTES_MAX as f64 {
         return Err(format!("{name}: {}", ImportError::TooLarge));
     }
     let buffer = JsFuture::from(file.array_buffer()).await;
@@ -212,11 +213,15 @@ async fn read_file(file: &File) -> Result<Source, String> {
     })?;
     // Lets the browser show that it's reading.
     TimeoutFuture::new(20).await;
-    Ok(Source { name, text: import::decode(&js_sys::Uint8Array::new(&buffer).to_vec()).into(), from: None })
+    Ok(Source {
+        name,
+        text: netsplit_own_runs::decode(&js_sys::Uint8Array::new(&buffer).to_vec()).into(),
+        from: None,
+    })
 }
 
 async fn fetch(path: String) -> Result<Source, String> {
-    let shown = import::shortened(&path, 80).into_owned();
+    let shown = netsplit_own_runs::shortened(&path, 80).into_owned();
     if !is_on_this_site(&path) {
         return Err(t!(
             "This link points to {file}, but Netsplit can't open files from other sites. Download the \

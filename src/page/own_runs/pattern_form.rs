@@ -2,7 +2,7 @@
 
 use super::page::address;
 use crate::platform;
-use netsplit::import::{Fields, Pattern, shortened};
+use netsplit_own_runs::{Fields, Pattern, shortened};
 use netsplit_text::{t, tn};
 use std::rc::Rc;
 use web_sys::HtmlInputElement;

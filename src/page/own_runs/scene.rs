@@ -3,10 +3,11 @@
 use super::state::Action;
 use super::viewer::{PartProps, use_size};
 use crate::page::panels::waterfall::waterfall_view;
-use netsplit::draw::numbers::px;
-use netsplit::draw::own_runs::{stage, waterfall::waterfall};
-use netsplit::import::{Format, shortened};
-use netsplit::sim::NodeId;
+use netsplit_draw::numbers::px;
+use netsplit_draw::own_runs::stage;
+use netsplit_draw::own_runs::waterfall::waterfall;
+use netsplit_own_runs::{Format, shortened};
+use netsplit_sim::NodeId;
 use netsplit_text::t;
 use yew::prelude::*;
 
@@ -43,7 +44,7 @@ fn trace_view(part: &PartProps, width: f64) -> Html {
         return Html::default();
     };
     let letters = (width / 18.0) as usize;
-    let name = |span: &&netsplit::import::Span| {
+    let name = |span: &&netsplit_own_runs::Span| {
         shortened(&format!("{}: {}", run.lane(run.event(span.event).lane), span.label), letters).into_owned()
     };
     let (names, events): (Vec<_>, Vec<_>) = spans.iter().map(|span| (name(span), span.event)).unzip();

@@ -1,7 +1,7 @@
 //! What the page shows until a run is open: the ways to give it a file, and the formats.
 
 use super::page::{Event, Source, address};
-use netsplit::import::{EXAMPLES, Format};
+use netsplit_own_runs::{EXAMPLES, Format};
 use netsplit_text::t;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;

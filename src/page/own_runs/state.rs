@@ -1,7 +1,7 @@
 //! What the reader has chosen in an open file, and what follows from it.
 
-use netsplit::draw::own_runs::diagram::{Stretch, Visibility};
-use netsplit::import::{Cone, Finding, Format, Log, Query, Run, TextFilter};
+use netsplit_draw::own_runs::diagram::{Stretch, Visibility};
+use netsplit_own_runs::{Cone, Finding, Format, Log, Query, Run, TextFilter};
 use std::cell::RefCell;
 
 /// How many events before and after a moment are shown with it at first.

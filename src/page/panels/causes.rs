@@ -1,11 +1,11 @@
 //! The causes that *Why?* plays, as a list that stays until it is put away.
 
-use netsplit::draw::class::class;
-use netsplit::draw::describe::{self, Cause};
-use netsplit::draw::numbers::seconds;
-use netsplit::playback::{Msg, Selection};
-use netsplit::player::Player;
-use netsplit::sim::{SortedSet, When};
+use netsplit_core::controls::{Msg, Selection};
+use netsplit_core::player::Player;
+use netsplit_draw::class::class;
+use netsplit_draw::describe::{self, Cause};
+use netsplit_draw::numbers::seconds;
+use netsplit_sim::{SortedSet, When};
 use netsplit_text::t;
 use web_sys::Element;
 use yew::prelude::*;

@@ -2,14 +2,14 @@
 
 use crate::page::prose::{sentence_view, text_with_glossary_tooltips_view};
 use crate::page::search::search_card_view;
-use netsplit::draw::class::class;
-use netsplit::draw::describe::name;
-use netsplit::draw::numbers::{seconds, thousands};
-use netsplit::draw::words::Glossary;
-use netsplit::playback::search::SearchState;
-use netsplit::playback::{Msg, PlayerHandle};
-use netsplit::player::Player;
-use netsplit::sim::{PropertyKind, PropertyStatus, Verdict};
+use netsplit_core::controls::search::SearchState;
+use netsplit_core::controls::{Msg, PlayerHandle};
+use netsplit_core::player::Player;
+use netsplit_draw::class::class;
+use netsplit_draw::describe::name;
+use netsplit_draw::numbers::{seconds, thousands};
+use netsplit_draw::words::Glossary;
+use netsplit_sim::{PropertyKind, PropertyStatus, Verdict};
 use netsplit_text::{t, tr};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -82,7 +82,7 @@ fn deadline(kind: PropertyKind) -> Html {
     match kind {
         PropertyKind::Safety => Html::default(),
         PropertyKind::Eventually(after) => {
-            let time = netsplit::sim::FormattedMs(after);
+            let time = netsplit_sim::FormattedMs(after);
             html! { <p class="statement">{ t!("Must hold no later than {time} after the last fault has \
             ended.", time) }</p> }
         }

@@ -2,15 +2,15 @@
 
 use super::protocol_panels::epoch_colour_css_class;
 use gloo_events::EventListener;
-use netsplit::draw::class::class;
-use netsplit::draw::describe::name;
-use netsplit::draw::icons::{self, icon};
-use netsplit::playback::text_editing::{
+use netsplit_core::controls::text_editing::{
     caret_position_after_change, diff_to_edit_commands, text_field_letters_after_edit, visible_text,
 };
-use netsplit::playback::{Msg, PlayerHandle};
-use netsplit::player::links::isolate_node_input;
-use netsplit::sim::{
+use netsplit_core::controls::{Msg, PlayerHandle};
+use netsplit_core::player::links::isolate_node_input;
+use netsplit_draw::class::class;
+use netsplit_draw::describe::name;
+use netsplit_draw::icons::{self, icon};
+use netsplit_sim::{
     CommandCall, DocumentCharacter, DocumentField, DocumentReplica, Input, NodeId, SortedSet,
 };
 use netsplit_text::{t, tr};
@@ -207,7 +207,7 @@ fn keys(act: &Callback<Vec<CommandCall>>) -> Callback<KeyboardEvent> {
 fn connection(player: &PlayerHandle, node: NodeId, dispatch: &Callback<Msg>) -> Html {
     let player = player.get();
     let frame = player.frame();
-    let alone = |side: &netsplit::sim::NodeSet| side.iter().eq([node]);
+    let alone = |side: &netsplit_sim::NodeSet| side.iter().eq([node]);
     let cuts: Vec<Input> =
         frame.cuts.iter().filter(|cut| cut.sides.iter().any(alone)).map(|cut| Input::Heal(cut.id)).collect();
     let (label, inputs) = if cuts.is_empty() {

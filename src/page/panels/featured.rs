@@ -3,8 +3,8 @@
 use super::line_chart::{chart_view, legend_view, measures_view};
 use super::waterfall::{select_node, waterfall_view};
 use crate::platform::SizeObserver;
-use netsplit::playback::{Msg, PlayerHandle};
-use netsplit::sim::Panel;
+use netsplit_core::controls::{Msg, PlayerHandle};
+use netsplit_sim::Panel;
 use netsplit_text::{t, tr};
 use web_sys::Element;
 use yew::prelude::*;

@@ -1,8 +1,8 @@
 //! A panel of curves that grow: the chart, its legend with the newest values, the measures beside it.
 
-use netsplit::draw::chart::{Axis, Chart, Item, Shape, chart, swatch};
-use netsplit::draw::numbers::number;
-use netsplit::sim::{Curve, LineChart, Tone, Value};
+use netsplit_draw::chart::{Axis, Chart, Item, Shape, chart, swatch};
+use netsplit_draw::numbers::number;
+use netsplit_sim::{Curve, LineChart, Tone, Value};
 use netsplit_text::{marked, t, tr};
 use yew::prelude::*;
 

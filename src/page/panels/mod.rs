@@ -20,7 +20,7 @@ pub use clients::ClientOperationsPanel;
 pub use story::StoryPanel;
 pub use tabs::{CHECKS, TabbedPanels, featured_panel_view, prefetch_panels};
 
-use netsplit::playback::{Msg, PlayerHandle, Selection};
+use netsplit_core::controls::{Msg, PlayerHandle, Selection};
 
 /// What every panel is given.
 #[derive(Clone, yew::Properties, PartialEq)]

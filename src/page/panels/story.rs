@@ -3,12 +3,12 @@
 use super::PanelProps;
 use crate::page::memo::keyed_memo_view;
 use crate::page::prose::sentence_view;
-use netsplit::draw::class::class;
-use netsplit::draw::numbers::seconds;
-use netsplit::draw::words::Glossary;
-use netsplit::playback::{Msg, describe_pruned_history};
-use netsplit::player::Player;
-use netsplit::sim::{SentencePart, StoryRecord, When};
+use netsplit_core::controls::{Msg, describe_pruned_history};
+use netsplit_core::player::Player;
+use netsplit_draw::class::class;
+use netsplit_draw::numbers::seconds;
+use netsplit_draw::words::Glossary;
+use netsplit_sim::{SentencePart, StoryRecord, When};
 use netsplit_text::t;
 use web_sys::HtmlElement;
 use yew::prelude::*;

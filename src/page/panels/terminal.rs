@@ -1,8 +1,8 @@
 //! Terminals: what was typed at nodes and answered, and a line to type the next command in.
 
-use netsplit::draw::describe::name;
-use netsplit::playback::{Msg, PlayerHandle};
-use netsplit::sim::{CommandCall, Input, NodeId, TerminalScreen};
+use netsplit_core::controls::{Msg, PlayerHandle};
+use netsplit_draw::describe::name;
+use netsplit_sim::{CommandCall, Input, NodeId, TerminalScreen};
 use netsplit_text::t;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

@@ -1,10 +1,10 @@
 //! A tree that can be panned, enlarged and read: each thing's text, with its hash as one types.
 
-use netsplit::draw::class::class;
-use netsplit::draw::numbers::within;
-use netsplit::draw::tree::{View, node_for_key, span, tree, width};
-use netsplit::kit::sha256::Hash;
-use netsplit::sim::{BlockBranchStatus, BlockTree, BlockTreeNode, SortedSet};
+use netsplit_draw::class::class;
+use netsplit_draw::numbers::within;
+use netsplit_draw::tree::{View, node_for_key, span, tree, width};
+use netsplit_kit::sha256::Hash;
+use netsplit_sim::{BlockBranchStatus, BlockTree, BlockTreeNode, SortedSet};
 use netsplit_text::{t, tr};
 use std::cell::Cell;
 use web_sys::{Element, HtmlTextAreaElement};

@@ -1,11 +1,11 @@
 //! A trace as a waterfall: a bar for each piece of work, under the one that it is part of.
 
 use crate::platform::save_text;
-use netsplit::draw::class::class;
-use netsplit::draw::numbers::px;
-use netsplit::draw::stage::look::tone_class;
-use netsplit::playback::{Msg, Selection};
-use netsplit::sim::{FormattedMs, Micros, NodeId, SpanWaterfall, WaterfallBar};
+use netsplit_core::controls::{Msg, Selection};
+use netsplit_draw::class::class;
+use netsplit_draw::numbers::px;
+use netsplit_draw::stage::look::tone_class;
+use netsplit_sim::{FormattedMs, Micros, NodeId, SpanWaterfall, WaterfallBar};
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 

@@ -2,8 +2,8 @@
 //! that they open can overwrite earlier work.
 
 use crate::platform;
-use netsplit::playground::Program;
-use netsplit::scenario::playground::code_parameter;
+use netsplit_core::scenario::playground::code_parameter;
+use netsplit_playground::Program;
 
 /// The numbers of all drafts, the most recently edited first.
 const INDEX: &str = "netsplit.playground";

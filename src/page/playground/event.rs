@@ -1,10 +1,10 @@
 //! The event whose handler is highlighted, with its node's state before and after.
 
-use netsplit::draw::describe;
-use netsplit::draw::numbers::thousands;
-use netsplit::playback::Selection;
-use netsplit::player::Player;
-use netsplit::sim::{DeliveryStatus, EventKind, NodeId, Value};
+use netsplit_core::controls::Selection;
+use netsplit_core::player::Player;
+use netsplit_draw::describe;
+use netsplit_draw::numbers::thousands;
+use netsplit_sim::{DeliveryStatus, EventKind, NodeId, Value};
 use netsplit_text::t;
 use yew::prelude::*;
 

@@ -10,10 +10,10 @@ mod workbench;
 pub use workbench::WorkbenchProps;
 
 use crate::platform;
-use netsplit::lazy::{Lazy, LoadError, LoadFuture, lazy};
-use netsplit::playground::samples::{self, EXAMPLES};
-use netsplit::scenario::playground::code_parameter;
-use netsplit::scenario::route::is_on_this_site;
+use netsplit_core::lazy::{Lazy, LoadError, LoadFuture, lazy};
+use netsplit_core::scenario::playground::code_parameter;
+use netsplit_core::scenario::route::is_on_this_site;
+use netsplit_playground::samples::{self, EXAMPLES};
 use netsplit_text::t;
 use workbench::Workbench;
 use yew::prelude::*;

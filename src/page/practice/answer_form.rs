@@ -1,8 +1,8 @@
 //! The controls with which a part is answered. Whatever can be done in a figure can also be done here, with keys or a screen reader.
 
-use netsplit::draw::class::class;
-use netsplit::draw::practice::drag_label;
-use netsplit::practice::{Draft, Form, Handle, Level};
+use netsplit_draw::class::class;
+use netsplit_draw::practice::drag_label;
+use netsplit_practice::{Draft, Form, Handle, Level};
 use netsplit_text::t;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

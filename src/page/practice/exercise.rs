@@ -7,11 +7,11 @@ use super::parts::{CURRENT, Editor, part_view};
 use super::storage;
 use crate::page::header::page_header;
 use crate::platform;
-use netsplit::draw::class::class;
-use netsplit::practice::plan::Plan;
-use netsplit::practice::progress::Progress;
-use netsplit::practice::{Address, Attempt, Draft, Figure, Form, Level, Selection, Task};
-use netsplit::scenario::{ExerciseVisit, route};
+use netsplit_core::scenario::{ExerciseVisit, route};
+use netsplit_draw::class::class;
+use netsplit_practice::plan::Plan;
+use netsplit_practice::progress::Progress;
+use netsplit_practice::{Address, Attempt, Draft, Figure, Form, Level, Selection, Task};
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 

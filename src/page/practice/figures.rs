@@ -2,8 +2,8 @@
 
 use super::answer_form::Edit;
 use crate::platform;
-use netsplit::draw::practice::figure::{Marks, NARROW, WIDE, figure_view, tick_at};
-use netsplit::practice::{Answer, Attempt, Draft, Figure, Form, Handle, Part};
+use netsplit_draw::practice::figure::{Marks, NARROW, WIDE, figure_view, tick_at};
+use netsplit_practice::{Answer, Attempt, Draft, Figure, Form, Handle, Part};
 use netsplit_text::t;
 use web_sys::Element;
 use yew::prelude::*;

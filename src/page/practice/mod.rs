@@ -11,10 +11,10 @@ mod storage;
 pub use prepare::{Prepare, load_resources};
 
 use exercise::{ExercisePage, Sequence};
-use netsplit::lazy::{Lazy, lazy};
-use netsplit::practice::plan::Plan;
-use netsplit::practice::{Address, Exam, Task};
-use netsplit::scenario::route::Route;
+use netsplit_core::lazy::{Lazy, lazy};
+use netsplit_core::scenario::route::Route;
+use netsplit_practice::plan::Plan;
+use netsplit_practice::{Address, Exam, Task};
 use overview::Overview;
 use std::rc::Rc;
 use yew::prelude::*;

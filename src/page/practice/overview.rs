@@ -3,8 +3,8 @@
 use super::storage;
 use crate::page::header::page_header;
 use crate::platform;
-use netsplit::practice::progress::{Progress, STREAK, Suggestion};
-use netsplit::practice::{Address, Kind, Level, Selection, kinds};
+use netsplit_practice::progress::{Progress, STREAK, Suggestion};
+use netsplit_practice::{Address, Kind, Level, Selection, kinds};
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 

@@ -1,10 +1,10 @@
 //! The parts of an exercise: the question, the controls or the answer given, and the verdict.
 
 use super::answer_form::{Edit, controls_view, hint};
-use netsplit::draw::class::class;
-use netsplit::draw::practice::part_letter;
-use netsplit::practice::{Draft, Level, Part, PartState};
-use netsplit::scenario::ExerciseVisit;
+use netsplit_core::scenario::ExerciseVisit;
+use netsplit_draw::class::class;
+use netsplit_draw::practice::part_letter;
+use netsplit_practice::{Draft, Level, Part, PartState};
 use netsplit_text::t;
 use yew::prelude::*;
 

@@ -1,8 +1,8 @@
 //! Loading what exercises need, which no other page downloads.
 
 use crate::platform;
-use netsplit::lazy::{LoadError, LoadFuture};
-use netsplit::{labs, languages};
+use netsplit_core::lazy::{LoadError, LoadFuture};
+use netsplit_core::{labs, languages};
 use std::task::Poll;
 
 /// Loads what the rest of an address needs. If the address is wrong, says why.

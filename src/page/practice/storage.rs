@@ -1,8 +1,8 @@
 //! What the browser remembers: results between visits, and answers while the tab is open, so that *Back* from a run finds them.
 
 use crate::platform;
-use netsplit::practice::progress::Progress;
-use netsplit::practice::{Address, Attempt, Task};
+use netsplit_practice::progress::Progress;
+use netsplit_practice::{Address, Attempt, Task};
 
 const PROGRESS: &str = "netsplit.practice";
 

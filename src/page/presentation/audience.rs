@@ -1,16 +1,16 @@
 //! The audience's side of a talk: tells the notes window how things stand, and hears what is to be done.
 
 use crate::platform::{self, Channel, Listener};
-use netsplit::draw::stage::look::spoken;
-use netsplit::lazy::{Lazy, lazy};
-use netsplit::playback::presentation_messages::{
+use netsplit_core::controls::presentation_messages::{
     LessonStatus, MessageFromAudienceWindow, MessageFromSpeakerWindow, NodeStatus, PresentationStatus,
     SpeakerAction, decode, encode,
 };
-use netsplit::playback::{LessonAction, Msg, caption_of_run};
-use netsplit::player::{Player, Setup, StepSize};
-use netsplit::scenario::{RoleBinding, route};
-use netsplit::sim::{Frame, Health, Input, NodeId};
+use netsplit_core::controls::{LessonAction, Msg, caption_of_run};
+use netsplit_core::lazy::{Lazy, lazy};
+use netsplit_core::player::{Player, Setup, StepSize};
+use netsplit_core::scenario::{RoleBinding, route};
+use netsplit_draw::stage::look::spoken;
+use netsplit_sim::{Frame, Health, Input, NodeId};
 use netsplit_text::{t, tr};
 use yew::Callback;
 
@@ -160,7 +160,7 @@ fn presentation_status(
     window: &AudienceWindowState,
 ) -> PresentationStatus {
     let (frame, names) = (player.frame(), player.node_names());
-    let node = |node: &netsplit::sim::NodeFrame| {
+    let node = |node: &netsplit_sim::NodeFrame| {
         let name = names.get(node.id.index()).cloned().unwrap_or_default();
         let crashed = node.health == Health::Crashed;
         NodeStatus { node: node.id.0, spoken: spoken(node, &name), name, crashed }

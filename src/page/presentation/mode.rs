@@ -2,11 +2,11 @@
 
 use super::{AudienceWindowState, ConnectToNotesWindow, NotesEvent, NotesWindowConnection, TALK};
 use crate::platform::{self, Listener};
-use netsplit::draw::icons::{self, icon};
-use netsplit::lazy::LoadError;
-use netsplit::playback::presentation_messages::LessonStatus;
-use netsplit::playback::{Msg, Notice, Playback};
-use netsplit::sim::NodeId;
+use netsplit_core::controls::presentation_messages::LessonStatus;
+use netsplit_core::controls::{Msg, Notice, Playback};
+use netsplit_core::lazy::LoadError;
+use netsplit_draw::icons::{self, icon};
+use netsplit_sim::NodeId;
 use netsplit_text::t;
 use std::cell::Cell;
 use std::rc::Rc;

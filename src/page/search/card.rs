@@ -1,16 +1,16 @@
 //! The card of a search: what is searched, how far it is, what came of it.
 
 use crate::page::memo::memo_view;
-use netsplit::draw::class::class;
-use netsplit::draw::numbers::{seconds, shown, thousands};
-use netsplit::labs::{self, Lab};
-use netsplit::playback::Msg;
-use netsplit::playback::search::{
+use netsplit_core::controls::Msg;
+use netsplit_core::controls::search::{
     FoundFailure, SearchCardAction, SearchPhase, SearchRequest, SearchState, describe,
 };
-use netsplit::player::Player;
-use netsplit::playground::Program;
-use netsplit::sim::Micros;
+use netsplit_core::labs::{self, Lab};
+use netsplit_core::player::Player;
+use netsplit_draw::class::class;
+use netsplit_draw::numbers::{seconds, shown, thousands};
+use netsplit_playground::Program;
+use netsplit_sim::Micros;
 use netsplit_text::{msg, spoken, t, tn, tr};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

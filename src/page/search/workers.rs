@@ -1,7 +1,7 @@
 //! Who does the work of a search: workers, or where there are none the page itself, a little between frames.
 
 use crate::platform::{self, Worker};
-use netsplit::check::{BEGIN, Job, JobProgress, JobUpdate, RunningJob};
+use netsplit_core::search::{BEGIN, Job, JobProgress, JobUpdate, RunningJob};
 use netsplit_text::spoken;
 use std::cell::RefCell;
 use std::rc::Rc;

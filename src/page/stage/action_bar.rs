@@ -1,12 +1,12 @@
 //! The bars beside what is selected: what can be done to a node or to a message.
 
-use netsplit::draw::numbers::fixed;
-use netsplit::draw::stage::beside::Anchor;
-use netsplit::draw::stage::geometry::Rect;
-use netsplit::draw::stage::messages::delay_words;
-use netsplit::playback::{Dialog, Msg, PlayerHandle};
-use netsplit::player::links::isolate_node_input;
-use netsplit::sim::{CommandCall, CommandIssuer, CommandSpec, Health, Input, MessageId, Micros, NodeId};
+use netsplit_core::controls::{Dialog, Msg, PlayerHandle};
+use netsplit_core::player::links::isolate_node_input;
+use netsplit_draw::numbers::fixed;
+use netsplit_draw::stage::beside::Anchor;
+use netsplit_draw::stage::geometry::Rect;
+use netsplit_draw::stage::messages::delay_words;
+use netsplit_sim::{CommandCall, CommandIssuer, CommandSpec, Health, Input, MessageId, Micros, NodeId};
 use netsplit_text::{msg, t, tr};
 use web_sys::HtmlElement;
 use yew::prelude::*;

@@ -1,7 +1,7 @@
 //! The camera: when nodes join those on a lesson's stage, or leave it, it draws back or comes nearer.
 
 use crate::platform::{self, FrameLoop};
-use netsplit::draw::stage::layout::Layout;
+use netsplit_draw::stage::layout::Layout;
 use std::rc::Rc;
 use yew::prelude::*;
 

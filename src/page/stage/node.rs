@@ -1,12 +1,12 @@
 //! A node on the stage, drawn again only when it has changed.
 
 use super::rate_limited_text::use_rate_limited_text;
-use netsplit::draw::class::class;
-use netsplit::draw::numbers::translate;
-use netsplit::draw::stage::layout::Layout;
-use netsplit::draw::stage::look::{Caption, Emphasis, NodeLook, tone_class};
-use netsplit::draw::stage::seat::{beside, disc};
-use netsplit::sim::NodeId;
+use netsplit_draw::class::class;
+use netsplit_draw::numbers::translate;
+use netsplit_draw::stage::layout::Layout;
+use netsplit_draw::stage::look::{Caption, Emphasis, NodeLook, tone_class};
+use netsplit_draw::stage::seat::{beside, disc};
+use netsplit_sim::NodeId;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -1,15 +1,15 @@
 //! What hands do on the stage: clicks, drags, strokes, and the keys that move between nodes.
 
 use gloo_events::{EventListener, EventListenerOptions};
-use netsplit::draw::stage::cut::{DrawnCut, Stroke};
-use netsplit::draw::stage::flight::nearest;
-use netsplit::draw::stage::geometry::Point;
-use netsplit::draw::stage::in_flight::Flight;
-use netsplit::draw::stage::layout::Layout;
-use netsplit::draw::stage::links::nearest_link;
-use netsplit::playback::{Msg, PlayerHandle, Selection, Tool};
-use netsplit::player::links::command_for_drag;
-use netsplit::sim::{Frame, Health, Input, NodeId};
+use netsplit_core::controls::{Msg, PlayerHandle, Selection, Tool};
+use netsplit_core::player::links::command_for_drag;
+use netsplit_draw::stage::cut::{DrawnCut, Stroke};
+use netsplit_draw::stage::flight::nearest;
+use netsplit_draw::stage::geometry::Point;
+use netsplit_draw::stage::in_flight::Flight;
+use netsplit_draw::stage::layout::Layout;
+use netsplit_draw::stage::links::nearest_link;
+use netsplit_sim::{Frame, Health, Input, NodeId};
 use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::wasm_bindgen::JsCast;
@@ -17,7 +17,7 @@ use web_sys::{Element, SvgElement};
 use yew::prelude::*;
 
 /// How far nodes were dragged aside.
-pub type NodeDragOffsets = netsplit::sim::SortedMap<usize, Point>;
+pub type NodeDragOffsets = netsplit_sim::SortedMap<usize, Point>;
 
 /// What a press can hit.
 pub struct PointerContext {
@@ -282,7 +282,7 @@ impl PointerContext {
         }
         if self.tool == Tool::Links {
             let Some((a, b)) = self.aim(self.point(event), REACH.1) else { return };
-            self.dispatch.emit(Msg::ActAll(netsplit::player::links::toggle_link_inputs(
+            self.dispatch.emit(Msg::ActAll(netsplit_core::player::links::toggle_link_inputs(
                 &self.frame.cuts,
                 a,
                 b,

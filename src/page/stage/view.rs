@@ -7,24 +7,24 @@ use super::pointer::{MessageDrag, PointerContext, use_pointer_handlers};
 use super::swarm::SwarmCanvasStage;
 use crate::page::lazy_view::lazy_view;
 use crate::page::memo::memo_view;
-use netsplit::draw::class::class;
-use netsplit::draw::numbers::px;
-use netsplit::draw::stage::badges::{badges, plates, rects};
-use netsplit::draw::stage::beside::Anchor;
-use netsplit::draw::stage::cut::DrawnCut;
-use netsplit::draw::stage::cut_line::{CutLine, beside_pills, cut_lines};
-use netsplit::draw::stage::dials::dials;
-use netsplit::draw::stage::geometry::{Point, Rect, path};
-use netsplit::draw::stage::hash_ring::{HashRingProps, hash_ring};
-use netsplit::draw::stage::in_flight::{self, Flight};
-use netsplit::draw::stage::layout::Layout;
-use netsplit::draw::stage::links::{CutsProps, LinksProps, PillsProps, cuts, lines, links, pills};
-use netsplit::draw::stage::look::{Caption, Highlights, NodeLook, Words, captions, obstacles, plan};
-use netsplit::draw::stage::rings::rings;
-use netsplit::draw::stage::{messages, shapes};
-use netsplit::lazy::{Lazy, lazy};
-use netsplit::playback::{Msg, PlayerHandle, Selection, Tool};
-use netsplit::sim::{Input, MessageId, Micros, NodeFrame, NodeId};
+use netsplit_core::controls::{Msg, PlayerHandle, Selection, Tool};
+use netsplit_core::lazy::{Lazy, lazy};
+use netsplit_draw::class::class;
+use netsplit_draw::numbers::px;
+use netsplit_draw::stage::badges::{badges, plates, rects};
+use netsplit_draw::stage::beside::Anchor;
+use netsplit_draw::stage::cut::DrawnCut;
+use netsplit_draw::stage::cut_line::{CutLine, beside_pills, cut_lines};
+use netsplit_draw::stage::dials::dials;
+use netsplit_draw::stage::geometry::{Point, Rect, path};
+use netsplit_draw::stage::hash_ring::{HashRingProps, hash_ring};
+use netsplit_draw::stage::in_flight::{self, Flight};
+use netsplit_draw::stage::layout::Layout;
+use netsplit_draw::stage::links::{CutsProps, LinksProps, PillsProps, cuts, lines, links, pills};
+use netsplit_draw::stage::look::{Caption, Highlights, NodeLook, Words, captions, obstacles, plan};
+use netsplit_draw::stage::rings::rings;
+use netsplit_draw::stage::{messages, shapes};
+use netsplit_sim::{Input, MessageId, Micros, NodeFrame, NodeId};
 use netsplit_text::t;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -238,7 +238,7 @@ pub(super) fn selected_message(selection: Option<Selection>) -> Option<u64> {
     if let Some(Selection::Message(number)) = selection { Some(number) } else { None }
 }
 
-pub(super) fn selected_cut(selection: Option<Selection>) -> Option<netsplit::sim::CutId> {
+pub(super) fn selected_cut(selection: Option<Selection>) -> Option<netsplit_sim::CutId> {
     if let Some(Selection::Cut(id)) = selection { Some(id) } else { None }
 }
 
@@ -251,7 +251,7 @@ pub(super) fn tool_css_class(tool: Tool) -> &'static str {
     }
 }
 
-pub(super) fn heal_cut_callback(dispatch: &Callback<Msg>) -> Callback<netsplit::sim::CutId> {
+pub(super) fn heal_cut_callback(dispatch: &Callback<Msg>) -> Callback<netsplit_sim::CutId> {
     dispatch.reform(|id| Msg::Act(Input::Heal(id)))
 }
 
@@ -269,7 +269,7 @@ pub(super) fn cut_side_shading_view(division: &DrawnCut, (width, height): (f64, 
 /// The stroke and the names of its sides.
 pub(super) fn drawn_cut_view(division: &DrawnCut, names: &[String], layout: &Layout) -> Html {
     let words = division.words(names);
-    let width = netsplit::draw::stage::labels::text_width(&words, layout.unit) * 1.18 + 24.0;
+    let width = netsplit_draw::stage::labels::text_width(&words, layout.unit) * 1.18 + 24.0;
     let height = 28.0 * layout.unit;
     let middle = Point::new(layout.size.0 / 2.0, layout.size.1 - layout.floor - height / 2.0);
     let plate = Rect::around(middle, width, height);

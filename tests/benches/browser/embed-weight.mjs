@@ -1,7 +1,7 @@
-// What an embed weighs, for BENCHMARKS.md: node e2e/embed-weight.mjs. Bytes as they are transferred (gzip), time to its first
+// What an embed weighs, for docs/benchmarks.md: node tests/benches/browser/embed-weight.mjs. Bytes as they are transferred (gzip), time to its first
 // frame, what stays busy while it rests, and what ten of them hold; then what three cost in an article on a phone.
-import { launch, newPage } from "./browser.mjs";
-import { serve } from "./server.mjs";
+import { launch, newPage } from "../../browser/support/browser.mjs";
+import { serve } from "../../../xtask/scripts/server.mjs";
 
 const host = (count, gap) => `<!doctype html><title>Host</title><link rel="icon" href="data:,"><script type="module" src="/netsplit.js"></script>
 ${Array.from({ length: count }, (_, i) => `<netsplit-lab id="lab${i}" lab="raft" seed="${i + 1}"></netsplit-lab>`).join("")}<p id="gap"></p>

@@ -1,10 +1,10 @@
-// When a slow phone shows its first live node, and what it has downloaded until then, for BENCHMARKS.md:
-//   node e2e/first-node.mjs [rounds] [--beside FOLDER SELECTOR]
+// When a slow phone shows its first live node, and what it has downloaded until then, for docs/benchmarks.md:
+//   node tests/benches/browser/first-node.mjs [rounds] [--beside FOLDER SELECTOR]
 // The processor is four times slower, the network brings 9 Mbit/s after 60 ms, nothing is in the cache. Pages take turns, also with
 // somebody else's in a folder, whose first node the selector finds.
 import { parseArgs } from "node:util";
-import { launch, newPage } from "./browser.mjs";
-import { serve } from "./server.mjs";
+import { launch, newPage } from "../../browser/support/browser.mjs";
+import { serve } from "../../../xtask/scripts/server.mjs";
 
 const SLOWER = 4;
 const NETWORK = { offline: false, latency: 60, downloadThroughput: 9e6 / 8, uploadThroughput: 9e6 / 8 };

@@ -1,9 +1,9 @@
-// What a frame costs in WebKit, beside e2e/frames.mjs: node e2e/frames-webkit.mjs
+// What a frame costs in WebKit, beside tests/benches/browser/frames.mjs: node tests/benches/browser/frames-webkit.mjs
 // WebKitGTK tells nothing of its own, so the page measures: what its own work took until the last callback of a frame, what
 // styles and layout take when they are asked for right then, and painting, until the next task. The quickest quarter of the
 // frames took no longer than that: what else the machine does is in the others.
-import { serve } from "./server.mjs";
-import { launch } from "./webkit.mjs";
+import { serve } from "../../../xtask/scripts/server.mjs";
+import { launch } from "../../browser/support/webkit.mjs";
 
 const cases = [
   ["5 servers, Follow", "#/raft?seed=1&rate=2"],

@@ -1,7 +1,7 @@
 // What a frame costs: plays a lab and asks the browser how much time went into scripts, styles and layout a frame.
-//   node e2e/frames.mjs            the figures of BENCHMARKS.md
-import { launch, newPage, open } from "./browser.mjs";
-import { serve } from "./server.mjs";
+//   node tests/benches/browser/frames.mjs            the figures of docs/benchmarks.md
+import { launch, newPage, open } from "../../browser/support/browser.mjs";
+import { serve } from "../../../xtask/scripts/server.mjs";
 
 const cases = [
   ["5 servers, Follow", "#/raft?seed=1&rate=2", null],

@@ -1,8 +1,8 @@
-// How long logs of 200,000 lines take to open, and how long a frame takes while their diagram is dragged (BENCHMARKS.md).
+// How long logs of 200,000 lines take to open, and how long a frame takes while their diagram is dragged (docs/benchmarks.md).
 // Run `cargo xtask build` first.
-import { SIZES, launch } from "./browser.mjs";
-import { LONG, lines } from "./own-runs.mjs";
-import { serve } from "./server.mjs";
+import { SIZES, launch } from "../../browser/support/browser.mjs";
+import { LONG, lines } from "../../browser/support/own-runs.mjs";
+import { serve } from "../../../xtask/scripts/server.mjs";
 
 const [server, browser] = [await serve(), await launch()];
 const EXPRESSION = String.raw`^(?<time>\d+) (?<term>T\d+) (?<topic>\w+) (?<node>S\d) (?<event>.*)`;

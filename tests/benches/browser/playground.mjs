@@ -1,13 +1,13 @@
-// Measures the playground in dist/ against its targets (BENCHMARKS.md): node e2e/playground-bench.mjs
+// Measures the playground in dist/ against its targets (docs/benchmarks.md): node tests/benches/browser/playground.mjs
 import { readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
-import { SIZES, launch, open } from "./browser.mjs";
-import { button, pause, seek, state } from "./lab.mjs";
-import { addressOf } from "./playground.mjs";
-import { serve } from "./server.mjs";
+import { SIZES, launch, open } from "../../browser/support/browser.mjs";
+import { button, pause, seek, state } from "../../browser/support/lab.mjs";
+import { addressOf } from "../../browser/support/playground.mjs";
+import { serve } from "../../../xtask/scripts/server.mjs";
 
 // Raft's election, with a handler that reads the clock, so that no reply comes from the cache. That is the worst case.
-const RAFT = readFileSync(new URL("../static/playground/examples/raft-election.js", import.meta.url), "utf8").replace(/nodes = \d/, "nodes = 5");
+const RAFT = readFileSync(new URL("../../../static/playground/examples/raft-election.js", import.meta.url), "utf8").replace(/nodes = \d/, "nodes = 5");
 const UNCACHED = `${RAFT}\nfor (const [name, handler] of Object.entries(on)) on[name] = (node, ...rest) => { node.at = node.now; handler(node, ...rest); };`;
 
 const LEASES = readFileSync(new URL("lease-election.js", import.meta.url), "utf8");
@@ -35,7 +35,7 @@ async function visit(route, measure) {
 
 const downloaded = (route) => visit(route, async (page, paths) => {
   await page.waitForTimeout(3_000);
-  const size = (path) => gzipSync(readFileSync(new URL(`../dist${path === "/" ? "/index.html" : path}`, import.meta.url)), { level: 9 }).length;
+  const size = (path) => gzipSync(readFileSync(new URL(`../../../dist${path === "/" ? "/index.html" : path}`, import.meta.url)), { level: 9 }).length;
   return [...paths].reduce((sum, path) => sum + size(path), 0) / 1024;
 });
 

@@ -3,10 +3,10 @@
 use crate::labs::leaders::scripted;
 use crate::labs::support::{Measured, Played, lab, measured, on_all_cores, plan, play_on, played, schedule};
 use crate::labs::support::{schedules, schedules_hold, told_in_file, world};
-use netsplit::kit::experiment::{Kind, Plan, PublishedFigure};
-use netsplit::labs::Lab;
-use netsplit::protocols::transactions::acid::Level;
-use netsplit::sim::{MS, Micros, Panel, Sim};
+use netsplit_kit::experiment::{Kind, Plan, PublishedFigure};
+use netsplit_core::labs::Lab;
+use netsplit_transactions::acid::Level;
+use netsplit_sim::{MS, Micros, Panel, Sim};
 use std::collections::BTreeSet;
 
 const SECOND: Micros = 1_000 * MS;
@@ -152,8 +152,8 @@ fn the_doctors_show_write_skew_at_every_level_that_allows_it() {
 #[test]
 fn a_read_waits_at_read_committed_but_not_with_snapshots() {
     let waits = |file| told_in_file(file, 200, "acid.waits").1.len();
-    assert_eq!(waits(include_str!("../cases/acid-who-waits-read-committed.json")), 1);
-    assert_eq!(waits(include_str!("../cases/acid-who-waits-snapshot.json")), 0);
+    assert_eq!(waits(include_str!("../../cases/acid-who-waits-read-committed.json")), 1);
+    assert_eq!(waits(include_str!("../../cases/acid-who-waits-snapshot.json")), 0);
 }
 
 /// The rows of a panel, as text.
@@ -168,7 +168,7 @@ fn table(world: &dyn Sim, name: &str) -> Vec<Vec<String>> {
 
 #[test]
 fn the_read_only_anomaly_is_told_and_counted() {
-    let file = include_str!("../cases/acid-read-only-anomaly.json");
+    let file = include_str!("../../cases/acid-read-only-anomaly.json");
     let (world, told) = told_in_file(file, 200, "acid.read-only-anomaly");
     assert!(matches!(&told[..], [(101, facts)] if facts[0] == "T3"), "{told:?}");
     let counted: Vec<_> = table(&*world, "Phenomena").into_iter().filter(|row| row[1] != "0").collect();
@@ -305,7 +305,7 @@ fn a_damaged_database_violates_every_property_that_it_contradicts() {
 
 #[test]
 fn an_atomic_addition_is_not_a_second_read() {
-    let case = include_str!("../cases/acid-read-then-add.json");
+    let case = include_str!("../../cases/acid-read-then-add.json");
     let count = |case: &str, id| told_in_file(case, 1_000, id).1.len();
     assert_eq!([count(case, "acid.fuzzy-read"), count(case, "acid.lost-update")], [0, 0]);
     assert_eq!(count(&case.replace("c1 add row=alice more=30", "c1 read row=alice"), "acid.fuzzy-read"), 1);

@@ -1,9 +1,9 @@
 //! Chain replication: what its scenes claim.
 
 use crate::labs::support::{Played, lab, play_on, played, told_in_file, world};
-use netsplit::kit::experiment::{Plan, Sample};
-use netsplit::kit::script::{cut, heal, run_command, set};
-use netsplit::sim::{MS, NodeId, PropertyStatus};
+use netsplit_kit::experiment::{Plan, Sample};
+use netsplit_kit::script::{cut, heal, run_command, set};
+use netsplit_sim::{MS, NodeId, PropertyStatus};
 
 fn scene(id: &str) -> Played {
     played(lab("chain"), id)
@@ -106,12 +106,12 @@ fn is_consistent(case: &str) -> bool {
 
 #[test]
 fn a_replaced_tail_is_only_wrong_about_keys_that_have_changed() {
-    let case = include_str!("../cases/chain-other-key.json");
+    let case = include_str!("../../cases/chain-other-key.json");
     assert!(is_consistent(case));
     assert!(!is_consistent(&case.replace("read to=n3 key=y", "read to=n3 key=x")));
 }
 
 #[test]
 fn a_read_can_miss_a_concurrent_write() {
-    assert!(is_consistent(include_str!("../cases/chain-concurrent-read.json")));
+    assert!(is_consistent(include_str!("../../cases/chain-concurrent-read.json")));
 }

@@ -2,9 +2,9 @@
 
 use crate::labs::leaders;
 use crate::labs::support::{lab, measured, play_on, played, scripted, world};
-use netsplit::kit::experiment::PublishedFigure;
-use netsplit::kit::script::{heal, kill, run_command, set};
-use netsplit::sim::{MS, NodeId, PropertyStatus, When};
+use netsplit_kit::experiment::PublishedFigure;
+use netsplit_kit::script::{heal, kill, run_command, set};
+use netsplit_sim::{MS, NodeId, PropertyStatus, When};
 
 /// A partition leaves two rings unless nodes ask others that they knew before.
 #[test]

@@ -2,8 +2,8 @@
 
 use crate::labs::leaders::scripted;
 use crate::labs::support::{Played, lab, measured, play_until, played, told_in_file, world};
-use netsplit::kit::experiment::PublishedFigure;
-use netsplit::sim::MS;
+use netsplit_kit::experiment::PublishedFigure;
+use netsplit_sim::MS;
 
 fn scene(id: &str) -> Played {
     played(lab("clock-sync"), id)

@@ -1,7 +1,7 @@
 //! Lamport and vector clocks: the worked example, what the scenes claim, random faults, and what finds each rule.
 
 use crate::labs::support::{self, Played, lab, plan, play_on, schedules_hold};
-use netsplit::sim::{Causality, EventRecord, LogicalClock, MS, Micros, NodeId, Panel, Sim, Value};
+use netsplit_sim::{Causality, EventRecord, LogicalClock, MS, Micros, NodeId, Panel, Sim, Value};
 use std::collections::BTreeSet;
 
 const SECOND: Micros = 1_000 * MS;
@@ -192,7 +192,7 @@ fn vectors_tell_exactly_what_the_trace_recorded() {
     for seed in 0..20 {
         let mut world = world(&settings(seed), seed);
         let inputs = support::schedule(&plan(lab("clocks"), &*world, SECOND, 30 * MS), seed);
-        let mut trace = netsplit::sim::Trace::default();
+        let mut trace = netsplit_sim::Trace::default();
         for (at, input) in &inputs {
             support::run(&mut *world, *at, &mut trace);
             world.apply_input(input, Some(&mut trace)).expect("a schedule's inputs can be");
@@ -200,7 +200,7 @@ fn vectors_tell_exactly_what_the_trace_recorded() {
         let events: Vec<_> = trace.events.iter().collect();
         let mut before: Vec<BTreeSet<usize>> = Vec::new();
         for (i, event) in events.iter().enumerate() {
-            let sent = if let netsplit::sim::EventKind::Deliver(_) = event.kind { event.cause } else { None };
+            let sent = if let netsplit_sim::EventKind::Deliver(_) = event.kind { event.cause } else { None };
             let previous = (0..i).rev().find(|earlier| events[*earlier].node == event.node);
             let mut past = BTreeSet::new();
             for cause in sent.map(|n| n as usize - 1).into_iter().chain(previous) {
@@ -209,7 +209,7 @@ fn vectors_tell_exactly_what_the_trace_recorded() {
             }
             before.push(past);
         }
-        let counted = |i: &usize| !matches!(events[*i].kind, netsplit::sim::EventKind::Start);
+        let counted = |i: &usize| !matches!(events[*i].kind, netsplit_sim::EventKind::Start);
         for b in (0..events.len()).filter(counted) {
             for a in (0..b).filter(counted) {
                 let vectors =
@@ -245,7 +245,7 @@ fn every_property_can_be_violated() {
 fn starting_does_not_tick() {
     let world = world(&[("rate", 0)], 1);
     let mut fork = world.fork();
-    let mut trace = netsplit::sim::Trace::default();
+    let mut trace = netsplit_sim::Trace::default();
     support::run(&mut *fork, 10 * MS, &mut trace);
     assert_eq!(trace.events.len(), 3);
     assert!(trace.events.iter().all(|event| event.clock == LogicalClock::new(3)
@@ -255,12 +255,12 @@ fn starting_does_not_tick() {
 /// What waits and is delivered while time stands still has arrived at the end of that instant, and can be taken back.
 #[test]
 fn what_is_delivered_arrives_at_once() {
-    let scenario = netsplit::scenario::route::from_scene(lab("clocks"), "by-hand").expect("the scene exists");
-    let (mut player, _) = netsplit::player::Player::from_scenario(&scenario).expect("a scene can be opened");
+    let scenario = netsplit_core::scenario::route::from_scene(lab("clocks"), "by-hand").expect("the scene exists");
+    let (mut player, _) = netsplit_core::player::Player::from_scenario(&scenario).expect("a scene can be opened");
     player.seek_time(100 * MS);
-    let waits = |player: &netsplit::player::Player, name| player.world().message_fields(name).is_some();
+    let waits = |player: &netsplit_core::player::Player, name| player.world().message_fields(name).is_some();
     let first = player.messages_in_flight(0).first().map(|(_, message)| message.name).expect("three wait");
-    player.act(&netsplit::sim::Input::Deliver(first)).expect("it can be delivered");
+    player.act(&netsplit_sim::Input::Deliver(first)).expect("it can be delivered");
     player.seek_time(100 * MS);
     assert!(player.current_instant().at == 100 * MS && !waits(&player, first));
     assert!(player.undo() && waits(&player, first));
@@ -270,10 +270,10 @@ fn what_is_delivered_arrives_at_once() {
 /// its lines.
 #[test]
 fn no_label_in_the_diagram_reaches_into_the_next_piece() {
-    use netsplit::draw::diagram::causal::Highlighter;
-    use netsplit::draw::diagram::scale::{CHUNK, Lanes};
-    use netsplit::draw::diagram::scene::{ChunkContext, Detail, clock_width};
-    use netsplit::player::{Player, Setup};
+    use netsplit_draw::diagram::causal::Highlighter;
+    use netsplit_draw::diagram::scale::{CHUNK, Lanes};
+    use netsplit_draw::diagram::scene::{ChunkContext, Detail, clock_width};
+    use netsplit_core::player::{Player, Setup};
 
     let mut player = Player::new(Setup::new(lab("clocks"), Vec::new(), 1)).expect("the default run");
     player.seek_time(2 * SECOND);
@@ -281,7 +281,7 @@ fn no_label_in_the_diagram_reaches_into_the_next_piece() {
         trace: player.trace(),
         edge: player.current_instant(),
         scale: 0.002,
-        lanes: &Lanes::new(3, &netsplit::sim::SortedSet::default(), 226.0),
+        lanes: &Lanes::new(3, &netsplit_sim::SortedSet::default(), 226.0),
         highlighter: &Highlighter::Off,
         query: "",
         names: player.node_names(),

@@ -4,11 +4,9 @@ use crate::labs::leaders::scripted;
 use crate::labs::support::{
     Played, assert_says, lab, plan, play_on, played, schedule, schedules_hold, world,
 };
-use netsplit::kit::script::{delay, kill, restart, run_command};
-use netsplit::labs::Lab;
-use netsplit::sim::{
-    CommandCall, Input, MS, Micros, NodeId, Operation, Outcome, PropertyStatus, Sim, Trace, When,
-};
+use netsplit_kit::script::{delay, kill, restart, run_command};
+use netsplit_core::labs::Lab;
+use netsplit_sim::{CommandCall, Input, MS, Micros, NodeId, Operation, Outcome, PropertyStatus, Sim, Trace, When};
 
 const AC1: &str = "AC1 Agreement";
 const SECOND: Micros = 1_000 * MS;

@@ -1,11 +1,11 @@
 //! The consistency models: what their scenes claim, what clients are guaranteed, and what each model costs.
 
 use crate::labs::support::{Played, lab, measured, play_on, played, told_in_file, world};
-use netsplit::check::consistency_board::{self, Consistency};
-use netsplit::kit::experiment::PublishedFigure;
-use netsplit::kit::script::{cut, delay, heal, run_command};
-use netsplit::playback::requesting_client;
-use netsplit::sim::{Input, MS, Micros, NodeId, PropertyStatus};
+use netsplit_checkers::consistency_board::{self, Consistency};
+use netsplit_kit::experiment::PublishedFigure;
+use netsplit_kit::script::{cut, delay, heal, run_command};
+use netsplit_core::controls::requesting_client;
+use netsplit_sim::{Input, MS, Micros, NodeId, PropertyStatus};
 
 const N1: NodeId = NodeId(0);
 const N3: NodeId = NodeId(2);
@@ -38,7 +38,7 @@ fn the_board_says_of_each_scene_what_was_promised() {
 
 #[test]
 fn a_client_that_changes_servers_misses_its_own_write() {
-    let file = include_str!("../cases/consistency-other-server-sequential.json");
+    let file = include_str!("../../cases/consistency-other-server-sequential.json");
     for (model, also) in [("sequential", "One Order"), ("causal", "Cause Before Effect")] {
         let (mut world, moves) =
             told_in_file(&file.replace("sequential", model), 600, "consistency.other-server");
@@ -117,7 +117,7 @@ fn each_promise_costs_what_was_published() {
 /// The update still arrives eventually, so a missed deadline refutes nothing.
 #[test]
 fn slow_repair_on_a_lossy_network_violates_nothing() {
-    let file = include_str!("../cases/consistency-slow-repair.json");
+    let file = include_str!("../../cases/consistency-slow-repair.json");
     let (world, _) = told_in_file(file, 30_000, "consistency.copies");
     assert!(world.verdicts().iter().all(|verdict| verdict.standing != PropertyStatus::Violated));
 }

@@ -1,9 +1,9 @@
 //! Replicated data types: what its scenes claim, and that replicas can be merged in any order.
 
 use crate::labs::support::{Played, lab, played, run, scripted, world};
-use netsplit::kit::script::run_command;
-use netsplit::protocols::replication::crdt::{Config, Note, Replica};
-use netsplit::sim::{CommandCall, Input, MS, NetworkConfig, NodeId, Trace, When, World};
+use netsplit_kit::script::run_command;
+use netsplit_replication::crdt::{Config, Note, Replica};
+use netsplit_sim::{CommandCall, Input, MS, NetworkConfig, NodeId, Trace, When, World};
 use proptest::prelude::*;
 
 fn scene(id: &str) -> Played {
@@ -13,7 +13,7 @@ fn scene(id: &str) -> Played {
 /// The text of each device at the end of a scene.
 fn texts(id: &str) -> Vec<String> {
     let frame = scene(id).world.frame();
-    let text = |node: &netsplit::sim::NodeFrame| {
+    let text = |node: &netsplit_sim::NodeFrame| {
         let field = node.view.fields.iter().find(|field| field.name == "text").expect("each has a text");
         field.value.display_text(&[])
     };
@@ -62,7 +62,7 @@ fn choosing_the_same_title_twice_loses_nothing() {
 }
 
 /// The three replicas after these commands, which are concurrent edits of a shared initial text.
-fn copies(commands: &[(u16, CommandCall)]) -> Vec<(Note, netsplit::kit::versions::VersionSet)> {
+fn copies(commands: &[(u16, CommandCall)]) -> Vec<(Note, netsplit_kit::dotted_versions::VersionSet)> {
     let config = Config { rate: 0, ..Config::default() };
     let mut world: World<Replica> = World::new(config, NetworkConfig::default(), 1);
     world.run(When::after_all_events_at(0), None);
@@ -78,7 +78,7 @@ fn copies(commands: &[(u16, CommandCall)]) -> Vec<(Note, netsplit::kit::versions
     world.nodes().iter().map(|slot| (slot.disk.note.clone(), slot.disk.known.clone())).collect()
 }
 
-fn merged(copies: &[&(Note, netsplit::kit::versions::VersionSet)]) -> String {
+fn merged(copies: &[&(Note, netsplit_kit::dotted_versions::VersionSet)]) -> String {
     let (mut note, mut known) = copies[0].clone();
     for (theirs, their_known) in &copies[1..] {
         note.merge(&known, theirs, their_known, &Config::default());

@@ -2,9 +2,9 @@
 
 use crate::labs::leaders;
 use crate::labs::support::{Played, lab, measured, plan, played, run, schedule, scripted, told_in_file, world};
-use netsplit::kit::experiment::PublishedFigure;
-use netsplit::kit::script::{delay, kill, run_command, set};
-use netsplit::sim::{MS, NodeId, PropertyStatus, Sim, Trace};
+use netsplit_kit::experiment::PublishedFigure;
+use netsplit_kit::script::{delay, kill, run_command, set};
+use netsplit_sim::{MS, NodeId, PropertyStatus, Sim, Trace};
 
 fn scene(id: &str) -> Played {
     played(lab("deployment"), id)
@@ -119,7 +119,7 @@ const RECREATE: (&str, i64) = ("strategy", 0);
 
 #[test]
 fn recreate_waits_for_a_paused_server() {
-    let case = include_str!("../cases/deployment-recreate-paused-server.json");
+    let case = include_str!("../../cases/deployment-recreate-paused-server.json");
     let (world, starts) = told_in_file(case, 5_000, "deployment.starts-all");
     assert!(matches!(starts[..], [(1_300.., _)]), "{starts:?}");
     assert_eq!(world.violation_count(), 0);

@@ -1,9 +1,9 @@
 //! Failure detectors: SWIM's published figures, and what the scenarios claim.
 
 use crate::labs::support::{Played, lab, measured, play_on, played, run, scripted, told_in_file, world};
-use netsplit::kit::experiment::PublishedFigure;
-use netsplit::kit::script::{heal, kill, set};
-use netsplit::sim::{LineChart, MS, NodeId, Panel, PropertyStatus, Sim, Trace};
+use netsplit_kit::experiment::PublishedFigure;
+use netsplit_kit::script::{heal, kill, set};
+use netsplit_sim::{LineChart, MS, NodeId, Panel, PropertyStatus, Sim, Trace};
 
 fn scene(id: &str) -> Played {
     played(lab("detectors"), id)
@@ -133,7 +133,7 @@ fn a_dead_member_doesnt_make_the_others_doubt_themselves() {
 /// §4.3: round-robin probing adds only the deadline. Random probing is complete too.
 #[test]
 fn random_probing_is_late_but_complete() {
-    let (world, _) = told_in_file(include_str!("../cases/detectors-random-probing.json"), 60_000, "");
+    let (world, _) = told_in_file(include_str!("../../cases/detectors-random-probing.json"), 60_000, "");
     let verdicts = world.verdicts().into_iter();
     let violated = verdicts.filter(|verdict| verdict.standing == PropertyStatus::Violated);
     assert_eq!(violated.map(|verdict| verdict.property.label.id()).collect::<Vec<_>>(), ["Time-Bounded Completeness"]);

@@ -2,8 +2,8 @@
 
 use crate::labs::leaders::scripted;
 use crate::labs::support::{Played, lab, played, run, told_in_file, world};
-use netsplit::kit::script::{kill, restart, run_command};
-use netsplit::sim::{MS, NodeId, Outcome, PropertyStatus, Trace};
+use netsplit_kit::script::{kill, restart, run_command};
+use netsplit_sim::{MS, NodeId, Outcome, PropertyStatus, Trace};
 
 fn scene(id: &str) -> Played {
     played(lab("dfs"), id)
@@ -35,7 +35,7 @@ fn replicas_differ_after_a_retry_but_reads_do_not() {
     let played = scene("reader-filters");
     let replica = |server| {
         let cells = played.world.inspect_node(NodeId(server)).cells;
-        cells.iter().map(netsplit::sim::LogCell::label).collect::<Vec<_>>().join(" ")
+        cells.iter().map(netsplit_sim::LogCell::label).collect::<Vec<_>>().join(" ")
     };
     assert_eq!([3, 5, 6].map(replica), ["A1 A2 A2", "A1 A2 A2", "A1 ? A2"]);
     assert_eq!(played.facts("dfs.differ"), [["ann 2", "u1", "v2"]]);
@@ -46,7 +46,7 @@ fn replicas_differ_after_a_retry_but_reads_do_not() {
 
 #[test]
 fn duplicated_and_delayed_messages_lose_no_acknowledged_line() {
-    let case = include_str!("../cases/dfs-acknowledged-line-missing.json");
+    let case = include_str!("../../cases/dfs-acknowledged-line-missing.json");
     let (world, appended) = told_in_file(case, 10_000, "dfs.appended");
     assert!(!appended.is_empty());
     assert_eq!(world.violation_count(), 0);
@@ -55,7 +55,7 @@ fn duplicated_and_delayed_messages_lose_no_acknowledged_line() {
 /// §4.5. The order to delete v1's stale replica arrives at 4,020 ms, when v1 already has a fresh one.
 #[test]
 fn a_late_discard_spares_a_fresh_replica() {
-    let case = include_str!("../cases/dfs-late-discard.json");
+    let case = include_str!("../../cases/dfs-late-discard.json");
     let (_, copied) = told_in_file(case, 4_100, "dfs.has-a-copy");
     assert!(copied.last().is_some_and(|(at, facts)| *at < 4_020 && facts[0] == "v1"), "{copied:?}");
     let (world, deleted) = told_in_file(case, 4_100, "dfs.discards");
@@ -65,7 +65,7 @@ fn a_late_discard_spares_a_fresh_replica() {
 /// §3.1. u1's last heartbeat reaches the master at 310 ms, and its lease lasts 60 s.
 #[test]
 fn the_master_waits_for_the_lease_to_expire() {
-    let case = include_str!("../cases/dfs-two-primaries.json");
+    let case = include_str!("../../cases/dfs-two-primaries.json");
     let (_, primaries) = told_in_file(case, 61_000, "dfs.is-primary");
     let (_, expired) = told_in_file(case, 61_000, "dfs.lease-expires");
     assert_eq!(primaries.iter().map(|(_, facts)| &*facts[0]).collect::<Vec<_>>(), ["u1", "v1"]);
@@ -126,7 +126,7 @@ fn warns_if_an_append_takes_longer_than_the_client_waits() {
 /// §4.5. The master raises the version when u1, the only server that it tells, is already down.
 #[test]
 fn a_version_that_no_replica_has_confirmed_makes_none_stale() {
-    let case = include_str!("../cases/dfs-last-replicas.json");
+    let case = include_str!("../../cases/dfs-last-replicas.json");
     let told = |id| told_in_file(case, 8_000, id).1;
     assert_eq!((told("dfs.takes-back").len(), told("dfs.discards").len()), (2, 0));
     assert!(matches!(&told("dfs.reads")[..], [(_, facts)] if facts[1] == "ann 1"));

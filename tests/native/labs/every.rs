@@ -4,18 +4,18 @@
 
 use super::record::record;
 use super::support::{chosen_labs, play, world};
-use crate::kept;
+use crate::golden_files;
 use crate::wordless::speak_without_words;
-use netsplit::draw::stage::in_flight::LinkTraffic;
-use netsplit::draw::stage::links::links;
-use netsplit::draw::stage::look::{Words, plan};
-use netsplit::kit::experiment::Plan;
-use netsplit::kit::{Aim, Participants, Scene};
-use netsplit::labs::Lab;
-use netsplit::playback::{AdvanceOutcome, Msg, Notice, Playback};
-use netsplit::player::{Player, SCENE_SECONDS, Setup, Side, SpeedMode, StopReason};
-use netsplit::scenario::route;
-use netsplit::sim::{Input, MS, Micros, NodeFrame, NodeId, PropertyStatus, RunOutcome, StagePosition, When};
+use netsplit_draw::stage::in_flight::LinkTraffic;
+use netsplit_draw::stage::links::links;
+use netsplit_draw::stage::look::{Words, plan};
+use netsplit_kit::experiment::Plan;
+use netsplit_kit::lab::{Aim, Participants, Scene};
+use netsplit_core::labs::Lab;
+use netsplit_core::controls::{AdvanceOutcome, Msg, Notice, Playback};
+use netsplit_core::player::{Player, SCENE_SECONDS, Setup, Side, SpeedMode, StopReason};
+use netsplit_core::scenario::route;
+use netsplit_sim::{Input, MS, Micros, NodeFrame, NodeId, PropertyStatus, RunOutcome, StagePosition, When};
 use std::collections::BTreeSet;
 
 #[test]
@@ -27,10 +27,10 @@ fn the_scenes_play_as_they_were_recorded() {
             let played = play(lab, scene);
             let text = record(lab, &played.trace, played.world.node_names(), &played.world.verdicts());
             differ
-                .extend(kept::difference(&format!("tests/golden/{}-{}.txt", lab.about.id, scene.id), &text));
+                .extend(golden_files::difference(&format!("tests/golden/{}-{}.txt", lab.about.id, scene.id), &text));
         }
     }
-    kept::none(&differ, "labs::every");
+    golden_files::assert_unchanged(&differ, "labs::every");
 }
 
 /// Seconds after which something must happen in a lab that was opened.

@@ -1,10 +1,8 @@
 //! The impossible consensus: what its scenes claim.
 
 use crate::labs::support::{Played, lab, played, run, told_in_file, world};
-use netsplit::protocols::consensus::flp::{Config, Outcomes, Process, valence};
-use netsplit::sim::{
-    DeliveryStatus, Input, MS, MessageId, NetworkConfig, NodeId, Panel, RandomStream, Sim, Trace, When, World,
-};
+use netsplit_consensus::flp::{Config, Outcomes, Process, valence};
+use netsplit_sim::{DeliveryStatus, Input, MS, MessageId, NetworkConfig, NodeId, Panel, RandomStream, Sim, Trace, When, World};
 use std::collections::{BTreeMap, BTreeSet};
 
 fn scene(id: &str) -> Played {
@@ -68,7 +66,7 @@ fn the_scenes_with_five_processes_differ_in_their_start() {
 
 #[test]
 fn a_message_that_came_early_counts_for_the_outcomes() {
-    let (world, told) = told_in_file(include_str!("../cases/flp-valence.json"), 500, "flp.only-one");
+    let (world, told) = told_in_file(include_str!("../../cases/flp-valence.json"), 500, "flp.only-one");
     assert_eq!(can_come_out(&*world), ["possible", "no longer possible"]);
     assert_eq!(told, [(400, vec!["0".to_owned()])]);
 }

@@ -43,7 +43,7 @@ fn two_traitors_who_sign_take_three_rounds() {
     let played = scene("one-round-short");
     assert_eq!(played.violated(), ["IC1"]);
     assert_eq!(played.facts("generals.withholds"), [["L3", "L2"]]);
-    let two_rounds = include_str!("../cases/generals-sm1-collusion.json");
+    let two_rounds = include_str!("../../cases/generals-sm1-collusion.json");
     let three_rounds = two_rounds.replace(r#""traitors":"1""#, r#""traitors":"2""#);
     for (case, violations, retreating) in
         [(two_rounds, 1, &["L1", "L3"][..]), (&three_rounds, 0, &["L1", "L2", "L3"])]

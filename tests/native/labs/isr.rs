@@ -1,9 +1,9 @@
 //! In-sync replicas: Kafka's replication of one partition.
 
 use crate::labs::support::{self, Measured, Played, lab, measured, played, schedule, told_in_file, world};
-use netsplit::kit::experiment::PublishedFigure;
-use netsplit::kit::script::{kill, run_command, set};
-use netsplit::sim::{Input, MS, Micros, NodeId, Sim, Trace};
+use netsplit_kit::experiment::PublishedFigure;
+use netsplit_kit::script::{kill, run_command, set};
+use netsplit_sim::{Input, MS, Micros, NodeId, Sim, Trace};
 
 const SECOND: Micros = 1_000 * MS;
 const LOST: &str = "No Committed Record Lost";
@@ -125,7 +125,7 @@ fn three_replicas_with_two_in_sync_survive_one_crash_at_a_time() {
 
 #[test]
 fn a_record_that_an_isolated_leader_acknowledged_is_reported_as_lost() {
-    let case = include_str!("../cases/isr-zombie-acks1.json");
+    let case = include_str!("../../cases/isr-zombie-acks1.json");
     let (mut world, deleted) = told_in_file(case, 2_500, "isr.acknowledged-deleted");
     assert_eq!(deleted.len(), 1);
     assert!(deleted[0].0 > 1_500 && deleted[0].1[0] == "b1" && deleted[0].1[1].contains('y'), "{deleted:?}");
@@ -135,7 +135,7 @@ fn a_record_that_an_isolated_leader_acknowledged_is_reported_as_lost() {
 
 #[test]
 fn the_high_watermark_stops_below_min_insync_replicas() {
-    let case = include_str!("../cases/isr-hw-below-min-isr.json");
+    let case = include_str!("../../cases/isr-hw-below-min-isr.json");
     let read = |case: &str| {
         let (mut world, reads) = told_in_file(case, 1_200, "isr.reads");
         let values: Vec<String> = reads.into_iter().map(|(_, facts)| facts[1].clone()).collect();
@@ -179,7 +179,7 @@ fn lowering_min_insync_replicas_clears_the_eligible_replicas() {
 /// KIP-903.
 #[test]
 fn a_fetch_from_before_a_crash_gets_no_broker_into_the_isr() {
-    let case = include_str!("../cases/isr-fetch-from-before-a-crash.json");
+    let case = include_str!("../../cases/isr-fetch-from-before-a-crash.json");
     let (mut world, refusals) = told_in_file(case, 3_000, "isr.stale-joiner");
     assert_eq!(refusals[0].1, ["ctrl", "b2"]);
     assert!(support::play_on(&mut *world, &[]).is_empty());
@@ -191,7 +191,7 @@ fn a_fetch_from_before_a_crash_gets_no_broker_into_the_isr() {
 
 #[test]
 fn the_story_tells_of_a_broker_that_restarts_within_its_session() {
-    let case = include_str!("../cases/isr-fetch-from-before-a-crash.json");
+    let case = include_str!("../../cases/isr-fetch-from-before-a-crash.json");
     assert_eq!(told_in_file(case, 500, "isr.restarted").1[0].1, ["ctrl", "b2"]);
     assert_eq!(told_in_file(case, 500, "isr.shrinks").1[0].1[1], "b2");
 }

@@ -1,10 +1,10 @@
 //! Raft, Multi-Paxos and Zab in runs that once went wrong, and their common property, Liveness.
 
-use crate::kept;
+use crate::golden_files;
 use crate::labs::support::{Played, lab};
-use netsplit::player::{Player, Setup};
-use netsplit::scenario::{Scenario, file, route};
-use netsplit::sim::{MS, PropertyStatus, Trace, When};
+use netsplit_core::player::{Player, Setup};
+use netsplit_core::scenario::{Scenario, file, route};
+use netsplit_sim::{MS, PropertyStatus, Trace, When};
 use serde_json::{Map, Value, json};
 
 /// Plays a scenario until a time (ms).
@@ -18,7 +18,7 @@ fn play(mut scenario: Scenario, until: u64) -> Played {
 }
 
 fn case(name: &str) -> Scenario {
-    file::read(&kept::text(&format!("tests/cases/{name}.json"))).expect("the case can be read")
+    file::read(&golden_files::text(&format!("tests/cases/{name}.json"))).expect("the case can be read")
 }
 
 fn with(mut scenario: Scenario, key: &str, value: i64) -> Scenario {

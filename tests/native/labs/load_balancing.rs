@@ -2,9 +2,9 @@
 
 use crate::labs::leaders;
 use crate::labs::support::{Played, lab, measured, played, scripted};
-use netsplit::kit::experiment::PublishedFigure;
-use netsplit::kit::script::{kill, restart, set};
-use netsplit::sim::{Input, NodeId, Outcome};
+use netsplit_kit::experiment::PublishedFigure;
+use netsplit_kit::script::{kill, restart, set};
+use netsplit_sim::{Input, NodeId, Outcome};
 
 fn scene(id: &str) -> Played {
     played(lab("load-balancing"), id)

@@ -1,8 +1,8 @@
 //! MapReduce: the words of the text, and what backup tasks save.
 
 use crate::labs::support::{lab, measured, played, run, scripted, told_in_file, world};
-use netsplit::kit::script::{kill, set};
-use netsplit::sim::{MS, NodeId, Panel, Trace, Value};
+use netsplit_kit::script::{kill, set};
+use netsplit_sim::{MS, NodeId, Panel, Trace, Value};
 
 #[test]
 fn the_rhyme_is_counted_whoever_dies() {
@@ -38,7 +38,7 @@ fn the_shuffle_brings_equal_words_to_one_reducer() {
 
 #[test]
 fn nothing_is_mapped_between_the_end_of_a_job_and_the_next_one() {
-    let case = include_str!("../cases/mapreduce-goes-on-after-the-end.json");
+    let case = include_str!("../../cases/mapreduce-goes-on-after-the-end.json");
     let times = |id| told_in_file(case, 4_000, id).1.into_iter().map(|(at, _)| at).collect::<Vec<_>>();
     let (end, next) = (times("mapreduce.is-done")[0], times("mapreduce.splits")[1]);
     assert!((2_000..2_200).contains(&(next - end)), "{end}, {next}");

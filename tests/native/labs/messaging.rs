@@ -1,7 +1,7 @@
 //! Message queues: what its scenes claim.
 
 use crate::labs::support::{Played, lab, played, told_in_file};
-use netsplit::sim::PropertyStatus;
+use netsplit_sim::PropertyStatus;
 
 fn scene(id: &str) -> Played {
     played(lab("messaging"), id)
@@ -90,7 +90,7 @@ fn an_order_is_not_stuck_while_its_visibility_timeout_runs() {
 
 #[test]
 fn an_automatically_acknowledged_order_is_never_packed_twice() {
-    let (_, packed) = told_in_file(include_str!("../cases/messaging-auto-ack-cut.json"), 5_000, "messaging.packs");
+    let (_, packed) = told_in_file(include_str!("../../cases/messaging-auto-ack-cut.json"), 5_000, "messaging.packs");
     assert_eq!(packed.len(), 1);
     let settings = r#""before": "on", "loss": "10", "duplicate": "30", "work": "0""#;
     let told = |id| told_without_violation(settings, &[], 60_000, id).len();
@@ -115,8 +115,8 @@ fn a_crashed_packer_loses_its_customers_without_acknowledgements_too() {
 #[test]
 fn orders_that_are_stuck_behind_a_forgotten_one_never_end() {
     for file in [
-        include_str!("../cases/messaging-stuck-behind-forgotten-order.json"),
-        include_str!("../cases/messaging-queue-forgets-under-load.json"),
+        include_str!("../../cases/messaging-stuck-behind-forgotten-order.json"),
+        include_str!("../../cases/messaging-queue-forgets-under-load.json"),
     ] {
         let verdicts = told_in_file(file, 40_000, "").0.verdicts();
         let ends = verdicts.iter().find(|verdict| verdict.property.label.id() == "Every Order Ends");
@@ -126,7 +126,7 @@ fn orders_that_are_stuck_behind_a_forgotten_one_never_end() {
 
 #[test]
 fn a_late_acknowledgement_does_not_hide_the_crash_of_another_packer() {
-    let case = include_str!("../cases/messaging-late-ack-hides-crash.json");
+    let case = include_str!("../../cases/messaging-late-ack-hides-crash.json");
     assert_eq!(told_in_file(case, 5_000, "messaging.packs").1.len(), 3);
 }
 

@@ -1,8 +1,8 @@
 //! The CAP theorem: what its scenes claim, and the table of strategies.
 
 use crate::labs::support::{Played, lab, measured, played, run, told_in_file, world};
-use netsplit::kit::experiment::PublishedFigure;
-use netsplit::sim::{MS, Trace};
+use netsplit_kit::experiment::PublishedFigure;
+use netsplit_sim::{MS, Trace};
 
 fn scene(id: &str) -> Played {
     played(lab("partitions"), id)
@@ -67,7 +67,7 @@ fn a_write_that_times_out_in_its_second_phase_is_not_called_refused() {
 
 #[test]
 fn no_value_is_reported_lost_to_an_equal_one() {
-    let file = include_str!("../cases/partitions-same-value.json");
+    let file = include_str!("../../cases/partitions-same-value.json");
     assert_eq!(told_in_file(file, 200, "partitions.alone").1.len(), 2);
     assert_eq!(told_in_file(file, 200, "conflicts.latest-wins").1, []);
 }

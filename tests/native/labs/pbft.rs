@@ -3,12 +3,12 @@
 use crate::labs::support::{
     self, Measured, Played, lab, measured, played, schedule, schedules_hold, told_in_file, world,
 };
-use netsplit::check::schedule::Plan;
-use netsplit::kit::Faults;
-use netsplit::kit::experiment::PublishedFigure;
-use netsplit::kit::script::byzantine;
-use netsplit::protocols::consensus::pbft::byzantine::{BYZANTINE_FAULTS, SLOW, TWO_REQUESTS};
-use netsplit::sim::{Input, MS, Micros, NodeId, RandomStream, Sim, Trace};
+use netsplit_core::search::schedule::Plan;
+use netsplit_kit::lab::Faults;
+use netsplit_kit::experiment::PublishedFigure;
+use netsplit_kit::script::byzantine;
+use netsplit_consensus::pbft::byzantine::{BYZANTINE_FAULTS, SLOW, TWO_REQUESTS};
+use netsplit_sim::{Input, MS, Micros, NodeId, RandomStream, Sim, Trace};
 
 const SECOND: Micros = 1_000 * MS;
 

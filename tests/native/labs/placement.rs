@@ -1,11 +1,11 @@
 //! Placement: what its scenes claim, and the published shares.
 
 use crate::labs::support::{Measured, lab, measured, play_on, played, scripted, world};
-use netsplit::kit::experiment::PublishedFigure;
-use netsplit::kit::script::{run_command, set};
-use netsplit::player::Player;
-use netsplit::scenario::route::{self, Route};
-use netsplit::sim::{MS, MessageRecord, Micros, NodeId, PropertyStatus, When};
+use netsplit_kit::experiment::PublishedFigure;
+use netsplit_kit::script::{run_command, set};
+use netsplit_core::player::Player;
+use netsplit_core::scenario::route::{self, Route};
+use netsplit_sim::{MS, MessageRecord, Micros, NodeId, PropertyStatus, When};
 
 /// The nodes that keys were sent to in a scene.
 fn went_to(id: &str) -> Vec<NodeId> {

@@ -1,8 +1,8 @@
 //! Primary and backups: what its scenes claim.
 
 use crate::labs::support::{Played, lab, play_on, played, run, told_in_file, world};
-use netsplit::kit::script::{cut, heal, kill, run_command};
-use netsplit::sim::{MS, NodeId, Outcome, Trace};
+use netsplit_kit::script::{cut, heal, kill, run_command};
+use netsplit_sim::{MS, NodeId, Outcome, Trace};
 
 fn scene(id: &str) -> Played {
     played(lab("primary-backup"), id)
@@ -54,7 +54,7 @@ fn one_that_is_cut_off_does_not_take_over() {
 
 #[test]
 fn raising_the_number_of_backups_to_wait_for_loses_nothing() {
-    let case = include_str!("../cases/primary-backup-live-copies.json");
+    let case = include_str!("../../cases/primary-backup-live-copies.json");
     let (mut world, takeovers) = told_in_file(case, 3_500, "primary-backup.takes-over");
     assert!(!takeovers.is_empty());
     assert!(takeovers.iter().all(|(at, facts)| *at > 2_500 && facts[3] == "1"), "{takeovers:?}");
@@ -64,7 +64,7 @@ fn raising_the_number_of_backups_to_wait_for_loses_nothing() {
 #[test]
 fn a_write_is_hidden_until_a_backup_has_it() {
     let (mut world, reads) =
-        told_in_file(include_str!("../cases/primary-backup-dirty-read.json"), 1_500, "client.read");
+        told_in_file(include_str!("../../cases/primary-backup-dirty-read.json"), 1_500, "client.read");
     assert_eq!(reads.iter().map(|(_, facts)| &facts[3]).collect::<Vec<_>>(), ["1", "1"]);
     assert!(play_on(&mut *world, &[]).is_empty());
     let without_the_rule = scene("dirty-read-bug");
@@ -76,8 +76,8 @@ fn a_write_is_hidden_until_a_backup_has_it() {
 #[test]
 fn neither_an_equal_value_nor_a_later_read_hides_a_dirty_read() {
     for case in [
-        include_str!("../cases/primary-backup-dirty-read-same-value.json"),
-        include_str!("../cases/primary-backup-dirty-read-then-another.json"),
+        include_str!("../../cases/primary-backup-dirty-read-same-value.json"),
+        include_str!("../../cases/primary-backup-dirty-read-then-another.json"),
     ] {
         let violated = |case: &str| Vec::from_iter(play_on(&mut *told_in_file(case, 3_000, "").0, &[]));
         assert_eq!(violated(case), ["No Dirty Read"]);
@@ -123,7 +123,7 @@ fn the_fallback_ends_when_a_backup_has_caught_up() {
 
 #[test]
 fn an_acknowledged_write_counts_even_if_it_was_logged_in_an_earlier_view() {
-    let case = include_str!("../cases/primary-backup-inherited-write-lost.json");
+    let case = include_str!("../../cases/primary-backup-inherited-write-lost.json");
     let violated = Vec::from_iter(play_on(&mut *told_in_file(case, 5_000, "").0, &[]));
     assert_eq!(violated, ["No Acknowledged Write Lost"]);
 }

@@ -1,8 +1,8 @@
 //! Proof of stake: what its scenes claim.
 
 use crate::labs::support::{Played, lab, played, run, told_in_file};
-use netsplit::scenario::file;
-use netsplit::sim::{Input, NodeId, Trace};
+use netsplit_core::scenario::file;
+use netsplit_sim::{Input, NodeId, Trace};
 
 fn scene(id: &str) -> Played {
     played(lab("proof-of-stake"), id)
@@ -53,7 +53,7 @@ fn a_surround_vote_is_slashed_without_any_double_vote() {
 /// Of seven validators, two are slashed and two crash at 3 s. The other three hold three fifths of what is left.
 #[test]
 fn slashed_validators_neither_vote_nor_propose() {
-    let case = include_str!("../cases/pos-slashed-votes-still-count.json");
+    let case = include_str!("../../cases/pos-slashed-votes-still-count.json");
     let told = |id| told_in_file(case, 20_000, id).1;
     let finalized = told("proof-of-stake.finalizes");
     let highest = |until: u64| {
@@ -73,7 +73,7 @@ fn slashed_validators_neither_vote_nor_propose() {
 /// The same with only one crash: four of seven would be too few, but they hold four fifths of what is left.
 #[test]
 fn slashed_stake_is_not_part_of_the_total() {
-    let case = include_str!("../cases/pos-slashed-votes-still-count.json").replace("kill v7", "heal");
+    let case = include_str!("../../cases/pos-slashed-votes-still-count.json").replace("kill v7", "heal");
     let (_, finalized) = told_in_file(&case, 8_000, "proof-of-stake.finalizes");
     assert!(finalized.iter().any(|(at, _)| *at > 7_000));
 }
@@ -105,7 +105,7 @@ fn the_leak_splits_the_chain_for_good_in_a_long_partition() {
 /// A clock that ran 1 ppm fast rang a µs before each slot, and its validator waited for that µs again and again.
 #[test]
 fn a_clock_that_is_a_little_fast_changes_nothing() {
-    let scenario = file::read(include_str!("../cases/pos-fast-clock.json")).expect("it fits");
+    let scenario = file::read(include_str!("../../cases/pos-fast-clock.json")).expect("it fits");
     let told = |skewed: Option<i32>| {
         let mut world =
             lab("proof-of-stake").build(&scenario.settings, scenario.seed).expect("valid settings");

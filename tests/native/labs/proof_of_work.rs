@@ -1,9 +1,9 @@
 //! Proof of work: what its scenes claim, and the papers' figures.
 
 use crate::labs::support::{Played, lab, measured, played, told_in_file};
-use netsplit::kit::experiment::PublishedFigure;
-use netsplit::kit::sha256::Hash;
-use netsplit::sim::{Panel, Sim};
+use netsplit_kit::experiment::PublishedFigure;
+use netsplit_kit::sha256::Hash;
+use netsplit_sim::{Panel, Sim};
 
 fn scene(id: &str) -> Played {
     played(lab("proof-of-work"), id)
@@ -80,7 +80,7 @@ fn the_difficulty_can_be_adjusted_after_every_block() {
 /// Eyal and Sirer 2014, Algorithm 1: the pool reacts only to blocks.
 #[test]
 fn a_payment_does_not_make_a_selfish_miner_publish() {
-    let case = include_str!("../cases/pow-selfish-publishes-on-payment.json");
+    let case = include_str!("../../cases/pow-selfish-publishes-on-payment.json");
     let told = |id| told_in_file(case, 1_200, id).1;
     assert!(told("proof-of-work.keeps").iter().any(|(at, _)| *at < 900));
     assert_eq!(told("proof-of-work.publishes"), []);

@@ -4,13 +4,13 @@ use crate::labs::leaders;
 use crate::labs::support::{
     self, Measured, Played, lab, on_all_cores, plan, play, schedule, schedules_hold, world,
 };
-use netsplit::check::history::History;
-use netsplit::check::sessions::{self, GuaranteeVerdict, UnknownReason};
-use netsplit::kit::experiment::PublishedFigure;
-use netsplit::kit::model::Model;
-use netsplit::kit::script::{cut, heal, run_command};
-use netsplit::labs::Lab;
-use netsplit::sim::{Input, MS, Micros, NodeId, Outcome, Panel, PropertyStatus, RunOutcome, When};
+use netsplit_checkers::history::History;
+use netsplit_checkers::sessions::{self, GuaranteeVerdict, UnknownReason};
+use netsplit_kit::experiment::PublishedFigure;
+use netsplit_kit::model::Model;
+use netsplit_kit::script::{cut, heal, run_command};
+use netsplit_core::labs::Lab;
+use netsplit_sim::{Input, MS, Micros, NodeId, Outcome, Panel, PropertyStatus, RunOutcome, When};
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicU64, Ordering};
 
@@ -34,7 +34,7 @@ impl Played {
         let Some(Panel::Table { title: "Keys", rows, .. }) = panels.first() else {
             panic!("no table of keys")
         };
-        let text = |row: &Vec<netsplit::sim::Value>| {
+        let text = |row: &Vec<netsplit_sim::Value>| {
             row.iter().map(|value| value.display_text(self.world.node_names())).collect()
         };
         rows.iter().map(text).collect()
@@ -55,7 +55,7 @@ impl Played {
 
     fn is_linearizable(&self) -> bool {
         let model = quorum().about.judged.expect("its clients are judged");
-        netsplit::check::judge_operations(self.world.client_operations(), model, 100_000).standing
+        netsplit_checkers::clients::judge_operations(self.world.client_operations(), model, 100_000).standing
             == PropertyStatus::Holds
     }
 }
@@ -103,7 +103,7 @@ fn sloppy_quorums_are_stale_and_strict_ones_refuse() {
     let strict = played("strict-unavailable");
     assert_eq!(strict.milestones("no quorum"), 1);
     assert_eq!(strict.answers_of(C2), ["1", "1"]);
-    let failed = |done: &netsplit::sim::Operation| matches!(done.ended, Some((_, Outcome::Fail(_))));
+    let failed = |done: &netsplit_sim::Operation| matches!(done.ended, Some((_, Outcome::Fail(_))));
     assert_eq!(strict.world.client_operations().iter().filter(|done| failed(done)).count(), 1);
     assert!(strict.is_linearizable());
 }
@@ -323,7 +323,7 @@ fn one_client_at_a_time_is_linearizable_if_quorums_overlap() {
         }
         world.run(When::after_all_events_at(30 * SECOND), None);
         let model = quorum().about.judged.expect("its clients are judged");
-        let verdict = netsplit::check::judge_operations(world.client_operations(), model, 100_000);
+        let verdict = netsplit_checkers::clients::judge_operations(world.client_operations(), model, 100_000);
         assert_eq!(verdict.standing, PropertyStatus::Holds, "seed {seed}");
         assert!(
             world.client_operations().iter().all(|done| matches!(done.ended, Some((_, Outcome::Ok(_))))),
@@ -439,7 +439,7 @@ fn quorums_that_do_not_grow_are_as_stale_as_the_formula_says() {
 
 /// Writes k times to W random replicas of N, reads from R random ones: whether it finds none of the writes.
 fn is_k_stale(n: u64, r: u64, w: u64, k: u64, seed: u64) -> bool {
-    let mut dice = netsplit::sim::RandomStream::new(seed, NodeId(999));
+    let mut dice = netsplit_sim::RandomStream::new(seed, NodeId(999));
     let off = |key| (key, 0);
     let sizes = [
         ("nodes", n + 1),
@@ -478,7 +478,7 @@ fn is_k_stale(n: u64, r: u64, w: u64, k: u64, seed: u64) -> bool {
 
 #[test]
 fn a_client_whose_write_has_lost_by_timestamp_can_still_use_the_key() {
-    let case = include_str!("../cases/quorum-own-write-loses.json");
+    let case = include_str!("../../cases/quorum-own-write-loses.json");
     let (mut world, found) = support::told_in_file(case, 25_000, "quorum.found");
     let values: Vec<_> = found.iter().filter_map(|(_, facts)| facts.last()).collect();
     assert_eq!(values, ["2", "2", "4"]);

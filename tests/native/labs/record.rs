@@ -1,12 +1,9 @@
 //! A run as golden files keep it: what was done, and what came of it, with the ids of sentences in the place of their words.
 
 use crate::wordless::WORDS;
-use netsplit::labs::Lab;
-use netsplit::scenario::text::InputFormat;
-use netsplit::sim::{
-    DeliveryStatus, EventKind, EventRecord, MessageRecord, MessageRole, StoryLine, StoryRecord, Trace, Value,
-    Verdict,
-};
+use netsplit_core::labs::Lab;
+use netsplit_core::scenario::text::InputFormat;
+use netsplit_sim::{DeliveryStatus, EventKind, EventRecord, MessageRecord, MessageRole, StoryLine, StoryRecord, Trace, Value, Verdict};
 use std::collections::BTreeMap;
 use std::fmt::Write;
 

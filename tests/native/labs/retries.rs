@@ -1,8 +1,8 @@
 //! Retries: what its scenes claim, and Brooker's figure.
 
 use crate::labs::support::{Played, lab, measured, played, scripted, told_in_file};
-use netsplit::kit::script::set;
-use netsplit::sim::{Input, NodeId, Panel, PropertyStatus};
+use netsplit_kit::script::set;
+use netsplit_sim::{Input, NodeId, Panel, PropertyStatus};
 
 const PAYMENT: NodeId = NodeId(0);
 
@@ -14,7 +14,7 @@ fn scene(id: &str) -> Played {
 #[test]
 fn retries_multiply() {
     let played = scene("layers-bug");
-    let is_to_ledger = |message: &&netsplit::sim::MessageRecord| message.name.to.0 == 3;
+    let is_to_ledger = |message: &&netsplit_sim::MessageRecord| message.name.to.0 == 3;
     assert_eq!(played.trace.messages.iter().filter(is_to_ledger).count(), 81);
 }
 
@@ -125,7 +125,7 @@ fn a_shrinking_backlog_is_no_metastable_failure() {
 /// At 40% load, three attempts are only just too many, so the growing queue often dips.
 #[test]
 fn a_dip_in_the_queue_is_no_recovery() {
-    let storm = include_str!("../cases/retries-slowly-growing-storm.json");
+    let storm = include_str!("../../cases/retries-slowly-growing-storm.json");
     for seconds in [20, 30, 40, 60, 120] {
         let (world, _) = told_in_file(storm, seconds * 1_000, "");
         assert_eq!(world.verdicts()[0].standing, PropertyStatus::Violated, "after {seconds} s");

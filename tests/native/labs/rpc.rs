@@ -31,7 +31,7 @@ fn two_calls_are_two_payments_and_one_key_is_one() {
 /// Birrell and Nelson, §3: a retransmission doesn't put off the result of a procedure that is running.
 #[test]
 fn a_server_slower_than_the_timeout_still_replies() {
-    let file = include_str!("../cases/rpc-money-taken-for-ever.json");
+    let file = include_str!("../../cases/rpc-money-taken-for-ever.json");
     let times = |id| told_in_file(file, 60_000, id).1.into_iter().map(|(at, _)| at).collect::<Vec<_>>();
     assert_eq!(times("rpc.returns"), [250]);
     assert_eq!(times("rpc.takes-money"), [80, 180]);
@@ -39,7 +39,7 @@ fn a_server_slower_than_the_timeout_still_replies() {
 
 #[test]
 fn the_story_counts_the_payments() {
-    let file = include_str!("../cases/rpc-money-taken-for-ever.json").replace("\"150\"", "\"250\"");
+    let file = include_str!("../../cases/rpc-money-taken-for-ever.json").replace("\"150\"", "\"250\"");
     let (_, told) = told_in_file(&file, 1_000, "rpc.paid-twice");
     assert_eq!(told.iter().map(|(_, facts)| &*facts[2]).collect::<Vec<_>>(), ["2", "3"]);
 }

@@ -5,12 +5,12 @@
 //! or a property that is missing.
 
 use super::support::{chosen_labs, on_all_cores, schedules};
-use crate::kept;
-use netsplit::check::{Failure, Search, SearchQuestion, Shrinker};
-use netsplit::labs::{self, Lab};
-use netsplit::player::Player;
-use netsplit::scenario::{Scenario, link};
-use netsplit::sim::PropertyStatus;
+use crate::golden_files;
+use netsplit_core::search::{Failure, Search, SearchQuestion, Shrinker};
+use netsplit_core::labs::{self, Lab};
+use netsplit_core::player::Player;
+use netsplit_core::scenario::{Scenario, link};
+use netsplit_sim::PropertyStatus;
 use std::collections::BTreeMap;
 use std::sync::Mutex;
 
@@ -67,21 +67,21 @@ fn the_absence_of_every_rule_shows() {
     let rules_of =
         |lab: &'static Lab| lab.params().filter(|param| param.rule).map(move |rule| (lab, rule.key));
     let rules: Vec<_> = labs::all().into_iter().flat_map(rules_of).collect();
-    let (before, lines) = (kept::text(FOUND), Mutex::new(BTreeMap::new()));
+    let (before, lines) = (golden_files::text(FOUND), Mutex::new(BTreeMap::new()));
     on_all_cores(rules.len() as u64, |number| {
         let (lab, rule) = rules[number as usize];
         let what = format!("{} without {rule}: ", lab.about.id);
         let known = before.lines().find(|line| line.starts_with(&what) && is_true(line, rule));
         let line = match known {
             Some(line) => format!("{line}\n"),
-            None if kept::anew() => without(lab, rule),
+            None if golden_files::is_updating() => without(lab, rule),
             None => format!("{what}to be searched for\n"),
         };
         lines.lock().expect("no thread panics").insert(number, line);
     });
     let text: String = lines.into_inner().expect("no thread panics").into_values().collect();
-    let differ = kept::difference(FOUND, &text);
-    kept::none(&Vec::from_iter(differ), "labs::rules");
+    let differ = golden_files::difference(FOUND, &text);
+    golden_files::assert_unchanged(&Vec::from_iter(differ), "labs::rules");
 }
 
 /// Schedules that one core tries in a row.

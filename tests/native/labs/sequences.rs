@@ -4,16 +4,16 @@
 //! `NETSPLIT_SEQUENCES` says how many random sequences each lab is tried with.
 
 use super::support::{chosen_labs, on_all_cores};
-use netsplit::check::schedule::Plan;
-use netsplit::check::{Search, SearchQuestion};
-use netsplit::kit::Faults;
-use netsplit::labs::{Lab, Settings};
-use netsplit::playback::{Msg, Notice, Playback};
-use netsplit::player::{Player, Setup, Side, SpeedMode};
-use netsplit::scenario::pair::{counterpart, from_start};
-use netsplit::scenario::route::{self, Route};
-use netsplit::scenario::{Scenario, file, link};
-use netsplit::sim::{Input, MS, NodeId, Param, RandomStream, Unit, When};
+use netsplit_core::search::schedule::Plan;
+use netsplit_core::search::{Search, SearchQuestion};
+use netsplit_kit::lab::Faults;
+use netsplit_core::labs::{Lab, Settings};
+use netsplit_core::controls::{Msg, Notice, Playback};
+use netsplit_core::player::{Player, Setup, Side, SpeedMode};
+use netsplit_core::scenario::pair::{counterpart, from_start};
+use netsplit_core::scenario::route::{self, Route};
+use netsplit_core::scenario::{Scenario, file, link};
+use netsplit_sim::{Input, MS, NodeId, Param, RandomStream, Unit, When};
 use proptest::prelude::*;
 use proptest::test_runner::{RngAlgorithm, TestError, TestRng, TestRunner};
 use std::collections::BTreeMap;
@@ -156,7 +156,7 @@ impl Viewer {
                 self.ask(Msg::SeekTime(edge * part / 1_000));
             }
             Step::Event(on) => {
-                let step = netsplit::player::StepSize::Event;
+                let step = netsplit_core::player::StepSize::Event;
                 self.ask(if on { Msg::Forward(step) } else { Msg::Back(step) });
             }
             Step::ToStart => self.ask(Msg::Seek(When::default())),

@@ -5,20 +5,18 @@
 
 use super::support::{assert_says, chosen_labs, lab, on_all_cores, scripted, world};
 use crate::effort::effort;
-use netsplit::check::history::History;
-use netsplit::check::linear::Judged;
-use netsplit::check::schedule::Plan;
-use netsplit::check::sessions::{self, Guarantee, GuaranteeVerdict};
-use netsplit::check::{judge_operations, sequential};
-use netsplit::kit::Faults;
-use netsplit::kit::script::{cut, heal, set};
-use netsplit::labs::{Lab, Settings};
-use netsplit::protocols::transactions::acid::Level;
-use netsplit::scenario::{Scenario, link};
-use netsplit::sim::{
-    Input, Micros, NodeId, Param, PropertyKind, PropertyStatus, RandomStream, RunOutcome, Sim, TimedInput,
-    When,
-};
+use netsplit_checkers::history::History;
+use netsplit_checkers::linearizability::Judged;
+use netsplit_core::search::schedule::Plan;
+use netsplit_checkers::sessions::{self, Guarantee, GuaranteeVerdict};
+use netsplit_checkers::clients::judge_operations;
+use netsplit_checkers::sequential;
+use netsplit_kit::lab::Faults;
+use netsplit_kit::script::{cut, heal, set};
+use netsplit_core::labs::{Lab, Settings};
+use netsplit_transactions::acid::Level;
+use netsplit_core::scenario::{Scenario, link};
+use netsplit_sim::{Input, Micros, NodeId, Param, PropertyKind, PropertyStatus, RandomStream, RunOutcome, Sim, TimedInput, When};
 use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Mutex;

@@ -2,11 +2,11 @@
 
 use crate::labs::leaders;
 use crate::labs::support::{self, Played, lab, play_until, played, schedule, schedules_hold, world};
-use netsplit::check::schedule::Plan;
-use netsplit::kit::Faults;
-use netsplit::kit::script::{delay, duplicate, lose, run_command, set};
-use netsplit::scenario::route::{self, Route};
-use netsplit::sim::{Input, MS, Micros, NodeId, Sim, Trace};
+use netsplit_core::search::schedule::Plan;
+use netsplit_kit::lab::Faults;
+use netsplit_kit::script::{delay, duplicate, lose, run_command, set};
+use netsplit_core::scenario::route::{self, Route};
+use netsplit_sim::{Input, MS, Micros, NodeId, Sim, Trace};
 
 const SECOND: Micros = 1_000 * MS;
 const BANK: u16 = 5;
@@ -192,9 +192,9 @@ fn a_grant_to_a_former_life_counts_for_nothing() {
 #[test]
 fn a_resumed_worker_is_a_holder_if_its_clock_says_so() {
     let violated = |case| support::play_on(&mut *support::told_in_file(case, 3_000, "").0, &[]);
-    assert!(violated(include_str!("../cases/split-resumed-slow-clock-writes.json")).contains(ONE_HOLDER));
-    assert!(violated(include_str!("../cases/split-resumed-slow-clock-works.json")).contains(ONE_HOLDER));
-    assert!(violated(include_str!("../cases/split-resumed-lease-expired.json")).is_empty());
+    assert!(violated(include_str!("../../cases/split-resumed-slow-clock-writes.json")).contains(ONE_HOLDER));
+    assert!(violated(include_str!("../../cases/split-resumed-slow-clock-works.json")).contains(ONE_HOLDER));
+    assert!(violated(include_str!("../../cases/split-resumed-lease-expired.json")).is_empty());
 }
 
 #[test]

@@ -1,12 +1,10 @@
 //! What tests of labs do: play a scene, run random schedules on all cores, let the search find what a rule prevents.
 
-use netsplit::check::schedule::Plan as Schedule;
-use netsplit::kit::Scene;
-use netsplit::kit::experiment::{Plan, PublishedFigure, Tally};
-use netsplit::labs::{Lab, Settings, find};
-use netsplit::sim::{
-    Input, Micros, NodeId, Outcome, PropertyStatus, RandomStream, RunOutcome, Sim, Trace, When,
-};
+use netsplit_core::search::schedule::Plan as Schedule;
+use netsplit_kit::lab::Scene;
+use netsplit_kit::experiment::{Plan, PublishedFigure, Tally};
+use netsplit_core::labs::{Lab, Settings, find};
+use netsplit_sim::{Input, Micros, NodeId, Outcome, PropertyStatus, RandomStream, RunOutcome, Sim, Trace, When};
 use std::collections::BTreeSet;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -18,7 +16,7 @@ pub fn lab(id: &str) -> &'static Lab {
 
 /// All labs, or only those that the environment lists: `LABS=raft,zab`.
 pub fn chosen_labs() -> Vec<&'static Lab> {
-    std::env::var("LABS").map_or_else(|_| netsplit::labs::all(), |ids| ids.split(',').map(lab).collect())
+    std::env::var("LABS").map_or_else(|_| netsplit_core::labs::all(), |ids| ids.split(',').map(lab).collect())
 }
 
 /// A world of this lab.
@@ -111,7 +109,7 @@ type TimedFacts = Vec<(u64, Vec<String>)>;
 
 /// Plays a scenario file until this time, in ms. Returns the world and the sentences with this id.
 pub fn told_in_file(written: &str, until_ms: u64, id: &str) -> (Box<dyn Sim>, TimedFacts) {
-    let mut scenario = netsplit::scenario::file::read(written).expect("the file is a scenario");
+    let mut scenario = netsplit_core::scenario::file::read(written).expect("the file is a scenario");
     scenario.shown = When::after_all_events_at(until_ms * 1000);
     let mut world = lab(&scenario.lab).build(&scenario.settings, scenario.seed).expect("the settings can be");
     let mut trace = Trace::default();

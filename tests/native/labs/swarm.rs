@@ -1,9 +1,9 @@
 //! A swarm: what it saves, and that nobody needs the seed once all pieces are out.
 
 use crate::labs::support::{Played, lab, measured, played, scripted};
-use netsplit::kit::experiment::PublishedFigure;
-use netsplit::kit::script::set;
-use netsplit::sim::{NodeId, Panel, Value};
+use netsplit_kit::experiment::PublishedFigure;
+use netsplit_kit::script::set;
+use netsplit_sim::{NodeId, Panel, Value};
 
 fn scene(id: &str) -> Played {
     played(lab("swarm"), id)

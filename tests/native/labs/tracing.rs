@@ -1,7 +1,7 @@
 //! Distributed tracing: the waterfall, the collector, and the file that Jaeger opens.
 
 use crate::labs::support::{Played, lab, played, told_in_file};
-use netsplit::sim::{Panel, PropertyStatus, Sim, Tone};
+use netsplit_sim::{Panel, PropertyStatus, Sim, Tone};
 use serde_json::Value;
 
 fn scene(id: &str) -> Played {
@@ -122,7 +122,7 @@ fn is_recorded_together(world: &dyn Sim) -> bool {
 
 #[test]
 fn the_sampled_flag_is_lost_with_the_context() {
-    let (world, _) = told_in_file(include_str!("../cases/tracing-no-context-sampling.json"), 5_000, "");
+    let (world, _) = told_in_file(include_str!("../../cases/tracing-no-context-sampling.json"), 5_000, "");
     assert!(!is_recorded_together(&*world));
 }
 

@@ -1,8 +1,8 @@
 //! Runs in which a property once gave the wrong verdict, or a rule went wrong, each with the right result.
 
 use super::support::{lab, run, told_in_file, world};
-use netsplit::kit::script::{kill, restart, run_command};
-use netsplit::sim::{Input, MS, NodeId, Outcome, PropertyStatus, Sim, Trace};
+use netsplit_kit::script::{kill, restart, run_command};
+use netsplit_sim::{Input, MS, NodeId, Outcome, PropertyStatus, Sim, Trace};
 
 fn violated(world: &dyn Sim) -> Vec<&'static str> {
     let violated =
@@ -24,7 +24,7 @@ fn violated_without_inputs(
 /// Plays a file of `tests/cases`. Returns what is violated at the end, and when the sentence with this id was told, in ms.
 fn case(name: &str, until_ms: u64, sentence: &str) -> (Vec<&'static str>, Vec<u64>) {
     let (world, told) =
-        told_in_file(&crate::kept::text(&format!("tests/cases/{name}.json")), until_ms, sentence);
+        told_in_file(&crate::golden_files::text(&format!("tests/cases/{name}.json")), until_ms, sentence);
     (violated(&*world), told.into_iter().map(|(at, _)| at).collect())
 }
 
@@ -51,7 +51,7 @@ fn presets_are_states_that_the_protocols_can_reach() {
 #[test]
 fn a_client_can_read_what_no_client_wrote() {
     for name in ["raft-figure-8-read", "raft-write-without-client"] {
-        let (world, _) = told_in_file(&crate::kept::text(&format!("tests/cases/{name}.json")), 1_500, "");
+        let (world, _) = told_in_file(&crate::golden_files::text(&format!("tests/cases/{name}.json")), 1_500, "");
         let read = world.client_operations().last().and_then(|read| read.ended.clone());
         assert!(matches!(read, Some((_, Outcome::Ok(Some(_))))), "{name}: {read:?}");
         assert_eq!(violated(&*world), NOTHING, "{name}");
@@ -99,7 +99,7 @@ fn a_deadline_that_the_settings_cannot_meet_is_no_violation() {
 
 #[test]
 fn votes_that_the_monitor_has_dropped_do_not_refute_accountable_safety() {
-    let (world, _) = told_in_file(include_str!("../cases/pos-old-double-votes.json"), 43_000, "");
+    let (world, _) = told_in_file(include_str!("../../cases/pos-old-double-votes.json"), 43_000, "");
     assert_eq!(world.verdicts()[0].standing, PropertyStatus::Unknown);
 }
 
@@ -130,7 +130,7 @@ fn zab_is_judged_by_what_servers_deliver() {
     assert!(!never_delivered.contains(&"Agreement"), "{never_delivered:?}");
     let correct_read = case("zab-read-after-fork", 3_000, "").0;
     assert!(correct_read.contains(&"Agreement") && !correct_read.contains(&"FIFO Client Order"));
-    let (world, _) = told_in_file(include_str!("../cases/zab-replaced-delivery.json"), 3_000, "");
+    let (world, _) = told_in_file(include_str!("../../cases/zab-replaced-delivery.json"), 3_000, "");
     let last_read = world.client_operations().last().and_then(|read| read.ended.clone());
     assert!(matches!(&last_read, Some((_, Outcome::Ok(Some(x)))) if x == "2"), "{last_read:?}");
 }
@@ -160,7 +160,7 @@ fn liveness_is_not_judged_while_the_network_is_too_poor_for_its_deadline() {
     let slow = [("delay_min", 1_000_000), ("delay_max", 1_000_000)];
     assert_eq!(violated_without_inputs("pbft", &slow, 1, 16_000), NOTHING);
     assert_eq!(violated_without_inputs("paxos", &[("loss", 5_000)], 8, 13_000), NOTHING);
-    let (world, _) = told_in_file(include_str!("../cases/pos-total-loss.json"), 20_000, "");
+    let (world, _) = told_in_file(include_str!("../../cases/pos-total-loss.json"), 20_000, "");
     assert_eq!(world.verdicts()[2].standing, PropertyStatus::Pending);
 }
 

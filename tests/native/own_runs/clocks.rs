@@ -1,10 +1,10 @@
 //! Logs with vector clocks.
 
 use super::{file, findings, read, run};
-use netsplit::draw::out;
-use netsplit::import::{self, Cone, Format, Pattern, Run};
-use netsplit::scenario::Scenario;
-use netsplit::sim::When;
+use netsplit_core::scenario::Scenario;
+use netsplit_draw::out;
+use netsplit_own_runs::{Cone, Format, Pattern, Run};
+use netsplit_sim::When;
 
 fn texts(run: &Run) -> Vec<(&str, &str)> {
     run.events.iter().map(|event| (run.lane(event.lane), event.text.split(" · ").next().unwrap())).collect()
@@ -39,7 +39,10 @@ fn the_text_can_be_before_after_or_beside_the_clock() {
     }
     assert_eq!(texts(&run("starts {it}\nt[main,5] {\"t[main,5]\":1}\n")), [("t[main,5]", "starts {it}")]);
     let pattern = Pattern::new(r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})").unwrap();
-    assert_eq!(import::read("one\na {\"a\":1}\n", Some(&pattern)).unwrap().runs[0].events.len(), 1);
+    assert_eq!(
+        netsplit_own_runs::read("one\na {\"a\":1}\n", Some(&pattern)).unwrap().runs[0].events.len(),
+        1
+    );
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! `netsplit open`, `netsplit render` with a log, and the examples of `docs/own-runs.md`.
 
 use super::{path, read};
-use netsplit::import::EXAMPLES;
+use netsplit_own_runs::EXAMPLES;
 use std::process::Command;
 
 /// The exit code, the output and the errors.
@@ -17,7 +17,7 @@ fn temporary(name: &str) -> String {
 /// In the document, each block marked `log` is followed by what `netsplit open` prints of it.
 #[test]
 fn the_documents_examples() {
-    let examples: Vec<&str> = include_str!("../../docs/own-runs.md").split("```log\n").skip(1).collect();
+    let examples: Vec<&str> = include_str!("../../../docs/own-runs.md").split("```log\n").skip(1).collect();
     assert!(examples.len() >= 5);
     for example in examples {
         let (log, rest) = example.split_once("```").unwrap();

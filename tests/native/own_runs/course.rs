@@ -1,10 +1,10 @@
 //! Course logs.
 
 use super::{file, findings, read, run};
-use netsplit::import::{self, Format, Pattern, Query, Run, TextFilter, counterpart};
-use netsplit::player::Player;
-use netsplit::scenario::route::{self, Route};
-use netsplit::sim::{Health, PropertyStatus};
+use netsplit_core::player::Player;
+use netsplit_core::scenario::route::{self, Route};
+use netsplit_own_runs::{Format, Pattern, Query, Run, TextFilter, counterpart};
+use netsplit_sim::{Health, PropertyStatus};
 
 /// A log of these lines, 1 ms apart.
 fn log(lines: &[&str]) -> String {
@@ -180,7 +180,7 @@ fn messages_are_paired_and_why_follows_them() {
 fn an_expression_reads_any_columns() {
     let text = "12:00:01.5 <alpha> won the election, term 4\n12:00:01.6 <beta> won the election, term 4\n12:00:01.7 <beta> ping to alpha\nrest\n";
     let pattern = Pattern::new(r"(?<time>\S+) <(?<node>\w+)> (?<event>.*)").unwrap();
-    let log = import::read(text, Some(&pattern)).unwrap();
+    let log = netsplit_own_runs::read(text, Some(&pattern)).unwrap();
     let run = &log.runs[0];
     assert_eq!(
         (findings(run), run.arrows.len(), run.extent(), log.unread_lines()),

@@ -2,8 +2,8 @@
 
 use super::{file, findings, read, run};
 use crate::effort::effort;
-use netsplit::check::consistency_board::{self, Consistency, Judged};
-use netsplit::sim::{NodeId, PropertyStatus, RandomStream};
+use netsplit_checkers::consistency_board::{self, Consistency, Judged};
+use netsplit_sim::{NodeId, PropertyStatus, RandomStream};
 
 fn verdict(text: &str) -> PropertyStatus {
     run(text).checks[0].status

@@ -2,14 +2,15 @@
 
 use super::{file, read};
 use crate::effort::effort;
-use netsplit::draw::export::{self, FigureContent, FigureOptions};
-use netsplit::draw::own_runs::{stage, waterfall::waterfall};
-use netsplit::import::{self, Cone, EXAMPLES, ImportError, Pattern, counterpart};
-use netsplit::sim::{NodeId, RandomStream};
+use netsplit_draw::export::{self, FigureContent, FigureOptions};
+use netsplit_draw::own_runs::stage;
+use netsplit_draw::own_runs::waterfall::waterfall;
+use netsplit_own_runs::{Cone, EXAMPLES, ImportError, Pattern, counterpart};
+use netsplit_sim::{NodeId, RandomStream};
 
 /// Does with a text what the page might.
 fn exercise(text: &str) {
-    let Ok(log) = import::read(text, None) else { return };
+    let Ok(log) = netsplit_own_runs::read(text, None) else { return };
     assert!(!log.runs.is_empty());
     for run in log.runs.iter().take(3) {
         let last = run.events.len() as u32 - 1;
@@ -67,7 +68,7 @@ fn damaged_files_never_panic() {
                     if draw(30) == 0 { bytes.len() } else { (at + draw(1) * draw(30)).min(bytes.len()) };
                 bytes.splice(at..end, piece.bytes());
             }
-            let text = import::decode(&bytes);
+            let text = netsplit_own_runs::decode(&bytes);
             assert!(std::panic::catch_unwind(|| exercise(&text)).is_ok(), "{name}, seed {seed}");
         }
     }
@@ -106,14 +107,14 @@ fn hostile_files_end_soon() {
 fn files_that_cannot_be_read_say_why() {
     let many_nodes: String =
         (0..2_000).map(|node| format!("000001 INFO S{node} hello\n")).collect::<Vec<_>>().concat();
-    let refusal = |text: &str| import::read(text, None).unwrap_err();
+    let refusal = |text: &str| netsplit_own_runs::read(text, None).unwrap_err();
     assert_eq!(refusal(" \n"), ImportError::Empty);
     assert_eq!(refusal("Dear S1,\nthis is a letter.\n{\"json\": true}\n"), ImportError::Unrecognised);
-    assert_eq!(refusal(&"\n".repeat(import::LINES_MAX + 1)), ImportError::TooLarge);
+    assert_eq!(refusal(&"\n".repeat(netsplit_own_runs::LINES_MAX + 1)), ImportError::TooLarge);
     assert_eq!(refusal(&many_nodes), ImportError::TooManyNodes);
     assert!(matches!(refusal("{\"resourceSpans\": [{\"resou"), ImportError::Damaged(..)));
     assert_eq!(
-        import::read("text", Some(&Pattern::new("(?<node>S.)").unwrap())).unwrap_err(),
+        netsplit_own_runs::read("text", Some(&Pattern::new("(?<node>S.)").unwrap())).unwrap_err(),
         ImportError::NoMatch
     );
 }
@@ -121,5 +122,5 @@ fn files_that_cannot_be_read_say_why() {
 #[test]
 fn powershells_utf16_is_decoded() {
     let bytes: Vec<u8> = "\u{feff}000001 INFO S0 hello".encode_utf16().flat_map(u16::to_le_bytes).collect();
-    assert_eq!(read(&import::decode(&bytes)).runs[0].lanes, ["S0"]);
+    assert_eq!(read(&netsplit_own_runs::decode(&bytes)).runs[0].lanes, ["S0"]);
 }

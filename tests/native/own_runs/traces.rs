@@ -1,10 +1,10 @@
 //! OpenTelemetry's traces and our own.
 
 use super::{file, read, run};
-use netsplit::draw::own_runs::waterfall::waterfall;
-use netsplit::import::{Format, Outcome};
-use netsplit::scenario::route::{self, Route};
-use netsplit::sim::Health;
+use netsplit_core::scenario::route::{self, Route};
+use netsplit_draw::own_runs::waterfall::waterfall;
+use netsplit_own_runs::{Format, Outcome};
+use netsplit_sim::Health;
 use serde_json::json;
 
 #[test]

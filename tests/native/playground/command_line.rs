@@ -20,7 +20,7 @@ fn file(name: &str, text: &str) -> String {
 #[test]
 fn a_teacher_can_mark_a_folder_by_exit_codes() {
     let start = file("start.js", &netsplit(&["playground", "count-acks"]).1);
-    let (failure, solution) = (file("failure.json", ""), "tests/playground/solutions/count-acks.js");
+    let (failure, solution) = (file("failure.json", ""), "tests/native/playground/solutions/count-acks.js");
     let mark = |path: &str| {
         netsplit(&[
             "explore",

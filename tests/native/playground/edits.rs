@@ -1,9 +1,9 @@
 //! An edit replays the same run with the new code.
 
 use super::{lab, scenario};
-use netsplit::player::{EditReplayer, Player};
-use netsplit::scenario::route::{self, Route};
-use netsplit::sim::{CommandCall, Input, MS, NodeId};
+use netsplit_core::player::{EditReplayer, Player};
+use netsplit_core::scenario::route::{self, Route};
+use netsplit_sim::{CommandCall, Input, MS, NodeId};
 
 pub const COUNTER: &str = "export const nodes = 3;
 export function start(node) { node.count = 0; node.timer('tick', 10); }
@@ -21,7 +21,7 @@ pub fn paused_run() -> Player {
     player
 }
 
-fn count(world: &dyn netsplit::sim::Sim) -> String {
+fn count(world: &dyn netsplit_sim::Sim) -> String {
     world.inspect_node(NodeId(0)).fields[0].value.display_text(&[])
 }
 

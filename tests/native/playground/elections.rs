@@ -2,11 +2,11 @@
 
 use super::{first_failure, search};
 use crate::effort::effort;
-use netsplit::draw::describe;
-use netsplit::player::{Player, describe_input};
-use netsplit::playground::samples::exercise;
-use netsplit::scenario::{Scenario, link};
-use netsplit::sim::{EventKind, Input, NodeId, TimedInput};
+use netsplit_core::player::{Player, describe_input};
+use netsplit_core::scenario::{Scenario, link};
+use netsplit_draw::describe;
+use netsplit_playground::samples::exercise;
+use netsplit_sim::{EventKind, Input, NodeId, TimedInput};
 
 const ELECTION: &str = include_str!("election.js");
 

@@ -1,11 +1,11 @@
 //! What an author writes around their own protocol: attributes, and actions in the prose.
 
 use super::{lab, scenario};
-use netsplit::playback::Msg;
-use netsplit::playback::embed_command::{EmbedCommandAction, interpret_embed_command};
-use netsplit::player::Player;
-use netsplit::scenario::playground::code_parameter;
-use netsplit::scenario::route::{self, Route};
+use netsplit_core::controls::Msg;
+use netsplit_core::controls::embed_command::{EmbedCommandAction, interpret_embed_command};
+use netsplit_core::player::Player;
+use netsplit_core::scenario::playground::code_parameter;
+use netsplit_core::scenario::route::{self, Route};
 
 const CACHE: &str =
     "export const nodes = ['db', 'cacheB'], settings = { retryMs: { value: 100, unit: 'ms' } };

@@ -1,11 +1,11 @@
 //! What the language does, and what it refuses.
 
 use super::{first_failure, lab, run, scenario, search};
-use netsplit::player::Player;
-use netsplit::playground::Mistake;
-use netsplit::sim::{CommandCall, Input, MS, NodeId, PropertyStatus, Sim, When};
+use netsplit_core::player::Player;
+use netsplit_playground::Mistake;
+use netsplit_sim::{CommandCall, Input, MS, NodeId, PropertyStatus, Sim, When};
 
-/// `e2e/playground.mjs` has the same frame.
+/// `tests/browser/support/playground.mjs` has the same frame.
 fn in_start(code: &str) -> String {
     format!(
         "export const nodes = 2, on = {{ Ping() {{}}, tick() {{}} }};\nlet counter = 0; const SHARED = [], SEEN = new Set();\n\n\

@@ -10,11 +10,11 @@ mod samples;
 mod slices;
 mod state;
 
-use netsplit::check::{Failure, Search, SearchQuestion};
-use netsplit::labs::{self, Lab};
-use netsplit::playground::program_id;
-use netsplit::scenario::{Scenario, link};
-use netsplit::sim::{MS, Sim, When};
+use netsplit_core::labs::{self, Lab};
+use netsplit_core::scenario::{Scenario, link};
+use netsplit_core::search::{Failure, Search, SearchQuestion};
+use netsplit_playground::program_id;
+use netsplit_sim::{MS, Sim, When};
 
 fn lab(source: &str) -> &'static Lab {
     labs::find(&program_id(source, None)).expect("any text is a program")

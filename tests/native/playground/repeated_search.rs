@@ -1,14 +1,14 @@
 //! A search starts from the reader's settings, and not from the faults that the previous search left on the screen.
 
 use super::{lab, scenario};
-use netsplit::labs::{self, Lab, Settings};
-use netsplit::playback::search::SearchState;
-use netsplit::playback::{Msg, Playback};
-use netsplit::player::{EditReplayer, Side};
-use netsplit::playground::program_id;
-use netsplit::playground::samples::EXERCISES;
-use netsplit::scenario::Scenario;
-use netsplit::sim::{Input, MS, TimedInput, When};
+use netsplit_core::controls::search::SearchState;
+use netsplit_core::controls::{Msg, Playback};
+use netsplit_core::labs::{self, Lab, Settings};
+use netsplit_core::player::{EditReplayer, Side};
+use netsplit_core::scenario::Scenario;
+use netsplit_playground::program_id;
+use netsplit_playground::samples::EXERCISES;
+use netsplit_sim::{Input, MS, TimedInput, When};
 
 const IDLE: &str = "export const nodes = 2;";
 

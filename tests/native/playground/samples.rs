@@ -2,13 +2,13 @@
 
 use super::{first_failure, lab, run, search};
 use crate::effort::effort;
-use netsplit::check::Shrinker;
-use netsplit::draw::describe;
-use netsplit::playback::{Notice, Playback};
-use netsplit::playground::samples::{EXAMPLES, EXERCISES, example, exercise};
-use netsplit::playground::{Mistake, Program};
-use netsplit::scenario::link;
-use netsplit::sim::When;
+use netsplit_core::controls::{Notice, Playback};
+use netsplit_core::scenario::link;
+use netsplit_core::search::Shrinker;
+use netsplit_draw::describe;
+use netsplit_playground::samples::{EXAMPLES, EXERCISES, example, exercise};
+use netsplit_playground::{Mistake, Program};
+use netsplit_sim::When;
 use serde::Deserialize;
 
 /// A small change to right code, and the property that it violates.
@@ -40,7 +40,7 @@ impl Mutation {
 }
 
 fn solution(id: &str) -> String {
-    std::fs::read_to_string(format!("tests/playground/solutions/{id}.js"))
+    std::fs::read_to_string(format!("tests/native/playground/solutions/{id}.js"))
         .expect("every exercise has a solution")
 }
 

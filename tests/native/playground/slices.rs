@@ -2,13 +2,13 @@
 
 use super::edits::{COUNTER, paused_run};
 use super::{lab, scenario};
-use netsplit::playback::{Msg, Notice, Playback};
-use netsplit::player::{
+use netsplit_core::controls::{Msg, Notice, Playback};
+use netsplit_core::player::{
     EditReplayer, Player, PlayerPair, Side, SpeedMode, StepSize, start_slice, stop_slicing,
 };
-use netsplit::playground::steps_so_far;
-use netsplit::scenario::Scenario;
-use netsplit::sim::{CommandCall, Input, MS, NodeId, When};
+use netsplit_core::scenario::Scenario;
+use netsplit_playground::steps_so_far;
+use netsplit_sim::{CommandCall, Input, MS, NodeId, When};
 
 /// Every event takes about a million steps.
 const SLOW: &str = "const work = (node) => { for (let i = 0; i < 1e5; i++); node.count += 1; };

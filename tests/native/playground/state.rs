@@ -1,8 +1,8 @@
-//! States and messages come back as they were stored (`vendor/state.h`).
+//! States and messages come back as they were stored (`crates/playground/vendor/state.h`).
 
 use super::run;
-use netsplit::playground::Mistake;
-use netsplit::sim::NodeId;
+use netsplit_playground::Mistake;
+use netsplit_sim::NodeId;
 
 /// Stores a value, sends it, and throws if either differs from a fresh one in a later event. `make` gets a function that
 /// draws from a fixed sequence of random numbers.

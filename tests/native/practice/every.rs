@@ -2,10 +2,10 @@
 
 use super::transcript::{near_misses, question, transcript};
 use crate::effort::effort;
-use crate::kept;
-use netsplit::practice::{Answer, Exercise, Figure, Form, Kind, Level, Part, kinds};
-use netsplit::scenario::route::{self, Route};
-use netsplit::{languages, lesson};
+use crate::golden_files;
+use netsplit_core::scenario::route::{self, Route};
+use netsplit_core::{languages, lesson};
+use netsplit_practice::{Answer, Exercise, Figure, Form, Kind, Level, Part, kinds};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// How many answers a part may accept. With more, some variants of an exam are much easier than others.
@@ -262,9 +262,9 @@ fn exercises_are_the_same_in_every_language() {
 #[test]
 fn exercises_read_as_recorded() {
     let difference = |kind: &Kind| {
-        kept::difference(&format!("tests/golden/practice/{}.txt", kind.id), &transcript(kind, 1))
+        golden_files::difference(&format!("tests/golden/practice/{}.txt", kind.id), &transcript(kind, 1))
     };
-    kept::none(&chosen_kinds().filter_map(difference).collect::<Vec<_>>(), "practice");
+    golden_files::assert_unchanged(&chosen_kinds().filter_map(difference).collect::<Vec<_>>(), "practice");
 }
 
 #[test]

@@ -1,9 +1,9 @@
 //! `netsplit exam`, and the files that it writes.
 
 use base64::{Engine, engine::general_purpose::STANDARD};
-use netsplit::practice::plan::Plan;
-use netsplit::practice::{Address, Exam};
-use netsplit::scenario::route::{self, Route};
+use netsplit_core::scenario::route::{self, Route};
+use netsplit_practice::plan::Plan;
+use netsplit_practice::{Address, Exam};
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::process::Command;

@@ -1,9 +1,9 @@
 //! What a reader does: answering, coming back, and being told what is next.
 
 use super::transcript::near_misses;
-use netsplit::practice::progress::{Progress, Reason};
-use netsplit::practice::{Address, Attempt, Draft, Form, Kind, Level, Task, kinds};
-use netsplit::scenario::route::{self, Route};
+use netsplit_core::scenario::route::{self, Route};
+use netsplit_practice::progress::{Progress, Reason};
+use netsplit_practice::{Address, Attempt, Draft, Form, Kind, Level, Task, kinds};
 
 fn kind(id: &str) -> &'static Kind {
     kinds::find(id).expect("there is such a kind")

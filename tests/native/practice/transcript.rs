@@ -1,6 +1,6 @@
 //! An exercise as plain text, with its key and with what its judges say.
 
-use netsplit::practice::{Answer, Exercise, Figure, Form, Kind, Level, Part};
+use netsplit_practice::{Answer, Exercise, Figure, Form, Kind, Level, Part};
 use std::fmt::Write;
 
 /// What the reader is shown.

@@ -2,9 +2,9 @@
 
 pub mod transactions;
 
-use netsplit::check::history::{History, Op};
-use netsplit::kit::model::{Answer, Call, Datum, Model, State};
-use netsplit::sim::{NodeId, RandomStream, sorted_indices};
+use netsplit_checkers::history::{History, Op};
+use netsplit_kit::model::{Answer, Call, Datum, Model, State};
+use netsplit_sim::{NodeId, RandomStream, sorted_indices};
 
 /// What a history is like.
 #[derive(Clone, Copy)]

@@ -1,8 +1,8 @@
 //! Histories of transactions over lists, made by a small database with many clients, for the tests and benchmarks of their
 //! judge. As in Jepsen's tests, a list is used for some time, then another takes its place.
 
-use netsplit::check::transactions::{End, History, Objects, Step, Transaction};
-use netsplit::sim::{NodeId, RandomStream, sorted_indices};
+use netsplit_checkers::transactions::{End, History, Objects, Step, Transaction};
+use netsplit_sim::{NodeId, RandomStream, sorted_indices};
 
 /// How well the database isolates.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -12,12 +12,14 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
-/// A Rust file under `src/`.
+/// A Rust source file.
 pub struct Source {
-    /// As printed: `src/sim/rng.rs`.
+    /// As printed: `crates/sim/src/rng.rs`.
     pub path: String,
-    /// The folder or file right under `src/`: `sim`. Empty for `lib.rs`, `main.rs` and `bin/`.
+    /// The crate (`sim`), or the module within `core` or the page (`player`). Empty for the files that only tie layers together.
     pub layer: String,
+    /// The path within the layer.
+    within: String,
     pub text: String,
     /// The text with its comments blanked.
     code: String,
@@ -35,7 +37,7 @@ pub fn read(path: &str) -> String {
 fn rust_files(folder: &Path, files: &mut Vec<PathBuf>) {
     let Ok(entries) = fs::read_dir(folder) else { return };
     for path in entries.flatten().map(|entry| entry.path()) {
-        if path.is_dir() && !path.ends_with("target") {
+        if path.is_dir() && !path.ends_with("target") && !path.ends_with("node_modules") {
             rust_files(&path, files);
         } else if path.extension().is_some_and(|extension| extension == "rs") {
             files.push(path);
@@ -43,9 +45,9 @@ fn rust_files(folder: &Path, files: &mut Vec<PathBuf>) {
     }
 }
 
-/// Every Rust file under `src/`, in order.
+/// Every Rust file of the programs and libraries, in order.
 pub fn sources() -> Vec<Source> {
-    sources_in(&["src"])
+    sources_in(&["crates", "src"])
 }
 
 /// Every Rust file in these folders, in order.
@@ -58,7 +60,7 @@ pub fn sources_in(folders: &[&str]) -> Vec<Source> {
     files.iter().map(|file| Source::read(file)).collect()
 }
 
-/// The protocols: a folder each, in the folder of its group under `src/protocols/`.
+/// The protocols: a folder each, in the folder of its group under `crates/protocols/`.
 pub fn protocol_names() -> Vec<String> {
     // Everyday words: what counts for these is that nobody imports them.
     const WORDS: &[&str] = &["chain", "clocks", "consistency", "partitions", "swarm"];
@@ -66,15 +68,15 @@ pub fn protocol_names() -> Vec<String> {
         let entries = fs::read_dir(path).into_iter().flatten().flatten();
         entries.map(|entry| entry.path()).filter(|path| path.is_dir())
     };
-    let protocols = folders(root().join("src/protocols")).flat_map(folders);
+    let protocols = folders(root().join("crates/protocols")).flat_map(|group| folders(group.join("src")));
     let names = protocols.filter_map(|path| Some(path.file_name()?.to_str()?.to_owned()));
     names.filter(|name| !WORDS.contains(&name.as_str())).collect()
 }
 
-/// The crates in `src/protocols`, without `netsplit_`.
+/// The crates in `crates/protocols`, without `netsplit_`.
 fn protocol_groups() -> &'static [String] {
     static GROUPS: LazyLock<Vec<String>> = LazyLock::new(|| {
-        let entries = fs::read_dir(root().join("src/protocols")).into_iter().flatten().flatten();
+        let entries = fs::read_dir(root().join("crates/protocols")).into_iter().flatten().flatten();
         entries
             .filter(|entry| entry.path().is_dir())
             .filter_map(|entry| entry.file_name().into_string().ok())
@@ -125,15 +127,18 @@ impl Source {
 
     /// The file at `path`, from the project's root, with this text.
     pub fn new(path: &str, text: String) -> Source {
-        let below = path.trim_start_matches("src/");
-        let layer = match below.split_once('/') {
-            Some(("bin", _)) => "",
-            Some((folder, _)) => folder,
-            None if ["lib.rs", "main.rs"].contains(&below) => "",
-            None => below.trim_end_matches(".rs"),
+        let steps: Vec<&str> = path.split('/').collect();
+        let (layer, within) = match steps[..] {
+            ["src", "bin" | "main.rs", ..] | ["crates", "core", "src", "lib.rs"] => ("", &[][..]),
+            ["crates", "protocols", ref within @ ..] => ("protocols", within),
+            ["crates", "core", "src", layer, ref within @ ..]
+            | ["crates", layer, "src", ref within @ ..]
+            | ["src", layer, ref within @ ..] => (layer.trim_end_matches(".rs"), within),
+            _ => ("", &[][..]),
         };
+        let within = within.join("/");
         let code = lexer::without_comments(&text);
-        Source { path: path.to_owned(), layer: layer.to_owned(), text, code }
+        Source { path: path.to_owned(), layer: layer.to_owned(), within, text, code }
     }
 
     /// The lines without their comments, counted from 1.
@@ -155,10 +160,10 @@ impl Source {
             .any(|line| line.contains("tidy-ok: "))
     }
 
-    /// The modules at the crate's root that this file names through `crate::` or `netsplit::`, with the line.
+    /// The modules at the crate's root that this file names through `crate::`, with the line.
     pub fn uses(&self) -> Vec<(usize, String)> {
         let mut uses = Vec::new();
-        for (at, root) in self.code.match_indices("crate::").chain(self.code.match_indices("netsplit::")) {
+        for (at, root) in self.code.match_indices("crate::") {
             let line = self.code[..at].matches('\n').count() + 1;
             let rest = &self.code[at + root.len()..];
             uses.extend(lexer::first_segments(rest).into_iter().map(|name| (line, name)));
@@ -177,14 +182,16 @@ impl Source {
     /// The module right under its layer that this file belongs to, and which names right under the layer it uses; none
     /// for the layer's own `mod.rs`.
     pub fn siblings(&self) -> Option<(String, BTreeSet<String>)> {
-        let below = self.path.strip_prefix("src/")?.strip_prefix(&*self.layer)?.strip_prefix('/')?;
+        let below = &self.within;
         let module = below.split('/').next()?.trim_end_matches(".rs");
-        if module == "mod" {
+        if ["mod", "lib"].contains(&module) {
             return None;
         }
         // From here the layer is so many times `super`.
         let depth = below.trim_end_matches("/mod.rs").split('/').count();
-        let ways = [format!("crate::{}::", self.layer), "super::".repeat(depth)];
+        let is_crate = self.path.starts_with(&format!("crates/{}/", self.layer));
+        let absolute = if is_crate { "crate::".to_owned() } else { format!("crate::{}::", self.layer) };
+        let ways = [absolute, "super::".repeat(depth)];
         let mut used = BTreeSet::new();
         for way in &ways {
             for (at, _) in self.code.match_indices(&**way) {

@@ -17,7 +17,7 @@ const PREVIOUS: &str = "The English was: ";
 /// What a catalogue knows a message by: its context and its English text.
 pub type Key = (Option<String>, String);
 
-/// `languages/messages.pot`: every message, with no translation.
+/// The template for a new catalogue: every message, with no translation.
 pub fn template(messages: &[Message]) -> String {
     let mut metadata = CatalogMetadata::new();
     metadata.project_id_version = "Netsplit".into();

@@ -189,7 +189,7 @@ impl Found {
             if let [word, _, about] | [word, _, about, _] = inside.as_slice()
                 && let (Some(word), Some(about)) = (text(Some(word)), text(Some(about)))
             {
-                // All its forms are listed there, which are no role's or field's name (src/draw/words.rs).
+                // All its forms are listed there, which are no role's or field's name (crates/draw/src/words.rs).
                 self.add(Some("word".to_owned()), word, None);
                 self.plain(Some(about));
             }

@@ -4,7 +4,7 @@ use crate::extract::occurrences;
 use crate::source::{Literal, Source};
 use std::collections::BTreeMap;
 
-/// The width of a line, as `rustfmt.toml` has it.
+/// The width of a line, as `.rustfmt.toml` has it.
 const WIDTH: usize = 110;
 
 /// Room for what follows a literal: `);`.

@@ -15,13 +15,15 @@ const USAGE: &str = "\
 cargo xtask reword \"old text\" \"new text\"
 cargo xtask reword FILE    a list: a line `- old text`, after it a line `+ new text`";
 
+const TEMPLATE: &str = "target/messages.pot";
+
 /// Folders and endings of the files that look for things by what people are told: tests.
-const LOOKING: &[(&str, &str)] = &[("tests", "rs"), ("e2e", "mjs")];
+const LOOKING: &[(&str, &str)] = &[("tests", "rs"), ("tests", "mjs")];
 
 /// Those in which a person has to change what is mentioned: in a script, `"Enter"` may be a key and not a button.
 const MENTIONING: &[(&str, &str)] = &[
     ("src", "rs"),
-    ("lesson/src", "rs"),
+    ("crates", "rs"),
     ("static", "js"),
     ("static/lessons", "md"),
     ("docs", "md"),
@@ -36,16 +38,28 @@ const PICTURES: &[(&str, &str)] = &[("static/figures", "svg"), ("static/stills",
 const LOG: &str = "docs/traces.md";
 
 /// The tests that write these.
-const WRITE: &str = "cargo test --quiet --test all -- render out::";
+const WRITE: &str = "cargo test --quiet --test all -- render trace_export::";
 
 fn main() -> ExitCode {
-    match run(&env::args().skip(1).collect::<Vec<_>>()) {
+    let args: Vec<String> = env::args().skip(1).collect();
+    let result = match args.split_first() {
+        Some((command, rest)) if command == "reword" => run(rest),
+        Some((command, [])) if command == "template" => write_template(),
+        _ => Err(USAGE.to_owned()),
+    };
+    match result {
         Ok(()) => ExitCode::SUCCESS,
         Err(why) => {
             eprintln!("{why}");
             ExitCode::FAILURE
         }
     }
+}
+
+fn write_template() -> Result<(), String> {
+    write(&root().join(TEMPLATE), &catalogue::template(&messages(&sources())))?;
+    println!("The template for a new translation is {TEMPLATE}");
+    Ok(())
 }
 
 fn run(args: &[String]) -> Result<(), String> {
@@ -95,8 +109,7 @@ fn formatted(code: &str) -> Result<String, String> {
 /// Brings the catalogues up to date, with the translations of what was reworded.
 fn languages(reworded: &BTreeMap<Key, Key>) -> Result<(), String> {
     let messages = messages(&sources());
-    let folder = root().join("languages");
-    write(&folder.join("messages.pot"), &catalogue::template(&messages))?;
+    let folder = root().join("static/languages");
     for file in files(&folder, "po") {
         let known = po_file::parse(&file).map_err(|why| format!("{}: {why}", file.display()))?;
         let updated = catalogue::updated(&known, &messages, reworded);

@@ -6,12 +6,12 @@ use std::ops::Range;
 use std::path::{Path, PathBuf};
 
 /// Where people are spoken to from. What only the command line says (`src/bin`) is English.
-const SPEAKING: &[&str] = &["src", "lesson/src"];
-const SILENT: &str = "src/bin";
+const SPEAKING: &[&str] = &["crates", "src"];
+const SILENT: &[&str] = &["src/bin", "crates/text", "crates/core/build.rs"];
 
 /// The folder of the workspace.
 pub fn root() -> &'static Path {
-    Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("wording/ is inside the workspace")
+    Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).expect("xtask/wording is inside the workspace")
 }
 
 /// A source file.
@@ -45,7 +45,7 @@ pub fn sources() -> Vec<Source> {
     files.sort();
     files
         .into_iter()
-        .filter(|file| !file.starts_with(root().join(SILENT)))
+        .filter(|file| !SILENT.iter().any(|silent| file.starts_with(root().join(silent))))
         .map(|file| source(&file))
         .collect()
 }

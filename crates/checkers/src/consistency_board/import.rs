@@ -129,7 +129,6 @@ impl Lanes {
 ///
 /// # Errors
 /// What is wrong with which line.
-#[cfg(feature = "json")]
 pub fn of_file(bytes: &[u8]) -> Result<Board, NotOnBoard> {
     use crate::events;
     use crate::transactions::{End, Objects, file};
@@ -159,7 +158,6 @@ pub fn of_file(bytes: &[u8]) -> Result<Board, NotOnBoard> {
 }
 
 /// A step as the file says it, which has been read before: `["w","x",1]`.
-#[cfg(feature = "json")]
 fn said_step(step: &serde_json::Value) -> Option<Step> {
     let text = |place: usize| {
         let value = step.get(place).filter(|value| !value.is_null())?.to_string();

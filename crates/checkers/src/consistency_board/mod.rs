@@ -24,7 +24,6 @@ pub use edges::{EDGES, Edge};
 pub use edit::DEFAULT_TICKS;
 pub use effects::Spot;
 pub use facts::{OrderReason, Reason};
-#[cfg(feature = "json")]
 pub use import::of_file;
 pub use import::{NotOnBoard, of_history, of_run};
 pub use judge::{Judged, UnknownReason, judge, judge_all};

@@ -10,7 +10,6 @@
 //! passes only if `order` finds an order of its transactions and `replay` confirms it.
 
 mod events;
-#[cfg(feature = "json")]
 pub mod file;
 mod inside;
 mod order;

@@ -1,8 +1,8 @@
 //! What was done, in a sentence to be shared: what was broken, without which rules, in how many actions.
 
-use crate::kit::Aim;
 use crate::labs::Lab;
 use crate::player::Player;
+use netsplit_kit::lab::Aim;
 use netsplit_text::{t, tn, tr};
 
 /// What was brought about by the instant shown and in how many actions: the goal, else the first violation.
@@ -64,11 +64,11 @@ pub fn describe_challenge_result(actions: usize, par: u16) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::kit::script::run_command;
     use crate::labs;
     use crate::player::Setup;
     use crate::scenario::route;
-    use crate::sim::{MS, NodeId};
+    use netsplit_kit::script::run_command;
+    use netsplit_sim::{MS, NodeId};
 
     fn at_the_same_time(mut player: Player) -> Player {
         player.seek_time(500 * MS);

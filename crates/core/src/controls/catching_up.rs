@@ -1,4 +1,4 @@
-//! Getting to a moment over several frames, when a run is slow to compute (`src/player/slices.rs`).
+//! Getting to a moment over several frames, when a run is slow to compute (`crates/core/src/player/slices.rs`).
 
 use super::{AdvanceOutcome, Notice, PANEL_REFRESH_SECONDS, Playback};
 

@@ -5,8 +5,8 @@ use crate::lesson::{ActionError, RoleNotHeld, line};
 use crate::player::{Player, StepSize};
 use crate::scenario::route::{self, RouteError};
 use crate::scenario::text::TextError;
-use crate::sim::{CommandCall, CommandSpec, Input, parse_fixed_point};
-use netsplit_lesson::Role;
+use netsplit_lesson_format::Role;
+use netsplit_sim::{CommandCall, CommandSpec, Input, parse_fixed_point};
 use netsplit_text::t;
 
 /// Why a line cannot be understood.
@@ -143,10 +143,10 @@ fn scene(player: &Player, id: &str) -> Result<&'static str, RouteError> {
 #[cfg(test)]
 mod tests {
     use super::parse_embed_command;
+    use crate::controls::Msg;
     use crate::labs;
-    use crate::playback::Msg;
     use crate::player::{Player, Setup};
-    use crate::sim::Input;
+    use netsplit_sim::Input;
 
     #[test]
     fn a_line_is_an_input_or_a_word_of_the_transport() {

@@ -2,7 +2,7 @@
 
 use super::notice::describe_violation;
 use crate::player::Player;
-use crate::sim::{StoryRecord, When};
+use netsplit_sim::{StoryRecord, When};
 
 /// The most sentences that are told at once: of more, the newest.
 const LINES_MAX: usize = 100;

@@ -1,8 +1,8 @@
-//! Keys, as UI.md lists them.
+//! The keyboard shortcuts.
 
 use super::{Dialog, Msg, PlayerHandle, Selection, Tool, primary_protocol_command};
 use crate::player::{Player, StepSize};
-use crate::sim::{CommandCall, Health, Input, NodeId};
+use netsplit_sim::{CommandCall, Health, Input, NodeId};
 use netsplit_text::t;
 
 /// A key press, without the browser.

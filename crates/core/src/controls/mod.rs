@@ -32,8 +32,8 @@ pub use screen_reader::{describe_current_moment, describe_events_since, describe
 
 use crate::player::{Cues, Player, Setup, Side, StopReason};
 use crate::scenario::{Scenario, ScenarioError};
-use crate::sim::{Input, Micros, SortedSet, When};
 use cause_replay::CauseReplay;
+use netsplit_sim::{Input, Micros, SortedSet, When};
 use netsplit_text::{capital, t, tr};
 use std::cell::{Ref, RefMut};
 use std::rc::Rc;

@@ -3,7 +3,7 @@
 use super::ComparisonTarget;
 use super::search::SearchCardAction;
 use crate::player::{SpeedMode, StepSize};
-use crate::sim::{CommandIssuer, CommandSpec, CutId, Input, Micros, NodeId, Sim, When};
+use netsplit_sim::{CommandIssuer, CommandSpec, CutId, Input, Micros, NodeId, Sim, When};
 
 /// The one selection, shown by all panels.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

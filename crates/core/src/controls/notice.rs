@@ -1,9 +1,9 @@
 //! What is said at once beside a run.
 
 use super::achievement;
-use crate::kit::{Aim, Challenge};
 use crate::player::Player;
-use crate::sim::{Micros, Violation};
+use netsplit_kit::lab::{Aim, Challenge};
+use netsplit_sim::{Micros, Violation};
 use netsplit_text::{clock, msg, t, tr};
 
 /// What is said of a run that is as long as can be.

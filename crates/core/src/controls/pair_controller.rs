@@ -4,7 +4,7 @@ use super::{Msg, Notice, PlayerHandle, RunController};
 use crate::player::{ActOutcome, InputOutcome, PlayerPair, Side, StepSize, StopReason};
 use crate::scenario::pair::restart_both;
 use crate::scenario::route;
-use crate::sim::{Input, Micros, When};
+use netsplit_sim::{Input, Micros, When};
 use netsplit_text::{capital, t, tr};
 
 impl RunController for PlayerPair {

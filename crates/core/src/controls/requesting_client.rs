@@ -1,6 +1,6 @@
 //! Which client sends a request that is made by hand.
 
-use crate::sim::{CommandSpec, Frame, Health, NodeFrame, NodeId, StagePosition};
+use netsplit_sim::{CommandSpec, Frame, Health, NodeFrame, NodeId, StagePosition};
 
 /// The client that sends a command to `target`. It should be up and able to reach the target, and preferably be at the
 /// same site: a client that changes servers can lose its guarantees.

@@ -5,7 +5,7 @@ use super::{Msg, Notice, PlayerHandle};
 use crate::labs::Settings;
 use crate::player::{ActOutcome, Player, Setup, Side, StepSize, StopReason};
 use crate::scenario::route;
-use crate::sim::{Input, Micros, TimedInput, When};
+use netsplit_sim::{Input, Micros, TimedInput, When};
 
 /// A run, or two in step. A run alone is the left one, whatever side is named.
 pub trait RunController {

@@ -1,7 +1,7 @@
 //! What a screen reader is told while the run goes on.
 
 use crate::player::Player;
-use crate::sim::When;
+use netsplit_sim::When;
 use netsplit_text::{clock, shown, t};
 
 /// What has happened since story line number `since`, in one sentence: a violation, else the latest milestone and

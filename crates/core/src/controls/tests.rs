@@ -1,9 +1,9 @@
 use super::*;
-use crate::kit::script::run_command;
 use crate::labs;
 use crate::player::{PlayerPair, StepSize};
 use crate::scenario::route;
-use crate::sim::{MS, NodeId};
+use netsplit_kit::script::run_command;
+use netsplit_sim::{MS, NodeId};
 
 /// A clock that stands still: nothing takes long.
 fn still() -> f64 {

@@ -1,7 +1,7 @@
 //! What somebody types in a field, as commands to a node. The field has the text as it was a moment ago, and the text changes under it:
 //! so places are told by letters, which keep their names.
 
-use crate::sim::{CommandCall, DocumentCharacter, NodeId, SortedMap, SortedSet};
+use netsplit_sim::{CommandCall, DocumentCharacter, NodeId, SortedMap, SortedSet};
 
 /// The letters that people see, with their places among all.
 fn shown(letters: &[DocumentCharacter]) -> impl Iterator<Item = &DocumentCharacter> {
@@ -94,7 +94,7 @@ fn together(places: impl Iterator<Item = usize>) -> Vec<(usize, usize)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::NodeId;
+    use netsplit_sim::NodeId;
 
     /// Each letter's name is its place in the alphabet; capitals are deleted.
     fn letters(text: &str) -> Vec<DocumentCharacter> {

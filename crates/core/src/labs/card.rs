@@ -1,7 +1,7 @@
 //! What is known of a lab before it is loaded: a card from the start, its summary once the first page is drawn, and its contents
 //! once somebody looks for something. All are made from the lab while the program is compiled.
 
-use crate::kit::About;
+use netsplit_kit::lab::About;
 
 /// A lab by its name.
 pub struct Card {

@@ -11,27 +11,25 @@ pub mod systems;
 pub use card::{Card, Contents, Summary, Title};
 pub use programs::{PLAYGROUND, Playground, playground};
 
-use crate::kit::glossary::Word;
-use crate::kit::{About, Challenge, Faults, Scene};
 use crate::languages::{Texts, learn_texts, texts};
 use crate::lazy::{Lazy, LoadError, lazy};
-use crate::playground::Program;
-use crate::protocols::consensus::{
-    flp, generals, multi_paxos, paxos, pbft, proof_of_stake, proof_of_work, raft, zab,
-};
-use crate::protocols::membership::{detectors, gossip};
-use crate::protocols::replication::{
+use card::Lines;
+use netsplit_consensus::{flp, generals, multi_paxos, paxos, pbft, proof_of_stake, proof_of_work, raft, zab};
+use netsplit_kit::glossary::Word;
+use netsplit_kit::lab::{About, Challenge, Faults, Scene};
+use netsplit_membership::{detectors, gossip};
+use netsplit_playground::Program;
+use netsplit_replication::{
     chain, consistency, crdt, isr, multi_leader, partitions, primary_backup, quorum, split_brain,
 };
-use crate::protocols::services::{deployment, load_balancing, messaging, retries, rpc, tracing};
-use crate::protocols::storage::{chord, dfs, mapreduce, placement, swarm};
-use crate::protocols::time::{clock_sync, clocks};
-use crate::protocols::transactions::{acid, atomic_commit, saga};
-use crate::sim::{
+use netsplit_services::{deployment, load_balancing, messaging, retries, rpc, tracing};
+use netsplit_sim::{
     ByzantineFault, Config, Factory, Input, InputError, Label, NetworkConfig, Param, SettingError, Sim,
 };
-use card::Lines;
+use netsplit_storage::{chord, dfs, mapreduce, placement, swarm};
 use netsplit_text::t;
+use netsplit_time::{clock_sync, clocks};
+use netsplit_transactions::{acid, atomic_commit, saga};
 
 /// Settings by name, as stored values; a name that is not there has the lab's own value.
 pub type Settings = Vec<(String, i64)>;

@@ -3,8 +3,8 @@
 use super::{Card, Lab, Protocol};
 use crate::languages::{self, learn_texts};
 use crate::lazy::{Lazy, LoadError, LoadFuture, lazy};
-use crate::playground::samples::{EXAMPLES, EXERCISES, Example, Exercise};
-use crate::playground::{self, ID_PREFIX, Program};
+use netsplit_playground::samples::{EXAMPLES, EXERCISES, Example, Exercise};
+use netsplit_playground::{ID_PREFIX, Program};
 use netsplit_text::msg;
 use std::sync::{Mutex, PoisonError};
 
@@ -45,7 +45,7 @@ fn prepare() -> LoadFuture<()> {
     Box::pin(async {
         // Without its texts it speaks English.
         let _ = learn_texts(&languages::PLAYGROUND).await;
-        if playground::prepare().await { Ok(()) } else { Err(LoadError) }
+        if netsplit_playground::prepare().await { Ok(()) } else { Err(LoadError) }
     })
 }
 

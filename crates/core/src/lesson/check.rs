@@ -4,10 +4,10 @@ use super::guide::{Guide, State};
 use super::moves::aim;
 use super::said::plain;
 use super::{OpenError, open};
-use crate::kit::Aim;
 use crate::player::Player;
 use crate::scenario::text::InputFormat;
-use netsplit_lesson::{Action, Lesson, Move, Phrase, Piece, SourcePos, Step, read};
+use netsplit_kit::lab::Aim;
+use netsplit_lesson_format::{Action, Lesson, Move, Phrase, Piece, SourcePos, Step, read};
 use std::rc::Rc;
 
 /// Words a step may have before a reader is thought to be reading rather than watching.

@@ -4,8 +4,8 @@ use super::pacing::Preview;
 use super::question::Outcome;
 use super::said::{self, Said, Speech};
 use crate::player::{Checkpoint, Player, WaitCondition};
-use crate::sim::{NodeId, When};
-use netsplit_lesson::{Action, Inline, Lesson, Question, Section};
+use netsplit_lesson_format::{Action, Inline, Lesson, Question, Section};
+use netsplit_sim::{NodeId, When};
 use netsplit_text::t;
 use std::rc::Rc;
 

@@ -3,7 +3,7 @@
 use super::guide::{Guide, State};
 use super::said::{Said, Speech};
 use crate::player::Player;
-use netsplit_lesson::{Answers, Lesson, Question};
+use netsplit_lesson_format::{Answers, Lesson, Question};
 use std::rc::Rc;
 
 /// A step of a lesson on paper.

@@ -4,8 +4,8 @@ use super::moves::ActionError;
 use super::roles;
 use crate::player::Player;
 use crate::scenario::text::InputFormat;
-use crate::sim::Input;
-use netsplit_lesson::{Phrase, Piece, Role, phrase};
+use netsplit_lesson_format::{Phrase, Piece, Role, phrase};
+use netsplit_sim::Input;
 
 /// The inputs that are said of nodes.
 const SAID_OF_NODES: [&str; 9] =
@@ -62,7 +62,7 @@ mod tests {
     use super::read;
     use crate::labs;
     use crate::player::{Player, Setup};
-    use crate::sim::{Input, NodeId};
+    use netsplit_sim::{Input, NodeId};
 
     #[test]
     fn a_role_stands_for_the_node_that_has_it() {

@@ -1,7 +1,6 @@
 //! Lessons: given on a live run that the reader may disturb at any time. Their format is `netsplit-lesson`'s; here
 //! their roles, milestones and inputs get their meaning.
 
-#[cfg(feature = "cli")]
 pub mod check;
 mod guide;
 pub mod handout;
@@ -25,8 +24,8 @@ pub use said::{Said, Speech, plain, section_text};
 use crate::languages::{self, Compiled};
 use crate::lazy::{Lazy, lazy};
 use crate::scenario::route::LessonSource;
-use crate::sim::SortedMap;
-use netsplit_lesson::{Heading, Lesson, Problem};
+use netsplit_lesson_format::{Heading, Lesson, Problem};
+use netsplit_sim::SortedMap;
 use std::cell::RefCell;
 
 /// The lessons that come with the program, in the order of the table of contents. In the page they are loaded with
@@ -40,7 +39,7 @@ pub fn ids() -> impl Iterator<Item = &'static str> {
 
 /// The same, and whether each is on the way of somebody who has ninety minutes before an exam.
 pub fn listed() -> impl Iterator<Item = (&'static str, bool)> {
-    let lines = include_str!("../../static/lessons/contents.txt").lines();
+    let lines = include_str!("../../../../static/lessons/contents.txt").lines();
     lines.map(|line| line.split_once(' ').map_or((line, false), |(id, _)| (id, true)))
 }
 
@@ -68,7 +67,7 @@ pub fn find(id: &str) -> Option<Lesson> {
 type Read = fn(&str) -> (Lesson, Vec<Problem>);
 
 /// What reads the text of a lesson: loaded when an author's own lesson is opened.
-pub static READ: Lazy<Read> = lazy!(markdown: Read = netsplit_lesson::read);
+pub static READ: Lazy<Read> = lazy!(markdown: Read = netsplit_lesson_format::read);
 
 thread_local! {
     /// Lessons of authors' own that were read, by their paths.

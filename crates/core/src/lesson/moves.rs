@@ -3,12 +3,12 @@
 use super::guide::{Guide, State};
 use super::roles::{self, RoleNotHeld};
 use super::said;
-use crate::kit::Aim;
 use crate::player::{Player, Setup, SpeedMode, WaitCondition};
 use crate::scenario::route;
 use crate::scenario::text::{InputFormat, TextError};
-use crate::sim::{InputError, NodeId, SettingError, When};
-use netsplit_lesson::{Action, EVERYTHING, PARTS, Pace as Written, Part, Role};
+use netsplit_kit::lab::Aim;
+use netsplit_lesson_format::{Action, EVERYTHING, PARTS, Pace as Written, Part, Role};
+use netsplit_sim::{InputError, NodeId, SettingError, When};
 
 /// What is written before the name of a property whose violation is waited for.
 const VIOLATION: &str = "violation of ";
@@ -21,7 +21,7 @@ pub enum ActionError {
     Nobody(#[from] RoleNotHeld),
     /// What stands in braces is no role.
     #[error(transparent)]
-    Role(#[from] netsplit_lesson::ProblemKind),
+    Role(#[from] netsplit_lesson_format::ProblemKind),
     /// What is to be done can't be read.
     #[error(transparent)]
     Text(#[from] TextError),

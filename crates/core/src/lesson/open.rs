@@ -3,8 +3,8 @@
 use crate::player::{Player, Setup};
 use crate::scenario::route;
 use crate::scenario::{Scenario, ScenarioError, find_lab};
-use crate::sim::{SettingError, When};
-use netsplit_lesson::{Lesson, SourcePos};
+use netsplit_lesson_format::{Lesson, SourcePos};
+use netsplit_sim::{SettingError, When};
 use netsplit_text::t;
 
 /// Why a lesson has no run to begin with.

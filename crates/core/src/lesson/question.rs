@@ -3,8 +3,8 @@
 use super::guide::{Answer, Guide, State};
 use super::said::{self, Speech};
 use crate::player::Player;
-use crate::sim::{Frame, NodeId};
-use netsplit_lesson::{Answers, Inline, Question};
+use netsplit_lesson_format::{Answers, Inline, Question};
+use netsplit_sim::{Frame, NodeId};
 use std::rc::Rc;
 
 /// How a question comes out, known before it is answered: its step was tried out to the end. Answers speak of what will

@@ -1,7 +1,7 @@
 //! Who is meant by a role at the instant shown.
 
-use crate::sim::{Frame, Health, NodeFrame, NodeId, sorted_indices};
-use netsplit_lesson::{Phrase, Piece, Role};
+use netsplit_lesson_format::{Phrase, Piece, Role};
+use netsplit_sim::{Frame, Health, NodeFrame, NodeId, sorted_indices};
 use netsplit_text::{t, tr};
 
 /// Names that a lesson has given to nodes.

@@ -1,8 +1,8 @@
 //! What a lesson says: its prose with the nodes in their roles.
 
 use super::roles::{self, NamedNodes};
-use crate::sim::Frame;
-use netsplit_lesson::{Block, Inline, Section};
+use netsplit_lesson_format::{Block, Inline, Section};
+use netsplit_sim::Frame;
 
 /// A piece of what is said.
 #[derive(Clone, Debug, PartialEq)]

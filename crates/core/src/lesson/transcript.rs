@@ -4,8 +4,8 @@ use super::guide::{Guide, State};
 use super::said::{Said, plain, section_text};
 use crate::player::Player;
 use crate::scenario::text::InputFormat;
-use crate::sim::{Micros, format_decimal};
-use netsplit_lesson::Lesson;
+use netsplit_lesson_format::Lesson;
+use netsplit_sim::{Micros, format_decimal};
 use std::fmt::Write;
 use std::rc::Rc;
 

@@ -6,11 +6,11 @@
 
 mod script;
 
-use super::judge_operations;
-use crate::kit::model::Model;
 use crate::labs::{self, Settings};
 use crate::scenario::{Scenario, route};
-use crate::sim::{MS, Micros, Operation, Outcome, PropertyStatus, SharedVec, TimedInput, When};
+use netsplit_checkers::clients::judge_operations;
+use netsplit_kit::model::Model;
+use netsplit_sim::{MS, Micros, Operation, Outcome, PropertyStatus, SharedVec, TimedInput, When};
 use netsplit_text::{msg, shown, t};
 use script::{BEFORE, Clients, HEALED, SPLIT, Script};
 use serde::Serialize;

@@ -1,9 +1,9 @@
 //! What two clients and the network do in the runs of the table, and how that is put to a lab.
 
 use super::{ONE, TWO};
-use crate::kit::script::{cut, heal, run_command};
 use crate::scenario::Scenario;
-use crate::sim::{
+use netsplit_kit::script::{cut, heal, run_command};
+use netsplit_sim::{
     Input, MS, Micros, NodeId, Operation, Outcome, RunOutcome, SharedVec, Sim, StoryRecord, TimedInput,
     Trace, When, sorted_indices,
 };

@@ -1,7 +1,7 @@
 //! The events that led to another one.
 
 use super::Player;
-use crate::sim::{EventRecord, NodeId};
+use netsplit_sim::{EventRecord, NodeId};
 
 /// The causes of a violation are followed on this many nodes besides the one where it happened.
 const OTHER_NODES_MAX: usize = 2;

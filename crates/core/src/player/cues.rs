@@ -2,8 +2,8 @@
 //! pauses at its end; a challenge pauses while it can still be won. This holds until the reader acts: then the run is theirs.
 
 use super::{Branch, Player, Setup, StopReason, pace};
-use crate::kit::Scene;
-use crate::sim::{Input, MS, Micros, TimedInput, When};
+use netsplit_kit::lab::Scene;
+use netsplit_sim::{Input, MS, Micros, TimedInput, When};
 
 /// A scene takes at least this many seconds to watch.
 pub const SCENE_SECONDS: f64 = 8.0;

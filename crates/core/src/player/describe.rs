@@ -1,6 +1,6 @@
 //! Actions in words: what a branch is named after, and what *Undo* says.
 
-use crate::sim::{Config, Input, MessageId, NetworkConfig, NodeId, format_decimal};
+use netsplit_sim::{Config, Input, MessageId, NetworkConfig, NodeId, format_decimal};
 use netsplit_text::{marked, t, tr};
 
 /// An input in a few words: `n1 killed`, `n1 n2 | n3 n4 n5 split`.

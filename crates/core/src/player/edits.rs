@@ -4,7 +4,7 @@ use super::Player;
 use super::retention::replay_inputs_until;
 use crate::labs::Lab;
 use crate::scenario::{Scenario, ScenarioError};
-use crate::sim::{Micros, PropertyStatus, Sim, When};
+use netsplit_sim::{Micros, PropertyStatus, Sim, When};
 use std::cell::Cell;
 use std::rc::Rc;
 

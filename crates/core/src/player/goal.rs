@@ -1,8 +1,8 @@
 //! How the goal of the branch on the screen stands.
 
 use super::Player;
-use crate::kit::{Aim, GOAL_TIMEOUT};
-use crate::sim::{StoryRecord, When};
+use netsplit_kit::lab::{Aim, GOAL_TIMEOUT};
+use netsplit_sim::{StoryRecord, When};
 
 /// How a goal stands at the instant shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

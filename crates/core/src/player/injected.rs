@@ -3,7 +3,7 @@
 
 use super::Player;
 use crate::scenario::Scenario;
-use crate::sim::{Config, Input, NetworkConfig, TimedInput};
+use netsplit_sim::{Config, Input, NetworkConfig, TimedInput};
 
 /// Only the latest are kept, because every input is compared with each of them, and a link can have thousands.
 const FAULTS_MAX: usize = 100;

@@ -2,7 +2,7 @@
 //! of links.
 
 use super::Player;
-use crate::sim::{CommandCall, Cut, Input, NodeId, NodeSet};
+use netsplit_sim::{CommandCall, Cut, Input, NodeId, NodeSet};
 
 /// The command that dragging from a node to another gives, in a lab that has one.
 pub fn command_for_drag(player: &Player, from: NodeId, to: NodeId) -> Option<Input> {

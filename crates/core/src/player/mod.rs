@@ -34,7 +34,7 @@ pub use stats::RunStats;
 pub use wait::WaitCondition;
 
 use crate::labs::Lab;
-use crate::sim::{
+use netsplit_sim::{
     Frame, Input, InputError, MessageRecord, Micros, NodeId, SettingError, Sim, StoryRecord, TimedInput,
     Trace, When,
 };
@@ -369,7 +369,7 @@ impl Player {
         };
         self.push_undo(undo);
         if branching {
-            let time = marked(crate::sim::format_decimal((cursor.at / 10_000) as i64, 2));
+            let time = marked(netsplit_sim::format_decimal((cursor.at / 10_000) as i64, 2));
             let name = t!("{action} at {time} s", action, time);
             let branch = self.current_branch().fork_at(&*self.world_at_playhead, place, name, self.active);
             self.branches.push(branch);

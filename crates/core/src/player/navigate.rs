@@ -2,7 +2,7 @@
 
 use super::slices::{CatchUp, is_slice_over};
 use super::{Player, SpeedMode, pace, retention};
-use crate::sim::{Micros, StoryRecord, Trace, When};
+use netsplit_sim::{Micros, StoryRecord, Trace, When};
 
 /// How far ahead a step looks for something to stop at, simulated µs and events.
 const STEP_LOOKAHEAD_US_AND_EVENTS: (Micros, u64) = (120_000_000, 400_000);
@@ -353,7 +353,7 @@ impl Player {
 
 fn is_stop(step: StepSize, line: &StoryRecord) -> bool {
     let line = &line.line;
-    // Sentences about what is done to the world begin so (src/sim/world/inputs.rs).
+    // Sentences about what is done to the world begin so (crates/sim/src/world/inputs.rs).
     step == StepSize::Story
         || line.milestone.is_some()
         || step == StepSize::Mark && line.id.starts_with("world.")

@@ -1,7 +1,7 @@
 //! The pace that follows what happens: a flight that changes state is slow enough to watch, and what is routine
 //! passes quickly.
 
-use crate::sim::{DeliveryStatus, MessageRecord, Micros, Sim, Trace};
+use netsplit_sim::{DeliveryStatus, MessageRecord, Micros, Sim, Trace};
 
 /// How time passes.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -84,7 +84,7 @@ pub(super) fn frames(trace: &Trace, world: &dyn Sim, from: Micros, to: Micros) -
 
 /// When the next message that matters is sent, as far as the recording reaches.
 fn next_notable(trace: &Trace, at: Micros) -> Option<Micros> {
-    let first = crate::sim::first_index_where(trace.messages.len(), |i| {
+    let first = netsplit_sim::first_index_where(trace.messages.len(), |i| {
         trace.messages.get(i).is_some_and(|message| message.sent > at)
     });
     let mut later = (first as u64..).zip(trace.messages.iter_from(first));

@@ -7,7 +7,7 @@ use super::{ActOutcome, Player, Setup, StepSize, StopReason, describe_input};
 use crate::scenario::pair::{TranslateError, Translation};
 use crate::scenario::text::InputFormat;
 use crate::scenario::{Scenario, ScenarioError};
-use crate::sim::{Input, Micros, When};
+use netsplit_sim::{Input, Micros, When};
 use netsplit_text::msg;
 use std::cell::{Ref, RefCell, RefMut};
 use std::rc::Rc;

@@ -2,7 +2,7 @@
 
 use super::Player;
 use super::branch::Branch;
-use crate::sim::{RunOutcome, Sim, TimedInput, Trace, When};
+use netsplit_sim::{RunOutcome, Sim, TimedInput, Trace, When};
 
 /// Events whose details are kept. With their messages and their part of the story they take some 60 MB.
 pub(super) const DETAILED_EVENTS_MAX: u64 = 100_000;

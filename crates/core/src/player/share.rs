@@ -3,7 +3,7 @@
 use super::{Branch, Player, Setup, pace};
 use crate::labs::Settings;
 use crate::scenario::{EVENTS_MAX, Scenario, ScenarioError};
-use crate::sim::{Input, Micros, PropertyStatus, Verdict, When};
+use netsplit_sim::{Input, Micros, PropertyStatus, Verdict, When};
 
 /// A recording is played from this many seconds of watching before the instant that it is about.
 const LEAD_IN: f64 = 8.0;

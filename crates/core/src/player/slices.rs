@@ -5,7 +5,7 @@
 //! command line, everything is done in one go.
 
 use super::Player;
-use crate::sim::{Micros, When};
+use netsplit_sim::{Micros, When};
 use std::cell::Cell;
 
 /// How long a slice lasts, ms. Drawing takes time too, so shorter slices would make catching up much slower.

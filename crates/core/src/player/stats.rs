@@ -1,7 +1,7 @@
 //! What a run has cost by the instant shown: what two runs are compared by.
 
 use super::Player;
-use crate::sim::{Micros, Traffic};
+use netsplit_sim::{Micros, Traffic};
 
 /// What a run has cost.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

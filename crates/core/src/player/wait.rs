@@ -1,8 +1,8 @@
 //! Waiting for something: a run is played on to exactly there.
 
 use super::Player;
-use crate::kit::Aim;
-use crate::sim::{Micros, When};
+use netsplit_kit::lab::Aim;
+use netsplit_sim::{Micros, When};
 
 /// What a run is played on to.
 #[derive(Clone, Debug, PartialEq)]

@@ -1,7 +1,7 @@
 //! Checking what is done in a run without running it.
 
 use crate::labs::{Lab, Settings};
-use crate::sim::{Input, InputError, SettingError, Sim};
+use netsplit_sim::{Input, InputError, SettingError, Sim};
 
 /// A run in which no time passes: it refuses the inputs that the run itself would refuse, in the same order.
 ///

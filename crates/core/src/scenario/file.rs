@@ -16,9 +16,9 @@ use super::Goal;
 use super::print::VERSION;
 use super::scenario::{Scenario, ScenarioError, find_lab};
 use super::text::{InputFormat, TextError};
-use crate::kit::Aim;
 use crate::labs::Lab;
-use crate::sim::{Micros, SettingError, TimedInput, When};
+use netsplit_kit::lab::Aim;
+use netsplit_sim::{Micros, SettingError, TimedInput, When};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 

@@ -1,9 +1,9 @@
 //! A goal: what whoever opens a run is to bring about, and in how many actions it can be done.
 
 use super::scenario::{Scenario, ScenarioError};
-use crate::kit::Aim;
 use crate::labs::Lab;
-use crate::sim::{Sim, When};
+use netsplit_kit::lab::Aim;
+use netsplit_sim::{Sim, When};
 use serde::{Deserialize, Serialize};
 
 /// The longest caption, characters: a few lines over the stage.
@@ -53,7 +53,7 @@ impl Scenario {
 
 impl Goal {
     /// When it begins to count, in a run with these inputs: when all that is given is done.
-    pub fn begins(&self, inputs: &[crate::sim::TimedInput]) -> When {
+    pub fn begins(&self, inputs: &[netsplit_sim::TimedInput]) -> When {
         let last = (self.given as usize).checked_sub(1).and_then(|last| inputs.get(last));
         last.map_or(When::after_all_events_at(0), |last| last.when)
     }

@@ -2,9 +2,9 @@
 
 use super::Goal;
 use super::scenario::Scenario;
-use crate::sim::{Input, Micros, TimedInput, When};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use netsplit_sim::{Input, Micros, TimedInput, When};
 use netsplit_text::t;
 use serde::{Deserialize, Serialize};
 use std::hash::Hasher;

@@ -2,7 +2,6 @@
 
 mod dry_run;
 mod exercise_visit;
-#[cfg(feature = "cli")]
 pub mod file;
 mod goal;
 pub mod link;
@@ -10,7 +9,6 @@ mod nearest;
 pub mod pair;
 pub mod playground;
 pub mod print;
-#[cfg(feature = "cli")]
 pub mod problems;
 mod role_binding;
 pub mod route;

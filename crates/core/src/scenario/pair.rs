@@ -4,9 +4,9 @@ use super::dry_run::DryRun;
 use super::route::{self, RouteError};
 use super::scenario::{Scenario, ScenarioError, find_lab};
 use super::text::{InputFormat, TextError};
-use crate::kit::Comparison;
 use crate::labs::{Lab, Settings};
-use crate::sim::{Input, InputError, TimedInput, When};
+use netsplit_kit::lab::Comparison;
+use netsplit_sim::{Input, InputError, TimedInput, When};
 
 /// Why an input of one run cannot be in another.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]

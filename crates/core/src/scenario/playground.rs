@@ -2,7 +2,7 @@
 //! as for any lab.
 
 use crate::labs;
-use crate::playground::program_id;
+use netsplit_playground::program_id;
 use netsplit_text::t;
 use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 

@@ -3,8 +3,8 @@
 
 use super::scenario::{Scenario, ScenarioError};
 use super::text::InputFormat;
-use crate::kit::Aim;
-use crate::sim::{When, format_decimal};
+use netsplit_kit::lab::Aim;
+use netsplit_sim::{When, format_decimal};
 
 /// The newest version of the format.
 pub(super) const VERSION: u32 = 1;
@@ -78,7 +78,6 @@ mod tests {
         assert_eq!(quoted("a \"b\" \\ c\n←é"), r#""a \"b\" \\ c\u000a←é""#);
     }
 
-    #[cfg(feature = "cli")]
     #[test]
     fn what_is_written_can_be_read() {
         use crate::scenario::file;

@@ -4,7 +4,7 @@ use super::dry_run::DryRun;
 use super::file::{self, File, FileError};
 use super::scenario::{ScenarioError, find_lab};
 use super::text::InputFormat;
-pub use netsplit_lesson::SourcePos;
+pub use netsplit_lesson_format::SourcePos;
 use serde::Deserialize;
 use serde_json::value::RawValue;
 use std::collections::BTreeMap;

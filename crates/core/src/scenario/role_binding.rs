@@ -2,9 +2,9 @@
 //! somebody else leads, and what the script does to the leader is done to him.
 
 use super::text::InputFormat;
-use crate::kit::Scene;
 use crate::labs::{Lab, Settings};
-use crate::sim::{Health, Input, MS, Micros, RunOutcome, Sim, TimedInput, When};
+use netsplit_kit::lab::Scene;
+use netsplit_sim::{Health, Input, MS, Micros, RunOutcome, Sim, TimedInput, When};
 
 /// For how long a part is waited for: an election may take several rounds.
 const PATIENCE: Micros = 5_000 * MS;
@@ -145,7 +145,7 @@ fn renamed<'a>(text: &str, mut by: impl FnMut(&str) -> Option<&'a str>) -> Strin
 mod tests {
     use super::{RoleBinding, recast, renamed, run};
     use crate::labs;
-    use crate::sim::{Health, Input};
+    use netsplit_sim::{Health, Input};
 
     #[test]
     fn the_leader_dies_whatever_the_seed() {

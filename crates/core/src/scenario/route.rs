@@ -5,9 +5,9 @@ use super::pair;
 use super::playground::{self, UnknownSample};
 use super::scenario::{EVENTS_MAX, Scenario, ScenarioError, find_lab};
 use super::{Goal, RoleBinding};
-use crate::kit::Comparison;
 use crate::labs::{self, Lab, Settings};
-use crate::sim::{Input, Micros, SettingError, TimedInput, When, parse_fixed_point};
+use netsplit_kit::lab::Comparison;
+use netsplit_sim::{Input, Micros, SettingError, TimedInput, When, parse_fixed_point};
 use netsplit_text::t;
 
 /// What an address asks for.

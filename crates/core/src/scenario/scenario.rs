@@ -3,7 +3,7 @@
 use super::dry_run::DryRun;
 use super::goal::{CAPTION_MAX, Goal, PAR_MAX};
 use crate::labs::{self, Lab, Settings};
-use crate::sim::{Input, InputError, RunOutcome, SettingError, Sim, TimedInput, Trace, When};
+use netsplit_sim::{Input, InputError, RunOutcome, SettingError, Sim, TimedInput, Trace, When};
 use netsplit_text::{t, tn};
 
 /// Inputs that a scenario may have: beyond this nobody made it by hand, and opening it could hang a page.

@@ -8,7 +8,7 @@
 
 use super::nearest::nearest;
 use crate::labs::Lab;
-use crate::sim::{
+use netsplit_sim::{
     CommandCall, DELAY_MAX, DelayDistribution, DelayRule, Input, MS, MessageId, Micros, NodeId, NodeSet,
     SettingError, format_decimal,
 };
@@ -387,12 +387,13 @@ mod tests {
     fn every_input_can_be_written_and_read() {
         let nodes = ["n1", "n2", "n3", "c1"].map(str::to_owned);
         let names = InputFormat { lab: crate::labs::all()[0], nodes: &nodes };
-        for line in include_str!("../../fuzz/lines.txt").lines() {
+        for line in include_str!("../../../../tests/fuzz/lines.txt").lines() {
             assert_eq!(names.parse(line).map(|input| names.print(&input)), Ok(line.to_owned()));
         }
         let first =
             |line: &'static str| line.split(' ').next().filter(|word| !nodes.iter().any(|name| name == word));
-        let mut actions: Vec<&str> = include_str!("../../fuzz/lines.txt").lines().filter_map(first).collect();
+        let mut actions: Vec<&str> =
+            include_str!("../../../../tests/fuzz/lines.txt").lines().filter_map(first).collect();
         actions.push("byzantine"); // Only where nodes lie.
         actions.sort_unstable();
         actions.dedup();

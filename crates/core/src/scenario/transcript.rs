@@ -2,7 +2,7 @@
 
 use super::text::InputFormat;
 use crate::labs::Lab;
-use crate::sim::{
+use netsplit_sim::{
     DeliveryStatus, EventKind, EventRecord, FormattedMs, LossReason, MessageRecord, Micros, PropertyStatus,
     StoryRecord, Trace, Verdict,
 };

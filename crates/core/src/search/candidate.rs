@@ -2,7 +2,7 @@
 
 use crate::labs::{Lab, Settings};
 use crate::scenario::{Scenario, link};
-use crate::sim::{
+use netsplit_sim::{
     FormattedMs, Input, Micros, PropertyKind, PropertyStatus, RunOutcome, Sim, TimedInput, Verdict, When,
 };
 use netsplit_text::{t, tr};

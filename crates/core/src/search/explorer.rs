@@ -5,12 +5,12 @@
 
 use super::candidate::{Candidate, Moment, Outcome, SearchBase};
 use super::schedule::Plan;
-use crate::kit::{Faults, Prologue};
 use crate::labs::{Lab, Settings};
 use crate::scenario::link::{self, LinkError};
 use crate::scenario::route;
 use crate::scenario::{Scenario, ScenarioError};
-use crate::sim::{Micros, NodeId, Probability, RandomStream, Sim};
+use netsplit_kit::lab::{Faults, Prologue};
+use netsplit_sim::{Micros, NodeId, Probability, RandomStream, Sim};
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
 use std::rc::Rc;
@@ -69,7 +69,7 @@ pub struct Attempt {
     pub events: u64,
     /// What it violates, if it does.
     pub failure: Option<Failure>,
-    /// Whether it got stuck: see [`crate::sim::RunOutcome::Stuck`].
+    /// Whether it got stuck: see [`netsplit_sim::RunOutcome::Stuck`].
     pub stuck: bool,
 }
 
@@ -133,7 +133,7 @@ impl Search {
         let settings = [&scenario.settings[..], &assumed].concat();
         let world = build(&settings)?;
         let mut casts = Vec::new();
-        let own: &[crate::kit::Settings] = &[&[]];
+        let own: &[netsplit_kit::lab::Settings] = &[&[]];
         for cast in if attack.clusters.is_empty() { own } else { attack.clusters } {
             let mut settings = settings.clone();
             settings.extend(unset(&settings, cast));

@@ -1,7 +1,7 @@
 //! Work that takes long, in steps that are short: what a worker carries out, or where there is none the page itself
 //! between two frames. Jobs and what is told of them are plain data, which goes to workers and back as postcard.
 
-use super::search::{Failure, Search, SearchError, SearchQuestion};
+use super::explorer::{Failure, Search, SearchError, SearchQuestion};
 use super::shrink::Shrinker;
 use crate::lazy::{Lazy, lazy};
 use crate::scenario::link;

@@ -1,15 +1,11 @@
-//! Random fault schedules, the search for one that violates a property, and shrinking it. The checkers for client histories
-//! (`src/checkers`) are re-exported here.
+//! The search for a run that violates a property: generates random fault schedules, tries them, and shrinks the first that fails.
 
 mod candidate;
+mod explorer;
 pub mod job;
-pub mod partition;
 pub mod schedule;
-pub mod search;
 pub mod shrink;
 
-pub use clients::{Verdict, judge_operations};
+pub use explorer::{Attempt, Failure, Search, SearchError, SearchQuestion};
 pub use job::{BEGIN, Job, JobProgress, JobUpdate, RunningJob, SearchProgress};
-pub use netsplit_checkers::*;
-pub use search::{Attempt, Failure, Search, SearchError, SearchQuestion};
 pub use shrink::Shrinker;

@@ -3,8 +3,8 @@
 //! A schedule is a list of inputs with their times, so a run that violates something can be replayed, shortened and
 //! shared like any other.
 
-use crate::kit::{Faults, Participants};
-use crate::sim::{Input, MS, Micros, NodeId, NodeSet, Probability, RandomStream, Sim};
+use netsplit_kit::lab::{Faults, Participants};
+use netsplit_sim::{Input, MS, Micros, NodeId, NodeSet, Probability, RandomStream, Sim};
 use std::rc::Rc;
 
 /// Dials of the network that a schedule turns, and turns back.

@@ -7,10 +7,10 @@
 //! a safety violation that it finds is shortened instead.
 
 use super::candidate::{Candidate, Outcome, SearchBase};
-use super::search::{Failure, Search, failure};
+use super::explorer::{Failure, Search, failure};
 use crate::scenario::DryRun;
 use crate::scenario::text::InputFormat;
-use crate::sim::{Input, MS, Micros, NodeSet, Unit};
+use netsplit_sim::{Input, MS, Micros, NodeSet, Unit};
 use std::ops::Range;
 
 /// Candidates tried at most: beyond this a schedule is short enough.
@@ -285,7 +285,7 @@ impl Shrinker {
         let mut run = DryRun::new(lab, &trial.settings, trial.seed).ok()?;
         let nodes = run.world().node_names().to_vec();
         let (old, new) = (InputFormat { lab, nodes: &self.names }, InputFormat { lab, nodes: &nodes });
-        let known = |node: &crate::sim::NodeId| nodes.contains(&self.names[node.index()]);
+        let known = |node: &netsplit_sim::NodeId| nodes.contains(&self.names[node.index()]);
         let mut fit = |input: &Input| {
             let input = match input {
                 Input::Cut { sides, one_way } => {

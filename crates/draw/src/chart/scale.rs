@@ -1,7 +1,7 @@
 //! Where values stand on an axis, and which of them are written beside it.
 
 use super::Axis;
-use crate::draw::numbers::within;
+use crate::numbers::within;
 
 /// An axis whose ends are this many times apart or more is logarithmic: nothing at its lower end could be seen else.
 const LOG_FROM: f64 = 20.0;

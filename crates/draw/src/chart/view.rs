@@ -2,7 +2,7 @@
 
 use super::scale::Scale;
 use super::{Chart, Item, Point, Shape};
-use crate::draw::numbers::{number, px, translate};
+use crate::numbers::{number, px, translate};
 use netsplit_text::marked;
 use std::fmt::Write;
 use yew::prelude::*;

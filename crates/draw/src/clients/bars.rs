@@ -1,7 +1,7 @@
 //! Where the bars of client operations stand: pure numbers.
 
-use crate::draw::numbers::within;
-use crate::sim::{Micros, NodeId, NodeSet, Operation, Outcome, SharedVec, float_sort_key, sorted_indices};
+use crate::numbers::within;
+use netsplit_sim::{Micros, NodeId, NodeSet, Operation, Outcome, SharedVec, float_sort_key, sorted_indices};
 use netsplit_text::{t, tr, tr_as};
 
 /// Operations drawn at most: the newest.

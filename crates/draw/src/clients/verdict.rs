@@ -1,12 +1,13 @@
 //! What the clients saw, judged: in words, and as points on the bars of their operations.
 
 use super::bars::{answer_text, call_text};
-use crate::check::history::History;
-use crate::check::linear::Judged;
-use crate::check::sessions::GuaranteeVerdict;
-use crate::check::{Verdict, judge_operations, sequential, sessions};
-use crate::kit::model::Model;
-use crate::sim::{NodeId, Operation, PropertyStatus, SharedVec};
+use netsplit_checkers::clients::{Verdict, judge_operations};
+use netsplit_checkers::history::History;
+use netsplit_checkers::linearizability::Judged;
+use netsplit_checkers::sessions::GuaranteeVerdict;
+use netsplit_checkers::{sequential, sessions};
+use netsplit_kit::model::Model;
+use netsplit_sim::{NodeId, Operation, PropertyStatus, SharedVec};
 use netsplit_text::{msg, t, tn};
 
 /// The most operations that are judged on the page: beyond this it would stall.
@@ -118,7 +119,7 @@ fn places(history: &SharedVec<Operation>, points: &[Option<f64>]) -> Vec<Option<
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::Outcome;
+    use netsplit_sim::Outcome;
 
     fn operation(client: u16, value: Option<&str>, span: (u64, u64), told: Option<&str>) -> Operation {
         Operation {
@@ -143,7 +144,7 @@ mod tests {
             .into_iter()
             .collect::<SharedVec<Operation>>()
         };
-        let model = crate::labs::all()[0].about.judged.expect("its clients are judged");
+        let model = netsplit_core::labs::all()[0].about.judged.expect("its clients are judged");
         let (fresh, stale) = (run("2"), run("1"));
         let judged = judgement(&fresh, model).expect("it is short");
         assert_eq!(judged.verdict.standing, PropertyStatus::Holds);

@@ -1,9 +1,9 @@
 //! Where the bars of a board stand: pure numbers.
 
 use super::words::label;
-use crate::check::clients::effect_times;
-use crate::check::consistency_board::{Board, BoardOperation, Spot};
-use crate::sim::Micros;
+use netsplit_checkers::clients::effect_times;
+use netsplit_checkers::consistency_board::{Board, BoardOperation, Spot};
+use netsplit_sim::Micros;
 
 /// The height of a client's lane, px.
 pub const LANE: f64 = 52.0;
@@ -122,7 +122,7 @@ pub fn effects(board: &Board, order: &[Spot], in_time: bool) -> Vec<f64> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::consistency_board::read;
+    use netsplit_checkers::consistency_board::read;
 
     #[test]
     fn a_press_takes_a_bar_or_one_of_its_ends() {

@@ -1,7 +1,7 @@
 //! The map of consistency models: where each stands.
 
-use crate::check::consistency_board::Consistency;
-use crate::check::sessions::Guarantee;
+use netsplit_checkers::consistency_board::Consistency;
+use netsplit_checkers::sessions::Guarantee;
 
 /// Width and height of the map, px.
 pub const SIZE: (f64, f64) = (360.0, 456.0);

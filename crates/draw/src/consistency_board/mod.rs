@@ -1,4 +1,4 @@
-//! The board ([`crate::check::consistency_board`]) as it is drawn and spoken of.
+//! The board ([`netsplit_checkers::consistency_board`]) as it is drawn and spoken of.
 
 pub mod chart;
 pub mod map;

@@ -1,9 +1,9 @@
 //! What is said of a board.
 
-use crate::check::consistency_board::{
+use netsplit_checkers::consistency_board::{
     Board, Consistency, ForbiddenPart, OrderReason, Reason, Spot, Step, UnknownReason,
 };
-use crate::sim::sorted_indices;
+use netsplit_sim::sorted_indices;
 use netsplit_text::{t, tr};
 
 /// A step in short: `x←1`, `x? 1`, or `x? –` if nothing was found.

@@ -1,6 +1,6 @@
 //! What lights up: the causal past and future of a selected event, or the causes that *Why?* plays.
 
-use crate::sim::{Causality, DeliveryStatus, EventRecord, LogicalClock, MessageRecord, SortedSet, Trace};
+use netsplit_sim::{Causality, DeliveryStatus, EventRecord, LogicalClock, MessageRecord, SortedSet, Trace};
 use std::rc::Rc;
 
 /// What the diagram is asked to light up.

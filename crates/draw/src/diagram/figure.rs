@@ -5,9 +5,9 @@ use super::causal::{Focus, Highlighter};
 use super::piece::{chunk_view, newest};
 use super::scale::{CHUNK, LABEL, Lanes, TOP, View, Window, chunk_span, clamp_scale, first_scale, gutter};
 use super::scene::{ChunkContext, detail, events_between, room};
-use crate::draw::numbers::{milliseconds, px, within};
-use crate::player::Player;
-use crate::sim::{LogicalClockDisplay, Micros, SortedSet};
+use crate::numbers::{milliseconds, px, within};
+use netsplit_core::player::Player;
+use netsplit_sim::{LogicalClockDisplay, Micros, SortedSet};
 use netsplit_text::tn;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -127,7 +127,7 @@ fn pieces(player: &Player, area: &Area) -> Html {
 
 fn names(player: &Player, lanes: &Lanes, gutter: f64, width: f64) -> Html {
     let every = lanes.named_every();
-    let lane = |(row, (node, y)): (usize, (crate::sim::NodeId, f64))| {
+    let lane = |(row, (node, y)): (usize, (netsplit_sim::NodeId, f64))| {
         let (name, plain) = lanes.words(&player.node_names()[node.index()], player.node_label(node));
         html! {
             <g>

@@ -1,12 +1,12 @@
 //! Finding events by text: a node's name, a message's label, a timer, a role.
 
-use crate::draw::words::contains;
-use crate::sim::{EventKind, EventRecord, Trace};
+use crate::words::contains;
+use netsplit_sim::{EventKind, EventRecord, Trace};
 use netsplit_text::{t, tr};
 
 /// Whether an event has to do with `query`, which is in the words that the reader sees.
 pub fn matches(trace: &Trace, event: &EventRecord, names: &[String], query: &str) -> bool {
-    let name = |node: crate::sim::NodeId| names.get(node.index()).map_or("", String::as_str);
+    let name = |node: netsplit_sim::NodeId| names.get(node.index()).map_or("", String::as_str);
     if name(event.node).eq_ignore_ascii_case(query) || contains(event.glyph.role.text(), query) {
         return true;
     }

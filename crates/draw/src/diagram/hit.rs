@@ -2,7 +2,7 @@
 
 use super::scale::{Lanes, Window};
 use super::scene::{events_between, message_endpoints};
-use crate::sim::{Trace, When};
+use netsplit_sim::{Trace, When};
 
 /// What was picked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

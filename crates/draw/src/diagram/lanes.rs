@@ -2,8 +2,8 @@
 //! outside.
 
 use super::scale::Lanes;
-use crate::player::describe_input;
-use crate::sim::{
+use netsplit_core::player::describe_input;
+use netsplit_sim::{
     AppearanceChange, Glyph, GlyphShape, Health, Input, Micros, NodeId, Tone, Trace, When, first_index_where,
 };
 

@@ -3,9 +3,9 @@
 use super::causal::Emphasis;
 use super::scale::{Lanes, Window};
 use super::scene::{Dot, Scene, Segment, Size, Stroke, clock_width};
-use crate::draw::class::class;
-use crate::draw::numbers::px;
-use crate::player::Player;
+use crate::class::class;
+use crate::numbers::px;
+use netsplit_core::player::Player;
 use std::fmt::Write;
 use std::rc::Rc;
 use yew::prelude::*;

@@ -1,6 +1,6 @@
 //! Where things stand in the space-time diagram: times to x, lanes to y, ticks, and which part is shown.
 
-use crate::sim::{NetworkConfig, NodeId, SortedSet};
+use netsplit_sim::{NetworkConfig, NodeId, SortedSet};
 
 /// Width of the pieces in which the diagram is drawn, px.
 pub const CHUNK: f64 = 400.0;
@@ -205,7 +205,7 @@ pub fn tick_step(scale: f64) -> u64 {
 
 /// A tick's label: `4180 ms`.
 pub fn tick_label(at: u64) -> String {
-    netsplit_text::marked(format!("{} ms", crate::sim::format_decimal(at as i64, 3)))
+    netsplit_text::marked(format!("{} ms", netsplit_sim::format_decimal(at as i64, 3)))
 }
 
 #[cfg(test)]

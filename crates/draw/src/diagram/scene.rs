@@ -4,8 +4,8 @@
 use super::causal::{Emphasis, Highlighter};
 use super::find;
 use super::scale::{CHUNK, Lanes, chunk_span};
-use crate::draw::relation::label;
-use crate::sim::{
+use crate::relation::label;
+use netsplit_sim::{
     DeliveryStatus, EventKind, EventRecord, LogicalClockDisplay, MessageRecord, Micros, SortedMap, SortedSet,
     Trace, When, first_index_where,
 };
@@ -312,7 +312,7 @@ impl ChunkContext<'_> {
             *counts[event.node.index()].get_or_insert_default(column) += 1;
         }
         for (node, counts) in counts.iter().enumerate() {
-            let Some(y) = self.lanes.y(crate::sim::NodeId::from(node)) else { continue };
+            let Some(y) = self.lanes.y(netsplit_sim::NodeId::from(node)) else { continue };
             for (column, count) in counts {
                 let share = f64::from(*count) / (f64::from(*count) + 6.0);
                 let height = 2.0 + (self.lanes.gap - 6.0).max(2.0) * share;

@@ -5,9 +5,9 @@ use super::hit::{Pick, pick};
 use super::lanes::{MarkSymbol, Tint, marks, stretches};
 use super::scale::{Lanes, View, Window, chunk_span};
 use super::scene::{ChunkContext, Detail, Scene, Size, detail, events_between, message_endpoints};
-use crate::labs;
-use crate::player::{Player, Setup};
-use crate::sim::{Causality, DeliveryStatus, Input, NodeId, SortedSet, When};
+use netsplit_core::labs;
+use netsplit_core::player::{Player, Setup};
+use netsplit_sim::{Causality, DeliveryStatus, Input, NodeId, SortedSet, When};
 use std::rc::Rc;
 
 const SCALE: f64 = 40.0 / 15_000.0;

@@ -1,8 +1,8 @@
 //! What an experiment has measured so far, in numbers and words: the table and its copy.
 
-use crate::draw::chart::Point;
-use crate::draw::numbers::{fixed, number, shown, thousands};
-use crate::kit::experiment::{Kind, Measure, Plan, Possibility, PublishedFigure, Tally, wilson};
+use crate::chart::Point;
+use crate::numbers::{fixed, number, shown, thousands};
+use netsplit_kit::experiment::{Kind, Measure, Plan, Possibility, PublishedFigure, Tally, wilson};
 use netsplit_text::{fill, marked, msg, t, tr};
 
 /// Steps with which a distribution is drawn, at most.

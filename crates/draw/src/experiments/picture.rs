@@ -1,8 +1,8 @@
 //! The chart of what an experiment has measured, beside what was published.
 
 use super::numbers::{Row, value, words};
-use crate::draw::chart::{Axis, Chart, Item, Shape};
-use crate::kit::experiment::{Kind, Plan, PublishedFigure};
+use crate::chart::{Axis, Chart, Item, Shape};
+use netsplit_kit::experiment::{Kind, Plan, PublishedFigure};
 use netsplit_text::{t, tn, tr};
 
 /// Places at which a published line is computed.
@@ -126,9 +126,9 @@ fn published_line(plan: &Plan, place: usize) -> (Vec<(f64, f64)>, f64) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::draw::experiments::numbers::{csv, head, rows};
-    use crate::kit::experiment::Tally;
-    use crate::labs;
+    use crate::experiments::numbers::{csv, head, rows};
+    use netsplit_core::labs;
+    use netsplit_kit::experiment::Tally;
 
     /// Every experiment before its first trial, and the first of each shape after two trials at each point. Running all of them
     /// would take a minute, because unit tests aren't optimised.

@@ -1,7 +1,7 @@
 //! A figure as a form asks for it, in text.
 
 use super::{FigureContent, FigureOptions, SCALE};
-use crate::sim::{Micros, parse_fixed_point};
+use netsplit_sim::{Micros, parse_fixed_point};
 use netsplit_text::{marked, t, unmarked};
 
 /// The stage of a figure, px: `netsplit render` draws the same by default.

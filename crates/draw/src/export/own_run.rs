@@ -1,9 +1,9 @@
 //! A figure of a run that was read from a file.
 
 use super::{Figure, FigureContent, FigureError, FigureOptions, Part, assembled, style};
-use crate::draw::own_runs::diagram::{Diagram, Geometry, Stretch, Visibility};
-use crate::draw::own_runs::stage;
-use crate::import::Run;
+use crate::own_runs::diagram::{Diagram, Geometry, Stretch, Visibility};
+use crate::own_runs::stage;
+use netsplit_own_runs::Run;
 use netsplit_text::tn;
 
 /// The figure of `run`, called `title`. The stage shows it just after `event`; the diagram shows the whole run unless a span is

@@ -1,10 +1,10 @@
 //! The stage as a few dots and lines: for a card as wide as a thumb.
 
-use crate::draw::numbers::px;
-use crate::draw::stage::links::{LinkLook, links};
-use crate::draw::stage::look::{Words, plan, tone_class};
-use crate::draw::stage::{geometry, in_flight};
-use crate::player::Player;
+use crate::numbers::px;
+use crate::stage::links::{LinkLook, links};
+use crate::stage::look::{Words, plan, tone_class};
+use crate::stage::{geometry, in_flight};
+use netsplit_core::player::Player;
 
 /// What stays free along the edges, besides what every stage leaves.
 const INSETS: (f64, f64) = (0.0, 0.0);

@@ -1,10 +1,10 @@
 //! The stage as the page's style sheet dresses it: what `static/boot.js` shows until the live one is there.
 
 use super::write::escaped;
-use crate::draw::numbers::px;
-use crate::draw::stage::figure::drawing;
-use crate::draw::stage::look::Highlights;
-use crate::player::Player;
+use crate::numbers::px;
+use crate::stage::figure::drawing;
+use crate::stage::look::Highlights;
+use netsplit_core::player::Player;
 use std::fmt::Write;
 use yew::virtual_dom::VNode;
 

@@ -3,17 +3,17 @@
 //! Selectors are matched by `simplecss`; the cascade of custom properties, `var()` and the products in `calc()`, which
 //! is all that `static/stage.css` needs for its drawings, are here.
 
-use crate::draw::numbers::number;
+use crate::numbers::number;
 use simplecss::{AttributeOperator, PseudoClass, Selector};
 
 /// The colours and fonts that all other sheets use.
-pub const TOKENS: &str = include_str!("../../../static/style.css");
+pub const TOKENS: &str = include_str!("../../../../static/style.css");
 /// The sheets that the stage is drawn with, in their order.
-pub const STAGE: [&str; 2] = [TOKENS, include_str!("../../../static/stage.css")];
+pub const STAGE: [&str; 2] = [TOKENS, include_str!("../../../../static/stage.css")];
 /// Those that the diagram is drawn with.
-pub const DIAGRAM: [&str; 2] = [TOKENS, include_str!("../../../static/panels.css")];
+pub const DIAGRAM: [&str; 2] = [TOKENS, include_str!("../../../../static/panels.css")];
 /// Those that the diagram of a run from a file is drawn with.
-pub const OWN_DIAGRAM: [&str; 3] = [TOKENS, DIAGRAM[1], include_str!("../../../static/own_runs.css")];
+pub const OWN_DIAGRAM: [&str; 3] = [TOKENS, DIAGRAM[1], include_str!("../../../../static/own_runs.css")];
 
 /// The properties that SVG 1.1 has as attributes, as far as the sheets use them; and the one that `write` replaces.
 const PRESENTATION: [&str; 14] = [

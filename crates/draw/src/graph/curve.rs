@@ -1,8 +1,8 @@
 //! Arrows: quadratic curves from the edge of one thing to that of another, bent so that there and back lie apart.
 
 use super::ring::{HEIGHT, RingNode};
-use crate::draw::numbers::px;
-use crate::draw::stage::geometry::Point;
+use crate::numbers::px;
+use crate::stage::geometry::Point;
 
 /// Room between a thing and an arrow, px.
 const GAP: f64 = 5.0;

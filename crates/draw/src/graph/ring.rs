@@ -1,6 +1,6 @@
 //! Who is shown, and where: on a ring, what is wrong in its order and spread out, so that a cycle goes once around.
 
-use crate::sim::DependencyGraph;
+use netsplit_sim::DependencyGraph;
 
 /// How many things are shown at most.
 const SHOWN: usize = 12;

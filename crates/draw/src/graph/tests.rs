@@ -2,7 +2,7 @@
 
 use super::ring::{HEIGHT, Ring};
 use super::{WIDTH, arrows, labels};
-use crate::sim::{DependencyGraph, GraphEdge, Tone};
+use netsplit_sim::{DependencyGraph, GraphEdge, Tone};
 
 /// So many transactions, with arrows `(from, to, lit)`.
 fn graph(count: u16, edges: &[(u16, u16, bool)]) -> DependencyGraph {

@@ -1,8 +1,8 @@
 //! The trace as JSON.
 
-use crate::player::Player;
-use crate::scenario::route;
-use crate::sim::{DeliveryStatus, EventKind, Micros, NodeId};
+use netsplit_core::player::Player;
+use netsplit_core::scenario::route;
+use netsplit_sim::{DeliveryStatus, EventKind, Micros, NodeId};
 use serde_json::{Value, json};
 
 /// The whole trace of the run up to the instant shown: events, messages, marks and story, in that order of keys.

@@ -8,9 +8,9 @@ pub use json::json;
 pub use shiviz::{NoVectorClocks, shiviz};
 pub use stem::stem;
 
-use crate::player::{Player, stop_slicing};
-use crate::scenario::{Scenario, ScenarioError};
-use crate::sim::When;
+use netsplit_core::player::{Player, stop_slicing};
+use netsplit_core::scenario::{Scenario, ScenarioError};
+use netsplit_sim::When;
 
 /// A player that has recorded a scenario from its start to the instant it shows.
 ///

@@ -2,9 +2,9 @@
 //! happened, then its node and its vector clock. ShiViz reads it with its own default expression,
 //! `(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`.
 
-use crate::draw::describe;
-use crate::player::Player;
-use crate::sim::{EventRecord, SWARM_THRESHOLD, SortedMap};
+use crate::describe;
+use netsplit_core::player::Player;
+use netsplit_sim::{EventRecord, SWARM_THRESHOLD, SortedMap};
 use netsplit_text::t;
 
 /// There are no vector clocks to write.

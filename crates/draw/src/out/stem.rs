@@ -1,6 +1,6 @@
 //! Names of files.
 
-use crate::player::Player;
+use netsplit_core::player::Player;
 
 /// What the name of a file begins with that shows a player's instant: lab, scene or seed, and time.
 pub fn stem(player: &Player) -> String {

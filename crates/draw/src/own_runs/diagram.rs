@@ -2,12 +2,12 @@
 //! window, and each pixel only once, so that a frame costs about the same for any length of log.
 
 use super::marks;
-use crate::draw::diagram::backdrop::{patterns, playhead, tinted_stretch};
-use crate::draw::diagram::lanes::{Tint, tint};
-use crate::draw::diagram::scale::{BOTTOM, Lanes, TOP, Window, gutter, tick_step};
-use crate::draw::numbers::{px, within};
-use crate::import::{Axis, Cone, NodeState, Run, shortened};
-use crate::sim::{Micros, NodeId, SortedSet, format_decimal};
+use crate::diagram::backdrop::{patterns, playhead, tinted_stretch};
+use crate::diagram::lanes::{Tint, tint};
+use crate::diagram::scale::{BOTTOM, Lanes, TOP, Window, gutter, tick_step};
+use crate::numbers::{px, within};
+use netsplit_own_runs::{Axis, Cone, NodeState, Run, shortened};
+use netsplit_sim::{Micros, NodeId, SortedSet, format_decimal};
 use netsplit_text::marked;
 use std::ops::Range;
 use yew::prelude::*;

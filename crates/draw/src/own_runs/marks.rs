@@ -2,13 +2,13 @@
 
 use super::diagram::{Diagram, Visibility};
 use super::topic_class;
-use crate::draw::class::class;
-use crate::draw::diagram::causal::Emphasis;
-use crate::draw::diagram::piece::light_class;
-use crate::draw::numbers::{px, within};
+use crate::class::class;
+use crate::diagram::causal::Emphasis;
+use crate::diagram::piece::light_class;
+use crate::numbers::{px, within};
 
-use crate::import::{Arrow, Outcome, Span, shortened};
-use crate::sim::{Causality, SortedMap};
+use netsplit_own_runs::{Arrow, Outcome, Span, shortened};
+use netsplit_sim::{Causality, SortedMap};
 use std::fmt::Write;
 use yew::prelude::*;
 

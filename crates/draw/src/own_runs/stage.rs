@@ -1,13 +1,13 @@
 //! The nodes of a run from a file just after one of its events, drawn as on a lab's stage.
 
-use crate::draw::numbers::translate;
-use crate::draw::stage::figure::node;
-use crate::draw::stage::flight::lane;
-use crate::draw::stage::links::{LinkLook, LinksProps, lines};
-use crate::draw::stage::look::{NodeLook, Words, captions, plan};
-use crate::draw::stage::shapes;
-use crate::import::{NodeState, Run, shortened};
-use crate::sim::{Frame, MessageRole, NodeFrame, NodeId, NodeView, StagePosition};
+use crate::numbers::translate;
+use crate::stage::figure::node;
+use crate::stage::flight::lane;
+use crate::stage::links::{LinkLook, LinksProps, lines};
+use crate::stage::look::{NodeLook, Words, captions, plan};
+use crate::stage::shapes;
+use netsplit_own_runs::{NodeState, Run, shortened};
+use netsplit_sim::{Frame, MessageRole, NodeFrame, NodeId, NodeView, StagePosition};
 use netsplit_text::t;
 use std::rc::Rc;
 use yew::prelude::*;

@@ -1,7 +1,7 @@
 //! The trace that a span belongs to, as a waterfall.
 
-use crate::import::{Outcome, Run, Span};
-use crate::sim::{NodeId, SpanWaterfall, Tone, WaterfallBar};
+use netsplit_own_runs::{Outcome, Run, Span};
+use netsplit_sim::{NodeId, SpanWaterfall, Tone, WaterfallBar};
 use std::collections::BTreeMap;
 
 /// The most spans of one trace that are shown.

@@ -2,9 +2,9 @@
 
 use super::figure::svg;
 use super::wording::blanks;
-use crate::practice::figure::Cell;
-use crate::practice::plan::Plan;
-use crate::practice::{Address, Drag, Exam, Figure, Form, Part, Points, Problem};
+use netsplit_practice::figure::Cell;
+use netsplit_practice::plan::Plan;
+use netsplit_practice::{Address, Drag, Exam, Figure, Form, Part, Points, Problem};
 use netsplit_text::tr;
 use serde_json::{Value, json};
 

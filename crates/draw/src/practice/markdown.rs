@@ -5,9 +5,9 @@ use super::wording::{
     Sheets, alternatives, blanks, boxes, instruction, named_options, part_letter, problem_name, total,
     variant_name, written,
 };
-use crate::practice::figure::{Cell, Table};
-use crate::practice::{Address, Exam, Figure, Form, Level, Part, Points, Problem};
 use base64::{Engine, engine::general_purpose::STANDARD};
+use netsplit_practice::figure::{Cell, Table};
+use netsplit_practice::{Address, Exam, Figure, Form, Level, Part, Points, Problem};
 use netsplit_text::t;
 
 /// A document being written. Pictures are embedded at its end, where they don't get in an editor's way.

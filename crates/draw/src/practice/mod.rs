@@ -16,4 +16,4 @@ pub use sheet::sheets_view;
 pub use wording::{Sheets, drag_label, part_letter};
 
 /// The style sheets of figures and of printed exams.
-const STYLES: [&str; 2] = [super::export::TOKENS, include_str!("../../../static/practice.css")];
+const STYLES: [&str; 2] = [super::export::TOKENS, include_str!("../../../../static/practice.css")];

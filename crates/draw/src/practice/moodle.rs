@@ -3,9 +3,9 @@
 use super::figure::{Marks, WIDE, figure_view, svg};
 use super::html::markup;
 use super::wording::{blanks, boxes, named_options, part_letter, problem_name, short_answer, variant_name};
-use crate::draw::export::escaped;
-use crate::practice::{Exam, Figure, Form, Level, Part, Points, Problem};
+use crate::export::escaped;
 use base64::{Engine, engine::general_purpose::STANDARD};
+use netsplit_practice::{Exam, Figure, Form, Level, Part, Points, Problem};
 use netsplit_text::t;
 use yew::html;
 

@@ -5,8 +5,8 @@ use super::wording::{
     Sheets, alternatives, blanks, boxes, instruction, named_options, part_letter, problem_name, total,
     variant_name, written,
 };
-use crate::draw::class::class;
-use crate::practice::{Address, Exam, Form, Level, Part, Points, Problem};
+use crate::class::class;
+use netsplit_practice::{Address, Exam, Form, Level, Part, Points, Problem};
 use netsplit_text::t;
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! What all the formats of an exam say alike.
 
-use crate::practice::{Answer, Drag, Form, Handle, Level, Part, Points, Problem};
+use netsplit_practice::{Answer, Drag, Form, Handle, Level, Part, Points, Problem};
 use netsplit_text::{t, tr};
 
 /// Which sheets of an exam.

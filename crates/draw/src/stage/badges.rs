@@ -4,9 +4,9 @@ use super::geometry::{Point, Rect};
 use super::labels::text_width;
 use super::layout::{BADGE_ROW, BADGES_MAX, Layout, Spot};
 use super::look::{NodeLook, tone_class, used};
-use crate::draw::class::class;
-use crate::draw::numbers::px;
-use crate::sim::Badge;
+use crate::class::class;
+use crate::numbers::px;
+use netsplit_sim::Badge;
 use yew::prelude::*;
 
 /// The widest that a stopwatch gets: `340 ms`.
@@ -137,8 +137,8 @@ pub fn badges(plates: &[PlacedBadge], unit: f64, time: f64) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::draw::stage::look::{Words, plan};
-    use crate::sim::{Frame, Glyph, GlyphShape, Health, NodeFrame, NodeId, NodeView, StagePosition, Tone};
+    use crate::stage::look::{Words, plan};
+    use netsplit_sim::{Frame, Glyph, GlyphShape, Health, NodeFrame, NodeId, NodeView, StagePosition, Tone};
 
     fn node(id: u16, cells: bool, badges: usize) -> NodeFrame {
         let mut view = NodeView::default();
@@ -153,7 +153,7 @@ mod tests {
             health: Health::Up,
             fault: None,
             glyph: Glyph {
-                role: crate::sim::label!("bank"),
+                role: netsplit_sim::label!("bank"),
                 shape: GlyphShape::Plain,
                 tone: Tone::Follow,
                 epoch: None,

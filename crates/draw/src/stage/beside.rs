@@ -78,11 +78,11 @@ impl Anchor {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::draw::stage::badges::{plates, rects};
-    use crate::draw::stage::look::{NodeLook, Words, captions, obstacles, plan};
-    use crate::labs;
-    use crate::player::{Player, Setup};
-    use crate::sim::MS;
+    use crate::stage::badges::{plates, rects};
+    use crate::stage::look::{NodeLook, Words, captions, obstacles, plan};
+    use netsplit_core::labs;
+    use netsplit_core::player::{Player, Setup};
+    use netsplit_sim::MS;
 
     /// A node's bar, closed and with its further actions, px.
     const BARS: [(f64, f64); 2] = [(270.0, 42.0), (344.0, 110.0)];

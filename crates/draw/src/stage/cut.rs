@@ -1,7 +1,7 @@
 //! Cuts by hand: which nodes a stroke has on either side of it.
 
 use super::geometry::{Point, inside_polygon, length};
-use crate::sim::{Input, NodeId, NodeSet};
+use netsplit_sim::{Input, NodeId, NodeSet};
 use netsplit_text::t;
 
 /// A stroke as it is being drawn.

@@ -2,7 +2,7 @@
 
 use super::geometry::{Point, Rect, crossing, distance_to_segment, hull, inside_polygon, length, point_at};
 use super::layout::Layout;
-use crate::sim::{Cut, CutId, NodeId, NodeSet, SortedMap, float_sort_key, sorted_indices};
+use netsplit_sim::{Cut, CutId, NodeId, NodeSet, SortedMap, float_sort_key, sorted_indices};
 
 /// A cut as it is drawn.
 #[derive(Clone, Debug, PartialEq)]
@@ -353,7 +353,7 @@ fn arrow(lines: &[Vec<Point>], sides: &[Vec<Point>], size: (f64, f64)) -> Option
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::draw::stage::plan::{LayoutRequest, NodeRequest};
+    use crate::stage::plan::{LayoutRequest, NodeRequest};
 
     fn layout(nodes: usize, size: (f64, f64)) -> Layout {
         LayoutRequest {
@@ -361,7 +361,7 @@ mod tests {
             big: false,
             insets: (46.0, 8.0),
             seats: vec![
-                NodeRequest { place: crate::sim::StagePosition::Ring, cells: true, badges: false };
+                NodeRequest { place: netsplit_sim::StagePosition::Ring, cells: true, badges: false };
                 nodes
             ],
         }

@@ -3,9 +3,9 @@
 use super::geometry::Point;
 use super::layout::{Layout, Spot};
 use super::look::{Emphasis, NodeLook, tone_class};
-use crate::draw::class::class;
-use crate::draw::numbers::{number, translate};
-use crate::sim::{Health, Tone};
+use crate::class::class;
+use crate::numbers::{number, translate};
+use netsplit_sim::{Health, Tone};
 use yew::prelude::*;
 
 /// A hand goes round in so many µs.

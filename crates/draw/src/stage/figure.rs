@@ -11,11 +11,11 @@ use super::look::{Caption, Emphasis, Highlights, NodeLook, captions, obstacles, 
 use super::rings::rings;
 use super::swarm;
 use super::{messages, seat, shapes};
-use crate::draw::class::class;
-use crate::draw::describe;
-use crate::draw::numbers::translate;
-use crate::player::Player;
-use crate::sim::{Cut, NodeFrame, NodeSet};
+use crate::class::class;
+use crate::describe;
+use crate::numbers::translate;
+use netsplit_core::player::Player;
+use netsplit_sim::{Cut, NodeFrame, NodeSet};
 use netsplit_text::{t, tn};
 use std::rc::Rc;
 use yew::prelude::*;

@@ -2,7 +2,7 @@
 
 use super::geometry::Point;
 use super::layout::Layout;
-use crate::sim::{DeliveryStatus, LossReason, MessageRecord, Micros, NodeId};
+use netsplit_sim::{DeliveryStatus, LossReason, MessageRecord, Micros, NodeId};
 
 /// Messages keep to the right of their link by so much, so that a question and its answer pass each other.
 const KEEP_RIGHT: f64 = 4.0;
@@ -103,13 +103,13 @@ pub fn nearest(message_dots: impl Iterator<Item = (u64, Point)>, at: Point, radi
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::draw::stage::plan::{LayoutRequest, NodeRequest};
-    use crate::sim::{MessageId, MessageRole, MessageStyle, Tone};
+    use crate::stage::plan::{LayoutRequest, NodeRequest};
+    use netsplit_sim::{MessageId, MessageRole, MessageStyle, Tone};
 
     fn message(fate: DeliveryStatus, ends: Micros) -> MessageRecord {
         let name = MessageId { from: NodeId(0), to: NodeId(1), nth: 1, copy: 0 };
         let face = MessageStyle {
-            kind: crate::sim::Label::untranslated("Ask"),
+            kind: netsplit_sim::Label::untranslated("Ask"),
             form: MessageRole::Request,
             tone: Tone::Lead,
             routine: false,
@@ -170,7 +170,7 @@ mod tests {
 
     #[test]
     fn there_and_back_do_not_meet() {
-        let seat = NodeRequest { place: crate::sim::StagePosition::Ring, cells: false, badges: false };
+        let seat = NodeRequest { place: netsplit_sim::StagePosition::Ring, cells: false, badges: false };
         let layout =
             LayoutRequest { size: (800.0, 600.0), big: false, insets: (46.0, 8.0), seats: vec![seat; 5] }
                 .arrange();

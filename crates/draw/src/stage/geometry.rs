@@ -1,7 +1,7 @@
 //! Points, rectangles and lines, in CSS pixels of the stage.
 
-use crate::draw::numbers::{px, within};
-use crate::sim::{float_sort_key, sorted_indices};
+use crate::numbers::{px, within};
+use netsplit_sim::{float_sort_key, sorted_indices};
 use std::ops::{Add, Mul, Sub};
 
 /// A point, or the way from one point to another.

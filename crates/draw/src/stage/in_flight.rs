@@ -5,8 +5,8 @@ use super::flight::{MessageDot, is_quick, is_shown, lane, message_dot};
 use super::geometry::{Point, Rect};
 use super::labels::{Label, WantedLabel, place};
 use super::layout::Layout;
-use crate::player::Player;
-use crate::sim::{
+use netsplit_core::player::Player;
+use netsplit_sim::{
     Cut, DeliveryStatus, LossReason, MessageId, MessageRole, MessageStyle, Micros, NodeId, SortedMap,
     first_index_where,
 };

@@ -3,9 +3,9 @@
 use super::geometry::Point;
 use super::look::tone_class;
 use super::shapes;
-use crate::draw::class::class;
-use crate::player::Player;
-use crate::sim::{DeliveryStatus, GlyphShape, Health, Label, MessageRole, SortedSet, Tone};
+use crate::class::class;
+use netsplit_core::player::Player;
+use netsplit_sim::{DeliveryStatus, GlyphShape, Health, Label, MessageRole, SortedSet, Tone};
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! Which messages are labelled, and where the labels stand: over no node, no cell and no other label.
 
 use super::geometry::{Point, Rect};
-use crate::sim::sorted_indices;
+use netsplit_sim::sorted_indices;
 
 /// At most so many at a time.
 pub const LABELS_MAX: usize = 6;

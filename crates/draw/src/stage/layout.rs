@@ -98,7 +98,7 @@ impl Layout {
 
     /// The same with some nodes dragged aside.
     #[must_use]
-    pub fn moved(&self, offsets: &crate::sim::SortedMap<usize, Point>) -> Layout {
+    pub fn moved(&self, offsets: &netsplit_sim::SortedMap<usize, Point>) -> Layout {
         let mut moved = self.clone();
         for (node, offset) in offsets {
             let Some(spot) = moved.spots.get_mut(*node) else { continue };

@@ -5,8 +5,8 @@ use super::labels::{TEXT_HEIGHT, text_width};
 use super::layout::{BADGE_ROW, CELLS_MAX, CellDisplay, Layout, Spot};
 use super::plan::{LayoutRequest, NodeRequest};
 use super::rings::Ring;
-use crate::player::Player;
-use crate::sim::{
+use netsplit_core::player::Player;
+use netsplit_sim::{
     Badge, ByzantineFault, Frame, Glyph, GlyphShape, Health, LogCell, NodeFrame, NodeId, NodeView, Outcome,
     Tone,
 };
@@ -460,7 +460,7 @@ pub fn strip_grows_left(strip: &Rect, look: &NodeLook, layout: &Layout) -> bool 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::{Countdown, Epoch, NodeView, StagePosition};
+    use netsplit_sim::{Countdown, Epoch, NodeView, StagePosition};
 
     fn node(cells: u64) -> NodeFrame {
         let epoch = Some(Epoch { word: "term", mark: "T", number: 4 });
@@ -474,7 +474,7 @@ mod tests {
             health: Health::Paused,
             fault: None,
             glyph: Glyph {
-                role: crate::sim::label!("chief"),
+                role: netsplit_sim::label!("chief"),
                 shape: GlyphShape::Crown,
                 tone: Tone::Lead,
                 epoch,

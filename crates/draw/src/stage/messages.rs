@@ -5,14 +5,14 @@ use super::labels::Label;
 use super::layout::Layout;
 use super::look::{Emphasis, NodeLook, tone_class};
 use super::shapes;
-use crate::draw::class::class;
-use crate::draw::numbers::{number, px, translate};
-use crate::sim::{Frame, Health, Micros};
+use crate::class::class;
+use crate::numbers::{number, px, translate};
+use netsplit_sim::{Frame, Health, Micros};
 use yew::prelude::*;
 
 /// The arcs that run down with the nodes' next timers.
 pub fn arcs(frame: &Frame, looks: &[NodeLook], layout: &Layout, time: f64) -> Html {
-    let arc = |((node, spot), look): ((&crate::sim::NodeFrame, &super::layout::Spot), &NodeLook)| {
+    let arc = |((node, spot), look): ((&netsplit_sim::NodeFrame, &super::layout::Spot), &NodeLook)| {
         let countdown = node.countdown.filter(|_| node.health == Health::Up)?;
         let left = (countdown.due as f64 - time) / (countdown.whole.max(1) as f64);
         let radius = f64::midpoint(spot.radius, spot.rim());
@@ -41,7 +41,7 @@ fn arc_path(share: f64, radius: f64) -> String {
 pub fn message_dots(flights: &[Flight], names: &[String], layout: &Layout, selected: Option<u64>) -> Html {
     // Smaller where the nodes are.
     let scale = layout.spots.first().map_or(1.0, |spot| (spot.radius / 26.0).clamp(0.6, 1.4));
-    let name = |node: crate::sim::NodeId| names.get(node.index()).cloned().unwrap_or_default();
+    let name = |node: netsplit_sim::NodeId| names.get(node.index()).cloned().unwrap_or_default();
     let message_dot = |flight: &Flight| {
         let face = flight.face;
         let size =
@@ -81,7 +81,7 @@ pub fn labels(labels: &[Label], unit: f64) -> Html {
 
 /// A time left in words, for the bar of a message.
 pub fn delay_words(by: Micros) -> String {
-    crate::sim::FormattedMs(by).to_string()
+    netsplit_sim::FormattedMs(by).to_string()
 }
 
 #[cfg(test)]

@@ -1,7 +1,7 @@
 //! Where nodes stand that have places of their own: in tiers, on a hash ring, in sites.
 
 use super::geometry::{Point, Rect, length, point_at};
-use crate::sim::{StagePosition, float_sort_key, sorted_indices};
+use netsplit_sim::{StagePosition, float_sort_key, sorted_indices};
 
 /// How many pieces an ellipse is measured by.
 const STEPS: usize = 360;

@@ -4,7 +4,7 @@
 use super::geometry::{Point, Rect};
 use super::layout::{BADGE_ROW, BADGES_MAX, CELL, CELLS_MAX, CellDisplay, LOW, Layout, Spot, halo};
 use super::places::places;
-use crate::sim::{NodeId, StagePosition};
+use netsplit_sim::{NodeId, StagePosition};
 
 /// What is to be laid out.
 #[derive(Clone, Debug, PartialEq)]

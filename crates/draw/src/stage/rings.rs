@@ -3,9 +3,9 @@
 use super::geometry::{Point, Rect};
 use super::labels::{TEXT_HEIGHT, text_width};
 use super::layout::{Layout, Spot};
-use crate::draw::class::class;
-use crate::draw::numbers::px;
-use crate::sim::NodeId;
+use crate::class::class;
+use crate::numbers::px;
+use netsplit_sim::NodeId;
 use yew::prelude::*;
 
 /// A group, and what its nodes have in common, in a word.

@@ -7,9 +7,9 @@ use super::look::{
     Caption, Emphasis, NodeLook, hue, strip_grows_left, strip_width, summary_rect, tone_class,
 };
 use super::shapes;
-use crate::draw::class::class;
-use crate::draw::numbers::{number, px, translate};
-use crate::sim::{GlyphShape, Health, LogCell};
+use crate::class::class;
+use crate::numbers::{number, px, translate};
+use netsplit_sim::{GlyphShape, Health, LogCell};
 use netsplit_text::t;
 use yew::prelude::*;
 

@@ -2,8 +2,8 @@
 
 use super::geometry::{Point, path};
 use super::look::sign;
-use crate::draw::numbers::{number, px, translate};
-use crate::sim::{GlyphShape, MessageRole};
+use crate::numbers::{number, px, translate};
+use netsplit_sim::{GlyphShape, MessageRole};
 use yew::prelude::*;
 
 /// Where a mark is drawn, and how large.

@@ -1,6 +1,6 @@
 //! One-click comparisons, as data beside the protocol at their left side.
 
-use super::scene::Settings;
+use super::Settings;
 
 /// Two runs side by side that begin alike and are given the same: what is at the left is a scene of the lab itself.
 #[derive(Debug)]

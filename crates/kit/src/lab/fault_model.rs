@@ -1,8 +1,8 @@
 //! How a search tries to break a protocol, as data beside the protocol: which faults its properties promise to
 //! withstand, and what people do meanwhile.
 
-use super::scene::Settings;
-use super::script::run_command;
+use super::Settings;
+use crate::script::run_command;
 use netsplit_sim::{ByzantineFault, CommandSpec, Input, MS, Micros, NodeId, RandomStream, Sim};
 use netsplit_text::t;
 

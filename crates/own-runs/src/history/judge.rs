@@ -6,7 +6,7 @@ use crate::{Check, Finding};
 use netsplit_checkers::consistency_board::{self, of_history};
 use netsplit_checkers::events;
 use netsplit_checkers::history::{History, Op};
-use netsplit_checkers::linear::{self, Judged};
+use netsplit_checkers::linearizability::{self, Judged};
 use netsplit_checkers::lines::EventType;
 use netsplit_checkers::transactions::{self, Verdict};
 use netsplit_kit::model::{Answer, Call, Datum, Model};
@@ -136,7 +136,7 @@ fn start_at_zero(history: &mut History) -> bool {
 fn linearizability(builder: &mut Builder, operations: &[Operation], mut history: History) {
     let starts_at_zero = start_at_zero(&mut history);
     let history = &history;
-    let judged = linear::judge(history, LIMIT + 4 * operations.len() as u64);
+    let judged = linearizability::judge(history, LIMIT + 4 * operations.len() as u64);
     let stuck = judged.iter().filter_map(|judged| match judged {
         Judged::Not { unplaced, .. } => unplaced.first().copied(),
         _ => None,

@@ -5,7 +5,7 @@
 //! is a proof.
 
 use netsplit_checkers::history::{History, Op};
-use netsplit_checkers::linear::{self, Judged};
+use netsplit_checkers::linearizability::{self, Judged};
 use netsplit_kit::model::{Answer, Call, Datum};
 
 /// How many pairs of operations and configurations are looked at before the part found so far has to do.
@@ -81,7 +81,7 @@ impl Shrinker {
 
     fn is_proof(&mut self, core: &[usize]) -> bool {
         let Some(whole) = self.closure(core) else { return false };
-        let judged = linear::judge(&self.history(&whole), LIMIT);
+        let judged = linearizability::judge(&self.history(&whole), LIMIT);
         self.effort += 50 * if matches!(judged[0], Judged::Unknown(_)) { LIMIT } else { whole.len() as u64 };
         matches!(judged[0], Judged::Not { .. })
     }

@@ -1,4 +1,4 @@
-//! The interpreter. `vendor/sandbox.c` is the other side of this module.
+//! The interpreter. `crates/playground/vendor/sandbox.c` is the other side of this module.
 
 mod cache;
 #[cfg(not(target_family = "wasm"))]

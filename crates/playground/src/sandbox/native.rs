@@ -8,7 +8,8 @@ static MODULE: LazyLock<Module> = LazyLock::new(|| {
     let mut config = Config::default();
     // Generous, so that the interpreter's own limit on recursion comes first, as it does in a browser.
     config.set_max_recursion_depth(20_000).set_max_stack_height(64 << 20);
-    Module::new(&Engine::new(&config), super::MODULE).expect("vendor/build.mjs writes a valid module")
+    Module::new(&Engine::new(&config), super::MODULE)
+        .expect("crates/playground/vendor/build.mjs writes a valid module")
 });
 
 /// Gets the interpreter ready, and says whether that worked. Only a browser has to wait for it.

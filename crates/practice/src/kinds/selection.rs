@@ -1,7 +1,7 @@
 //! Helpers for questions in which the reader selects some of the options.
 
-use crate::practice::dice::Dice;
-use crate::practice::{Answer, Verdict};
+use crate::dice::Dice;
+use crate::{Answer, Verdict};
 
 /// What the reader sees of each item.
 pub fn names(items: impl IntoIterator<Item = impl ToString>) -> Vec<String> {

@@ -3,12 +3,12 @@
 use super::{ExportStatus, field, saved};
 use crate::platform;
 use gloo_timers::future::TimeoutFuture;
-use netsplit::draw::export::{self, Figure, FigureForm, FigureOptions, time};
-use netsplit::draw::film::{Film, SECONDS_MAX, SECONDS_MIN, instants};
-use netsplit::draw::out::stem;
-use netsplit::playback::PlayerHandle;
-use netsplit::player::start_slice;
-use netsplit::sim::{Micros, format_decimal};
+use netsplit_core::controls::PlayerHandle;
+use netsplit_core::player::start_slice;
+use netsplit_draw::export::{self, Figure, FigureForm, FigureOptions, time};
+use netsplit_draw::film::{Film, SECONDS_MAX, SECONDS_MIN, instants};
+use netsplit_draw::out::stem;
+use netsplit_sim::{Micros, format_decimal};
 use netsplit_text::{marked, t, unmarked};
 use std::cell::Cell;
 use std::rc::Rc;
@@ -177,7 +177,7 @@ async fn render_and_save_gif(
 
 /// The file; none when it was stopped.
 async fn render_gif(
-    mut player: netsplit::player::Player,
+    mut player: netsplit_core::player::Player,
     plan: Plan,
     stop: &Cell<bool>,
     told: &Callback<Option<(usize, usize)>>,

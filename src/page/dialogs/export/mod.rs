@@ -5,10 +5,10 @@ mod logs;
 
 use crate::platform;
 use logs::log_export_view;
-use netsplit::draw::export::{self, Figure, FigureContent, FigureForm};
-use netsplit::draw::out::stem;
-use netsplit::lazy::{Lazy, lazy};
-use netsplit::playback::PlayerHandle;
+use netsplit_core::controls::PlayerHandle;
+use netsplit_core::lazy::{Lazy, lazy};
+use netsplit_draw::export::{self, Figure, FigureContent, FigureForm};
+use netsplit_draw::out::stem;
 use netsplit_text::{msg, t, tr};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::platform::spawn_local;
@@ -93,7 +93,7 @@ impl ExportStatus {
 
 fn draw(player: &PlayerHandle, ask: &FigureForm) -> Result<Figure, String> {
     let how = ask.how()?;
-    export::svg(&player.get(), &how).map_err(|why| netsplit::draw::numbers::capital(&why.to_string()) + ".")
+    export::svg(&player.get(), &how).map_err(|why| netsplit_draw::numbers::capital(&why.to_string()) + ".")
 }
 
 fn save(figure: &Result<Figure, String>, ask: &FigureForm, stem: &str, say: &Callback<ExportStatus>) {

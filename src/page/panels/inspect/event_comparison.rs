@@ -1,11 +1,11 @@
 //! Two events compared: which happened before which, and why.
 
 use super::{missing_selection_view, value};
-use netsplit::draw::describe::{self, name};
-use netsplit::draw::relation::{counts, ordered_yet_concurrent, relation, sign, verdict, word};
-use netsplit::playback::{Msg, Selection};
-use netsplit::player::Player;
-use netsplit::sim::{NodeId, Value};
+use netsplit_core::controls::{Msg, Selection};
+use netsplit_core::player::Player;
+use netsplit_draw::describe::{self, name};
+use netsplit_draw::relation::{counts, ordered_yet_concurrent, relation, sign, verdict, word};
+use netsplit_sim::{NodeId, Value};
 use netsplit_text::t;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;

@@ -1,10 +1,10 @@
 //! A selected message: its fields and its fate, and what can be done to it on its way.
 
 use super::{action_button, fields, missing_selection_view};
-use netsplit::draw::describe::{fate, name};
-use netsplit::draw::numbers::{milliseconds, number};
-use netsplit::playback::{Msg, PlayerHandle};
-use netsplit::sim::{Input, MS, MessageId, MessageRecord};
+use netsplit_core::controls::{Msg, PlayerHandle};
+use netsplit_draw::describe::{fate, name};
+use netsplit_draw::numbers::{milliseconds, number};
+use netsplit_sim::{Input, MS, MessageId, MessageRecord};
 use netsplit_text::{t, tn};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

@@ -10,10 +10,10 @@ mod tables;
 use super::PanelProps;
 use super::checks::status_symbol_and_css_class;
 use super::story::story_line_views;
-use netsplit::draw::numbers::thousands;
-use netsplit::playback::{Msg, Selection};
-use netsplit::player::Player;
-use netsplit::sim::{CutId, Input, InspectorField, NodeId, Value};
+use netsplit_core::controls::{Msg, Selection};
+use netsplit_core::player::Player;
+use netsplit_draw::numbers::thousands;
+use netsplit_sim::{CutId, Input, InspectorField, NodeId, Value};
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 

@@ -1,11 +1,11 @@
 //! A selected node: its fields, and what can be done with it.
 
 use super::{action_button, fields, missing_selection_view};
-use netsplit::draw::describe::{name, node_title};
-use netsplit::playback::{Dialog, Msg};
-use netsplit::player::Player;
-use netsplit::player::links::isolate_node_input;
-use netsplit::sim::{CommandCall, CommandIssuer, CommandSpec, Health, Input, NodeFrame, NodeId};
+use netsplit_core::controls::{Dialog, Msg};
+use netsplit_core::player::Player;
+use netsplit_core::player::links::isolate_node_input;
+use netsplit_draw::describe::{name, node_title};
+use netsplit_sim::{CommandCall, CommandIssuer, CommandSpec, Health, Input, NodeFrame, NodeId};
 use netsplit_text::{marked, t, tr};
 use yew::prelude::*;
 
@@ -42,7 +42,7 @@ fn skew(node: &NodeFrame) -> Html {
     if node.skew == (0, 0) {
         return Html::default();
     }
-    let offset = marked(netsplit::sim::format_decimal(offset, 3));
+    let offset = marked(netsplit_sim::format_decimal(offset, 3));
     let words = t!("offset {offset} ms, drift {drift} ppm", offset, drift);
     html! { <dl class="kv"><div><dt>{ t!("clock error") }</dt><dd>{ words }</dd></div></dl> }
 }

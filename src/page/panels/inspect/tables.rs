@@ -2,12 +2,12 @@
 
 use super::action_button;
 use super::message::DELAY_MS;
-use netsplit::draw::describe::name;
-use netsplit::draw::words::contains;
-use netsplit::playback::{Msg, PlayerHandle, Selection};
-use netsplit::player::Player;
-use netsplit::player::links::{cut_link_input, is_link_cut, restore_link_inputs};
-use netsplit::sim::{Cut, Health, Input, MS, NodeFrame, NodeId};
+use netsplit_core::controls::{Msg, PlayerHandle, Selection};
+use netsplit_core::player::Player;
+use netsplit_core::player::links::{cut_link_input, is_link_cut, restore_link_inputs};
+use netsplit_draw::describe::name;
+use netsplit_draw::words::contains;
+use netsplit_sim::{Cut, Health, Input, MS, NodeFrame, NodeId};
 use netsplit_text::{t, tn, tr};
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
@@ -135,7 +135,7 @@ fn messages(player: &Player, dispatch: &Callback<Msg>) -> Html {
     if flights.is_empty() {
         return html! { <p class="empty">{ t!("No messages are in flight at this moment.") }</p> };
     }
-    let row = |(number, message): &(u64, &netsplit::sim::MessageRecord)| {
+    let row = |(number, message): &(u64, &netsplit_sim::MessageRecord)| {
         let (number, called) = (*number, message.name);
         let link = format!("{}→{}", name(names, called.from), name(names, called.to));
         let select = dispatch.reform(move |_: MouseEvent| Msg::Select(Some(Selection::Message(number))));

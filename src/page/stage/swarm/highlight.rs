@@ -1,11 +1,11 @@
 //! A hovered, selected or focused node of a swarm, drawn on top of its dot.
 
-use netsplit::draw::class::class;
-use netsplit::draw::numbers::{px, translate};
-use netsplit::draw::stage::geometry::{Point, Rect};
-use netsplit::draw::stage::labels::{TEXT_HEIGHT, text_width};
-use netsplit::draw::stage::look::{NodeLook, tone_class};
-use netsplit::sim::NodeId;
+use netsplit_draw::class::class;
+use netsplit_draw::numbers::{px, translate};
+use netsplit_draw::stage::geometry::{Point, Rect};
+use netsplit_draw::stage::labels::{TEXT_HEIGHT, text_width};
+use netsplit_draw::stage::look::{NodeLook, tone_class};
+use netsplit_sim::NodeId;
 use netsplit_text::tr;
 use yew::prelude::*;
 

@@ -1,11 +1,11 @@
 //! Painting a swarm: nodes on one canvas, again only those that have changed; messages on another, with every frame.
 
 use super::palette::Palette;
-use netsplit::draw::stage::geometry::Point;
-use netsplit::draw::stage::swarm::grid::Grid;
-use netsplit::draw::stage::swarm::marks::{SwarmMessages, SwarmNodeLook, groups};
-use netsplit::draw::stage::swarm::outline::{self, Pen, is_solid, outline, sign};
-use netsplit::sim::{Health, MessageRole};
+use netsplit_draw::stage::geometry::Point;
+use netsplit_draw::stage::swarm::grid::Grid;
+use netsplit_draw::stage::swarm::marks::{SwarmMessages, SwarmNodeLook, groups};
+use netsplit_draw::stage::swarm::outline::{self, Pen, is_solid, outline, sign};
+use netsplit_sim::{Health, MessageRole};
 use std::rc::Rc;
 use web_sys::wasm_bindgen::JsCast;
 use web_sys::{CanvasRenderingContext2d as Brush, HtmlCanvasElement};

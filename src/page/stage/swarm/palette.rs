@@ -1,6 +1,6 @@
 //! The colours that a canvas is painted with: the style sheet's own, read when the theme changes.
 
-use netsplit::sim::Tone;
+use netsplit_sim::Tone;
 use web_sys::{CssStyleDeclaration, Element};
 
 /// A colour as the style sheet has it, and its soft companion.

@@ -1,10 +1,10 @@
 //! What hands and keys do on the stage of a swarm.
 
-use netsplit::draw::stage::cut::{DrawnCut, Stroke};
-use netsplit::draw::stage::geometry::Point;
-use netsplit::draw::stage::swarm::grid::Grid;
-use netsplit::playback::{Msg, Selection, Tool};
-use netsplit::sim::NodeId;
+use netsplit_core::controls::{Msg, Selection, Tool};
+use netsplit_draw::stage::cut::{DrawnCut, Stroke};
+use netsplit_draw::stage::geometry::Point;
+use netsplit_draw::stage::swarm::grid::Grid;
+use netsplit_sim::NodeId;
 use std::rc::Rc;
 use web_sys::Element;
 use web_sys::wasm_bindgen::JsCast;

@@ -10,20 +10,20 @@ use crate::page::stage::view::{
     message_action_bar_view, selected_cut, selected_message, tool_css_class, toolbar_insets_px,
 };
 use crate::platform::{self, AttributeObserver};
-use netsplit::draw::class::class;
-use netsplit::draw::numbers::px;
-use netsplit::draw::stage::beside::Anchor;
-use netsplit::draw::stage::geometry::{Point, Rect};
-use netsplit::draw::stage::in_flight::Flight;
-use netsplit::draw::stage::layout::{CellDisplay, Layout};
-use netsplit::draw::stage::links::{face_words, pill_words};
-use netsplit::draw::stage::look::NodeLook;
-use netsplit::draw::stage::swarm::border::{border, pill, sides};
-use netsplit::draw::stage::swarm::figure::faces;
-use netsplit::draw::stage::swarm::grid::Grid;
-use netsplit::draw::stage::swarm::marks::{SwarmMessages, census, swarm_messages};
-use netsplit::playback::{Msg, PlayerHandle, Selection};
-use netsplit::sim::{Cut, CutId, Frame};
+use netsplit_core::controls::{Msg, PlayerHandle, Selection};
+use netsplit_draw::class::class;
+use netsplit_draw::numbers::px;
+use netsplit_draw::stage::beside::Anchor;
+use netsplit_draw::stage::geometry::{Point, Rect};
+use netsplit_draw::stage::in_flight::Flight;
+use netsplit_draw::stage::layout::{CellDisplay, Layout};
+use netsplit_draw::stage::links::{face_words, pill_words};
+use netsplit_draw::stage::look::NodeLook;
+use netsplit_draw::stage::swarm::border::{border, pill, sides};
+use netsplit_draw::stage::swarm::figure::faces;
+use netsplit_draw::stage::swarm::grid::Grid;
+use netsplit_draw::stage::swarm::marks::{SwarmMessages, census, swarm_messages};
+use netsplit_sim::{Cut, CutId, Frame};
 use netsplit_text::t;
 use std::rc::Rc;
 use web_sys::{Element, HtmlCanvasElement};
@@ -286,7 +286,7 @@ fn flight(player: &PlayerHandle, number: u64, air: &SwarmMessages) -> Option<Fli
         label: message.label.clone(),
         sent_by: message.sent_by,
         fate: message.fate,
-        held: message.due == netsplit::sim::Micros::MAX,
+        held: message.due == netsplit_sim::Micros::MAX,
         dim: false,
         message_dot: air.wanted?,
     })

@@ -1,7 +1,7 @@
 //! Gossip under random faults: with all rules on every property holds.
 
 use crate::labs::support::{lab, plan, schedule, schedules_hold, world};
-use netsplit::sim::{MS, Micros};
+use netsplit_sim::{MS, Micros};
 
 /// How long things go wrong, and how long everything is well afterwards.
 const TROUBLE: Micros = 10_000 * MS;

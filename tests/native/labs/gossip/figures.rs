@@ -1,7 +1,7 @@
 //! Published numbers about epidemics, reproduced by the lab's experiments.
 
 use crate::labs::support::{self, Measured, lab};
-use netsplit::kit::experiment::PublishedFigure;
+use netsplit_kit::experiment::PublishedFigure;
 
 /// A mean, and what was published.
 type Mean = (f64, Option<PublishedFigure>);

@@ -1,8 +1,8 @@
 //! What each scene claims.
 
 use crate::labs::support::{Played, lab, played, run, world};
-use netsplit::kit::script::{heal, kill, restart, run_command};
-use netsplit::sim::{LineChart, NodeId, Panel, RunOutcome, Trace, When};
+use netsplit_kit::script::{heal, kill, restart, run_command};
+use netsplit_sim::{LineChart, NodeId, Panel, RunOutcome, Trace, When};
 
 fn scene(id: &str) -> Played {
     played(lab("gossip"), id)

@@ -1,9 +1,9 @@
 //! Raft under random faults: with all rules on every property holds; with any rule off some property is violated.
 
 use crate::labs::support::{self, lab, on_all_cores, plan, play_on, play_until, schedules_hold};
-use netsplit::check::schedule::Plan;
-use netsplit::kit::Participants;
-use netsplit::sim::{CommandCall, Input, MS, Micros, PropertyKind, PropertyStatus, RandomStream, Sim};
+use netsplit_core::search::schedule::Plan;
+use netsplit_kit::lab::Participants;
+use netsplit_sim::{CommandCall, Input, MS, Micros, PropertyKind, PropertyStatus, RandomStream, Sim};
 use std::collections::BTreeSet;
 
 const SECOND: Micros = 1_000 * MS;
@@ -96,7 +96,7 @@ fn stuck(world: &dyn Sim) -> Option<String> {
     let frame = world.frame();
     let leaders = frame.nodes.iter().filter(|node| node.glyph.role.id() == "leader").count();
     if leaders != 1 {
-        return Some(format!("{leaders} leaders after {} of calm", netsplit::sim::FormattedMs(CALM)));
+        return Some(format!("{leaders} leaders after {} of calm", netsplit_sim::FormattedMs(CALM)));
     }
     let since = TROUBLE + CALM / 2;
     let history = world.client_operations();

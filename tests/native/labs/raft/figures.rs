@@ -1,7 +1,7 @@
 //! Published numbers about Raft's elections, reproduced by the lab's experiments.
 
 use crate::labs::support::{self, Measured, lab};
-use netsplit::kit::experiment::{Plan, PublishedFigure, Tally};
+use netsplit_kit::experiment::{Plan, PublishedFigure, Tally};
 
 /// An experiment's only measure at each point: what it is called, what was published, what was tallied.
 fn measured(id: &str, settings: &[(&str, &str)]) -> Vec<(String, Option<PublishedFigure>, Tally)> {

@@ -1,8 +1,8 @@
 //! What each scene of Raft claims.
 
 use crate::labs::support::{self, Played, lab, play, run};
-use netsplit::labs::Lab;
-use netsplit::sim::{LogCell, Panel, Trace};
+use netsplit_core::labs::Lab;
+use netsplit_sim::{LogCell, Panel, Trace};
 use std::collections::BTreeSet;
 
 fn raft() -> &'static Lab {

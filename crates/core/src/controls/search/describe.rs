@@ -1,11 +1,11 @@
 //! The sentences of a search.
 
 use super::{FoundFailure, SearchPhase, SearchRequest, SearchState};
-use crate::check::Failure;
 use crate::labs::{self, Lab};
 use crate::player::describe_input;
 use crate::scenario::{Scenario, link};
-use crate::sim::{Input, Micros, NetworkConfig, Param, TimedInput, format_decimal};
+use crate::search::Failure;
+use netsplit_sim::{Input, Micros, NetworkConfig, Param, TimedInput, format_decimal};
 use netsplit_text::{marked, shown, t, thousands, tn, tr};
 
 /// A count that need not be exact when it is large: `412,000`, `38.2 million`.

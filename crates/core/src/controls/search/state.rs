@@ -2,10 +2,10 @@
 //! is told what to do [`WorkerInstruction`].
 
 use super::describe;
-use crate::check::{Failure, Job, JobProgress, JobUpdate, SearchProgress, SearchQuestion};
 use crate::player::Player;
 use crate::scenario::{Scenario, link};
-use crate::sim::{Micros, NetworkConfig, When};
+use crate::search::{Failure, Job, JobProgress, JobUpdate, SearchProgress, SearchQuestion};
+use netsplit_sim::{Micros, NetworkConfig, When};
 
 /// The command line marks a solution with as many.
 const SCHEDULES_TO_PASS: u64 = 1_000;
@@ -310,9 +310,9 @@ impl SearchState {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::{BEGIN, RunningJob};
     use crate::labs;
     use crate::player::{Player, Setup};
+    use crate::search::{BEGIN, RunningJob};
 
     /// A run of the first lab without its rule of this number.
     fn without(rule: usize) -> Scenario {

@@ -1,7 +1,7 @@
 //! Arrows, straight or bent.
 
 use super::Point;
-use crate::draw::numbers::px;
+use crate::numbers::px;
 use yew::prelude::*;
 
 /// The length of an arrowhead, px.

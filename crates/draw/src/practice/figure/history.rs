@@ -2,9 +2,9 @@
 
 use super::axes::Axes;
 use super::{Marks, Point, label, line};
-use crate::draw::numbers::px;
-use crate::practice::Handle;
-use crate::practice::figure::{Bar, History};
+use crate::numbers::px;
+use netsplit_practice::Handle;
+use netsplit_practice::figure::{Bar, History};
 use yew::prelude::*;
 
 /// The narrowest tick at which the shortest bar still has room for its label, px.

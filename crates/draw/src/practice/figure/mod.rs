@@ -8,10 +8,10 @@ mod ring;
 mod space_time;
 mod table;
 
-use crate::draw::class::class;
-use crate::draw::export::picture;
-use crate::draw::numbers::px;
-use crate::practice::{Drag, Figure};
+use crate::class::class;
+use crate::export::picture;
+use crate::numbers::px;
+use netsplit_practice::{Drag, Figure};
 use yew::prelude::*;
 
 /// The width that figures have on paper and on large screens, px.

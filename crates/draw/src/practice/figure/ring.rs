@@ -1,8 +1,8 @@
 //! A hash ring, with its nodes outside and its keys inside.
 
 use super::{Marks, Point, label, line, on_circle};
-use crate::draw::numbers::px;
-use crate::practice::figure::Ring;
+use crate::numbers::px;
+use netsplit_practice::figure::Ring;
 use netsplit_text::t;
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! A table.
 
 use super::Marks;
-use crate::practice::figure::{Cell, Table};
+use netsplit_practice::figure::{Cell, Table};
 use yew::prelude::*;
 
 /// How many colours the style sheet has for shades.

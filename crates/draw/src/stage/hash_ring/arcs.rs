@@ -3,12 +3,12 @@
 
 use super::Member;
 use super::circle::{Circle, turn};
-use crate::draw::class::class;
-use crate::draw::numbers::px;
-use crate::draw::stage::geometry::{Point, path};
-use crate::draw::stage::labels::text_width;
-use crate::draw::stage::look::hue;
-use crate::sim::NodeId;
+use crate::class::class;
+use crate::numbers::px;
+use crate::stage::geometry::{Point, path};
+use crate::stage::labels::text_width;
+use crate::stage::look::hue;
+use netsplit_sim::NodeId;
 use yew::prelude::*;
 
 /// The width of the arcs, px.

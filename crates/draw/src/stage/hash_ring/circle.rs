@@ -1,9 +1,9 @@
 //! Where a position on the ring lies on the stage.
 
 use super::Member;
-use crate::draw::stage::geometry::{Point, Rect};
-use crate::draw::stage::layout::Layout;
-use crate::draw::stage::places::{RingScale, round};
+use crate::stage::geometry::{Point, Rect};
+use crate::stage::layout::Layout;
+use crate::stage::places::{RingScale, round};
 
 /// The ellipse is drawn as this many straight pieces.
 const PIECES: usize = 180;

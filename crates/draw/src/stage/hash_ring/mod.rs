@@ -7,9 +7,9 @@ mod successors;
 use super::geometry::{Rect, path};
 use super::labels::{TEXT_HEIGHT, text_width};
 use super::layout::{Layout, Spot};
-use crate::draw::numbers::px;
-use crate::sim::{Frame, HashRingView, Health, NodeFrame, NodeId, StagePosition};
+use crate::numbers::px;
 use circle::{Circle, turn};
+use netsplit_sim::{Frame, HashRingView, Health, NodeFrame, NodeId, StagePosition};
 use std::rc::Rc;
 use yew::prelude::*;
 

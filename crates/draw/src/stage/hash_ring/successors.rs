@@ -2,10 +2,10 @@
 
 use super::Member;
 use super::circle::Circle;
-use crate::draw::class::class;
-use crate::draw::stage::geometry::{Point, path};
-use crate::draw::stage::layout::Spot;
-use crate::draw::stage::shapes::arrow;
+use crate::class::class;
+use crate::stage::geometry::{Point, path};
+use crate::stage::layout::Spot;
+use crate::stage::shapes::arrow;
 use std::f64::consts::{FRAC_PI_2, TAU};
 use yew::prelude::*;
 

@@ -1,8 +1,8 @@
 //! The border of a cut in a swarm: the edges between the rooms of neighbours that are on different sides.
 
 use super::grid::Grid;
-use crate::draw::stage::geometry::{Point, Rect};
-use crate::sim::Cut;
+use crate::stage::geometry::{Point, Rect};
+use netsplit_sim::Cut;
 
 /// Half an edge, as a share of the way between the two neighbours.
 const HALF: f64 = 0.3;
@@ -42,7 +42,7 @@ pub fn border(grid: &Grid, sides: &[Option<u8>]) -> Vec<(Point, Point)> {
 /// Where on its way (as a share) a message leaves the side that it comes from.
 pub fn crossing(grid: &Grid, cut: &Cut, (from, to): (Point, Point)) -> Option<f64> {
     let side = |at: Point| {
-        let node = crate::sim::NodeId::from(grid.node_at(at)?);
+        let node = netsplit_sim::NodeId::from(grid.node_at(at)?);
         cut.sides.iter().position(|side| side.contains(node))
     };
     let own = side(from)?;
@@ -68,7 +68,7 @@ pub fn pill(edges: &[(Point, Point)], room: &Rect, unit: f64) -> Rect {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::{NodeId, NodeSet};
+    use netsplit_sim::{NodeId, NodeSet};
 
     fn split(from: u16, nodes: u16) -> Cut {
         let set = |nodes: std::ops::Range<u16>| nodes.map(NodeId).collect::<NodeSet>();

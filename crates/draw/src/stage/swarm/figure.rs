@@ -4,10 +4,10 @@ use super::border::{border, sides};
 use super::grid::Grid;
 use super::marks::{Dot, SwarmNodeLook, groups, swarm_messages};
 use super::outline::{self, Pen, is_solid, outline, sign};
-use crate::draw::numbers::{number, px};
-use crate::draw::stage::geometry::{Point, path};
-use crate::player::Player;
-use crate::sim::{Cut, Frame, Health, MessageRole, Tone};
+use crate::numbers::{number, px};
+use crate::stage::geometry::{Point, path};
+use netsplit_core::player::Player;
+use netsplit_sim::{Cut, Frame, Health, MessageRole, Tone};
 use yew::prelude::*;
 
 /// The swarm at the instant shown, in so many pixels of which `insets` stay free at the top and at the bottom; `big`

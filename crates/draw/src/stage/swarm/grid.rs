@@ -1,7 +1,7 @@
 //! Where the nodes of a swarm stand: in rows, each shifted by half a step, so that the whole stage is used, a node stays
 //! where it is, and the one under a point is found by arithmetic.
 
-use crate::draw::stage::geometry::{Point, Rect};
+use crate::stage::geometry::{Point, Rect};
 
 /// What stays free along the edges of the stage.
 const EDGE: f64 = 8.0;

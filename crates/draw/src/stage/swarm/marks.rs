@@ -2,10 +2,10 @@
 
 use super::border::crossing;
 use super::grid::Grid;
-use crate::draw::stage::flight::{MessageDot, is_quick, is_shown, message_dot};
-use crate::draw::stage::geometry::Point;
-use crate::player::Player;
-use crate::sim::{
+use crate::stage::flight::{MessageDot, is_quick, is_shown, message_dot};
+use crate::stage::geometry::Point;
+use netsplit_core::player::Player;
+use netsplit_sim::{
     DeliveryStatus, Frame, GlyphShape, Health, LossReason, MessageRole, Micros, NodeFrame, SortedMap, Tone,
     first_index_where,
 };
@@ -142,8 +142,8 @@ pub fn census(frame: &Frame) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::labs;
-    use crate::player::Setup;
+    use netsplit_core::labs;
+    use netsplit_core::player::Setup;
 
     fn player(nodes: i64) -> Player {
         let lab =
@@ -161,7 +161,7 @@ mod tests {
         let air = swarm_messages(&player, &grid, flying.first().copied(), false);
         assert!(!flying.is_empty() && air.dots.len() >= flying.len());
         assert!(air.wanted.is_some() && air.streaks.is_empty(), "nothing is quick while time stands");
-        let stage = crate::draw::stage::geometry::Rect::new(0.0, 0.0, 843.0, 470.0);
+        let stage = crate::stage::geometry::Rect::new(0.0, 0.0, 843.0, 470.0);
         assert!(air.dots.iter().all(|(_, at)| stage.meets_disc(*at, 1.0)));
     }
 

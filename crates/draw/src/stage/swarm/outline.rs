@@ -1,9 +1,9 @@
 //! The outlines of what a swarm is made of, for a canvas and for a figure.
 
 use super::marks::{Dot, SwarmNodeLook};
-use crate::draw::numbers::{px, within};
-use crate::draw::stage::geometry::Point;
-use crate::sim::{GlyphShape, Health, MessageRole};
+use crate::numbers::{px, within};
+use crate::stage::geometry::Point;
+use netsplit_sim::{GlyphShape, Health, MessageRole};
 
 /// How much larger than a byzantine node its ring is.
 pub const HALO: f64 = 1.25;

@@ -2,9 +2,9 @@
 
 use super::crash::{Crash, crashes, partition};
 use super::rule::{self, Bank, Fate, Protocol, State};
-use crate::practice::kinds::selection::{except, names, selected, verdict};
-use crate::practice::words::list;
-use crate::practice::{Answer, Form, Part};
+use crate::kinds::selection::{except, names, selected, verdict};
+use crate::words::list;
+use crate::{Answer, Form, Part};
 use netsplit_text::{t, tn};
 use std::rc::Rc;
 use std::slice::from_ref;

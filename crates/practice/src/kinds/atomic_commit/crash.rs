@@ -1,11 +1,11 @@
 //! A transfer whose coordinator crashes, played in the lab, and what becomes of the banks.
 
 use super::rule::{Bank, Fate, Protocol, Record, State};
-use crate::kit::script::{cut, kill, run_command};
-use crate::labs::Lab;
-use crate::practice::figure::{Cell, Figure, Table};
-use crate::practice::run::Run;
-use crate::sim::{DeliveryStatus, Input, MS, MessageId, Micros, NodeId, When};
+use crate::figure::{Cell, Figure, Table};
+use crate::run::Run;
+use netsplit_core::labs::Lab;
+use netsplit_kit::script::{cut, kill, run_command};
+use netsplit_sim::{DeliveryStatus, Input, MS, MessageId, Micros, NodeId, When};
 use netsplit_text::t;
 
 pub const COORDINATOR: NodeId = NodeId(0);

@@ -6,12 +6,12 @@ mod predict;
 mod rule;
 
 use super::selection::{except, sample};
-use crate::labs::Lab;
-use crate::practice::dice::Dice;
-use crate::practice::words::list;
-use crate::practice::{Exercise, Kind, Level, Part};
-use crate::scenario::Evidence;
+use crate::dice::Dice;
+use crate::words::list;
+use crate::{Exercise, Kind, Level, Part};
 use crash::Crash;
+use netsplit_core::labs::Lab;
+use netsplit_core::scenario::Evidence;
 use netsplit_text::{msg, t};
 use rule::{Bank, Protocol, State};
 

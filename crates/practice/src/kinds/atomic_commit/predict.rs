@@ -2,11 +2,11 @@
 
 use super::crash::{Aftermath, COORDINATOR, Crash, crashes, partition};
 use super::rule::{self, Bank, Fate, Protocol, Record, State};
-use crate::kit::script::restart;
-use crate::labs::Lab;
-use crate::practice::kinds::selection::{except, first_mistake, names, select, verdict};
-use crate::practice::words::list;
-use crate::practice::{Form, Part};
+use crate::kinds::selection::{except, first_mistake, names, select, verdict};
+use crate::words::list;
+use crate::{Form, Part};
+use netsplit_core::labs::Lab;
+use netsplit_kit::script::restart;
 use netsplit_text::t;
 use std::rc::Rc;
 use std::slice::from_ref;

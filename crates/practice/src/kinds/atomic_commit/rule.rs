@@ -1,7 +1,7 @@
 //! The textbook rules (Bernstein et al. 1987, §7.4 and §7.5), applied to a table of banks.
 
-use crate::practice::words::list;
-use crate::sim::NodeId;
+use crate::words::list;
+use netsplit_sim::NodeId;
 use netsplit_text::{t, tn};
 use std::fmt;
 

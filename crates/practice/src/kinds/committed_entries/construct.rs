@@ -2,11 +2,11 @@
 
 use super::leadership::Leadership;
 use super::predict::explain_safe_index;
-use crate::practice::kinds::logs::each;
-use crate::practice::kinds::logs::raft::{Logs, MAJORITY, Server};
-use crate::practice::kinds::selection::{answer, names, selected, subsets};
-use crate::practice::words::list;
-use crate::practice::{Answer, Form, Part, Verdict};
+use crate::kinds::logs::each;
+use crate::kinds::logs::raft::{Logs, MAJORITY, Server};
+use crate::kinds::selection::{answer, names, selected, subsets};
+use crate::words::list;
+use crate::{Answer, Form, Part, Verdict};
 use netsplit_text::t;
 use std::rc::Rc;
 

@@ -1,12 +1,12 @@
 //! A leader in the lab: what it has replicated and committed, and what becomes of its log when it crashes.
 
-use crate::labs::Lab;
-use crate::practice::Verdict;
-use crate::practice::kinds::logs::cluster::Cluster;
-use crate::practice::kinds::logs::history::History;
-use crate::practice::kinds::logs::raft::{MAJORITY, SERVERS, Server};
-use crate::practice::kinds::selection::except;
-use crate::practice::words::list;
+use crate::Verdict;
+use crate::kinds::logs::cluster::Cluster;
+use crate::kinds::logs::history::History;
+use crate::kinds::logs::raft::{MAJORITY, SERVERS, Server};
+use crate::kinds::selection::except;
+use crate::words::list;
+use netsplit_core::labs::Lab;
 use netsplit_text::t;
 
 #[derive(Clone)]

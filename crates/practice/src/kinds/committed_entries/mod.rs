@@ -6,11 +6,11 @@ mod predict;
 
 use super::logs::history::History;
 use super::logs::raft::{MAJORITY, Server};
-use crate::labs::Lab;
-use crate::practice::dice::Dice;
-use crate::practice::{Exercise, Kind, Level};
-use crate::scenario::Evidence;
+use crate::dice::Dice;
+use crate::{Exercise, Kind, Level};
 use leadership::Leadership;
+use netsplit_core::labs::Lab;
+use netsplit_core::scenario::Evidence;
 use netsplit_text::{msg, t};
 
 pub static KIND: Kind = Kind {

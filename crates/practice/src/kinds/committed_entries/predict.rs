@@ -1,11 +1,11 @@
 //! Questions about a leader's log as it stands.
 
 use super::leadership::Leadership;
-use crate::practice::kinds::logs::positions;
-use crate::practice::kinds::logs::raft::{Logs, Server};
-use crate::practice::kinds::selection::{answer, first_mistake, names, select};
-use crate::practice::words::list;
-use crate::practice::{Form, Part, Verdict};
+use crate::kinds::logs::positions;
+use crate::kinds::logs::raft::{Logs, Server};
+use crate::kinds::selection::{answer, first_mistake, names, select};
+use crate::words::list;
+use crate::{Form, Part, Verdict};
 use netsplit_text::t;
 use std::cmp::Ordering;
 use std::rc::Rc;

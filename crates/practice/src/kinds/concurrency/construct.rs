@@ -1,12 +1,12 @@
 //! Questions that ask for a run in which events are ordered in a given way.
 
-use crate::labs::Lab;
-use crate::practice::dice::Dice;
-use crate::practice::kinds::selection::selected;
-use crate::practice::kinds::space_time::{Diagram, Event, Message, PROCESSES, Played, extra_message};
-use crate::practice::words::list;
-use crate::practice::{Answer, Exercise, Form, Part, Verdict};
-use crate::sim::Causality::{After, Before, Concurrent};
+use crate::dice::Dice;
+use crate::kinds::selection::selected;
+use crate::kinds::space_time::{Diagram, Event, Message, PROCESSES, Played, extra_message};
+use crate::words::list;
+use crate::{Answer, Exercise, Form, Part, Verdict};
+use netsplit_core::labs::Lab;
+use netsplit_sim::Causality::{After, Before, Concurrent};
 use netsplit_text::t;
 use std::ops::RangeInclusive;
 use std::rc::Rc;

@@ -1,8 +1,8 @@
 //! The two ways to tell how events are related, and how each is put into words.
 
-use crate::practice::figure::{Figure, Table};
-use crate::practice::kinds::space_time::{Diagram, Event, PROCESSES, Played, vector_text};
-use crate::sim::Causality;
+use crate::figure::{Figure, Table};
+use crate::kinds::space_time::{Diagram, Event, PROCESSES, Played, vector_text};
+use netsplit_sim::Causality;
 use netsplit_text::t;
 
 /// What the reader has to go by.

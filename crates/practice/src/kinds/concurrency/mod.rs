@@ -5,11 +5,11 @@ mod evidence;
 mod relate;
 
 use super::space_time::{Diagram, Event, Played};
-use crate::labs::Lab;
-use crate::practice::dice::Dice;
-use crate::practice::{Exercise, Kind, Level};
-use crate::sim::Causality;
+use crate::dice::Dice;
+use crate::{Exercise, Kind, Level};
 use evidence::Evidence;
+use netsplit_core::labs::Lab;
+use netsplit_sim::Causality;
 use netsplit_text::{msg, t};
 use relate::Question;
 use std::rc::Rc;
@@ -35,7 +35,7 @@ pub static KIND: Kind = Kind {
         msg!("If a → b, then a has the smaller Lamport timestamp. The converse is false."),
     ],
     labs: &["clocks"],
-    evidence: crate::scenario::Evidence::Diagram,
+    evidence: netsplit_core::scenario::Evidence::Diagram,
     lessons: &["before"],
     generate,
 };

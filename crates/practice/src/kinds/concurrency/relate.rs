@@ -1,12 +1,12 @@
 //! Questions that ask which events are related to a given one.
 
 use super::evidence::{Evidence, chain_steps};
-use crate::practice::dice::Dice;
-use crate::practice::kinds::selection::{first_mistake, select, selected};
-use crate::practice::kinds::space_time::{Clock, Diagram, Event, PROCESSES, Played, vector_text};
-use crate::practice::words::list;
-use crate::practice::{Answer, Form, Part, Verdict};
-use crate::sim::Causality;
+use crate::dice::Dice;
+use crate::kinds::selection::{first_mistake, select, selected};
+use crate::kinds::space_time::{Clock, Diagram, Event, PROCESSES, Played, vector_text};
+use crate::words::list;
+use crate::{Answer, Form, Part, Verdict};
+use netsplit_sim::Causality;
 use netsplit_text::t;
 use std::cmp::Ordering;
 use std::rc::Rc;

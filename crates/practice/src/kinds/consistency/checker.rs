@@ -1,11 +1,11 @@
 //! What the board's checker says about a history, in the names of the exercise.
 
 use super::history::{CLIENTS, Operation};
-use crate::check::consistency_board::{
+use crate::Verdict;
+use crate::words::list;
+use netsplit_checkers::consistency_board::{
     self, Board, BoardOperation, Consistency, Judged, OrderReason, Reason, Spot, Step,
 };
-use crate::practice::Verdict;
-use crate::practice::words::list;
 use netsplit_text::t;
 
 /// The checker's search limit, which seven operations never reach.

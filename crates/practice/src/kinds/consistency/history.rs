@@ -1,13 +1,13 @@
 //! Histories: what the clients of a run saw, squeezed onto a short time axis.
 
 use super::MODELS;
-use crate::check::consistency_board::Consistency;
-use crate::kit::script::run_command;
-use crate::labs::Lab;
-use crate::practice::dice::Dice;
-use crate::practice::figure::{Bar, Figure, History};
-use crate::practice::run::Run;
-use crate::sim::{self, DelayDistribution, DelayRule, Input, MS, Micros, NodeId, NodeSet, Outcome};
+use crate::dice::Dice;
+use crate::figure::{Bar, Figure, History};
+use crate::run::Run;
+use netsplit_checkers::consistency_board::Consistency;
+use netsplit_core::labs::Lab;
+use netsplit_kit::script::run_command;
+use netsplit_sim::{DelayDistribution, DelayRule, Input, MS, Micros, NodeId, NodeSet, Outcome};
 use netsplit_text::t;
 use std::fmt;
 
@@ -146,7 +146,7 @@ impl Workload {
         Some(run)
     }
 
-    fn completed(&self, operation: &sim::Operation) -> Option<Operation> {
+    fn completed(&self, operation: &netsplit_sim::Operation) -> Option<Operation> {
         let Some((_, Outcome::Ok(found))) = &operation.ended else { return None };
         let value = operation.value.as_ref().or(found.as_ref()).map_or(Some(0), |text| text.parse().ok())?;
         Some(Operation {

@@ -6,13 +6,13 @@ mod questions;
 mod repairs;
 mod rule;
 
-use crate::check::consistency_board::Consistency;
-use crate::labs::Lab;
-use crate::practice::dice::Dice;
-use crate::practice::{Exercise, Kind, Level};
-use crate::scenario::Evidence;
+use crate::dice::Dice;
+use crate::{Exercise, Kind, Level};
 use checker::Check;
 use history::{Operation, Workload, figure};
+use netsplit_checkers::consistency_board::Consistency;
+use netsplit_core::labs::Lab;
+use netsplit_core::scenario::Evidence;
 use netsplit_text::{msg, t};
 use repairs::Repair;
 

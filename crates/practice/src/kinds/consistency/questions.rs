@@ -3,9 +3,9 @@
 use super::checker::Check;
 use super::history::{CLIENTS, Operation, reads, replaced, without};
 use super::{MODELS, rule};
-use crate::check::consistency_board::Consistency;
-use crate::practice::words::list;
-use crate::practice::{Answer, Form, Judge, Part, Verdict};
+use crate::words::list;
+use crate::{Answer, Form, Judge, Part, Verdict};
+use netsplit_checkers::consistency_board::Consistency;
 use netsplit_text::t;
 use std::rc::Rc;
 

@@ -3,7 +3,7 @@
 use super::checker::Check;
 use super::history::{Operation, replaced, ticks};
 use super::rule;
-use crate::practice::{Drag, Form, Handle, Part};
+use crate::{Drag, Form, Handle, Part};
 use netsplit_text::t;
 use std::ops::RangeInclusive;
 use std::rc::Rc;

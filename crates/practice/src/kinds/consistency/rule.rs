@@ -1,9 +1,9 @@
 //! The definitions of the models, applied by trying every order.
 
 use super::history::{CLIENTS, Operation, reads, replaced, without};
-use crate::check::consistency_board::Consistency;
-use crate::practice::Answer;
-use crate::practice::kinds::selection::{select, selected};
+use crate::Answer;
+use crate::kinds::selection::{select, selected};
+use netsplit_checkers::consistency_board::Consistency;
 
 /// What a read of `key` returns after these operations have run one at a time.
 pub fn latest_value<'a>(done: impl DoubleEndedIterator<Item = &'a Operation>, key: &str) -> u32 {

@@ -1,12 +1,12 @@
 //! Questions that name the servers that are to be electable. The judges play the reader's choice and then let every server try.
 
 use super::{count_votes, rank};
-use crate::practice::dice::Dice;
-use crate::practice::kinds::logs::cluster::{Cluster, Election};
-use crate::practice::kinds::logs::raft::{Logs, SERVERS, Server};
-use crate::practice::kinds::selection::{answer, names, selected, subsets};
-use crate::practice::words::list;
-use crate::practice::{Answer, Form, Part, Verdict};
+use crate::dice::Dice;
+use crate::kinds::logs::cluster::{Cluster, Election};
+use crate::kinds::logs::raft::{Logs, SERVERS, Server};
+use crate::kinds::selection::{answer, names, selected, subsets};
+use crate::words::list;
+use crate::{Answer, Form, Part, Verdict};
 use netsplit_text::{t, tn};
 use std::rc::Rc;
 

@@ -7,10 +7,10 @@ use super::logs::each;
 use super::logs::history::History;
 use super::logs::raft::{Logs, MAJORITY, SERVERS, Server};
 use super::selection::except;
-use crate::labs::Lab;
-use crate::practice::dice::Dice;
-use crate::practice::{Exercise, Kind, Level};
-use crate::scenario::Evidence;
+use crate::dice::Dice;
+use crate::{Exercise, Kind, Level};
+use netsplit_core::labs::Lab;
+use netsplit_core::scenario::Evidence;
 use netsplit_text::{msg, t};
 use std::cell::LazyCell;
 

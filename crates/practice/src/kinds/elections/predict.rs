@@ -1,11 +1,11 @@
 //! Questions about how an election ends. The judges hold that election.
 
 use super::{count_votes, rank};
-use crate::practice::kinds::logs::cluster::{Cluster, Election};
-use crate::practice::kinds::logs::raft::{MAJORITY, SERVERS, Server};
-use crate::practice::kinds::selection::{answer, except, first_mistake, names, select};
-use crate::practice::words::list;
-use crate::practice::{Answer, Form, Part};
+use crate::kinds::logs::cluster::{Cluster, Election};
+use crate::kinds::logs::raft::{MAJORITY, SERVERS, Server};
+use crate::kinds::selection::{answer, except, first_mistake, names, select};
+use crate::words::list;
+use crate::{Answer, Form, Part};
 use netsplit_text::{t, tn};
 use std::rc::Rc;
 

@@ -3,11 +3,11 @@
 use super::kafka::Kafka;
 use super::partition::{Acks, Broker, LEADER, Partition, Record};
 use super::predict::{explain_high_watermark, explain_loss, list_ends};
-use crate::practice::dice::Dice;
-use crate::practice::kinds::logs::positions;
-use crate::practice::kinds::selection::{answer, names, selected, subsets};
-use crate::practice::words::list;
-use crate::practice::{Answer, Form, Part, Verdict};
+use crate::dice::Dice;
+use crate::kinds::logs::positions;
+use crate::kinds::selection::{answer, names, selected, subsets};
+use crate::words::list;
+use crate::{Answer, Form, Part, Verdict};
 use netsplit_text::t;
 use std::cmp::Ordering;
 use std::rc::Rc;

@@ -2,14 +2,14 @@
 //! leaves the ISR because it restarts.
 
 use super::partition::{Acks, Broker, LEADER, Partition, Record};
-use crate::kit::script::{cut, kill, restart, run_command, set};
-use crate::labs::Lab;
-use crate::practice::figure::{Cell, Table};
-use crate::practice::kinds::logs::{DELAY, NEVER, position, rows, settle, story, verdict};
-use crate::practice::kinds::selection::names;
-use crate::practice::run::Run;
-use crate::practice::{Figure, Verdict};
-use crate::sim::{NodeId, Value};
+use crate::figure::{Cell, Table};
+use crate::kinds::logs::{DELAY, NEVER, position, rows, settle, story, verdict};
+use crate::kinds::selection::names;
+use crate::run::Run;
+use crate::{Figure, Verdict};
+use netsplit_core::labs::Lab;
+use netsplit_kit::script::{cut, kill, restart, run_command, set};
+use netsplit_sim::{NodeId, Value};
 use netsplit_text::t;
 
 #[derive(Clone)]

@@ -5,12 +5,12 @@ mod kafka;
 mod partition;
 mod predict;
 
-use crate::labs::Lab;
-use crate::practice::dice::Dice;
-use crate::practice::words::list;
-use crate::practice::{Exercise, Kind, Level};
-use crate::scenario::Evidence;
+use crate::dice::Dice;
+use crate::words::list;
+use crate::{Exercise, Kind, Level};
 use kafka::Kafka;
+use netsplit_core::labs::Lab;
+use netsplit_core::scenario::Evidence;
 use netsplit_text::{msg, t};
 use partition::{Acks, Broker, LEADER, Partition};
 use std::cell::LazyCell;

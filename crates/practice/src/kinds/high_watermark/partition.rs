@@ -1,6 +1,6 @@
 //! A partition as the reader is shown it, and Kafka's rules for it (Kafka's documentation, Design, "Replication").
 
-use crate::practice::kinds::selection::except;
+use crate::kinds::selection::except;
 use std::fmt;
 
 pub const LEADER: Broker = Broker(0);

@@ -2,10 +2,10 @@
 
 use super::kafka::Kafka;
 use super::partition::{Acks, Broker, LEADER, Partition, Record};
-use crate::practice::kinds::logs::{each, positions};
-use crate::practice::kinds::selection::{answer, first_mistake, names, select};
-use crate::practice::words::list;
-use crate::practice::{Form, Part, Verdict};
+use crate::kinds::logs::{each, positions};
+use crate::kinds::selection::{answer, first_mistake, names, select};
+use crate::words::list;
+use crate::{Form, Part, Verdict};
 use netsplit_text::t;
 use std::rc::Rc;
 

@@ -1,8 +1,8 @@
 //! The anomalies between two transactions (Berenson et al. 1995, §3 and §4.2), recognised by the values that were read.
 
 use super::levels::NEW_ROW;
-use crate::practice::kinds::schedule::Statement::{Commit, Read, Sum, Write};
-use crate::practice::kinds::schedule::{Effect, Step};
+use crate::kinds::schedule::Statement::{Commit, Read, Sum, Write};
+use crate::kinds::schedule::{Effect, Step};
 use netsplit_text::t;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -200,8 +200,8 @@ impl Anomaly {
 mod tests {
     use super::super::levels::execute;
     use super::*;
-    use crate::kit::transactions::Level as Isolation;
-    use crate::practice::kinds::schedule::parse;
+    use crate::kinds::schedule::parse;
+    use netsplit_kit::transactions::Level as Isolation;
 
     fn anomalies(schedule: &str, level: Isolation) -> Vec<Anomaly> {
         let steps = parse(schedule);

@@ -3,16 +3,16 @@
 use super::levels::{execute, first_blocked};
 use super::programs::any_row;
 use super::sentences::{self, name};
-use crate::kit::transactions::Level as Isolation;
-use crate::labs::Lab;
-use crate::practice::dice::Dice;
-use crate::practice::kinds::schedule::Statement::{Commit, Read, Write};
-use crate::practice::kinds::schedule::{
+use crate::dice::Dice;
+use crate::kinds::schedule::Statement::{Commit, Read, Write};
+use crate::kinds::schedule::{
     Effect, Setup, Statement, Step, Tx, interleave, names, search, table, transactions,
 };
-use crate::practice::kinds::selection::select;
-use crate::practice::words::list;
-use crate::practice::{Answer, Exercise, Form, Part};
+use crate::kinds::selection::select;
+use crate::words::list;
+use crate::{Answer, Exercise, Form, Part};
+use netsplit_core::labs::Lab;
+use netsplit_kit::transactions::Level as Isolation;
 use netsplit_text::t;
 use std::rc::Rc;
 

@@ -4,15 +4,15 @@ use super::anomaly::Anomaly;
 use super::levels::{Execution, execute, first_blocked, is_undisturbed};
 use super::programs::{any_row, insert, prone_to};
 use super::sentences::{self, name};
-use crate::kit::transactions::Level as Isolation;
-use crate::labs::Lab;
-use crate::practice::dice::Dice;
-use crate::practice::kinds::schedule::Statement::{Read, Write};
-use crate::practice::kinds::schedule::{
+use crate::dice::Dice;
+use crate::kinds::schedule::Statement::{Read, Write};
+use crate::kinds::schedule::{
     Effect, Goal, Played, Setup, Step, interleavings, is_interleaved, order_part, reordered, search, serial,
     table, with_commits,
 };
-use crate::practice::{Answer, Exercise, Verdict};
+use crate::{Answer, Exercise, Verdict};
+use netsplit_core::labs::Lab;
+use netsplit_kit::transactions::Level as Isolation;
 use netsplit_text::t;
 
 /// The orders that a reader tries without thinking: the transactions take turns.

@@ -1,9 +1,9 @@
 //! The textbook rules of the isolation levels: Berenson et al., *A Critique of ANSI SQL Isolation Levels*, 1995, Table 2 for
 //! locks and §4.2 for snapshots.
 
-use crate::kit::transactions::Level as Isolation;
-use crate::practice::kinds::schedule::Statement::{Abort, Commit, Read, Sum, Write};
-use crate::practice::kinds::schedule::{Effect, ROWS, Row, Statement, Step, Tx};
+use crate::kinds::schedule::Statement::{Abort, Commit, Read, Sum, Write};
+use crate::kinds::schedule::{Effect, ROWS, Row, Statement, Step, Tx};
+use netsplit_kit::transactions::Level as Isolation;
 
 pub const LEVELS: [Isolation; 5] = [
     Isolation::ReadUncommitted,
@@ -143,7 +143,7 @@ fn committers(steps: &[Step]) -> impl DoubleEndedIterator<Item = Tx> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::practice::kinds::schedule::parse;
+    use crate::kinds::schedule::parse;
 
     fn undisturbed_at(schedule: &str) -> [bool; 5] {
         LEVELS.map(|level| is_undisturbed(&execute(&parse(schedule), level, 100).effects))

@@ -8,10 +8,10 @@ mod programs;
 mod recognise;
 mod sentences;
 
-use crate::labs::Lab;
-use crate::practice::dice::Dice;
-use crate::practice::{Exercise, Kind, Level};
-use crate::scenario::Evidence;
+use crate::dice::Dice;
+use crate::{Exercise, Kind, Level};
+use netsplit_core::labs::Lab;
+use netsplit_core::scenario::Evidence;
 use netsplit_text::msg;
 
 pub static KIND: Kind = Kind {

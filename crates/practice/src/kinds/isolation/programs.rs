@@ -2,9 +2,9 @@
 
 use super::anomaly::Anomaly;
 use super::levels::NEW_ROW;
-use crate::practice::dice::Dice;
-use crate::practice::kinds::schedule::Statement::{Read, Sum, Write};
-use crate::practice::kinds::schedule::{ROWS, Row, Statement, is_sensible};
+use crate::dice::Dice;
+use crate::kinds::schedule::Statement::{Read, Sum, Write};
+use crate::kinds::schedule::{ROWS, Row, Statement, is_sensible};
 
 /// One of the two rows that exist from the start.
 pub fn any_row(dice: &mut Dice) -> Row {

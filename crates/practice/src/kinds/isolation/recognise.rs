@@ -4,16 +4,14 @@ use super::anomaly::Anomaly;
 use super::levels::{LEVELS, execute, is_undisturbed};
 use super::programs::{any_row, insert, prone_to};
 use super::sentences::{self, name};
-use crate::kit::transactions::Level as Isolation;
-use crate::labs::Lab;
-use crate::practice::dice::Dice;
-use crate::practice::kinds::schedule::Statement::{Abort, Commit, Read};
-use crate::practice::kinds::schedule::{
-    Effect, Played, Setup, Step, interleave, is_interleaved, names, search, table,
-};
-use crate::practice::kinds::selection::{first_mistake, select};
-use crate::practice::words::list;
-use crate::practice::{Answer, Exercise, Form, Part};
+use crate::dice::Dice;
+use crate::kinds::schedule::Statement::{Abort, Commit, Read};
+use crate::kinds::schedule::{Effect, Played, Setup, Step, interleave, is_interleaved, names, search, table};
+use crate::kinds::selection::{first_mistake, select};
+use crate::words::list;
+use crate::{Answer, Exercise, Form, Part};
+use netsplit_core::labs::Lab;
+use netsplit_kit::transactions::Level as Isolation;
 use netsplit_text::t;
 use std::rc::Rc;
 

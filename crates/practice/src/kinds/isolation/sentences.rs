@@ -1,9 +1,9 @@
 //! What several of the questions say.
 
 use super::levels::{NEW_ROW, blocks};
-use crate::kit::transactions::Level as Isolation;
-use crate::practice::kinds::schedule::Statement::{Sum, Write};
-use crate::practice::kinds::schedule::{Effect, Step, Tx};
+use crate::kinds::schedule::Statement::{Sum, Write};
+use crate::kinds::schedule::{Effect, Step, Tx};
+use netsplit_kit::transactions::Level as Isolation;
 use netsplit_text::{t, tr};
 
 pub fn name(level: Isolation) -> &'static str {

@@ -2,14 +2,14 @@
 
 use super::raft::{Logs, SERVERS, Server};
 use super::{DELAY, NEVER, cells, position, rows, settle, story, verdict};
-use crate::kit::script::{cut, heal, kill, restart, run_command};
-use crate::labs::Lab;
-use crate::practice::figure::Table;
-use crate::practice::kinds::selection::{except, names};
-use crate::practice::run::Run;
-use crate::practice::words::list;
-use crate::practice::{Figure, Verdict};
-use crate::sim::{Micros, NodeId};
+use crate::figure::Table;
+use crate::kinds::selection::{except, names};
+use crate::run::Run;
+use crate::words::list;
+use crate::{Figure, Verdict};
+use netsplit_core::labs::Lab;
+use netsplit_kit::script::{cut, heal, kill, restart, run_command};
+use netsplit_sim::{Micros, NodeId};
 use netsplit_text::t;
 
 /// Long enough to repair any log between two heartbeats.

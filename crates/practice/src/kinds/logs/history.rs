@@ -3,8 +3,8 @@
 
 use super::cluster::Cluster;
 use super::raft::{Logs, Server};
-use crate::labs::Lab;
-use crate::practice::dice::Dice;
+use crate::dice::Dice;
+use netsplit_core::labs::Lab;
 
 /// The terms so far, and the logs that they should leave.
 #[derive(Default)]

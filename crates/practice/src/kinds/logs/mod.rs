@@ -5,10 +5,10 @@ pub mod history;
 pub mod raft;
 
 use super::selection::names;
-use crate::practice::figure::Cell;
-use crate::practice::run::Run;
-use crate::practice::{Form, Verdict};
-use crate::sim::{LogCell, MS, Micros, NodeId, Panel, StoryRecord, Value};
+use crate::figure::Cell;
+use crate::run::Run;
+use crate::{Form, Verdict};
+use netsplit_sim::{LogCell, MS, Micros, NodeId, Panel, StoryRecord, Value};
 use std::fmt::Display;
 
 /// How long every message takes.

@@ -1,7 +1,7 @@
 //! Raft's rules for votes and commits, applied to nothing but a table of terms. Sections are those of Ongaro and Ousterhout,
 //! *In Search of an Understandable Consensus Algorithm*, 2014.
 
-use crate::practice::kinds::selection::{except, names};
+use crate::kinds::selection::{except, names};
 use netsplit_text::t;
 use std::cmp::{Ordering, Reverse};
 use std::fmt;

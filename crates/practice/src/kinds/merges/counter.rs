@@ -2,10 +2,10 @@
 
 use super::history::{Counter, DEVICES, Device, Step, Update, merge_counters, replicas};
 use super::played::Played;
-use crate::labs::Lab;
-use crate::practice::dice::Dice;
-use crate::practice::figure::{Figure, Table};
-use crate::practice::{Answer, Form, Part, Verdict};
+use crate::dice::Dice;
+use crate::figure::{Figure, Table};
+use crate::{Answer, Form, Part, Verdict};
+use netsplit_core::labs::Lab;
 use netsplit_text::t;
 use std::rc::Rc;
 

@@ -7,13 +7,13 @@ mod played;
 mod register;
 mod set;
 
-use crate::labs::Lab;
-use crate::practice::dice::Dice;
-use crate::practice::figure::{Figure, Table};
-use crate::practice::{Exercise, Kind, Level};
-use crate::scenario::Evidence;
+use crate::dice::Dice;
+use crate::figure::{Figure, Table};
+use crate::{Exercise, Kind, Level};
 use counter::Merge;
 use history::{DEVICES, Device, ITEMS, Step, TITLES, Update, replicas};
+use netsplit_core::labs::Lab;
+use netsplit_core::scenario::Evidence;
 use netsplit_text::{msg, t};
 
 pub static KIND: Kind = Kind {

@@ -1,8 +1,8 @@
 //! Questions that ask for an order of steps.
 
 use super::history::Step;
-use crate::practice::kinds::selection::selected;
-use crate::practice::{Answer, Form, Part, Verdict};
+use crate::kinds::selection::selected;
+use crate::{Answer, Form, Part, Verdict};
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 

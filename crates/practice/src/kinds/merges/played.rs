@@ -2,11 +2,11 @@
 //! during which two of them are connected.
 
 use super::history::{Counter, DEVICES, Device, Step, Update};
-use crate::kit::script::{cut, heal, run_command};
-use crate::labs::Lab;
-use crate::practice::Verdict;
-use crate::practice::run::Run;
-use crate::sim::{MS, Micros, NodeId, Value};
+use crate::Verdict;
+use crate::run::Run;
+use netsplit_core::labs::Lab;
+use netsplit_kit::script::{cut, heal, run_command};
+use netsplit_sim::{MS, Micros, NodeId, Value};
 
 /// The time between two rounds of anti-entropy. The first is after half of it.
 const ROUND: Micros = 200 * MS;

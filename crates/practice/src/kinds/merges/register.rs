@@ -3,11 +3,11 @@
 use super::history::{DEVICES, Device, Step, TITLES, Update, Write, replicas, writes};
 use super::ordering;
 use super::played::Played;
-use crate::labs::Lab;
-use crate::practice::dice::Dice;
-use crate::practice::kinds::selection::select;
-use crate::practice::words::list;
-use crate::practice::{Answer, Form, Part, Verdict};
+use crate::dice::Dice;
+use crate::kinds::selection::select;
+use crate::words::list;
+use crate::{Answer, Form, Part, Verdict};
+use netsplit_core::labs::Lab;
 use netsplit_text::t;
 use std::rc::Rc;
 

@@ -3,12 +3,12 @@
 use super::history::{DEVICES, Device, ITEMS, Step, Update, replicas, tag_names, tags};
 use super::ordering;
 use super::played::Played;
-use crate::labs::Lab;
-use crate::practice::dice::Dice;
-use crate::practice::figure::{Figure, Table};
-use crate::practice::kinds::selection::{first_mistake, select};
-use crate::practice::words::list;
-use crate::practice::{Answer, Form, Part, Verdict};
+use crate::dice::Dice;
+use crate::figure::{Figure, Table};
+use crate::kinds::selection::{first_mistake, select};
+use crate::words::list;
+use crate::{Answer, Form, Part, Verdict};
+use netsplit_core::labs::Lab;
 use netsplit_text::t;
 use std::rc::Rc;
 

@@ -6,11 +6,11 @@ mod sizes;
 mod store;
 
 use super::selection::sample;
-use crate::labs::Lab;
-use crate::practice::dice::Dice;
-use crate::practice::figure::{Cell, Table};
-use crate::practice::{Exercise, Figure, Kind, Level, Part};
-use crate::scenario::Evidence;
+use crate::dice::Dice;
+use crate::figure::{Cell, Table};
+use crate::{Exercise, Figure, Kind, Level, Part};
+use netsplit_core::labs::Lab;
+use netsplit_core::scenario::Evidence;
 use netsplit_text::{msg, t};
 use rule::{Quorums, Replicas, Situation};
 use std::cmp::Ordering;

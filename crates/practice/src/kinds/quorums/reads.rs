@@ -2,8 +2,8 @@
 
 use super::rule::{self, Replicas};
 use super::store::{Read, Store};
-use crate::practice::words::list;
-use crate::practice::{Answer, Form, Part, Verdict};
+use crate::words::list;
+use crate::{Answer, Form, Part, Verdict};
 use netsplit_text::t;
 use std::rc::Rc;
 

@@ -3,8 +3,8 @@
 use super::reads::staleness;
 use super::rule::Quorums;
 use super::store::{Read, Store};
-use crate::practice::dice::Dice;
-use crate::practice::{Answer, Form, Part, Verdict};
+use crate::dice::Dice;
+use crate::{Answer, Form, Part, Verdict};
 use netsplit_text::t;
 use std::rc::Rc;
 

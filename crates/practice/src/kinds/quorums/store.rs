@@ -1,12 +1,12 @@
 //! The lab's store. A network partition decides which replicas take part in a request.
 
 use super::rule::{Quorums, Replicas, Situation};
-use crate::kit::script::{cut, heal, kill, run_command, set};
-use crate::labs::Lab;
-use crate::practice::Verdict;
-use crate::practice::run::Run;
-use crate::practice::words::list;
-use crate::sim::{MS, Micros, NodeId, Outcome, Value};
+use crate::Verdict;
+use crate::run::Run;
+use crate::words::list;
+use netsplit_core::labs::Lab;
+use netsplit_kit::script::{cut, heal, kill, run_command, set};
+use netsplit_sim::{MS, Micros, NodeId, Outcome, Value};
 
 /// Long enough for a coordinator to give up on the replicas that it can't reach, and to repair the others.
 const SETTLING: Micros = 150 * MS;

@@ -2,10 +2,10 @@
 //! which keys it shows.
 
 use super::rule::{Key, Point, Ring, SIZE, name};
-use crate::kit::script::run_command;
-use crate::labs::Lab;
-use crate::practice::run::Run;
-use crate::sim::{MS, Micros, NodeId, Value};
+use crate::run::Run;
+use netsplit_core::labs::Lab;
+use netsplit_kit::script::run_command;
+use netsplit_sim::{MS, Micros, NodeId, Value};
 use netsplit_text::t;
 
 /// The lab's first ten nodes are far enough apart to be drawn.

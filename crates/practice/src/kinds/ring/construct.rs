@@ -3,10 +3,10 @@
 use super::cluster::Cluster;
 use super::predict::{Change, first, load};
 use super::rule::{Key, Ring, key_names, name, names};
-use crate::practice::kinds::selection::{first_mistake, select, selected};
-use crate::practice::words::list;
-use crate::practice::{Answer, Form, Part};
-use crate::sim::NodeId;
+use crate::kinds::selection::{first_mistake, select, selected};
+use crate::words::list;
+use crate::{Answer, Form, Part};
+use netsplit_sim::NodeId;
 use netsplit_text::{t, tn};
 use std::rc::Rc;
 

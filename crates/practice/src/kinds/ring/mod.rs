@@ -6,14 +6,14 @@ mod predict;
 mod rule;
 
 use super::selection::sample;
-use crate::labs::Lab;
-use crate::practice::dice::Dice;
-use crate::practice::figure::{Cell, Figure, Table};
-use crate::practice::{Exercise, Kind, Level};
-use crate::scenario::Evidence;
-use crate::sim::NodeId;
+use crate::dice::Dice;
+use crate::figure::{Cell, Figure, Table};
+use crate::{Exercise, Kind, Level};
 use cluster::Cluster;
 use construct::Goals;
+use netsplit_core::labs::Lab;
+use netsplit_core::scenario::Evidence;
+use netsplit_sim::NodeId;
 use netsplit_text::{msg, t};
 use rule::{Key, Ring, SIZE, distance, names};
 

@@ -3,10 +3,10 @@
 use super::REPLICAS;
 use super::cluster::Cluster;
 use super::rule::{Key, Ring, key_names, name, names};
-use crate::practice::kinds::selection::{first_mistake, select, selected, verdict};
-use crate::practice::words::list;
-use crate::practice::{Answer, Form, Part, Verdict};
-use crate::sim::NodeId;
+use crate::kinds::selection::{first_mistake, select, selected, verdict};
+use crate::words::list;
+use crate::{Answer, Form, Part, Verdict};
+use netsplit_sim::NodeId;
 use netsplit_text::{t, tn};
 use std::rc::Rc;
 use std::slice::from_ref;

@@ -1,8 +1,8 @@
 //! Consistent hashing by hand, with successors, virtual nodes and replicas as in Dynamo (DeCandia et al. 2007,
 //! §4.2 and §4.3).
 
-use crate::practice::figure::{self, Figure};
-use crate::sim::NodeId;
+use crate::figure::{self, Figure};
+use netsplit_sim::NodeId;
 use netsplit_text::t;
 
 /// The number of positions.

@@ -1,12 +1,12 @@
 //! Plays a schedule in the ACID lab, with a client for each transaction, and reads what happened.
 
 use super::{Statement, Step, Tx, transactions};
-use crate::kit::script::run_command;
-use crate::kit::transactions::Level as Isolation;
-use crate::labs::Lab;
-use crate::practice::exercise::Verdict;
-use crate::practice::run::Run;
-use crate::sim::{Input, MS, Micros, NodeId, Operation, Outcome, Panel, StoryRecord, Value, When};
+use crate::exercise::Verdict;
+use crate::run::Run;
+use netsplit_core::labs::Lab;
+use netsplit_kit::script::run_command;
+use netsplit_kit::transactions::Level as Isolation;
+use netsplit_sim::{Input, MS, Micros, NodeId, Operation, Outcome, Panel, StoryRecord, Value, When};
 
 /// How long every message takes.
 const DELAY: Micros = 20 * MS;

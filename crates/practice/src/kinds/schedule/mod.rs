@@ -6,8 +6,8 @@ mod order;
 pub use lab::{Effect, Played, Setup};
 pub use order::{Goal, interleavings, order_part, reordered};
 
-use crate::practice::dice::Dice;
-use crate::practice::figure::{Cell, Figure, Table};
+use crate::dice::Dice;
+use crate::figure::{Cell, Figure, Table};
 
 use netsplit_text::t;
 use std::fmt;

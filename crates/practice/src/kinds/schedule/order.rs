@@ -1,8 +1,8 @@
 //! Questions in which the reader interleaves the steps of given transactions.
 
 use super::{Played, Setup, Step, with_commits};
-use crate::practice::exercise::{Part, Verdict};
-use crate::practice::form::{Answer, Form};
+use crate::exercise::{Part, Verdict};
+use crate::form::{Answer, Form};
 use netsplit_text::t;
 use std::rc::Rc;
 

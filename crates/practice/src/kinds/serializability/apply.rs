@@ -4,12 +4,12 @@ use super::precedence::{
     Arrow, arrow_name, backwards, cycle_name, graph, on_cycles, shared_reads, why, why_not,
 };
 use super::{Observed, figure, random_schedule, setting};
-use crate::practice::dice::Dice;
-use crate::practice::figure::Graph;
-use crate::practice::kinds::schedule::{Setup, Step, Tx, names, reordered, search};
-use crate::practice::kinds::selection::{first_mistake, select};
-use crate::practice::words::list;
-use crate::practice::{Answer, Exercise, Figure, Form, Part};
+use crate::dice::Dice;
+use crate::figure::Graph;
+use crate::kinds::schedule::{Setup, Step, Tx, names, reordered, search};
+use crate::kinds::selection::{first_mistake, select};
+use crate::words::list;
+use crate::{Answer, Exercise, Figure, Form, Part};
 use netsplit_text::t;
 use std::rc::Rc;
 

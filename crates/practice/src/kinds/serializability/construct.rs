@@ -2,13 +2,13 @@
 
 use super::precedence::{Arrow, arrow_name, cycle_name, graph, why};
 use super::{access, setting, text};
-use crate::practice::dice::Dice;
-use crate::practice::kinds::schedule::{
+use crate::dice::Dice;
+use crate::kinds::schedule::{
     Goal, Played, ROWS, Setup, Statement, Step, Tx, interleavings, names, order_part, reordered, serial,
     table,
 };
 
-use crate::practice::{Answer, Exercise, Part, Verdict};
+use crate::{Answer, Exercise, Part, Verdict};
 use netsplit_text::t;
 
 const TRANSACTIONS: [Tx; 3] = [Tx(1), Tx(2), Tx(3)];

@@ -8,11 +8,11 @@ mod precedence;
 mod recognise;
 
 use super::schedule::{self, Played, ROWS, Setup, Statement, Step, is_sensible, with_commits};
-use crate::kit::transactions::Level as Isolation;
-use crate::labs::Lab;
-use crate::practice::dice::Dice;
-use crate::practice::{Exercise, Figure, Kind, Level};
-use crate::scenario::Evidence;
+use crate::dice::Dice;
+use crate::{Exercise, Figure, Kind, Level};
+use netsplit_core::labs::Lab;
+use netsplit_core::scenario::Evidence;
+use netsplit_kit::transactions::Level as Isolation;
 use netsplit_text::{msg, t};
 use precedence::Arrow;
 

@@ -1,6 +1,6 @@
 //! The textbook rule: Bernstein, Hadzilacos and Goodman, *Concurrency Control and Recovery in Database Systems*, 1987, §2.3.
 
-use crate::practice::kinds::schedule::{Statement, Step, Tx};
+use crate::kinds::schedule::{Statement, Step, Tx};
 use netsplit_text::t;
 
 /// From the transaction that must come first to the one that must follow it.
@@ -116,7 +116,7 @@ pub fn whether_conflict(one: Step, other: Step) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::practice::kinds::schedule::parse;
+    use crate::kinds::schedule::parse;
 
     #[test]
     fn a_transaction_that_starts_first_can_come_second() {

@@ -2,11 +2,11 @@
 
 use super::precedence::{Arrow, conflict, conflicts, graph, shared_reads, whether_conflict, why, why_not};
 use super::{Observed, figure, random_schedule, setting};
-use crate::kit::transactions::Level as Isolation;
-use crate::practice::dice::Dice;
-use crate::practice::kinds::schedule::{Setup, Step, Tx, names, search};
-use crate::practice::kinds::selection::{first_mistake, select};
-use crate::practice::{Answer, Exercise, Form, Part};
+use crate::dice::Dice;
+use crate::kinds::schedule::{Setup, Step, Tx, names, search};
+use crate::kinds::selection::{first_mistake, select};
+use crate::{Answer, Exercise, Form, Part};
+use netsplit_kit::transactions::Level as Isolation;
 use netsplit_text::t;
 use std::rc::Rc;
 

@@ -1,7 +1,7 @@
 //! The events of three processes, and the messages between them.
 
-use crate::practice::dice::Dice;
-use crate::practice::figure::{self, Figure, SpaceTime};
+use crate::dice::Dice;
+use crate::figure::{self, Figure, SpaceTime};
 use std::ops::Range;
 
 /// The lab's names for its processes.

@@ -1,10 +1,10 @@
 //! Questions that ask for one more message. It joins two internal events, so that no event is renamed.
 
 use super::{Diagram, Event, Message, Played};
-use crate::labs::Lab;
-use crate::practice::kinds::selection::{select, selected};
-use crate::practice::words::list;
-use crate::practice::{Answer, Form, Judge, Verdict};
+use crate::kinds::selection::{select, selected};
+use crate::words::list;
+use crate::{Answer, Form, Judge, Verdict};
+use netsplit_core::labs::Lab;
 use netsplit_text::{t, tn};
 use std::rc::Rc;
 

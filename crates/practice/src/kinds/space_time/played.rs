@@ -1,11 +1,11 @@
 //! A diagram, played in the lab.
 
 use super::{Clock, Diagram, Event};
-use crate::kit::script::run_command;
-use crate::labs::Lab;
-use crate::practice::Verdict;
-use crate::practice::run::Run;
-use crate::sim::{Causality, EventRecord, Input, MS, NodeId, When};
+use crate::Verdict;
+use crate::run::Run;
+use netsplit_core::labs::Lab;
+use netsplit_kit::script::run_command;
+use netsplit_sim::{Causality, EventRecord, Input, MS, NodeId, When};
 
 /// No random events, messages wait to be delivered, and both clocks are shown.
 const SETTINGS: [(&str, i64); 3] = [("rate", 0), ("by_hand", 1), ("shown", 2)];

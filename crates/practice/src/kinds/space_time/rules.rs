@@ -1,7 +1,7 @@
 //! What the textbook reads from a diagram: happened-before, and the two kinds of clock.
 
 use super::{Diagram, Event, PROCESSES};
-use crate::sim::{Causality, Value};
+use netsplit_sim::{Causality, Value};
 
 /// The timestamps of an event.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

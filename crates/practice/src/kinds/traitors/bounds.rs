@@ -6,12 +6,12 @@
 
 use super::rule::{self, Army};
 use super::siege::{COMMANDER, Siege, Traitor, lieutenants};
-use crate::labs::Lab;
-use crate::practice::dice::Dice;
-use crate::practice::figure::{Cell, Figure, Table};
-use crate::practice::kinds::selection::{first_mistake, select, verdict};
-use crate::practice::{Exercise, Form, Part, Verdict};
-use crate::sim::NodeId;
+use crate::dice::Dice;
+use crate::figure::{Cell, Figure, Table};
+use crate::kinds::selection::{first_mistake, select, verdict};
+use crate::{Exercise, Form, Part, Verdict};
+use netsplit_core::labs::Lab;
+use netsplit_sim::NodeId;
 use netsplit_text::t;
 use std::rc::Rc;
 

@@ -3,12 +3,12 @@
 
 use super::rule::{self, Army};
 use super::siege::{COMMANDER, Siege, lieutenants, name, names};
-use crate::labs::Lab;
-use crate::practice::dice::Dice;
-use crate::practice::kinds::selection::{sample, selected, verdict};
-use crate::practice::words::list;
-use crate::practice::{Answer, Exercise, Form, Part, Verdict};
-use crate::sim::NodeId;
+use crate::dice::Dice;
+use crate::kinds::selection::{sample, selected, verdict};
+use crate::words::list;
+use crate::{Answer, Exercise, Form, Part, Verdict};
+use netsplit_core::labs::Lab;
+use netsplit_sim::NodeId;
 use netsplit_text::{t, tn};
 use std::rc::Rc;
 

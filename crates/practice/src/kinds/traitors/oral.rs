@@ -2,13 +2,13 @@
 
 use super::rule::{self, Army};
 use super::siege::{COMMANDER, Siege, Traitor, lieutenants, name, names, tally};
-use crate::labs::Lab;
-use crate::practice::dice::Dice;
-use crate::practice::figure::{Cell, Figure, Table};
-use crate::practice::kinds::selection::{first_mistake, sample, select, selected, verdict};
-use crate::practice::words::list;
-use crate::practice::{Exercise, Form, Part};
-use crate::sim::NodeId;
+use crate::dice::Dice;
+use crate::figure::{Cell, Figure, Table};
+use crate::kinds::selection::{first_mistake, sample, select, selected, verdict};
+use crate::words::list;
+use crate::{Exercise, Form, Part};
+use netsplit_core::labs::Lab;
+use netsplit_sim::NodeId;
 use netsplit_text::t;
 use std::rc::Rc;
 

@@ -1,11 +1,11 @@
 //! One order of the commander, played in the lab with traitors who lie as they're told.
 
 use super::rule::Army;
-use crate::kit::script::run_command;
-use crate::labs::Lab;
-use crate::practice::run::Run;
-use crate::practice::words::list;
-use crate::sim::{Input, MS, NodeId, Tone};
+use crate::run::Run;
+use crate::words::list;
+use netsplit_core::labs::Lab;
+use netsplit_kit::script::run_command;
+use netsplit_sim::{Input, MS, NodeId, Tone};
 use netsplit_text::t;
 
 pub const COMMANDER: NodeId = NodeId(0);

@@ -1,11 +1,11 @@
 //! Questions that ask for a run in which an event has given timestamps.
 
-use crate::labs::Lab;
-use crate::practice::dice::Dice;
-use crate::practice::kinds::space_time::{
+use crate::dice::Dice;
+use crate::kinds::space_time::{
     Clock, Diagram, Event, Message, PROCESSES, Played, extra_message, vector_text,
 };
-use crate::practice::{Answer, Exercise, Form, Part, Verdict};
+use crate::{Answer, Exercise, Form, Part, Verdict};
+use netsplit_core::labs::Lab;
 use netsplit_text::t;
 use std::rc::Rc;
 

@@ -5,10 +5,10 @@ mod stamp;
 
 use super::selection::sample;
 use super::space_time::{Clock, Diagram, Event, PROCESSES, Played, vector_text};
-use crate::labs::Lab;
-use crate::practice::dice::Dice;
-use crate::practice::{Exercise, Kind, Level};
-use crate::scenario::Evidence;
+use crate::dice::Dice;
+use crate::{Exercise, Kind, Level};
+use netsplit_core::labs::Lab;
+use netsplit_core::scenario::Evidence;
 use netsplit_text::{msg, t};
 use std::cmp::Ordering;
 use std::rc::Rc;

@@ -1,8 +1,8 @@
 //! Questions that ask for timestamps.
 
-use crate::practice::kinds::space_time::{Event, PROCESSES, Played, vector_text};
-use crate::practice::words::list;
-use crate::practice::{Answer, Form, Part};
+use crate::kinds::space_time::{Event, PROCESSES, Played, vector_text};
+use crate::words::list;
+use crate::{Answer, Form, Part};
 use netsplit_text::t;
 use std::rc::Rc;
 

@@ -4,7 +4,7 @@ use super::disk::{Command, Entry};
 use super::server::Role;
 use super::{Config, MultiPaxos, Server, story};
 use netsplit_kit::kv::Store;
-use netsplit_kit::linear::{self, LinearizabilityMonitor};
+use netsplit_kit::linearizability_monitor::{self, LinearizabilityMonitor};
 use netsplit_kit::liveness::{self, LivenessMonitor};
 use netsplit_kit::model::Model;
 use netsplit_kit::quorum::Tally;
@@ -22,7 +22,7 @@ netsplit_sim::properties! {
     SAME_STATE "Same State":
         "Servers that have executed the log up to the same slot have the same data.";
     LINEARIZABILITY "Linearizability":
-        linear::ABOUT;
+        linearizability_monitor::ABOUT;
     LIVENESS "Liveness":
         liveness::ABOUT, eventually liveness::DEADLINE;
 }

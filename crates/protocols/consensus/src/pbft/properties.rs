@@ -4,7 +4,7 @@ use super::client::Client;
 use super::disk::{Disk, Executed};
 use super::signature::Digest;
 use super::{Config, Pbft, story};
-use netsplit_kit::linear::{self, LinearizabilityMonitor};
+use netsplit_kit::linearizability_monitor::{self, LinearizabilityMonitor};
 use netsplit_kit::model::Model;
 use netsplit_kit::quorum::Tally;
 use netsplit_sim::{
@@ -27,7 +27,7 @@ netsplit_sim::properties! {
     CERTIFICATE "Certificate":
         "An honest replica executes a request only if it's prepared at f + 1 or more honest replicas.";
     LINEARIZABILITY "Linearizability":
-        linear::ABOUT;
+        linearizability_monitor::ABOUT;
     LIVENESS "Liveness":
         "Once the network recovers, every waiting client eventually gets its result. This is only guaranteed \
          if at most f replicas are faulty.", eventually CALM;

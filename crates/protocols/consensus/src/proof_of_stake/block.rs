@@ -1,6 +1,6 @@
 //! Blocks, and votes on some of them.
 
-use netsplit_kit::chain;
+use netsplit_kit::blockchain;
 use netsplit_kit::sha256::Hash;
 use netsplit_sim::{NodeId, SortedMap, format_decimal};
 use serde::Serialize;
@@ -67,7 +67,7 @@ pub struct Block {
 }
 
 /// All blocks that a validator knows.
-pub type Chain = chain::Chain<Block>;
+pub type Chain = blockchain::Chain<Block>;
 
 impl Block {
     /// The block that everybody has.
@@ -119,7 +119,7 @@ impl Block {
     }
 }
 
-impl chain::Block for Block {
+impl blockchain::Block for Block {
     fn hash(&self) -> Hash {
         self.hash
     }

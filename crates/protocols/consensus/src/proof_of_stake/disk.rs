@@ -1,7 +1,7 @@
 //! What survives a crash.
 
 use super::{Block, Chain, Evidence, Vote};
-use netsplit_kit::chain::OrphanBlocks;
+use netsplit_kit::blockchain::OrphanBlocks;
 use netsplit_kit::sha256::Hash;
 use netsplit_sim::{NodeId, SharedMap, SortedMap, SortedSet};
 use serde::Serialize;

@@ -2,14 +2,14 @@
 
 use super::work::{difficulty, first_target};
 use super::{Block, Coin, Config, Payment, SHOP};
-use netsplit_kit::chain;
+use netsplit_kit::blockchain;
 use netsplit_kit::sha256::Hash;
 use netsplit_sim::NodeId;
 
 /// All blocks that a node knows. The branch with the most work in it is the longest.
-pub type Chain = chain::Chain<Block>;
+pub type Chain = blockchain::Chain<Block>;
 
-impl chain::Block for Block {
+impl blockchain::Block for Block {
     fn hash(&self) -> Hash {
         self.hash
     }

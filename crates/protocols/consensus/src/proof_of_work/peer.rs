@@ -4,7 +4,7 @@ use super::chain::{allows, first};
 use super::timestamps::{is_backdated, is_in_the_future};
 use super::work::next_target;
 use super::{Block, Chain, Config, Context, Message, Payment, story};
-use netsplit_kit::chain::OrphanBlocks;
+use netsplit_kit::blockchain::OrphanBlocks;
 use netsplit_kit::sha256::Hash;
 use netsplit_sim::{NodeId, narrate};
 use serde::Serialize;

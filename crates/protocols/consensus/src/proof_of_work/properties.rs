@@ -3,7 +3,7 @@
 use super::chain::allows;
 use super::timestamps::{is_backdated, is_in_the_future};
 use super::{Block, Chain, Node, story};
-use netsplit_kit::chain::Entry;
+use netsplit_kit::blockchain::Entry;
 use netsplit_kit::sha256::Hash;
 use netsplit_sim::{
     Health, MonitorContext, NodeId, NodeState, Properties, PropertyDescription, PropertyReport, SortedSet,

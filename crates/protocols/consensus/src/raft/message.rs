@@ -164,16 +164,6 @@ impl Message {
     }
 }
 
-impl LogCommand {
-    /// Whether a client asked for it, and which request it was.
-    pub fn client_request_id(&self) -> Option<RequestId> {
-        match self {
-            LogCommand::Noop | LogCommand::Configuration(_) => None,
-            LogCommand::Op { origin, .. } => *origin,
-        }
-    }
-}
-
 /// What is 0 is left out of the digest: so runs that don't use it keep the digest that they always had.
 #[cfg_attr(
     target_pointer_width = "64",

@@ -7,7 +7,7 @@ use super::disk::{Disk, Entry, Log, LogCommand};
 use super::election::is_leader_stickiness_on;
 use super::server::{Role, Server};
 use super::{Config, Raft, story};
-use netsplit_kit::linear::{self, LinearizabilityMonitor};
+use netsplit_kit::linearizability_monitor::{self, LinearizabilityMonitor};
 use netsplit_kit::liveness::{self, LivenessMonitor};
 use netsplit_kit::model::Model;
 use netsplit_kit::quorum::Tally;
@@ -34,7 +34,7 @@ netsplit_sim::properties! {
     STATE_MACHINE_SAFETY "State Machine Safety":
         "No two servers apply different entries at the same index.";
     LINEARIZABILITY "Linearizability":
-        linear::ABOUT;
+        linearizability_monitor::ABOUT;
     LIVENESS "Liveness":
         "Once the faults are over, a leader is eventually elected, and every waiting client gets its reply. \
          After a server has been removed, that's only guaranteed if servers ignore candidates while they hear \

@@ -5,7 +5,7 @@
 
 use super::disk::{History, Transaction, zxid};
 use super::{Config, LeaderState, Phase, Server, Step, Zab, story};
-use netsplit_kit::linear::{self, LinearizabilityMonitor};
+use netsplit_kit::linearizability_monitor::{self, LinearizabilityMonitor};
 use netsplit_kit::liveness::{self, LivenessMonitor};
 use netsplit_kit::model::Model;
 use netsplit_sim::{
@@ -38,7 +38,7 @@ netsplit_sim::properties! {
         "A client's requests take effect in the order in which it sent them: a read reflects the client's own \
          writes and everything that it has read before.";
     LINEARIZABILITY "Linearizability":
-        linear::ABOUT;
+        linearizability_monitor::ABOUT;
     LIVENESS "Liveness":
         liveness::ABOUT, eventually liveness::DEADLINE;
 }

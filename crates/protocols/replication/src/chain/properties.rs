@@ -1,7 +1,7 @@
 //! The chain's guarantees, checked after every event.
 
 use super::{ChainReplication, Server, story};
-use netsplit_kit::linear::LinearizabilityMonitor;
+use netsplit_kit::linearizability_monitor::LinearizabilityMonitor;
 use netsplit_kit::model::Model;
 use netsplit_sim::{MonitorContext, NodeId, NodeState, Properties, PropertyDescription, PropertyReport};
 

@@ -7,8 +7,8 @@
 use super::server::{Server, acknowledge, apply_update, broadcast, is_written, read};
 use super::update::Update;
 use super::{Context, Promise, story};
+use netsplit_kit::dotted_versions::Dot;
 use netsplit_kit::kv::{Op, RequestId};
-use netsplit_kit::versions::Dot;
 use netsplit_sim::narrate;
 use std::rc::Rc;
 

@@ -4,8 +4,8 @@
 use super::message::{Message, Reply};
 use super::{Config, Context, SharedMemory, Timer, story};
 use netsplit_kit::client::{self, ClientBehaviour, RequestReason, Workload};
+use netsplit_kit::dotted_versions::VersionSet;
 use netsplit_kit::kv::RequestId;
-use netsplit_kit::versions::VersionSet;
 use netsplit_sim::{NodeId, narrate};
 use serde::Serialize;
 

@@ -1,7 +1,7 @@
 //! What survives a server's crash: its replica and the updates that produced it.
 
 use super::update::Update;
-use netsplit_kit::versions::VersionSet;
+use netsplit_kit::dotted_versions::VersionSet;
 use netsplit_sim::{Micros, NodeId, SharedVec, SortedMap};
 use serde::Serialize;
 use std::rc::Rc;

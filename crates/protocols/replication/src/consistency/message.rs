@@ -1,8 +1,8 @@
 //! Messages between servers and clients.
 
 use super::update::Update;
+use netsplit_kit::dotted_versions::VersionSet;
 use netsplit_kit::kv::{Op, RequestId, Response};
-use netsplit_kit::versions::VersionSet;
 use serde::Serialize;
 use std::rc::Rc;
 

@@ -8,8 +8,8 @@ use super::message::Message;
 use super::server::{Server, acknowledge, apply_update, broadcast, is_written, read};
 use super::update::Update;
 use super::{Context, Promise, story};
+use netsplit_kit::dotted_versions::{Dot, VersionSet};
 use netsplit_kit::kv::{Op, RequestId};
-use netsplit_kit::versions::{Dot, VersionSet};
 use netsplit_sim::{NodeId, narrate};
 use std::rc::Rc;
 

@@ -4,7 +4,7 @@ use super::ordered::SEQUENCER;
 use super::sessions::{Read, Sessions};
 use super::{Client, Config, Disk, Promise, SharedMemory, Update, story};
 use netsplit_kit::kv::{Op, RequestId};
-use netsplit_kit::linear::{self, LinearizabilityMonitor};
+use netsplit_kit::linearizability_monitor::{self, LinearizabilityMonitor};
 use netsplit_kit::model::Model;
 use netsplit_sim::{
     Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Outcome, Properties, PropertyDescription,
@@ -21,7 +21,7 @@ const EVERYWHERE_WITHIN: Micros = 5_000_000;
 const IN_TRANSIT: Micros = 2_000_000;
 
 netsplit_sim::properties! {
-    LINEARIZABLE "Linearizability": linear::ABOUT;
+    LINEARIZABLE "Linearizability": linearizability_monitor::ABOUT;
     ONE_ORDER "One Order": "All servers apply the same updates in the same order, and what each client reads \
         fits that order.";
     CAUSE_FIRST "Cause Before Effect": "No server applies a write before the writes that might have caused \

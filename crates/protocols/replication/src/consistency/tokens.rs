@@ -5,8 +5,8 @@
 
 use super::server::Server;
 use super::{Context, story};
+use netsplit_kit::dotted_versions::VersionSet;
 use netsplit_kit::kv::{Op, RequestId};
-use netsplit_kit::versions::VersionSet;
 use netsplit_sim::narrate;
 use serde::Serialize;
 

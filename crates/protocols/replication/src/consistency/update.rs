@@ -1,7 +1,7 @@
 //! The updates that servers replicate.
 
+use netsplit_kit::dotted_versions::{Dot, VersionSet};
 use netsplit_kit::kv::{Op, RequestId};
-use netsplit_kit::versions::{Dot, VersionSet};
 use netsplit_sim::Micros;
 use serde::Serialize;
 use std::fmt;

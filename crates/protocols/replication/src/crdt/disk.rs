@@ -1,7 +1,7 @@
 //! What survives a device's crash: everything but its undo history and the operations that it's holding back.
 
 use super::{Note, Operation};
-use netsplit_kit::versions::VersionSet;
+use netsplit_kit::dotted_versions::VersionSet;
 use netsplit_sim::SharedVec;
 use serde::Serialize;
 use std::rc::Rc;

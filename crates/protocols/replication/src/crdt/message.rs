@@ -1,7 +1,7 @@
 //! The messages between devices.
 
 use super::{Note, Operation};
-use netsplit_kit::versions::VersionSet;
+use netsplit_kit::dotted_versions::VersionSet;
 use serde::Serialize;
 use std::rc::Rc;
 

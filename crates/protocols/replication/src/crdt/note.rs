@@ -1,7 +1,7 @@
 //! The note, which consists of four independent CRDTs.
 
 use super::{Config, Counter, Operation, Register, Set, Text, Update};
-use netsplit_kit::versions::VersionSet;
+use netsplit_kit::dotted_versions::VersionSet;
 use netsplit_sim::NodeId;
 use serde::Serialize;
 

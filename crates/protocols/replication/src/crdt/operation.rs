@@ -1,7 +1,7 @@
 //! Operations, as devices send them to each other.
 
 use super::text::{Run, Stamp};
-use netsplit_kit::versions::{Dot, VersionSet};
+use netsplit_kit::dotted_versions::{Dot, VersionSet};
 use netsplit_sim::Micros;
 use serde::Serialize;
 use std::fmt;

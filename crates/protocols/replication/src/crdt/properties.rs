@@ -1,7 +1,7 @@
 //! The properties of the replicated note.
 
 use super::{Config, Disk, Replica, Update, story};
-use netsplit_kit::versions::VersionSet;
+use netsplit_kit::dotted_versions::VersionSet;
 use netsplit_sim::{
     Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
     PropertyReport, SharedVec,

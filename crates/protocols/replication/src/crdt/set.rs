@@ -3,7 +3,7 @@
 //! version vectors instead of tombstones (Bieniusa et al., *An optimized conflict-free replicated set*,
 //! 2012).
 
-use netsplit_kit::versions::{Dot, VersionSet};
+use netsplit_kit::dotted_versions::{Dot, VersionSet};
 use netsplit_sim::SortedMap;
 use serde::Serialize;
 use std::rc::Rc;

@@ -2,7 +2,7 @@
 //! permanent id and is inserted after the letter that was to its left when it was typed. Deleted letters
 //! remain as tombstones, because concurrent insertions might refer to them.
 
-use netsplit_kit::versions::{Dot, VersionSet};
+use netsplit_kit::dotted_versions::{Dot, VersionSet};
 use netsplit_sim::{NodeId, SortedMap};
 use serde::Serialize;
 use smallvec::SmallVec;

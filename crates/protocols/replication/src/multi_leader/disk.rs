@@ -1,7 +1,7 @@
 //! A leader's data, which survives a crash but not a fire.
 
 use super::write::Write;
-use netsplit_kit::versions::{Siblings, VersionSet};
+use netsplit_kit::dotted_versions::{Siblings, VersionSet};
 use netsplit_sim::{Micros, NodeId, SharedVec, SortedMap};
 use serde::Serialize;
 use std::rc::Rc;

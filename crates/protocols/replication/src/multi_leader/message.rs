@@ -2,8 +2,8 @@
 
 use super::write::Write;
 use netsplit_kit::client::Answer;
+use netsplit_kit::dotted_versions::VersionSet;
 use netsplit_kit::kv::{Op, RequestId};
-use netsplit_kit::versions::VersionSet;
 use serde::Serialize;
 use std::rc::Rc;
 

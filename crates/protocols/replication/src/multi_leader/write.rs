@@ -1,7 +1,7 @@
 //! A write in the replication log.
 
+use netsplit_kit::dotted_versions::Version;
 use netsplit_kit::kv::RequestId;
-use netsplit_kit::versions::Version;
 use netsplit_sim::Micros;
 use serde::Serialize;
 use std::fmt;

@@ -8,9 +8,9 @@
 use super::message::{Answer, Message};
 use super::server::{Server, merge_versions};
 use super::{Context, Timer, story};
+use netsplit_kit::dotted_versions::Siblings;
 use netsplit_kit::kv::{Op, RequestId};
 use netsplit_kit::quorum::Tally;
-use netsplit_kit::versions::Siblings;
 use netsplit_sim::{NodeId, narrate};
 use serde::Serialize;
 

@@ -4,8 +4,8 @@
 use super::message::{Answer, Message};
 use super::server::{Server, merge_versions};
 use super::{Context, story};
+use netsplit_kit::dotted_versions::Siblings;
 use netsplit_kit::kv::RequestId;
-use netsplit_kit::versions::Siblings;
 use netsplit_sim::narrate;
 use std::rc::Rc;
 

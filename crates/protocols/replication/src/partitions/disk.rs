@@ -1,6 +1,6 @@
 //! What survives a server's crash.
 
-use netsplit_kit::versions::{Dot, Siblings, Version, VersionSet};
+use netsplit_kit::dotted_versions::{Dot, Siblings, Version, VersionSet};
 use netsplit_sim::{Micros, NodeId, SortedMap};
 use serde::Serialize;
 use std::rc::Rc;

@@ -1,7 +1,7 @@
 //! The messages of servers and clients.
 
+use netsplit_kit::dotted_versions::Siblings;
 use netsplit_kit::kv::{Op, RequestId, Response};
-use netsplit_kit::versions::Siblings;
 use serde::Serialize;
 use std::rc::Rc;
 

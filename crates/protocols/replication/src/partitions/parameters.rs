@@ -2,8 +2,8 @@
 //! that the two labs can be compared.
 
 use netsplit_kit::conflicts::Conflicts;
+use netsplit_kit::dotted_versions::Siblings;
 use netsplit_kit::quorum::majority;
-use netsplit_kit::versions::Siblings;
 use netsplit_sim::Unit;
 
 netsplit_sim::choices! {

@@ -1,7 +1,7 @@
 //! The properties: linearizability for the consistent strategies, and convergence for all five.
 
 use super::{Config, Coordination, Level, Register, story};
-use netsplit_kit::linear::LinearizabilityMonitor;
+use netsplit_kit::linearizability_monitor::LinearizabilityMonitor;
 use netsplit_kit::model::Model;
 use netsplit_sim::{
     Micros, MonitorContext, NetworkConfig, NodeState, Operation, Outcome, Properties, PropertyDescription,

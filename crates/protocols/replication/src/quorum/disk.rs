@@ -3,7 +3,7 @@
 use super::Config;
 use super::tombstones::is_tombstone;
 use super::versioning::{reconcile, reconciled};
-use netsplit_kit::versions::{Siblings, VersionSet};
+use netsplit_kit::dotted_versions::{Siblings, VersionSet};
 use netsplit_sim::{NodeId, SortedMap};
 use serde::Serialize;
 use std::rc::Rc;

@@ -15,7 +15,7 @@ use super::session::OwnWrites;
 use super::story::{self, named};
 use super::versioning::{new_version, reconciled};
 use super::{Config, Context};
-use netsplit_kit::versions::{Siblings, Version, VersionSet};
+use netsplit_kit::dotted_versions::{Siblings, Version, VersionSet};
 use netsplit_sim::{NodeId, Value, narrate};
 use std::rc::Rc;
 

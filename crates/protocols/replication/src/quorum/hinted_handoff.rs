@@ -8,8 +8,8 @@ use super::replication::{is_replica, preference_list, replicas};
 use super::story::{self, named};
 use super::versioning::reconcile;
 use super::{Config, Context};
+use netsplit_kit::dotted_versions::Siblings;
 use netsplit_kit::quorum::Tally;
-use netsplit_kit::versions::Siblings;
 use netsplit_sim::{NodeId, SortedMap, narrate};
 use std::rc::Rc;
 

@@ -1,9 +1,9 @@
 //! The messages. Write, Ack, Read and Response are the W, A, R and S of Bailis et al. 2012 (§4).
 
 use super::session::OwnWrites;
+use netsplit_kit::dotted_versions::{Dot, Siblings, Version, VersionSet};
 pub use netsplit_kit::kv::RequestId;
 use netsplit_kit::merkle::TreeIndex;
-use netsplit_kit::versions::{Dot, Siblings, Version, VersionSet};
 use netsplit_sim::NodeId;
 use serde::Serialize;
 use std::rc::Rc;

@@ -7,8 +7,8 @@ use super::partitioning::home;
 use super::replication::replicas;
 use super::tombstones::{TOMBSTONE, is_tombstone, live};
 use super::{Config, Quorum, story};
+use netsplit_kit::dotted_versions::{Siblings, VersionSet};
 use netsplit_kit::model::Model;
-use netsplit_kit::versions::{Siblings, VersionSet};
 use netsplit_sim::{
     MonitorContext, NetworkConfig, NodeId, NodeState, Operation, Outcome, Properties, PropertyDescription,
     PropertyReport, SortedMap,

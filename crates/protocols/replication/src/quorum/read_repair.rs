@@ -7,7 +7,7 @@ use super::message::{Message, Purpose};
 use super::partitioning::home;
 use super::replication::is_replica;
 use super::story::{self, named};
-use netsplit_kit::versions::Siblings;
+use netsplit_kit::dotted_versions::Siblings;
 use netsplit_sim::{NodeId, narrate};
 use std::rc::Rc;
 

@@ -1,6 +1,6 @@
 //! Read your writes (Terry et al. 1994): a client lists its own writes with a read, and the result must include them.
 
-use netsplit_kit::versions::{Siblings, Version, VersionSet};
+use netsplit_kit::dotted_versions::{Siblings, Version, VersionSet};
 use serde::Serialize;
 use std::rc::Rc;
 

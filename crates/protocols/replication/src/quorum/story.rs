@@ -1,6 +1,6 @@
 //! The story: what happens to a value, in plain sentences.
 
-use netsplit_kit::versions::Siblings;
+use netsplit_kit::dotted_versions::Siblings;
 use netsplit_text::t;
 
 netsplit_sim::story! {

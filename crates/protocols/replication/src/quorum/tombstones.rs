@@ -6,7 +6,7 @@
 //! has got the tombstone by then.
 
 use super::{Context, story};
-use netsplit_kit::versions::{Siblings, Version};
+use netsplit_kit::dotted_versions::{Siblings, Version};
 use netsplit_sim::narrate;
 use std::rc::Rc;
 

@@ -1,9 +1,9 @@
 //! Data versioning (§4.4): a write never changes a version, it adds a new one.
 //!
-//! Versions and their clocks are in [`netsplit_kit::versions`]. What nodes cannot reconcile, clients do: see `client`.
+//! Versions and their clocks are in [`netsplit_kit::dotted_versions`]. What nodes cannot reconcile, clients do: see `client`.
 
 use super::{Config, Context};
-use netsplit_kit::versions::{Dot, Siblings, Version, VersionSet};
+use netsplit_kit::dotted_versions::{Dot, Siblings, Version, VersionSet};
 use std::rc::Rc;
 
 /// Makes a version of a client's write. The context, which the client got from an earlier read, says what it replaces;

@@ -1,6 +1,6 @@
 //! How a search tries to break the agreement.
 
-use netsplit_kit::{FaultModel, Faults};
+use netsplit_kit::lab::{FaultModel, Faults};
 use netsplit_sim::MS;
 
 /// Nothing that goes wrong makes two decide differently. With the coin all decide once it is over.

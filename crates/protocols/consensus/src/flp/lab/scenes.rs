@@ -1,7 +1,7 @@
 //! One-click scenarios.
 
+use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::kill;
-use netsplit_kit::{Aim, Scene};
 use netsplit_sim::{Input, MS, MessageId, Micros, NodeId};
 
 pub(super) const P1: NodeId = NodeId(0);

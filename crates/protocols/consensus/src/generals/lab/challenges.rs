@@ -2,8 +2,8 @@
 
 use super::scenes::{C, EVEN, L2, L3};
 use crate::generals::byzantine::{AS_TOLD, BYZANTINE_FAULTS, OPPOSITE, TWO_FACED};
+use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::{byzantine, run_command};
-use netsplit_kit::{Aim, Challenge, Comparison};
 use netsplit_sim::MS;
 
 /// Nobody is a traitor at first.

@@ -1,6 +1,6 @@
 //! How a search tries to break the agreement.
 
-use netsplit_kit::{FaultModel, Faults};
+use netsplit_kit::lab::{FaultModel, Faults};
 use netsplit_sim::{MS, Sim};
 
 /// The generals cope with m traitors, where there are enough of them or they sign. Messages arrive in time (A1, A3).

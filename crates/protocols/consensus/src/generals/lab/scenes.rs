@@ -1,8 +1,8 @@
 //! One-click scenarios: the figures of the paper.
 
 use crate::generals::byzantine::{AS_TOLD, BYZANTINE_FAULTS, OPPOSITE, TWO_FACED};
+use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{byzantine, run_command};
-use netsplit_kit::{Aim, Scene};
 use netsplit_sim::{Input, MS, Micros, NodeId};
 
 pub(super) const C: NodeId = NodeId(0);

@@ -1,7 +1,7 @@
 //! How a search tries to break the protocol.
 
+use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::{cut, run_command};
-use netsplit_kit::{FaultModel, Faults, Participants};
 use netsplit_sim::{CommandCall, Input, MS, Micros, RandomStream};
 
 /// Paxos is safe whatever crashes and whatever the network does, as long as nobody lies.

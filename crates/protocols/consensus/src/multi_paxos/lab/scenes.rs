@@ -1,7 +1,7 @@
 //! One-click scenarios.
 
+use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, delay, heal, kill, lose, restart, run_command};
-use netsplit_kit::{Aim, Scene};
 use netsplit_sim::{Input, MS, Micros, NodeId};
 
 pub(super) const N1: NodeId = NodeId(0);

@@ -1,8 +1,8 @@
 //! Challenges, and comparisons side by side.
 
 use super::scenes::{A1, A2, DUEL, EVEN, P1, P2, slow_accepts};
+use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::{delay, kill, restart};
-use netsplit_kit::{Aim, Challenge, Comparison};
 use netsplit_sim::MS;
 
 pub static CHALLENGES: &[Challenge] = &[

@@ -3,7 +3,7 @@
 use super::scenes::lying::lie;
 use super::scenes::{QUIET, R0, R1, R2, R3, time_out};
 use crate::pbft::byzantine;
-use netsplit_kit::{Aim, Challenge, Comparison};
+use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_sim::MS;
 
 /// Clients that ask often enough.

@@ -2,7 +2,7 @@
 
 use super::scenes::lying::lie;
 use crate::pbft::byzantine::TWO_REQUESTS;
-use netsplit_kit::{FaultModel, Faults, Participants};
+use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_sim::{CommandCall, Input, MS, RandomStream, Sim};
 
 /// PBFT promises its properties whatever f replicas say, and whatever the network does.

@@ -3,8 +3,8 @@
 pub(super) mod lying;
 mod trap;
 
+use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::run_command;
-use netsplit_kit::{Aim, Scene};
 use netsplit_sim::{DelayDistribution, DelayRule, Input, MS, Micros, NodeId, NodeSet};
 
 pub(super) const R0: NodeId = NodeId(0);

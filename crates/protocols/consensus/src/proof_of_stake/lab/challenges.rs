@@ -2,8 +2,8 @@
 
 use super::scenes::{V1, V2};
 use crate::proof_of_stake::byzantine::{BYZANTINE_FAULTS, TWO_FACED};
+use netsplit_kit::lab::{Aim, Challenge, Comparison, Settings};
 use netsplit_kit::script::byzantine;
-use netsplit_kit::{Aim, Challenge, Comparison, Settings};
 use netsplit_sim::MS;
 
 /// Turns are short, and so is the time until something comes of an action.

@@ -1,8 +1,8 @@
 //! How a search tries to break what is final.
 
 use crate::proof_of_stake::byzantine::{BYZANTINE_FAULTS, TWO_FACED};
+use netsplit_kit::lab::{FaultModel, Faults, Prologue};
 use netsplit_kit::script::{byzantine, cut};
-use netsplit_kit::{FaultModel, Faults, Prologue};
 use netsplit_sim::{MS, Sim};
 
 /// What is final stays so whatever goes wrong, as long as fewer than a third lie; and those who do can be found.

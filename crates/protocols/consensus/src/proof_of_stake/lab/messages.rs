@@ -1,7 +1,7 @@
 //! What messages look like: their labels, and their fields.
 
 use crate::proof_of_stake::Message;
-use netsplit_kit::chain;
+use netsplit_kit::blockchain;
 use netsplit_sim::{InspectorField, MessageRole, MessageStyle, Tone, Value, label};
 use netsplit_text::{msg, t};
 
@@ -20,7 +20,7 @@ impl netsplit_sim::Message for Message {
         match self {
             Message::Block(block) => t!("Block {height}", height = block.height),
             Message::Request(_) => t!("missing block").to_owned(),
-            Message::Blocks(blocks) => chain::describe_blocks(blocks),
+            Message::Blocks(blocks) => blockchain::describe_blocks(blocks),
             Message::Vote(vote) => {
                 t!("Vote {from} → {to}", from = vote.source_height, to = vote.target_height)
             }
@@ -33,7 +33,7 @@ impl netsplit_sim::Message for Message {
                 vec![(msg!("text"), block.text().into()), (msg!("hash"), block.hash.to_string().into())]
             }
             Message::Request(hash) => vec![(msg!("hash"), hash.to_string().into())],
-            Message::Blocks(blocks) => vec![(msg!("hashes"), chain::hashes(blocks))],
+            Message::Blocks(blocks) => vec![(msg!("hashes"), blockchain::hashes(blocks))],
             Message::Vote(vote) => vec![
                 ("ν", vote.by.into()),
                 ("s", vote.source.short().into()),

@@ -1,8 +1,8 @@
 //! One-click scenarios.
 
 use crate::proof_of_stake::byzantine::{BYZANTINE_FAULTS, SURROUND, TWO_FACED};
+use netsplit_kit::lab::{Aim, Scene, Settings};
 use netsplit_kit::script::{byzantine, cut, heal, kill};
-use netsplit_kit::{Aim, Scene, Settings};
 use netsplit_sim::{Input, MS, Micros, NodeId};
 
 pub(super) const V1: NodeId = NodeId(0);

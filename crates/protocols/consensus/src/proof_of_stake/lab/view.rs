@@ -2,7 +2,7 @@
 
 use crate::proof_of_stake::stake::COIN;
 use crate::proof_of_stake::{Block, Config, Monitors, Timer, Validator};
-use netsplit_kit::chain;
+use netsplit_kit::blockchain;
 use netsplit_kit::sha256::Hash;
 use netsplit_sim::{
     BlockTreeNode, CommandParser, CommandSpec, Epoch, FormattedMs, Glyph, GlyphShape, LogCell, NetworkConfig,
@@ -57,18 +57,18 @@ impl ProtocolView for Validator {
             value: block.hash.short(),
             committed: block.height <= sure,
         };
-        chain::view(&disk.chain, disk.head, cell, out);
+        blockchain::view(&disk.chain, disk.head, cell, out);
     }
 
     fn panels(slots: &[NodeState<Self>], monitors: &Monitors, config: &Config) -> Vec<Panel> {
-        let at = chain::nodes_by_head(slots.iter().map(|slot| slot.disk.head));
+        let at = blockchain::nodes_by_head(slots.iter().map(|slot| slot.disk.head));
         let main = at.iter().max_by_key(|(hash, nodes)| {
             (nodes.len(), monitors.blocks.get(*hash).map_or(0, |entry| entry.block.height))
         });
         let main = main.map(|(hash, _)| *hash);
         let is_final = |hash: Hash| monitors.finalized.contains(&hash);
         let is_justified = |hash: Hash| slots.iter().any(|slot| slot.disk.justified.contains(&hash));
-        let tree = chain::tree(msg!("Blocks"), &monitors.blocks, main, |_, block| BlockTreeNode {
+        let tree = blockchain::tree(msg!("Blocks"), &monitors.blocks, main, |_, block| BlockTreeNode {
             label: format!("v{}", block.proposer.0 + 1),
             hue: u64::from(block.proposer.0) + 1,
             at: at.get(&block.hash).cloned().unwrap_or_default(),

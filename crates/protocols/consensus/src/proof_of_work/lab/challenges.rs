@@ -3,8 +3,8 @@
 use super::scenes::{M1, M2, M3, M4, M5};
 use crate::proof_of_work::SHOP;
 use crate::proof_of_work::byzantine::{BYZANTINE_FAULTS, TWICE};
+use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::{byzantine, cut, run_command};
-use netsplit_kit::{Aim, Challenge, Comparison};
 use netsplit_sim::MS;
 
 /// Blocks come ten times as fast, and so does what somebody brings about.

@@ -2,8 +2,8 @@
 
 use super::scenes::A_MINUTE_AHEAD;
 use crate::proof_of_work::byzantine::{BYZANTINE_FAULTS, IDLE, THIEF};
+use netsplit_kit::lab::{FaultModel, Faults, Participants, Prologue};
 use netsplit_kit::script::byzantine;
-use netsplit_kit::{FaultModel, Faults, Participants, Prologue};
 use netsplit_sim::{ByzantineFault, CommandCall, Input, MS, Micros, RandomStream};
 
 /// The chain copes with miners that come and go, and with messages that are lost. In a long split there are two.

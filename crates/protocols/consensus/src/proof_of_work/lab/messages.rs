@@ -1,7 +1,7 @@
 //! What messages look like: their labels, and their fields.
 
 use crate::proof_of_work::Message;
-use netsplit_kit::chain;
+use netsplit_kit::blockchain;
 use netsplit_sim::{InspectorField, MessageRole, MessageStyle, Tone, Value, label};
 use netsplit_text::{msg, t};
 
@@ -22,7 +22,7 @@ impl netsplit_sim::Message for Message {
             Message::Payment(payment) => t!("Coin {coin}", coin = payment.coin.name()),
             Message::Block(block) => t!("Block {height}", height = block.height),
             Message::Request(_) => t!("missing block").to_owned(),
-            Message::Blocks(blocks) => chain::describe_blocks(blocks),
+            Message::Blocks(blocks) => blockchain::describe_blocks(blocks),
             Message::Goods => t!("The goods").to_owned(),
         }
     }
@@ -38,7 +38,7 @@ impl netsplit_sim::Message for Message {
                 vec![(msg!("text"), block.text().into()), (msg!("hash"), block.hash.to_string().into())]
             }
             Message::Request(hash) => vec![(msg!("hash"), hash.to_string().into())],
-            Message::Blocks(blocks) => vec![(msg!("hashes"), chain::hashes(blocks))],
+            Message::Blocks(blocks) => vec![(msg!("hashes"), blockchain::hashes(blocks))],
             Message::Goods => Vec::new(),
         };
         pairs.into_iter().map(|(name, value)| InspectorField { name, value, disk: false }).collect()

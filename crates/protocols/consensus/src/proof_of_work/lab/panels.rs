@@ -4,7 +4,7 @@ use crate::proof_of_work::odds::{nakamoto, rosenfeld};
 use crate::proof_of_work::properties::Validity;
 use crate::proof_of_work::rewards::{Revenue, percent};
 use crate::proof_of_work::{Config, Monitors, Node};
-use netsplit_kit::chain;
+use netsplit_kit::blockchain;
 use netsplit_kit::sha256::Hash;
 use netsplit_sim::{BlockBranchStatus, BlockTreeNode, NodeId, NodeState, Panel, Value, format_decimal};
 use netsplit_text::{marked, msg, t};
@@ -22,7 +22,7 @@ pub fn all(slots: &[NodeState<Node>], monitors: &Monitors, config: &Config) -> V
 /// All blocks that anybody has found, and the end of the chain that counts.
 fn tree(slots: &[NodeState<Node>], monitors: &Monitors) -> (Panel, Option<Hash>) {
     let blocks = &monitors.blocks;
-    let at = chain::nodes_by_head(slots.iter().map(|slot| slot.disk.head));
+    let at = blockchain::nodes_by_head(slots.iter().map(|slot| slot.disk.head));
     let mut secret: Vec<Hash> = Vec::new();
     for slot in slots {
         if let Some(Node::Miner(_, miner)) = &slot.state {
@@ -38,7 +38,7 @@ fn tree(slots: &[NodeState<Node>], monitors: &Monitors) -> (Panel, Option<Hash>)
     let is_secret = |place: &usize| secret.contains(&blocks.entry(*place as u32).block.hash);
     let best = (0..blocks.len()).filter(counts).filter(|place| !is_secret(place)).max_by_key(rank);
     let best = best.map(|place| blocks.entry(place as u32).block.hash);
-    let tree = chain::tree(msg!("Blocks"), blocks, best, |place, block| BlockTreeNode {
+    let tree = blockchain::tree(msg!("Blocks"), blocks, best, |place, block| BlockTreeNode {
         label: if block.height == 0 { "0".to_owned() } else { format!("m{}", block.miner.0) },
         hue: u64::from(block.miner.0),
         status: match (counts(&place), is_secret(&place)) {

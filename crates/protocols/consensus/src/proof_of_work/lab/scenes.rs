@@ -2,8 +2,8 @@
 
 use crate::proof_of_work::SHOP;
 use crate::proof_of_work::byzantine::{BYZANTINE_FAULTS, IDLE, SELFISH, THIEF, TWICE};
+use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{byzantine, cut, heal, run_command, set};
-use netsplit_kit::{Aim, Scene};
 use netsplit_sim::{Input, MS, Micros, NodeId};
 
 pub(super) const M1: NodeId = NodeId(1);

@@ -5,7 +5,7 @@ use super::panels;
 use crate::proof_of_work::{
     Block, Config, Disk, DoubleSpend, Kind, Miner, Monitors, Node, OrderStatus, Peer, Shop, Timer,
 };
-use netsplit_kit::chain;
+use netsplit_kit::blockchain;
 use netsplit_sim::{
     CommandGestures, CommandParser, CommandSpec, Epoch, Glyph, GlyphShape, LogCell, NetworkConfig,
     NodeContext, NodeState, NodeView, Panel, ProtocolView, Tone, label,
@@ -69,7 +69,7 @@ fn view_chain(disk: &Disk, config: &Config, out: &mut NodeView) {
         value: block.hash.short(),
         committed: height - block.height + 1 >= config.confirmations,
     };
-    chain::view(&disk.chain, disk.head, cell, out);
+    blockchain::view(&disk.chain, disk.head, cell, out);
     // Where there is no room for cells, one sees by the hash who is on which branch.
     out.cells_summary = disk.head.short();
 }

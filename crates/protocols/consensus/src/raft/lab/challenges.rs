@@ -2,8 +2,8 @@
 
 use super::scenes::{C1, C2, N1, N2, N3, N4, N5, client_write_input, election_timeout_input};
 use crate::raft::parameters::CheckQuorum;
+use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::{cut, lose};
-use netsplit_kit::{Aim, Challenge, Comparison};
 use netsplit_sim::{Input, MS, Micros};
 
 /// Timeouts that do not pass while somebody thinks.

@@ -2,7 +2,7 @@
 
 use crate::raft::leases::HUNDRED_PERCENT;
 use crate::raft::reads::ReadMode;
-use netsplit_kit::{FaultModel, Faults, Participants};
+use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_sim::{CommandCall, Input, MS, Micros, NodeId, RandomStream, Sim};
 
 /// Raft promises its properties whatever servers and network do, short of lying (§2).

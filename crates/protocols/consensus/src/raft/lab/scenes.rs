@@ -8,8 +8,8 @@ mod partitions;
 mod reads;
 mod snapshots;
 
+use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, heal, kill, restart, run_command, set};
-use netsplit_kit::{Aim, Scene};
 use netsplit_sim::{Input, MS, Micros, NodeId};
 
 pub(super) const N1: NodeId = NodeId(0);

@@ -1,8 +1,8 @@
 //! Challenges, and comparisons side by side.
 
 use super::scenes::{C1, C2, EVEN, N1, N2, N3, QUIET, THREE, write};
+use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::{delay, kill, restart, run_command};
-use netsplit_kit::{Aim, Challenge, Comparison};
 use netsplit_sim::MS;
 
 pub static CHALLENGES: &[Challenge] = &[

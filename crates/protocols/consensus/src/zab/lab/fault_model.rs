@@ -1,6 +1,6 @@
 //! How a search tries to break the protocol.
 
-use netsplit_kit::{FaultModel, Faults, Participants};
+use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_sim::{CommandCall, Input, MS, RandomStream};
 
 /// Zab keeps its promises whatever crashes and whatever is cut off, as long as nobody lies.

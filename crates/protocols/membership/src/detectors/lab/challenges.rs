@@ -1,8 +1,8 @@
 //! Challenges, and comparisons side by side.
 
 use super::scenes::{N1, N3};
+use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::{cut, heal, set};
-use netsplit_kit::{Aim, Challenge, Comparison};
 use netsplit_sim::{Input, MS, NodeId};
 
 pub static CHALLENGES: &[Challenge] = &[

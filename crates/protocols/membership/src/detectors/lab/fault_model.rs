@@ -1,6 +1,6 @@
 //! The faults that the search injects.
 
-use netsplit_kit::{FaultModel, Faults};
+use netsplit_kit::lab::{FaultModel, Faults};
 use netsplit_sim::MS;
 
 /// Any fault but a wrong clock: the time limits of the properties assume that timers run at the right speed.

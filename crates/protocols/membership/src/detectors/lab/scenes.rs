@@ -1,7 +1,7 @@
 //! One-click scenarios.
 
+use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, heal, kill, restart};
-use netsplit_kit::{Aim, Scene};
 use netsplit_sim::{DelayDistribution, DelayRule, Input, MS, Micros, NodeId};
 
 pub(super) const N1: NodeId = NodeId(0);

@@ -1,8 +1,8 @@
 //! Challenges, each with a minimal solution, and comparisons.
 
 use super::scenes::{N4, N8, RUMOUR, SHORT_RETENTION, SPLIT};
+use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::{kill, restart, run_command, set};
-use netsplit_kit::{Aim, Challenge, Comparison};
 use netsplit_sim::{MS, NodeId};
 
 pub static CHALLENGES: &[Challenge] = &[

@@ -1,6 +1,6 @@
 //! How a search tries to break gossip.
 
-use netsplit_kit::{FaultModel, Faults, Participants};
+use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_sim::{CommandCall, Input, MS, RandomStream, Sim};
 
 /// Gossip's properties are weak, but they hold under any fault.

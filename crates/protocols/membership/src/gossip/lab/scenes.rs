@@ -3,8 +3,8 @@
 //! The first three differ only in their mode: push, pull or push-pull.
 
 use crate::gossip::FIRST;
+use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, heal, kill, restart, run_command};
-use netsplit_kit::{Aim, Scene};
 use netsplit_sim::{Input, MS, Micros, NodeId};
 
 pub(super) const N4: NodeId = NodeId(3);

@@ -1,6 +1,6 @@
 //! How a search tries to break the protocol.
 
-use netsplit_kit::{FaultModel, Faults};
+use netsplit_kit::lab::{FaultModel, Faults};
 use netsplit_sim::{MS, Sim};
 
 /// The properties hold under any crashes and network faults. Clocks must not jump, because leases rely on

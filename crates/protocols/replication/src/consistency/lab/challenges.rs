@@ -1,8 +1,8 @@
 //! Challenges, and comparisons side by side.
 
 use super::scenes::{C1, C3, EVEN, N1, N3, read, write};
+use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::delay;
-use netsplit_kit::{Aim, Challenge, Comparison};
 use netsplit_sim::MS;
 
 pub static CHALLENGES: &[Challenge] = &[

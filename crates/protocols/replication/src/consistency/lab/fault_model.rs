@@ -1,6 +1,6 @@
 //! How a search tries to break the store.
 
-use netsplit_kit::{FaultModel, Faults, Participants};
+use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_sim::{Input, MS, RandomStream};
 
 /// The properties hold despite crashes, network faults and wrong clocks.

@@ -12,7 +12,8 @@ mod view;
 pub use glossary::GLOSSARY;
 
 use super::properties::MODEL;
-use netsplit_kit::{About, Measured, Opening, client};
+use netsplit_kit::client;
+use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
 

@@ -1,7 +1,7 @@
 //! The scenarios: mostly the same requests under different consistency models.
 
+use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, delay, heal, run_command};
-use netsplit_kit::{Aim, Scene};
 use netsplit_sim::{DelayDistribution, DelayRule, Input, MS, Micros, NodeId};
 
 pub(super) const N1: NodeId = NodeId(0);

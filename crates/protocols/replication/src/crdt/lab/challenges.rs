@@ -1,8 +1,8 @@
 //! Challenges and side-by-side comparisons.
 
 use super::scenes::{LAPTOP, PHONE, SCRIPTED, add_guest, titles};
+use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::delay;
-use netsplit_kit::{Aim, Challenge, Comparison};
 use netsplit_sim::MS;
 
 pub static CHALLENGES: &[Challenge] = &[

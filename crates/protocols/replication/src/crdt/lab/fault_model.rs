@@ -1,7 +1,7 @@
 //! The faults and edits that the search injects.
 
+use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::run_command;
-use netsplit_kit::{FaultModel, Faults, Participants};
 use netsplit_sim::{Input, MS, RandomStream};
 
 /// Replicas converge despite crashes, network faults and clock skew.

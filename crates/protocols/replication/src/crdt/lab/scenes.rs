@@ -1,7 +1,7 @@
 //! One-click scenarios.
 
+use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, delay, duplicate, heal, run_command};
-use netsplit_kit::{Aim, Scene};
 use netsplit_sim::{Input, MS, Micros, NodeId};
 
 pub(super) const LAPTOP: NodeId = NodeId(0);

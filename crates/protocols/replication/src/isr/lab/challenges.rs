@@ -1,8 +1,8 @@
 //! Challenges, and comparisons side by side.
 
 use super::scenes::{B1, B2, B3, P1, QUIET, UNCLEAN, produce};
+use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::{cut, kill, run_command};
-use netsplit_kit::{Aim, Challenge, Comparison};
 use netsplit_sim::{Input, MS, NodeId};
 
 /// The controller beside three brokers, a producer and a consumer.

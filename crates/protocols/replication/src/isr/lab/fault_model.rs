@@ -1,7 +1,7 @@
 //! How a search tries to break the protocol.
 
+use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::run_command;
-use netsplit_kit::{FaultModel, Faults, Participants};
 use netsplit_sim::{Input, MS, RandomStream};
 
 /// No crash, network fault or bad clock makes Kafka's replication unsafe, as long as disks keep their data.

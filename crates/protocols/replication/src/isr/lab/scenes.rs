@@ -3,8 +3,8 @@
 mod kip_101;
 mod kip_966;
 
+use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, heal, kill, restart, run_command, set};
-use netsplit_kit::{Aim, Scene};
 use netsplit_sim::{DelayDistribution, DelayRule, Input, MS, Micros, NodeId, NodeSet};
 
 pub(super) const B1: NodeId = NodeId(0);

@@ -1,10 +1,10 @@
 //! The faults that the search injects.
 
-use netsplit_kit::{FaultModel, Faults};
+use netsplit_kit::lab::{FaultModel, Faults};
 use netsplit_sim::MS;
 
 /// Crashes are left out because asynchronous replication can't keep acknowledged writes available through
-/// one. All other properties hold despite crashes, as `tests/labs/multi_leader.rs` checks.
+/// one. All other properties hold despite crashes, as `tests/native/labs/multi_leader.rs` checks.
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["server"],
     tolerated: |_| Faults { crash: false, ..Faults::ALL },

@@ -10,8 +10,9 @@ mod view;
 
 pub use glossary::GLOSSARY;
 
+use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_kit::model::Model;
-use netsplit_kit::{About, Measured, Opening, client, conflicts};
+use netsplit_kit::{client, conflicts};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
 

@@ -51,7 +51,7 @@ impl ProtocolView for MultiLeader {
 }
 
 fn data(disk: &Disk, config: &Config) -> Value {
-    let pair = |(key, stored): &(std::rc::Rc<str>, netsplit_kit::versions::Siblings)| {
+    let pair = |(key, stored): &(std::rc::Rc<str>, netsplit_kit::dotted_versions::Siblings)| {
         ((&**key).into(), config.conflicts.shown(stored).into())
     };
     Value::Map(disk.store.iter().map(pair).collect())

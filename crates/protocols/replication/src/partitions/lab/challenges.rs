@@ -1,8 +1,8 @@
 //! Challenges and side-by-side comparisons.
 
 use super::scenes::{C1, C2, N1, N2, SCRIPTED, isolate_n1, write};
+use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::delay;
-use netsplit_kit::{Aim, Challenge, Comparison};
 use netsplit_sim::MS;
 
 pub static CHALLENGES: &[Challenge] = &[

@@ -1,7 +1,7 @@
 //! The faults that the search injects.
 
+use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::{cut, heal, run_command};
-use netsplit_kit::{FaultModel, Faults, Participants};
 use netsplit_sim::{Input, MS, Micros, RandomStream};
 
 /// The properties hold despite crashes, network faults and clock skew.

@@ -2,7 +2,7 @@
 
 use crate::partitions::{Answer, Level, Message};
 use netsplit_kit::client::request_fields;
-use netsplit_kit::versions::Siblings;
+use netsplit_kit::dotted_versions::Siblings;
 use netsplit_sim::{InspectorField, Label, MessageRole, MessageStyle, Tone, Value, label};
 use netsplit_text::{msg, t};
 

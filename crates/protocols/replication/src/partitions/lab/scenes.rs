@@ -1,7 +1,7 @@
 //! One-click scenarios. Five of them put the same partition to each strategy.
 
+use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, heal, kill, restart, run_command};
-use netsplit_kit::{Aim, Scene};
 use netsplit_sim::{Input, MS, Micros, NodeId};
 
 pub(super) const N1: NodeId = NodeId(0);

@@ -1,8 +1,8 @@
 //! Challenges, and comparisons side by side.
 
 use super::scenes::{C1, C2, N1, N2, N3, QUIET, write};
+use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::{cut, kill};
-use netsplit_kit::{Aim, Challenge, Comparison};
 use netsplit_sim::MS;
 
 pub static CHALLENGES: &[Challenge] = &[

@@ -1,6 +1,6 @@
 //! How a search tries to break the protocol.
 
-use netsplit_kit::{FaultModel, Faults, Participants};
+use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_sim::{CommandCall, Input, MS, RandomStream};
 
 /// No crash or network fault loses an acknowledged write. Byzantine faults aren't tolerated.

@@ -1,8 +1,8 @@
 //! Challenges, and comparisons side by side.
 
 use super::scenes::{C1, C2, N1, N2, N3, N4, N5, delete, read, write};
+use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::{cut, kill, restart};
-use netsplit_kit::{Aim, Challenge, Comparison};
 use netsplit_sim::{Input, MS, Micros};
 
 pub static CHALLENGES: &[Challenge] = &[

@@ -1,6 +1,6 @@
 //! How a search tries to break the store.
 
-use netsplit_kit::{FaultModel, Faults, Participants};
+use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_sim::{CommandCall, Input, MS, RandomStream, Sim};
 
 /// The properties hold under all faults except Byzantine ones. None of them depends on clocks.

@@ -2,8 +2,8 @@
 
 use super::super::story::named;
 use crate::quorum::message::{Answer, Entry, Message, Purpose};
+use netsplit_kit::dotted_versions::Siblings;
 use netsplit_kit::merkle::{ROOT, TreeIndex, level};
-use netsplit_kit::versions::Siblings;
 use netsplit_sim::{InspectorField, Label, MessageRole, MessageStyle, NodeId, Tone, Value, label};
 use netsplit_text::{msg, t, tn};
 use std::rc::Rc;

@@ -1,7 +1,7 @@
 //! The scenarios. The replicas of x are n1, n2 and n3, so n4 and n5 are the stand-ins.
 
+use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, heal, kill, restart, run_command};
-use netsplit_kit::{Aim, Scene};
 use netsplit_sim::{DelayDistribution, DelayRule, Input, MS, Micros, NodeId};
 
 pub(super) const N1: NodeId = NodeId(0);

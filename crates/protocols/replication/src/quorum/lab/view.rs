@@ -12,9 +12,9 @@ use crate::quorum::replication::replicas;
 use crate::quorum::tombstones::is_deleted;
 use crate::quorum::versioning::reconciled;
 use crate::quorum::{Config, Kind, Monitors, Quorum, Timer};
+use netsplit_kit::dotted_versions::Siblings;
 use netsplit_kit::merkle::{ROOT, TreeIndex, children, is_leaf, level};
 use netsplit_kit::quorum::vote_dots;
-use netsplit_kit::versions::Siblings;
 use netsplit_sim::{
     CommandParser, CommandSpec, Glyph, GlyphShape, NetworkConfig, NodeContext, NodeId, NodeState, NodeView,
     Panel, ProtocolView, SortedSet, Tone, Value, label, sorted_indices,

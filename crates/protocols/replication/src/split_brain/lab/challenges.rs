@@ -1,8 +1,8 @@
 //! Challenges, and comparisons side by side.
 
 use super::scenes::{NO_FENCING, NO_MAJORITY, NO_STONITH, QUIET, R1, R2, R3, STEADY, W1, W2, ask, w1_asks};
+use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::cut;
-use netsplit_kit::{Aim, Challenge, Comparison};
 use netsplit_sim::{Input, MS};
 
 pub static CHALLENGES: &[Challenge] = &[

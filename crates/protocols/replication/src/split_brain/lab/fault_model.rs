@@ -1,7 +1,7 @@
 //! How a search tries to break it.
 
+use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::run_command;
-use netsplit_kit::{FaultModel, Faults, Participants};
 use netsplit_sim::{Input, MS, RandomStream, Sim};
 
 /// Fencing tokens or STONITH make pauses and late messages harmless. Clocks must not jump: leases depend on them.

@@ -1,7 +1,7 @@
 //! One-click scenarios. Workers ask only when they are told to, and every message takes 20 ms.
 
+use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, delay, drift, heal, run_command};
-use netsplit_kit::{Aim, Scene};
 use netsplit_sim::{Input, MS, Micros, NodeId};
 
 pub(super) const R1: NodeId = NodeId(0);

@@ -1,7 +1,7 @@
 use super::scenes::release;
 use crate::deployment::FIRST_SERVER;
+use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::{kill, set};
-use netsplit_kit::{Aim, Challenge, Comparison};
 use netsplit_sim::{MS, NodeId};
 
 pub static CHALLENGES: &[Challenge] = &[

@@ -1,5 +1,5 @@
+use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::run_command;
-use netsplit_kit::{FaultModel, Faults, Participants};
 use netsplit_sim::{Input, MS, RandomStream};
 
 /// A rollout survives any crash and any network fault. How long a version is watched is measured on a

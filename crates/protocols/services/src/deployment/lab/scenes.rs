@@ -1,6 +1,6 @@
 use crate::deployment::BALANCER;
+use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::run_command;
-use netsplit_kit::{Aim, Scene};
 use netsplit_sim::{Input, MS};
 
 pub(super) fn release() -> Input {

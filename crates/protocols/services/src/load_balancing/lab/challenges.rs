@@ -1,5 +1,5 @@
 use super::scenes::{SHOP1, SHOP2};
-use netsplit_kit::{Aim, Challenge, Comparison};
+use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_sim::{Input, MS};
 
 pub static CHALLENGES: &[Challenge] = &[

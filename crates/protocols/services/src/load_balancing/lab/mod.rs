@@ -9,7 +9,7 @@ mod view;
 
 pub use glossary::GLOSSARY;
 
-use netsplit_kit::{About, Measured, Opening};
+use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
 

@@ -1,6 +1,6 @@
 use crate::load_balancing::BALANCER;
+use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, heal, kill, restart, run_command, set};
-use netsplit_kit::{Aim, Scene};
 use netsplit_sim::{Input, MS, Micros, NodeId};
 
 pub(super) const SHOP1: NodeId = NodeId(1);

@@ -1,7 +1,7 @@
 use super::scenes::{EVEN, PACK1, cut_one_way, orders};
 use crate::messaging::QUEUE;
+use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::kill;
-use netsplit_kit::{Aim, Challenge, Comparison};
 use netsplit_sim::MS;
 
 pub static CHALLENGES: &[Challenge] = &[

@@ -1,6 +1,6 @@
+use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::run_command;
 use netsplit_kit::shop::CUSTOMERS;
-use netsplit_kit::{FaultModel, Faults, Participants};
 use netsplit_sim::{Input, MS, RandomStream};
 
 /// The properties hold whatever crashes and whatever the network does.

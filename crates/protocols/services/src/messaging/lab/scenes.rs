@@ -1,6 +1,6 @@
 use crate::messaging::{QUEUE, SHOP};
+use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{heal, kill, lose, restart, run_command, set};
-use netsplit_kit::{Aim, Scene};
 use netsplit_sim::{Input, MS, Micros, NodeId};
 
 pub(super) const PACK1: NodeId = NodeId(2);

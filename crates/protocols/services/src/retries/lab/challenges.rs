@@ -1,6 +1,6 @@
 use super::scenes::{CHAIN_CROWD, LEDGER, PAYMENT, orders};
+use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::kill;
-use netsplit_kit::{Aim, Challenge, Comparison};
 use netsplit_sim::{Input, MS};
 
 pub static CHALLENGES: &[Challenge] = &[

@@ -1,5 +1,5 @@
+use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{kill, run_command};
-use netsplit_kit::{Aim, Scene};
 use netsplit_sim::{Input, MS, Micros, NodeId};
 
 /// The service, where there is only one.

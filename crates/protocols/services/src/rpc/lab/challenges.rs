@@ -1,7 +1,7 @@
 use super::scenes::{ANN, EVEN, pays};
 use crate::rpc::PAYMENT;
+use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::{kill, lose, restart};
-use netsplit_kit::{Aim, Challenge, Comparison};
 use netsplit_sim::MS;
 
 pub static CHALLENGES: &[Challenge] = &[

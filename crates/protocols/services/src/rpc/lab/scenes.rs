@@ -1,6 +1,6 @@
 use crate::rpc::PAYMENT;
+use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{kill, lose, restart, run_command};
-use netsplit_kit::{Aim, Scene};
 use netsplit_sim::{Input, MS, Micros, NodeId};
 
 pub(super) const ANN: NodeId = NodeId(1);

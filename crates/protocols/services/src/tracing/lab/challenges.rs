@@ -1,6 +1,6 @@
 use super::scenes::{EVEN, PAYMENT, order};
+use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::kill;
-use netsplit_kit::{Aim, Challenge, Comparison};
 use netsplit_sim::{Input, MS, NodeId};
 
 pub static CHALLENGES: &[Challenge] = &[

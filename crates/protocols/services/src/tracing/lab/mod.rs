@@ -10,7 +10,7 @@ mod waterfall;
 
 pub use glossary::GLOSSARY;
 
-use netsplit_kit::{About, Measured, Opening};
+use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
 

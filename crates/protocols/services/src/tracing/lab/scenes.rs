@@ -1,6 +1,6 @@
 use crate::tracing::{CUSTOMER, WEB};
+use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{kill, restart, run_command};
-use netsplit_kit::{Aim, Scene};
 use netsplit_sim::{Input, MS, Micros, NodeId};
 
 /// Only the script orders, and every message takes 10 ms.

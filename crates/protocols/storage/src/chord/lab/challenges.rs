@@ -1,6 +1,6 @@
 use super::scenes::{QUIET, looks_up};
+use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::kill;
-use netsplit_kit::{Aim, Challenge, Comparison};
 use netsplit_sim::{MS, NodeId};
 
 pub static CHALLENGES: &[Challenge] = &[

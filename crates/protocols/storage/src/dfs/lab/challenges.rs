@@ -1,6 +1,6 @@
 use super::scenes::{ANN, BEN, EVEN, V1, append};
+use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::kill;
-use netsplit_kit::{Aim, Challenge, Comparison};
 use netsplit_sim::MS;
 
 pub static CHALLENGES: &[Challenge] = &[

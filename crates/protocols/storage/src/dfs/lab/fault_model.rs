@@ -1,5 +1,5 @@
+use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::run_command;
-use netsplit_kit::{FaultModel, Faults, Participants};
 use netsplit_sim::{Input, MS, RandomStream};
 
 /// Any node can crash, and the network can do anything. Leases are measured on clocks, which must not jump.

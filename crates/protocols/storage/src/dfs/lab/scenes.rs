@@ -1,6 +1,6 @@
 use crate::dfs::MASTER;
+use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, kill, lose, restart, run_command, set};
-use netsplit_kit::{Aim, Scene};
 use netsplit_sim::{Input, MS, Micros, NodeId};
 
 pub(super) const ANN: NodeId = NodeId(1);

@@ -1,6 +1,6 @@
 use super::scenes::{EVEN, W1, W2};
+use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::{kill, set};
-use netsplit_kit::{Aim, Challenge, Comparison};
 use netsplit_sim::MS;
 
 pub static CHALLENGES: &[Challenge] = &[

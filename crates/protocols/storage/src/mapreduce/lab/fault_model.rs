@@ -1,4 +1,4 @@
-use netsplit_kit::{FaultModel, Faults};
+use netsplit_kit::lab::{FaultModel, Faults};
 use netsplit_sim::MS;
 
 /// Any node can crash, and the network can do anything. Timeouts are measured on the master's clock, which

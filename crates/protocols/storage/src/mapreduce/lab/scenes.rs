@@ -1,6 +1,6 @@
 use crate::mapreduce::MASTER;
+use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{kill, restart, run_command};
-use netsplit_kit::{Aim, Scene};
 use netsplit_sim::{Input, MS, Micros, NodeId};
 
 pub(super) const W1: NodeId = NodeId(1);

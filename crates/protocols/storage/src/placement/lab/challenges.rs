@@ -1,6 +1,6 @@
 use super::scenes::{QUIET, change_map};
+use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::run_command;
-use netsplit_kit::{Aim, Challenge, Comparison};
 use netsplit_sim::{Input, MS, NodeId};
 
 /// The node that has k1 before n6 joins.

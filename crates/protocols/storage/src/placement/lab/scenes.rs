@@ -1,6 +1,6 @@
 use crate::placement::KEEPER;
+use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{kill, run_command, set};
-use netsplit_kit::{Aim, Scene};
 use netsplit_sim::{Input, MS, Micros, NodeId};
 
 pub(super) const QUIET: (&str, i64) = ("rate", 0);

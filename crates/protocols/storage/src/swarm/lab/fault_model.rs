@@ -1,4 +1,4 @@
-use netsplit_kit::{FaultModel, Faults};
+use netsplit_kit::lab::{FaultModel, Faults};
 use netsplit_sim::MS;
 
 /// Any peer can leave, the network can do anything, and one peer can send corrupt data.

@@ -1,6 +1,6 @@
 use crate::swarm::{CORRUPT_DATA, SEED};
+use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{byzantine, cut, heal, kill, run_command};
-use netsplit_kit::{Aim, Scene};
 use netsplit_sim::{Input, MS, NodeId};
 
 pub(super) const P1: NodeId = NodeId(1);

@@ -1,6 +1,6 @@
 use super::scenes::{EVEN, N1, TIME, make_falseticker};
+use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::delay;
-use netsplit_kit::{Aim, Challenge, Comparison};
 use netsplit_sim::{MS, NodeId};
 
 pub static CHALLENGES: &[Challenge] = &[

@@ -1,6 +1,6 @@
 use crate::clock_sync::FALSETICKER;
+use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{byzantine, delay, run_command};
-use netsplit_kit::{Aim, Scene};
 use netsplit_sim::{Input, MS, Micros, NodeId};
 
 /// The first time server, or the first computer if there is none.

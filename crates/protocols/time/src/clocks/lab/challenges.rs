@@ -1,6 +1,6 @@
 use super::scenes::{A, B, BOTH, C, QUIET, STEADY, add, local};
+use netsplit_kit::lab::{Aim, Challenge};
 use netsplit_kit::script::run_command;
-use netsplit_kit::{Aim, Challenge};
 use netsplit_sim::{Input, MS, Micros};
 
 pub static CHALLENGES: &[Challenge] = &[

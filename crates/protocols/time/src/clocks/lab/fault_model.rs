@@ -1,4 +1,4 @@
-use netsplit_kit::{FaultModel, Faults, Participants};
+use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_sim::{CommandCall, Input, MS, RandomStream};
 
 /// The properties hold whatever happens: a lost message orders nothing, and the disk is durable.

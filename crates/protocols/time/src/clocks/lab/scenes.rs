@@ -1,8 +1,8 @@
 //! In all scenes, processes only do what the script says, and every message takes 20 ms.
 
 use super::commands::ITEM;
+use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{kill, restart, run_command};
-use netsplit_kit::{Aim, Scene};
 use netsplit_sim::{Input, MS, Micros, NodeId};
 
 pub(super) const A: NodeId = NodeId(0);

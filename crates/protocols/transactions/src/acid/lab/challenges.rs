@@ -1,7 +1,7 @@
 use super::scenes::{C1, C2, DOCTORS, EVEN, READ_COMMITTED, transfer, type_line};
 use crate::acid::DATABASE as DB;
+use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::{kill, restart};
-use netsplit_kit::{Aim, Challenge, Comparison};
 use netsplit_sim::MS;
 
 pub static CHALLENGES: &[Challenge] = &[

@@ -1,5 +1,5 @@
+use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::run_command;
-use netsplit_kit::{FaultModel, Faults, Participants};
 use netsplit_sim::{Input, MS, RandomStream};
 
 /// Connections lose messages only by breaking, and the database doesn't depend on clocks.

@@ -1,8 +1,8 @@
 //! What is typed at each terminal, and when.
 
 use crate::acid::DATABASE as DB;
+use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{kill, restart, run_command};
-use netsplit_kit::{Aim, Scene};
 use netsplit_sim::{Input, MS, Micros, NodeId};
 
 pub const C1: NodeId = NodeId(1);

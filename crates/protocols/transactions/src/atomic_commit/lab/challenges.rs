@@ -1,6 +1,6 @@
 use super::scenes::{EVEN, P1, P2, TM, transfer};
+use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::{cut, kill, restart};
-use netsplit_kit::{Aim, Challenge, Comparison};
 use netsplit_sim::MS;
 
 /// Leaves enough time between two sends to interfere.

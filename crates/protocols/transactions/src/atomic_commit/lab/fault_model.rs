@@ -1,5 +1,5 @@
+use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::{kill, restart, run_command};
-use netsplit_kit::{FaultModel, Faults, Participants};
 use netsplit_sim::{Input, MS, Micros, NodeId, RandomStream};
 
 /// Two-phase commit is safe whatever happens to nodes and network.

@@ -9,7 +9,7 @@ mod view;
 pub use glossary::GLOSSARY;
 
 use self::fault_model::{THREE_PHASE_FAULT_MODEL, TWO_PHASE_FAULT_MODEL};
-use netsplit_kit::{About, Measured, Opening};
+use netsplit_kit::lab::{About, Measured, Opening};
 use netsplit_sim::Factory;
 use netsplit_text::msg;
 

@@ -7,8 +7,8 @@ mod two_phase;
 pub use three_phase::THREE_PHASE;
 pub use two_phase::TWO_PHASE;
 
+use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{kill, restart, run_command};
-use netsplit_kit::{Aim, Scene};
 use netsplit_sim::{Input, MS, Micros, NodeId};
 
 /// The coordinator; the first banks follow it if there is only one.

@@ -1,7 +1,7 @@
 use super::scenes::{ANN, BEN, EVEN, PAYMENT, buys, refuse_next_parcel};
 use crate::saga::ORDER_SERVICE;
+use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::delay;
-use netsplit_kit::{Aim, Challenge, Comparison};
 use netsplit_sim::MS;
 
 pub static CHALLENGES: &[Challenge] = &[

@@ -1,6 +1,6 @@
 use crate::saga::ORDER_SERVICE;
+use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{delay, kill, lose, restart, run_command, set};
-use netsplit_kit::{Aim, Scene};
 use netsplit_sim::{Input, MS, Micros, NodeId};
 
 pub(super) const PAYMENT: NodeId = NodeId(1);

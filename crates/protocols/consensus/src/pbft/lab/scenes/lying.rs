@@ -2,8 +2,8 @@
 
 use super::{C1, C2, QUIET, R0, R1, R2, R3, read, time_out, write};
 use crate::pbft::byzantine::{self, BYZANTINE_FAULTS};
+use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{self, cut, heal};
-use netsplit_kit::{Aim, Scene};
 use netsplit_sim::{ByzantineFault, Input, MS, Micros, NodeId};
 
 /// Replicas seldom ask for what they lack: nothing gets lost here, and it would only fill the stage.

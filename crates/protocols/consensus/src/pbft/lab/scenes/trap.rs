@@ -1,8 +1,8 @@
 //! The trap: executing a request as soon as it is prepared.
 
 use super::{C1, C2, QUIET, R0, R1, R2, R3, write};
+use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{kill, lose};
-use netsplit_kit::{Aim, Scene};
 use netsplit_sim::{Input, MS, Micros};
 
 /// Every message takes 15 ms, so that a script can say what is on its way; nobody asks again.

@@ -1,8 +1,8 @@
 //! Scenes of membership changes.
 
 use super::{C1, C2, N1, N2, N3, N4, N5, PATIENT, client_write_input, election_timeout_input};
+use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, heal, kill, restart, run_command};
-use netsplit_kit::{Aim, Scene};
 use netsplit_sim::{Input, MS, Micros, NodeId};
 
 pub(super) const ADD_SERVER: Scene = Scene {

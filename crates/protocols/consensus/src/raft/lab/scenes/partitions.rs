@@ -2,8 +2,8 @@
 
 use super::{C1, N1, N2, N3, N4, N5, client_write_input};
 use crate::raft::parameters::CheckQuorum;
+use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, set};
-use netsplit_kit::{Aim, Scene};
 use netsplit_sim::{Input, MS, Micros};
 
 pub(super) const ONE_LINK: Scene = Scene {

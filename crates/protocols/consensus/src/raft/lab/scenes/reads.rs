@@ -2,8 +2,8 @@
 
 use super::{C1, C2, N1, N2, N3, N4, N5, client_write_input, election_timeout_input, read};
 use crate::raft::reads::ReadMode;
+use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, drift, heal, kill, restart, run_command};
-use netsplit_kit::{Aim, Scene};
 use netsplit_sim::{Input, MS, Micros};
 
 /// Leases that one can see: long timeouts, so that what the clocks make of them is longer than a write takes.

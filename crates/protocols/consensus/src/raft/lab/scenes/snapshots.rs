@@ -1,8 +1,8 @@
 //! Scenes of log compaction.
 
 use super::{C1, N3, N5, client_write_input};
+use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{kill, restart};
-use netsplit_kit::{Aim, Scene};
 use netsplit_sim::{Input, MS, Micros};
 
 pub(super) const SNAPSHOT: Scene = Scene {

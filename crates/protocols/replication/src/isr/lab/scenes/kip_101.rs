@@ -1,8 +1,8 @@
 //! The two scenarios of KIP-101: why a new follower no longer truncates its log by its high watermark.
 
 use super::{B1, B2, EVEN, P1, QUIET, SHORT_SESSION, produce};
+use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{kill, restart};
-use netsplit_kit::{Aim, Scene};
 use netsplit_sim::{Input, MS, Micros};
 
 /// New followers truncate to their high watermark.

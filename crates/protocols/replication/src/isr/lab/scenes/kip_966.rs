@@ -1,8 +1,8 @@
 //! KIP-966: the high watermark stops below `min.insync.replicas`, which keeps further replicas fit to lead.
 
 use super::{B1, B2, B3, EVEN, P1, QUIET, SHORT_SESSION, TWO_IN_SYNC, produce};
+use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{kill, restart};
-use netsplit_kit::{Aim, Scene};
 use netsplit_sim::{Input, MS};
 
 pub(super) const WATERMARK_STOPS: Scene = Scene {

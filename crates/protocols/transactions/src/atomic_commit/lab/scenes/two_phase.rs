@@ -1,6 +1,6 @@
 use super::{EVEN, ONE_NO, P2, QUIET, TM, bank_recovers, coordinator_crash, pays, transfer};
+use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{kill, restart, run_command};
-use netsplit_kit::{Aim, Scene};
 use netsplit_sim::{Input, MS, Micros, NodeId};
 
 /// In the order in which the page shows them.

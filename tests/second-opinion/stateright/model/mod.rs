@@ -9,7 +9,7 @@ pub mod generals;
 pub mod paxos;
 pub mod two_phase;
 
-use netsplit::sim::{Health, NodeEvent, NodeId, NodeSpec, NodeState, Protocol, run_one_handler};
+use netsplit_sim::{Health, NodeEvent, NodeId, NodeSpec, NodeState, Protocol, run_one_handler};
 use serde::Serialize;
 use stateright::Property;
 use std::any::Any;

@@ -3,8 +3,8 @@
 //! Who says something to whom and when is fixed by the algorithm: all that is open is what the traitor says each time. What a loyal lieutenant
 //! makes of what he has heard is decided by the code that the page runs.
 
-use netsplit::protocols::consensus::generals::{COMMANDER, Config, General, Path, Plan};
-use netsplit::sim::NodeId;
+use netsplit_consensus::generals::{COMMANDER, Config, General, Path, Plan};
+use netsplit_sim::NodeId;
 use stateright::{Model, Property};
 
 /// So many generals, one of whom is a traitor.

@@ -1,17 +1,17 @@
 //! What stateright says of our protocols, within bounds that it goes through exhaustively.
 //!
 //! The numbers of states are exact: a change of any of them is a change of a protocol or of the adapter, to be
-//! understood before it is written down here and in `BENCHMARKS.md`.
+//! understood before it is written down here and in `docs/published-figures.md`.
 
-mod second;
+mod model;
 
-use netsplit::kit::kv::Op;
-use netsplit::protocols::consensus::paxos::{self as paxos_lab, Paxos};
-use netsplit::protocols::consensus::raft::{Config, Log, Message, Raft, Role, Server, UserCommand};
-use netsplit::sim::NodeId;
-use second::generals::War;
-use second::two_phase::{Act, Parties, State, TwoPhase};
-use second::{Key, Model, Whole, paxos};
+use model::generals::War;
+use model::two_phase::{Act, Parties, State, TwoPhase};
+use model::{Key, Model, Whole, paxos};
+use netsplit_consensus::paxos::{self as paxos_lab, Paxos};
+use netsplit_consensus::raft::{Config, Log, Message, Raft, Role, Server, UserCommand};
+use netsplit_kit::kv::Op;
+use netsplit_sim::NodeId;
 use stateright::{Checker, HasDiscoveries, Model as _, Property};
 use std::collections::BTreeSet;
 use std::sync::Mutex;
@@ -280,7 +280,7 @@ fn without_a_rule_a_property_is_violated() {
         ("vote_log_check", two_terms, "Leader Completeness", 8),
     ] {
         let mut rules = Config::default();
-        assert!(netsplit::sim::Config::set(&mut rules, rule, 0), "{rule} is a rule");
+        assert!(netsplit_sim::Config::set(&mut rules, rule, 0), "{rule} is a rule");
         let (found, story) = violated(bounds, &rules).unwrap_or_else(|| panic!("{rule}: nothing found"));
         assert_eq!((found, story.lines().count()), (property, steps), "{rule}:\n{story}");
     }

@@ -6,8 +6,9 @@
 
 use automerge::transaction::Transactable;
 use automerge::{ActorId, AutoCommit, ObjId, ObjType, ROOT, ReadDoc, ScalarValue, Value};
-use netsplit::protocols::replication::crdt::{Config, Note, Replica, parameters::ReplicationMethod};
-use netsplit::sim::{CommandCall, Input, MS, Micros, NetworkConfig, NodeId, When, World};
+use netsplit_replication::crdt::parameters::ReplicationMethod;
+use netsplit_replication::crdt::{Config, Note, Replica};
+use netsplit_sim::{CommandCall, Input, MS, Micros, NetworkConfig, NodeId, When, World};
 use proptest::prelude::*;
 
 const DEVICES: usize = 3;

@@ -4,7 +4,7 @@
 //! left open there; here it can be told.
 
 use super::Whole;
-use netsplit::protocols::consensus::paxos::{Message, Paxos, Proposal, Step};
+use netsplit_consensus::paxos::{Message, Paxos, Proposal, Step};
 use std::collections::BTreeSet;
 
 /// How many acceptors there are; any two are a quorum.

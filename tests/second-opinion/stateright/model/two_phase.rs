@@ -2,8 +2,8 @@
 //! (`transaction_commit/TwoPhase.tla`): node 0 is the transaction manager, the others are resource managers. A fixture:
 //! its actions are commands and deliveries, and each does nothing where the specification does not enable it.
 
-use netsplit::config;
-use netsplit::sim::*;
+use netsplit_sim::config;
+use netsplit_sim::*;
 use serde::Serialize;
 
 config! {
