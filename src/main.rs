@@ -1,5 +1,5 @@
-//! The page's module. In a worker of the page, which runs the same module, it does the jobs that the page gives it; else
-//! it waits for a script to call [`start`] (`static/boot.js`) or `embed` (`static/netsplit.js`).
+//! The entry point of the WebAssembly module. In a web worker, the module runs jobs sent by the page.
+//! Otherwise it waits for a script to call [`start`] (`static/boot.js`) or `embed` (`static/netsplit.js`).
 
 mod page;
 mod platform;
@@ -15,16 +15,16 @@ fn main() {
     }
 }
 
-/// Mounts the application on an element, in the place of whatever is in it; it speaks the language of this code.
+/// Mounts the application on `root`, replacing its contents. `language` is the code of the UI language.
 #[wasm_bindgen]
 pub async fn start(root: web_sys::Element, language: String) {
-    // A language that does not come is no reason to show nothing.
+    // Render the page even if the translation fails to load.
     let _ = languages::learn(&language).await;
     root.set_inner_html("");
     yew::Renderer::<App>::with_root(root).render();
 }
 
-/// Begins a job of the page, once its language and the lab that it is about are loaded.
+/// Loads the language and the lab for a job sent by the page, then starts the job.
 async fn begin(job: Vec<u8>) -> Option<platform::Work> {
     let (language, job): (String, Job) = postcard::from_bytes(&job).ok()?;
     let _ = languages::learn(&language).await;

@@ -1,5 +1,5 @@
-// Starts the WebAssembly module. A file of its own because the Content-Security-Policy forbids inline scripts;
-// the build leaves the names of the hashed files in <meta name="netsplit"> (xtask/src/page.rs, Trunk.toml).
+// Starts the WebAssembly module. This is a separate file because the Content-Security-Policy forbids inline scripts. The build writes the
+// hashed file names into <meta name="netsplit"> (xtask/src/page.rs, Trunk.toml).
 
 import { say, wanted } from "./words.js";
 
@@ -7,10 +7,11 @@ restrict();
 
 const embedded = new URLSearchParams(location.search).has("embed");
 
-// Before the first paint, so that a dark room stays dark: what the reader chose, else what the system prefers, as src/page/theme.rs.
+// Set the theme before the first paint to avoid a flash of white. As in src/page/theme.rs, the reader's choice overrides the system
+// preference.
 document.documentElement.dataset.theme ??= (embedded ? null : chosenTheme()) ?? (matchMedia("(prefers-color-scheme: dark)").matches ? "dark" : "light");
 
-// A sandboxed page may not even ask.
+// In a sandboxed page, even accessing `localStorage` throws.
 function chosenTheme() {
   try { return localStorage.getItem("netsplit.theme"); } catch { return null; }
 }
@@ -20,21 +21,21 @@ document.documentElement.lang = language;
 document.getElementById("boot").textContent = say("Loading Netsplit…", language);
 
 const names = document.querySelector('meta[name="netsplit"]').dataset;
-// In a frame a finger asks first (frame.js). Trunk's page has no parts.
+// Don't preload in an embed on a touch device, which waits for a tap (frame.js). Trunk builds have no parts to preload.
 if (names.parts && (!embedded || matchMedia("(pointer: fine)").matches)) expect();
 const compiled = embedded || compile();
 const keeper = offlineKeeper();
 
-// A version that was fetched during an earlier visit comes into force before this page begins, if no other is open. The
-// browser lets it only when this script does not hold up the page any more.
+// If an earlier visit downloaded a new version and no other tab is open, activate it before starting. The browser allows that only once
+// this script has stopped blocking the page.
 const waiting = await waitingVersion();
 const begun = waiting ? take(waiting, 2_000).then(begin) : begin();
-// Only a picture: what breaks there breaks nothing else.
+// The placeholder is only cosmetic, so ignore its errors.
 if (!embedded) picture().catch(() => {});
 if (!waiting) await begun;
 
-// From here on only files of this site are loaded. The policy names it by its address: in a sandboxed frame, whose own
-// origin is none, `'self'` is nobody in WebKit. Until now there was nothing here but index.html.
+// Adds a policy that allows loading only from this site. It spells out the origin because a sandboxed frame's origin is opaque, so `'self'`
+// matches nothing in WebKit. Nothing but index.html has been loaded before this point.
 function restrict() {
   const { origin } = location;
   const policy = document.createElement("meta");
@@ -43,13 +44,13 @@ function restrict() {
   document.head.append(policy);
 }
 
-// Asks at once for the parts that this address needs first: the module would ask for them only when it runs. A lab's part is called
-// as the lab in its address, its texts in other languages as its protocol's folder: where these differ, they come later. The first page shows
-// the first lab.
+// Preloads the parts that the current address needs, since the module would request them only once it runs. A lab's part is named after the
+// lab, but its translations are named after the protocol's folder, so they aren't preloaded if the names differ. The home page shows the
+// first lab.
 function expect() {
   const [page] = location.hash.replace(/^#?\/?/, "").split(/[/?]/);
   const labs = names.labs.split(" ");
-  // What labs have in common is in the main module if the first one needs it, else in these files (xtask/src/modules.rs).
+  // Code shared between labs is in the main module if the first lab needs it, and otherwise in these files (xtask/src/modules.rs).
   const common = labs.indexOf(page) > 0 ? ["labs", "shared"] : [];
   const wanted = (page === "" ? ["catalogue", labs[0]] : [page, ...common]).map((name) => name.replaceAll("-", "_"));
   const known = names.parts.split(" ");
@@ -61,8 +62,8 @@ function expect() {
   }
 }
 
-// The frame of a lab's page, with a picture of its first instant, until the live one stands there. Where the address changes the
-// lab, the frame alone.
+// Shows a placeholder for a lab's page, with an image of its initial state, until the live page appears. The image is omitted if the
+// address has parameters.
 async function picture() {
   const [lab, query = ""] = location.hash.replace(/^#?\/?/, "").split("?");
   if (!names.labs?.split(" ").includes(lab)) return;
@@ -70,7 +71,7 @@ async function picture() {
   const app = document.getElementById("app");
   still.querySelector(".transport").textContent = document.getElementById("boot")?.textContent ?? "";
   app.after(still);
-  // Whoever goes elsewhere meanwhile is not to look at it.
+  // Remove the placeholder if the reader navigates away first.
   addEventListener("hashchange", () => still.remove(), { once: true });
   const stands = new MutationObserver(() => {
     if (!app.querySelector("[data-node], canvas, [role=alert]")) return;
@@ -86,7 +87,8 @@ async function picture() {
   if (drawing.localName === "svg") still.querySelector(".stage-view").append(drawing);
 }
 
-// Compiles the module while it comes. Where that can't be, because the server does not say what it is, its own script knows a way.
+// Compiles the module as it downloads. If that fails, as it does when the server sends the wrong MIME type, returns the URL so that the
+// module's own loader can fall back.
 async function compile() {
   const address = new URL(names.wasm, document.baseURI);
   try { return await WebAssembly.compileStreaming(fetch(address)); } catch { return address; }
@@ -108,7 +110,7 @@ async function begin() {
   whenIdle(() => keep().catch((error) => console.warn(`Netsplit will not work offline: ${error}`)));
 }
 
-// Only while the loading message is still there: once the page is up it tells of its own errors.
+// Shows a start-up error in place of the loading message. Once the page is running, it reports its own errors.
 function explain(error) {
   const place = document.getElementById("boot");
   if (!place) return;
@@ -119,7 +121,7 @@ function explain(error) {
     : say("Netsplit could not start: this browser has no WebAssembly. Any current Firefox, Chrome, Edge or Safari has.", language);
 }
 
-// The card that a panic leaves behind (src/platform/panic.rs) cannot count on the module any more.
+// Handle the reload link on the panic card (src/platform/panic.rs) here, because the module is unusable after a panic.
 document.addEventListener("click", (event) => {
   const link = event.target.closest?.("[data-reload]");
   if (!link) return;
@@ -128,10 +130,10 @@ document.addEventListener("click", (event) => {
   location.reload();
 });
 
-// Offline (static/sw.js). Nothing is kept for a frame in another page, nor where the build made no version to keep.
+// Returns the service worker container for offline support (static/sw.js), unless the page is embedded or the build has no offline version.
 function offlineKeeper() {
   const wanted = names.offline && window.top === window && !embedded;
-  // A sandboxed page may not even ask.
+  // In a sandboxed page, even accessing `serviceWorker` throws.
   try { return wanted ? navigator.serviceWorker : undefined; } catch { return undefined; }
 }
 
@@ -140,9 +142,9 @@ async function waitingVersion() {
   return registration?.waiting;
 }
 
-// Asks a waiting version to come into force; then the page reloads. False when other pages still need the old one, or when
-// nothing has happened for a while. If it comes into force after that all the same, the old one's files are gone. For `patience`
-// ms more the others may go: the page that was left for this one is counted as open for a moment.
+// Asks the waiting service worker to activate, which reloads the page. Returns false if other tabs still need the old version, or on a
+// timeout. A late activation also reloads, because it deletes the old version's files. The worker waits up to `patience` ms for other tabs
+// to close, since the previous page briefly counts as open after a navigation.
 async function take(waiting, patience = 0) {
   const { port1, port2 } = new MessageChannel();
   const answer = new Promise((resolve) => { port1.onmessage = ({ data }) => resolve(data); });
@@ -166,7 +168,7 @@ function styleSheets() {
   return [...document.querySelectorAll("link[rel=stylesheet]")].map((link) => link.getAttribute("href"));
 }
 
-// Says when a newer version is ready.
+// Shows a notice once `worker` has installed a new version.
 function watch(worker) {
   if (!worker || !keeper.controller) return;
   const look = () => { if (worker.state === "installed") announce(worker); };

@@ -1,5 +1,5 @@
-// The page in an <iframe src="…/?embed#/raft">: one lab that fills the frame, and messages from and to the page around
-// it. docs/embedding.md describes them. Loaded by boot.js when the address has `?embed`.
+// Runs a single lab inside an <iframe src="…/?embed#/raft"> and exchanges messages with the host page, as described in docs/embedding.md.
+// boot.js loads this file when the address has `?embed`.
 import { isSparing, labOf, load, pictureOf, text, titleOf } from "./netsplit.js";
 import { say, wanted } from "./words.js";
 
@@ -13,10 +13,10 @@ const asked = (name) => new URLSearchParams(location.search).get(name);
 let engine;
 let wake; // begins what is a picture so far
 let turn = 0;
-// Whether any of the frame is in view on the page around it.
+// Whether any part of the frame is visible in the host page.
 let seen = true;
 
-// Only what everybody may know is in these: nobody but the parent gets them.
+// Posts a message to the host page. Any origin is allowed, so messages must contain only public information.
 function tell(type, detail) {
   host?.postMessage({ netsplit: VERSION, type, ...detail }, "*");
 }
@@ -33,7 +33,7 @@ export async function run() {
   await open();
 }
 
-// Begins at once, or where a finger points, or data are dear, when somebody wants more than the picture.
+// Starts the lab. On touch devices and in data-saver mode, shows a placeholder and waits for the reader instead.
 async function open() {
   const mine = ++turn;
   engine?.end();
@@ -65,7 +65,7 @@ async function begin(mine, place, autoplay) {
   }
 }
 
-// The lab's picture with a button, as <netsplit-lab> has them.
+// Shows the lab's placeholder image with a Play button, as <netsplit-lab> does.
 function picture(place, wake) {
   const [page, query = ""] = location.hash.replace(/^#?\/?/, "").split("?");
   const [lab, id] = page.split("/");
@@ -85,7 +85,7 @@ function picture(place, wake) {
   still.addEventListener("click", async () => {
     [button.disabled, button.textContent] = [true, say("Loading…", language)];
     await wake();
-    // A lesson knows itself when time passes.
+    // A lesson controls its own playback.
     if (!isLesson) await engine?.ask("play", false);
   }, { once: true });
   place.append(still);
@@ -93,7 +93,7 @@ function picture(place, wake) {
 
 const title = (code) => Object.assign(document.createElement("p"), { textContent: titleOf(code) });
 
-// The protocol that an address holds or names. Like the lab itself, this reads no file from another site.
+// Returns the protocol source that the address contains or links to. Like the lab itself, this never fetches from another origin.
 async function codeOf(query) {
   const file = new URL(query.get("from") ?? "about:blank", HOME);
   return file.origin === location.origin ? text(file) : query.get("code") ?? "";
@@ -111,7 +111,7 @@ function theme(wanted) {
   if (wanted === "light" || wanted === "dark") document.documentElement.dataset.theme = wanted;
 }
 
-// Says why there is no lab, with the way to the whole page.
+// Replaces the lab with an error message and a link to the full site.
 function refuse(why) {
   turn += 1;
   engine = wake = undefined;
@@ -126,7 +126,7 @@ function refuse(why) {
   tell("error", { message: why });
 }
 
-// What the page around it may send, and what is done then; each says what it wants of the message.
+// The handlers for messages from the host page, by type. Each validates its own arguments.
 const ASKED = {
   play: () => ask("play"),
   pause: () => ask("pause"),
@@ -136,7 +136,7 @@ const ASKED = {
   state: () => settled.then(() => engine.state()),
 };
 
-// A slow protocol takes its time over a command, and a later question must not overtake it.
+// Resolves when the last command has finished, so that a query can't overtake a slow command.
 let settled = Promise.resolve();
 
 function ask(line, waits = false) {
@@ -150,7 +150,7 @@ function wrong(why) {
 }
 
 async function hear({ source, data }) {
-  // Frames inside of this one, other windows, and what is not for us.
+  // Ignore messages that don't come from the host page or aren't meant for Netsplit.
   if (!host || source !== host || typeof data !== "object" || data === null || !("netsplit" in data)) return;
   const { netsplit, type, id } = data;
   const known = typeof id === "string" || typeof id === "number" ? { id } : {};

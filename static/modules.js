@@ -1,17 +1,17 @@
-// Loads the parts of the page (crates/core/src/lazy.rs). The build writes below which files each consists of (xtask/src/modules.rs); the main
-// module calls these functions.
+// Loads the page's lazy parts when the main module asks for them (crates/core/src/lazy.rs). The build appends the list of files for each
+// part (xtask/src/modules.rs).
 import { initSync } from "./{module}.js";
 
 const files = new Map();
 
-// Takes a file into the running module, once, after those that it needs. What did not come is asked for again.
+// Links a file into the running module, once, after its dependencies. A failed load is retried on the next call.
 function take(file, needed = []) {
   if (!files.has(file)) {
     const fetched = fetch(new URL(`./{module}-${file}.wasm`, import.meta.url));
     const taken = Promise.all([fetched, ...needed.map((one) => take(one))]).then(async ([answer]) => {
       const main = initSync();
       const imports = { main, __wasm_split: main };
-      // Some hosts do not say what it is.
+      // Streaming needs the right MIME type, which some servers don't send.
       const told = !answer.ok || answer.headers.get("content-type") === "application/wasm";
       return told ? WebAssembly.instantiateStreaming(answer, imports) : WebAssembly.instantiate(await answer.arrayBuffer(), imports);
     });
@@ -21,7 +21,8 @@ function take(file, needed = []) {
   return files.get(file);
 }
 
-// Tells the module whether a part has come: it gives a function for that, by its place in the table, and its argument.
+// Creates the loader for a part. The loader reports success or failure by calling `callback`, an index into the module's function table,
+// with `argument`.
 const part = (own, ...needed) => async (callback, argument) => {
   const came = await take(own, needed).then(() => true, (error) => (console.error(error), false));
   initSync().__indirect_function_table.get(callback)(argument, came);

@@ -1,22 +1,21 @@
-// <netsplit-lab>: a lab in anybody's page. docs/embedding.md is for authors; the types are in netsplit.d.ts.
+// The <netsplit-lab> element, which embeds a lab in any page. See docs/embedding.md for usage and netsplit.d.ts for the types.
 //
 //   <script type="module" src="https://…/netsplit.js"></script>
 //   <netsplit-lab lab="raft" seed="7" scenario="leader-dies" height="420"></netsplit-lab>
 //
-// All labs of a page share one WebAssembly module, which is loaded when the first begins: in view, and where fingers or a
-// data plan count only when somebody wants it. A lab rests when it is out of view, and gives back what it holds when it is
-// removed.
+// All labs on a page share one WebAssembly module, which loads when the first lab starts. A lab starts when it scrolls into view or, on
+// touch devices and in data-saver mode, when the reader asks. It is suspended while out of view and frees its resources when removed.
 
 import { best, say } from "./words.js";
 
-// Written by the build (xtask/src/modules.rs): the names of the hashed files beside this one.
+// The hashed names of the files next to this one, filled in by the build (xtask/src/modules.rs).
 const FILES = { module: "{module}", wasm: "{wasm}", parts: "{parts}", styles: "{styles}", pictures: "{pictures}", lessons: "{lessons}" };
 
 const here = (file) => new URL(file, import.meta.url);
 const HOME = here("./").href;
 
 let loading;
-// The module and the style sheets; asking again after a failure tries again.
+// Loads the module and the style sheets once. After a failure, the next call retries.
 export function load() {
   loading ??= Promise.all([start(), sheets()]).then(([engine, styles]) => ({ ...engine, styles }));
   loading.catch(() => (loading = undefined));
@@ -24,7 +23,7 @@ export function load() {
 }
 
 async function start() {
-  // All at once, though one asks for the other.
+  // Start all downloads in parallel rather than waiting for each file to request the next.
   const wasm = WebAssembly.compileStreaming(fetch(here(FILES.wasm))).catch(() => here(FILES.wasm));
   if (FILES.parts) import(here(FILES.module.replace(".js", "-modules.js"))).catch(() => {});
   const engine = await import(here(FILES.module));
@@ -32,7 +31,7 @@ async function start() {
   return engine;
 }
 
-// Asks for a lab's own file at once, and for what labs but the first have in common: the module would ask for them only when it runs.
+// Preloads a lab's file and, for every lab but the first, the shared files. The module would request them only once it runs.
 function expect(lab) {
   const common = FILES.pictures.split(" ").indexOf(lab) > 0 ? ["labs", "shared"] : [];
   const known = FILES.parts.split(" ");
@@ -58,8 +57,8 @@ function sheet(rules) {
   return made;
 }
 
-// What is needed before the module has come: the frame, the picture, the button, and words. And the page's own colours and
-// letters in place of our tokens (static/style.css): what the page leaves out, or what follows from that, is inherited.
+// The styles needed before the module loads: the frame, placeholder image, button and status text. They also map the host page's colours
+// and font onto our tokens (static/style.css). A token is inherited if the host doesn't set the values that it depends on.
 const FRAME = sheet(`
   :host { display: block; }
   :host([hidden]) { display: none; }
@@ -104,45 +103,45 @@ const FRAME = sheet(`
   @media print { .begin { display: none; } }
 `);
 
-// Pixels; a lesson has its words below the picture.
+// The default heights in pixels. A lesson is taller because its text goes below the stage.
 const HEIGHT = "420";
 const LESSON_HEIGHT = "560";
-// Attributes that are no parameters of a lab: these are ours, the others HTML's or a framework's.
+// Attributes that aren't lab parameters. `OURS` belong to this element, and `HTML` to HTML or a framework.
 const OURS = new Set(["lab", "protocol", "lesson", "step", "moment", "theme", "controls", "autoplay", "loop", "height"]);
 const HTML = new Set([
   "id", "class", "style", "hidden", "title", "lang", "dir", "slot", "part", "role", "tabindex", "inert", "is", "nonce", "translate",
   "draggable", "contenteditable", "spellcheck", "autofocus", "popover", "exportparts", "accesskey", "ref", "key",
 ]);
 const isParameter = (name) => !OURS.has(name) && !HTML.has(name) && !/^(data-|aria-|on|_|ng-|v-|x-|[^a-z])/.test(name);
-// Attributes that do not begin another run.
+// Attributes that can change without restarting the run.
 const COSMETIC = new Set(["theme", "height"]);
 
-// How often a run is shown from its beginning when `loop` says no time, ms of simulated time.
+// The default loop length when `loop` has no value, in ms of simulated time.
 const LOOP = "10000";
 
-// The address of a lab's picture, light or dark, for so many pixels of width; none for what is no lab.
+// Returns the URL of a lab's placeholder image for a theme and a width in pixels, or an empty string for an unknown lab.
 export const pictureOf = (lab, theme, width) =>
   FILES.pictures.split(" ").includes(lab) ? here(`figures/${lab}${width < 480 ? "-narrow" : ""}-${theme}.svg`).href : "";
 
-// A lesson of the page's own, not one of ours by its id.
+// Returns whether `lesson` is the path of a custom lesson rather than the ID of a built-in one.
 const isFile = (lesson) => /[./]/.test(lesson);
 
-// The lab of a lesson: ours are listed, a file says it in its first lines.
+// Returns a lesson's lab. Built-in lessons are listed in `FILES`, and a lesson file names its lab in its header.
 export async function labOf(lesson) {
   if (!isFile(lesson)) return FILES.lessons.split(" ").map((pair) => pair.split(":")).find(([id]) => id === lesson)?.[1];
   return (await text(lesson)).match(/^lab:\s*(\S+)/m)?.[1];
 }
 
-// A protocol has no picture of ours, so its title stands in for one.
+// Extracts a custom protocol's title, which is shown instead of a placeholder image.
 export const titleOf = (code) => code.match(/\btitle\s*=\s*(["'`])(.{1,80}?)\1/)?.[2] ?? "";
 
 const labs = new Set();
 
-// Where a finger points, or data are dear, nothing is loaded that nobody has asked for.
+// On touch devices and in data-saver mode, nothing loads until the reader asks for it.
 const FINGER = matchMedia("(pointer: coarse)");
 export const isSparing = () => FINGER.matches || navigator.connection?.saveData === true;
 
-// Those that begin by themselves do so one after the other.
+// A queue that makes labs start one at a time when they start automatically.
 let before = Promise.resolve();
 const DARK = matchMedia("(prefers-color-scheme: dark)");
 
@@ -180,7 +179,7 @@ class NetsplitLab extends HTMLElement {
     this.#still.addEventListener("click", () => this.#press());
     this.#frame.append(this.#still);
     shadow.append(this.#frame);
-    // Links to other pages of Netsplit's are not for this page.
+    // Open links to other Netsplit pages in a new tab instead of navigating the host page.
     this.#frame.addEventListener("click", (event) => {
       const link = event.target.closest?.('a[href^="#/"]');
       if (!link) return;
@@ -199,7 +198,7 @@ class NetsplitLab extends HTMLElement {
     seen.observe(this);
     const changed = new MutationObserver((changes) => this.#change(changes.map(({ attributeName }) => attributeName)));
     changed.observe(this, { attributes: true });
-    // Where the page has a switch of its own for light and dark.
+    // Follow the host page's own light/dark switch, if it has one.
     const switched = new MutationObserver(() => { if (getComputedStyle(this).colorScheme !== this.#scheme) this.#dress(); });
     for (const part of [document.documentElement, document.body]) switched.observe(part, { attributes: true });
     const themed = new AbortController();
@@ -208,7 +207,7 @@ class NetsplitLab extends HTMLElement {
   }
 
   disconnectedCallback() {
-    // An element that is only moved is connected again at once.
+    // Defer the clean-up, because an element that is only being moved is reconnected immediately.
     queueMicrotask(() => {
       if (this.isConnected) return;
       for (const stop of this.#watchers.splice(0)) stop();
@@ -218,20 +217,20 @@ class NetsplitLab extends HTMLElement {
     });
   }
 
-  // Whether time passes.
+  // Whether the simulation is playing.
   get running() { return this.#engine?.state().running ?? false; }
-  // The instant shown, and the latest that was ever shown, ms of simulated time.
+  // The current time in simulated ms. `end` is the latest time reached so far.
   get time() { return this.#engine?.state().time ?? 0; }
   get end() { return this.#engine?.state().end ?? 0; }
-  // What runs and how it stands; undefined until it does.
+  // The state of the run, or `undefined` before it starts.
   get state() { return this.#engine?.state(); }
 
   play() { return this.input("play"); }
   pause() { return this.input("pause"); }
   seek(ms) { return this.input(`seek ${ms}`); }
 
-  // Does what a line says (`kill leader`, `step`, `start over`); begins the run if it has not begun. With `waits`, one that names a part
-  // which nobody has yet is done as soon as somebody has it.
+  // Executes a command such as `kill leader`, `step` or `start over`, starting the run first if necessary. With `waits`, a command that
+  // names a role waits until some node has that role.
   async input(line, { waits = false } = {}) {
     if (!this.isConnected) throw new Error("the lab is on no page");
     const engine = await this.#open();
@@ -239,10 +238,10 @@ class NetsplitLab extends HTMLElement {
     await engine.ask(String(line), waits);
   }
 
-  // The address of the moment on the screen, on a page of its own.
+  // Returns a link that opens the current moment as a full page.
   link() { return this.#engine?.link() ?? HOME + this.#address(); }
 
-  // What the attributes ask for, as an address.
+  // Builds an address from the element's attributes.
   #address() {
     const of = (name) => this.getAttribute(name);
     const query = (pairs) => (pairs.length > 0 ? `?${pairs.join("&")}` : "");
@@ -250,7 +249,7 @@ class NetsplitLab extends HTMLElement {
     if (of("lesson")) {
       const file = isFile(of("lesson"));
       const step = of("step") ? [`step=${of("step")}`] : [];
-      // From the root of this site: the whole page, which has another address, finds it there, too.
+      // Use an absolute path so that the full page, which has a different base URL, can also find the file.
       return file ? `#/lesson${query([`from=${new URL(of("lesson"), document.baseURI).pathname}`, ...step])}` : `#/lesson/${of("lesson")}${query(step)}`;
     }
     const parameters = this.getAttributeNames().filter(isParameter);
@@ -259,7 +258,7 @@ class NetsplitLab extends HTMLElement {
     return `#/${of("lab") ?? ""}${query(pairs)}`;
   }
 
-  // Theme, height, picture and button.
+  // Updates the theme, height, placeholder image and button.
   #dress() {
     const wanted = this.getAttribute("theme") ?? "auto";
     const scheme = (this.#scheme = getComputedStyle(this).colorScheme);
@@ -277,7 +276,7 @@ class NetsplitLab extends HTMLElement {
     this.#button.textContent = say("Play", this.#language());
   }
 
-  // What is seen until it runs: the picture between the tags, else the lab's own; ours are there in both themes.
+  // Updates the placeholder image, using a child <img> if there is one and the lab's own image otherwise. Built-in images follow the theme.
   #draw() {
     const given = this.querySelector("img");
     const [, ours] = given?.src.startsWith(here("figures/").href) ? given.src.match(/([^/]+)-(?:light|dark)\.svg$/) ?? [] : [];
@@ -289,7 +288,7 @@ class NetsplitLab extends HTMLElement {
     this.#picture.className = given && !ours ? "" : "ours";
   }
 
-  // A lesson that waits to be played has the picture of its lab, and a protocol has its title.
+  // Fetches what the placeholder needs: the lab of a lesson, or the title of a custom protocol.
   async #learn() {
     const [lesson, protocol] = ["lesson", "protocol"].map((name) => this.getAttribute(name));
     this.#title.textContent = "";
@@ -319,24 +318,24 @@ class NetsplitLab extends HTMLElement {
     this.#follow();
   }
 
-  // Whether it begins by itself.
+  // Returns whether the lab starts without waiting for the reader.
   #isEager() {
     return !isSparing() || this.#autoplay() === true;
   }
 
-  // Begins when those before it have, if it is to and is still in view then.
+  // Queues an automatic start, which is skipped if the lab has scrolled out of view by its turn.
   #follow() {
     if (!this.#visible || !this.#isEager()) return;
     before = before.then(async () => { if (this.#visible) await this.#open(); }).catch(() => {});
   }
 
-  // Somebody touched the picture. A lesson knows itself when time passes.
+  // Handles a click on the placeholder. A lesson is only opened, because it controls its own playback.
   #press() {
     if (this.#button.hidden) return;
     (this.hasAttribute("lesson") ? this.#open() : this.play()).catch(() => {});
   }
 
-  // Of several labs only the one last touched speaks to screen readers.
+  // Makes this lab the only one on the page that announces updates to screen readers.
   #listen() {
     for (const lab of labs) lab.#engine?.speak(lab === this);
   }
@@ -373,7 +372,7 @@ class NetsplitLab extends HTMLElement {
       engine.rest(!this.#visible);
       const focused = this.shadowRoot.activeElement === this.#button;
       this.#still.hidden = true;
-      // Whoever pressed the button by keyboard goes on from here.
+      // Move the keyboard focus from the hidden button into the lab.
       if (focused) app.querySelector("[data-lab]")?.focus({ preventScroll: true });
       this.#say("");
       this.#tell("ready", engine.state());
@@ -382,14 +381,14 @@ class NetsplitLab extends HTMLElement {
       if (turn === this.#turn) {
         this.#app?.remove();
         this.#fail(message(error));
-        // Asked again, it tries again.
+        // Let the next call retry.
         this.#opening = undefined;
       }
       throw error;
     }
   }
 
-  // What was asked for instead meanwhile, if anything was.
+  // Returns the newer opening that superseded this one, or throws if the lab was removed.
   #overtaken() {
     if (!this.#opening) throw new Error("the lab was removed from its page");
     return this.#opening;
@@ -410,12 +409,13 @@ class NetsplitLab extends HTMLElement {
     this.#words.textContent = words;
   }
 
-  // That of the text around it, else the reader's. All labs of a page speak that of the first one to begin.
+  // Returns the language of the surrounding text, falling back to the reader's. All labs on a page use the language of the first lab to
+  // start.
   #language() {
     return best([this.closest("[lang]")?.getAttribute("lang"), ...navigator.languages]);
   }
 
-  // `autoplay`, `autoplay="off"`; a moment stands still unless it is there.
+  // Parses the `autoplay` attribute, returning `undefined` if it is absent. A lab with `moment` starts paused by default.
   #autoplay() {
     const wanted = this.getAttribute("autoplay");
     return wanted === null ? undefined : !["off", "false", "no"].includes(wanted);
@@ -432,7 +432,7 @@ class NetsplitLab extends HTMLElement {
     this.dispatchEvent(new CustomEvent(name, { detail }));
   }
 
-  // Says what is wrong where the lab would be, and to whoever listens.
+  // Shows an error in place of the lab and dispatches an `error` event.
   #fail(why) {
     this.#still.hidden = this.#engine !== undefined;
     this.#say(why, "alert");
@@ -452,14 +452,14 @@ class NetsplitLab extends HTMLElement {
 
 const message = (error) => (error instanceof Error ? error.message : String(error));
 
-// After this nothing of the module can be trusted (src/platform/panic.rs).
+// After a panic, the module is unusable (src/platform/panic.rs).
 addEventListener("netsplit-broke", ({ detail }) => NetsplitLab.broke(String(detail)));
 
-// Controls in the prose: <a data-netsplit="id" data-do="kill leader">kill it</a>.
+// Matches inline controls, such as <a data-netsplit="id" data-do="kill leader">kill it</a>.
 const CONTROL = "[data-netsplit][data-do]";
 const isNative = (control) => control.matches("a[href], button, input, summary");
 
-// Whatever is no link and no button becomes one for the keyboard and for screen readers.
+// Makes controls that aren't native links or buttons accessible to keyboards and screen readers.
 function adorn(within) {
   for (const control of within.querySelectorAll?.(CONTROL) ?? []) {
     if (isNative(control)) continue;
@@ -468,7 +468,7 @@ function adorn(within) {
   }
 }
 
-// By lab. Later presses wait for the warm-up too, or they would overtake the one that began it.
+// Each lab's warm-up promise. Later presses also wait for it, so that they can't overtake the first.
 const warmUps = new WeakMap();
 
 async function press(control) {
@@ -479,16 +479,16 @@ async function press(control) {
   lab.scrollIntoView({ block: "nearest", behavior: smooth ? "smooth" : "auto" });
   if (lab instanceof HTMLIFrameElement) return lab.contentWindow?.postMessage({ netsplit: 1, type: "input", line, waits: true }, "*");
   if (!(lab instanceof NetsplitLab)) return console.error(`netsplit: the element with the id \`${id}\` is no <netsplit-lab>`);
-  // What is to be disturbed should have run for a moment, before somebody's eyes.
+  // Let a new lab run briefly before injecting a fault, so that the reader sees it working first.
   if (lab.state === undefined && /^(kill|cut|pause .|byzantine)/.test(line)) {
     warmUps.set(lab, lab.play().catch(() => {}).then(() => new Promise((resolve) => setTimeout(resolve, 1_500))));
   }
   await warmUps.get(lab);
-  // The lab says itself what could not be done.
+  // The lab displays its own errors.
   await lab.input(line, { waits: true }).catch(() => {});
 }
 
-// As weak as can be: any rule of the page's own is stronger.
+// `:where` has zero specificity, so any rule in the host page overrides this one.
 const UNDERLINED = sheet(`:where(a[data-netsplit][data-do]:not([href])) { text-decoration: underline; cursor: pointer; }`);
 
 function install() {
@@ -497,7 +497,7 @@ function install() {
     const control = event.target.closest?.(CONTROL);
     if (!control) return;
     event.preventDefault();
-    // A double click means it once: the second leader is not to follow the first.
+    // Treat a double click as one click, so that it doesn't kill two leaders in a row.
     if (event.detail < 2) press(control);
   });
   document.addEventListener("keydown", (event) => {
@@ -512,7 +512,7 @@ function install() {
   }).observe(document, { childList: true, subtree: true });
 }
 
-// A second script tag changes nothing.
+// Including this script twice is harmless.
 if (!customElements.get("netsplit-lab")) {
   customElements.define("netsplit-lab", NetsplitLab);
   install();

@@ -1,18 +1,18 @@
-// Keeps one whole version of Netsplit for when there is no connection. `cargo xtask build` writes the version and its
-// files, with the hash of what is in each, into the two lines below (xtask/src/offline.rs).
+// The service worker, which caches one complete version of Netsplit for offline use. `cargo xtask build` fills in the two constants below
+// with the version and each file's content hash (xtask/src/offline.rs).
 const VERSION = "";
 const FILES = {};
 
-// Another copy of Netsplit may be on the same origin under another path: its caches are not ours.
+// Include the scope, because another copy of Netsplit could be on the same origin under a different path.
 const PREFIX = `netsplit ${registration.scope} `;
 const NAME = PREFIX + VERSION;
 
-// A version is fetched whole or not at all. With its hash each file is either of this version or refused: when the
-// next version is being put in place meanwhile, nothing of it gets in here, and the browser tries again later.
+// Install a version completely or not at all. Each file is checked against its hash, so if a newer version is deployed during the download,
+// the install fails and the browser retries later.
 addEventListener("install", (event) => event.waitUntil(fetchAll()));
 
-// Exercises, the playground and the page for logs are large, so they are fetched only for readers who use them. Each has a word in the names of
-// its files, its addresses, and a file that shows whether an earlier version was used.
+// Exercises, the playground and the log viewer are large, so they are cached only for readers who use them. `word` matches a feature's file
+// names, `address` matches its routes, and `file` is in an older cache if the feature was used before.
 const OPTIONAL = [
   { word: "practice", address: /#\/(practice|exam)/, file: "practice.css" },
   { word: "playground", address: /#\/playground/, file: "playground/playground.css" },
@@ -20,7 +20,8 @@ const OPTIONAL = [
 ];
 const isOptional = (path) => OPTIONAL.some(({ word }) => path.includes(word));
 
-// A page that has no worker yet says which files it has loaded (see `claim`), because its address might not.
+// Returns the `word` of each optional feature that the reader hasn't used. An address doesn't always reveal this, so a page without a
+// worker also reports its loaded files (see `claim`).
 async function unusedWords() {
   const open = await clients.matchAll({ type: "window", includeUncontrolled: true });
   const isUsed = async ({ address, file }) => open.some(({ url }) => address.test(url)) || Boolean(await caches.match(file, { ignoreVary: true }));
@@ -45,7 +46,7 @@ async function fetchInto(cache, path) {
   await cache.put(path, response);
 }
 
-// The browser puts a new version in force when no page of the old one is open any more: then its files can go.
+// A new version activates only when no page is using the old one, so the old caches can be deleted.
 addEventListener("activate", (event) => event.waitUntil(forgetOthers()));
 
 async function forgetOthers() {
@@ -54,7 +55,7 @@ async function forgetOthers() {
   }
 }
 
-// Every page gets all that belongs to it from one version: that of this worker.
+// Serve all of a page's files from this worker's version, so that versions are never mixed.
 addEventListener("fetch", (event) => {
   const path = own(event.request);
   if (!(path in FILES)) return;
@@ -63,7 +64,8 @@ addEventListener("fetch", (event) => {
   event.waitUntil(keepOptional([path]));
 });
 
-// The name under which a request is kept, if it is one of ours; the part after `?` says how the page is to look.
+// Returns the cache key for a request, or `null` if the request isn't ours. A navigation's query string is ignored, because it only affects
+// how the page looks.
 function own({ method, mode, url }) {
   if (method !== "GET" || !url.startsWith(registration.scope)) return null;
   const [path, search] = url.slice(registration.scope.length).split("#")[0].split("?");
@@ -75,14 +77,14 @@ async function kept(path, request) {
   const cache = await caches.open(NAME);
   const find = () => cache.match(path, { ignoreVary: true });
   if (isOptional(path) && !(await find())) await fetchInto(cache, path).catch(() => {});
-  // A browser short of room may have thrown it away.
+  // Fall back to the network, because the browser can evict cached files when storage is low.
   return (await find()) ?? fetch(request);
 }
 
-// What pages ask (static/boot.js).
+// Handles messages from pages (static/boot.js).
 addEventListener("message", (event) => {
   const { claim, loaded = [], take, patience } = event.data;
-  // A page that came without a worker is served from here on, if it is of this version.
+  // Take control of a page that loaded without a worker, if it runs this version.
   if (claim === VERSION) event.waitUntil(Promise.all([clients.claim(), keepOptional(loaded)]));
   if (take) event.waitUntil(takeOver(event.ports[0], patience));
 });
@@ -93,7 +95,7 @@ async function keepOptional(loaded) {
   await Promise.allSettled(paths.map((path) => kept(path, path)));
 }
 
-// Comes into force at once if the page that asks is the only one: others would lose the files of their version.
+// Activates this version if the requesting page is the only one open. Other pages would lose their version's files.
 async function takeOver(port, patience) {
   let alone = await isAlone();
   port.postMessage(alone);

@@ -1,5 +1,5 @@
-// Which language is spoken, and what scripts say in it before the module is there, or without it. Everything else that
-// is said is in the catalogues (docs/translating.md); tests/native/translations.rs holds this table to them.
+// Selects the language and translates the few strings that scripts show without the Wasm module. All other strings are in the catalogues
+// (docs/translating.md). tests/native/translations.rs checks that this table is complete.
 
 const WORDS = {
   de: {
@@ -21,27 +21,27 @@ const WORDS = {
   },
 };
 
-// Under this name the reader's choice is kept (src/page/language.rs).
+// The `localStorage` key for the reader's chosen language (src/page/language.rs).
 const CHOSEN = "netsplit.language";
 
-// The code of the first language of these tags (`de-AT`) that there is.
+// Returns the code of the first supported language among `tags` (such as `de-AT`), falling back to English.
 export function best(tags) {
   const codes = tags.filter(Boolean).map((tag) => tag.toLowerCase().split("-")[0]);
   return codes.find((code) => code === "en" || Object.hasOwn(WORDS, code)) ?? "en";
 }
 
-// The language of a page of ours: what its address asks for (`?lang=de`), what the reader chose, what the browser prefers.
+// Returns the page's language, taken from the address (`?lang=de`), the reader's saved choice or the browser's preferences, in that order.
 export function wanted() {
   const asked = new URLSearchParams(location.search).get("lang");
   return best([asked, chosen(), ...navigator.languages]);
 }
 
-// A sandboxed page may not even ask.
+// In a sandboxed page, even accessing `localStorage` throws.
 function chosen() {
   try { return localStorage.getItem(CHOSEN); } catch { return null; }
 }
 
-// A text in a language.
+// Translates `text` into `language`, falling back to the original.
 export function say(text, language) {
   return WORDS[language]?.[text] ?? text;
 }

@@ -1,5 +1,5 @@
-// A worker of the page (src/platform/workers.rs): starts the page's own WebAssembly module, compiled already, and
-// hands it its first job. In a worker's global scope `main` serves jobs instead of mounting the page (src/main.rs).
+// The entry point of a web worker (src/platform/workers.rs). It instantiates the page's precompiled WebAssembly module and passes it the
+// first job. In a worker, `main` serves jobs instead of mounting the page (src/main.rs).
 addEventListener("message", begin, { once: true });
 
 async function begin({ data: { script, module, job } }) {
@@ -9,7 +9,7 @@ async function begin({ data: { script, module, job } }) {
     dispatchEvent(new MessageEvent("message", { data: job }));
   } catch (error) {
     console.warn(`A worker could not start: ${error}`);
-    // Nothing more can come: the page does the work itself.
+    // Report the failure, so that the page does the work itself.
     postMessage(null);
   }
 }

@@ -2,13 +2,14 @@
 
 use serde::Serialize;
 
-/// What a node knows of the message that it sent or delivered last.
+/// A node's record of the last message that it sent or delivered.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Disk {
-    /// Its bit, 0 or 1.
+    /// The last message's bit, 0 or 1.
     pub bit: u32,
-    /// Its number. No rule looks at it: it is there for people, and for the property.
+    /// The last message's sequence number. The protocol's rules ignore it; it is only used for display and to
+    /// check the property.
     pub number: u32,
-    /// How many messages were delivered here.
+    /// The number of messages that this node has delivered.
     pub delivered: u32,
 }

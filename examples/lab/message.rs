@@ -2,19 +2,19 @@
 
 use serde::Serialize;
 
-/// A message.
+/// A message between the sender and the receiver.
 #[derive(Clone, Debug, Serialize)]
 pub enum Message {
-    /// Something to deliver.
+    /// A message for the receiver to deliver.
     Data {
-        /// Its bit.
+        /// The alternating bit, 0 or 1.
         bit: u32,
-        /// What it says: which message it is, from 1.
+        /// The payload, which is the message's sequence number, starting at 1.
         number: u32,
     },
-    /// The message with this bit has come.
+    /// Acknowledges the data message with this bit.
     Ack {
-        /// Its bit.
+        /// The bit of the acknowledged message.
         bit: u32,
     },
 }

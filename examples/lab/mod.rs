@@ -1,7 +1,9 @@
-//! The alternating bit protocol: every message is delivered once and in order, although the network loses messages.
+//! The alternating bit protocol, which delivers every message exactly once and in order over a network that
+//! loses messages.
 //!
-//! Source: Keith Bartlett, Roger Scantlebury and Peter Wilkinson, *A note on reliable full-duplex transmission over
-//! half-duplex links*, 1969. Read `sender` first, then `receiver`. In the paper, each end is both.
+//! Source: Keith Bartlett, Roger Scantlebury and Peter Wilkinson, *A note on reliable full-duplex
+//! transmission over half-duplex links*, 1969. Read `sender` first, then `receiver`. In the paper, each end
+//! plays both roles.
 
 mod disk;
 pub mod lab;
@@ -24,34 +26,34 @@ use serde::Serialize;
 /// A node's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub enum Station {
-    /// Has messages to send.
+    /// The node that sends messages.
     Sender(Sender),
-    /// Delivers them. All that it knows is on its disk.
+    /// The node that delivers messages. All its state is on disk.
     Receiver,
 }
 
-/// Kinds of node.
+/// The role of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// Has messages to send.
+    /// Sends messages and retransmits them until they are acknowledged.
     Sender,
-    /// Delivers them.
+    /// Delivers and acknowledges messages.
     Receiver,
 }
 
 /// The sender's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
-    /// There is another message to send.
+    /// Fires when the next message is ready to send.
     Next,
-    /// The acknowledgement has not come in time.
+    /// Fires when an acknowledgement hasn't arrived in time.
     Timeout,
 }
 
-/// What handlers are given.
+/// The context passed to every handler.
 pub type Context<'a> = netsplit_sim::Context<'a, Station>;
 
-/// The places in the roster.
+/// The sender's id, which is its position in the roster.
 const SENDER: NodeId = NodeId(0);
 const RECEIVER: NodeId = NodeId(1);
 

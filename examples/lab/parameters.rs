@@ -1,4 +1,4 @@
-//! Settings, and the rules that people can switch off to see what goes wrong.
+//! Settings, including rules that the user can switch off to see what goes wrong.
 
 use netsplit_sim::Unit;
 

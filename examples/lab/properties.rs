@@ -12,7 +12,7 @@ impl Properties for Station {
 
     const PROPERTIES: &'static [PropertyDescription] = PROPERTIES;
 
-    /// So the n-th message delivered is message n.
+    /// Checks that the n-th message delivered is message n.
     fn check_after_event((): &mut (), seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         let disk = &seen.nodes[RECEIVER.index()].disk;
         if disk.number != disk.delivered {

@@ -3,8 +3,8 @@
 use super::{Context, Message, story};
 use netsplit_sim::{NodeId, narrate};
 
-/// A message with the bit of the last one is that one again. It is acknowledged all the same: the sender would send it
-/// for ever.
+/// Delivers a message unless it has the same bit as the last one, which makes it a duplicate. Duplicates are
+/// still acknowledged, or the sender would retransmit for ever.
 pub fn on_data(from: NodeId, bit: u32, number: u32, cx: &mut Context) {
     if bit != cx.disk.bit || !cx.config.alternate {
         cx.disk.bit = bit;

@@ -4,15 +4,16 @@ use super::{Context, Message, RECEIVER, Timer, story};
 use netsplit_sim::narrate;
 use serde::Serialize;
 
-/// What the sender has in memory.
+/// The sender's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub struct Sender {
-    /// Whether its message is still to be acknowledged.
+    /// Whether the current message is still unacknowledged.
     pub waits: bool,
 }
 
 impl Sender {
-    /// After a crash it does not know whether its message was acknowledged, and sends it again: that does no harm.
+    /// Starts the sender. After a crash, it can't tell whether its last message was acknowledged, so it sends
+    /// the message again, which is harmless.
     pub fn start(cx: &mut Context) -> Self {
         let waits = cx.disk.number > 0;
         if waits {
@@ -23,7 +24,7 @@ impl Sender {
         Sender { waits }
     }
 
-    /// The next message has the other bit.
+    /// Flips the bit and sends the next message.
     pub fn on_next(&mut self, cx: &mut Context) {
         cx.disk.bit = 1 - cx.disk.bit;
         cx.disk.number += 1;
@@ -32,7 +33,7 @@ impl Sender {
         narrate!(cx, story::SENDS, cx.disk.number, cx.disk.bit);
     }
 
-    /// Only an acknowledgement with the bit of the message is one of this message.
+    /// Handles an acknowledgement, which only counts if its bit matches the current message.
     pub fn on_ack(&mut self, bit: u32, cx: &mut Context) {
         if self.waits && (bit == cx.disk.bit || !cx.config.check_ack) {
             self.waits = false;
@@ -42,7 +43,7 @@ impl Sender {
     }
 }
 
-/// Without an acknowledgement the message is sent again, with the same bit.
+/// Retransmits the unacknowledged message with the same bit.
 pub fn on_timeout(cx: &mut Context) {
     send(cx);
     narrate!(cx, story::SENDS_AGAIN, cx.disk.number, cx.disk.bit);
@@ -54,7 +55,7 @@ fn send(cx: &mut Context) {
     cx.set_timer(Timer::Timeout, cx.config.timeout);
 }
 
-/// For a while there is nothing to send.
+/// Schedules the next message after a random pause.
 fn pause(cx: &mut Context) {
     let pause = cx.random(0, 2 * cx.config.pause);
     cx.set_timer(Timer::Next, pause);

@@ -1,4 +1,4 @@
-//! The application: follows the address.
+//! The root component, which shows the page for the current URL.
 
 use super::bench::BenchmarkPage;
 use super::catalogue::{LESSONS, MAP};
@@ -28,39 +28,39 @@ use yew::html::Scope;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-/// The application.
+/// The root component.
 pub struct App {
     page: PageState,
-    /// Counts navigations, so that each opens a page of its own.
+    /// A navigation counter, used as a key so that each navigation creates a fresh page.
     visit: u32,
     _listeners: Vec<platform::Listener>,
 }
 
-/// Draws the page of a route, the first argument being its key.
+/// Renders the page for a route. The first argument is the component's key.
 type Draw = fn(u32, &Rc<Route>) -> Html;
 
-/// What the address asks for, or why it can't be had.
+/// The page for the current URL, or the reason it can't be shown.
 pub enum PageState {
-    /// Nothing has come yet.
+    /// No page has loaded yet.
     Loading,
-    /// The page of a route.
+    /// A route and the function that renders its page.
     Of(Rc<Route>, Draw),
-    /// The address leads nowhere.
+    /// The URL is invalid.
     Error {
-        /// Why.
+        /// The error message.
         why: String,
-        /// The lab that it seems to be about.
+        /// The lab that the URL appears to refer to.
         lab: Option<&'static str>,
     },
-    /// A part of the program did not come.
+    /// A lazily loaded part of the program failed to load.
     Unloaded(LoadError),
 }
 
-/// What happens to the application.
+/// An event handled by the root component.
 pub enum Event {
-    /// The address changed.
+    /// The URL changed.
     Navigated,
-    /// What this navigation, to this address, asked for has come.
+    /// A page finished loading. Holds the navigation number, the URL fragment and the result.
     Opened(u32, String, PageState),
     /// The system's theme changed.
     Theme,
@@ -94,7 +94,7 @@ impl Component for App {
                 open(self.visit, ctx.link());
                 false
             }
-            // What was asked for before the last navigation is not wanted any more.
+            // Ignore pages that were requested before the latest navigation.
             Event::Opened(visit, hash, page) if visit == self.visit => {
                 platform::note_shown_address(Some(hash));
                 platform::start_at_top();
@@ -103,7 +103,7 @@ impl Component for App {
             }
             Event::Opened(..) => false,
             Event::Theme => {
-                // Paper stays white.
+                // Pages meant for printing keep their white background.
                 if !matches!(&self.page, PageState::Of(route, _) if matches!(**route, Route::Print(_) | Route::Summaries(_)))
                 {
                     theme::apply_current_theme();
@@ -123,7 +123,7 @@ impl Component for App {
     }
 }
 
-/// Loads what the address asks for, and says when it has come.
+/// Loads the page for the current URL, and sends `Event::Opened` when it is ready.
 fn open(visit: u32, link: &Scope<App>) {
     let (hash, link) = (platform::hash(), link.clone());
     if hash.contains("watch=on")
@@ -158,7 +158,7 @@ impl PageState {
     }
 }
 
-/// What draws the page of a route.
+/// Loads the function that renders a route's page.
 async fn load_page_renderer(route: &Route) -> Result<Draw, LoadError> {
     match route {
         Route::Catalogue => MAP.load().await,
@@ -187,7 +187,7 @@ async fn load_page_renderer(route: &Route) -> Result<Draw, LoadError> {
 static COMPARE: Lazy<Draw> = lazy!(compare: Draw = |key, route| html! { <ComparePage {key} {route} /> });
 static BENCH: Lazy<Draw> = lazy!(bench: Draw = |key, _| html! { <BenchmarkPage {key} /> });
 
-/// The lab that a broken address was about, if that much can be told; else the first.
+/// Returns the lab that an invalid URL names, falling back to the first lab.
 fn mentioned_lab(hash: &str) -> Option<&'static str> {
     let path = hash.trim_start_matches("#/");
     let id = path.split(['?', '/']).next()?;
@@ -195,7 +195,7 @@ fn mentioned_lab(hash: &str) -> Option<&'static str> {
     ids.find(|known| *known == id).or_else(|| labs::cards().map(|card| card.id).next())
 }
 
-/// Says why an address cannot be followed, and offers a fresh start.
+/// Explains why a link can't be opened, and offers a fresh start.
 fn invalid_link_view(why: &str, lab: Option<&'static str>) -> Html {
     platform::set_title("Netsplit");
     let fresh = lab.map(|lab| {
@@ -217,7 +217,7 @@ fn invalid_link_view(why: &str, lab: Option<&'static str>) -> Html {
     }
 }
 
-/// Says that a part of the program did not come, and offers to try again.
+/// Reports that part of the program failed to load, and offers to try again.
 fn load_failure_view(why: &LoadError) -> Html {
     platform::set_title("Netsplit");
     html! {

@@ -1,4 +1,5 @@
-//! The page that measures itself: what this browser does with the simulator, in figures that can be copied.
+//! The benchmark page, which measures the simulator's performance in this browser and lets the reader copy
+//! the results.
 
 use super::lab::LabPage;
 use super::lab::host_mode::HostMode;
@@ -21,64 +22,65 @@ use yew::html::Scope;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-/// Events of the run that is sought in, and how many are recorded at once.
+/// The number of events in the run used to measure seeking. They are recorded `SLICE` at a time.
 const SEEK_RUN_EVENTS: u64 = 1_000_000;
 const SLICE: u64 = 10_000;
-/// How long recording them, and seeking, may take, ms: a slow machine seeks in fewer events, and fewer times.
+/// The time limit for recording, and again for seeking, in ms. A slow machine records fewer events and
+/// performs fewer seeks.
 const RECORD_AND_SEEK_LIMIT_MS: f64 = 5_000.0;
-/// How long each measurement runs, ms.
+/// How long each measurement runs, in ms.
 const SPAN: f64 = 400.0;
-/// How long a search is measured, ms.
+/// How long a search is measured, in ms.
 const SEARCH_MEASUREMENT_MS: f64 = 3_000.0;
 
-/// One figure.
+/// A single benchmark result.
 #[derive(Clone, PartialEq)]
 pub struct Measurement {
     what: String,
     value: String,
 }
 
-/// The page.
+/// The benchmark page.
 pub struct BenchmarkPage {
     figures: Vec<Measurement>,
-    /// The frames that are being measured, when they are.
+    /// The frame-time measurement in progress, if any.
     trial: Option<Trial>,
-    /// The search that is being measured, when one is.
+    /// The search measurement in progress, if any.
     search: Option<SearchMeasurement>,
-    /// Workers that search while frames are measured.
+    /// Workers that run a search as background load while frame times are measured.
     busy: SearchWorkers,
     running: bool,
 }
 
-/// A lab that is drawn to be measured.
+/// A lab that is being rendered to measure frame times.
 struct Trial {
     name: String,
     route: Rc<Route>,
-    /// Milliseconds of work of each frame.
+    /// The work time of each frame, in ms.
     work: Rc<RefCell<Vec<f64>>>,
     _frames: FrameLoop,
     _end: Timeout,
 }
 
-/// A search that is measured: one worker at the lab of this number.
+/// A measurement of one worker searching the lab at index `lab`.
 struct SearchMeasurement {
     lab: usize,
     team: SearchWorkers,
-    /// What it had tried when it first told something, and when that was, ms.
+    /// The time of the worker's first progress report, in ms, and the progress that it reported.
     first: Option<(f64, SearchProgress)>,
 }
 
-/// What happens to the page.
+/// An event handled by the benchmark page.
 pub enum Event {
     /// *Measure* was pressed.
     Start,
-    /// Something that needs no drawing is measured.
+    /// A measurement that needs no rendering has finished.
     Measured(Measurement),
-    /// The search of the lab of this number begins.
+    /// Starts measuring the search for the lab at this index.
     Search(usize),
-    /// Somebody who searches tells how far it is.
+    /// A search worker reported its progress.
     Told(WorkerUpdate),
-    /// The trial of this number begins; the last one is over.
+    /// Ends the previous frame-time trial and starts the trial at this index.
     Frames(usize),
     /// *Copy* was pressed.
     Copy,
@@ -160,11 +162,13 @@ impl Component for BenchmarkPage {
     }
 }
 
-/// How long frames are measured, ms, and how many at the beginning do not count: the page is built in them.
+/// How long frame times are measured, in ms. The first `WARM_UP` frames are ignored, because the page is
+/// still being built.
 const TRIAL: u32 = 6_000;
 const WARM_UP: usize = 60;
 
-/// What is drawn to be measured: a name, the address of a lab, and the lab that is searched meanwhile, if one is.
+/// Returns the frame-time trials: each has a name, the route of a lab and, optionally, a lab to search in the
+/// background.
 fn trials() -> impl Iterator<Item = (String, Rc<Route>, Option<&'static Lab>)> {
     let sizes = || {
         labs::all().into_iter().flat_map(|lab| lab.about.measured.sizes.iter().map(move |size| (lab, size)))
@@ -187,7 +191,7 @@ fn trials() -> impl Iterator<Item = (String, Rc<Route>, Option<&'static Lab>)> {
     })
 }
 
-/// A search of a lab that goes on until it is stopped.
+/// Returns a job that searches a lab until it is stopped.
 fn search_of(lab: &Lab, shard: u64, of: u64) -> Job {
     let run = Scenario { lab: lab.about.id.to_owned(), seed: 1, ..Scenario::default() };
     let question = SearchQuestion { run: link::encode(&run), from_shown: false, any_fault: false, seed: 1 };
@@ -195,7 +199,8 @@ fn search_of(lab: &Lab, shard: u64, of: u64) -> Job {
 }
 
 impl BenchmarkPage {
-    /// Begins to measure a search of the lab of this number; after the last, frames.
+    /// Starts measuring the search for the lab at index `number`. After the last lab, moves on to the
+    /// frame-time trials.
     fn search(&mut self, number: usize, link: &Scope<BenchmarkPage>) {
         self.search = None;
         let Some(lab) = labs::all().get(number).copied() else {
@@ -210,7 +215,7 @@ impl BenchmarkPage {
         }
     }
 
-    /// Hears from the worker that searches; whether there is a new figure.
+    /// Handles an update from the search worker, and returns whether there is a new result.
     fn on_worker_update(&mut self, told: WorkerUpdate, link: &Scope<BenchmarkPage>) -> bool {
         let Some(search) = self.search.as_mut().filter(|search| search.team.is_from_current_search(&told))
         else {
@@ -234,7 +239,7 @@ impl BenchmarkPage {
         true
     }
 
-    /// Writes down how many schedules and events a worker has tried in a second, and goes on.
+    /// Records how many schedules and events a worker tried per second, then moves on to the next lab.
     fn searched(&mut self, number: usize, rates: Option<(f64, f64)>, link: &Scope<BenchmarkPage>) {
         let value = rates.map_or_else(
             || t!("search failed").to_owned(),
@@ -272,7 +277,7 @@ impl Trial {
         Trial { name, route, work, _frames: frames, _end: end }
     }
 
-    /// The median and the 99th percentile of a frame's work.
+    /// Returns the median and 99th percentile of the work time per frame.
     fn figures(&self) -> Option<Measurement> {
         let all = self.work.borrow();
         let work = &all[WARM_UP.min(all.len() / 2)..];
@@ -287,8 +292,8 @@ impl Trial {
     }
 }
 
-/// Measures what needs no drawing and tells each figure as soon as it is there; then come the searches. `None` when the page
-/// was left.
+/// Runs the measurements that need no rendering, reporting each result as it arrives, then starts the
+/// searches. Returns `None` if the reader has left the page.
 async fn measure(link: &Scope<BenchmarkPage>) -> Option<()> {
     let tell = |what: String, value: String| link.send_message(Event::Measured(Measurement { what, value }));
     for lab in labs::all() {
@@ -326,7 +331,7 @@ async fn measure(link: &Scope<BenchmarkPage>) -> Option<()> {
     Some(())
 }
 
-/// Lets the browser draw what there is, and hear what is wanted. `None` when the page was left.
+/// Lets the browser render and handle input. Returns `None` if the reader has left the page.
 async fn yield_to_browser(link: &Scope<BenchmarkPage>) -> Option<()> {
     TimeoutFuture::new(0).await;
     link.get_component().map(drop)
@@ -342,7 +347,7 @@ fn events_per_second(lab: &'static Lab) -> f64 {
     world.when().events as f64 / (platform::now() - start) * 1_000.0
 }
 
-/// Microseconds that a fork and a digest cost.
+/// Measures the time taken by one fork and by one digest, in µs.
 fn fork_and_digest(lab: &'static Lab) -> (f64, f64) {
     let Ok(mut world) = lab.build(&[], 1) else { return (0.0, 0.0) };
     world.run(When { at: u64::MAX, events: 5_000 }, None);
@@ -361,7 +366,7 @@ fn fork_and_digest(lab: &'static Lab) -> (f64, f64) {
     (fork, digest)
 }
 
-/// Records a run to seek in.
+/// Records the run that is used to measure seeking.
 async fn record(player: &mut Player, link: &Scope<BenchmarkPage>) -> Option<()> {
     let start = platform::now();
     for events in (SLICE..=SEEK_RUN_EVENTS).step_by(SLICE as usize) {
@@ -374,7 +379,7 @@ async fn record(player: &mut Player, link: &Scope<BenchmarkPage>) -> Option<()> 
     Some(())
 }
 
-/// Milliseconds that seeks to instants all over a run take: median and worst.
+/// Seeks to instants spread across the run, and returns the median and worst times in ms.
 async fn seeks(player: &mut Player, link: &Scope<BenchmarkPage>) -> Option<(f64, f64)> {
     let (end, begun) = (player.recording_end(), platform::now());
     let mut times = Vec::new();

@@ -1,4 +1,4 @@
-//! What scripts call: `static/netsplit.js` and `static/frame.js`.
+//! The JavaScript API for embedding, called by `static/netsplit.js` and `static/frame.js`.
 
 use super::lab::host_commands::{EmbedCommandInterpreter, HostCommand};
 use super::lab::host_mode::{EmbedControls, EmbedOptions, HostMode};
@@ -22,24 +22,24 @@ use web_sys::Element;
 use yew::AppHandle;
 use yew::prelude::*;
 
-/// What reads lines: only pages of others need it.
+/// The command interpreter, loaded lazily because only embeds need it.
 static ASK: Lazy<EmbedCommandInterpreter> = lazy!(embed: EmbedCommandInterpreter = interpret_embed_command);
 
 thread_local! {
-    /// The language of the first lab of the page, which all of them speak.
+    /// The language of the first lab embedded in the page, which all later labs also use.
     static FIRST: OnceCell<String> = const { OnceCell::new() };
 }
 
-/// A lab that runs in an element of somebody else's page.
+/// A lab running inside an element of a host page.
 #[wasm_bindgen]
 pub struct Engine {
     app: AppHandle<LabPage>,
     ask: EmbedCommandInterpreter,
-    /// Its address when it was opened, if it is a lesson's: that stays.
+    /// The URL that the embed was opened with, if it is a lesson's. This URL never changes.
     lesson: Option<String>,
 }
 
-/// How a lab is embedded.
+/// The options that a host page sets on an embedded lab.
 #[wasm_bindgen]
 pub struct EmbedAttributes {
     controls: EmbedControls,
@@ -49,11 +49,12 @@ pub struct EmbedAttributes {
 
 #[wasm_bindgen]
 impl EmbedAttributes {
-    /// Reads them: the name of its controls; whether time passes at first, if that is said; after how many ms of
-    /// simulated time it is shown from its beginning again, if ever.
+    /// Parses the attributes. `controls` names the set of controls, `running` sets whether playback starts
+    /// immediately, and `repeat` is
+    /// the simulated time in milliseconds after which the run loops.
     ///
     /// # Errors
-    /// When there are no such controls, or no such time.
+    /// Fails if `controls` is unknown or `repeat` isn't a time of at least 1 ms.
     #[wasm_bindgen(constructor)]
     pub fn new(controls: &str, running: Option<bool>, repeat: Option<String>) -> Result<Self, JsError> {
         let repeat = repeat.map(|ms| match parse_fixed_point(&ms, 3) {
@@ -66,11 +67,12 @@ impl EmbedAttributes {
     }
 }
 
-/// Opens what an address asks for (`#/beacon?seed=7`) in an element, which is all its. `home` is where Netsplit's files
-/// are, `language` the code of the one it speaks. `tell` is called with the name of what happened and an object that says more.
+/// Opens the lab or lesson at `address` (such as `#/beacon?seed=7`), taking over the `root` element. `home`
+/// is the base URL of Netsplit's files and `language` is a language code. `tell` is called with the name and
+/// details of each event.
 ///
 /// # Errors
-/// When the address leads to nothing that can be embedded, or a part of the program does not come.
+/// Fails if the address can't be embedded or part of the program fails to load.
 #[wasm_bindgen]
 pub async fn embed(
     root: Element,
@@ -82,7 +84,7 @@ pub async fn embed(
 ) -> Result<Engine, JsError> {
     platform::set_home(&home);
     let language = FIRST.with(|first| first.get_or_init(|| language).clone());
-    // A language that does not come is no reason to show nothing.
+    // If the translation fails to load, show the lab anyway.
     let _ = languages::learn(&language).await;
     let route = match route_loader::parse_and_load_route(&address).await? {
         RouteLoadResult::Route(route @ (Route::Lab(_) | Route::Lesson { .. })) => route,
@@ -125,7 +127,7 @@ pub async fn embed(
     Ok(Engine { app, ask, lesson })
 }
 
-/// A promise, and what keeps it.
+/// Returns a new promise and its `resolve` function.
 fn promise() -> (Promise, Function) {
     let mut kept = None;
     let promise = Promise::new(&mut |keep, _| kept = Some(keep));
@@ -134,8 +136,9 @@ fn promise() -> (Promise, Function) {
 
 #[wasm_bindgen]
 impl Engine {
-    /// Does what a line asks for. The promise is kept when it is done, and broken with the reason when it can't be. One that `waits`
-    /// for whoever has the part that it names (`kill leader`) is done once somebody has it.
+    /// Runs a command. The promise resolves when the command completes, and rejects with the reason if it
+    /// fails. If `waits` is set, a command that names a role (`kill leader`) waits until a node has that
+    /// role.
     pub fn ask(&self, line: &str, waits: bool) -> Promise {
         Promise::new(&mut |keep, break_off| {
             let answer = Callback::from(move |why: Option<String>| {
@@ -149,28 +152,29 @@ impl Engine {
         })
     }
 
-    /// The address of the moment on the screen, on a page of its own.
+    /// Returns the URL that opens the current moment on a standalone page.
     pub fn link(&self) -> String {
         let address = self.look(|player| route::address(&player.to_scenario()));
         platform::full_address(self.lesson.as_ref().unwrap_or(&address))
     }
 
-    /// What runs, and how it stands: `lab`, `seed`, `time` and `end` in ms, `events`, `running`.
+    /// Returns the playback state: `lab`, `seed`, `time` and `end` (both in ms), `events` and `running`.
     pub fn state(&self) -> Object {
         self.look(state)
     }
 
-    /// Rests, or goes on: whatever is out of view should rest.
+    /// Suspends or resumes the animation. Embeds that are out of view should be suspended.
     pub fn rest(&self, rests: bool) {
         self.app.send_message(Event::Suspend(rests));
     }
 
-    /// Speaks to screen readers, or is silent: of several on a page, only the one last touched should speak.
+    /// Turns screen reader announcements on or off. With several embeds on a page, only the most recently
+    /// used one should announce.
     pub fn speak(&self, speaks: bool) {
         self.app.send_message(Event::SetSpeaking(speaks));
     }
 
-    /// Ends it, and frees all that it holds.
+    /// Destroys the embed and frees its resources.
     pub fn end(self) {
         self.app.destroy();
     }
@@ -181,7 +185,7 @@ impl Engine {
     }
 }
 
-/// What happened: its name, and an object that says more.
+/// Converts an event into the name and details object passed to the host page.
 fn said(told: &EmbedHostEvent<'_>) -> (&'static str, Object) {
     match told {
         EmbedHostEvent::Time(player) => ("time", state(player)),
@@ -206,7 +210,7 @@ fn said(told: &EmbedHostEvent<'_>) -> (&'static str, Object) {
 fn state(player: &Player) -> Object {
     object([
         ("lab", player.lab().card().id.into()),
-        // Larger than a number of JavaScript can be.
+        // The seed is a string because it can exceed the precision of a JavaScript number.
         ("seed", player.current_branch().setup.seed.to_string().into()),
         ("time", ms(player.current_instant().at)),
         ("end", ms(player.recording_end().at)),

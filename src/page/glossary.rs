@@ -1,4 +1,4 @@
-//! The glossary: every word of the field that any lab uses, by the alphabet.
+//! The glossary: an alphabetical list of the technical terms used in the labs.
 
 use super::language::language_picker_view;
 use super::theme;
@@ -14,20 +14,20 @@ use netsplit_text::{t, tr};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Draws the glossary; the words are loaded by then.
+/// A function that renders the glossary. The terms must already be loaded.
 type Draw = fn(u32, &Rc<Route>) -> Html;
 
-/// The glossary.
+/// The lazily loaded glossary page.
 pub static GLOSSARY: Lazy<Draw> = lazy!(glossary: Draw = |key, _| html! { <Glossary {key} /> });
 
-/// A word: how it is written, what it means, and the labs that use it.
+/// A term, its definition and the labs that use it.
 struct Entry {
     word: &'static str,
     about: &'static str,
     labs: Vec<&'static Card>,
 }
 
-/// The words of all labs, by the alphabet of the reader's language whatever their case.
+/// Returns the terms from all labs, sorted case-insensitively in the reader's language.
 fn entries() -> Vec<Entry> {
     let mut entries: SortedMap<[String; 2], Entry> = SortedMap::default();
     for lab in labs::cards() {
@@ -43,12 +43,11 @@ fn entries() -> Vec<Entry> {
     entries.into_iter().map(|(_, entry)| entry).collect()
 }
 
-/// The id of a word's place on the page; `#/glossary?word=split-vote` leads to it.
+/// Returns a term's anchor id, as used in links such as `#/glossary?word=split-vote`.
 pub fn term_anchor_id(word: &str) -> String {
     plain(word).split_whitespace().collect::<Vec<_>>().join("-")
 }
 
-/// The page.
 #[component]
 fn Glossary() -> Html {
     use_effect_with((), |()| {

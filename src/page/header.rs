@@ -1,4 +1,4 @@
-//! The header of pages that are read: the first one, the lessons, the board.
+//! The header shared by the pages outside a lab, such as the home page, the list of lessons and the board.
 
 use super::language::language_picker_view;
 use super::theme;
@@ -7,7 +7,7 @@ use netsplit_draw::icons::{self, icon, logo};
 use netsplit_text::t;
 use yew::prelude::*;
 
-/// The header of a page that is read; `middle` stands in it.
+/// Renders the page header with `middle` at its centre.
 pub fn page_header(middle: Html) -> Html {
     let toggle = Callback::from(|_: MouseEvent| theme::toggle_and_save());
     html! {
@@ -23,7 +23,7 @@ pub fn page_header(middle: Html) -> Html {
     }
 }
 
-/// The way back for a reader who has come from an exercise.
+/// Renders a link back to the exercise that the reader came from.
 pub fn back_to_exercise(visit: &ExerciseVisit) -> Html {
     html! { <a class="btn primary" href={visit.exercise.clone()}>{ icon(icons::BACK) }{ t!("Back to the exercise") }</a> }
 }

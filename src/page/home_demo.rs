@@ -1,4 +1,4 @@
-//! The first minute: a small cluster in trouble, which runs and can be killed right there.
+//! The demo on the home page: a small live cluster in trouble, whose nodes the reader can kill.
 
 use super::lazy_view::load_error_view;
 use super::memo::memo_view_by_version;
@@ -18,56 +18,56 @@ use std::rc::Rc;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-/// What happens to the cluster.
+/// An event handled by the home page demo.
 pub enum Event {
-    /// Its lab is loaded, or did not come.
+    /// The demo's lab finished loading, or failed to load.
     Loaded(Result<(), LoadError>),
     /// *Try again* was pressed.
     Again,
-    /// So many seconds have passed since the last frame.
+    /// An animation frame, with the seconds elapsed since the previous one.
     Frame(f64),
-    /// The stage has a new size.
+    /// The stage was resized.
     Size(f64, f64),
-    /// It was scrolled into view, or out of it.
+    /// The demo was scrolled into or out of view.
     Seen(bool),
-    /// Its stage asks for something.
+    /// A message from the stage.
     Do(Msg),
     /// *Play* or *Pause* was pressed.
     Play(bool),
     /// *Start over* was pressed.
     StartOver,
-    /// The link to the lab was pressed.
+    /// The link to the lab was clicked.
     Open(MouseEvent),
 }
 
-/// The scene that is shown, and the milestone at which it opens: a split, and two that wear the crown.
+/// The scene to show and the milestone to start at: a network partition with two leaders.
 const SCENE: (&str, &str) = ("leader-in-minority", "two leaders at once");
 
-/// A scene of the first lab, small, with the kill tool in hand.
+/// A small view of a scene from the first lab, with the kill tool selected.
 pub struct HomePageDemo {
     run: Option<Run>,
     failed: Option<LoadError>,
     size: (f64, f64),
     reduced: bool,
-    /// Without the words that somebody needs who knows the lab.
+    /// Stage options that hide the labels that only make sense to a reader who knows the lab.
     light: Rc<Highlights>,
     seen: bool,
     dispatch: Callback<Msg>,
     stage: NodeRef,
     observers: Option<(SizeObserver, Option<VisibilityObserver>)>,
-    /// Only while something moves: at rest it takes no time at all.
+    /// Runs only while the demo is playing, so that an idle demo uses no CPU time.
     frames: Option<FrameLoop>,
 }
 
 struct Run {
     playback: Playback,
-    /// Whether it is to run whenever it is in view.
+    /// Whether the run should play whenever it is in view.
     wanted: bool,
-    /// Whether the reader has done something: before that nobody is told what happens.
+    /// Whether the reader has interacted with the demo. Until then, nothing is announced to screen readers.
     touched: bool,
 }
 
-/// The lab that is shown: the first.
+/// Returns the lab used for the demo, which is the first in the catalogue.
 fn demo_lab() -> &'static Card {
     labs::cards().next().expect("there are labs")
 }
@@ -171,7 +171,7 @@ impl Component for HomePageDemo {
 }
 
 impl HomePageDemo {
-    /// Lets frames come while something is to move, and only then.
+    /// Plays the run and requests animation frames only while the demo is visible and not paused.
     fn move_or_rest(&mut self, ctx: &Context<Self>) {
         let moves = self.seen && self.run.as_ref().is_some_and(|run| run.wanted);
         if let Some(run) = self.run.as_mut().filter(|run| run.playback.is_playing() != moves) {
@@ -185,7 +185,7 @@ impl HomePageDemo {
         }
     }
 
-    /// Opens the lab at this very moment; with a key held the browser opens the link as it stands.
+    /// Opens the lab at the current moment. If a modifier key is held, the browser handles the link as usual.
     fn open(&mut self, click: &MouseEvent) {
         let Some(run) =
             self.run.as_mut().filter(|_| !(click.ctrl_key() || click.meta_key() || click.shift_key()))
@@ -220,7 +220,7 @@ fn play(wanted: bool, ctx: &Context<HomePageDemo>) -> Html {
 }
 
 impl Run {
-    /// A fresh run from the first thing worth seeing.
+    /// Creates a new run, advanced to the demo's opening milestone.
     fn begin(wanted: bool) -> Option<Run> {
         let scenario = route::from_scene(labs::find(demo_lab().id)?, SCENE.0).ok()?;
         let (mut player, _) = Player::from_scenario(&scenario).ok()?;
@@ -231,11 +231,11 @@ impl Run {
         Some(Run { playback: Playback::from_player(player), wanted, touched: false })
     }
 
-    /// Lets time pass; whether it is to go on.
+    /// Advances playback by `passed` seconds and returns whether it should continue.
     fn frame(&mut self, passed: f64) -> bool {
         match self.playback.advance_by_real_seconds(passed, platform::now) {
             AdvanceOutcome::Stopped(StopReason::RecordingFull | StopReason::Stuck) => self.wanted = false,
-            // Nothing here asks for a pause: it goes on.
+            // The demo has no reason to pause, so resume playback.
             AdvanceOutcome::Stopped(_) => self.playback.set_playing(true),
             AdvanceOutcome::Unchanged
             | AdvanceOutcome::TimePassed
@@ -252,7 +252,7 @@ impl Run {
                 return;
             }
             Event::Do(Msg::Act(input)) => input,
-            // What the keyboard asks for on a node.
+            // The keyboard selects a node, which here acts like a click with the kill tool.
             Event::Do(Msg::Select(Some(Selection::Node(node)))) => self.kill_or_restart(node),
             _ => return,
         };
@@ -268,7 +268,7 @@ impl Run {
     }
 }
 
-/// The newest line of the story.
+/// Renders the latest line of the story.
 fn line(player: &Player) -> Html {
     html! {
         <p class="hero-line">
@@ -279,7 +279,7 @@ fn line(player: &Player) -> Html {
     }
 }
 
-/// The way on: the lab at this moment.
+/// Renders the link that opens the lab at the current moment.
 fn links(player: &PlayerHandle, open: &Callback<MouseEvent>) -> Html {
     let (player, open) = (player.clone(), open.clone());
     memo_view_by_version((player.revision(), 1), move || {

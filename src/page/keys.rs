@@ -1,4 +1,4 @@
-//! Keys that are pressed on a page: whether they are its, and what they ask for.
+//! Keyboard shortcuts: decides whether a key press belongs to the page and maps it to a message.
 
 use crate::platform::{self, Listener};
 use netsplit_core::controls::keys::{KeyPress, msg_for_key};
@@ -6,28 +6,28 @@ use netsplit_core::controls::{LessonAction, Msg, PlayerHandle, Selection};
 use yew::html::Scope;
 use yew::prelude::*;
 
-/// Under which name it is remembered whether keys work.
+/// The storage key that records whether shortcuts are enabled.
 pub const STORED: &str = "netsplit.keys";
 
-/// Whether keys work: they can be switched off in the list of keys.
+/// Returns whether shortcuts are enabled. The reader can turn them off in the help dialog.
 pub fn are_shortcuts_enabled() -> bool {
     platform::stored(STORED).as_deref() != Some("off")
 }
 
-/// Whether the focus is in an element, or nowhere on a page that is all of it.
+/// Returns whether the focus is inside `root`, or on no particular element.
 fn focus_is_in(root: &NodeRef) -> bool {
     let Some(root) = root.cast::<web_sys::Node>() else { return false };
     let Some(active) = platform::focused(&root) else { return true };
     active.tag_name().eq_ignore_ascii_case("body") || root.contains(Some(&active))
 }
 
-/// Whether keys that are pressed now are meant for what is in `root`.
+/// Returns whether the component at `root` should handle key presses now.
 pub fn should_handle_keys(root: &NodeRef) -> bool {
     are_shortcuts_enabled() && focus_is_in(root)
 }
 
-/// Claims the keys that a component has a use for, and passes them on. After a slow frame, Yew delivers messages so late that the
-/// browser would already have scrolled.
+/// Forwards key presses to a component, and immediately prevents the default action of the keys that it uses.
+/// After a slow frame, Yew delivers messages so late that the browser would already have scrolled.
 pub fn listen<C: Component>(
     within: Option<&web_sys::Element>,
     link: Scope<C>,
@@ -35,7 +35,7 @@ pub fn listen<C: Component>(
     message: fn(KeyboardEvent) -> C::Message,
 ) -> Listener {
     platform::listen_keys(within, move |event| {
-        // Later, the event no longer says in which field it was typed.
+        // Check now, because after dispatch the event no longer identifies the field that it was typed in.
         if event.default_prevented() || platform::wants_keys(&event, &event.key()) {
             return;
         }
@@ -47,7 +47,7 @@ pub fn listen<C: Component>(
     })
 }
 
-/// What a key asks for. Some keys mean something else in a lesson, or while presenting.
+/// Maps a key press to a message. Some keys have a different meaning in a lesson or in presenter mode.
 pub fn msg_for_key_event(
     event: &KeyboardEvent,
     player: &PlayerHandle,
@@ -56,7 +56,8 @@ pub fn msg_for_key_event(
     room: bool,
 ) -> Option<Msg> {
     let key = event.key();
-    // A clicker that is held for a moment must not tell the answer to a question that has just been asked.
+    // Ignore key repeats, so that holding a clicker's button doesn't reveal the answer to a question that has
+    // just appeared.
     let held = lesson && event.repeat() && key.starts_with("Page");
     if held {
         return None;
@@ -65,7 +66,8 @@ pub fn msg_for_key_event(
     let (alt, shift) = (event.alt_key(), event.shift_key());
     msg_for_key(&KeyPress { key: &key, code: &event.code(), alt, shift, control }, player, selection).map(
         |msg| match (&*key, lesson) {
-            // A clicker goes through a lesson. Some have arrows.
+            // Presentation clickers step through a lesson. Some send arrow keys instead of Page Up and Page
+            // Down.
             ("PageUp", true) => Msg::Lesson(LessonAction::Back),
             ("PageDown", true) => Msg::Lesson(LessonAction::ContinueByClicker),
             ("ArrowLeft", true) if room && !shift && !alt => Msg::Lesson(LessonAction::Back),

@@ -1,4 +1,5 @@
-//! The reader's language: what their browser prefers until they choose (`static/words.js`).
+//! The language picker. Until the reader chooses a language, the browser's preference applies (see
+//! `static/words.js`).
 
 use crate::platform;
 use netsplit_core::languages;
@@ -7,19 +8,19 @@ use netsplit_text::{spoken, t};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-/// Under which name the choice is kept; `static/words.js` looks there.
+/// The storage key for the chosen language, which `static/words.js` also reads.
 const KEY: &str = "netsplit.language";
-/// The parameter of an address that overrides it.
+/// The URL parameter that overrides the stored language.
 const PARAMETER: &str = "lang";
 
-/// Chooses a language, for good. The page is loaded again, at the moment that is shown.
+/// Saves the chosen language and reloads the page at the current moment.
 fn choose(code: &str) {
     platform::store(KEY, code);
     let kept = platform::stored(KEY).as_deref() == Some(code);
     platform::reload_with(PARAMETER, (!kept).then_some(code));
 }
 
-/// The list of languages, each under its own name.
+/// Renders the language picker, with each language listed under its native name.
 pub fn language_picker_view() -> Html {
     let onchange = Callback::from(|event: Event| {
         choose(&event.target_unchecked_into::<HtmlSelectElement>().value());

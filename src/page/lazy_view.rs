@@ -1,4 +1,4 @@
-//! Parts of the page whose code is loaded when they are first drawn.
+//! Views whose code is loaded when they are first rendered.
 
 use netsplit_core::lazy::{Lazy, LoadError, LoadFuture};
 use netsplit_text::t;
@@ -8,11 +8,11 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 use yew::virtual_dom::Key;
 
-/// What a part is drawn from, whatever its type.
+/// A lazily loaded view function and its input, with the input's type erased.
 trait Part {
-    /// What it looks like, once it is loaded.
+    /// Renders the view, or returns `None` if its code isn't loaded yet.
     fn view(&self) -> Option<Html>;
-    /// Loads it; none when it is loaded.
+    /// Returns a future that loads the view's code, or `None` if the code is already loaded.
     fn load(&self) -> Option<LoadFuture<()>>;
     fn is(&self, other: &dyn Part) -> bool;
     fn any(&self) -> &dyn Any;
@@ -55,15 +55,15 @@ impl PartialEq for Props {
     }
 }
 
-/// What happens to [`LazyView`].
+/// An event handled by [`LazyView`].
 pub enum Event {
-    /// It is loaded, or it did not come.
+    /// The code finished loading, or failed to load.
     Loaded(Result<(), LoadError>),
     /// *Try again* was pressed.
     Again,
 }
 
-/// A part that is loaded when it is first drawn, and drawn again only when what it is drawn from has changed.
+/// A component that loads its code on first render, and re-renders only when its input changes.
 pub struct LazyView {
     failed: Option<LoadError>,
 }
@@ -96,7 +96,7 @@ impl Component for LazyView {
     }
 }
 
-/// Says that something did not come, and offers to try again.
+/// Renders a load error with a button to try again.
 pub fn load_error_view(why: &LoadError, again: Callback<MouseEvent>) -> Html {
     html! {
         <div class="card missing" role="alert">
@@ -106,7 +106,7 @@ pub fn load_error_view(why: &LoadError, again: Callback<MouseEvent>) -> Html {
     }
 }
 
-/// Loads what is not loaded, and says so.
+/// Loads the view's code if necessary and sends the result to the component.
 fn load(ctx: &Context<LazyView>) {
     let Some(coming) = ctx.props().part.load() else { return };
     let link = ctx.link().clone();

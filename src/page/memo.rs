@@ -1,12 +1,12 @@
-//! Rendering again only when something has changed, without a component type of its own for each part: in
-//! WebAssembly every component type costs several KB, a function next to nothing.
+//! Memoised views that re-render only when their input changes. They share one component type, because in
+//! WebAssembly each component type costs several KB and a function costs almost nothing.
 
 use std::any::Any;
 use std::rc::Rc;
 use yew::prelude::*;
 use yew::virtual_dom::Key;
 
-/// What a part is drawn from, whatever its type.
+/// A view function and its input, with the input's type erased.
 trait Part {
     fn view(&self) -> Html;
     fn is(&self, other: &dyn Part) -> bool;
@@ -45,19 +45,19 @@ impl PartialEq for Props {
     }
 }
 
-/// Draws its part again only when what that is drawn from has changed.
+/// A component that re-renders only when its view function or input changes.
 #[component]
 pub fn Memo(props: &Props) -> Html {
     props.part.view()
 }
 
-/// What `by` makes of `from`, asked again only when `from` has changed. For a function what a component without hooks
-/// would be.
+/// Renders `by(from)`, and re-renders only when `from` changes. This makes a plain function behave like a
+/// component without hooks.
 pub fn memo_view<P: PartialEq + 'static>(from: P, by: fn(&P) -> Html) -> Html {
     memo_of(None, Rc::new(Drawn { from, by }))
 }
 
-/// The same in a list, or where something else may take its place.
+/// Like `memo_view`, but with a key, for use in lists or where another view can take this one's place.
 pub fn keyed_memo_view<P: PartialEq + 'static>(key: impl Into<Key>, from: P, by: fn(&P) -> Html) -> Html {
     memo_of(Some(key.into()), Rc::new(Drawn { from, by }))
 }
@@ -80,7 +80,7 @@ impl PartialEq for Versioned {
     }
 }
 
-/// What `view` returns, asked again only when `version` has changed.
+/// Renders `view`, and calls it again only when `version` changes.
 pub fn memo_view_by_version(version: (u64, u64), view: impl Fn() -> Html + 'static) -> Html {
     memo_view(Versioned { version, view: Rc::new(view) }, |versioned| (versioned.view)())
 }

@@ -1,5 +1,5 @@
-//! The page: what the browser does for a playback: events, dialogs, storage, fetches. What it draws with is in
-//! [`netsplit_draw`]. Nothing here names a protocol, and its modules use each other one way.
+//! The browser front end for a playback: events, dialogs, storage and fetches. The drawing code is in
+//! [`netsplit_draw`]. Nothing here names a protocol, and the submodules have no cyclic dependencies.
 
 mod app;
 mod bench;

@@ -14,34 +14,32 @@ use std::rc::Rc;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-/// Draws the table.
 type Draw = fn(u32, &Rc<Route>) -> Html;
 
-/// The table.
+/// The lazily loaded comparison page.
 pub static SPLIT: Lazy<Draw> =
     lazy!(split: Draw = |key, route| html! { <PartitionComparisonPage {key} {route} /> });
 
 /// Properties of [`PartitionComparisonPage`].
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// The address.
     route: Rc<Route>,
 }
 
-/// The page: its rows come one by one, as their labs are loaded.
+/// The comparison page. Its rows are filled in one by one as their labs load.
 pub struct PartitionComparisonPage {
     seed: u64,
     /// Each strategy's result and the address of its run.
     rows: [Option<(PartitionResult, String)>; STRATEGIES.len()],
-    /// What did not come.
+    /// The error message, if a lab failed to load.
     missing: Option<String>,
 }
 
-/// What comes.
+/// The outcome of loading a lab.
 pub enum Event {
-    /// Another lab.
+    /// A lab has finished loading.
     Loaded,
-    /// No lab, for this reason.
+    /// A lab failed to load, for the given reason.
     Unloaded(String),
 }
 
@@ -111,7 +109,7 @@ impl Component for PartitionComparisonPage {
     }
 }
 
-/// What the columns are called.
+/// Returns the column headings.
 fn heads() -> [String; 6] {
     [
         t!("Strategy").to_owned(),
@@ -123,7 +121,7 @@ fn heads() -> [String; 6] {
     ]
 }
 
-/// A strategy's row: its result and a link to its run.
+/// Renders a strategy's row: its results and a link to its run.
 fn row(way: &'static Strategy, borne: Option<&(PartitionResult, String)>) -> Html {
     let lab = labs::cards().find(|card| card.id == way.lab).map_or("", |card| tr(card.title));
     let href = borne.map(|(_, address)| address.clone());
@@ -140,7 +138,7 @@ fn row(way: &'static Strategy, borne: Option<&(PartitionResult, String)>) -> Htm
     }
 }
 
-/// What stands below the heads, each with whether that is good or bad news.
+/// Returns a row's result cells, each with a CSS class that marks the result as good or bad.
 fn cells(borne: &PartitionResult) -> [(&'static str, Html); 5] {
     let answer = |answer: Answer| {
         let news = match answer {
@@ -164,7 +162,8 @@ fn cells(borne: &PartitionResult) -> [(&'static str, Html); 5] {
     ]
 }
 
-/// Whether a strategy is linearizable; a no leads to the run that proves it.
+/// Returns the cell that shows whether a strategy is linearizable. If it isn't, the cell links to a
+/// counterexample.
 fn linearizable(borne: &PartitionResult) -> (&'static str, Html) {
     match &borne.counterexample {
         Some(address) => ("bad", html! { <a href={address.clone()}>{ t!("no (see why)") }</a> }),

@@ -1,4 +1,4 @@
-//! The transport: play, pause, steps, the scrubber, the pace, branches.
+//! The playback bar: play, pause, stepping, the scrubber, the speed and the branch selector.
 
 use super::memo::memo_view_by_version;
 use netsplit_core::controls::{Msg, PlayerHandle, describe_pruned_history};
@@ -11,8 +11,8 @@ use netsplit_text::t;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-/// The transport of one run, or of several at the same time, the first of which stands for all; `time` is what is
-/// shown, µs.
+/// Renders the playback controls for one or more synchronised runs. The first run supplies the controls'
+/// state; `time` is the time shown, in µs.
 pub fn playback_controls_view(runs: &[PlayerHandle], time: f64, dispatch: &Callback<Msg>) -> Html {
     let player = runs[0].get();
     let running = player.is_playing();
@@ -45,7 +45,7 @@ pub fn playback_controls_view(runs: &[PlayerHandle], time: f64, dispatch: &Callb
     }
 }
 
-/// The scale of the scrubber, µs: doubles when it is full.
+/// Returns the time span that the scrubber covers, in µs. The span doubles whenever the recording fills it.
 fn scale(edge: u64) -> u64 {
     let mut scale = 2_000_000;
     while scale <= edge {
@@ -54,7 +54,7 @@ fn scale(edge: u64) -> u64 {
     scale
 }
 
-/// The scrubber with its milestone marks.
+/// Renders the scrubber with its milestone marks.
 fn scrubber(runs: &[PlayerHandle], time: f64, dispatch: &Callback<Msg>) -> Html {
     let edge = runs.iter().map(|run| run.get().recording_end().at).max().unwrap_or_default();
     let scale = scale(edge);
@@ -64,7 +64,7 @@ fn scrubber(runs: &[PlayerHandle], time: f64, dispatch: &Callback<Msg>) -> Html 
     let marked = runs.to_vec();
     let marks_view = move || html! { { for marked.iter().map(|run| marks(&run.get(), scale)) } };
     let end = format_decimal((edge / 1_000) as i64, 0);
-    // In a long run the track is thin where only an outline is kept.
+    // The track is drawn thinner over the part of a long run whose details have been pruned.
     let outline = runs
         .iter()
         .filter_map(|run| run.get().current_branch().whole_run_trace().details_start_time())
@@ -85,7 +85,8 @@ fn scrubber(runs: &[PlayerHandle], time: f64, dispatch: &Callback<Msg>) -> Html 
     }
 }
 
-/// Gives up the focus after a click, where the page is shown to a room: the slider would take a clicker's keys for itself.
+/// Returns a click handler that blurs a slider in presenter mode. A focused slider would swallow the keys of
+/// a presentation remote.
 fn leave() -> Callback<MouseEvent> {
     Callback::from(|event: MouseEvent| {
         let slider: HtmlInputElement = event.target_unchecked_into();
@@ -98,23 +99,23 @@ fn leave() -> Callback<MouseEvent> {
 /// Properties of [`TimeSlider`].
 #[derive(Properties, PartialEq)]
 struct RailProps {
-    /// The time at its end, and the time shown, ms.
+    /// The slider's maximum time, in ms. `ms` is the time shown.
     scale: u64,
     ms: f64,
-    /// The time shown, in words.
+    /// The current time as text for screen readers.
     spoken: String,
-    /// Hears which time is asked for, ms.
+    /// Called with the time to seek to, in ms.
     seek: Callback<f64>,
 }
 
-/// A finger has moved along the scrubber when it has moved so far sideways, CSS pixels.
+/// How far a touch must move horizontally to count as scrubbing, in CSS pixels.
 const ALONG: i32 = 5;
 
-/// What is moved along the scrubber. Where a finger comes down the browser puts the time at once; but it may only pass, to scroll
-/// the page around a lab. So it counts when the finger has moved along, or is lifted.
+/// The scrubber's slider. The browser moves the thumb as soon as a finger touches it, but the reader might
+/// only be scrolling the page. A touch therefore seeks only once the finger has moved sideways or lifted.
 #[component]
 fn TimeSlider(props: &RailProps) -> Html {
-    // Where a finger came down that has not moved along yet.
+    // The x position at which the current touch began, until it moves sideways.
     let resting = use_mut_ref(|| None::<i32>);
     let asked = |input: HtmlInputElement| input.value_as_number();
     let down = {
@@ -137,7 +138,7 @@ fn TimeSlider(props: &RailProps) -> Html {
             }
         })
     };
-    // The page scrolls: nothing was asked for, and the browser puts nothing back.
+    // The touch turned into a page scroll. Restore the slider's value, because the browser won't.
     let cancel = {
         let (resting, ms) = (resting.clone(), props.ms);
         Callback::from(move |event: PointerEvent| {
@@ -160,13 +161,13 @@ fn TimeSlider(props: &RailProps) -> Html {
     }
 }
 
-/// Milestones and faults on the scrubber; at most so many, or they would say nothing.
+/// The maximum number of milestone marks, and of fault marks, on the scrubber. More would be unreadable.
 const MARKS_MAX: usize = 60;
 
 fn marks(player: &Player, scale: u64) -> Html {
     let (trace, edge) = (player.current_branch().whole_run_trace(), player.recording_end());
     let place = |at: u64| number(at as f64 / scale as f64 * 1000.0, 3);
-    // From the newest back, so that a long run costs no more than a short one.
+    // Iterate from newest to oldest, so that a long run costs no more than a short one.
     let milestones = trace.story_lines(0..trace.story_index_after(edge)).rev();
     let milestones = milestones.filter(|(_, line)| line.line.milestone.is_some());
     let milestones = milestones.map(|(_, line)| (line.when.at, "milestone"));
@@ -188,7 +189,7 @@ fn marks(player: &Player, scale: u64) -> Html {
     }
 }
 
-/// The speed slider, and the button that returns to following.
+/// Renders the speed slider and the button that restores automatic speed.
 fn pace_control(pace: SpeedMode, shown: &str, dispatch: &Callback<Msg>) -> Html {
     let exponent = match pace {
         SpeedMode::Automatic => -1.9,
@@ -211,7 +212,7 @@ fn pace_control(pace: SpeedMode, shown: &str, dispatch: &Callback<Msg>) -> Html 
     }
 }
 
-/// The pace in words: the speed that is reached, marked where that is all this machine can do.
+/// Formats the playback speed. If the machine can't keep up, shows the actual speed prefixed with `≤`.
 fn pace_words(player: &Player) -> String {
     if player.is_throttled() {
         return format!("≤{}", speed_text(player.speed(), SpeedMode::Automatic));
@@ -219,7 +220,7 @@ fn pace_words(player: &Player) -> String {
     speed_text(player.speed(), player.pace())
 }
 
-/// A factor as people say it: `1/80×`, `2×`.
+/// Formats a speed factor, such as `1/80×` or `2×`.
 pub fn speed_text(factor: f64, pace: SpeedMode) -> String {
     let factor = match pace {
         SpeedMode::Fixed(exponent) => libm::pow(10.0, exponent),
@@ -229,7 +230,7 @@ pub fn speed_text(factor: f64, pace: SpeedMode) -> String {
     if factor < 0.95 { format!("1/{}×", fixed(1.0 / factor, 0)) } else { format!("{}×", fixed(factor, 0)) }
 }
 
-/// The branches, when there is more than one.
+/// Renders the branch selector if there is more than one branch.
 fn branches(player: &Player, dispatch: &Callback<Msg>) -> Html {
     let change = dispatch.reform(|event: Event| {
         let chosen = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
@@ -250,7 +251,7 @@ fn branches(player: &Player, dispatch: &Callback<Msg>) -> Html {
     }
 }
 
-/// That the past is shown, how long ago it was, and the way back.
+/// While the run is rewound, shows how far back the playhead is and a button that returns to the present.
 pub fn rewound_notice_view(player: &PlayerHandle, dispatch: &Callback<Msg>) -> Html {
     let player = player.get();
     let past =
@@ -259,7 +260,7 @@ pub fn rewound_notice_view(player: &PlayerHandle, dispatch: &Callback<Msg>) -> H
     let ago = |seconds: f64| {
         let time = format!("{} s", shown(seconds, if seconds < 0.1 { 3 } else { 1 }));
         let said = t!("{time} ago", time);
-        // Where there is little room the time stands alone.
+        // On narrow screens, show only the duration and hide the words around it.
         let (before, after) = said.split_once(&time).unwrap_or_default();
         let word = |word: &str| {
             let word = Some(word.to_owned()).filter(|word| !word.is_empty());

@@ -1,4 +1,5 @@
-//! Sentences on the page: node names bold, values but numbers italic, technical words with their definitions.
+//! Renders prose: node names in bold, non-numeric values in italics, and technical terms with their
+//! definitions.
 
 use netsplit_draw::numbers::fixed;
 use netsplit_draw::words::{Glossary, Piece, split_at_formulas, split_at_terms};
@@ -8,7 +9,7 @@ use std::cell::Cell;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-/// A sentence of the story, its words explained.
+/// Renders a story sentence, with tooltips for glossary terms.
 pub fn sentence_view(spans: &[SentencePart], glossary: Glossary) -> Html {
     let piece = |(i, span): (usize, &SentencePart)| match span {
         SentencePart::Words(text) => {
@@ -23,7 +24,7 @@ pub fn sentence_view(spans: &[SentencePart], glossary: Glossary) -> Html {
     html! { <>{ for spans.iter().enumerate().map(piece) }</> }
 }
 
-/// A plain text whose technical words carry their definitions.
+/// Renders plain text, with tooltips for glossary terms.
 pub fn text_with_glossary_tooltips_view(text: &str, glossary: Glossary) -> Html {
     let piece = |(i, piece): (usize, Piece)| match piece {
         Piece::Plain(text) => html! { <span key={i}>{ for split_at_formulas(text).map(unbroken) }</span> },
@@ -43,7 +44,7 @@ fn unbroken((text, is_formula): (&str, bool)) -> Html {
     }
 }
 
-/// A sentence with elements in its holes: links, code.
+/// Renders a sentence, replacing each `{name}` placeholder with the matching element from `links`.
 pub fn sentence_with_links_view(mut sentence: &str, links: &[(&str, Html)]) -> Html {
     let mut pieces: Vec<Html> = Vec::new();
     while let Some((before, (hole, after))) =
@@ -67,14 +68,14 @@ struct WordProps {
     about: AttrValue,
 }
 
-/// Why a definition is shown.
+/// The reasons why a term's tooltip is visible.
 #[derive(Clone, Copy, Default, PartialEq)]
 struct Shown {
     hovered: bool,
     focused: bool,
 }
 
-/// A technical word: hover, focus or tap shows what it means; Escape hides it.
+/// A glossary term. Hovering, focusing or tapping shows its definition, and Escape hides it.
 #[component]
 fn Word(props: &WordProps) -> Html {
     let id = use_memo((), |()| own_id());
@@ -122,14 +123,14 @@ fn Word(props: &WordProps) -> Html {
     }
 }
 
-/// Puts a tip below its word, or above where there is no room, within the window. The page's policy forbids style
-/// attributes, not the style object.
+/// Positions a tooltip below its word, or above if there is no room, keeping it inside the window. The
+/// content security policy forbids `style` attributes but allows the `style` object.
 fn place_beside(tip: &HtmlElement, word: &HtmlElement) {
     let Some(window) = web_sys::window() else { return };
     let size = |value: Result<wasm_bindgen::JsValue, _>| value.ok().and_then(|v| v.as_f64()).unwrap_or(800.0);
     let (width, height) = (size(window.inner_width()), size(window.inner_height()));
     let set = |left: f64, top: f64| {
-        // Both names and values are well formed, so this cannot fail.
+        // The property names and values are well formed, so these calls can't fail.
         let _ = tip.style().set_property("left", &format!("{}px", fixed(left, 0)));
         let _ = tip.style().set_property("top", &format!("{}px", fixed(top, 0)));
     };

@@ -1,4 +1,4 @@
-//! What is inside systems that people have heard of: a paragraph each, with ways to the labs that show it.
+//! A page with a paragraph on how each of several well-known systems works, linking to the relevant labs.
 
 use super::header::page_header;
 use crate::platform;
@@ -11,10 +11,9 @@ use netsplit_text::{t, tr};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Draws the page.
 type Draw = fn(u32, &Rc<Route>) -> Html;
 
-/// The page of all systems, or of one.
+/// The lazily loaded page that describes one system or all of them.
 pub static SYSTEMS: Lazy<Draw> = lazy!(systems: Draw = |key, route| {
     let id = match &**route {
         Route::Systems(id) => id.clone(),
@@ -26,7 +25,7 @@ pub static SYSTEMS: Lazy<Draw> = lazy!(systems: Draw = |key, route| {
 /// Properties of [`Systems`].
 #[derive(Properties, PartialEq)]
 struct Props {
-    /// The one that is asked for; none = all.
+    /// The id of the system to show, or `None` to show every system.
     id: Option<String>,
 }
 

@@ -1,4 +1,4 @@
-//! Reading an address, with all that is loaded for it.
+//! Parses an address and loads everything that its page needs.
 
 use super::exam::PREPARE_EXAM;
 use super::lesson::{LOAD_LESSON, OPEN_LESSON};
@@ -9,18 +9,18 @@ use netsplit_core::scenario::playground;
 use netsplit_core::scenario::route::{self, Route};
 use netsplit_core::{labs, languages};
 
-/// What an address asks for.
+/// The result of resolving an address.
 pub enum RouteLoadResult {
-    /// This, and all that it needs is loaded.
+    /// The address is valid, and the route's resources are loaded.
     Route(Route),
-    /// Nothing that can be had, for this reason.
+    /// The address can't be opened, for the given reason.
     Refused(String),
 }
 
-/// Reads an address, and loads the labs and the lesson that it is about.
+/// Parses an address and loads the labs and the lesson that it refers to.
 ///
 /// # Errors
-/// When a part of the program does not come.
+/// Fails if a lazily loaded part of the program can't be downloaded.
 pub async fn parse_and_load_route(hash: &str) -> Result<RouteLoadResult, LoadError> {
     let hash = &match playground::query_of(hash) {
         None => hash.to_owned(),
@@ -29,7 +29,7 @@ pub async fn parse_and_load_route(hash: &str) -> Result<RouteLoadResult, LoadErr
             Err(why) => return Ok(RouteLoadResult::Refused(why)),
         },
     };
-    // Again, because the first lab may name the second.
+    // Two passes are needed, because the first lab can name the second.
     for _ in 0..2 {
         for lab in route::lab_ids(hash) {
             labs::load(&lab).await?;
@@ -45,11 +45,11 @@ pub async fn parse_and_load_route(hash: &str) -> Result<RouteLoadResult, LoadErr
     Ok(load_route_resources(&route).await?.map_or(RouteLoadResult::Route(route), RouteLoadResult::Refused))
 }
 
-/// Loads what the page of a route needs besides its lab; why it cannot be had, if it can't.
+/// Loads the resources that a route needs besides its lab. Returns a message if the route can't be opened.
 async fn load_route_resources(route: &Route) -> Result<Option<String>, LoadError> {
     match route {
         Route::Lesson { which, .. } | Route::Print(which) => {
-            // Without them lessons are English.
+            // If the translations fail to load, lessons fall back to English.
             let _ = languages::load_lessons().await;
             let _ = labs::load_words().await;
             OPEN_LESSON.load().await?;
@@ -77,7 +77,7 @@ async fn load_route_resources(route: &Route) -> Result<Option<String>, LoadError
     }
 }
 
-/// Learns what labs are called that are not loaded. Without that they have their English names.
+/// Loads the translated names of labs that aren't loaded yet. On failure, the names stay in English.
 async fn load_lab_names() {
     let _ = languages::learn_catalogue().await;
 }

@@ -1,4 +1,4 @@
-//! The control of a parameter: a switch, a choice, or a number in its unit.
+//! The input control for a parameter: a switch, a drop-down list, or a number with its unit.
 
 use netsplit_draw::class::class;
 use netsplit_draw::numbers::capital;
@@ -15,7 +15,8 @@ pub fn read_and_reset_input(event: &Event, holds: &str) -> String {
     text
 }
 
-/// A number that is one of few, and can be changed while the run goes on, as a slider: what it does shows at once.
+/// Renders a slider for a small numeric parameter that can change during a run. Changes take effect
+/// immediately.
 pub fn setting_slider_view(param: &'static Param, value: i64, change: &Callback<String>) -> Html {
     let (id, hint) = (format!("set-{}", param.key), format!("set-hint-{}", param.key));
     let holds = value.to_string();
@@ -34,16 +35,16 @@ pub fn setting_slider_view(param: &'static Param, value: i64, change: &Callback<
     }
 }
 
-/// Whether a parameter is a live count with a range small enough for a slider.
+/// Returns whether a parameter is a live count with a range small enough for a slider.
 pub fn should_use_slider(param: &Param) -> bool {
     param.live && param.unit == Unit::Count && param.max - param.min < FEW
 }
 
-/// A slider has at most so many places.
+/// The maximum number of positions on a slider.
 const FEW: i64 = 12;
 
-/// One parameter with the value that it has, as text. Its elements' names begin with `prefix`; `tag` stands beside
-/// its label; `change` is told what was typed or chosen.
+/// Renders the control for a parameter whose current value is `holds`. Element ids start with `prefix`, `tag`
+/// appears beside the label, and `change` is called with the new value as text.
 pub fn setting_control_view(
     prefix: &str,
     param: &'static Param,

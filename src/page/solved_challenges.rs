@@ -1,34 +1,34 @@
-//! Which challenges have been solved in this browser.
+//! Tracks which challenges have been solved in this browser.
 
 use crate::platform;
 use netsplit_core::controls::current_challenge;
 use netsplit_core::player::Player;
 
-/// Under which name it is remembered what has been solved: the ids of lab and challenge, one word each.
+/// The storage key for solved challenges, which are saved as space-separated `lab/challenge` ids.
 const SOLVED: &str = "netsplit.solved";
 
 fn word(lab: &str, id: &str) -> String {
     format!("{lab}/{id}")
 }
 
-/// What has been solved in this browser.
+/// Returns the space-separated ids of the challenges solved in this browser.
 pub fn load_solved_challenges() -> String {
     platform::stored(SOLVED).unwrap_or_default()
 }
 
-/// Whether a challenge is among what has been solved.
+/// Returns whether the list `solved` contains the given challenge.
 pub fn is_solved(solved: &str, lab: &str, id: &str) -> bool {
     solved.split(' ').any(|known| known == word(lab, id))
 }
 
-/// Remembers that the challenge that this run began as is solved.
+/// Marks the challenge that this run started from as solved.
 pub fn mark_current_challenge_solved(player: &Player) {
     if let Some(challenge) = current_challenge(player) {
         mark_solved(player.lab().about.id, challenge.id);
     }
 }
 
-/// Remembers that a challenge, or an exercise of the playground, is solved.
+/// Marks a challenge or a playground exercise as solved.
 pub fn mark_solved(lab: &str, id: &str) {
     let before = load_solved_challenges();
     if !is_solved(&before, lab, id) {

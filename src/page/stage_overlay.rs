@@ -1,4 +1,4 @@
-//! What floats over the stage: facts at the left, tools at the right.
+//! The stage's overlay: facts about the run on the left, and tools on the right.
 
 use super::playback_bar::rewound_notice_view;
 use netsplit_core::controls::{
@@ -11,21 +11,18 @@ use netsplit_sim::Input;
 use netsplit_text::{counted, marked, msg, t, tr};
 use yew::prelude::*;
 
-/// What is drawn over a stage.
 #[derive(Clone, PartialEq)]
 pub struct StageOverlayProps {
-    /// The player.
     pub player: PlayerHandle,
-    /// The tool in hand.
+    /// The active tool.
     pub tool: Tool,
-    /// What is selected.
     pub selection: Option<Selection>,
-    /// What to ask for.
+    /// Sends messages to the page.
     pub dispatch: Callback<Msg>,
 }
 
 impl StageOverlayProps {
-    /// Those of a playback of one run.
+    /// Builds the overlay's properties from the playback of a single run.
     pub fn from_playback(playback: &Playback, dispatch: &Callback<Msg>) -> Self {
         let (player, selection) =
             (playback.player_at_last_panel_refresh(Side::Left).clone(), playback.selection);
@@ -33,7 +30,7 @@ impl StageOverlayProps {
     }
 }
 
-/// The overlay: facts about the run, the toolbar and the legend.
+/// Renders the overlay: facts about the run, the toolbar and the legend.
 pub fn stage_overlay_view(from: &StageOverlayProps) -> Html {
     let StageOverlayProps { player, tool, selection, dispatch } = from;
     html! {
@@ -51,7 +48,7 @@ const TOOLS: [(Tool, &str, &str); 4] = [
     (Tool::Links, msg!("Cut links"), icons::LINKS),
 ];
 
-/// The tools, and the faults that concern the whole network.
+/// Renders the tool buttons, and the buttons for network-wide faults.
 pub fn toolbar_view(
     player: &PlayerHandle,
     tool: Tool,
@@ -89,7 +86,7 @@ pub fn toolbar_view(
     }
 }
 
-/// The seed, the roster, the network; and whether the past is shown.
+/// Renders chips for the seed, the node counts and the network settings, plus a notice if the run is rewound.
 fn chips(handle: &PlayerHandle, dispatch: &Callback<Msg>) -> Html {
     let player = handle.get();
     let shown = |key: &str| {
@@ -114,7 +111,7 @@ fn chips(handle: &PlayerHandle, dispatch: &Callback<Msg>) -> Html {
     }
 }
 
-/// `5 servers, 2 clients`.
+/// Summarises the nodes by kind, such as `5 servers, 2 clients`.
 fn roster(frame: &netsplit_sim::Frame) -> String {
     let mut kinds: Vec<(&str, usize)> = Vec::new();
     for node in &frame.nodes {

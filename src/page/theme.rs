@@ -1,4 +1,4 @@
-//! Light or dark: the reader's system decides until they choose.
+//! The light and dark themes. The theme follows the system preference until the reader chooses one.
 
 use crate::platform;
 
@@ -6,7 +6,7 @@ const KEY: &str = "netsplit.theme";
 /// The media query that the theme follows.
 pub const DARK: &str = "(prefers-color-scheme: dark)";
 
-/// The theme in force: what the reader chose, else what their system prefers.
+/// Returns whether the dark theme is active. The reader's choice overrides the system preference.
 pub fn is_dark() -> bool {
     match platform::kept(KEY).or_else(|| platform::stored(KEY)).as_deref() {
         Some("dark") => true,
@@ -15,18 +15,18 @@ pub fn is_dark() -> bool {
     }
 }
 
-/// Puts the theme in force.
+/// Applies the current theme to the page.
 pub fn apply_current_theme() {
     platform::set_root_attribute("data-theme", if is_dark() { "dark" } else { "light" });
 }
 
-/// Changes this window alone to the other theme, for as long as it is open.
+/// Toggles the theme for this window only, until the window is closed.
 pub fn toggle_for_this_window() {
     platform::keep(KEY, Some(if is_dark() { "light" } else { "dark" }));
     apply_current_theme();
 }
 
-/// Changes to the other theme, for good.
+/// Toggles the theme and saves the choice for future visits.
 pub fn toggle_and_save() {
     let theme = if is_dark() { "light" } else { "dark" };
     platform::keep(KEY, None);

@@ -1,11 +1,11 @@
-//! Warnings about the settings. They stand below the stage, where they cover no node.
+//! Warnings about the settings. They appear below the stage so that they don't cover any nodes.
 
 use super::memo::memo_view_by_version;
 use netsplit_core::controls::Playback;
 use netsplit_core::player::{Player, Side};
 use yew::prelude::*;
 
-/// One line for each warning. If it has a colon, the rest is shown when the line is opened.
+/// Renders one line per warning. Any text after a colon is hidden until the line is expanded.
 pub fn warnings_view(playback: &Playback) -> Html {
     let player = playback.player_at_last_panel_refresh(Side::Left).clone();
     memo_view_by_version((playback.revision_at_last_panel_refresh(), 0), move || lines(&player.get()))

@@ -1,4 +1,4 @@
-//! Fetching files of the site that the page is on.
+//! Fetches files from the site that hosts the page.
 
 use super::window;
 use netsplit_text::t;
@@ -6,27 +6,27 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::Response;
 
-/// The longest text that is read, bytes.
+/// The maximum length of a fetched text, in bytes.
 const LENGTH_MAX: usize = 300_000;
 
-/// Why a file did not come.
+/// The reason why a file couldn't be fetched.
 #[derive(Clone, Debug, thiserror::Error)]
 pub enum FetchError {
-    /// No connection, or the page's policy forbids it.
+    /// The connection failed, or the page's security policy blocked the request.
     #[error("{}", t!("it couldn't be loaded. Check the path and your connection"))]
     Refused,
-    /// The server has none.
+    /// The server responded with this HTTP error status.
     #[error("{}", t!("the server returned HTTP status {status}. Check the path", status = .0))]
     Status(u16),
-    /// Too long.
+    /// The file exceeds the size limit. Holds its length in bytes.
     #[error("{}", t!("it has {found} bytes; the limit is {most}. Shorten it", found = .0, most = LENGTH_MAX))]
     TooLong(usize),
 }
 
-/// The text of a file.
+/// Fetches a file as text.
 ///
 /// # Errors
-/// When it does not come, or is too long.
+/// Fails if the request is unsuccessful or the file is too long.
 pub async fn fetch_text(path: &str) -> Result<String, FetchError> {
     let response = JsFuture::from(window().fetch_with_str(path)).await.map_err(|_| FetchError::Refused)?;
     let response: Response = response.unchecked_into();

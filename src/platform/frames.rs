@@ -7,10 +7,11 @@ use wasm_bindgen::closure::Closure;
 
 type Callback = Closure<dyn FnMut(f64)>;
 
-/// Calls back once a frame with the time since the last one, seconds, until it is dropped.
+/// Runs a callback on every animation frame until dropped, passing the seconds elapsed since the previous
+/// frame.
 pub struct FrameLoop {
     callback: Rc<RefCell<Option<Callback>>>,
-    /// The frame that was asked for, by the browser's number; none once the loop has been dropped.
+    /// The id of the pending animation frame request, or `None` once the loop has been dropped.
     next: Rc<Cell<Option<i32>>>,
 }
 
@@ -25,7 +26,7 @@ impl FrameLoop {
             let passed = last.map_or(0.0, |last| (now - last) / 1_000.0);
             last = Some(now);
             each(passed);
-            // The owner may have dropped the loop in this frame.
+            // The callback might have dropped the loop during this frame.
             if let (Some(again), true) = (again.upgrade(), asked.get().is_some()) {
                 asked.set(request(&again));
             }
@@ -41,13 +42,14 @@ impl Drop for FrameLoop {
         if let (Some(frame), Some(window)) = (self.next.take(), web_sys::window()) {
             let _ = window.cancel_animation_frame(frame);
         }
-        // Dropping a closure while it runs would be an error, and this may be called from within it.
+        // Defer dropping the closure: this code might be running inside it, and dropping a running closure is
+        // an error.
         let callback = self.callback.clone();
         gloo_timers::callback::Timeout::new(0, move || drop(callback.borrow_mut().take())).forget();
     }
 }
 
-/// Asks for the next frame; returns the browser's number for it.
+/// Requests the next animation frame and returns the request's id.
 fn request(callback: &Rc<RefCell<Option<Callback>>>) -> Option<i32> {
     let window = web_sys::window()?;
     let callback = callback.try_borrow().ok()?;

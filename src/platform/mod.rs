@@ -1,5 +1,5 @@
-//! The only place that touches the browser beyond Yew. Everything here fails softly: a sandboxed frame has no
-//! storage, an old browser no clipboard.
+//! Wrappers for the browser APIs that Yew doesn't cover. They all degrade gracefully: a sandboxed frame has
+//! no storage, and an old browser has no clipboard.
 
 mod channel;
 mod fetch;
@@ -34,12 +34,12 @@ fn window() -> web_sys::Window {
     web_sys::window().expect("the page runs in a window")
 }
 
-/// The part of the address after `#`, with it.
+/// Returns the address's fragment, including the leading `#`.
 pub fn hash() -> String {
     window().location().hash().unwrap_or_default()
 }
 
-/// Goes to another part of this page; the browser's *Back* comes back. From somebody else's page it opens beside it.
+/// Navigates to `hash`, adding a history entry. In an embed, opens a new tab instead.
 pub fn go(hash: &str) {
     let _ = if is_guest() {
         window().open_with_url_and_target_and_features(&full_address(hash), "_blank", "noopener").map(drop)
@@ -52,12 +52,13 @@ thread_local! {
     static SHOWN: std::cell::RefCell<Option<String>> = const { std::cell::RefCell::new(None) };
 }
 
-/// Notes the address of the page that is shown, which can then [`set_address`]; none while the next page is on its way.
+/// Records the address of the current page, which allows the page to call [`set_address`]. Pass `None` while
+/// the next page is loading.
 pub fn note_shown_address(hash: Option<String>) {
     SHOWN.set(hash);
 }
 
-/// Writes an address into the address bar without going there. Does nothing once the reader has left for another page,
+/// Updates the address bar without navigating. Does nothing once the reader has left for another page,
 /// because that would undo their navigation.
 pub fn set_address(address: &str) {
     let Ok(history) = window().history() else { return };
@@ -68,8 +69,8 @@ pub fn set_address(address: &str) {
     }
 }
 
-/// Shows the top of a page that a link has opened: browsers stay where the last one was scrolled to. Of one that the reader
-/// has come back to they know the place.
+/// Scrolls a newly opened page to the top, because the browser keeps the previous page's scroll position.
+/// Revisited history entries are left alone, since the browser restores their position.
 pub fn start_at_top() {
     let Ok(history) = window().history() else { return };
     if history.state().is_ok_and(|been| been.is_null()) {
@@ -79,21 +80,21 @@ pub fn start_at_top() {
 }
 
 thread_local! {
-    /// Where Netsplit's files are, when that is not where the page is: then it is in somebody else's.
+    /// The base URL of Netsplit's files. Set only when Netsplit is embedded in another page.
     static HOME: RefCell<Option<String>> = const { RefCell::new(None) };
 }
 
-/// Says where Netsplit's files are, on somebody else's page.
+/// Sets the base URL of Netsplit's files when Netsplit is embedded in another page.
 pub fn set_home(address: &str) {
     HOME.set(Some(address.to_owned()));
 }
 
-/// Whether this is somebody else's page.
+/// Returns whether Netsplit is embedded in another page.
 fn is_guest() -> bool {
     HOME.with_borrow(Option::is_some)
 }
 
-/// The address of a page of Netsplit's, by the part after `#`.
+/// Returns the full URL of the Netsplit page with the fragment `hash`.
 pub fn full_address(hash: &str) -> String {
     let own = || window().location().href().unwrap_or_default();
     let href = HOME.with_borrow(Clone::clone).unwrap_or_else(own);
@@ -101,12 +102,12 @@ pub fn full_address(hash: &str) -> String {
     base + hash
 }
 
-/// The address of one of Netsplit's files, by its path from the page.
+/// Returns the URL of a Netsplit file, given its path relative to Netsplit's page.
 pub fn file_address(path: &str) -> String {
     HOME.with_borrow(Clone::clone).unwrap_or_default() + path
 }
 
-/// Loads the page again, with this parameter in its address, or without.
+/// Reloads the page with a query parameter set to `value`, or removed if `value` is `None`.
 pub fn reload_with(parameter: &str, value: Option<&str>) {
     let location = window().location();
     let href = location.href().unwrap_or_default();
@@ -115,11 +116,11 @@ pub fn reload_with(parameter: &str, value: Option<&str>) {
         Some(value) => address.search_params().set(parameter, value),
         None => address.search_params().delete(parameter),
     }
-    // An address that differs in nothing, or only behind `#`, would load nothing.
+    // Setting `href` doesn't reload the page if the URL is unchanged or only its fragment differs.
     let _ = if address.href() == href { location.reload() } else { location.set_href(&address.href()) };
 }
 
-/// Scrolls to the element of this id, and gives it the focus if it can have it.
+/// Scrolls to the element with this id, and focuses it if it is focusable.
 pub fn show_element(id: &str) {
     if let Some(element) = window().document().and_then(|document| document.get_element_by_id(id)) {
         element.scroll_into_view();
@@ -127,7 +128,7 @@ pub fn show_element(id: &str) {
     }
 }
 
-/// Scrolls until the first element that matches a selector is in view; false when there is none.
+/// Scrolls the first element that matches `selector` into view. Returns `false` if there is no match.
 pub fn scroll_to(selector: &str) -> bool {
     let element = window().document().and_then(|document| document.query_selector(selector).ok()?);
     element.map(|element| element.scroll_into_view()).is_some()
@@ -138,23 +139,23 @@ pub fn now() -> f64 {
     window().performance().map_or(0.0, |performance| performance.now())
 }
 
-/// The present moment as the reader writes it.
+/// Returns the current date and time, formatted for the reader's locale.
 pub fn local_date_and_time() -> String {
-    // Not `navigator.language`: some systems put a name there that makes this call throw.
+    // Don't pass `navigator.language`: on some systems it holds an invalid locale that makes this call throw.
     js_sys::Date::new_0().to_locale_string("default", &JsValue::UNDEFINED).into()
 }
 
-/// A seed that is different every time. `digits` is its maximum length, up to 15.
+/// Returns a random seed of at most `digits` decimal digits. `digits` must not exceed 15.
 pub fn random_seed(digits: u32) -> u64 {
     (js_sys::Math::random() * 10_u64.pow(digits) as f64) as u64
 }
 
-/// Whether a media query holds.
+/// Returns whether a media query matches.
 pub fn media(query: &str) -> bool {
     window().match_media(query).ok().flatten().is_some_and(|list| list.matches())
 }
 
-/// A value kept between visits; on somebody else's page nothing is.
+/// Reads a value from local storage. Always returns `None` in an embed.
 pub fn stored(key: &str) -> Option<String> {
     if is_guest() {
         return None;
@@ -162,14 +163,14 @@ pub fn stored(key: &str) -> Option<String> {
     window().local_storage().ok()??.get_item(key).ok()?
 }
 
-/// Keeps a value between visits, where that is allowed.
+/// Writes a value to local storage, unless storage is unavailable or Netsplit is embedded.
 pub fn store(key: &str, value: &str) {
     if let (Ok(Some(storage)), false) = (window().local_storage(), is_guest()) {
         let _ = storage.set_item(key, value);
     }
 }
 
-/// A value that this window keeps while it is open, also when it is loaded anew.
+/// Reads a value from this window's session storage, which survives reloads.
 pub fn kept(key: &str) -> Option<String> {
     if is_guest() {
         return None;
@@ -177,7 +178,7 @@ pub fn kept(key: &str) -> Option<String> {
     window().session_storage().ok()??.get_item(key).ok()?
 }
 
-/// Keeps a value in this window, or no longer.
+/// Writes a value to session storage, or removes it if `value` is `None`.
 pub fn keep(key: &str, value: Option<&str>) {
     if let (Ok(Some(storage)), false) = (window().session_storage(), is_guest()) {
         let _ = match value {
@@ -187,49 +188,50 @@ pub fn keep(key: &str, value: Option<&str>) {
     }
 }
 
-/// The page's root.
+/// Returns the document's root element.
 fn root() -> Option<web_sys::Element> {
     window().document().and_then(|document| document.document_element())
 }
 
-/// Device pixels in a CSS pixel.
+/// Returns the number of device pixels per CSS pixel.
 pub fn density() -> f64 {
     window().device_pixel_ratio()
 }
 
-/// Sets an attribute of the page's root: its theme.
+/// Sets an attribute, such as the theme, on the document's root element.
 pub fn set_root_attribute(name: &str, value: &str) {
     if let Some(root) = root() {
         let _ = root.set_attribute(name, value);
     }
 }
 
-/// Opens the browser's dialog for printing.
+/// Opens the browser's print dialog.
 pub fn print() {
     let _ = window().print();
 }
 
-/// Asks a question that the reader answers with OK or Cancel.
+/// Shows a confirmation dialog and returns `true` if the reader presses OK.
 pub fn confirm(question: &str) -> bool {
     window().confirm_with_message(question).unwrap_or(false)
 }
 
-/// Sets the page's title.
 pub fn set_title(title: &str) {
     if let Some(document) = window().document() {
         document.set_title(title);
     }
 }
 
-/// Copies text to the clipboard, where that is allowed; the text field beside it can be copied by hand.
+/// Copies text to the clipboard if the browser allows it. Otherwise the reader can copy it manually from the
+/// text field on the page.
 pub fn copy(text: &str) {
     copy_then(text, || ());
 }
 
-/// Copies text, and calls `then` once it is there: some browsers allow it only right after a click.
+/// Copies text to the clipboard and calls `then` on success. Some browsers allow copying only directly after
+/// a click.
 pub fn copy_then(text: &str, then: impl FnOnce() + 'static) {
     let navigator = window().navigator();
-    // Missing on pages that are not served securely.
+    // `navigator.clipboard` is undefined on pages that aren't served securely.
     let clipboard = js_sys::Reflect::get(&navigator, &"clipboard".into());
     if let Ok(clipboard) = clipboard.map(JsCast::unchecked_into::<web_sys::Clipboard>)
         && !clipboard.is_undefined()
@@ -243,14 +245,14 @@ pub fn copy_then(text: &str, then: impl FnOnce() + 'static) {
     }
 }
 
-/// Gives an element the focus; false when it is not there.
+/// Focuses the element with this id. Returns `false` if there is no such element.
 pub fn focus(id: &str) -> bool {
     let element = window().document().and_then(|document| document.get_element_by_id(id));
     let element = element.as_ref().and_then(JsCast::dyn_ref::<web_sys::HtmlElement>);
     element.is_some_and(|element| element.focus().is_ok())
 }
 
-/// What has the focus in the document, or in the shadow tree, that a node is in.
+/// Returns the focused element in the document or shadow tree that contains `node`.
 pub fn focused(node: &web_sys::Node) -> Option<web_sys::Element> {
     match node.get_root_node().dyn_into::<web_sys::ShadowRoot>() {
         Ok(shadow) => shadow.active_element(),
@@ -258,7 +260,7 @@ pub fn focused(node: &web_sys::Node) -> Option<web_sys::Element> {
     }
 }
 
-/// Whether the event's target is an input, select, slider or tab, which want keys for themselves.
+/// Returns whether the event's target handles `key` itself, as inputs, sliders and tabs do.
 pub fn wants_keys(event: &web_sys::Event, key: &str) -> bool {
     let target = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok());
     let Some(target) = target else { return false };
@@ -274,7 +276,7 @@ pub fn wants_keys(event: &web_sys::Event, key: &str) -> bool {
     }
 }
 
-/// Reads and forgets how many bytes each file of the page took on its way: name and transferred bytes.
+/// Returns the name and encoded size in bytes of each resource that the page has loaded.
 pub fn transferred() -> Vec<(String, f64)> {
     let Some(performance) = window().performance() else { return Vec::new() };
     let entries = performance.get_entries_by_type("resource");

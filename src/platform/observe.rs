@@ -1,16 +1,16 @@
-//! Listening: to sizes, to events of the window, to media queries.
+//! Observers and listeners for element sizes, window events and media queries.
 
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 
-/// Calls back with an element's size in CSS pixels, at once and whenever it changes.
+/// Calls back with an element's size in CSS pixels, once immediately and again whenever the size changes.
 pub struct SizeObserver {
     observer: web_sys::ResizeObserver,
     _callback: Closure<dyn FnMut(js_sys::Array)>,
 }
 
 impl SizeObserver {
-    /// Starts observing; none in a browser that cannot.
+    /// Starts observing `element`. Returns `None` if the browser doesn't support `ResizeObserver`.
     pub fn new(element: &web_sys::Element, mut each: impl FnMut(f64, f64) + 'static) -> Option<Self> {
         let mut last = None;
         let mut tell = move |size: web_sys::DomRectReadOnly| {
@@ -19,7 +19,7 @@ impl SizeObserver {
                 each(size.0, size.1);
             }
         };
-        // The browser would tell only after it has painted once.
+        // Report the initial size now, because the observer wouldn't fire until after the first paint.
         tell(element.get_bounding_client_rect().into());
         let run = move |entries: js_sys::Array| {
             if let Ok(entry) = entries.get(0).dyn_into::<web_sys::ResizeObserverEntry>() {
@@ -39,14 +39,14 @@ impl Drop for SizeObserver {
     }
 }
 
-/// Calls back when an element comes into view and when it leaves it, until it is dropped.
+/// Calls back whenever an element enters or leaves the viewport, until the observer is dropped.
 pub struct VisibilityObserver {
     observer: web_sys::IntersectionObserver,
     _callback: Closure<dyn FnMut(js_sys::Array)>,
 }
 
 impl VisibilityObserver {
-    /// Starts observing; none in a browser that cannot.
+    /// Starts observing `element`. Returns `None` if the browser doesn't support `IntersectionObserver`.
     pub fn new(element: &web_sys::Element, mut each: impl FnMut(bool) + 'static) -> Option<Self> {
         let run = move |entries: js_sys::Array| {
             let newest = entries.get(entries.length().saturating_sub(1));
@@ -67,14 +67,14 @@ impl Drop for VisibilityObserver {
     }
 }
 
-/// Calls back when an attribute of an element changes, until it is dropped.
+/// Calls back whenever an element's attribute changes, until the observer is dropped.
 pub struct AttributeObserver {
     observer: web_sys::MutationObserver,
     _callback: Closure<dyn FnMut()>,
 }
 
 impl AttributeObserver {
-    /// Starts observing; none in a browser that cannot.
+    /// Starts observing `attribute`. Returns `None` if the browser doesn't support `MutationObserver`.
     pub fn new(element: &web_sys::Element, attribute: &str, each: impl FnMut() + 'static) -> Option<Self> {
         let callback = Closure::<dyn FnMut()>::new(each);
         let observer = web_sys::MutationObserver::new(callback.as_ref().unchecked_ref()).ok()?;
@@ -91,19 +91,19 @@ impl Drop for AttributeObserver {
     }
 }
 
-/// A listener that stops listening when it is dropped.
+/// An event listener that is removed when dropped.
 pub struct Listener {
     _listener: gloo_events::EventListener,
-    // A media query list stops telling when nobody holds it.
+    // Keeps the media query list alive, because it stops firing events once nothing references it.
     _list: Option<web_sys::MediaQueryList>,
 }
 
-/// Listens to an event of the window.
+/// Listens for an event on the window.
 pub fn listen(event: &'static str, each: impl FnMut(&web_sys::Event) + 'static) -> Listener {
     listen_at(&web_sys::window().expect("the page runs in a window"), event, each)
 }
 
-/// Listens to an event at an element, or at the window.
+/// Listens for an event on `target`, allowing the handler to call `prevent_default`.
 fn listen_at(
     target: &web_sys::EventTarget,
     event: &'static str,
@@ -115,7 +115,7 @@ fn listen_at(
     Listener { _listener: listener, _list: None }
 }
 
-/// Listens to the keys that are pressed within an element, or anywhere in the window.
+/// Listens for key presses inside an element, or in the whole window if `within` is `None`.
 pub fn listen_keys(
     within: Option<&web_sys::Element>,
     mut each: impl FnMut(web_sys::KeyboardEvent) + 'static,
@@ -131,7 +131,7 @@ pub fn listen_keys(
     }
 }
 
-/// Listens to a media query.
+/// Listens for changes in whether a media query matches.
 pub fn listen_media(query: &str, mut each: impl FnMut(bool) + 'static) -> Option<Listener> {
     let list = web_sys::window()?.match_media(query).ok()??;
     let told = list.clone();

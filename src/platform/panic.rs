@@ -1,10 +1,11 @@
-//! What the reader sees when the program panics: a card with the way back. Nothing else can be trusted then.
+//! The panic screen: a card with links to reload or leave the page. It is built directly in the DOM, because
+//! no application state can be trusted after a panic.
 
 use netsplit_text::t;
 use web_sys::{CustomEvent, CustomEventInit, Document, Element};
 
-/// Shows the card at a panic, and the message on the console. Told to Yew, which would put its own hook in place of
-/// one that was only set.
+/// Installs a panic hook that logs the message to the console and shows the card. The hook is registered
+/// through Yew, which would otherwise overwrite it.
 pub fn install() {
     yew::set_custom_panic_hook(Box::new(|info| {
         console_error_panic_hook::hook(info);
@@ -25,7 +26,7 @@ fn show(message: &str) -> Option<()> {
     for (label, target) in links {
         let link = element(&document, "a", "btn", label)?;
         link.set_attribute("href", &target).ok()?;
-        // The address may be the one that is open already, which a browser does not load again by itself.
+        // The link might point to the current address, which the browser wouldn't reload by itself.
         link.set_attribute("data-reload", "").ok()?;
         card.append_child(&link.into()).ok()?;
     }
@@ -34,7 +35,7 @@ fn show(message: &str) -> Option<()> {
     Some(())
 }
 
-/// Tells the script that embeds labs in somebody else's page, which says it in each of them.
+/// Reports the panic to the embedding script, which shows the message in every embedded lab.
 fn tell(message: &str) -> Option<()> {
     let init = CustomEventInit::new();
     init.set_detail(&message.into());

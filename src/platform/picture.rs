@@ -1,32 +1,33 @@
-//! Pictures: an SVG text as an image, and as a PNG file.
+//! Converts SVG source into images and PNG files.
 
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement};
 
-/// The address of an SVG text, for an image.
+/// Returns a `data:` URL for the given SVG source.
 pub fn data_address(svg: &str) -> String {
     format!("data:image/svg+xml;charset=utf-8,{}", String::from(js_sys::encode_uri_component(svg)))
 }
 
-/// An SVG text of a size in pixels as a PNG file.
+/// Renders SVG source as a PNG file of `size` pixels.
 ///
 /// # Errors
-/// When the browser refuses: most have a largest picture.
+/// Fails if the browser can't render the image. Most browsers limit the size of a canvas.
 pub async fn png(svg: &str, size: (f64, f64)) -> Result<Blob, JsValue> {
     let canvas = painted(svg, size).await?;
     let mut refused = Ok(());
     let drawn = js_sys::Promise::new(&mut |resolve, _| refused = canvas.to_blob(&resolve));
     refused?;
     let blob = JsFuture::from(drawn).await?;
-    // Null where the picture is too large.
+    // The blob is null if the image is too large.
     blob.dyn_into()
 }
 
-/// An SVG text of a size in pixels as red, green, blue and opacity of each pixel, row by row; and its size.
+/// Renders SVG source at `size` pixels. Returns the RGBA bytes in row-major order, and the image's
+/// dimensions.
 ///
 /// # Errors
-/// When the browser refuses.
+/// Fails if the browser can't render the image.
 pub async fn pixels(svg: &str, size: (f64, f64)) -> Result<(Vec<u8>, (u16, u16)), JsValue> {
     let canvas = painted(svg, size).await?;
     let (width, height) = (canvas.width(), canvas.height());
@@ -38,7 +39,7 @@ fn brush(canvas: &HtmlCanvasElement) -> Result<CanvasRenderingContext2d, JsValue
     Ok(canvas.get_context("2d")?.ok_or("no canvas")?.unchecked_into())
 }
 
-/// A canvas on which an SVG text is painted.
+/// Paints SVG source onto a new canvas.
 async fn painted(svg: &str, (width, height): (f64, f64)) -> Result<HtmlCanvasElement, JsValue> {
     let image = HtmlImageElement::new()?;
     image.set_src(&data_address(svg));

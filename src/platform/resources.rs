@@ -5,20 +5,23 @@ use js_sys::{Promise, Reflect};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::Element;
 
-/// Adds a style sheet of the site to the page, unless it's there already. The result is `None` if it doesn't arrive.
+/// Adds one of the site's style sheets to the page, unless it has already been added. Resolves to `None` if
+/// loading fails.
 pub fn load_style_sheet(path: &str) -> impl Future<Output = Option<()>> + use<> {
     wait_for(add("link", [("href", path), ("rel", "stylesheet")]))
 }
 
-/// The same for a JavaScript module.
+/// Adds a JavaScript module to the page, unless it has already been added. Resolves to `None` if loading
+/// fails.
 pub fn load_script(path: &str) -> impl Future<Output = Option<()>> + use<> {
     wait_for(add("script", [("src", path), ("type", "module")]))
 }
 
-/// The element keeps its promise under this name, because a second caller might come while it's still loading.
+/// The element property that holds the load promise, so that a second caller can await a load in progress.
 const LOADED: &str = "loaded";
 
-/// Starts loading immediately, so that several files arrive at the same time.
+/// Adds the element, or returns the existing one. Loading starts immediately, so that several files can
+/// download in parallel.
 fn add(tag: &str, attributes: [(&str, &str); 2]) -> Option<Element> {
     let (document, (key, path)) = (window().document()?, attributes[0]);
     if let Some(known) = document.query_selector(&format!("{tag}[{key}='{path}']")).ok()? {
@@ -38,6 +41,6 @@ fn add(tag: &str, attributes: [(&str, &str); 2]) -> Option<Element> {
 async fn wait_for(element: Option<Element>) -> Option<()> {
     let element = element?;
     let loaded = Promise::from(Reflect::get(&element, &LOADED.into()).ok()?);
-    // Without the element, the next call tries again.
+    // Remove the element on failure, so that the next call retries.
     JsFuture::from(loaded).await.inspect_err(|_| element.remove()).ok().map(drop)
 }

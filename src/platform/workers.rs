@@ -1,4 +1,5 @@
-//! Workers: the same module on further cores. The page gives a worker one job as bytes and hears of it in bytes.
+//! Web workers that run the same WebAssembly module on other cores. The page sends each worker one serialised
+//! job and receives serialised updates.
 
 use js_sys::{Object, Reflect, Uint8Array};
 use std::pin::Pin;
@@ -7,15 +8,15 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{DedicatedWorkerGlobalScope, MessageEvent, WorkerOptions, WorkerType};
 use yew::platform::spawn_local;
 
-/// How long a worker works before it tells of it, ms.
+/// How long a worker runs between progress updates, in ms.
 const STRETCH: f64 = 80.0;
 
-/// How many workers are worth having: as many as there are cores, less the one that draws the page; at least one.
+/// Returns the number of workers to start: one per core, minus one for the main thread, but at least one.
 pub fn cores_to_spare() -> usize {
     (super::window().navigator().hardware_concurrency() as usize).saturating_sub(1).max(1)
 }
 
-/// A worker. Dropping it stops it at once, whatever it is doing.
+/// A web worker. Dropping it terminates the worker immediately.
 pub struct Worker {
     inner: web_sys::Worker,
     _told: Closure<dyn FnMut(MessageEvent)>,
@@ -23,8 +24,8 @@ pub struct Worker {
 }
 
 impl Worker {
-    /// Gives a job to a worker of its own. `told` gets what it tells, or nothing when it broke. None where there are
-    /// no workers: in a sandboxed frame or an embed on another site.
+    /// Starts a worker for `job`. `told` receives each update, or `None` if the worker fails. Returns `None`
+    /// if workers are unavailable, as in a sandboxed frame or an embed on another site.
     pub fn start(job: &[u8], told: impl Fn(Option<Vec<u8>>) + Clone + 'static) -> Option<Worker> {
         let options = WorkerOptions::new();
         options.set_type(WorkerType::Module);
@@ -53,13 +54,13 @@ impl Drop for Worker {
     }
 }
 
-/// A file of the page by its full address.
+/// Resolves `file` to an absolute URL, using the document's base URL.
 fn absolute(file: &str) -> Option<String> {
     let base = super::window().document()?.base_uri().ok()??;
     Some(web_sys::Url::new_with_base(file, &base).ok()?.href())
 }
 
-/// What `static/worker.js` wants to hear first.
+/// Builds the initial message that `static/worker.js` expects.
 fn order(job: &[u8]) -> Option<JsValue> {
     let names = super::window().document()?.query_selector("meta[name=netsplit]").ok()??;
     let script = absolute(&names.get_attribute("data-module")?)?;
@@ -72,14 +73,15 @@ fn order(job: &[u8]) -> Option<JsValue> {
     Some(order.into())
 }
 
-/// A job at work: called again and again until it says that it is over; each time it works until told that it is
-/// enough, and says in bytes how far it has come.
+/// A running job, called repeatedly until it finishes. Each call works until the callback returns `true`,
+/// then returns the serialised progress and whether the job is done.
 pub type Work = Box<dyn FnMut(&mut dyn FnMut() -> bool) -> (Vec<u8>, bool)>;
 
-/// Begins a job. What it needs may have to be loaded first; none when the job cannot be begun.
+/// Starts a job after loading anything that it needs. Resolves to `None` if the job can't be started.
 pub type Begin = fn(Vec<u8>) -> Pin<Box<dyn Future<Output = Option<Work>>>>;
 
-/// Serves as a worker, where this is one: does the jobs that come, each to its end. False where this is a page.
+/// If running in a worker, installs a handler that runs each incoming job to completion. Returns `false` on
+/// the main thread.
 pub fn serve(begin: Begin) -> bool {
     let Ok(scope) = js_sys::global().dyn_into::<DedicatedWorkerGlobalScope>() else { return false };
     std::panic::set_hook(Box::new(console_error_panic_hook::hook));
@@ -90,7 +92,7 @@ pub fn serve(begin: Begin) -> bool {
         spawn_local(async move {
             match begin(job.to_vec()).await {
                 Some(work) => work_through(&told, work),
-                // Nothing more can come: the page does the work itself.
+                // Report the failure, so that the page falls back to running the job itself.
                 None => drop(told.post_message(&JsValue::NULL)),
             }
         });
@@ -100,7 +102,8 @@ pub fn serve(begin: Begin) -> bool {
     true
 }
 
-/// Works and tells until the job is over. Nothing has to be heard meanwhile: who wants it to stop ends the worker.
+/// Runs a job to completion, posting progress updates. The loop never yields to receive messages, because the
+/// page cancels a job by terminating the worker.
 fn work_through(scope: &DedicatedWorkerGlobalScope, mut work: Work) {
     loop {
         let start = js_sys::Date::now();

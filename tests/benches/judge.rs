@@ -1,5 +1,5 @@
-//! What the judges of client histories cost: `cargo bench --bench judge`. A history of 10,000 operations over 10 keys is
-//! to be judged in under a second.
+//! Benchmarks the history checkers: `cargo bench --bench judge`. The target is to check a history of 10,000
+//! operations over 10 keys in under a second.
 
 #[path = "../native/random_histories/mod.rs"]
 mod random_histories;
@@ -15,9 +15,9 @@ use random_histories::transactions::Isolation;
 use random_histories::{Shape, spoilt};
 
 const LIMIT: u64 = 100_000_000;
-/// What clients are called.
+/// The names of the clients.
 const NAMES: [&str; 10] = ["0", "1", "2", "3", "4", "5", "6", "7", "8", "9"];
-/// What the page tries on the board.
+/// The search limit that the page uses for the consistency board.
 const TRIES: u32 = 20_000;
 
 fn benches(c: &mut Criterion) {
@@ -52,7 +52,7 @@ fn benches(c: &mut Criterion) {
     group.finish();
 }
 
-/// Isolation, of histories that have it and of such as show much that is wrong.
+/// Benchmarks the isolation checker on serializable histories and on histories with many anomalies.
 fn isolation(c: &mut Criterion) {
     let mut group = c.benchmark_group("10,000 transactions");
     group.sample_size(10);
@@ -68,7 +68,8 @@ fn isolation(c: &mut Criterion) {
     group.finish();
 }
 
-/// The board: what all models say, and the smallest part that is not linearizable if one read returns what was written first.
+/// Benchmarks the board: checking every model, and finding the smallest non-linearizable part after one read
+/// is changed to find nothing.
 fn board(c: &mut Criterion) {
     let mut group = c.benchmark_group("the board");
     group.sample_size(10);
@@ -102,7 +103,7 @@ fn board(c: &mut Criterion) {
     group.finish();
 }
 
-/// Makes every written value another one, and reads return what the last write before them in the list wrote.
+/// Gives every write a unique value, and makes each read return the value of the preceding write to its key.
 fn relabel(history: &mut History) {
     let mut newest = vec![Datum::Null; history.keys.len()];
     for op in &mut history.operations {

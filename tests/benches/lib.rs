@@ -1,1 +1,1 @@
-//! Benchmarks: `cargo bench`. What they measure is in docs/benchmarks.md.
+//! Benchmarks, run with `cargo bench`. docs/benchmarks.md describes what they measure.

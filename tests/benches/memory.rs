@@ -1,5 +1,6 @@
-//! What a lab takes up that is left running: `cargo bench --bench memory`, or with ids of labs behind `--`. For an hour and a
-//! half with the lab's own settings, and for a quarter of an hour with as many requests as can be set.
+//! Measures the memory used by labs that are left running: `cargo bench --bench memory`, optionally with lab
+//! ids after `--`. Each lab runs for 90 simulated minutes with its default settings, and for 15 at its
+//! maximum request rate.
 
 use netsplit_core::labs::{self, Lab, Settings};
 use netsplit_core::player::{Player, Setup};
@@ -11,17 +12,17 @@ use std::alloc::System;
 static HEAP: &StatsAlloc<System> = &INSTRUMENTED_SYSTEM;
 
 const SECOND: Micros = 1_000_000;
-/// When it is weighed, in simulated minutes.
+/// The simulated minutes at which memory is measured with the default settings.
 const OWN: [u64; 4] = [3, 10, 30, 90];
 const BUSY: [u64; 4] = [1, 3, 10, 15];
 
-/// The rate at which clients ask, as high as it goes.
+/// Returns settings with the client request rate at its maximum.
 fn busy(lab: &Lab) -> Settings {
     let rate = lab.params().filter(|param| param.key == "rate");
     rate.map(|param| (param.key.to_owned(), param.max)).collect()
 }
 
-/// Megabytes at each of these minutes, and how many events there were.
+/// Returns the megabytes in use at each of `minutes`, and the total number of events.
 fn weigh(lab: &'static Lab, settings: Settings, minutes: &[u64]) -> (Vec<String>, u64) {
     let region = Region::new(HEAP);
     let mut player = Player::new(Setup::new(lab, settings, 1)).expect("a parameter's own values can be");

@@ -1,4 +1,4 @@
-//! What the simulator costs, on an idle and a busy five-node Raft: `cargo bench`.
+//! Benchmarks the simulator on an idle and a busy five-node Raft cluster: `cargo bench`.
 
 use criterion::{BatchSize, Criterion, Throughput, criterion_group, criterion_main};
 use netsplit_consensus::raft::{Config, Raft};
@@ -23,7 +23,7 @@ fn run(mut world: World<Raft>) -> World<Raft> {
     world
 }
 
-/// Events per second, clocks on, no trace; then what the monitors and the trace add.
+/// Measures events per second with clocks on and no trace, then the overhead of the monitors and of tracing.
 fn events(c: &mut Criterion) {
     let mut group = c.benchmark_group("events");
     group.throughput(Throughput::Elements(EVENTS)).sample_size(20);
@@ -47,7 +47,7 @@ fn events(c: &mut Criterion) {
     group.finish();
 }
 
-/// Runs of 200 events from the start: what a schedule search is made of.
+/// Measures short runs from the start, like those that a schedule search performs.
 fn short_runs(c: &mut Criterion) {
     let mut group = c.benchmark_group("search");
     group.throughput(Throughput::Elements(1));
@@ -73,7 +73,7 @@ fn short_runs(c: &mut Criterion) {
     group.finish();
 }
 
-/// What a fork and a digest of a world cost, early and late in a run.
+/// Measures the cost of forking a world, hashing it and building a frame, after a long run.
 fn state(c: &mut Criterion) {
     let mut group = c.benchmark_group("world");
     for (name, rate) in [("idle", 0), ("10 writes/s", 1_000)] {
@@ -85,7 +85,7 @@ fn state(c: &mut Criterion) {
     group.finish();
 }
 
-/// Seeking to instants all over a run of a million events.
+/// Measures seeking to times throughout a run of a million events.
 fn seek(c: &mut Criterion) {
     let mut group = c.benchmark_group("seek in 1,000,000 events");
     group.sample_size(30);

@@ -1,5 +1,5 @@
-//! What a swarm costs, from 10 to 10,000 nodes: `cargo bench --bench swarm`. The cost of an event is to grow no faster
-//! than the logarithm of the number of nodes.
+//! Benchmarks swarms of 10 to 10,000 nodes: `cargo bench --bench swarm`. The cost of an event should grow at
+//! most logarithmically with the number of nodes.
 
 use criterion::{BatchSize, BenchmarkId, Criterion, Throughput, criterion_group, criterion_main};
 use netsplit_core::labs::{self, Settings};
@@ -12,12 +12,12 @@ const EVENTS: u64 = 100_000;
 
 const SIZES: [i64; 4] = [10, 100, 1_000, 10_000];
 
-/// Everybody pulls in every cycle, so that there is always something to do.
+/// Returns settings in which every node pulls in every cycle, so that the swarm is never idle.
 fn settings(nodes: i64) -> Settings {
     [("nodes", nodes), ("mode", 2)].map(|(key, value)| (key.to_owned(), value)).to_vec()
 }
 
-/// A swarm that has booted and is well under way.
+/// Builds a swarm and runs it until it is well past start-up.
 fn world(nodes: i64) -> Box<dyn Sim> {
     let lab = labs::find("gossip").expect("the lab is in the catalogue");
     let mut world = lab.build(&settings(nodes), 1).expect("the settings fit");
@@ -30,7 +30,7 @@ fn on(world: &mut Box<dyn Sim>) {
     world.run(When { at: Micros::MAX, events }, None);
 }
 
-/// Events per second.
+/// Measures events per second.
 fn events(c: &mut Criterion) {
     let mut group = c.benchmark_group("gossip, events");
     group.throughput(Throughput::Elements(EVENTS)).sample_size(10);
@@ -50,7 +50,8 @@ fn events(c: &mut Criterion) {
     group.finish();
 }
 
-/// What the player asks for once in a frame or once in a while, and a split down the middle.
+/// Measures the operations that the player performs every frame or periodically, and event throughput when
+/// the network is partitioned in half.
 fn upkeep(c: &mut Criterion) {
     for nodes in SIZES {
         let mut world = world(nodes);
@@ -79,7 +80,7 @@ fn upkeep(c: &mut Criterion) {
     }
 }
 
-/// A minute of frames at 60 a second, as the page plays them.
+/// Measures the cost of advancing the player by one frame at 60 frames per second, as the page does.
 fn play(c: &mut Criterion) {
     let mut group = c.benchmark_group("gossip, a frame of the player");
     group.sample_size(10);

@@ -1,7 +1,7 @@
-//! What is tried with every piece of data: shared by the targets of `cargo fuzz` and by `tests/native/fuzz.rs`.
+//! The bodies of the fuzz targets, shared by `cargo fuzz` and `tests/native/fuzz.rs`.
 //!
-//! Nothing may panic, whatever comes in; what can be read can be written and is then read as the same; what passes its
-//! checks can be opened and runs.
+//! Input must never cause a panic. Anything that parses must survive a round trip through writing and
+//! parsing, and anything that passes validation must open and run.
 
 use netsplit_checkers::events;
 use netsplit_checkers::linearizability::{self, Judged};
@@ -15,12 +15,12 @@ use netsplit_core::scenario::{Scenario, file, link};
 use netsplit_kit::model::Model;
 use netsplit_sim::{Micros, When};
 
-/// Events that an opened scenario is run for.
+/// The maximum number of events for which a scenario is run.
 const EVENTS: u64 = 2_000;
-/// How far in time it is run at most: ten years.
+/// The maximum simulated time for which a scenario is run: ten years.
 const TIME: Micros = 10 * 366 * 24 * 3_600_000_000;
 
-/// The content of a link, below its checksum; and the same data as the text of an address.
+/// Fuzzes links, treating `data` both as the text of a URL and as a link payload with a valid checksum added.
 pub fn link(data: &[u8]) {
     if let Ok(text) = std::str::from_utf8(data) {
         let _ = link::decode(text);
@@ -36,7 +36,7 @@ pub fn link(data: &[u8]) {
     }
 }
 
-/// A scenario file.
+/// Fuzzes the parser for scenario files.
 pub fn scenario(data: &[u8]) {
     let Ok(text) = std::str::from_utf8(data) else { return };
     let found = problems(text);
@@ -53,7 +53,7 @@ pub fn scenario(data: &[u8]) {
     play(&scenario);
 }
 
-/// An input as a line.
+/// Fuzzes the parser for one-line inputs, against every lab.
 pub fn input_line(data: &[u8]) {
     let Ok(line) = std::str::from_utf8(data) else { return };
     for lab in labs::all() {
@@ -63,7 +63,7 @@ pub fn input_line(data: &[u8]) {
         let printed = names.print(&input);
         let again = names.parse(&printed);
         assert_eq!(again.as_ref(), Ok(&input), "`{printed}` says the same");
-        // Refused or not: with a reason, and without harm.
+        // The input might be rejected, but it must not panic or break the run.
         let mut world = world;
         world.run(When { at: TIME, events: 50 }, None);
         let _ = world.apply_input(&input, None);
@@ -71,7 +71,7 @@ pub fn input_line(data: &[u8]) {
     }
 }
 
-/// A history of clients, judged in every way.
+/// Fuzzes the history parser and the checkers, with every model.
 pub fn history(data: &[u8]) {
     for model in Model::ALL {
         let Ok(file) = events::read(data, model) else { continue };
@@ -85,7 +85,7 @@ pub fn history(data: &[u8]) {
     }
 }
 
-/// Configurations after which a judge gives up.
+/// The number of configurations after which a checker gives up.
 const CONFIGURATIONS: u64 = 500;
 
 /// Opens a scenario and runs it.
@@ -112,7 +112,7 @@ const HOW: netsplit_draw::export::FigureOptions = netsplit_draw::export::FigureO
     span: None,
 };
 
-/// What every target begins with: real examples of what it reads, each with a name.
+/// Returns the seed corpus for a fuzz target: named examples of real input.
 pub fn examples(target: &str) -> Vec<(String, Vec<u8>)> {
     match target {
         "link" => scenarios().into_iter().map(|(name, scenario)| (name, content(&scenario))).collect(),
@@ -151,12 +151,12 @@ fn written(scenario: &Scenario) -> Vec<u8> {
     file::write(scenario).expect("a lab's own scenarios can be written").into_bytes()
 }
 
-/// What is in a link below its checksum.
+/// Returns a scenario's link payload without its checksum.
 fn content(scenario: &Scenario) -> Vec<u8> {
     link::decode_checked(&link::encode(scenario)).expect("a link of ours can be read")
 }
 
-/// One of each kind of input.
+/// One example of each kind of input.
 const LINES: &str = include_str!("lines.txt");
 
 /// A history for each model.

@@ -1,4 +1,5 @@
-//! Every challenge can be done in exactly its par, and not with less of what does it.
+//! Tests that every challenge can be solved in exactly its par, and that no step of a solution can be left
+//! out.
 
 use crate::labs::support::chosen_labs;
 use netsplit_core::labs::{Lab, find};
@@ -22,7 +23,7 @@ fn time_out(server: NodeId) -> Input {
     run_command(server, "timeout-now", &[])
 }
 
-/// Plays a challenge with these actions; the actions that it took, if it was done.
+/// Plays a challenge with the given actions. Returns the number of actions used if the goal was reached.
 fn play(lab: &'static Lab, challenge: &Challenge, actions: &[(Micros, Input)]) -> Option<usize> {
     let scenario = route::from_challenge(lab, challenge.id).expect("the challenge exists");
     let (mut player, _) = Player::from_scenario(&scenario).expect("a challenge can be opened");
@@ -78,8 +79,8 @@ fn each_is_done_in_par_and_not_with_less() {
     }
 }
 
-/// The search finds what breaks a property, so this is for those that ask for it; the run named is the first of which
-/// no more than the par is left.
+/// The search only finds property violations, so this covers the challenges that ask for one. Each listed run
+/// is the first that shrinks to the par.
 #[test]
 fn the_shrinker_gives_the_par() {
     for (id, run) in [("same-term", 2422), ("lost-write", 920), ("commit-rule", 36_411)] {
@@ -231,7 +232,8 @@ fn what_cannot_be_a_goal_is_refused_with_what_would_do() {
     assert!(route::parse("#/raft?challenge=vanish&scenario=figure-8").is_err());
 }
 
-/// The last lines of `tests/golden/links.txt`: a goal to violate, with something given and done, and one to reach.
+/// Checks the last lines of `tests/golden/links.txt`: a goal to violate a property, with both given and user
+/// actions, and a goal to reach a milestone.
 #[test]
 fn published_goals_stay_readable() {
     let links = include_str!("../golden/links.txt").lines().filter(|line| line.starts_with("Ag"));

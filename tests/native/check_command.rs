@@ -1,9 +1,10 @@
-//! `netsplit check`: every error of every file with its place, and exit codes that a build can rely on.
+//! Tests that `netsplit check` reports every error in every file with its location, and returns exit codes
+//! that a build can rely on.
 
 use std::path::PathBuf;
 use std::process::Command;
 
-/// A file in a folder of its own.
+/// Writes a file into this test's temporary folder and returns its path.
 fn written(name: &str, text: &str) -> String {
     let folder = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("check");
     std::fs::create_dir_all(&folder).expect("the folder can be made");
@@ -12,7 +13,7 @@ fn written(name: &str, text: &str) -> String {
     path.to_str().expect("a name in UTF-8").to_owned()
 }
 
-/// Exit code, standard output and standard error.
+/// Runs `netsplit check` and returns its exit code, standard output and standard error.
 fn check(args: &[&str]) -> (Option<i32>, String, String) {
     let run = Command::new(env!("CARGO_BIN_EXE_netsplit")).arg("check").args(args).output();
     let run = run.expect("the command line runs");
@@ -22,7 +23,7 @@ fn check(args: &[&str]) -> (Option<i32>, String, String) {
 
 const GOOD: &str = r#"{ "version": 1, "lab": "raft", "inputs": [ { "at_ms": 5, "do": "kill n1" } ], "show": { "at_ms": 9 } }"#;
 
-/// A link of today's format, with its digest.
+/// Returns a valid link from the golden file, including its digest.
 fn link() -> String {
     let kept = include_str!("../golden/links.txt");
     format!("https://example.org/#/m/{}", kept.split_whitespace().next().expect("there is one"))
@@ -121,7 +122,7 @@ fn a_good_lesson_passes() {
     assert_eq!(out, format!("{lesson}:1: good: lesson “Who leads” in raft, 2 steps\n"));
 }
 
-/// Each kind of mistake, in the lesson that is good without it.
+/// Introduces each kind of mistake, one at a time, into an otherwise valid lesson.
 #[test]
 fn each_mistake_in_a_lesson_is_told_with_its_place() {
     let long = "one two three four five six seven eight nine ten eleven twelve thirteen fourteen fifteen sixteen \

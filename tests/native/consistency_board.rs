@@ -1,4 +1,5 @@
-//! The board beside other judges: those for long histories, and going through all orders.
+//! Compares the board's checker with the checkers for long histories and with brute-force enumeration of all
+//! orders.
 
 use netsplit_checkers::consistency_board::{
     Board, Consistency, EDGES, Edge, Judged, Step, UnknownReason, judge, read, smallest_forbidden_part, write,
@@ -9,7 +10,7 @@ use netsplit_checkers::{linearizability, sequential};
 use netsplit_kit::model::{Answer, Call, Model};
 use proptest::prelude::*;
 
-/// How much is tried before it is given up.
+/// The search limit for the board's checker.
 const LIMIT: u32 = 100_000;
 
 fn board(text: &str) -> Board {
@@ -32,7 +33,8 @@ fn kept(verdict: &GuaranteeVerdict) -> Option<bool> {
     }
 }
 
-/// Whether every value had been written, or was being written, when it was found. The other judges do not mind.
+/// Returns whether every read ended after all writes of its value had begun. The other checkers don't require
+/// this.
 fn is_timely(board: &Board) -> bool {
     let writers = |wanted: &Step| -> Vec<usize> {
         let writes =
@@ -45,7 +47,7 @@ fn is_timely(board: &Board) -> bool {
     })
 }
 
-/// The board as the other judges read it.
+/// Converts a board into a history for the other checkers.
 fn history(board: &Board) -> History {
     let mut history = History::new(Model::Register);
     for place in netsplit_sim::sorted_indices(board.bars.iter().map(|bar| bar.from.into())) {
@@ -58,7 +60,7 @@ fn history(board: &Board) -> History {
                 Step::Write(..) => (Call::Write(value), Answer::Done),
             };
             let answer = bar.to.map(|_| answer);
-            // What ends at a tick is over before what begins there.
+            // A bar that ends at a tick precedes a bar that starts at the same tick.
             let (invoked, completed) =
                 (2 * u64::from(bar.from) + 1, bar.to.map_or(u64::MAX, |to| 2 * u64::from(to)));
             let (number, process) = (place as u32, bar.client as u32);
@@ -68,7 +70,7 @@ fn history(board: &Board) -> History {
     history
 }
 
-/// Boards of few clients who do single things; values are written once.
+/// Generates boards of single operations by a few clients. Each value is written only once.
 fn singles() -> impl Strategy<Value = Board> {
     let step = (0..3_usize, 1..4_u32, 1..5_u32, 0..2_usize, any::<bool>(), 0..6_usize);
     prop::collection::vec(step, 1..9).prop_map(|steps| {
@@ -95,7 +97,7 @@ fn singles() -> impl Strategy<Value = Board> {
     })
 }
 
-/// Boards of transactions; a value may be written twice.
+/// Generates boards of transactions. A value can be written more than once.
 fn transactions() -> impl Strategy<Value = Board> {
     let step = (0..2_usize, any::<bool>(), 0..3_usize);
     let bar = (0..3_usize, 1..3_u32, 1..5_u32, prop::collection::vec(step, 1..4));
@@ -116,7 +118,7 @@ fn transactions() -> impl Strategy<Value = Board> {
     })
 }
 
-/// All orders of so many things.
+/// Returns all permutations of `0..count`.
 fn orders(count: usize) -> Vec<Vec<usize>> {
     if count == 0 {
         return vec![Vec::new()];
@@ -133,7 +135,7 @@ fn orders(count: usize) -> Vec<Vec<usize>> {
 
 type Store = std::collections::BTreeMap<String, String>;
 
-/// What a transaction makes of what is there, if it finds what it says.
+/// Runs a transaction on `store` and returns the new store, or `None` if a read doesn't match.
 fn run(steps: &[Step], store: &Store) -> Option<Store> {
     let mut store = store.clone();
     for step in steps {
@@ -146,7 +148,7 @@ fn run(steps: &[Step], store: &Store) -> Option<Store> {
     Some(store)
 }
 
-/// Serialisability by going through all orders.
+/// Checks serializability by trying every order.
 fn serialisable(board: &Board, in_time: bool) -> bool {
     let fits = |order: &Vec<usize>| {
         let bars: Vec<_> = order.iter().map(|bar| &board.bars[*bar]).collect();
@@ -157,8 +159,9 @@ fn serialisable(board: &Board, in_time: bool) -> bool {
     orders(board.bars.len()).iter().any(fits)
 }
 
-/// Snapshot isolation as Berenson and others define it (1995, §4.2), with any moments as timestamps: a transaction reads what was
-/// committed when it started, and commits if nobody else has written what it writes since.
+/// Checks snapshot isolation by brute force over all timestamps, following Berenson et al. (1995, §4.2). A
+/// transaction reads the data committed when it started, and commits only if no other transaction has since
+/// written the same keys.
 fn has_snapshots(board: &Board) -> bool {
     fn go(
         board: &Board,
@@ -215,7 +218,7 @@ proptest! {
         prop_assert_eq!(allows(&board, Consistency::Linearizable), Some(linearizable), "{}", write(&board));
         let sequential = other(&sequential::judge(&history, 1_000_000));
         prop_assert_eq!(allows(&board, Consistency::Sequential), Some(sequential), "{}", write(&board));
-        // They let a read return what is written later; the board never does.
+        // The session checkers let a read return a value that is written later, but the board never does.
         if allows(&board, Consistency::Eventual) == Some(true) {
             for (guarantee, verdict) in sessions::judge(&history, 1_000_000) {
                 prop_assert_eq!(allows(&board, Consistency::Session(guarantee)), kept(&verdict), "{:?} {}", guarantee, write(&board));
@@ -270,7 +273,8 @@ proptest! {
     }
 }
 
-/// What a line of `litmus.txt` expects. Words that aren't verdicts on one of the board's models are comments.
+/// Parses the expected verdicts on a line of `litmus.txt`. Words that aren't verdicts on one of the board's
+/// models are ignored.
 fn expected(verdicts: &str) -> Vec<(Consistency, bool)> {
     let codes = ["SSER", "SER", "SI", "RC", "LIN", "SEQ", "CAU", "RYW", "MR", "MW", "WFR"];
     let verdict = |word: &str| {
@@ -283,7 +287,7 @@ fn expected(verdicts: &str) -> Vec<(Consistency, bool)> {
     }
 }
 
-/// The litmus tests of the literature on memory models and isolation levels.
+/// Runs the litmus tests from the literature on memory models and isolation levels.
 #[test]
 fn litmus_tests() {
     for line in include_str!("../cases/litmus.txt").lines() {
@@ -306,13 +310,14 @@ fn nobody_reads_what_is_still_to_come() {
 
 #[test]
 fn all_four_guarantees_together_are_causal_consistency() {
-    // An answer before its question: no session sees anything wrong with its own past.
+    // Client c sees an effect without its cause, yet each session is consistent with its own past.
     let answer_first = board("a:0-2:x=1;b:3-5:x?1;b:6-8:y=2;c:9-10:y?2;c:11-12:x?");
     assert_eq!(allows(&answer_first, Consistency::Causal), Some(false));
     assert_eq!(allows(&answer_first, Consistency::Session(Guarantee::ReadYourWrites)), Some(true));
     assert_eq!(allows(&answer_first, Consistency::Eventual), Some(true));
 }
-/// All boards of so many single steps of up to three clients on two keys, one after the other; no value is written twice.
+/// Returns all boards of `steps` sequential single operations by up to three clients on two keys. No value is
+/// written twice.
 fn boards(steps: usize) -> Vec<String> {
     if steps == 0 {
         return vec![String::new()];

@@ -1,4 +1,4 @@
-//! `netsplit experiment`, as it is called.
+//! Command-line tests for `netsplit experiment`.
 
 use serde_json::Value;
 use std::process::{Command, Output};
@@ -45,7 +45,7 @@ fn the_published_figures_come_out() {
     assert!(quantiles.is_sorted() && quantiles[1] < number(&point["median_ms"]), "{point}");
 }
 
-/// Every table of every experiment: no cell touches the next, and in each column of numbers they end below each other.
+/// In every experiment's tables, cells are separated and numeric columns are right-aligned.
 #[test]
 fn tables_line_up() {
     let trials = crate::effort::effort(1, 3);
@@ -67,12 +67,12 @@ fn tables_line_up() {
     }
 }
 
-/// The cells of a line, which two spaces or more part.
+/// Splits a table row into cells, which are separated by two or more spaces.
 fn cells(line: &str) -> Vec<&str> {
     line.split("  ").map(str::trim).filter(|cell| !cell.is_empty()).collect()
 }
 
-/// Where the cells of a line end, in characters.
+/// Returns the end position of each cell in `line`, in characters.
 fn ends(line: &str) -> Vec<usize> {
     let letters: Vec<char> = line.chars().collect();
     let blank = |place: usize| letters.get(place).is_none_or(|letter| *letter == ' ');
@@ -89,7 +89,8 @@ fn threads_change_nothing() {
     let one = json("election-time-lan --trials 150 --jobs 1 --json");
     assert_eq!(one, json("election-time-lan --trials=150 --jobs=3 --json"));
     assert_ne!(one["series"], json("election-time-lan --trials 150 --seed 2 --json")["series"]);
-    // Over ten seconds without randomness: no median, and the failures say why.
+    // Without randomised timeouts, most trials fail to elect a leader within ten seconds, so there is no
+    // median.
     let point = &one["series"][0];
     assert_eq!(
         (&point["median_ms"], &point["published"]["median_over_ms"]),

@@ -17,10 +17,10 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
 
-/// How many of the examples are tried unchanged, unless the run is thorough.
+/// The number of examples to run unmodified. A thorough run uses all of them.
 const EXAMPLES: usize = 40;
 
-/// The longest data that is tried.
+/// The maximum input length, in bytes.
 const LENGTH_MAX: usize = 4_096;
 
 /// Generates the target's valid examples, and saves them for `cargo fuzz`.
@@ -52,7 +52,7 @@ fn seconds() -> Duration {
     )
 }
 
-/// Tries the corpus as it is, then mutations of it until the time is up.
+/// Runs `body` on the corpus, then on mutations of the corpus until time runs out.
 fn fuzz(target: &str, body: fn(&[u8])) {
     let (examples, regressions) = (examples(target), regressions(target));
     assert!(examples.len() >= 5, "{target}: {} examples", examples.len());
@@ -76,7 +76,7 @@ fn fuzz(target: &str, body: fn(&[u8])) {
     assert!(tried > 0);
 }
 
-/// One of the examples, changed in one to eight places.
+/// Returns a random corpus entry with one to eight mutations applied.
 fn mutated(corpus: &[Vec<u8>], rng: &mut RandomStream) -> Vec<u8> {
     let mut data = pick(corpus, rng).clone();
     for _ in 0..=rng.random_in_range(0, 7) {
@@ -90,14 +90,14 @@ fn pick<'a, T>(all: &'a [T], rng: &mut RandomStream) -> &'a T {
     &all[rng.random_in_range(0, all.len() as u64 - 1) as usize]
 }
 
-/// A piece of some data.
+/// Returns a random range within `data`, at most 64 bytes long.
 fn piece(data: &[u8], rng: &mut RandomStream) -> std::ops::Range<usize> {
     let start = rng.random_in_range(0, data.len() as u64) as usize;
     let length = rng.random_in_range(0, ((data.len() - start) as u64).min(64)) as usize;
     start..start + length
 }
 
-/// Bytes that mean something somewhere: the ends of ranges as varints, digits, signs.
+/// Byte sequences that are likely to hit edge cases: boundary values as varints, numbers and punctuation.
 const TELLING: [&[u8]; 14] = [
     &[0],
     &[1],
@@ -137,7 +137,7 @@ fn mutate(data: &mut Vec<u8>, corpus: &[Vec<u8>], rng: &mut RandomStream) {
             let to = piece(data, rng);
             data.splice(to.start..to.end.min(to.start + 4), pick(&TELLING, rng).to_vec());
         }
-        // A number one more or one less.
+        // Change one byte by at most 1.
         _ if !data.is_empty() => {
             data[place] = data[place].wrapping_add_signed(rng.random_in_range(0, 2) as i8 - 1);
         }

@@ -1,10 +1,10 @@
-//! One glossary for the whole field: no word is defined twice, and the lessons' words are all in it.
+//! Checks that the glossary is consistent across labs and covers every term that the lessons emphasise.
 
 use netsplit_core::{labs, lesson};
 use netsplit_lesson_format::{Action, Block, Inline};
 use std::collections::BTreeMap;
 
-/// Set off in a lesson, but no words of the field: a variable, and what somebody says or does in plain English.
+/// Words that lessons emphasise but that aren't technical terms: a variable name and plain English.
 const PLAIN: [&str; 3] = ["x", "Yes", "refuses"];
 
 #[test]
@@ -22,7 +22,7 @@ fn no_word_is_defined_twice() {
             assert_eq!(before, about, "`{word}` means something else in {id} than in {other}");
         }
     }
-    // A plural is found with its word.
+    // Looking up a plural finds the singular, so plurals must not have their own entries.
     for word in known.keys().filter(|word| word.chars().count() > 1) {
         assert!(!known.contains_key(&format!("{word}s")), "`{word}s` is `{word}`");
     }

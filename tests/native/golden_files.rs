@@ -1,13 +1,14 @@
-//! Texts that tests keep in files: transcripts, figures, lists of messages.
+//! Helpers for golden files, such as transcripts, figures and message lists.
 
 use std::path::PathBuf;
 
-/// Whether files are to be written anew: with `UPDATE_GOLDEN` set.
+/// Returns whether golden files should be regenerated, which is the case when `UPDATE_GOLDEN` is set.
 pub fn is_updating() -> bool {
     std::env::var_os("UPDATE_GOLDEN").is_some()
 }
 
-/// The text that a file keeps, by its path in the sources; none if it is not there yet.
+/// Reads the golden file at `path`, relative to the crate root. Returns an empty string if the file is
+/// missing.
 pub fn text(path: &str) -> String {
     std::fs::read_to_string(place(path)).unwrap_or_default()
 }
@@ -16,8 +17,8 @@ fn place(path: &str) -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join(path)
 }
 
-/// Compares what came out now with the file that keeps it, by its path in the sources; returns how they differ. With
-/// `UPDATE_GOLDEN` set the file is written instead.
+/// Compares `now` with the golden file at `path` and describes the first difference, if any. With
+/// `UPDATE_GOLDEN` set, overwrites the file instead.
 pub fn difference(path: &str, now: &str) -> Option<String> {
     if is_updating() {
         std::fs::write(place(path), now).unwrap_or_else(|why| panic!("{path} cannot be written: {why}"));
@@ -39,12 +40,12 @@ pub fn difference(path: &str, now: &str) -> Option<String> {
     })
 }
 
-/// The beginning of a line: those of a figure are very long.
+/// Truncates `line`, because the lines of a figure can be very long.
 fn short(line: &str) -> String {
     line.chars().take(200).collect()
 }
 
-/// Fails if anything differs, and says how these tests are told to keep it.
+/// Fails if there are any differences, and prints the command that updates the golden files.
 pub fn assert_unchanged(differences: &[String], tests: &str) {
     assert!(
         differences.is_empty(),

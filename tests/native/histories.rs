@@ -1,4 +1,4 @@
-//! The judges against brute force: every small history is judged as trying all orders judges it.
+//! Checks the consistency checkers against a brute-force search of all orders, on every small history.
 
 use netsplit_checkers::clients::judge_operations;
 use netsplit_checkers::history::{History, Op};
@@ -22,7 +22,7 @@ fn value(datum: Datum) -> Answer {
     Answer::Value(datum)
 }
 
-/// What processes may ask, and what they may be told.
+/// The calls that processes can make and the values that those calls can return.
 struct World {
     calls: Vec<Call>,
     values: Vec<Datum>,
@@ -56,7 +56,7 @@ impl World {
         World { calls, values }
     }
 
-    /// How a call may end.
+    /// Returns the possible outcomes of `call`.
     fn ends(&self, call: &Call) -> Vec<End> {
         let mut ends = vec![End::Void, End::Unknown];
         match call {
@@ -80,15 +80,15 @@ enum End {
     Unknown,
 }
 
-/// A history as it grows, with the monitor that watches it.
+/// A history under construction, together with its linearizability monitor.
 #[derive(Clone)]
 struct Growing {
     history: History,
-    /// The open operation of each process, by number.
+    /// The number of each process's pending operation, if any.
     open: Vec<Option<u32>>,
     now: u64,
     monitor: LinearizabilityMonitor,
-    /// The operation whose answer the monitor could not explain.
+    /// The first operation whose response the monitor found impossible.
     caught: Option<u32>,
     made: u32,
 }
@@ -142,7 +142,7 @@ impl Growing {
         }
     }
 
-    /// Compares all judges of linearizability with brute force.
+    /// Checks both linearizability checkers against brute force. Returns whether the history is linearizable.
     fn compare(&self) -> bool {
         let expected = linearizable(&self.history);
         assert_eq!(self.caught.is_none(), expected, "the monitor on {:#?}", self.history.operations);
@@ -156,7 +156,8 @@ impl Growing {
                 assert!(!expected, "the search on {:#?}", self.history.operations);
                 explains(&self.history, &prefix, false);
                 assert!(unplaced.iter().all(|place| !prefix.contains(place)));
-                // The search knows all answers, the monitor those so far: it can be stuck earlier, but no later.
+                // The search sees every response, while the monitor sees only those so far, so the search can
+                // get stuck earlier than the monitor but never later.
                 let caught = self.history.operations.iter().find(|op| Some(op.number) == self.caught);
                 let stuck = &self.history.operations[unplaced[0]];
                 assert!(
@@ -171,7 +172,7 @@ impl Growing {
     }
 }
 
-/// Whether an order is one: right answers, and nothing before what had ended when it was called.
+/// Asserts that `order` is a valid linearization: every response is correct and real-time order is respected.
 fn explains(history: &History, order: &[usize], all: bool) {
     let mut state = history.model.initial();
     let ops: Vec<&Op> = order.iter().map(|place| &history.operations[*place]).collect();
@@ -188,7 +189,8 @@ fn explains(history: &History, order: &[usize], all: bool) {
     }
 }
 
-/// Tries all orders in which `may_precede(a, b)` says that `a` may come before `b`.
+/// Searches all orders for a valid one. `may_precede(a, b)` returns whether `a` is allowed to come before
+/// `b`.
 fn brute(history: &History, may_precede: &dyn Fn(&Op, &Op) -> bool) -> bool {
     fn search(left: &[&Op], state: &State, may_precede: &dyn Fn(&Op, &Op) -> bool) -> bool {
         left.iter().all(|op| op.answer.is_none())
@@ -215,7 +217,8 @@ fn sequentially_consistent(history: &History) -> bool {
     brute(history, &in_order)
 }
 
-/// Grows every history of so many operations by so many processes, and looks at each once.
+/// Calls `look` once on every history within the given numbers of operations and processes. A history is not
+/// extended if `look` returns false.
 fn grow(
     world: &World,
     growing: &Growing,
@@ -248,7 +251,8 @@ fn grow(
     }
 }
 
-/// Judges every history of so many operations; returns how many there were, and how many are not linearizable.
+/// Checks every history of up to `operations` operations. Returns the total count and the count of
+/// non-linearizable histories.
 fn exhaust(model: Model, operations: u32, processes: usize) -> (u64, u64) {
     let (world, start) = (World::of(model), Growing::new(model));
     let (mut all, mut bad) = (0, 0);
@@ -314,7 +318,8 @@ fn every_small_history_is_sequentially_consistent_or_not() {
     }
 }
 
-/// A write of what is there already must be kept for later, when it is needed.
+/// A write of the current value changes nothing, but the search must still save it in case it is needed
+/// later.
 #[test]
 fn a_write_that_changes_nothing_yet_is_not_wasted() {
     let mut growing = Growing::new(Model::CasRegister);
@@ -335,7 +340,7 @@ fn a_write_that_changes_nothing_yet_is_not_wasted() {
 proptest! {
     #![proptest_config(ProptestConfig { cases: 4_000, failure_persistence: None, ..ProptestConfig::default() })]
 
-    /// Longer histories, at random.
+    /// Checks longer, randomly generated histories.
     #[test]
     fn random_histories(
         model in prop::sample::select(vec![
@@ -363,7 +368,7 @@ proptest! {
     }
 }
 
-/// A run of the Raft lab under faults that strike clients too, with one rule off, if any.
+/// Runs the Raft lab with faults that also affect clients, optionally with one rule switched off.
 fn raft_run(seed: u64, rule: Option<&str>) -> Box<dyn Sim> {
     let mut settings = vec![("clients".to_owned(), 3), ("rate".to_owned(), 1_000)];
     settings.extend(rule.map(|rule| (rule.to_owned(), 0)));
@@ -378,7 +383,8 @@ fn raft_run(seed: u64, rule: Option<&str>) -> Box<dyn Sim> {
     world
 }
 
-/// On each key, the operations in the order of their points explain all answers, and no two points are the same.
+/// Asserts that, for each key, the linearization points are distinct and their order is consistent with every
+/// response.
 fn points_explain(run: &SharedVec<Operation>, model: Model, points: &[Option<f64>]) {
     let history = History::of_run(run, model).expect("the lab's model has the lab's operations");
     for places in history.by_key() {

@@ -1,4 +1,5 @@
-//! The judges of histories: examples from the literature and from other checkers, and files of all kinds.
+//! Tests the history checkers on examples from papers and from other checkers, and on valid and malformed
+//! files.
 
 use crate::random_histories::{self, Shape};
 use netsplit_checkers::clients::judge_operations;
@@ -15,7 +16,8 @@ use std::collections::BTreeSet;
 
 pub const LIMIT: u64 = 1_000_000;
 
-/// Writes events in short, `process type f [key:]value`, as a file has them. A value that is not JSON is a string.
+/// Expands events written as `process type f [key:]value` into the lines of a history file. A value that
+/// isn't valid JSON is treated as a string.
 pub fn lines(events: &[&str]) -> String {
     let line = |event: &&str| {
         let mut words = event.split(' ');
@@ -38,7 +40,8 @@ fn read(model: Model, text: &str) -> events::File {
     events::read(text.as_bytes(), model).unwrap_or_else(|why| panic!("{why}"))
 }
 
-/// Whether a history is linearizable and sequentially consistent, as one letter each.
+/// Returns two letters (`y`, `n` or `?`): whether the history is linearizable, and whether it is sequentially
+/// consistent.
 fn verdicts(model: Model, events: &[&str]) -> String {
     let file = read(model, &lines(events));
     let letter = |judged: &[Judged]| match () {
@@ -90,7 +93,8 @@ fn herlihy_and_wing_figure_1() {
     assert_eq!(verdicts(Model::Queue, &d), "nn", "(d): y is dequeued twice");
 }
 
-/// Herlihy and Wing 1990, §3.3: sequential consistency is not local. Each queue alone is, both together are not.
+/// Herlihy and Wing 1990, §3.3: sequential consistency is not local. Each queue's history is sequentially
+/// consistent, but the combined history is not.
 #[test]
 fn sequential_consistency_is_not_local() {
     let both = [
@@ -114,7 +118,7 @@ fn sequential_consistency_is_not_local() {
     }
 }
 
-/// The two histories of a register in Porcupine's README and tests, with null for its 0.
+/// The two register histories from Porcupine's README and tests, with null instead of 0 as the initial value.
 #[test]
 fn porcupine_readme() {
     let good = [
@@ -137,7 +141,7 @@ fn porcupine_readme() {
     assert_eq!(verdicts(Model::Register, &bad), "ny");
 }
 
-/// As in Porcupine's key–value tests: put, append and get of strings under several keys.
+/// Based on Porcupine's key–value tests: put, append and get on strings, with several keys.
 #[test]
 fn porcupine_key_value() {
     let good = [
@@ -156,7 +160,7 @@ fn porcupine_key_value() {
     assert_eq!(verdicts(Model::KeyValue, &bad), "nn", "the put would have taken the append away");
 }
 
-/// As in Jepsen's tests of etcd, judged by Knossos: compare-and-set, with failures and crashes.
+/// Based on Jepsen's etcd tests, which use Knossos: compare-and-set with failures and crashes.
 #[test]
 fn jepsen_etcd() {
     let events = [
@@ -211,7 +215,7 @@ fn locks_counters_and_sets() {
     assert_eq!(verdicts(Model::Set, &set), "yy");
 }
 
-/// What Terry's guarantees forbid, one after the other.
+/// Violates each of Terry's session guarantees in turn.
 #[test]
 fn session_guarantees() {
     let kept = |events: &[&str]| {
@@ -228,7 +232,7 @@ fn session_guarantees() {
         let events: Vec<&str> = events.iter().map(String::as_str).collect();
         kept(&events).iter().collect::<String>()
     };
-    // In the order: read your writes, monotonic reads, writes follow reads, monotonic writes.
+    // The letters stand for read your writes, monotonic reads, writes follow reads and monotonic writes.
     assert_eq!(told(&["0 write x:1", "1 read x:null", "1 read x:1", "0 read x:1"]), "yyyy");
     assert_eq!(told(&["0 write x:1", "0 write x:2", "0 read x:1"]), "nyyy");
     assert_eq!(told(&["0 write x:1", "1 read x:1", "1 read x:null"]), "ynyy");
@@ -347,7 +351,7 @@ fn a_run_can_be_written_and_judged() {
     );
 }
 
-/// One wrong read among the operations of 50 clients on 10 keys: its key is searched while harder ones wait.
+/// With 50 clients and 10 keys, a single wrong read is found even if other keys are harder to check.
 #[test]
 fn one_wrong_read_is_found_among_many_keys() {
     for (seed, distinct) in (0..6).flat_map(|seed| [(seed, false), (seed, true)]) {
@@ -365,7 +369,8 @@ fn one_wrong_read_is_found_among_many_keys() {
 proptest! {
     #![proptest_config(ProptestConfig { cases: 2_000, failure_persistence: None, ..ProptestConfig::default() })]
 
-    /// The same contents are equal however they came about, or the search would visit them twice.
+    /// Sets with the same contents must be equal regardless of how they were built, or the search would visit
+    /// the same state twice.
     #[test]
     fn items_are_a_set(steps in prop::collection::vec((any::<bool>(), 0_u8..30), 0..60)) {
         let (mut items, mut set) = (Items::default(), BTreeSet::new());
@@ -380,13 +385,13 @@ proptest! {
         prop_assert_eq!(set.iter().fold(Items::default(), |items, item| items.with(*item)), items);
     }
 
-    /// Whatever bytes come, they are read or refused.
+    /// Arbitrary bytes are either parsed or rejected.
     #[test]
     fn bytes_never_panic(bytes in prop::collection::vec(any::<u8>(), 0..300), which in 0_usize..7) {
         let _ = events::read(&bytes, Model::ALL[which]);
     }
 
-    /// A good file in which some bytes are others, or some lines have changed places: read or refused, and judged.
+    /// A valid file with corrupted bytes or swapped lines is either rejected or checked without a panic.
     #[test]
     fn spoilt_files_never_panic(
         edits in prop::collection::vec((any::<prop::sample::Index>(), any::<u8>()), 0..6),

@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use std::path::PathBuf;
 use std::process::{Command, Output};
 
-/// A file for the command line to read.
+/// Writes `text` to a temporary file and returns its path.
 fn file(name: &str, text: &str) -> PathBuf {
     let path = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(name);
     std::fs::write(&path, text).expect("the build directory can be written to");
@@ -24,7 +24,7 @@ fn text(bytes: &[u8]) -> String {
     String::from_utf8_lossy(bytes).into_owned()
 }
 
-/// The examples of the document, as they stand there.
+/// The examples in `docs/histories.md` produce the output shown there.
 #[test]
 fn the_documents_examples() {
     let doc = include_str!("../../docs/histories.md");
@@ -76,7 +76,7 @@ fn transactions_are_held_to_a_level() {
     assert!(text(&out.stderr).contains("--level is for --model transactions"));
 }
 
-/// Judges a file of `tests/cases`; returns the exit code and the output as JSON.
+/// Runs `netsplit judge` on a file in `tests/cases`. Returns the exit code and the JSON output.
 fn case(name: &str, model: &str, more: &[&str]) -> (Option<i32>, Value) {
     let path = format!("{}/tests/cases/{name}.jsonl", env!("CARGO_MANIFEST_DIR"));
     let out = netsplit(&[&["judge", "--json", "--model", model, &path], more].concat());
@@ -107,7 +107,7 @@ fn each_session_guarantee_is_blamed_only_for_its_own() {
         let (_, json) = case(name, "register", &["--consistency", "sessions"]);
         [0, 1, 2, 3].map(|part| json["parts"][part]["verdict"].as_str().unwrap().to_owned())
     };
-    // In the order: read your writes, monotonic reads, writes follow reads, monotonic writes.
+    // The order is read your writes, monotonic reads, writes follow reads, monotonic writes.
     assert_eq!(verdicts("mp"), ["holds", "holds", "holds", "violated"]);
     assert_eq!(verdicts("one-write"), ["holds", "violated", "holds", "holds"]);
 }
@@ -122,7 +122,8 @@ fn the_command_line_has_every_model_of_the_board() {
     assert_eq!(codes("mp", "register", "--consistency", operations), [1, 1, 1, 0, 0, 1, 0, 0]);
 }
 
-/// With a copy of the whole object for every operation, each of these took several gigabytes.
+/// Regression test: each of these histories used several gigabytes when every operation copied the whole
+/// object.
 #[test]
 fn large_objects_are_judged() {
     let judge = |model, calls: Vec<Call>, last: (Call, Answer)| {

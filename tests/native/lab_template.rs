@@ -1,4 +1,5 @@
-//! The lab that `cargo xtask new-lab` begins a new one with: it compiles as it would in its place, and does what its scenes claim.
+//! Checks that the template lab for `cargo xtask new-lab` compiles as a real lab would, and that its scenes
+//! behave as described.
 
 use alternating_bit::lab::{ABOUT, FACTORY};
 use netsplit_sim::When;

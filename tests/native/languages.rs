@@ -1,4 +1,4 @@
-//! What is said must not decide what happens: every scene is the same run in every language, and is told in one.
+//! Checks that the language never affects a simulation, and that translated scenes contain no English.
 
 use netsplit_core::labs::{self, Lab};
 use netsplit_core::languages;
@@ -6,16 +6,16 @@ use netsplit_core::scenario::transcript;
 use netsplit_kit::lab::Scene;
 use netsplit_sim::{Frame, InspectorField, RunOutcome, Trace, When};
 
-/// Words of English that are none in another language's sentences.
+/// Common English words that shouldn't appear in translated text.
 const ENGLISH: &[&str] = &[
     "the", "of", "and", "is", "are", "not", "with", "from", "this", "that", "has", "to", "for", "event",
     "events", "lost", "holds", "boots",
 ];
 
-/// Terms and names of properties that other languages use as they are.
+/// Terms and property names that other languages leave untranslated.
 const TERMS: &[&str] = &["Proof of Work", "Proof of Stake", "Tit-for-Tat", "Every Peer Gets the File"];
 
-/// A scene at its end: the digest, what the story and the transcript tell, and what the page shows.
+/// The final state of a scene: its digest, story, transcript and frame.
 struct End {
     digest: u64,
     ids: Vec<&'static str>,
@@ -41,7 +41,7 @@ fn play(lab: &'static Lab, scene: &'static Scene) -> End {
     End {
         digest: world.digest(),
         ids: trace.story.iter().map(|told| told.line.id).collect(),
-        // Of what was done from outside the transcript tells, too.
+        // Skip lines about external inputs, which the transcript reports separately.
         told: trace
             .story
             .iter()
@@ -53,7 +53,7 @@ fn play(lab: &'static Lab, scene: &'static Scene) -> End {
     }
 }
 
-/// Everything that people read of a node.
+/// Returns all user-visible text on the nodes in `frame`.
 fn words(frame: &Frame) -> Vec<String> {
     let node = |view: &netsplit_sim::NodeView| {
         let captions = view.caption.iter().cloned();
@@ -64,13 +64,13 @@ fn words(frame: &Frame) -> Vec<String> {
     frame.nodes.iter().flat_map(|slot| node(&slot.view)).collect()
 }
 
-/// The lines of a transcript, but for its heads: they are inputs as one writes them.
+/// Returns a transcript's lines except for the headings, which use the untranslated input syntax.
 fn lines(transcript: &str) -> impl Iterator<Item = String> {
     let next = transcript.lines().skip(1).chain([""]);
     transcript.lines().zip(next).filter(|(_, next)| *next != "----").map(|(line, _)| line.to_owned())
 }
 
-/// Without what stands in quotation marks: that is what somebody wrote.
+/// Returns whether `text` contains English words. Quoted text is ignored, because it is user data.
 fn is_english(text: &str) -> bool {
     let ours: String = text.split('“').map(|piece| piece.rsplit('”').next().unwrap_or_default()).collect();
     let ours = TERMS.iter().fold(ours, |text, term| text.replace(term, ""));
@@ -79,7 +79,7 @@ fn is_english(text: &str) -> bool {
     ours.split(|letter: char| !letter.is_alphanumeric()).any(|word| ENGLISH.contains(&word))
 }
 
-/// Whether a scene's transcript tells the whole story, in its order.
+/// Returns whether a scene's transcript contains every story line, in order.
 fn tells_all(End { transcript, told, .. }: &End) -> bool {
     told.iter().try_fold(transcript.as_str(), |rest, line| Some(rest.split_once(line)?.1)).is_some()
 }

@@ -1,4 +1,4 @@
-//! A reader who does what a lesson does not expect.
+//! Tests how lessons cope with unexpected actions by the reader.
 
 use netsplit_core::lesson::{self, Answer, Guide, OffScript, Preview, State, check, transcript};
 use netsplit_core::player::{Player, SpeedMode, StopReason};
@@ -25,7 +25,7 @@ fn begin_with(text: &str) -> (Guide, Player) {
     (guide, player)
 }
 
-/// Lets real time pass until the lesson waits for its reader.
+/// Advances playback frame by frame until the lesson waits for the reader.
 fn watch(guide: &mut Guide, player: &mut Player) {
     for _ in 0..100_000 {
         if !player.is_playing() {

@@ -1,6 +1,7 @@
-//! Every lesson is given from its beginning to its end, and comes out as its golden transcript says.
+//! Plays every lesson from start to finish and compares it with its golden transcript.
 //!
-//! `UPDATE_GOLDEN=1 cargo test --test all lessons` writes the transcripts anew; read the difference before you commit it.
+//! `UPDATE_GOLDEN=1 cargo test --test all lessons` regenerates the transcripts. Review the diff before
+//! committing.
 
 use crate::golden_files;
 use crate::labs::support::chosen_labs;
@@ -12,10 +13,10 @@ use netsplit_lesson_format::{Action as Told, Answers, Block, Inline, Lesson, Que
 use std::path::PathBuf;
 use std::rc::Rc;
 
-/// A frame of the page, seconds.
+/// The duration of one animation frame, in seconds.
 const FRAME: f64 = 1.0 / 60.0;
 
-/// The ids of all lessons, or of those on the labs that `LABS` lists.
+/// Returns the IDs of all lessons, restricted to the labs in `LABS` if that is set.
 fn chosen_lessons() -> impl Iterator<Item = &'static str> {
     let is_chosen = |lesson: &Lesson| chosen_labs().iter().any(|lab| lab.about.id == lesson.lab);
     lesson::ids().filter(move |id| is_chosen(&lesson::find(id).expect("it was compiled")))
@@ -25,13 +26,13 @@ fn folder(name: &str) -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join(name)
 }
 
-/// Leaves of some prose only the nodes that it names.
+/// Removes everything from `words` except the references to nodes.
 fn blank(words: &mut Vec<Inline>) {
     let nodes = words.drain(..).filter(|piece| matches!(piece, Inline::Role(_)));
     *words = nodes.flat_map(|node| [node, Inline::Text(" ".to_owned())]).collect();
 }
 
-/// A lesson without its words, so that its transcript stays the same when they change.
+/// Strips the prose from a lesson, so that rewording it doesn't change its transcript.
 fn blanked(mut lesson: Lesson) -> Lesson {
     lesson.title = lesson.lab.clone();
     lesson.summary = None;
@@ -119,7 +120,7 @@ fn every_lesson_can_be_handed_out() {
         let asked: Vec<_> = sheets.iter().filter_map(|sheet| sheet.asked.as_ref()).collect();
         assert_eq!(asked.len(), questions, "{id}");
         assert!(asked.iter().all(|asked| !asked.answer.told.is_empty()), "{id}: each has its answer");
-        // What is on paper is what the golden transcript plays.
+        // The handout must end in the same state as the golden transcript.
         let golden = std::fs::read_to_string(folder("tests/golden").join(format!("lesson-{id}.txt")));
         let last = left(&sheets[steps - 1]).1;
         let last = format!("digest {last:016x}");
@@ -127,12 +128,12 @@ fn every_lesson_can_be_handed_out() {
     }
 }
 
-/// The figure of the stage as a step leaves it.
+/// Returns the figure of the stage at the end of a step.
 fn left<F>(sheet: &handout::Sheet<F>) -> &F {
     sheet.asked.as_ref().map_or(&sheet.figure, |asked| &asked.answer.figure)
 }
 
-/// What is on the screen after each step, and how often readers are asked.
+/// Returns the step index and digest after each step of a lesson, and whether each step asks a question.
 fn course(id: &str) -> (Vec<(usize, u64)>, Vec<bool>) {
     let lesson = lesson::find(id).expect("it was compiled");
     let mut player = lesson::player(&lesson).unwrap_or_else(|why| panic!("{id}: {why}"));
@@ -140,7 +141,7 @@ fn course(id: &str) -> (Vec<(usize, u64)>, Vec<bool>) {
     sheets.iter().map(|sheet| (*left(sheet), sheet.asked.is_some())).unzip()
 }
 
-/// Watches a lesson as the page plays it, until it waits for its reader; the longest that it moved without new words,
+/// Plays a lesson frame by frame until it waits for the reader. Returns the longest stretch without new text,
 /// in seconds.
 fn watch(guide: &mut Guide, player: &mut Player, place: &str) -> f64 {
     let (mut silence, mut longest) = (0.0, 0.0_f64);
@@ -163,7 +164,7 @@ fn watch(guide: &mut Guide, player: &mut Player, place: &str) -> f64 {
 #[test]
 fn the_sentence_comes_first_and_nothing_moves_for_long_without_a_word() {
     let mut silent = Vec::new();
-    // With ten thousand nodes it takes minutes to watch.
+    // Skip `rumours`, which has ten thousand nodes and takes minutes to play.
     for id in chosen_lessons().filter(|id| *id != "rumours") {
         let lesson = lesson::find(id).expect("it was compiled");
         let mut player = lesson::player(&lesson).expect("it can be played");

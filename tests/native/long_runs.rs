@@ -1,4 +1,4 @@
-//! Runs that are so long that the details of their beginning are forgotten: every instant must still be there.
+//! Tests for runs so long that their early details are discarded. Every instant must remain reachable.
 
 use netsplit_core::controls::{AdvanceOutcome, Msg, Notice, Playback};
 use netsplit_core::labs;
@@ -9,7 +9,7 @@ use netsplit_core::scenario::{EVENTS_MAX, Scenario};
 use netsplit_sim::*;
 
 const SECOND: Micros = 1_000 * MS;
-/// How many events the player keeps in full here, beside those around the instant shown.
+/// The number of events that the player keeps in full, in addition to those around the current instant.
 const KEPT: u64 = 3_000;
 
 fn cut() -> Input {
@@ -17,7 +17,7 @@ fn cut() -> Input {
     Input::Cut { sides: vec![side(&[0, 1]), side(&[2, 3, 4])], one_way: false }
 }
 
-/// Raft with busy clients and faults, for two minutes: some 36,000 events.
+/// Plays two minutes of Raft with busy clients and faults, which is about 36,000 events.
 fn long_run(kept: u64) -> Player {
     let settings = vec![("rate".into(), 1_000), ("loss".into(), 100)];
     let mut player = Player::new(Setup::new(labs::all()[0], settings, 3)).expect("valid settings");
@@ -32,7 +32,8 @@ fn long_run(kept: u64) -> Player {
     player
 }
 
-/// What people see around the instant shown: the last events, their story, what is in the air, what it has cost.
+/// Formats everything visible at the current instant: recent events, the story, messages in flight and
+/// statistics.
 fn seen(player: &Player) -> String {
     let (trace, when) = (player.trace(), player.current_instant());
     let events = (when.events.saturating_sub(2_000)..=when.events).map(|n| trace.event(n));
@@ -132,7 +133,7 @@ fn one_can_act_undo_and_share_in_the_forgotten_part() {
     }
 }
 
-/// Many futures and new runs: those that are not on the screen are small, and whole again once they are.
+/// Inactive branches are compacted to save memory, and restored in full when the user switches back.
 #[test]
 fn other_branches_are_put_away_and_come_back() {
     let mut player = long_run(KEPT);
@@ -175,7 +176,7 @@ fn a_run_keeps_so_much_and_no_more() {
     assert_eq!(faults.count(), 4, "what was done from outside is never forgotten");
 }
 
-/// Where messages take no time, processes that don't agree go on for ever at one instant.
+/// With zero message delay, processes that disagree exchange messages for ever without time advancing.
 #[test]
 fn a_run_that_is_stuck_says_so_and_can_be_helped() {
     let flp = labs::find("flp").expect("the lab is in the catalogue");
@@ -216,7 +217,7 @@ fn error(playback: &Playback) -> &str {
     playback.notice.as_ref().filter(|notice| notice.is_error()).map_or("", Notice::text)
 }
 
-/// Its messages take up to a minute, so every snapshot holds a hundred thousand of them.
+/// Messages in this run take up to a minute, so every snapshot holds a hundred thousand of them.
 #[cfg(target_os = "linux")]
 #[test]
 fn a_link_with_very_many_messages_in_flight_fits_into_memory() {

@@ -1,4 +1,4 @@
-//! Reading other programs' logs. `own_runs/README.md` says where the files come from.
+//! Tests for importing other programs' logs. See `own_runs/README.md` for where the files come from.
 
 mod clocks;
 mod command_line;
@@ -9,7 +9,7 @@ mod traces;
 
 use netsplit_own_runs::{Log, Run};
 
-/// The text of a test file or of one of the page's examples.
+/// Reads a test file or one of the page's examples.
 fn file(name: &str) -> String {
     std::fs::read_to_string(path(name)).unwrap()
 }
@@ -27,14 +27,14 @@ fn read(text: &str) -> Log {
     netsplit_own_runs::read(text, None).unwrap_or_else(|why| panic!("{why}\n{text}"))
 }
 
-/// The only run of a text.
+/// Parses a log that must contain exactly one run.
 fn run(text: &str) -> Run {
     let mut runs = read(text).runs;
     assert_eq!(runs.len(), 1);
     runs.remove(0)
 }
 
-/// The kind and the lines of each finding.
+/// Returns the kind and line numbers of each finding.
 fn findings(run: &Run) -> Vec<(&'static str, Vec<u32>)> {
     run.findings.iter().map(|finding| (finding.kind, run.lines_of(&finding.events))).collect()
 }

@@ -1,4 +1,5 @@
-//! `netsplit split` and the page `#/split`: how each replication strategy handles the same partition.
+//! Tests for `netsplit split` and the `#/split` page, which show how each replication strategy handles the
+//! same partition.
 
 use netsplit_checkers::clients::judge_operations;
 use netsplit_core::partition_comparison::{
@@ -13,7 +14,7 @@ fn table(seed: u64) -> Vec<(&'static Strategy, PartitionResult)> {
     STRATEGIES.iter().map(|way| (way, way.run(seed).expect("natively every lab is there"))).collect()
 }
 
-/// Whether the clients of a scenario see something linearizable in its first ten seconds.
+/// Checks whether the client history of a scenario's first ten seconds is linearizable.
 fn linearizability(scenario: Scenario) -> PropertyStatus {
     let mut world = scenario.check().expect("it is valid").build(&scenario.settings, scenario.seed).unwrap();
     Scenario { shown: When::after_all_events_at(10_000 * MS), ..scenario }.play(&mut *world, None);

@@ -1,4 +1,4 @@
-//! The player: seeking, branching, undoing and sharing must all lead to the same worlds.
+//! Tests for the player: seeking, branching, undoing and sharing must all reproduce the same worlds.
 
 use netsplit_core::labs;
 use netsplit_core::player::{ActOutcome, Player, Setup, SpeedMode, StepSize};
@@ -184,7 +184,7 @@ fn set(key: &str, value: i64) -> Input {
     Input::Set { key: key.to_owned(), value }
 }
 
-/// The shortest delay may only be 50 ms once the longest is longer.
+/// The minimum delay can be set to 50 ms only after the maximum has been raised.
 #[test]
 fn settings_changed_one_after_the_other_can_be_shared() {
     let mut player = player(8);
@@ -203,8 +203,8 @@ fn settings_changed_one_after_the_other_can_be_shared() {
     assert!(why.contains("action 1 ") && why.contains("the minimum delay"), "{why}");
 }
 
-/// A scene does things by itself later on. Those that no longer go with what somebody has changed are left out, or the
-/// run could not be shared.
+/// A scene's scripted inputs are dropped if they conflict with settings that the user has changed. Otherwise
+/// the run couldn't be shared.
 #[test]
 fn what_a_scene_can_no_longer_do_is_left_out() {
     let later = TimedInput { when: When::after_all_events_at(900 * MS), input: set("timeout_max", 400_000) };
@@ -219,7 +219,8 @@ fn what_a_scene_can_no_longer_do_is_left_out() {
     assert!(player.undo() && player.current_branch().inputs.len() == 2, "it can be done again");
 }
 
-/// Checking a link takes as long as the link is, however many nodes there are. This one would take minutes otherwise.
+/// Validating a link takes time proportional to its length, regardless of the number of nodes. Otherwise this
+/// test would take minutes.
 #[test]
 fn a_long_link_to_a_swarm_is_checked_at_once() {
     let input = |n: u64| TimedInput { when: When::after_all_events_at(n), input: Input::Crash(N1) };
@@ -282,7 +283,8 @@ fn broken_links_say_why() {
     }
 }
 
-/// The page loads the labs that `route::labs` names before it parses an address; labs of one family come together.
+/// Before parsing an address, the page loads the labs that `route::lab_ids` returns for it. Labs in the same
+/// family are loaded together.
 #[test]
 fn an_address_names_the_labs_that_it_is_about() {
     let moment = encode(&Scenario { lab: "gossip".into(), ..Scenario::default() });
@@ -302,7 +304,7 @@ fn an_address_names_the_labs_that_it_is_about() {
     assert_eq!(route::lab_ids("#/bench").len(), labs::all().len(), "it measures all of them");
 }
 
-/// Links that were published must stay readable: never change these, add to them.
+/// Published links must stay readable. Add to this list, but never change an existing link.
 #[test]
 fn old_links_stay_readable() {
     for (line, link) in include_str!("../golden/links.txt").lines().enumerate() {
@@ -316,7 +318,7 @@ fn old_links_stay_readable() {
     }
 }
 
-/// A link made by hand that shows a time which is reached only after more events than can be held.
+/// A hand-crafted link can ask for a time that lies beyond the event limit.
 #[test]
 fn a_link_cannot_ask_for_more_than_can_be_held() {
     let shown = When::after_all_events_at(u64::MAX / 2);
@@ -325,7 +327,7 @@ fn a_link_cannot_ask_for_more_than_can_be_held() {
     assert_eq!(player.current_instant().events, netsplit_core::scenario::EVENTS_MAX);
 }
 
-/// What the index of a trace counts is what counting message by message finds, after acting in the past too.
+/// The trace's indexed traffic totals match a message-by-message count, even after acting in the past.
 #[test]
 fn traffic_is_counted() {
     let lossy = vec![("rate".into(), 1_000), ("loss".into(), 1_000), ("duplicate".into(), 1_000)];
@@ -367,7 +369,7 @@ fn swarm(nodes: i64) -> Player {
     player
 }
 
-/// A tick that takes too long makes the next ones shorter; what happens is the same.
+/// After a slow tick, later ticks simulate less time, but the run itself is unchanged.
 #[test]
 fn a_slow_machine_shows_the_same_run_more_slowly() {
     let (mut slow, mut quick) = (swarm(2_000), swarm(2_000));
@@ -392,7 +394,7 @@ fn a_slow_machine_shows_the_same_run_more_slowly() {
     assert!(!slow.is_throttled() && (slow.speed() - 1.0).abs() < 1e-9, "{}", slow.speed());
 }
 
-/// Snapshots of a swarm are rare, but every instant can still be returned to.
+/// A swarm takes snapshots only rarely, but the player can still seek back to any instant.
 #[test]
 fn a_swarm_can_be_rewound_and_split() {
     let mut player = swarm(2_000);

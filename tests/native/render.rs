@@ -1,4 +1,5 @@
-//! Figures: well formed, complete without style sheets, the same in both themes, and nothing off the page.
+//! Checks that exported figures are well formed, self-contained, structurally identical in both themes and
+//! within the page bounds.
 
 use crate::golden_files;
 use crate::wordless::speak_without_words;
@@ -22,7 +23,7 @@ fn figure(args: &[&str]) -> String {
     String::from_utf8(output.stdout).expect("UTF-8")
 }
 
-/// A split with a crashed and a paused node, a one-way cut, and messages on their way.
+/// A scenario with a network partition, a crashed node, a paused node, a one-way cut and messages in flight.
 const SPLIT: &str = r#"{ "version": 1, "lab": "raft", "config": { "servers": "7" }, "seed": 3, "inputs": [
   { "at_ms": 1000, "do": "c1 write to=n1 key=x value=<5>" }, { "at_ms": 1400, "do": "cut n1 n2 n3 c1 | n4 n5 n6 n7 c2" },
   { "at_ms": 1500, "do": "kill n2" }, { "at_ms": 1600, "do": "pause n5" },
@@ -30,7 +31,7 @@ const SPLIT: &str = r#"{ "version": 1, "lab": "raft", "config": { "servers": "7"
   "show": { "at_ms": 1740 } }"#;
 
 fn split(args: &[&str]) -> String {
-    // A file for each call: tests run side by side.
+    // Use a separate file for each call, because tests run in parallel.
     static CALLS: AtomicU32 = AtomicU32::new(0);
     let name = format!("split-{}.json", CALLS.fetch_add(1, Ordering::Relaxed));
     let path = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(name);
@@ -38,7 +39,8 @@ fn split(args: &[&str]) -> String {
     figure(&[&[path.to_str().expect("a name in UTF-8")], args].concat())
 }
 
-/// How often each kind of element is there, with the attributes it has, and every text.
+/// Summarises an SVG: the count of each combination of element and attribute names, followed by all of its
+/// text.
 fn structure(svg: &str) -> String {
     let document = roxmltree::Document::parse(svg).expect("well formed");
     let mut counts: BTreeMap<String, u32> = BTreeMap::new();
@@ -67,7 +69,7 @@ fn the_structure_of_a_split() {
     golden_files::assert_unchanged(differs.as_slice(), "render");
 }
 
-/// Everything that a program without style sheets, scripts or this page's fonts would stumble on.
+/// Figures must display correctly in programs that lack style sheets, scripts and the page's fonts.
 #[test]
 fn nothing_is_left_to_resolve() {
     for theme in ["light", "dark"] {
@@ -121,7 +123,8 @@ fn without_colours(svg: &str) -> String {
     colours(svg).iter().fold(svg.to_owned(), |svg, colour| svg.replace(&format!("\"#{colour}\""), "\"#\""))
 }
 
-/// Where the pieces of a figure stand: moved by their groups, which in our drawings only ever translate.
+/// Computes each text's position by adding up its ancestors' transforms, which are always translations in our
+/// drawings.
 #[test]
 fn nothing_is_off_the_page() {
     for (servers, width, height) in [("3", 240, 240), ("5", 390, 520), ("7", 1280, 720), ("31", 960, 640)] {
@@ -172,7 +175,7 @@ fn diagram(args: &[&str]) -> String {
     figure(&[&["raft", "--at", "3.14s", "--show", "diagram"], args].concat())
 }
 
-/// Text as XML has it: nothing but what is in the file says what it looks like.
+/// A diagram must be self-contained, with its appearance fully specified by attributes in the file.
 #[test]
 fn a_diagram_needs_nothing_else_either() {
     for theme in ["light", "dark"] {
@@ -190,7 +193,7 @@ fn a_diagram_needs_nothing_else_either() {
         for name in ["n1", "n5", "c1", "3100 ms"] {
             assert!(texts.iter().any(|node| node.text() == Some(name)), "{theme}: {name}");
         }
-        // Whatever is referred to is there.
+        // Every referenced ID must be defined.
         for id in svg.split("url(#").skip(1).filter_map(|rest| rest.split(')').next()) {
             assert!(svg.contains(&format!("id=\"{id}\"")), "{theme}: {id}");
         }
@@ -198,14 +201,14 @@ fn a_diagram_needs_nothing_else_either() {
     assert_eq!(without_colours(&diagram(&[])), without_colours(&diagram(&["--theme", "dark"])));
 }
 
-/// As the page: an event is a circle, and none of what is to come is drawn.
+/// As on the page, each event is drawn as a circle, and future events aren't drawn.
 #[test]
 fn a_diagram_shows_the_span_asked_for() {
     let circles = |args: &[&str]| diagram(args).matches("<circle").count();
     let (early, all) =
         (circles(&["--from", "0s", "--until", "200ms"]), circles(&["--from", "0s", "--until", "400ms"]));
     assert!(early > 5 && all > early, "{early} {all}");
-    // But for the newest event, which is drawn whole, and the playhead.
+    // A span in the future has no circles except the playhead and the newest event, which is always drawn.
     assert!(circles(&["--from", "4s", "--until", "5s"]) <= 2);
 }
 
@@ -224,7 +227,7 @@ fn both_are_one_below_the_other() {
     assert_eq!(height(&["--show", "both", "--scale", "2.5"]), (both.0 * 2.5, both.1 * 2.5));
 }
 
-/// A swarm is drawn as the page paints it: all that look alike in one path.
+/// As on the page, swarm nodes that look alike are drawn as a single path.
 #[test]
 fn a_swarm_has_a_figure() {
     let svg = figure(&["gossip", "--set", "nodes=1000", "--at", "400ms"]);
@@ -235,8 +238,8 @@ fn a_swarm_has_a_figure() {
     assert!(!svg.contains("var(") && drawn > 1_000 && svg.len() < 400_000, "{drawn} {}", svg.len());
 }
 
-/// The pictures that stand in an embed until it runs (`static/netsplit.js`): `UPDATE_GOLDEN=1 cargo test --test all render`
-/// draws them anew.
+/// Checks the placeholder images that an embed shows until it starts (`static/netsplit.js`).
+/// `UPDATE_GOLDEN=1 cargo test --test all render` regenerates them.
 #[test]
 fn every_lab_has_a_picture_for_embeds() {
     let mut differ = Vec::new();
@@ -264,11 +267,12 @@ fn every_lab_has_a_picture_for_embeds() {
     golden_files::assert_unchanged(&differ, "render");
 }
 
-/// The pictures of the stage that stand in the page until it runs (`static/boot.js`): `UPDATE_GOLDEN=1 cargo test --test all render`
-/// draws them anew.
+/// Checks the placeholder images of the stage that the page shows while it loads (`static/boot.js`).
+/// `UPDATE_GOLDEN=1 cargo test --test all render` regenerates them.
 #[test]
 fn every_lab_has_a_still_for_its_page() {
-    // The room at a desk of 1440 × 900 and on a phone of 390 × 844, and what the page's tools cover there.
+    // The stage's size on a 1440 × 900 desktop and a 390 × 844 phone, with the insets that the page's
+    // controls cover.
     let shapes = [("wide", (860.0, 561.0), (50.0, 8.0)), ("tall", (390.0, 626.0), (50.0, 54.0))];
     let mut differ = Vec::new();
     for lab in netsplit_core::labs::all() {
@@ -283,7 +287,8 @@ fn every_lab_has_a_still_for_its_page() {
     golden_files::assert_unchanged(&differ, "render");
 }
 
-/// The small pictures on the first page (`src/page/catalogue/thumbnail.rs`): `UPDATE_GOLDEN=1 cargo test --test all render` draws them anew.
+/// Checks the thumbnails on the home page (`src/page/catalogue/thumbnail.rs`).
+/// `UPDATE_GOLDEN=1 cargo test --test all render` regenerates them.
 #[test]
 fn every_lab_has_a_sketch_for_the_map() {
     let sketch = |lab| {
@@ -297,7 +302,7 @@ fn every_lab_has_a_sketch_for_the_map() {
     );
 }
 
-/// At that instant c1 waits in the corner, and the coordinator beside it has a caption, too.
+/// At 675 ms, c1 is waiting in the corner, and the coordinator next to it also has a caption.
 #[test]
 fn a_caption_in_the_corner_keeps_out_from_under_the_page_s_chips() {
     let Ok(Route::Lab(mut run)) = route::parse("#/quorum?seed=1") else { panic!("it is a lab") };

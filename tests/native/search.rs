@@ -1,4 +1,4 @@
-//! How the search goes about it; what it finds of each lab's rules is in `tests/native/labs`.
+//! Tests for the fault search itself. Searches for violations of each lab's rules are in `tests/native/labs`.
 
 use netsplit_core::player::Player;
 use netsplit_core::scenario::{Scenario, link};
@@ -50,7 +50,7 @@ fn from_a_moment_on_what_happened_before_is_kept() {
     assert!(faithful && player.world().violation_count() > 0);
 }
 
-/// What a search would set beside them may not go with them.
+/// The search's own choice of settings can conflict with the user's, and that must not make it fail.
 #[test]
 fn any_settings_can_be_searched() {
     for (lab, settings) in [
@@ -80,7 +80,8 @@ fn what_cannot_be_searched_is_refused() {
     assert!(refused.starts_with("there is no lab called `rift`. Available labs: raft"), "{refused}");
 }
 
-/// Where messages take no time, time may not pass either: that is no violation, and the search goes on.
+/// With zero message delay, simulated time can stop advancing. That isn't a violation, so the search
+/// continues.
 #[test]
 fn a_schedule_that_gets_stuck_is_left_out() {
     let at_once =
@@ -91,7 +92,8 @@ fn a_schedule_that_gets_stuck_is_left_out() {
     assert!(attempts.iter().all(|attempt| attempt.failure.is_none()), "{attempts:?}");
 }
 
-/// Without this rule, Casper stalls in an earlier schedule than the first in which it finalizes two branches.
+/// With this rule off, the search finds a schedule in which Casper stalls before it finds one in which two
+/// branches are finalized.
 #[test]
 fn a_safety_violation_is_preferred_to_a_stall() {
     let run = Scenario { lab: "proof-of-stake".to_owned(), ..scenario(&[("direct", 0)]) };
@@ -103,7 +105,7 @@ fn a_safety_violation_is_preferred_to_a_stall() {
     assert_eq!(shrinker.best().property, "Accountable Safety");
 }
 
-/// The failure detectors' properties assume good clocks, and Casper's assume nothing about them.
+/// The failure detectors' properties assume accurate clocks, while Casper's make no assumptions about clocks.
 #[test]
 fn clocks_drift_whether_or_not_the_properties_tolerate_much_of_it() {
     for (lab, rule) in [("detectors", "trust"), ("proof-of-stake", "once")] {

@@ -1,4 +1,5 @@
-//! The judge of session guarantees against brute force: every small history, and longer ones at random.
+//! Checks the session guarantee checker against brute force, on every small history and on longer random
+//! ones.
 
 use netsplit_checkers::history::{History, Op};
 use netsplit_checkers::sessions::{self, Guarantee, GuaranteeVerdict};
@@ -11,7 +12,7 @@ fn int(value: i64) -> Datum {
     Datum::Int(value)
 }
 
-/// Whether some order of the writes explains all reads, when each sees what these guarantees say.
+/// Returns whether some order of the writes is consistent with every read, given the guarantees in `under`.
 fn session_brute(history: &History, under: &[Guarantee]) -> bool {
     let ops = &history.operations;
     let wrote = |op: &Op| matches!(op.call, Call::Write(_));
@@ -21,7 +22,7 @@ fn session_brute(history: &History, under: &[Guarantee]) -> bool {
         }
         _ => None,
     };
-    // A read or write and those of its session before it.
+    // Returns the completed operations that precede `place` in the same session.
     let earlier = |place: usize| {
         let own =
             move |other: &usize| ops[*other].process == ops[place].process && ops[*other].answer.is_some();
@@ -90,12 +91,13 @@ fn permutations(items: &[usize]) -> Vec<Vec<usize>> {
     all
 }
 
-/// What one operation of a session does: by whom, on which key; 0 = a write, 1 = a write of unknown outcome, 2 = a read
-/// of nothing, 3 and more = a read of what the first write wrote, and so on.
+/// An operation, as (process, key, kind). Kind 0 is a write, 1 is a write with an unknown outcome, 2 is a
+/// read that returns nothing, and n + 2 is a read that returns the nth write.
 type Does = (u32, usize, usize);
 
-/// Operations one after the other, the n-th write of n; order in time does not matter to sessions. None: a read
-/// returns what nobody writes to its key.
+/// Builds a sequential history in which the nth write writes the value n. Timing is irrelevant to session
+/// guarantees. Returns `None` if there are more than four writes, or if a read returns a value that is never
+/// written to its key.
 fn sequence(does: &[Does]) -> Option<History> {
     let mut history = History::new(Model::Register);
     for key in ["x", "y", "z"] {
@@ -125,7 +127,8 @@ fn sequence(does: &[Does]) -> Option<History> {
     (written <= 4 && history.operations.iter().all(known)).then_some(history)
 }
 
-/// Whether a session writes after a write (monotonic writes), or after it has read a value (writes follow reads).
+/// Returns whether `guarantee` constrains the history: some session writes after a write (monotonic writes)
+/// or after reading a value (writes follow reads).
 fn restricts(history: &History, guarantee: Guarantee) -> bool {
     let first = |op: &Op| match guarantee {
         Guarantee::MonotonicWrites => op.answer == Some(Answer::Done),
@@ -136,7 +139,8 @@ fn restricts(history: &History, guarantee: Guarantee) -> bool {
     ops.iter().any(|op| first(op) && ops.iter().any(|later| follows(op, later) && later.call != Call::Read))
 }
 
-/// Compares the session guarantees with brute force; counts what is violated, and last what cannot be told.
+/// Checks the session verdicts against brute force. Counts each guarantee's violations in `found`, and
+/// unknown verdicts in its last element.
 fn compare_sessions(history: &History, found: &mut [u64; 5]) {
     if sessions::eventual(history) == GuaranteeVerdict::Holds {
         let causal = sessions::causal(history, LIMIT) == GuaranteeVerdict::Holds;
@@ -148,7 +152,8 @@ fn compare_sessions(history: &History, found: &mut [u64; 5]) {
         let both = session_brute(history, &[company.as_slice(), &[guarantee]].concat());
         let shown = || format!("{} on {:#?}: {kept:?}", guarantee.name(), history.operations);
         match &kept {
-            // Where the company is violated, it holds if it has no pair of operations to restrict.
+            // If the companion guarantee is violated, this one holds only if it has no pair of operations to
+            // constrain.
             GuaranteeVerdict::Holds => {
                 assert!(both || !alone && !restricts(history, guarantee), "{}", shown());
             }
@@ -165,7 +170,7 @@ fn compare_sessions(history: &History, found: &mut [u64; 5]) {
     }
 }
 
-/// Every sequence of so many operations by up to three processes.
+/// Checks every sequence of `operations` operations by up to three processes.
 fn exhaust_sessions(operations: usize, keys: usize) {
     let (mut found, mut all) = ([0; 5], 0);
     let kinds = operations + 1;
@@ -176,7 +181,7 @@ fn exhaust_sessions(operations: usize, keys: usize) {
             ((code % 3) as u32, code / 3 % keys, code / 3 / keys)
         };
         let does: Vec<Does> = (0..operations).map(does).collect();
-        // The names of processes do not matter.
+        // Skip sequences that differ only in how the processes are numbered.
         let named = does.iter().try_fold(
             0,
             |next, (process, ..)| {
@@ -201,12 +206,12 @@ fn every_small_history_keeps_its_session_guarantees_or_not() {
 proptest! {
     #![proptest_config(ProptestConfig { cases: 4_000, failure_persistence: None, ..ProptestConfig::default() })]
 
-    /// Longer sessions, at random.
+    /// Checks longer, randomly generated sessions.
     #[test]
     fn random_sessions(
         drawn in prop::collection::vec((0_u32..3, 0_usize..3, 0_usize..2, any::<prop::sample::Index>()), 4..11),
     ) {
-        // A read returns what some write to its key writes, or nothing.
+        // Each read returns either nothing or a value that is written to its key.
         let writes = |key| {
             let all = drawn.iter().filter(|(.., kind, _)| *kind == 0).enumerate();
             let all = all.filter(move |(_, (_, on, ..))| *on == key).map(|(number, _)| number + 3);

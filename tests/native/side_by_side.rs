@@ -1,4 +1,5 @@
-//! Two runs side by side: the same time, the same actions, the same draws, whatever differs between them.
+//! Tests for side-by-side runs, which must share the same time, actions and random draws even when their
+//! settings differ.
 
 use netsplit_core::labs;
 use netsplit_core::player::{
@@ -11,10 +12,10 @@ use netsplit_sim::*;
 
 const N1: NodeId = NodeId(0);
 const N2: NodeId = NodeId(1);
-/// The first client beside five servers.
+/// The first client in a cluster of five servers.
 const C1: NodeId = NodeId(5);
 
-/// What an address says is to be compared.
+/// Parses a comparison address into its two scenarios.
 fn compared(hash: &str) -> [Scenario; 2] {
     match route::parse(hash) {
         Ok(Route::Compare(sides)) => *sides,
@@ -26,7 +27,7 @@ fn pair(hash: &str) -> PlayerPair {
     PlayerPair::from_scenarios(&compared(hash)).expect("it was checked when it was parsed").0
 }
 
-/// Plays for so many simulated milliseconds; what stops it is played on.
+/// Plays for `ms` simulated milliseconds, resuming whenever playback pauses.
 fn play(pair: &PlayerPair, ms: u64) {
     let goal = pair.player(Side::Left).current_instant().at + ms * MS;
     pair.for_both(|player| player.set_pace(SpeedMode::Fixed(0.0)));
@@ -38,7 +39,7 @@ fn play(pair: &PlayerPair, ms: u64) {
     pair.for_both(|player| player.set_playing(false));
 }
 
-/// What holds at every instant of a pair.
+/// Asserts that both sides agree on the time, branch, playback state and undo state.
 fn in_step(pair: &PlayerPair) {
     let (left, right) = (pair.player(Side::Left), pair.player(Side::Right));
     assert_eq!(left.current_instant().at, right.current_instant().at);
@@ -56,7 +57,7 @@ fn digests(pair: &PlayerPair) -> [u64; 2] {
     Side::BOTH.map(|side| pair.player(side).world().digest())
 }
 
-/// The delay of each message that both runs sent, by its name.
+/// Returns the sender, receiver, sequence number and delay of each message, excluding duplicates.
 fn delays(player: &Player) -> Vec<(NodeId, NodeId, u64, Micros)> {
     let sent = player.trace().messages.iter().filter(|message| message.name.copy == 0);
     sent.map(|message| (message.name.from, message.name.to, message.name.nth, message.due - message.sent))
@@ -78,7 +79,7 @@ fn message_k_of_a_link_takes_as_long_on_both_sides() {
     assert!(shared.iter().all(|(left, right)| left == right));
 }
 
-/// A slow machine slows both down alike; neither side runs ahead only to be taken back.
+/// A slow machine slows both sides equally, so neither runs ahead and has to be rewound.
 #[test]
 fn a_side_waits_for_one_that_has_more_to_do() {
     let pair = pair("#/compare?left=gossip&nodes=400&seed=3&right.nodes=100");
@@ -138,7 +139,7 @@ fn acting_in_the_past_branches_both_and_undo_takes_both_back() {
     play(&pair, 1_200);
     pair.seek_both_to_time(600 * MS);
     let before = digests(&pair);
-    // n4 is there on the left only: the right goes on without, in a branch of its own.
+    // Only the left side has n4. The right side refuses the crash, but still starts a new branch.
     let (acted, effects) = pair.act(Side::Left, &Input::Crash(NodeId(3))).expect("the left has n4");
     assert_eq!((acted, &effects[0]), (ActOutcome::Branched, &InputOutcome::Applied));
     let InputOutcome::Refused(why) = &effects[1] else { panic!("{effects:?}") };
@@ -160,7 +161,7 @@ fn acting_in_the_past_branches_both_and_undo_takes_both_back() {
 fn nodes_keep_their_names_not_their_numbers() {
     let pair = pair("#/compare?left=raft&seed=42&right.servers=3");
     play(&pair, 300);
-    // c1 is number 5 beside five servers and number 3 beside three.
+    // The ID of c1 is 5 with five servers and 3 with three.
     assert_eq!(
         pair.act(Side::Left, &Input::Crash(C1)),
         Ok((ActOutcome::AppliedToCurrentBranch, [InputOutcome::Applied, InputOutcome::Applied]))
@@ -214,7 +215,7 @@ fn steps_stop_at_what_happens_on_either_side() {
     assert!(seen.len() > 3, "{} milestones", seen.len());
     let times: Vec<Micros> = seen.iter().map(|stop| stop[0].at).collect();
     assert!(times.is_sorted());
-    // Every milestone of either side, once.
+    // Stepping must stop at every milestone on either side.
     for side in Side::BOTH {
         let player = pair.player(side);
         let here = player.current_instant();
@@ -267,7 +268,7 @@ fn every_comparison_can_be_opened_and_differs() {
             let pair = PlayerPair::from_scenarios(&opened).expect("checked").0;
             let until = lab.scene(comparison.scene).expect("of_comparison found it").until;
             pair.seek_both_to_time(until);
-            // What the table of both sides and their timelines show.
+            // Compare the data that the comparison table and the two timelines show.
             let marks = |player: &Player| {
                 player.trace().story.iter().filter_map(|told| told.line.milestone).collect::<Vec<_>>()
             };
@@ -293,7 +294,7 @@ fn labs_of_a_family_seat_the_same_clients() {
     }
 }
 
-/// The first of PBFT's replicas is `r0`.
+/// PBFT's replicas are numbered from `r0`.
 #[test]
 fn what_is_done_to_a_server_is_done_to_its_counterpart() {
     let Ok(Route::Lab(run)) = route::parse("#/raft?scenario=leader-dies") else { panic!() };
@@ -319,7 +320,7 @@ fn what_cannot_be_done_on_the_other_side_is_left_out_of_it() {
     assert!(made.check().is_ok());
 }
 
-/// What goes together only in the order in which it was done is done in that order beside it, too.
+/// Setting changes that are valid only in their original order are replayed in that order on the other side.
 #[test]
 fn settings_changed_one_after_the_other_are_compared() {
     let set = |key: &str, value| Input::Set { key: key.to_owned(), value };
@@ -330,7 +331,7 @@ fn settings_changed_one_after_the_other_are_compared() {
     let (lab, run) = (player.lab(), player.to_scenario());
     let (made, left_out) = counterpart(&run, lab, &[("prevote".into(), 1)]).expect("it can be");
     assert_eq!((left_out, made.inputs.len()), (0, 2));
-    // 60 ms goes with the longest delay of now, not with that of the start.
+    // 60 ms is valid with the current maximum delay, but not with the initial one.
     let (made, _) = counterpart(&run, lab, &[("delay_min".into(), 60_000)]).expect("it can be");
     let right = Player::from_scenario(&made).expect("it fits its lab").0;
     assert_eq!(
@@ -339,7 +340,7 @@ fn settings_changed_one_after_the_other_are_compared() {
     );
 }
 
-/// Starting over leads back to how both began; another run of both has the settings of now.
+/// Starting over restores both sides' initial settings, while a new run keeps the current ones.
 #[test]
 fn another_run_of_both_keeps_the_settings() {
     let pair = pair("#/compare?left=raft&scenario=leader-dies&seed=7&right.prevote=on");
@@ -379,7 +380,7 @@ fn addresses_that_compare_nothing_say_why() {
     }
 }
 
-/// How many nodes carry a badge with a running stopwatch: locks that are held.
+/// Counts the locks that are held, which appear as badges with a running stopwatch.
 fn held(player: &Player) -> usize {
     let badges = player.frame().nodes.iter().flat_map(|node| node.view.badges.clone()).collect::<Vec<_>>();
     badges.iter().filter(|badge| badge.since.is_some()).count()
@@ -399,7 +400,7 @@ fn two_phases_block_where_three_do_not() {
     }
 }
 
-/// The clients of a bank wait a round trip longer where there is a phase more.
+/// The third phase makes a bank's clients wait one more round trip.
 #[test]
 fn what_the_third_phase_costs_is_counted() {
     let pair = pair("#/compare?left=two-phase-commit&comparison=price");

@@ -1,4 +1,4 @@
-//! The world, tried with a protocol small enough to know by heart.
+//! Tests for the simulator's `World`, using a minimal toy protocol.
 
 use crate::toy_protocol::{Letters, ToyConfig, Wires};
 use netsplit_sim::*;
@@ -70,7 +70,7 @@ fn a_paused_node_does_at_once_what_came_due_meanwhile() {
     act(&mut world, Input::Resume(N2));
     run(&mut world, 241);
     assert_eq!(seen(&world, N2), [(240, "Ping 1"), (240, "Ping 2")]);
-    // A timer that expired meanwhile fires once, late, and is set again from there.
+    // A timer that expired during the pause fires once on resume, and restarts from then.
     act(&mut world, Input::Pause(N1));
     run(&mut world, 345);
     act(&mut world, Input::Resume(N1));
@@ -196,7 +196,7 @@ fn a_stream_breaks_for_both_ends() {
     act(&mut world, Input::Drop(MessageId { from: N1, to: N3, nth: 1, copy: 0 }));
     run(&mut world, 105);
     assert_eq!((state(&world, 0).broken, state(&world, 2).broken), (vec![N3], vec![N1]));
-    // The first ping to n2 is still on its way, in the direction that isn't cut.
+    // The first ping to n2 is still in flight, in the direction that isn't cut.
     act(&mut world, Input::Cut { sides: vec![side(&[N2]), side(&[N1])], one_way: true });
     run(&mut world, 1_000);
     assert!(state(&world, 1).seen.is_empty() && state(&world, 1).broken.contains(&N1));
@@ -208,7 +208,7 @@ fn clocks_tick_once_an_event_and_survive_a_crash() {
     let mut trace = Trace::default();
     world.run(When::after_all_events_at(111 * MS), Some(&mut trace));
     let clock = |n| trace.event(n).map(|event| event.clock.vector.to_vec());
-    // Events 1–3 are the starts, 4 is the beacon's timer, 5 and 6 the pings' arrivals.
+    // Events 1–3 are the starts, 4 is the beacon's timer, and 5 and 6 are the ping deliveries.
     assert_eq!((clock(4), clock(5)), (Some(vec![2, 0, 0]), Some(vec![2, 2, 0])));
     assert_eq!(trace.event(5).map(|event| (event.cause, event.clock.lamport)), Some((Some(4), 3)));
     world.apply_input(&Input::Crash(N2), Some(&mut trace)).expect("n2 is there");
@@ -322,7 +322,7 @@ fn a_fork_goes_the_same_way_and_a_trace_can_be_cut_back() {
     assert_eq!(messages(&trace), messages(&written), "journeys that were changed later are as they were");
 }
 
-/// Answers to answers, which take no time: it is the same instant for ever.
+/// With zero delay and a new ping for every reply, time never advances.
 #[test]
 fn a_run_in_which_time_no_longer_passes_is_stopped() {
     let config = ToyConfig { chat: true, ..ToyConfig::default() };
@@ -338,14 +338,14 @@ fn a_run_in_which_time_no_longer_passes_is_stopped() {
     let words = (&world as &dyn Sim).stuck_explanation().expect("it says so");
     assert!(words.contains("100 ms"), "{words}");
 
-    // Where it stops depends neither on a trace nor on how far it is run at a time.
+    // The run stops at the same point even when it is traced and advanced in small steps.
     let (mut pieces, mut trace) = (new(), Trace::default());
     while pieces.run(When { at: 1_000 * MS, events: pieces.when().events + 777 }, Some(&mut trace))
         != RunOutcome::Stuck
     {}
     assert_eq!((pieces.when(), pieces.digest()), (stuck, world.digest()));
 
-    // Messages that take time let it pass again.
+    // With a non-zero delay, time advances again.
     for key in ["delay_max", "delay_min"] {
         act(&mut world, Input::Set { key: key.into(), value: 1_000 });
     }
@@ -355,7 +355,7 @@ fn a_run_in_which_time_no_longer_passes_is_stopped() {
     );
 }
 
-/// What came due while a node was paused is done at one instant, however much it is.
+/// A resumed node handles its whole backlog in one instant, which must not be mistaken for a stuck run.
 #[test]
 fn a_long_backlog_is_no_standstill() {
     let config = ToyConfig { period: 1_000, nodes: 2, ..ToyConfig::default() };

@@ -1,7 +1,7 @@
-//! What no lint checks: which layer may use which, words and types that have no place in a layer, files that
-//! nobody compiles, and the contrast of the colour tokens.
+//! Checks that no lint covers: dependencies between layers, words and types banned from a layer, files that
+//! are never compiled, and the contrast of the colour tokens.
 //!
-//! A line that must break a rule says why, in a comment `tidy-ok: …` on it or above it.
+//! To exempt a line from a rule, give the reason in a `tidy-ok: …` comment on that line or the one above.
 
 use crate::tidy_support::{self, Source, contrast, quotation, sources, sources_in, themes};
 use std::collections::{BTreeMap, BTreeSet};
@@ -21,7 +21,7 @@ const MAY_USE: &[(&str, &[&str])] = &[
     ("page", &["platform"]),
 ];
 
-/// Layers whose code decides what happens in a run.
+/// Layers that affect the outcome of a run, and so must be deterministic.
 const DETERMINISTIC: &[&str] = &[
     "sim",
     "kit",
@@ -36,21 +36,21 @@ const DETERMINISTIC: &[&str] = &[
     "own-runs",
 ];
 
-/// Layers that must not know which protocol they run, record or show.
+/// Layers that must not depend on any particular protocol.
 const PROTOCOL_BLIND: &[&str] = &["sim", "player", "lesson", "controls", "draw", "page"];
 
-/// Layers with so many modules that these, too, must use each other one way.
+/// Layers that are large enough that their modules must also be free of dependency cycles.
 const LARGE: &[&str] = &["controls", "draw", "page"];
 
-/// Where there are Rust files.
+/// The directories that contain Rust files.
 const WITH_COMMENTS: &[&str] = &["src", "crates", "tests", "examples", "xtask"];
 
-/// Fails with one line for each complaint: `file:line: what: why`.
+/// Fails if there are any complaints, printing each on its own line as `file:line: what: why`.
 fn report(complaints: &[String]) {
     assert!(complaints.is_empty(), "\n{}\n", complaints.join("\n"));
 }
 
-/// Complaints about every line of the layers in which `find` sees something.
+/// Returns a complaint for every line in `layers` that `find` matches.
 fn scan(layers: &[&str], why: &str, find: impl Fn(&Source, &str) -> Option<String>) -> Vec<String> {
     let mut complaints = Vec::new();
     for source in sources().iter().filter(|source| layers.contains(&source.layer.as_str())) {
@@ -118,7 +118,8 @@ fn no_protocol_is_named_outside_its_folder() {
 
 #[test]
 fn nothing_in_a_run_depends_on_hash_order_or_the_clock() {
-    // `Instant` alone may be a word of ours; .clippy.toml bans the type of that name, however it is imported.
+    // A bare `Instant` could be one of our own names. `.clippy.toml` bans the standard type, however it is
+    // imported.
     let banned =
         ["HashMap", "HashSet", "RandomState", "SystemTime", "std::time", "time::Instant", "thread_rng"];
     let why =
@@ -138,7 +139,8 @@ fn floats_go_through_libm() {
     report(&scan(DETERMINISTIC, why, |_, line| {
         let called =
             |name: &&&str| line.contains(&format!(".{name}()")) || line.contains(&format!("f64::{name}("));
-        // These take an argument; the others with parentheses around one may be anything (`log.exp(x)`).
+        // Only these methods take an argument. Any other name that is called with one, as in `log.exp(x)`,
+        // isn't a float method.
         let with_argument = ["powf", "powi", "hypot", "atan2"];
         let argued = |name: &&&str| with_argument.contains(name) && line.contains(&format!(".{name}("));
         banned.iter().find(|name| called(name) || argued(name)).map(|name| format!("`.{name}`"))
@@ -149,7 +151,7 @@ fn floats_go_through_libm() {
 fn only_the_page_touches_the_browser() {
     let sources = sources();
     let layers: BTreeSet<&str> = sources.iter().map(|source| source.layer.as_str()).collect();
-    // In a browser, the playground asks it to run the interpreter.
+    // On the web, the playground uses browser APIs to run its interpreter.
     let with_browser = ["", "page", "platform", "playground"];
     let blind: Vec<&str> = layers.into_iter().filter(|layer| !with_browser.contains(layer)).collect();
     let why = "only `page` and `platform` are compiled for the web alone";
@@ -228,7 +230,7 @@ fn one_version_of_rust() {
     }
 }
 
-/// Text and what it stands on: 4.5 to 1 (WCAG 2.2, 1.4.3).
+/// Text colours and their backgrounds, which need a contrast ratio of 4.5:1 (WCAG 2.2, 1.4.3).
 const TEXT: &[(&str, &[&str])] = &[
     (
         "ink",
@@ -247,7 +249,7 @@ const TEXT: &[(&str, &[&str])] = &[
     ("ok", &["paper", "panel"]),
     ("bad", &["paper", "panel", "bad-soft"]),
     ("cut", &["paper", "panel"]),
-    // The names of the sides while a cut is drawn.
+    // The labels of the sides while the user draws a cut.
     ("side-a", &["paper"]),
     ("side-b", &["paper"]),
     ("side-c", &["paper"]),
@@ -257,7 +259,8 @@ const TEXT: &[(&str, &[&str])] = &[
     ("paper", &["ink"]),
 ];
 
-/// Lines, arcs and outlines that carry meaning, and what they are drawn on: 3 to 1 (1.4.11).
+/// The colours of meaningful lines, arcs and outlines, and their backgrounds, which need a contrast ratio of
+/// 3:1 (WCAG 2.2, 1.4.11).
 const SHAPES: &[(&str, &[&str])] = &[
     ("graph", &["paper", "panel"]),
     ("cut", &["paper", "panel"]),
@@ -270,7 +273,7 @@ const SHAPES: &[(&str, &[&str])] = &[
     ("client", &["paper", "panel", "client-soft"]),
     ("ok", &["panel"]),
     ("bad", &["panel"]),
-    // The lines of charts.
+    // Chart lines.
     ("side-a", &["panel"]),
     ("side-b", &["panel"]),
     ("side-c", &["panel"]),

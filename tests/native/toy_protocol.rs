@@ -1,12 +1,12 @@
-//! A protocol small enough to know by heart: a beacon pings everybody else on a timer, they write down what came
-//! and answer. It is there to test the world, so its messages, timers and disk are as plain as can be.
+//! A minimal protocol for testing the simulator. A beacon pings the other nodes on a timer, and they record
+//! each ping and reply. Its messages, timers and disk are kept as simple as possible.
 
 use netsplit_sim::*;
 use netsplit_sim::{config, story};
 use serde::Serialize;
 
 config! {
-    /// The beacon's dials.
+    /// The toy protocol's settings.
     pub struct ToyConfig {
         nodes: u64 = 3, 2..=50, Unit::Count, restart, "Nodes", "Number of participants.";
         period: u64 = 100_000, 1_000..=1_000_000, Unit::Ms, live, "Period", "Between two rounds of pings.";
@@ -40,7 +40,7 @@ impl Message for Say {
     }
 }
 
-/// In memory: what came since the node started, and when by its own clock.
+/// A node's in-memory state, including the messages received since it started and their local arrival times.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Toy {
     pub seen: Vec<(Micros, String)>,
@@ -48,7 +48,7 @@ pub struct Toy {
     round: u64,
 }
 
-/// On disk: how many pings ever came.
+/// A node's persistent state: the total number of pings received.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Disk {
     pub pings: u64,

@@ -1,4 +1,4 @@
-//! What leaves the program as a text: the trace as JSON and as a log for ShiViz.
+//! Tests for text exports: the trace as JSON and as a ShiViz log.
 
 use crate::golden_files;
 use netsplit_core::player::Player;
@@ -8,19 +8,19 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::process::Command;
 
-/// A split with a crashed and a paused node, and messages on their way.
+/// A scenario with a network partition, a crash, a paused node and messages in flight.
 const SPLIT: &str = r#"{ "version": 1, "lab": "raft", "config": { "servers": "5" }, "seed": 3, "inputs": [
   { "at_ms": 1000, "do": "c1 write to=n1 key=x value=5" }, { "at_ms": 1400, "do": "cut n1 n2 c1 | n3 n4 n5 c2" },
   { "at_ms": 1500, "do": "kill n2" }, { "at_ms": 1600, "do": "pause n5" }, { "at_ms": 1650, "do": "restart n2" } ],
   "show": { "at_ms": 1740 } }"#;
 
-/// A player at the instant of a link, as the page opens it.
+/// Opens a scenario file at its saved instant, as the web page does.
 fn player(file: &str) -> Player {
     let scenario = file::read(file).expect("a scenario");
     Player::from_scenario(&scenario).expect("it fits its lab").0
 }
 
-/// What the command line writes with an option that takes a file.
+/// Runs `netsplit run` with an option that names an output file, and returns the file's contents.
 fn written(link: &str, option: &str) -> String {
     let path = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(format!("out{option}.txt"));
     let file = path.to_str().expect("a name in UTF-8");
@@ -33,7 +33,7 @@ fn written(link: &str, option: &str) -> String {
 fn a_reader_and_the_command_line_write_the_same() {
     let mut player = player(SPLIT);
     let scenario = player.to_scenario();
-    // A reader who has looked further ahead has recorded more.
+    // Seek ahead and back, so that the recording extends past the exported instant.
     player.seek_time(scenario.shown.at + 2_000_000);
     player.seek(scenario.shown);
     let link = route::address(&scenario);
@@ -42,7 +42,8 @@ fn a_reader_and_the_command_line_write_the_same() {
     assert_eq!(out::json(&out::play_scenario(&scenario).expect("it fits")), out::json(&player));
 }
 
-/// Reads a log as the expression `(?<event>.*)\n(?<host>\S*) (?<clock>{.*})` does: text, host and clock.
+/// Parses a ShiViz log into (text, host, clock) tuples. Each event takes two lines: its text, then its host
+/// and clock.
 fn events(log: &str) -> Vec<(String, String, BTreeMap<String, u64>)> {
     let lines: Vec<&str> = log.lines().collect();
     let event = |pair: &[&str]| {
@@ -52,8 +53,8 @@ fn events(log: &str) -> Vec<(String, String, BTreeMap<String, u64>)> {
     lines.chunks(2).map(event).collect()
 }
 
-/// What ShiViz asks of a log: the entry of a node's own counts its events, and those of others count events that
-/// stand in the log.
+/// ShiViz requires that a node's own clock entry counts its events, and that the other entries count only
+/// events that are in the log.
 #[test]
 fn the_clocks_are_those_of_a_run() {
     let player = player(SPLIT);
@@ -93,7 +94,7 @@ fn files_are_named_by_what_they_show() {
     assert_eq!(out::stem(&player), "raft-figure-8-0.040s");
 }
 
-/// The address of a start opens the run that it is of, and is short enough to be typed.
+/// A run's start address reopens the same run and is short enough to type.
 #[test]
 fn every_scene_and_challenge_has_a_short_address() {
     let mut seen = 0;
@@ -107,7 +108,7 @@ fn every_scene_and_challenge_has_a_short_address() {
                 panic!("{address} is of a lab")
             };
             assert_eq!(route::start_address(&scenario).expect("it has a start"), address);
-            // With another seed its nodes have other parts.
+            // With a different seed, the nodes take different roles.
             let mut other = Scenario { seed: scenario.seed + 1, ..*scenario };
             route::rebind_roles(lab, &mut other);
             let start = route::start_address(&other).expect("it has a start");
@@ -133,7 +134,7 @@ fn every_scene_and_challenge_has_a_short_address() {
     );
 }
 
-/// The example in the documentation is what is written, word for word.
+/// The example in the documentation matches the real output exactly.
 #[test]
 fn the_documentation_shows_a_real_log() {
     let doc = golden_files::text("docs/traces.md");
@@ -142,7 +143,7 @@ fn the_documentation_shows_a_real_log() {
     let scenario = Scenario { shown: netsplit_sim::When::after_all_events_at(300_000), ..raft() };
     let log = out::shiviz(&out::play_scenario(&scenario).expect("it fits its lab")).expect("few nodes");
     let (written, shown): (Vec<&str>, Vec<&str>) = (log.lines().collect(), example.lines().collect());
-    // Its sentences may have been reworded since, but not its clocks.
+    // Locate the example by its clocks, because the event text may have been reworded.
     let is_shown = |lines: &&[&str]| lines.iter().skip(1).step_by(2).eq(shown.iter().skip(1).step_by(2));
     let real = written.windows(shown.len()).find(is_shown).expect("the log has these clocks");
     let now = doc.replace(example, &format!("{}\n", real.join("\n")));
@@ -166,7 +167,8 @@ fn raft() -> Scenario {
     *scenario
 }
 
-/// A reader that wants no more, as `head` does, ends a command quietly, and with the code that shells give to that.
+/// If the output pipe is closed early, as by `head`, the command exits silently with the shell's status for
+/// `SIGPIPE`.
 #[test]
 fn who_is_not_read_any_more_ends_quietly() {
     let unread = || {

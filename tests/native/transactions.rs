@@ -1,4 +1,5 @@
-//! The judge of transactions: histories that the literature made known, all serial orders of small ones, random ones.
+//! Tests the transaction checker on histories from the literature, and against brute force on small random
+//! histories.
 
 use crate::random_histories::transactions::{self as random_transactions, Isolation};
 use netsplit_checkers::transactions::file::{self, File};
@@ -7,10 +8,11 @@ use netsplit_kit::transactions::Level;
 use proptest::prelude::*;
 use serde_json::{Value, json};
 
-/// Steps after which the search for an order is given up.
+/// The maximum number of steps in the search for an order.
 const LIMIT: u64 = 10_000_000;
 
-/// What a transaction does, `r x 1+2, append y 3` or `r x -, w y 3`, as a file has it.
+/// Converts a transaction's steps, such as `r x 1+2, append y 3` or `r x -, w y 3`, to the JSON of a history
+/// file.
 fn value(steps: &str) -> Value {
     let number = |text: &str| text.parse::<i64>().expect("a number");
     let step = |step: &str| {
@@ -32,7 +34,8 @@ fn event(process: usize, kind: &str, steps: &str) -> String {
     json!({ "process": process, "type": kind, "f": "txn", "value": value(steps) }).to_string() + "\n"
 }
 
-/// Transactions `ok …`, `fail …` or `info …`, all at the same time.
+/// Builds a history in which all the transactions run concurrently. Each is written as `ok …`, `fail …` or
+/// `info …`.
 fn together(all: &[&str]) -> String {
     let parts: Vec<(&str, &str)> =
         all.iter().map(|text| text.split_once(' ').expect("how it ended")).collect();
@@ -41,7 +44,7 @@ fn together(all: &[&str]) -> String {
     begin.chain(end).collect()
 }
 
-/// The same, one after the other, each with its process.
+/// Builds a history in which the transactions run one after another, each on the given process.
 fn in_turn(all: &[(usize, &str)]) -> String {
     let both = |(process, text): &(usize, &str)| {
         let (kind, steps) = text.split_once(' ').expect("how it ended");
@@ -54,7 +57,8 @@ fn read(text: &str) -> File {
     file::read(text.as_bytes()).unwrap_or_else(|why| panic!("{why}\n{text}"))
 }
 
-/// The phenomena that a history shows by their short names, and the strongest level that it can have.
+/// Returns the short names of the phenomena in a history, and the strongest isolation level that it
+/// satisfies.
 fn shown(text: &str) -> (String, Option<Level>) {
     let file = read(text);
     let judged = judge(&file.history);
@@ -62,12 +66,13 @@ fn shown(text: &str) -> (String, Option<Level>) {
     (names.join(" "), judged.strongest(LIMIT))
 }
 
-/// How the first anomaly is said.
+/// Returns the description of a history's first anomaly.
 fn said(text: &str) -> String {
     judge(&read(text).history).anomalies.first().expect("something is wrong").describe()
 }
 
-/// The example in Elle's README: of three committed transactions, each of the first two must come before the other.
+/// The example from Elle's README: three transactions commit, and each of the first two must precede the
+/// other.
 #[test]
 fn elle_readme() {
     let text = together(&["ok append x 1, r y 1+", "ok append x 2, append y 1", "ok r x 1+2"]);
@@ -75,33 +80,34 @@ fn elle_readme() {
     assert_eq!(said(&text), "T1 read T2's write to y, T2 overwrote T1's write to x");
 }
 
-/// Elle's tests, `list_append_test.clj`: what each of them shows.
+/// Cases from Elle's `list_append_test.clj`.
 #[test]
 fn elle_list_append() {
     let level = |all: &[&str]| shown(&together(all));
     let names = |all: &[&str]| level(all).0;
-    // G0: writes in a circle.
+    // G0: a write cycle.
     let g0 = ["ok append x 1, append y 1", "ok append x 2, append y 2", "ok r x 1+2, r y 2+1"];
     assert_eq!(level(&g0), ("G0".to_owned(), None));
-    // G2: each finds nothing under the key to which the other appends.
+    // G2: each transaction reads an empty list at the key that the other appends to.
     let skew = ["ok r x -, append y 1", "ok r y -, append x 1", "ok r x 1+, r y 1+"];
     assert_eq!(level(&skew), ("G2-item".to_owned(), Some(Level::SnapshotIsolation)));
     assert_eq!(said(&together(&skew)), "T1 didn't see T2's write to x, T2 didn't see T1's write to y");
-    // "Single appends without reads", and "multiple": what nobody saw came last all the same.
+    // Elle's cases for appends without reads: an append that no read saw can still be ordered last.
     assert_eq!(names(&["ok r x -", "ok append x 1", "ok append x 2"]), "");
-    // What a crashed transaction seems to have read says nothing: the file has null there in any case.
+    // A crashed transaction's reads carry no information, because the file always records them as null.
     assert_eq!(names(&["info append x 2, r y -", "ok append x 1, append y 1", "ok r x 1+2, r y 1+"]), "");
-    // "G1a", "G1b".
+    // G1a and G1b.
     assert_eq!(level(&["ok r x 1+", "fail append x 1"]), ("G1a".to_owned(), Some(Level::ReadUncommitted)));
     assert_eq!(
         names(&["ok r x 1+", "ok append x 1, append x 2", "ok r x 1+2+3", "ok append x 3"]),
         "G1b G-single"
     );
     assert_eq!(names(&["ok append x 1, r x 1+, append x 2"]), "", "internal reads are no intermediate ones");
-    // "Dirty update": a committed write upon an aborted one.
+    // Dirty update: a committed write on top of an aborted one.
     let dirty = ["fail append x 1", "ok append x 2", "ok r x 1+2"];
     assert_eq!(names(&dirty), "dirty update G1a");
-    // "Internal cases": stale, bad prefix, extension, short read; and what is fine.
+    // Internal consistency: a stale read, a bad prefix, an extension and a short read, followed by a valid
+    // case.
     let before = ["ok append x 1, append x 2", "ok append x 4", "ok append x 0"];
     for seen in ["1+2", "0+2+3", "1+2+3+4", "1+"] {
         let own = format!("ok r x 1+2, append x 3, r x {seen}");
@@ -111,11 +117,11 @@ fn elle_list_append() {
         );
     }
     assert_eq!(names(&["ok append x 1", "ok append x 3, r x 1+3, append x 4, r x 1+3+4"]), "");
-    // "FaunaDB example": a transaction that does not see its own append.
+    // Elle's FaunaDB example: a transaction doesn't see its own append.
     assert_eq!(names(&["ok append x 6, r x -"]), "internal inconsistency");
-    // "Future read": it sees what it will append.
+    // Future read: a transaction sees a value that it appends only later.
     assert_eq!(said(&together(&["ok r x 1+, append x 1"])), "T1 read its own write to x before making it");
-    // "Incompatible orders", "duplicates", and reads of what nobody wrote.
+    // Incompatible orders, duplicates, and a read of a value that was never written.
     let both = ["ok append x 1", "ok append x 2", "ok r x 1+", "ok r x 2+1"];
     assert!(names(&both).starts_with("incompatible orders"), "{}", names(&both));
     assert!(names(&["ok append x 1", "ok r x 1+1"]).starts_with("duplicate write"));
@@ -126,7 +132,7 @@ fn elle_list_append() {
 #[test]
 fn adya() {
     let level = |all: &[&str]| shown(&together(all));
-    // H_serial (Figure 3), in lists, so that the version order shows.
+    // H_serial (Figure 3), using lists so that the version order is visible.
     let serial = [
         "ok append z 1, append x 1, append y 1",
         "ok r x 1+, append y 2",
@@ -137,11 +143,11 @@ fn adya() {
     // H_wcycle: `w1(x1,2) w2(x2,5) w2(y2,5) c2 w1(y1,8) c1 [x1 << x2, y2 << y1]`.
     let cycle = ["ok append x 2, append y 8", "ok append x 5, append y 5", "ok r x 2+5, r y 5+8"];
     assert_eq!(level(&cycle), ("G0".to_owned(), None));
-    // H1, of which P1 alone is not the trouble: `r1(x,5) w1(x,1) r2(x,1) r2(y,5) c2 r1(y,5) w1(y,9) c1`.
+    // H1, where the problem isn't P1 itself: `r1(x,5) w1(x,1) r2(x,1) r2(y,5) c2 r1(y,5) w1(y,9) c1`.
     let first = "ok w x 5, w y 5";
     let h1 = [first, "ok r x 5, w x 1, r y 5, w y 9", "ok r x 1, r y 5"];
     assert_eq!(level(&h1), ("G-single".to_owned(), Some(Level::ReadCommitted)));
-    // H1': `r1(x,5) w1(x,1) r1(y,5) w1(y,9) r2(x,1) r2(y,9) c1 c2` is serialisable, though P1 forbids it.
+    // H1': `r1(x,5) w1(x,1) r1(y,5) w1(y,9) r2(x,1) r2(y,9) c1 c2` is serializable, although P1 forbids it.
     let h1 = [first, "ok r x 5, w x 1, r y 5, w y 9", "ok r x 1, r y 9"];
     assert_eq!(level(&h1), (String::new(), Some(Level::StrictSerializable)));
     // H2, H2': `r2(x,5) r1(x,5) w1(x,1) r1(y,5) w1(y,9) c1 r2(y,9) c2`, and the same with r2(y,5).
@@ -152,8 +158,8 @@ fn adya() {
         level(&["ok w x 1, r y 2", "ok w y 2, r x 1"]),
         ("G1c".to_owned(), Some(Level::ReadUncommitted))
     );
-    // H_phantom: T1 lists who is in Sales, T2 adds z and the new sum, which T1 reads. Of its items alone none is on a cycle;
-    // it is once T1 says that it had looked for z.
+    // H_phantom: T1 lists the employees in Sales, then T2 inserts z and updates the sum, which T1 reads.
+    // There is a cycle only if T1 records that it looked for z.
     let first = "ok w x 10, w y 11, w sum 21";
     let phantom = |looked: &str| {
         level(&[first, &format!("ok r x 10, r y 11{looked}, r sum 31"), "ok r sum 21, w z 12, w sum 31"]).0
@@ -161,7 +167,7 @@ fn adya() {
     assert_eq!((phantom("").as_str(), phantom(", r z -").as_str()), ("", "G-single"));
 }
 
-/// Berenson and others 1995, *A Critique of ANSI SQL Isolation Levels*: H1 to H5.
+/// Berenson et al. 1995, *A Critique of ANSI SQL Isolation Levels*: histories H1 to H5.
 #[test]
 fn berenson() {
     let level = |all: &[&str]| shown(&together(all));
@@ -172,7 +178,7 @@ fn berenson() {
     // H2: `r1[x=50] r2[x=50] w2[x=10] r2[y=50] w2[y=90] c2 r1[y=90] c1`.
     let h2 = [first, "ok r x 50, r y 90", "ok r x 50, w x 10, r y 51, w y 90"];
     assert_eq!(level(&h2), ("G-single".to_owned(), Some(Level::ReadCommitted)));
-    // H3: `r1[P] w2[insert y to P] r2[z] w2[z] c2 r1[z] c1`, where T1 says that it had looked for y.
+    // H3: `r1[P] w2[insert y to P] r2[z] w2[z] c2 r1[z] c1`, with T1 recording that it looked for y.
     let h3 = ["ok w z 3", "ok r y -, r z 4", "ok w y 1, r z 3, w z 4"];
     assert_eq!(level(&h3), ("G-single".to_owned(), Some(Level::ReadCommitted)));
     // H4: `r1[x=100] r2[x=100] w2[x=120] c2 w1[x=130] c1`.
@@ -184,15 +190,16 @@ fn berenson() {
     assert_eq!(level(&h5), ("G2-item".to_owned(), Some(Level::SnapshotIsolation)));
 }
 
-/// Two that see two writes in different orders. Sovran and others 2011, *Transactional Storage for Geo-Replicated Systems*
-/// (§4, *long fork*): parallel snapshot isolation lets that happen, snapshot isolation does not.
+/// Two readers see two writes in different orders. Parallel snapshot isolation allows this, but snapshot
+/// isolation doesn't. See Sovran et al. 2011, *Transactional Storage for Geo-Replicated Systems* (§4, *long
+/// fork*).
 #[test]
 fn long_fork() {
     let fork = ["ok w x 1", "ok w y 1", "ok r x 1, r y -", "ok r x -, r y 1"];
     assert_eq!(shown(&together(&fork)), ("G-nonadjacent".to_owned(), Some(Level::ReadCommitted)));
 }
 
-/// What only an order in time forbids.
+/// These histories are serializable, but violate real-time or client order.
 #[test]
 fn stale_reads() {
     let stale = [(0, "ok w x 1"), (1, "ok w y 1"), (1, "ok w y 2"), (2, "ok r x -")];
@@ -209,7 +216,7 @@ fn holds(history: &History, level: Level) -> bool {
     matches!(judge(history).verdict(level, LIMIT), Verdict::Holds(_))
 }
 
-/// The same history if every append had overwritten its list.
+/// Converts a list history to a register history, treating every append as an overwrite.
 fn as_registers(mut history: History) -> History {
     for step in history.transactions.iter_mut().flat_map(|transaction| &mut transaction.steps) {
         if let Step::Read(_, seen) = step {
@@ -221,13 +228,14 @@ fn as_registers(mut history: History) -> History {
 
 #[test]
 fn no_level_holds_without_an_order() {
-    // Either order of the two writes contradicts one reader, but no read says which it is.
+    // Either order of the two writes contradicts one of the reads, but no read reveals the actual order.
     let torn = ["ok w x 1, w y 1", "ok w x 2, w y 2", "ok r x 1, r y 2"];
     assert_eq!(shown(&together(&torn)), (String::new(), Some(Level::ReadCommitted)));
     // Only real time orders the two writes.
     let stale = [(0, "ok w x 1"), (1, "ok w x 2"), (2, "ok r x 1")];
     assert_eq!(shown(&in_turn(&stale)), (String::new(), Some(Level::Serializable)));
-    // Write skew, but both also append to z, so snapshot isolation would have aborted one.
+    // This is write skew, but both transactions also append to z, so snapshot isolation would have aborted
+    // one.
     let skew = ["ok r x -, append y 1, append z 1", "ok r y -, append x 1, append z 2"];
     assert_eq!(shown(&together(&skew)), ("G2-item".to_owned(), Some(Level::ReadCommitted)));
     let swapped = ["ok append x 1, append x 2", "ok append x 3", "ok r x 2+1+3"];
@@ -238,7 +246,8 @@ fn no_level_holds_without_an_order() {
     assert_eq!(judge(&read(&together(&torn)).history).verdict(Level::Serializable, 1), Verdict::Unknown);
 }
 
-/// Every read misses every write, which once made a graph with the square of the history's length.
+/// Regression test: when every read missed every write, the graph grew quadratically with the history's
+/// length.
 #[test]
 fn a_store_that_loses_every_write() {
     let transaction = |number: u32| Transaction {
@@ -257,7 +266,8 @@ fn a_store_that_loses_every_write() {
     }
 }
 
-/// Databases that isolate as they say: nothing is seen that their level forbids, and of what it lets happen, some is.
+/// Each simulated database shows none of the anomalies that its isolation level forbids, and some that it
+/// allows.
 #[test]
 fn databases_keep_their_level() {
     let shown = |isolation, level: Level| {
@@ -323,14 +333,15 @@ fn errors_name_line_reason_and_remedy() {
     }
 }
 
-/// What a small history is made from: for each transaction its end and, for each step, key and whether it reads.
+/// The outline of a small history: each transaction's outcome and, for each step, the key and whether it is a
+/// read.
 type Plan = Vec<(u8, Vec<(u8, bool)>)>;
 
 fn plan(transactions: std::ops::RangeInclusive<usize>) -> impl Strategy<Value = Plan> {
     prop::collection::vec((0_u8..10, prop::collection::vec((0_u8..2, any::<bool>()), 2..5)), transactions)
 }
 
-/// The history of a plan, if `reads` says what is seen: it is told the transaction, the step, and the key.
+/// Builds the history for `plan`. `reads` supplies each read's result, given the transaction, step and key.
 fn history(plan: &Plan, mut reads: impl FnMut(usize, usize, u32) -> Vec<u32>) -> History {
     let mut value = 0;
     let transactions = plan.iter().enumerate().map(|(number, (end, steps))| {
@@ -355,10 +366,11 @@ fn history(plan: &Plan, mut reads: impl FnMut(usize, usize, u32) -> Vec<u32>) ->
     History { objects: Objects::Lists, keys: vec!["x".to_owned(), "y".to_owned()], transactions }
 }
 
-/// What the two keys hold.
+/// The contents of the two keys.
 type Store = [Vec<u32>; 2];
 
-/// What a transaction makes of a store; none if it is to `check` its reads, and one finds something else.
+/// Applies the transaction at `place` to `store`. If `check` is set, returns `None` when a read doesn't match
+/// the store.
 fn apply(history: &History, place: usize, mut store: Store, check: bool) -> Option<Store> {
     for step in &history.transactions[place].steps {
         match step {
@@ -371,13 +383,13 @@ fn apply(history: &History, place: usize, mut store: Store, check: bool) -> Opti
     Some(store)
 }
 
-/// The store after these transactions, one after the other.
+/// Applies the transactions in `order` to an empty store.
 fn run(history: &History, order: &[usize], check: bool) -> Option<Store> {
     order.iter().try_fold(Store::default(), |store, place| apply(history, *place, store, check))
 }
 
-/// Whether this order of commits can be completed so that each transaction reads from a snapshot after which no other has
-/// written its keys.
+/// Returns whether the commit order `order` can be completed under snapshot isolation: each transaction reads
+/// from a snapshot, and no other transaction has written to the same keys since.
 fn has_snapshots(history: &History, order: &mut Vec<usize>) -> bool {
     let all = &history.transactions;
     let left: Vec<usize> =
@@ -403,8 +415,9 @@ fn has_snapshots(history: &History, order: &mut Vec<usize>) -> bool {
         })
 }
 
-/// Whether some order of all that committed, and of any that may have, explains what was read; one that time does not
-/// contradict, if it is to be `strict`.
+/// Returns whether `order` extends to a serial order that is consistent with every read. It must include all
+/// committed transactions, and can include those with an unknown outcome. If `strict` is set, it must also
+/// respect real time.
 fn explained(history: &History, order: &mut Vec<usize>, strict: bool) -> bool {
     if run(history, order, true).is_none() {
         return false;
@@ -441,8 +454,9 @@ fn compare_with_every_order(history: &History) {
 proptest! {
     #![proptest_config(ProptestConfig { cases: 3_000, failure_persistence: None, ..ProptestConfig::default() })]
 
-    /// The judge says *serialisable* exactly where some serial order explains everything. Each list has an order of its
-    /// own, and who does not append to it reads it as it was at some time.
+    /// The checker reports *serializable* exactly when some serial order is consistent with every read. Each
+    /// list gets its own order of writers, and a transaction that doesn't append to a list reads a random
+    /// prefix of it.
     #[test]
     fn every_order_agrees_with_the_judge(
         plan in plan(4..=5),
@@ -477,7 +491,8 @@ proptest! {
         compare_with_every_order(&as_registers(history.clone()));
     }
 
-    /// Short transactions, most of which write blindly, so that the search has to choose. A read returns any write.
+    /// Uses short transactions, mostly with blind writes, so that the search has to choose an order. A read
+    /// can return any write.
     #[test]
     fn blind_writes_are_judged_as_by_every_order(
         plan in prop::collection::vec((1_u8..10, prop::collection::vec((0_u8..2, any::<bool>()), 1..3)), 4..=7),
@@ -494,7 +509,7 @@ proptest! {
         compare_with_every_order(&History { objects: Objects::Registers, ..history });
     }
 
-    /// Transactions that run one after the other show nothing at all, on lists and on registers.
+    /// Transactions that run one after another show no anomalies, on either lists or registers.
     #[test]
     fn serial_histories_are_strictly_serialisable(plan in plan(1..=30), registers in any::<bool>()) {
         let mut history = history(&plan, |_, _, _| Vec::new());
@@ -517,7 +532,7 @@ proptest! {
         prop_assert!(judged.anomalies.is_empty());
     }
 
-    /// Whatever bytes come, they are read or refused.
+    /// A corrupted file is either rejected or checked without a panic.
     #[test]
     fn spoilt_files_never_panic(edits in prop::collection::vec((any::<prop::sample::Index>(), any::<u8>()), 0..6)) {
         let mut bytes = together(&["ok append x 1, r y 1+", "fail append x 2, append y 1", "info r x 1+2"]).into_bytes();

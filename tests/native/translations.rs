@@ -1,5 +1,5 @@
-//! Every text that people are told is marked, and every catalogue in `languages` has all of them.
-//! `UPDATE_GOLDEN=1 cargo test --test all translations` brings the catalogues up to date.
+//! Checks that all user-visible text is marked for translation and that every catalogue in `static/languages` is
+//! complete. `UPDATE_GOLDEN=1 cargo test --test all translations` updates the catalogues.
 
 use crate::golden_files;
 use netsplit_core::{labs, languages};
@@ -29,7 +29,8 @@ fn the_template_lists_every_message() {
     assert!(wanted.iter().all(|message| find(&template, message).is_some_and(|it| !it.is_translated())));
 }
 
-/// What is wrong with a translation. One that is marked for review is there: readers see it.
+/// Describes the problem with a translation, if any. A translation that is marked for review counts as
+/// present, because readers see it.
 fn wrong_with(message: &Message, known: Option<&dyn MessageView>, forms: usize) -> Option<String> {
     let Some(known) = known.filter(|known| known.is_translated()) else {
         return Some("is not translated".to_owned());
@@ -45,7 +46,7 @@ fn wrong_with(message: &Message, known: Option<&dyn MessageView>, forms: usize) 
     let wanted = holes(message.plural.as_ref().unwrap_or(&message.text));
     let fits = |text: &&str| {
         let mut found = holes(text);
-        // "one event" needs no number.
+        // A plural form can omit the number, as in "one event".
         found.extend(wanted.get("n").filter(|_| known.is_plural()));
         found == wanted
     };
@@ -53,10 +54,10 @@ fn wrong_with(message: &Message, known: Option<&dyn MessageView>, forms: usize) 
     Some(format!("has the holes {:?} in {misfit:?}, not {wanted:?}", holes(misfit)))
 }
 
-/// Which form goes with a number.
+/// A plural rule, which maps a number to the index of its plural form.
 type Rule = fn(u64) -> usize;
 
-/// Rules of plurals, as catalogues write them.
+/// The known plural rules, keyed by their expression in a catalogue's header.
 const RULES: &[(&str, Rule)] = &[("(n != 1)", |n| usize::from(n != 1))];
 
 #[test]
@@ -75,7 +76,7 @@ fn every_catalogue_is_complete() {
             if let Some(wrong) = wrong_with(message, found, rule.nplurals) {
                 complaints.push(format!("{code}.po: {:?} ({}) {wrong}", message.text, message.files[0]));
             }
-            // By its files build.rs tells to which part of the catalogue it belongs.
+            // `build.rs` uses the source files to assign each message to a part of the catalogue.
             if found.is_some_and(|found| !found.source().split_whitespace().eq(&message.files)) {
                 complaints.push(format!("{code}.po: {:?} stands in {:?}", message.text, message.files));
             }
@@ -124,7 +125,7 @@ fn nothing_on_the_page_is_unmarked() {
     report(&unmarked(&sources()));
 }
 
-/// Whatever a lab declares for people is found in the sources.
+/// Every user-visible string that a lab declares is extracted from the sources as a message.
 #[test]
 fn every_text_of_a_lab_is_a_message() {
     let known: BTreeSet<String> = messages(&sources()).into_iter().map(|message| message.text).collect();
@@ -150,14 +151,15 @@ fn every_text_of_a_lab_is_a_message() {
     report(&missing);
 }
 
-/// What scripts say without the module (`static/words.js`) is there in every language.
+/// The strings that scripts show without the Wasm module are translated into every language in
+/// `static/words.js`.
 #[test]
 fn scripts_say_everything_in_every_language() {
     let read = |name: &str| std::fs::read_to_string(root().join("static").join(name)).expect("it is there");
     let words = read("words.js");
     let mut complaints = Vec::new();
     for script in ["boot.js", "frame.js", "netsplit.js"] {
-        // `#say(` shows what it is given.
+        // Skip `#say(`, which shows its argument without translating it.
         for call in read(script).replace("#say(", "").split("say(\"").skip(1) {
             let text = call.split('"').next().unwrap_or_default();
             let known = format!("\"{text}\":");

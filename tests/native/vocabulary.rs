@@ -1,9 +1,9 @@
-//! Each lab uses the words that its topic is examined in: `vocabulary.txt` lists them.
+//! Checks that each lab uses the standard terms of its topic, as listed in `vocabulary.txt`.
 
 use netsplit_core::labs;
 use netsplit_wording::{messages, sources};
 
-/// Whether a text has a term as words of its own, in capitals or not.
+/// Returns whether `text` contains `term` as a whole word or phrase, allowing a plural `s`.
 fn says(text: &str, term: &str) -> bool {
     let is_letter = |letter: Option<char>| letter.is_some_and(char::is_alphanumeric);
     text.match_indices(term).any(|(start, _)| {
@@ -23,7 +23,7 @@ fn every_lab_says_the_words_of_its_subject() {
         let own = messages.iter().filter(|message| message.files.iter().any(|file| file.contains(&inside)));
         let mut text: Vec<String> = own.map(|message| message.text.to_lowercase()).collect();
         assert!(!text.is_empty(), "there is no protocol in a folder {folder}");
-        // Definitions that several labs share stand elsewhere.
+        // Include the glossary, because definitions shared between labs live outside the lab's folder.
         let id = if folder == "atomic_commit" { "two-phase-commit" } else { &folder.replace('_', "-") };
         for (term, definition) in labs::find(id).expect("a lab is called like its folder").words() {
             text.extend([term.to_lowercase(), definition.to_lowercase()]);

@@ -1,17 +1,17 @@
-//! A language without words, in which golden files are written: of every text it says only what fills its holes. So no golden file
-//! changes when a text is reworded.
+//! A pseudo-language for golden files, which renders each message as just its arguments. Rewording a message
+//! therefore never changes a golden file.
 
 use netsplit_text::{Catalogue, key, learn, one_or_more, speak, write_part};
 use netsplit_wording::{holes, messages, sources};
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
-/// In the place of a text that has no holes.
+/// The replacement for a message that has no arguments.
 pub const WORDS: &str = "…";
 
 static WORDLESS: Catalogue = Catalogue { code: "zxx", form: one_or_more, marks: ('.', ','), parts: &[] };
 
-/// From here on, this test speaks without words.
+/// Switches the current test to the wordless language.
 pub fn speak_without_words() {
     static TEXTS: OnceLock<Vec<u8>> = OnceLock::new();
     let texts = TEXTS.get_or_init(|| {

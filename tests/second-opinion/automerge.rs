@@ -1,8 +1,8 @@
-//! The same changes in our replicated note and in [automerge](https://automerge.org), a well-kept library of CRDTs: after every one of them each
-//! device must show the same, letter for letter.
+//! Applies the same edits to our replicated note and to [automerge](https://automerge.org), an established
+//! CRDT library. After every edit, both must show exactly the same content on each device.
 //!
-//! Both give names in the same way, a Lamport clock and the device, so that even the order of words that were typed at the same place is
-//! the same.
+//! Both identify operations by a Lamport clock and a device, so they even agree on the order of words typed
+//! concurrently at the same position.
 
 use automerge::transaction::Transactable;
 use automerge::{ActorId, AutoCommit, ObjId, ObjType, ROOT, ReadDoc, ScalarValue, Value};
@@ -12,11 +12,11 @@ use netsplit_sim::{CommandCall, Input, MS, Micros, NetworkConfig, NodeId, When, 
 use proptest::prelude::*;
 
 const DEVICES: usize = 3;
-/// How long the network is left alone until all have heard of everything, µs.
+/// How long the network runs undisturbed so that every change reaches every device, in µs.
 const CALM: Micros = 500 * MS;
 const THINGS: [&str; 3] = ["cups", "juice", "tea"];
 
-/// What is done on a device; numbers choose among what is there.
+/// An edit made on a device. Positions are reduced modulo the current length of the text.
 #[derive(Clone, Debug)]
 enum UserAction {
     Type(usize, String),
@@ -43,12 +43,13 @@ struct Theirs {
     document: AutoCommit,
     text: ObjId,
     list: ObjId,
-    /// Whatever is put on the list has a value that nothing had before: the same once more would be no change.
+    /// The last value put in the list. Each put uses a fresh value, because repeating a value wouldn't count
+    /// as a change.
     put: u64,
 }
 
 impl Theirs {
-    /// The copies of all devices, which begin alike.
+    /// Creates one identical replica per device.
     fn all() -> Vec<Theirs> {
         let mut first = AutoCommit::new().with_actor(ActorId::from([255]));
         let text = first.put_object(ROOT, "text", ObjType::Text).expect("a new document");
@@ -89,7 +90,7 @@ impl Theirs {
         Ok(())
     }
 
-    /// The text, the guests, the title and the list.
+    /// Returns the text, the guest count, the title and the list.
     fn shown(&self) -> (String, i64, Option<String>, Vec<String>) {
         let document = &self.document;
         let text = document.text(&self.text).expect("it has a text");
@@ -102,13 +103,13 @@ impl Theirs {
     }
 }
 
-/// The same of our note.
+/// Returns the text, the guest count, the title and the list of our own note.
 fn shown(note: &Note) -> (String, i64, Option<String>, Vec<String>) {
     let list = note.list.elements().map(str::to_owned).collect();
     (note.text.read(), note.guests.value(), note.title.value().map(str::to_owned), list)
 }
 
-/// The same action as a command.
+/// Converts an action into a command for our implementation.
 fn command(action: &UserAction, length: usize) -> CommandCall {
     let at = |at: usize| (at % (length + 1)).to_string();
     match action {
@@ -123,7 +124,7 @@ fn command(action: &UserAction, length: usize) -> CommandCall {
     }
 }
 
-/// Lets time pass.
+/// Advances the simulation by `time`.
 fn pass(ours: &mut World<Replica>, time: Micros) {
     let at = ours.when().at + time;
     ours.run(When::after_all_events_at(at), None);
@@ -132,8 +133,8 @@ fn pass(ours: &mut World<Replica>, time: Micros) {
 proptest! {
     #![proptest_config(ProptestConfig { cases: 48, failure_persistence: None, ..ProptestConfig::default() })]
 
-    /// In rounds: one device has no connection, or none has, and all go on; then whoever is connected hears of the others. In half of the runs
-    /// whole copies are sent.
+    /// In each round, one device or all of them are disconnected while editing continues, and then the
+    /// network heals. Half of the runs use state-based replication.
     #[test]
     fn automerge_shows_the_same(whole in any::<bool>(), rounds in prop::collection::vec((0..=DEVICES, prop::collection::vec((0..DEVICES, action()), 1..8)), 1..12)) {
         let config = Config { rate: 0, sends: if whole { ReplicationMethod::State } else { ReplicationMethod::Operations }, catch_up: 50 * MS, ..Config::default() };
@@ -156,7 +157,7 @@ proptest! {
                 theirs[device].change(&action).expect("a change");
                 prop_assert_eq!(shown(&ours.nodes()[device].disk.note), theirs[device].shown(), "{:?} on {}", action, device);
                 if !alone.is_empty() {
-                    // Those who are connected hear of it at once.
+                    // The connected devices receive each change before the next edit.
                     pass(&mut ours, CALM);
                     exchange(&mut theirs, &others);
                 }
@@ -171,7 +172,7 @@ proptest! {
     }
 }
 
-/// These devices tell each other everything.
+/// Merges the documents of the devices in `who`, so that each has all their changes.
 fn exchange(all: &mut [Theirs], who: &[usize]) {
     let mut whole = all[who[0]].document.fork();
     for device in &who[1..] {

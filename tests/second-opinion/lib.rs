@@ -1,3 +1,3 @@
-//! A second opinion: [stateright](https://docs.rs/stateright) goes through every order of events of our protocols, within bounds, and
-//! [automerge](https://docs.rs/automerge) makes the same changes to a shared document. A crate of its own, so that nobody else
-//! compiles them.
+//! Cross-checks against independent implementations. [stateright](https://docs.rs/stateright) explores every order
+//! of events in our protocols, within bounds, and [automerge](https://docs.rs/automerge) makes the same changes to a
+//! shared document as our CRDT does.

@@ -1,25 +1,28 @@
-//! What the clients of a run saw, judged, and the picture of it: points on the bars of their operations.
+//! Checks the client operations of a run for linearizability, and computes the linearization points that are
+//! drawn on their bars.
 
 use super::history::{History, Op};
 use super::linearizability::{Judged, judge};
 use netsplit_kit::model::Model;
 use netsplit_sim::{Micros, Operation, PropertyStatus, SharedVec};
 
-/// Whether the operations of a run are linearizable, and why.
+/// The result of checking a run's operations for linearizability.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Verdict {
-    /// `Holds`, `Violated`, or `Unknown` when the search was given up or the model lacks an operation.
+    /// `Holds` or `Violated`, or `Unknown` if the search hit its limit or the model doesn't support one of
+    /// the operations.
     pub standing: PropertyStatus,
-    /// For each operation, by its number, the instant at which it took effect, µs: between its call and its answer,
-    /// and on each key in an order that explains all answers. None: it had no effect, need not have had one, or
-    /// cannot be placed. On a key that is not linearizable they explain as much as can be from its beginning.
+    /// Each operation's linearization point in µs, indexed by operation number. A point lies between the
+    /// operation's call and its response, and each key's points are in an order that explains all responses.
+    /// `None` means that the operation had no effect, need not have had one, or can't be placed. For a key
+    /// that isn't linearizable, the points cover the longest prefix that can be explained.
     pub points: Vec<Option<f64>>,
-    /// The operations, by number, that cannot be placed: of each key first the one whose answer nothing explains,
-    /// then those that overlap it and cannot come before it.
+    /// The numbers of the operations that can't be placed. For each key, the operation with the unexplained
+    /// response comes first, followed by the overlapping operations that can't precede it.
     pub unplaced: Vec<u32>,
 }
 
-/// Judges the operations of a run; `limit` is how many configurations are looked at before it is given up.
+/// Checks a run's operations for linearizability, giving up after examining `limit` configurations.
 pub fn judge_operations(run: &SharedVec<Operation>, model: Model, limit: u64) -> Verdict {
     let mut verdict =
         Verdict { standing: PropertyStatus::Holds, points: vec![None; run.len()], unplaced: Vec::new() };
@@ -51,19 +54,19 @@ pub fn judge_operations(run: &SharedVec<Operation>, model: Model, limit: u64) ->
     verdict
 }
 
-/// From when to when an operation may take effect.
+/// Returns the interval in which an operation can take effect.
 fn span(operation: &Operation, op: &Op) -> (Micros, Micros) {
     let ended = operation.ended.as_ref().filter(|_| op.answer.is_some());
     (operation.invoked, ended.map_or(Micros::MAX, |(at, _)| *at))
 }
 
-/// Instants in these spans, in this order, spread over the room there is: each is later than the one before it unless
-/// its span has no length. There must be such instants.
+/// Picks one instant in each span, in order, spread over the available time. Each instant is later than the
+/// previous one unless its span has zero length. The caller must ensure that such instants exist.
 pub fn effect_times(spans: &[(Micros, Micros)]) -> Vec<f64> {
-    // What nobody saw end has taken effect before everything was over.
+    // An operation without a response must take effect by the last known time in the history.
     let over = spans.iter().map(|(from, to)| if *to == Micros::MAX { *from } else { *to }).max().unwrap_or(0);
     let mut latest = over;
-    // The latest instant of each, and how many up to it share that instant.
+    // For each span, the latest possible instant, and how many spans from this one onwards share that limit.
     let mut until: Vec<(f64, f64)> = Vec::new();
     for (_, to) in spans.iter().rev() {
         latest = latest.min(*to);

@@ -1,4 +1,5 @@
-//! Client histories in files: JSON lines, one event a line. The format is described in `docs/histories.md`.
+//! Reads and writes client histories as JSON Lines, one event per line. The format is described in
+//! `docs/histories.md`.
 
 use super::history::{History, Op};
 use super::lines::{self, EventType, Line, Processes, datum, key, word, wrong};
@@ -7,50 +8,50 @@ use netsplit_kit::model::{Answer, Call, Datum, Model};
 use netsplit_sim::{Micros, Operation, Outcome, SharedVec};
 use serde_json::{Map, Value, json};
 
-/// A history, and the words of its file.
+/// A parsed history, with the process names used in its file.
 #[derive(Debug)]
 pub struct File {
-    /// The history; an operation's number is the line of its call.
+    /// The history. Each operation's number is the line number of its invocation.
     pub history: History,
-    /// The processes, by their number in the history, as they are written.
+    /// The process names as written in the file, indexed by process number.
     pub processes: Vec<String>,
-    /// How many lines were skipped because their process is no client.
+    /// The number of lines skipped because their process isn't a client.
     pub skipped: usize,
 }
 
-/// What it means when a compare-and-set ends with `fail`.
+/// The meaning of a compare-and-set that ends with `fail`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FailedCas {
-    /// It had no effect, for whatever reason. That is what `fail` means in Jepsen and Knossos.
+    /// The operation had no effect, for any reason. This is what `fail` means in Jepsen and Knossos.
     NoEffect,
-    /// It compared, and found another value.
+    /// The comparison ran and found a different value.
     Compared,
 }
 
-/// Reads a history of a model in which an operation that failed says nothing.
+/// Parses a history for `model`, ignoring operations that failed.
 ///
 /// # Errors
-/// The first line that cannot be understood, and why.
+/// Returns the first invalid line and the reason it is invalid.
 pub fn read(bytes: &[u8], model: Model) -> Result<File, Unreadable> {
     read_with(bytes, model, FailedCas::NoEffect)
 }
 
-/// Reads a history of a model.
+/// Parses a history for `model`, interpreting a failed compare-and-set according to `failed_cas`.
 ///
 /// # Errors
-/// The first line that cannot be understood, and why.
+/// Returns the first invalid line and the reason it is invalid.
 pub fn read_with(bytes: &[u8], model: Model, failed_cas: FailedCas) -> Result<File, Unreadable> {
     let mut reader = Reader::new(model, failed_cas);
     lines::each(bytes, |line, bytes| reader.line(line, bytes))?;
     Ok(reader.finish())
 }
 
-/// An operation as it is being read.
+/// An operation that is still being parsed.
 struct Draft {
     op: Op,
     f: String,
     key: String,
-    /// It had no effect, and is left out.
+    /// Whether the operation had no effect and is omitted from the history.
     void: bool,
 }
 
@@ -123,7 +124,8 @@ impl Reader {
 }
 
 impl Draft {
-    /// Whether an event that ends an operation names the one that began; what it leaves out is as it was.
+    /// Checks that a completion event has the same function and key as its invocation. Omitted fields count
+    /// as matching.
     fn agrees(&self, process: String, event: &Map<String, Value>) -> Result<(), Reason> {
         let line = self.op.number;
         if event.get("f").is_some_and(|f| !f.is_null()) {
@@ -143,7 +145,7 @@ impl Draft {
     }
 }
 
-/// The usual name of an operation that has several.
+/// Returns the canonical name of an operation that has aliases.
 pub fn function(f: &str) -> &str {
     match f {
         "get" => "read",
@@ -152,10 +154,10 @@ pub fn function(f: &str) -> &str {
     }
 }
 
-/// The call that an event makes.
+/// Parses the call in an invocation event.
 ///
 /// # Errors
-/// When the model has no such operation, or the value doesn't fit it.
+/// Fails if the model has no such operation, or if the value is invalid for the operation.
 pub fn call(model: Model, f: &str, value: Option<&Value>) -> Result<Call, Reason> {
     if !model.functions().contains(&f) {
         let known = model.functions().iter().map(|f| format!("`{f}`")).collect::<Vec<_>>().join(", ");
@@ -181,10 +183,10 @@ pub fn call(model: Model, f: &str, value: Option<&Value>) -> Result<Call, Reason
     model.call(f, argument).ok_or_else(|| wrong("value", wanted, value))
 }
 
-/// The answer that an `ok` gives.
+/// Parses the result in an `ok` event.
 ///
 /// # Errors
-/// When the value doesn't fit the call.
+/// Fails if the value is invalid for the call.
 pub fn answer(model: Model, call: &Call, value: Option<&Value>) -> Result<Answer, Reason> {
     match (model, call, value) {
         (_, call, _) if !call.asks() => Ok(Answer::Done),
@@ -203,9 +205,10 @@ pub fn answer(model: Model, call: &Call, value: Option<&Value>) -> Result<Answer
     }
 }
 
-/// Writes what the clients of a run asked and were told, so that [`read`] can read it; times are in ns.
+/// Serializes a run's client history in the format that [`read`] parses. Times are in nanoseconds.
 pub fn write(run: &SharedVec<Operation>, names: &[String]) -> String {
-    // Several things happen in one event: answers come before questions, but not before their own.
+    // Within one simulation event, replies sort before requests, except that a reply always follows its own
+    // request.
     let mut order: Vec<(u64, usize, bool)> = Vec::new();
     for (number, operation) in run.iter().enumerate() {
         let (began, ended) = operation.events;
@@ -226,7 +229,7 @@ pub fn write(run: &SharedVec<Operation>, names: &[String]) -> String {
             out += &ended(process, operation);
             continue;
         }
-        // A client that crashed asks again without having been answered.
+        // A client that crashed can send a new request while its previous one is still unanswered.
         if let Some(left) = open[client].replace(number).and_then(|left| run.get(left)) {
             out += &event(process, "info", left, left.value.as_deref(), operation.invoked);
         }

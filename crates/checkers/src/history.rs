@@ -1,4 +1,5 @@
-//! A history as the judges read it: what each process asked, what it was told, and in which order that happened.
+//! The history that the checkers take as input: each process's requests and replies, and the order in which
+//! they happened.
 
 use netsplit_kit::linearizability_monitor::{Ended, call_of, outcome_of};
 use netsplit_kit::model::{Answer, Call, Datum, Model};
@@ -8,24 +9,25 @@ use std::rc::Rc;
 /// One operation that had an effect, or may have had one, or observed something.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Op {
-    /// Its number where it comes from: the operation of a run, the line of a file.
+    /// The operation's number in its source: an index into a run's operations, or a line number in a file.
     pub number: u32,
-    /// Who asked.
+    /// The process that invoked the operation.
     pub process: u32,
-    /// On which of the history's keys.
+    /// The index of the key in the history's list of keys.
     pub key: usize,
-    /// What.
+    /// The function that was called, with its arguments.
     pub call: Call,
-    /// What it was told; none = unknown: it may take effect at any time after its call, or never.
+    /// The result. `None` means the outcome is unknown: the operation might take effect at any time after its
+    /// call, or never.
     pub answer: Option<Answer>,
-    /// When it was invoked, in the order of the history.
+    /// The logical time of the invocation.
     pub invoked: u64,
-    /// When it was answered; `u64::MAX` if it is unknown how it ended.
+    /// The logical time of the reply, or `u64::MAX` if the outcome is unknown.
     pub completed: u64,
 }
 
 impl Op {
-    /// Whether it was answered and, answered so, never changes anything.
+    /// Returns whether the operation completed with a result that shows it changed nothing.
     pub fn is_read_only(&self) -> bool {
         let nothing = Answer::Value(Datum::Null);
         self.answer
@@ -34,25 +36,26 @@ impl Op {
     }
 }
 
-/// A history of one or several objects of a model.
+/// A history of operations on one or more objects of the same model.
 #[derive(Clone, Debug)]
 pub struct History {
-    /// What the objects are.
+    /// The type of the objects.
     pub model: Model,
-    /// The names of the objects, in the order in which they come; one with no name when none is given.
+    /// The names of the objects, in order of first appearance. Operations without a key share one object with
+    /// an empty name.
     pub keys: Vec<Rc<str>>,
-    /// The operations, in the order of their calls.
+    /// The operations, in order of invocation.
     pub operations: Vec<Op>,
     places: SortedMap<Rc<str>, usize>,
 }
 
 impl History {
-    /// A history in which nothing happens.
+    /// Creates an empty history.
     pub fn new(model: Model) -> Self {
         History { model, keys: Vec::new(), operations: Vec::new(), places: SortedMap::default() }
     }
 
-    /// The place of a key in [`History::keys`], where it is put if it is new.
+    /// Returns the index of a key in [`History::keys`], adding the key if it is new.
     pub fn key(&mut self, name: &str) -> usize {
         if let Some(place) = self.places.get(name) {
             return *place;
@@ -63,10 +66,10 @@ impl History {
         place
     }
 
-    /// What the clients of a run asked and were told.
+    /// Builds a history from a run's client operations.
     ///
     /// # Errors
-    /// The number of the first operation that the model does not know.
+    /// Returns the number of the first operation that the model doesn't support.
     pub fn of_run(run: &SharedVec<Operation>, model: Model) -> Result<Self, u32> {
         let mut history = History::new(model);
         for (number, operation) in (0..).zip(run.iter()) {
@@ -75,7 +78,8 @@ impl History {
             let (answer, completed) = match &operation.ended {
                 None => (None, u64::MAX),
                 Some((_, outcome)) => match outcome_of(&call, outcome) {
-                    // In one event, what ends comes before what begins, but not before it has begun itself.
+                    // Within one simulation event, completions sort before invocations, except that a
+                    // completion always follows its own invocation.
                     Ended::Answered(answer) => (Some(answer), 3 * ended + if began == ended { 2 } else { 0 }),
                     Ended::Void => continue,
                     Ended::Unknown => (None, u64::MAX),
@@ -88,7 +92,7 @@ impl History {
         Ok(history)
     }
 
-    /// The places of the operations on each key, in the order of their calls.
+    /// Returns the indices of the operations on each key, in order of invocation.
     pub fn by_key(&self) -> Vec<Vec<usize>> {
         let mut by_key = vec![Vec::new(); self.keys.len()];
         for (place, op) in self.operations.iter().enumerate() {

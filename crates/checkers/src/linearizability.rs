@@ -1,44 +1,47 @@
-//! Linearizability of a whole history.
+//! Checks a whole history for linearizability.
 //!
-//! Sources: Jeannette Wing and Chun Gong, *Testing and Verifying Concurrent Objects*, 1993, whose search tries the
-//! operations that may come next one by one, in a doubly linked list of calls and returns; Gavin Lowe, *Testing for
-//! Linearizability*, 2017, who remembers the configurations the search has been in; Anish Athalye's *Porcupine*,
-//! 2017, which judges every key by itself (linearizability is local: Herlihy and Wing 1990) and keeps configurations
-//! as bit sets. Operations of unknown outcome are tried after those that were answered, and a configuration is not
-//! entered if one was that differs only by fewer of them. An operation that only looks takes effect as soon as its answer
-//! is right: whatever could come before it can come after it.
+//! The search follows Jeannette Wing and Chun Gong (*Testing and Verifying Concurrent Objects*, 1993): it
+//! keeps calls and returns in a doubly linked list and tries each operation that could come next. Like Gavin
+//! Lowe (*Testing for Linearizability*, 2017), it caches the configurations it has visited. Like Anish
+//! Athalye's *Porcupine* (2017), it stores configurations as bitsets and checks each key separately, since
+//! linearizability is local (Herlihy and Wing 1990).
 //!
-//! One key may be hard and another show at a glance that the history is wrong, so the keys are searched in turns.
+//! Operations with unknown outcomes are tried after completed ones, and a configuration is skipped if the
+//! search has already visited an equivalent one that used fewer of them. A read-only operation is placed as
+//! soon as its result matches, because placing it early never rules out another operation.
+//!
+//! One key might be expensive to check while another reveals a violation immediately, so the keys are
+//! searched round-robin.
 
 use super::history::{History, Op};
 use super::seen::{Bits, Configuration, SeenConfigurations};
 use netsplit_kit::model::{Call, State};
 use netsplit_sim::sorted_indices;
 
-/// What is known of one key.
+/// The verdict for one key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Judged {
-    /// Linearizable: its operations in an order that explains every answer, as places in the history. Operations of
-    /// unknown outcome that need not have taken effect are not in it.
+    /// The key is linearizable. Holds the history indices of its operations, in an order that explains every
+    /// result. Operations with unknown outcomes are omitted if they needn't have taken effect.
     Linearizable(Vec<usize>),
-    /// Not linearizable.
+    /// The key isn't linearizable.
     Not {
-        /// The order that explains the answers up to the latest instant to which any does, and as many as possible
-        /// of the operations that overlap that instant.
+        /// The valid order that gets furthest into the history, including as many as possible of the
+        /// operations in progress at that point.
         prefix: Vec<usize>,
-        /// The operations that cannot come next: the one whose answer is at that instant, then those that were
-        /// called before it and are not in the order.
+        /// The operations that can't come next: first the operation whose return blocked the search, then any
+        /// others that were called before that return and aren't in `prefix`.
         unplaced: Vec<usize>,
     },
-    /// The search had to be given up after so many configurations.
+    /// The search gave up after this many configurations.
     Unknown(u64),
 }
 
-/// How many configurations of a key are looked at in the first round; in each further one it is twice as many.
+/// The number of configurations examined per key in the first round. It doubles with each round.
 const SHARE: u64 = 10_000;
 
-/// Judges every key of a history; `limit` is the number of configurations looked at in all before the search is given
-/// up. It is given up, too, after the round in which one key turns out not to be linearizable: then the history is not.
+/// Checks every key of a history. The search stops after `limit` configurations in total, or at the end of a
+/// round in which some key proves not to be linearizable, since that decides the whole history.
 pub fn judge(history: &History, limit: u64) -> Vec<Judged> {
     let start = |places| Search::new(&history.operations, places, history.model.initial());
     let mut searches: Vec<Search> = history.by_key().into_iter().map(start).collect();
@@ -66,7 +69,7 @@ pub fn judge(history: &History, limit: u64) -> Vec<Judged> {
 struct Entry {
     before: u32,
     after: u32,
-    /// Which operation, by its place in the search.
+    /// The operation's index in the search.
     op: u32,
     returns: bool,
 }
@@ -75,28 +78,29 @@ struct Entry {
 struct Candidate<'a> {
     op: &'a Op,
     place: usize,
-    /// Its number among those that must take effect, or among those that may.
+    /// The operation's bit in the `must` set if it completed, or else in the `may` set.
     bit: usize,
     call: u32,
-    /// Its return in the list; 0 if it has none.
+    /// The list index of the operation's return, or 0 if it has none.
     returns: u32,
-    /// Of an operation that may take effect: the number of the one before it that asks for the same.
+    /// For an operation with an unknown outcome, the bit of the previous such operation with an identical
+    /// call.
     twin: Option<usize>,
 }
 
 impl Candidate<'_> {
-    /// Whether it must take effect: it was answered.
+    /// Returns whether the operation got a reply and therefore must take effect.
     fn must(&self) -> bool {
         self.op.answer.is_some()
     }
 }
 
-/// An operation that has taken effect, which can be taken back.
+/// An operation that the search has placed, with the data needed to undo it.
 struct Choice {
     op: u32,
-    /// The state before it.
+    /// The state before the operation.
     state: State,
-    /// Whether there was nothing to choose: it only looks.
+    /// Whether the operation is read-only and was placed eagerly, so it isn't a backtracking point.
     looks: bool,
 }
 
@@ -104,16 +108,18 @@ struct Choice {
 struct Search<'a> {
     list: Vec<Entry>,
     ops: Vec<Candidate<'a>>,
-    /// How many must still take effect.
+    /// The number of completed operations that haven't been placed yet.
     missing: usize,
     here: Configuration,
     chosen: Vec<Choice>,
     seen: SeenConfigurations<State>,
     looked: u64,
-    /// The entry at which it goes on, and whether what was answered is tried there, or what may have taken effect.
+    /// The list entry at which the search resumes. `must` selects whether it tries completed operations or
+    /// those with unknown outcomes.
     at: u32,
     must: bool,
-    /// The return that could not be passed in the best configuration, and how much had taken effect there.
+    /// The furthest point reached: the return that blocked the search, and the number of operations placed by
+    /// then.
     best: (u32, usize),
     best_order: Vec<u32>,
 }
@@ -144,12 +150,14 @@ impl<'a> Search<'a> {
         search
     }
 
-    /// Tries first what was answered, in the order of the calls, then what may have taken effect.
+    /// Restarts the scan at the head of the list. Completed operations are tried first, in call order, then
+    /// those with unknown outcomes.
     fn begin(&mut self) {
         (self.at, self.must) = (self.list[HEAD as usize].after, true);
     }
 
-    /// Goes on, and looks at no more than `most` further configurations; none when that does not decide it.
+    /// Resumes the search for at most `most` more configurations. Returns `None` if there is still no
+    /// verdict.
     fn run(&mut self, most: u64) -> Option<Judged> {
         let until = self.looked.saturating_add(most);
         while self.missing > 0 {
@@ -176,7 +184,8 @@ impl<'a> Search<'a> {
         Some(Judged::Linearizable(self.places(self.chosen.iter().map(|choice| choice.op))))
     }
 
-    /// Lets an operation take effect next, if it can and this leads somewhere new.
+    /// Places an operation next if it is valid and leads to an unvisited configuration. Returns whether it
+    /// was placed.
     fn choose(&mut self, op: u32) -> bool {
         let candidate = &self.ops[op as usize];
         let Some(state) = self.here.state.apply(&candidate.op.call, candidate.op.answer.as_ref()) else {
@@ -195,8 +204,9 @@ impl<'a> Search<'a> {
         new
     }
 
-    /// Whether it would lead nowhere that is not reached with fewer operations of unknown outcome. Of those that ask for
-    /// the same the first will do; and what one of them has changed must matter to the very next operation.
+    /// Returns whether placing `next` is redundant, because the same state is reachable with fewer operations
+    /// of unknown outcome. Among identical calls of that kind, only the first unused one is tried, and its
+    /// effect must matter to the very next operation.
     fn is_idle(&self, next: &Candidate, state: &State) -> bool {
         if !next.must()
             && (*state == self.here.state || next.twin.is_some_and(|twin| !self.here.may.contains(twin)))
@@ -209,7 +219,7 @@ impl<'a> Search<'a> {
         })
     }
 
-    /// Lets everything take effect that can come next and only looks.
+    /// Places every read-only operation that can come next.
     fn look_around(&mut self) {
         let mut at = self.list[HEAD as usize].after;
         while at != HEAD && !self.list[at as usize].returns {
@@ -225,7 +235,7 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Lets an operation take effect, which makes this state.
+    /// Places an operation, making `state` the current state.
     fn take(&mut self, op: u32, state: State, looks: bool) {
         let candidate = &self.ops[op as usize];
         if candidate.must() {
@@ -239,7 +249,8 @@ impl<'a> Search<'a> {
         self.chosen.push(Choice { op, state: before, looks });
     }
 
-    /// Takes the newest choice back, and what only looked after it; returns which operation was chosen.
+    /// Undoes the latest choice, along with the read-only operations placed after it. Returns the operation
+    /// that was chosen.
     fn take_back(&mut self) -> Option<u32> {
         loop {
             let Choice { op, state, looks } = self.chosen.pop()?;
@@ -258,7 +269,7 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Takes an operation out of the list.
+    /// Removes an operation's call and return from the list.
     fn unlink(&mut self, op: u32) {
         let Candidate { call, returns, .. } = self.ops[op as usize];
         for at in [call, returns].into_iter().filter(|at| *at != HEAD) {
@@ -268,7 +279,7 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Puts the operation that was taken out last back into the list, in the opposite order.
+    /// Restores the most recently unlinked operation, reversing the steps that removed it.
     fn relink(&mut self, op: u32) {
         let Candidate { call, returns, .. } = self.ops[op as usize];
         for at in [returns, call].into_iter().filter(|at| *at != HEAD) {
@@ -278,7 +289,8 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// The search is stuck before the return at `at`: that explains more than anything before, or not.
+    /// Records the current order if the search, now blocked by the return at `at`, has got further than ever
+    /// before.
     fn remember(&mut self, at: u32) {
         let reached = (at, self.chosen.len());
         if reached > self.best {
@@ -311,7 +323,7 @@ impl<'a> Search<'a> {
     }
 }
 
-/// Finds for each operation that may take effect the one before it that asks for the same.
+/// Links each operation of unknown outcome to the previous such operation with an identical call.
 fn find_twins(ops: &mut [Candidate]) {
     let mut latest: Vec<(&Call, usize)> = Vec::new();
     for candidate in ops.iter_mut().filter(|candidate| !candidate.must()) {
@@ -322,7 +334,7 @@ fn find_twins(ops: &mut [Candidate]) {
     }
 }
 
-/// Makes the list of calls and returns in their order, in a ring through the head.
+/// Builds a circular list of calls and returns in time order, with a sentinel as its head.
 fn link(ops: &mut [Candidate]) -> Vec<Entry> {
     let mut events = Vec::new();
     for (number, candidate) in (0..).zip(ops.iter()) {

@@ -1,121 +1,121 @@
-//! Histories in files, line by line: what all of them have in common. The format is described in `docs/histories.md`.
+//! Line-by-line parsing shared by all history files. The format is described in `docs/histories.md`.
 
 use netsplit_kit::model::Datum;
 use serde_json::{Map, Value};
 use std::collections::BTreeMap;
 
-/// Why a file cannot be read: the line (from 1) and the reason.
+/// An error from parsing a history file.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("line {line}: {why}")]
 pub struct Unreadable {
-    /// The line.
+    /// The line number, starting at 1.
     pub line: u32,
-    /// The reason.
+    /// The problem with that line.
     pub why: Reason,
 }
 
-/// What is wrong with a line, and what to do about it.
+/// A problem with a line. Each message also suggests a fix.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Reason {
-    /// Not text.
+    /// The line isn't valid UTF-8.
     #[error("this is not UTF-8 text: save the file as UTF-8")]
     NotText,
-    /// Not JSON.
+    /// The line isn't valid JSON.
     #[error("this is not JSON ({0}): each line should be one event, such as {EXAMPLE}")]
     NotJson(String),
-    /// JSON, but not an event.
+    /// The line is valid JSON but not an object.
     #[error("this is {0}, not an event: each line should be one object, such as {EXAMPLE}")]
     NotAnEvent(&'static str),
-    /// One array instead of lines.
+    /// The file is a JSON array instead of one event per line.
     #[error("this is a JSON array: write one event a line, for example with `jq -c '.[]' FILE`")]
     Array,
-    /// A field is missing or of a wrong kind.
+    /// A field is missing or has the wrong type.
     #[error("`{field}` should be {wanted}, but {found}")]
     Field {
-        /// Which.
+        /// The name of the field.
         field: &'static str,
-        /// What it should be.
+        /// A description of the expected value.
         wanted: String,
-        /// What is there.
+        /// A description of the actual value.
         found: String,
     },
     /// The model has no such function.
     #[error("the model `{model}` has no `{f}`: it has {known}. Choose another with --model")]
     Function {
-        /// What the file says.
+        /// The function named in the file.
         f: String,
-        /// The model.
+        /// The name of the model.
         model: &'static str,
-        /// What it has.
+        /// The functions that the model supports.
         known: String,
     },
-    /// An operation ends that was never invoked.
+    /// A process completes an operation that it never invoked.
     #[error("process {0} ends an operation that it never invoked: an `invoke` line must come first")]
     NotInvoked(String),
-    /// A process asks two things at a time.
+    /// A process invokes an operation while its previous one is still open.
     #[error(
         "process {process} invokes an operation while its operation of line {line} is open: end that one with \
          `ok`, `fail` or `info` first, or give this one to another process"
     )]
     StillOpen {
-        /// The process.
+        /// The name of the process.
         process: String,
-        /// Where the open operation began.
+        /// The line on which the open operation was invoked.
         line: u32,
     },
-    /// An operation ends as another one than it began.
+    /// A completion event doesn't match its invocation.
     #[error(
         "`{field}` is {found}, but the operation that process {process} invoked in line {line} has {wanted}"
     )]
     Other {
-        /// Which field differs.
+        /// The name of the field that differs.
         field: &'static str,
-        /// The process.
+        /// The name of the process.
         process: String,
-        /// Where the operation began.
+        /// The line on which the operation was invoked.
         line: u32,
-        /// What is there.
+        /// The field's value in the completion.
         found: String,
-        /// What was there.
+        /// The field's value in the invocation.
         wanted: String,
     },
-    /// Lists and registers in one history.
+    /// The history mixes lists and registers.
     #[error(
         "this transaction uses a {here}, but that of line {line} a {there}: append to everything (`append`) or overwrite \
          everything (`w`), and judge the two apart"
     )]
     Mixed {
-        /// What this one uses.
+        /// The kind of object that this transaction uses.
         here: &'static str,
-        /// What the other uses.
+        /// The kind of object that the earlier transaction uses.
         there: &'static str,
-        /// Where the other is.
+        /// The line of the earlier transaction.
         line: u32,
     },
-    /// Two writes that cannot be told apart.
+    /// The same value is written to a key twice, so reads can't distinguish the two writes.
     #[error(
         "{value} is written under {key} a second time (first in line {line}): nobody could tell which of the two was read. \
          Let every write write a value of its own"
     )]
     Again {
-        /// What is written.
+        /// The duplicated value.
         value: String,
-        /// Where.
+        /// The key that was written.
         key: String,
-        /// The line of the first time.
+        /// The line of the first write.
         line: u32,
     },
-    /// Too many lines to count.
+    /// The file has more lines than a `u32` can count.
     #[error("the file has too many lines: at most {} can be read", u32::MAX)]
     TooLong,
 }
 
 const EXAMPLE: &str = r#"{"process":0,"type":"invoke","f":"write","key":"x","value":1}"#;
 
-/// Goes through the lines of a file.
+/// Calls `read` on each line of a file.
 ///
 /// # Errors
-/// The first line that `read` refuses, and why.
+/// Returns the first error from `read`, with its line number.
 pub fn each(bytes: &[u8], mut read: impl FnMut(u32, &[u8]) -> Result<(), Reason>) -> Result<(), Unreadable> {
     let bytes = bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes);
     for (number, line) in (1_u64..).zip(bytes.split(|byte| *byte == b'\n')) {
@@ -126,33 +126,33 @@ pub fn each(bytes: &[u8], mut read: impl FnMut(u32, &[u8]) -> Result<(), Reason>
     Ok(())
 }
 
-/// How an operation ends, or that it begins.
+/// The `type` field of an event: an invocation or one of three outcomes.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum EventType {
-    /// It begins.
+    /// The operation begins.
     Invoke,
-    /// It took effect.
+    /// The operation took effect.
     Ok,
-    /// It had no effect.
+    /// The operation had no effect.
     Fail,
-    /// Nobody knows.
+    /// The outcome of the operation is unknown.
     Info,
 }
 
-/// What a line says.
+/// A parsed line of a history file.
 pub enum Line {
-    /// Nothing.
+    /// An empty line.
     Blank,
-    /// What somebody did who is no client.
+    /// An event from the nemesis (the fault injector), which isn't a client.
     Nemesis,
-    /// What a client did: who, what happened, and all that is said of it.
+    /// A client event: the process name, the event type and all of the event's fields.
     Event(String, EventType, Map<String, Value>),
 }
 
-/// Reads a line.
+/// Parses a line.
 ///
 /// # Errors
-/// Why it is no event.
+/// Fails if the line is neither blank nor a valid event.
 pub fn line(number: u32, bytes: &[u8]) -> Result<Line, Reason> {
     let text = std::str::from_utf8(bytes).map_err(|_| Reason::NotText)?.trim();
     if text.is_empty() {
@@ -180,20 +180,21 @@ pub fn line(number: u32, bytes: &[u8]) -> Result<Line, Reason> {
     Ok(Line::Event(process, kind, event))
 }
 
-/// Who does what at the moment.
+/// Tracks the processes in a file and the operation that each has open.
 #[derive(Debug, Default)]
 pub struct Processes {
-    /// What they are called, by their number.
+    /// The process names, indexed by process number.
     pub names: Vec<String>,
-    /// Their numbers, and what each has begun: its place among all that was, and its line.
+    /// Maps each name to its process number and, if the process has an open operation, to that operation's
+    /// index and line.
     known: BTreeMap<String, (u32, Option<(usize, u32)>)>,
 }
 
 impl Processes {
-    /// A process begins something; its number.
+    /// Records that a process has invoked an operation, and returns the process number.
     ///
     /// # Errors
-    /// It has something else to end first.
+    /// Fails if the process already has an open operation.
     pub fn begin(&mut self, name: String, place: usize, line: u32) -> Result<u32, Reason> {
         let next = self.names.len() as u32;
         let (process, open) = self.known.entry(name.clone()).or_insert((next, None));
@@ -207,17 +208,17 @@ impl Processes {
         Ok(*process)
     }
 
-    /// A process ends what it had begun, at this place.
+    /// Closes a process's open operation and returns the operation's index.
     ///
     /// # Errors
-    /// It had begun nothing.
+    /// Fails if the process has no open operation.
     pub fn end(&mut self, name: &str) -> Result<usize, Reason> {
         let open = self.known.get_mut(name).and_then(|(_, open)| open.take());
         open.map(|(place, _)| place).ok_or_else(|| Reason::NotInvoked(name.to_owned()))
     }
 }
 
-/// What kind of JSON value this is.
+/// Describes the type of a JSON value, for error messages.
 fn sort(value: &Value) -> &'static str {
     match value {
         Value::Null => "null",
@@ -229,23 +230,23 @@ fn sort(value: &Value) -> &'static str {
     }
 }
 
-/// That a field is not what it should be.
+/// Builds the error for a missing or invalid field.
 pub fn wrong(field: &'static str, wanted: &str, found: Option<&Value>) -> Reason {
     let found = found.map_or_else(|| "is missing".to_owned(), |value| format!("is {}", short(value)));
     Reason::Field { field, wanted: wanted.to_owned(), found }
 }
 
-/// The beginning of a value.
+/// Formats a value for an error message, truncated to 40 characters.
 pub fn short(value: &Value) -> String {
     let text = value.to_string();
     let short: String = text.chars().take(40).collect();
     if short.len() < text.len() { short + "…" } else { short }
 }
 
-/// A word, with or without the colon of a Clojure keyword.
+/// Returns a string field, without the leading colon if it is a Clojure keyword.
 ///
 /// # Errors
-/// When there is none.
+/// Fails if the field is missing or isn't a string.
 pub fn word<'a>(event: &'a Map<String, Value>, field: &'static str) -> Result<&'a str, Reason> {
     match event.get(field) {
         Some(Value::String(text)) => Ok(text.strip_prefix(':').unwrap_or(text)),
@@ -253,10 +254,10 @@ pub fn word<'a>(event: &'a Map<String, Value>, field: &'static str) -> Result<&'
     }
 }
 
-/// The key as it is written in JSON, so that `1` and `"1"` are two keys.
+/// Returns the event's key as JSON text, so that `1` and `"1"` are different keys.
 ///
 /// # Errors
-/// It is no scalar.
+/// Fails if the key is an array or an object.
 pub fn key(event: &Map<String, Value>) -> Result<Option<String>, Reason> {
     match event.get("key") {
         None | Some(Value::Null) => Ok(None),
@@ -267,10 +268,10 @@ pub fn key(event: &Map<String, Value>) -> Result<Option<String>, Reason> {
     }
 }
 
-/// A scalar. Numbers that are equal are the same value, however they are written.
+/// Parses a scalar. Equal numbers yield the same value, however they are written.
 ///
 /// # Errors
-/// It is none, or cannot be kept exactly.
+/// Fails if the value isn't a scalar or can't be represented exactly.
 pub fn datum(field: &'static str, value: Option<&Value>) -> Result<Datum, Reason> {
     match value {
         Some(Value::Null) => Ok(Datum::Null),
@@ -278,7 +279,7 @@ pub fn datum(field: &'static str, value: Option<&Value>) -> Result<Datum, Reason
         Some(Value::String(text)) => Ok(Datum::Text(text.as_str().into())),
         Some(Value::Number(number)) => match (number.as_i64(), number.as_f64()) {
             (Some(int), _) => Ok(Datum::Int(int)),
-            // From 2^53 on a float no longer tells which whole number was written.
+            // From 2^53 upwards, a float can't represent every integer exactly.
             (None, Some(float)) if float.abs() < 9_007_199_254_740_992.0 => {
                 if float == libm::trunc(float) {
                     return Ok(Datum::Int(float as i64));

@@ -1,10 +1,10 @@
-//! The configurations that a search has been in, so that it enters none twice (Lowe 2017, Porcupine).
+//! A cache of visited configurations, so that a search never explores one twice (Lowe 2017, Porcupine).
 
 use netsplit_kit::model::State;
 use smallvec::SmallVec;
 use std::hash::{Hash, Hasher};
 
-/// A set of small numbers, most of them close together from 0 on: whole words of ones at the beginning are counted.
+/// A bitset optimised for a dense prefix: leading words that are all ones are counted instead of stored.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Bits {
     full: u32,
@@ -12,7 +12,7 @@ pub struct Bits {
 }
 
 impl Bits {
-    /// Adds a number.
+    /// Adds a number to the set.
     pub fn insert(&mut self, bit: usize) {
         let Some(word) = (bit / 64).checked_sub(self.full as usize) else { return };
         if self.rest.len() <= word {
@@ -24,7 +24,7 @@ impl Bits {
         self.full += full as u32;
     }
 
-    /// Takes out a number that is in it.
+    /// Removes a number, which must be in the set.
     pub fn remove(&mut self, bit: usize) {
         let word = bit / 64;
         if let Some(opened) = (self.full as usize).checked_sub(word).filter(|opened| *opened > 0) {
@@ -37,7 +37,7 @@ impl Bits {
         }
     }
 
-    /// Whether a number is in it.
+    /// Returns whether the set contains `bit`.
     pub fn contains(&self, bit: usize) -> bool {
         match (bit / 64).checked_sub(self.full as usize) {
             None => true,
@@ -45,7 +45,7 @@ impl Bits {
         }
     }
 
-    /// Whether all its numbers are in `other`.
+    /// Returns whether this set is a subset of `other`.
     pub fn within(&self, other: &Bits) -> bool {
         let word = |bits: &Bits, place: u32| match place.checked_sub(bits.full) {
             None => u64::MAX,
@@ -56,18 +56,18 @@ impl Bits {
     }
 }
 
-/// Where a search is: what has taken effect, and what has come of it.
+/// A point in the search: the operations placed so far and the resulting state.
 #[derive(Clone, Debug)]
 pub struct Configuration<S = State> {
-    /// Which of the operations that must take effect have.
+    /// The completed operations that have been placed.
     pub must: Bits,
-    /// Which of those that may have.
+    /// The operations with unknown outcomes that have been placed.
     pub may: Bits,
-    /// What they made.
+    /// The state after applying the placed operations.
     pub state: S,
 }
 
-/// The configurations seen, in an open hash table.
+/// The set of visited configurations, stored in an open-addressing hash table.
 #[derive(Debug)]
 pub struct SeenConfigurations<S> {
     table: Vec<u32>,
@@ -83,8 +83,8 @@ impl<S> Default for SeenConfigurations<S> {
 }
 
 impl<S: Hash + Eq + Clone> SeenConfigurations<S> {
-    /// Adds a configuration; false if it was there, or one from which everything can be reached that can be from
-    /// this: the same but for fewer of the operations that only may take effect.
+    /// Adds a configuration. Returns `false` if a visited configuration subsumes it, by being identical or by
+    /// differing only in having placed fewer operations of unknown outcome.
     pub fn insert(&mut self, configuration: &Configuration<S>) -> bool {
         let mut hasher = twox_hash::XxHash64::with_seed(0);
         (&configuration.must, &configuration.state).hash(&mut hasher);
@@ -98,7 +98,7 @@ impl<S: Hash + Eq + Clone> SeenConfigurations<S> {
         true
     }
 
-    /// A free place for a configuration, unless one that is as good is known.
+    /// Returns a free slot for a configuration, or `None` if a visited configuration subsumes it.
     fn free(&self, hash: u64, one: &Configuration<S>) -> Option<usize> {
         let mut place = hash as usize & (self.table.len() - 1);
         while self.table[place] != FREE {

@@ -1,12 +1,14 @@
-//! Sequential consistency: is there one order of all operations in which every process's own come in the order in
-//! which it made them, and every answer is right? (Leslie Lamport, *How to Make a Multiprocessor Computer That
-//! Correctly Executes Multiprocess Programs*, 1979.) When things happened does not matter.
+//! Checks a history for sequential consistency: there must be a total order of all operations that respects
+//! each process's program order and explains every result (Leslie Lamport, *How to Make a Multiprocessor
+//! Computer That Correctly Executes Multiprocess Programs*, 1979). Real time is ignored.
 //!
-//! It is not local: keys cannot be judged one by one. A linearizable history is sequentially consistent; otherwise
-//! the orders are searched, and no configuration is entered twice. An operation that only looks (a read, a refused
-//! cas, a dequeue that finds nothing) and is answered rightly is taken at once: that spoils nothing. A write of what is
-//! there already is not: later it may be needed. One of unknown outcome comes after what its process did before it,
-//! but nothing need come after it.
+//! Sequential consistency isn't local, so keys can't be checked separately. A linearizable history passes
+//! immediately. Otherwise the checker searches the possible orders, never visiting a configuration twice.
+//!
+//! A read-only operation (a read, a failed compare-and-set, a dequeue from an empty queue) is placed as soon
+//! as its result matches, which never rules out a valid order. A write of the current value isn't placed
+//! eagerly, because it might be needed later. An operation with an unknown outcome follows the earlier
+//! operations of its process, but no operation has to follow it.
 
 use super::clients::effect_times;
 use super::history::{History, Op};
@@ -15,14 +17,15 @@ use super::seen::{Bits, Configuration, SeenConfigurations};
 use netsplit_kit::model::State;
 use netsplit_sim::{SortedMap, float_sort_key, sorted_indices};
 
-/// Judges a whole history, all keys together; `limit` is the number of configurations looked at before the search is
-/// given up. In a history that is not sequentially consistent, `prefix` is the longest order found, and `unplaced` the
-/// next operation of each process.
+/// Checks a whole history, all keys together, giving up after `limit` configurations. If the history isn't
+/// sequentially consistent, `prefix` is the longest order found and `unplaced` holds the next operation of
+/// each process.
 pub fn judge(history: &History, limit: u64) -> Judged {
     linearized(history, limit).unwrap_or_else(|| Search::new(history).run(limit))
 }
 
-/// One order for all keys from those that explain each as linearizable (Herlihy and Wing 1990, theorem 1).
+/// Merges the linearizations of the individual keys into one order, if every key has one (Herlihy and Wing
+/// 1990, theorem 1).
 fn linearized(history: &History, limit: u64) -> Option<Judged> {
     let (mut places, mut instants) = (Vec::new(), Vec::new());
     for judged in linearizability::judge(history, limit) {
@@ -38,21 +41,22 @@ fn linearized(history: &History, limit: u64) -> Option<Judged> {
     Some(Judged::Linearizable(sorted_indices(instants).into_iter().map(|i| places[i]).collect()))
 }
 
-/// A process: the operations that it knows the end of, in order, and how many have taken effect.
+/// A process's completed operations in program order, and how many of them have been placed.
 #[derive(Default)]
 struct Process {
     must: Vec<usize>,
     done: usize,
 }
 
-/// An operation of unknown outcome: it comes after so many others of its process.
+/// An operation with an unknown outcome. It must follow the first `after` completed operations of its
+/// process.
 struct Loose {
     place: usize,
     process: usize,
     after: usize,
 }
 
-/// Places where the search can go on.
+/// A backtracking point, with the operations still to be tried there.
 struct Fork {
     placed: usize,
     options: Vec<usize>,
@@ -62,10 +66,10 @@ struct Search<'a> {
     history: &'a History,
     processes: Vec<Process>,
     loose: Vec<Loose>,
-    /// For each operation its process and its number among those of unknown outcome, if it is one.
+    /// For each operation, its process and, if its outcome is unknown, its index in `loose`.
     lanes: Vec<(usize, Option<usize>)>,
     here: Configuration<Vec<State>>,
-    /// What has taken effect, with the state of its key before.
+    /// The operations placed so far, each with the previous state of its key.
     placed: Vec<(usize, State)>,
     missing: usize,
     best: Vec<usize>,
@@ -131,13 +135,14 @@ impl<'a> Search<'a> {
         &self.history.operations[place]
     }
 
-    /// What an operation makes of its key, if it can come next.
+    /// Returns the state of the operation's key after applying it, or `None` if the operation can't come
+    /// next.
     fn apply(&self, place: usize) -> Option<State> {
         let op = self.op(place);
         self.here.state[op.key].apply(&op.call, op.answer.as_ref())
     }
 
-    /// Whether an operation can come next, and changes something.
+    /// Returns whether an operation can come next and would change the state.
     fn changes(&self, place: usize) -> bool {
         self.apply(place).is_some_and(|state| state != self.here.state[self.op(place).key])
     }
@@ -147,7 +152,8 @@ impl<'a> Search<'a> {
         self.processes.iter().filter_map(|process| process.must.get(process.done).copied())
     }
 
-    /// What may come next; what began first is tried first, and what is unknown last.
+    /// Collects the operations that can come next. They are tried in order of invocation, with unknown
+    /// outcomes last.
     fn fork(&self) -> Fork {
         let ready = |(number, loose): &(usize, &Loose)| {
             self.processes[loose.process].done >= loose.after && !self.here.may.contains(*number)
@@ -160,7 +166,7 @@ impl<'a> Search<'a> {
         Fork { placed: self.placed.len(), options }
     }
 
-    /// The search is stuck here: that is the longest order so far, or not.
+    /// At a dead end, records the current order if it is the longest so far.
     fn remember(&mut self) {
         if self.placed.len() > self.best.len() || self.unplaced.is_empty() {
             self.best = self.placed.iter().map(|(place, _)| *place).collect();
@@ -168,7 +174,7 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Takes everything that can come next and only looks.
+    /// Places every read-only operation that can come next.
     fn settle(&mut self) {
         for process in 0..self.processes.len() {
             while let Some(place) = self.processes[process].must.get(self.processes[process].done).copied() {

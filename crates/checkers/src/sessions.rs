@@ -1,24 +1,29 @@
-//! The four session guarantees, and the models just above and below them: causal and eventual consistency.
+//! Checks the four session guarantees and the models just above and below them, causal and eventual
+//! consistency.
 //!
-//! Source: Douglas Terry and others, *Session Guarantees for Weakly Consistent Replicated Data*, 1994. A session is
-//! what one process does, in its order. A read *sees* the write whose value it returns, and maybe others; on each key
-//! it returns the one that comes last in the order of writes, which all servers share. The guarantees say what else
-//! it sees, and how writes are ordered:
+//! Source: Douglas Terry et al., *Session Guarantees for Weakly Consistent Replicated Data*, 1994. A session
+//! is the sequence of one process's operations. A read *sees* the write whose value it returns, and possibly
+//! other writes. For each key, it returns the last visible write in the write order, which all servers share.
+//! The guarantees constrain visibility and the write order:
 //!
-//! - **read your writes**: what the session wrote before;
-//! - **monotonic reads**: what earlier reads of the session saw;
-//! - **writes follow reads**: a write comes after what its session read before, and is not seen without it;
-//! - **monotonic writes**: a write comes after what its session wrote before, and is not seen without it.
+//! - **read your writes**: a read sees the session's earlier writes;
+//! - **monotonic reads**: a read sees every write that the session's earlier reads saw;
+//! - **writes follow reads**: a write follows the writes its session has read, and is never visible without
+//!   them;
+//! - **monotonic writes**: a write follows its session's earlier writes, and is never visible without them.
 //!
-//! Monotonic reads are judged alone. The two guarantees about writes show only to a client whose reads are monotonic, so they
-//! are judged in that company. Read your writes needs to know which of a session's writes is the last, so its company is
-//! monotonic writes. Such a guarantee is violated if no order of writes explains the history with it and its company. If not
-//! even the company alone can be explained, it is unknown, unless the history has nothing that could break it.
+//! Monotonic reads is checked on its own; the others each need a companion guarantee. The two write
+//! guarantees are only observable with monotonic reads, so that is their companion. Read your writes depends
+//! on which of a session's writes is last, so its companion is monotonic writes. A guarantee is violated if
+//! no write order satisfies both it and its companion. If the companion alone is violated, the verdict is
+//! unknown, unless nothing in the history could break the guarantee.
 //!
-//! All four together are causal convergence (Ahmed Bouajjani and others, *On Verifying Causal Consistency*, 2017).
+//! Together, the four amount to causal convergence (Ahmed Bouajjani et al., *On Verifying Causal
+//! Consistency*, 2017).
 //!
-//! Decided for registers, if no value is written twice to a key, as only then a read tells which write it returns.
-//! A write of unknown outcome comes after what its session did before; nothing need come after it.
+//! Only registers are supported, and no value may be written to a key twice, so that each read identifies its
+//! write. A write with an unknown outcome follows its session's earlier operations, but no operation has to
+//! follow it.
 
 use super::history::{History, Op};
 use netsplit_kit::model::{Answer, Call, Datum, Model};
@@ -26,26 +31,26 @@ use netsplit_sim::SortedMap;
 use netsplit_text::{msg, t, tr};
 use std::collections::BTreeMap;
 
-/// What sessions may be promised.
+/// One of the four session guarantees.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Guarantee {
     /// Reads see the session's writes.
     ReadYourWrites,
-    /// Reads see what earlier ones saw.
+    /// Reads see every write that the session's earlier reads saw.
     MonotonicReads,
-    /// Writes come after what was read.
+    /// Writes are ordered after the writes that the session has read.
     WritesFollowReads,
-    /// Writes come after the session's earlier ones.
+    /// Writes are ordered after the session's earlier writes.
     MonotonicWrites,
 }
 
 use Guarantee::{MonotonicReads, MonotonicWrites, ReadYourWrites, WritesFollowReads};
 
 impl Guarantee {
-    /// All four.
+    /// All four guarantees.
     pub const ALL: [Guarantee; 4] = [ReadYourWrites, MonotonicReads, WritesFollowReads, MonotonicWrites];
 
-    /// Its name: `read your writes`.
+    /// Returns the display name, such as `read your writes`.
     pub fn name(self) -> &'static str {
         match self {
             ReadYourWrites => msg!("read your writes"),
@@ -55,7 +60,7 @@ impl Guarantee {
         }
     }
 
-    /// Its name above a verdict, which says what else the verdict depends on.
+    /// Returns the name shown above a verdict, which mentions monotonic reads if the verdict depends on them.
     pub fn full_name(self) -> &'static str {
         match self {
             ReadYourWrites | MonotonicReads => self.name(),
@@ -64,7 +69,7 @@ impl Guarantee {
         }
     }
 
-    /// What it promises, marked for translation.
+    /// Returns a description of the guarantee, marked for translation.
     pub fn about(self) -> &'static str {
         match self {
             ReadYourWrites => {
@@ -82,7 +87,7 @@ impl Guarantee {
         }
     }
 
-    /// The guarantee that it is judged with.
+    /// Returns the companion guarantee that this one is checked together with, if any.
     pub fn company(self) -> Option<Guarantee> {
         match self {
             MonotonicReads => None,
@@ -91,7 +96,8 @@ impl Guarantee {
         }
     }
 
-    /// Whether it restricts a later step of a session because of an earlier one; each is told by whether it writes.
+    /// Returns whether the guarantee constrains a later step of a session because of an earlier one. Each
+    /// argument is `true` for a write and `false` for a read.
     pub fn ties(self, earlier: bool, later: bool) -> bool {
         (earlier, later)
             == match self {
@@ -103,40 +109,40 @@ impl Guarantee {
     }
 }
 
-/// How a guarantee stands.
+/// The result of checking a guarantee.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum GuaranteeVerdict {
     /// Some order of the writes explains the history.
     Holds,
-    /// None does, because of these operations, as places in the history.
+    /// No write order explains the history. Holds the history indices of the conflicting operations.
     Violated(Vec<usize>),
-    /// It cannot be told, and why.
+    /// The checker could not decide, for the given reason.
     Unknown(UnknownReason),
 }
 
-/// Why a guarantee cannot be judged. Operations are places in the history.
+/// The reason why a guarantee can't be checked. Operations are identified by their index in the history.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum UnknownReason {
-    /// The objects are no registers.
+    /// The objects aren't registers.
     #[error("{}", t!("Netsplit can judge this only for registers (reads, writes, compare-and-set)"))]
     Model,
-    /// Two writes of one value to one key.
+    /// These two operations write the same value to the same key.
     #[error(
         "{}",
         t!("Netsplit can't match reads with writes, because the same value was written to a key twice. Give \
             each write a different value")
     )]
     WrittenTwice(usize, usize),
-    /// A read of what nobody wrote.
+    /// This read returned a value that was never written.
     #[error("{}", t!("Netsplit can't judge this, because a read returned a value that was never written"))]
     NeverWritten(usize),
-    /// A read of null from a key that is also deleted, which is a write of null.
+    /// A read returned null from a key that is also deleted (a write of null), so its source is ambiguous.
     #[error(
         "{}",
         t!("Netsplit can't judge this, because a read of null might have seen a delete or the initial state")
     )]
     Deleted,
-    /// The company is violated already.
+    /// The companion guarantee is already violated.
     #[error(
         "{}",
         t!(
@@ -145,17 +151,17 @@ pub enum UnknownReason {
         )
     )]
     Company(Guarantee),
-    /// Too much to look at.
+    /// The search gave up after this many steps.
     #[error("{}", t!("Netsplit stopped searching after {count} steps. Try a shorter history", count = .0))]
     Limit(u64),
 }
 
-/// Judges all four; `limit` is the number of steps for each before it is given up.
+/// Checks all four guarantees, giving up on each after `limit` steps.
 pub fn judge(history: &History, limit: u64) -> [(Guarantee, GuaranteeVerdict); 4] {
     Guarantee::ALL.map(|guarantee| (guarantee, judge_one(history, guarantee, limit)))
 }
 
-/// Judges one guarantee, in at most `limit` steps.
+/// Checks one guarantee, giving up after `limit` steps.
 pub fn judge_one(history: &History, guarantee: Guarantee, limit: u64) -> GuaranteeVerdict {
     let Some(company) = guarantee.company() else { return together(history, &[guarantee], limit) };
     let both = together(history, &[company, guarantee], limit);
@@ -172,7 +178,7 @@ pub fn judge_one(history: &History, guarantee: Guarantee, limit: u64) -> Guarant
     }
 }
 
-/// Judges causal convergence, in at most `limit` steps.
+/// Checks causal convergence, giving up after `limit` steps.
 pub fn causal(history: &History, limit: u64) -> GuaranteeVerdict {
     match eventual(history) {
         GuaranteeVerdict::Holds => together(history, &Guarantee::ALL, limit),
@@ -180,7 +186,8 @@ pub fn causal(history: &History, limit: u64) -> GuaranteeVerdict {
     }
 }
 
-/// Judges what a finite history can show of eventual consistency: no read returns a value before some write of it has begun.
+/// Checks the part of eventual consistency that a finite history can show: no read returns a value before a
+/// write of that value has begun.
 pub fn eventual(history: &History) -> GuaranteeVerdict {
     if !has_registers(history) {
         return GuaranteeVerdict::Unknown(UnknownReason::Model);
@@ -201,7 +208,7 @@ pub fn eventual(history: &History) -> GuaranteeVerdict {
     first.map_or(GuaranteeVerdict::Holds, |read| GuaranteeVerdict::Violated(vec![read]))
 }
 
-/// Whether one order of the writes explains the history under all these guarantees.
+/// Checks whether a single write order explains the history under all the given guarantees.
 fn together(history: &History, under: &[Guarantee], limit: u64) -> GuaranteeVerdict {
     match Reads::of(history).and_then(|reads| Sight::new(history, &reads, under).contradiction(limit)) {
         Ok(None) => GuaranteeVerdict::Holds,
@@ -210,9 +217,10 @@ fn together(history: &History, under: &[Guarantee], limit: u64) -> GuaranteeVerd
     }
 }
 
-/// Whether some session has two steps that the guarantee ties. A read that found nothing restricts nothing after it.
+/// Returns whether some session has two steps that the guarantee constrains. A read that found nothing places
+/// no constraint on later steps.
 fn can_break(history: &History, guarantee: Guarantee) -> bool {
-    // By session: whether it has read a value, and whether it has written one.
+    // For each session, whether it has read a value and whether it has written one.
     let mut sessions: SortedMap<u32, (bool, bool)> = SortedMap::default();
     history.operations.iter().any(|op| {
         let (has_read, has_written) = sessions.get_or_insert_default(op.process);
@@ -232,23 +240,23 @@ fn has_registers(history: &History) -> bool {
         && !history.operations.iter().any(|op| matches!(op.call, Call::Append(_)))
 }
 
-/// Which write each operation returns the value of.
+/// The write that each operation read from.
 struct Reads {
     from: Vec<Source>,
 }
 
-/// Where what an operation returns comes from.
+/// The origin of the value that an operation returned.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Source {
-    /// It returns nothing: it is no read.
+    /// The operation isn't a read.
     NoRead,
-    /// Nobody had written.
+    /// The read found the initial, unwritten state.
     Unwritten,
-    /// From this write.
+    /// The read returned the value of the write at this index.
     Write(usize),
 }
 
-/// What an operation read.
+/// Returns the value that an operation read, if any.
 fn read(op: &Op) -> Option<&Datum> {
     match (&op.call, &op.answer) {
         (Call::Read, Some(Answer::Value(value))) => Some(value),
@@ -257,7 +265,7 @@ fn read(op: &Op) -> Option<&Datum> {
     }
 }
 
-/// What an operation wrote, or may have.
+/// Returns the value that an operation wrote or might have written.
 fn written(op: &Op) -> Option<&Datum> {
     match (&op.call, &op.answer) {
         (Call::Write(value), _) => Some(value),
@@ -293,23 +301,24 @@ impl Reads {
     }
 }
 
-/// The last write to a key that an operation is or sees.
+/// The latest write to a key that is visible through a given operation.
 enum Newest {
-    /// It is on another key: what it sees must be looked at.
+    /// The operation doesn't determine the write, so the search continues with the operations that it sees.
     Elsewhere,
-    /// There is none.
+    /// No write to the key is visible.
     None,
-    /// This one.
+    /// The write at this index is the latest.
     Write(usize),
 }
 
-/// What reads see and how writes are ordered under some guarantees.
+/// The visibility and write-order constraints that a set of guarantees imposes on a history.
 struct Sight<'a> {
     history: &'a History,
     reads: &'a Reads,
-    /// For each operation those that it sees with it.
+    /// For each operation, the operations that are directly visible to it.
     sees: Vec<Vec<usize>>,
-    /// For each operation those that come after it in the order of writes, and the read that says so.
+    /// For each operation, its successors in the write order, each paired with the operation that implies the
+    /// edge.
     before: Vec<Vec<(usize, usize)>>,
 }
 
@@ -318,7 +327,7 @@ impl<'a> Sight<'a> {
         let all = history.operations.len();
         let (sees, before) = (vec![Vec::new(); all], vec![Vec::new(); all]);
         let mut sight = Sight { history, reads, sees, before };
-        // The newest read and the newest write of each session.
+        // The latest read and the latest write of each session.
         let mut sessions: SortedMap<u32, (Option<usize>, Option<usize>)> = SortedMap::default();
         for (place, op) in history.operations.iter().enumerate() {
             let newest = sessions.get_or_insert_default(op.process);
@@ -335,7 +344,7 @@ impl<'a> Sight<'a> {
         sight
     }
 
-    /// Adds an operation and what ties it to the newest read and write of its session.
+    /// Adds an operation, with its constraints relative to the latest read and write of its session.
     fn add(
         &mut self,
         place: usize,
@@ -348,7 +357,8 @@ impl<'a> Sight<'a> {
         let follow = under.contains(&WritesFollowReads);
         if let Source::Write(writer) = self.reads.from[place] {
             self.sees[place].push(writer);
-            // A compare-and-set comes after what it replaced; with reads to be followed, any read does.
+            // A compare-and-set is ordered after the write it read from. Under writes follow reads, so is
+            // every read.
             if is_write || follow {
                 self.before[writer].push((place, place));
             }
@@ -366,10 +376,10 @@ impl<'a> Sight<'a> {
         tie(self, MonotonicWrites, is_write, last_write, true);
     }
 
-    /// The operations that contradict each other, if some do.
+    /// Returns a set of operations that contradict each other, if there is one.
     fn contradiction(mut self, limit: u64) -> Result<Option<Vec<usize>>, UnknownReason> {
         let mut steps = 0;
-        // When each operation was last visited, by the place of the read.
+        // For each operation, the index of the last read whose search visited it.
         let mut visited = vec![usize::MAX; self.sees.len()];
         for reader in 0..self.sees.len() {
             if self.reads.from[reader] == Source::NoRead {
@@ -392,7 +402,7 @@ impl<'a> Sight<'a> {
                         Newest::Write(seen) => match self.reads.from[reader] {
                             Source::Write(from) if from == seen => {}
                             Source::Write(from) => self.before[seen].push((from, reader)),
-                            // It sees a write, but returns that there was none.
+                            // The read sees a write but returned the initial state.
                             _ => return Ok(Some(vec![seen.min(reader), seen.max(reader)])),
                         },
                     }
@@ -402,8 +412,9 @@ impl<'a> Sight<'a> {
         Ok(self.cycle())
     }
 
-    /// Which write to the key of `reader` comes last among those that `seen` is or sees. An operation on the same key
-    /// tells: it is a write, and what it sees comes before it; or it is a read, and returned the last.
+    /// Returns the latest write to `reader`'s key that is visible through `seen`. If `seen` accesses the same
+    /// key, it settles the question: a write follows everything it sees, and a read returned the latest
+    /// write.
     fn newest(&self, reader: usize, seen: usize) -> Newest {
         let op = &self.history.operations[seen];
         if op.key != self.history.operations[reader].key {
@@ -417,10 +428,10 @@ impl<'a> Sight<'a> {
         }
     }
 
-    /// Operations each of which comes before the next, and the last before the first; with the reads that say so.
+    /// Returns the operations on a cycle in the write order, along with the reads that imply its edges.
     fn cycle(&self) -> Option<Vec<usize>> {
         let on_it = self.on_a_cycle()?;
-        // The shortest way back to it.
+        // Find the shortest cycle through `on_it` by breadth-first search.
         let mut came_from: Vec<Option<(usize, usize)>> = vec![None; self.before.len()];
         let mut queue = std::collections::VecDeque::from([on_it]);
         while let (Some(place), None) = (queue.pop_front(), came_from[on_it]) {
@@ -448,8 +459,8 @@ impl<'a> Sight<'a> {
         Some(sorted)
     }
 
-    /// An operation that comes before itself: what is left when everything that comes after nothing is taken away,
-    /// again and again, has such operations, and one is found by going back far enough.
+    /// Returns an operation that lies on a cycle, if any. It repeatedly removes operations without
+    /// predecessors; walking far enough backwards among those that remain must end on a cycle.
     fn on_a_cycle(&self) -> Option<usize> {
         let mut waiting = vec![0_usize; self.before.len()];
         self.before.iter().flatten().for_each(|(next, _)| waiting[*next] += 1);

@@ -1,24 +1,26 @@
-//! The languages besides English: a line here, a catalogue `static/languages/<code>.po` and lessons in `static/lessons/<code>`, which
-//! `build.rs` compiles. In the page they are files of their own, loaded by whoever reads that language: the lessons, what
-//! the page says, what each protocol says, and what is said of labs that are not loaded.
+//! Translations. Each language other than English needs a line in this file, a catalogue at
+//! `static/languages/<code>.po` and lessons in `static/lessons/<code>`, which `build.rs` compiles. In the
+//! browser, translations are loaded on demand, with separate files for the lessons, the interface, each
+//! protocol and the descriptions of unloaded labs.
 
 use crate::lazy::{Lazy, LoadError, lazy};
 use netsplit_text::{Catalogue, one_or_more, speak, spoken};
 
-/// A lesson as it was compiled, after its id.
+/// A lesson's id and its compiled bytes.
 pub type Compiled = (&'static str, &'static [u8]);
 
-/// A language besides English.
+/// A language other than English.
 struct Language {
-    /// What it calls itself: `Deutsch`.
+    /// The language's native name, such as `Deutsch`.
     name: &'static str,
     catalogue: Catalogue,
     lessons: Lazy<&'static [Compiled]>,
     contents: Lazy<&'static [u8]>,
 }
 
-/// Hands the languages to another macro of this file, after what else that is told: code, name, the rule of its plurals
-/// (it must be that of `Plural-Forms` in its catalogue), what stands before tenths and between thousands.
+/// Invokes another macro in this file with the list of languages, after any extra arguments. Each entry has a
+/// code, a name, a plural rule (which must match `Plural-Forms` in its catalogue), and the decimal and
+/// thousands separators.
 macro_rules! languages {
     ($told:ident $($more:tt)*) => {
         $crate::languages::$told! { $($more)*
@@ -32,7 +34,7 @@ macro_rules! declare {
     ($($code:ident $name:literal $form:expr, $marks:expr;)*) => {
         const COUNT: usize = [$(stringify!($code)),*].len();
 
-        /// The languages besides English.
+        /// All languages other than English.
         static LANGUAGES: [Language; COUNT] = [$(Language {
             name: $name,
             catalogue: Catalogue {
@@ -52,7 +54,7 @@ macro_rules! declare {
     };
 }
 
-/// `texts!(raft)` is the [`Texts`] of the protocol in the folder `raft`, for a `static`.
+/// `texts!(raft)` expands to the [`Texts`] of the protocol in the `raft` folder, for use in a `static`.
 macro_rules! texts {
     ($part:ident) => {
         $crate::languages::languages!(texts $part:)
@@ -66,49 +68,50 @@ pub(crate) use {declare, languages, texts};
 
 languages!(declare);
 
-/// What a part of the program says, in each of the languages. `texts!` makes it.
+/// The translations for one part of the program, in every language. Created by `texts!`.
 pub struct Texts(pub(crate) [Lazy<&'static [u8]>; COUNT]);
 
-/// What is said anywhere but in a protocol's folder.
+/// Translations for the general interface, outside the protocols' folders.
 static PAGE: Texts = texts!(page);
 
-/// What the first page says of every lab.
+/// Translations of the lab summaries on the home page.
 static CATALOGUE: Texts = texts!(catalogue);
 
-/// What can be opened in every lab: its scenes, its comparisons, its challenges.
+/// Translations of the titles of every lab's scenes, comparisons and challenges.
 pub static FIND: Texts = texts!(find);
 
-/// The words of every lab, with their definitions.
+/// Translations of every lab's glossary.
 pub static WORDS: Texts = texts!(words);
 
-/// What exercises and exams say.
+/// Translations for exercises and exams.
 pub static PRACTICE: Texts = texts!(practice);
 
-/// What the playground says.
+/// Translations for the playground.
 pub static PLAYGROUND: Texts = texts!(playground);
 
-/// What is said about logs that people open.
+/// Translations for the pages that show a user's own logs.
 pub static OWN_RUNS: Texts = texts!(own_runs);
 
-/// Code and name of every language, English first.
+/// Returns the code and name of every language, English first.
 pub fn names() -> impl Iterator<Item = (&'static str, &'static str)> {
     let others = LANGUAGES.iter().map(|language| (language.catalogue.code, language.name));
     std::iter::once(("en", "English")).chain(others)
 }
 
-/// The place of a language in `LANGUAGES`, if it is one of them.
+/// Returns the index of a language in `LANGUAGES`.
 fn place(code: &str) -> Option<usize> {
     LANGUAGES.iter().position(|language| language.catalogue.code == code)
 }
 
-/// Loads a language and speaks it from here on, as far as the page itself goes ([`learn_texts`] for the rest); where there is
-/// no such language, English stays.
+/// Loads the interface translations for a language and switches to it. Use [`learn_texts`] to load the other
+/// translations. An unknown code leaves the interface in English.
 ///
 /// # Errors
-/// When it does not come.
+/// Fails if the download fails.
 pub async fn learn(code: &str) -> Result<(), LoadError> {
     if let Some(place) = place(code) {
-        // First the texts: without them English stays, with its own decimal points.
+        // Load the translations before switching, so that a failure leaves both the text and the number
+        // format in English.
         let texts = PAGE.0[place].load().await?;
         speak(&LANGUAGES[place].catalogue);
         netsplit_text::learn(texts);
@@ -116,10 +119,10 @@ pub async fn learn(code: &str) -> Result<(), LoadError> {
     Ok(())
 }
 
-/// Loads texts in the language that is spoken, and knows them from here on.
+/// Loads and registers `texts` for the current language.
 ///
 /// # Errors
-/// When they do not come; asking again tries again.
+/// Fails if the download fails. Calling this function again retries it.
 pub async fn learn_texts(texts: &'static Texts) -> Result<(), LoadError> {
     if let Some(place) = place(spoken().code) {
         netsplit_text::learn(texts.0[place].load().await?);
@@ -127,7 +130,8 @@ pub async fn learn_texts(texts: &'static Texts) -> Result<(), LoadError> {
     Ok(())
 }
 
-/// Speaks a language from here on, with all texts, outside the page, where nothing has to be waited for: only this thread does.
+/// Switches the current thread to a language, with all its translations. Only available in native builds,
+/// where nothing has to be downloaded.
 #[cfg(not(target_family = "wasm"))]
 pub fn learn_at_once(code: &str) {
     if let Some(place) = place(code) {
@@ -135,10 +139,10 @@ pub fn learn_at_once(code: &str) {
     }
 }
 
-/// Loads what the first page says, in the language that is spoken.
+/// Loads the home page's translations for the current language.
 ///
 /// # Errors
-/// When it does not come.
+/// Fails if the download fails.
 pub async fn learn_catalogue() -> Result<(), LoadError> {
     if let Some(place) = place(spoken().code) {
         LANGUAGES[place].contents.load().await?;
@@ -146,15 +150,16 @@ pub async fn learn_catalogue() -> Result<(), LoadError> {
     learn_texts(&CATALOGUE).await
 }
 
-/// The table of contents in the language that is spoken, as far as it is loaded and not the English one.
+/// Returns the translated table of contents, or `None` if the current language is English or the translation
+/// isn't loaded.
 pub fn contents() -> Option<&'static [u8]> {
     LANGUAGES[place(spoken().code)?].contents.get()
 }
 
-/// Loads the lessons in the language that is spoken.
+/// Loads the lessons for the current language.
 ///
 /// # Errors
-/// When they do not come.
+/// Fails if the download fails.
 pub async fn load_lessons() -> Result<(), LoadError> {
     match place(spoken().code) {
         Some(place) => LANGUAGES[place].lessons.load().await.map(drop),
@@ -162,7 +167,8 @@ pub async fn load_lessons() -> Result<(), LoadError> {
     }
 }
 
-/// The lessons in the language that is spoken, as far as they are loaded and not the English ones.
+/// Returns the translated lessons. The slice is empty if the current language is English or the translations
+/// aren't loaded.
 pub fn lessons() -> &'static [Compiled] {
     place(spoken().code).and_then(|place| LANGUAGES[place].lessons.get()).unwrap_or_default()
 }

@@ -1,12 +1,12 @@
-//! Names in a `class` attribute.
+//! Builds `class` attributes.
 //!
-//! Yew's `Classes` is a hash set with a good deal of code behind it; here names are put in a row.
+//! Yew's `Classes` is a hash set and pulls in a lot of code, so this module concatenates the names instead.
 
 use yew::AttrValue;
 
-/// What can name a class, or none.
+/// A value that provides an optional class name.
 pub trait Name {
-    /// The name; empty for none.
+    /// Returns the class name, or an empty string if there is none.
     fn name(&self) -> &str;
 }
 
@@ -34,7 +34,7 @@ impl Name for Option<String> {
     }
 }
 
-/// The names that there are, with spaces between.
+/// Joins the non-empty names with spaces.
 pub fn join(names: &[&dyn Name]) -> AttrValue {
     let mut out = String::new();
     for name in names.iter().map(|name| name.name()).filter(|name| !name.is_empty()) {
@@ -46,7 +46,7 @@ pub fn join(names: &[&dyn Name]) -> AttrValue {
     out.into()
 }
 
-/// The value of a `class` attribute: `class!("btn", on.then_some("on"))`.
+/// Builds the value of a `class` attribute: `class!("btn", on.then_some("on"))`.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __class {

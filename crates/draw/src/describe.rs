@@ -1,4 +1,4 @@
-//! What events and messages are, in a few words: for captions, tooltips and lists.
+//! Short descriptions of events and messages, for captions, tooltips and lists.
 
 use super::numbers::milliseconds;
 use netsplit_core::player::Player;
@@ -7,12 +7,12 @@ use netsplit_sim::{
 };
 use netsplit_text::{t, tr};
 
-/// A node's name.
+/// Returns a node's name, or `?` if the node is unknown.
 pub fn name(names: &[String], node: NodeId) -> &str {
     names.get(node.index()).map_or("?", String::as_str)
 }
 
-/// What happened in event `n`: as [`event`] has it; of what somebody was told to do, what was sent.
+/// Describes event `n` like [`event`], except that a command is described by the messages it sent.
 pub fn happened(trace: &Trace, n: u64, names: &[String]) -> String {
     let Some(record) = trace.event(n) else { return String::new() };
     let mut sent = trace.messages_sent_by(n).map(|(_, message)| message);
@@ -27,7 +27,7 @@ pub fn happened(trace: &Trace, n: u64, names: &[String]) -> String {
     }
 }
 
-/// The sentences that the story has about event `n`.
+/// Returns the story lines about event `n`.
 pub fn told(trace: &Trace, n: u64, names: &[String]) -> Vec<String> {
     let Some(record) = trace.event(n) else { return Vec::new() };
     let lines = trace.story.iter_from(trace.story_index_after(When { at: record.at, events: n - 1 }));
@@ -35,28 +35,28 @@ pub fn told(trace: &Trace, n: u64, names: &[String]) -> Vec<String> {
     own.map(|line| line.line.plain_text(names)).collect()
 }
 
-/// Event `n` as the cause of another: where it happened, and what it was.
+/// Describes event `n` for a list of causes: its node, and what happened.
 pub fn cause(trace: &Trace, n: u64, names: &[String]) -> String {
     let node = trace.event(n).map_or("?", |record| name(names, record.node));
     t!("{node}: {what}", node, what = happened(trace, n, names))
 }
 
-/// A line in the list of what led to an event.
+/// An entry in the list of an event's causes.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Cause {
-    /// The instant just after it.
+    /// The instant just after the cause.
     pub when: When,
-    /// Its number; none for a fault.
+    /// The event number, or `None` for a fault.
     pub event: Option<u64>,
-    /// What the story says about it, or else what it was.
+    /// The story's text about the cause, or else a generic description.
     pub text: String,
 }
 
-/// The most faults in a list of causes.
+/// The maximum number of faults in a list of causes.
 const FAULTS_MAX: usize = 8;
 
-/// These events in words, earliest first. For a program, the latest faults before them are listed too: a pause or a partition
-/// isn't an event, but it's usually what a student has to understand.
+/// Describes `events`, earliest first. For a program, the latest faults before them are listed too: a pause
+/// or a partition isn't an event, but it's usually what a student has to understand.
 pub fn causes(player: &Player, events: &[u64]) -> Vec<Cause> {
     let (trace, names) = (player.trace(), player.node_names());
     let of_event = |&event: &u64| {
@@ -98,14 +98,14 @@ pub fn causes(player: &Player, events: &[u64]) -> Vec<Cause> {
     all
 }
 
-/// An event in a line, to choose it by: `14 · B [1,2,0] · [1,0,0] from A`.
+/// Formats an event as a one-line option in a picker: `14 · B [1,2,0] · [1,0,0] from A`.
 pub fn event_option(trace: &Trace, n: u64, names: &[String]) -> String {
     let Some(record) = trace.event(n) else { return String::new() };
     let clock = Value::Clock(record.displayed_logical_clock().vector.to_vec()).display_text(names);
     format!("{n} · {} {clock} · {}", name(names, record.node), happened(trace, n, names))
 }
 
-/// What happened in an event: `AppendEntries T4 from n1`, `election timeout`.
+/// Describes an event briefly, such as `AppendEntries T4 from n1` or `election timeout`.
 pub fn event(trace: &Trace, what: EventKind, names: &[String]) -> String {
     match what {
         EventKind::Start => t!("start").to_owned(),
@@ -121,7 +121,8 @@ pub fn event(trace: &Trace, what: EventKind, names: &[String]) -> String {
     }
 }
 
-/// An event's caption in two lines: the node as it looked afterwards with its vector clock, then what and when.
+/// Returns an event's two-line caption: the node's resulting state and vector clock, then what happened and
+/// when.
 pub fn event_caption(trace: &Trace, n: u64, names: &[String]) -> Option<[String; 2]> {
     let record = trace.event(n)?;
     let epoch =
@@ -131,13 +132,13 @@ pub fn event_caption(trace: &Trace, n: u64, names: &[String]) -> Option<[String;
     Some([first, format!("{} · {}", happened(trace, n, names), milliseconds(record.at))])
 }
 
-/// What a selected event's caption adds: its Lamport clock.
+/// Formats an event's Lamport clock, which is added to the caption of the selected event.
 pub fn lamport(trace: &Trace, n: u64) -> String {
     let said = |clock: u32| t!("Lamport {clock}", clock);
     trace.event(n).map(|record| said(record.displayed_logical_clock().lamport)).unwrap_or_default()
 }
 
-/// A message's caption in two lines: its label and link, then what became of it.
+/// Returns a message's two-line caption: its label and link, then its send time and delivery status.
 pub fn message_caption(message: &MessageRecord, names: &[String]) -> [String; 2] {
     let (from, to) = (name(names, message.name.from), name(names, message.name.to));
     let sent = milliseconds(message.sent);
@@ -147,7 +148,7 @@ pub fn message_caption(message: &MessageRecord, names: &[String]) -> [String; 2]
     ]
 }
 
-/// What becomes of a message.
+/// Describes a message's delivery status.
 pub fn fate(message: &MessageRecord) -> String {
     match message.fate {
         DeliveryStatus::Flying if message.ends == u64::MAX => t!("held until you deliver it").to_owned(),
@@ -166,7 +167,7 @@ pub fn fate(message: &MessageRecord) -> String {
     }
 }
 
-/// How a node stands: `n3 · leader · up`, and how it lies, if it does.
+/// Formats a node's status, such as `n3 · leader · up`, followed by its Byzantine fault if it has one.
 pub fn node_title(node: &NodeFrame, names: &[String]) -> String {
     let title = [name(names, node.id), node.glyph.role.text(), tr(node.health.as_str())].join(" · ");
     match node.fault {

@@ -1,54 +1,54 @@
-//! A run between two instants as an animated picture (GIF), which slides, wikis and mails show without asking.
+//! Encodes part of a run as an animated GIF, a format that slides, wikis and emails can all display.
 //!
-//! Our drawings are flat: each picture keeps its own most frequent colours as they are, and pixels that stay as they
-//! were are left out, so that nothing flickers and files stay small.
+//! The drawings use flat colours, so each frame's palette holds its most frequent colours exactly, and
+//! unchanged pixels are left transparent. This avoids flicker and keeps files small.
 
 use gif::{DisposalMethod, Encoder, EncodingError, Frame, Repeat};
 use netsplit_sim::{Micros, SortedMap, sorted_indices};
 use std::borrow::Cow;
 
-/// Hundredths of a second that each picture is shown: 12.5 a second.
+/// The duration of each frame, in hundredths of a second (12.5 frames per second).
 const DELAY: u16 = 8;
-/// The longest film, seconds.
+/// The maximum length of a film.
 pub const SECONDS_MAX: f64 = 24.0;
-/// The shortest, seconds.
+/// The minimum length of a film.
 pub const SECONDS_MIN: f64 = 1.0;
-/// A palette's colours; the last place is for pixels that stay.
+/// The number of colours in a palette. One more index is reserved for unchanged pixels.
 const COLOURS: usize = 255;
 
-/// A colour: red, green, blue.
 type Rgb = [u8; 3];
 
-/// When the pictures of a film are taken, µs: so many seconds of them, evenly between two instants, both included.
+/// Returns the simulated time of each frame, in µs, for a film that lasts `seconds`. The frames are evenly
+/// spaced from `from` to `until`, inclusive.
 pub fn instants(from: Micros, until: Micros, seconds: f64) -> Vec<Micros> {
     let count = libm::round(seconds * 100.0 / f64::from(DELAY)).max(2.0);
     let step = until.saturating_sub(from) as f64 / (count - 1.0);
     (0..count as u32).map(|i| from + libm::round(f64::from(i) * step) as Micros).collect()
 }
 
-/// A film that is being made.
+/// An animated GIF that is being encoded.
 pub struct Film {
     encoder: Encoder<Vec<u8>>,
     size: (u16, u16),
-    /// What is on the screen so far.
+    /// The pixels of the previous frame.
     last: Vec<u8>,
 }
 
 impl Film {
-    /// An empty film of this width and height, pixels. It runs again and again.
+    /// Creates an empty, endlessly looping film with this width and height in pixels.
     ///
     /// # Errors
-    /// When there can be no such picture.
+    /// Fails if the GIF header can't be encoded.
     pub fn new(size: (u16, u16)) -> Result<Self, EncodingError> {
         let mut encoder = Encoder::new(Vec::new(), size.0, size.1, &[])?;
         encoder.set_repeat(Repeat::Infinite)?;
         Ok(Film { encoder, size, last: Vec::new() })
     }
 
-    /// Adds a picture: red, green, blue and opacity of each pixel, row by row; nothing shines through.
+    /// Adds a frame of opaque RGBA pixels in row-major order.
     ///
     /// # Errors
-    /// When the picture is of another size.
+    /// Fails if the frame doesn't match the film's size.
     pub fn add(&mut self, pixels: Vec<u8>) -> Result<(), EncodingError> {
         let palette = palette(&pixels);
         let mut indexer = Indexer { palette: &palette, known: SortedMap::default(), last: None };
@@ -75,10 +75,10 @@ impl Film {
         Ok(())
     }
 
-    /// The finished file.
+    /// Finishes the GIF and returns its bytes.
     ///
     /// # Errors
-    /// When its end cannot be written.
+    /// Fails if the trailer can't be written.
     pub fn finish(self) -> Result<Vec<u8>, EncodingError> {
         self.encoder.into_inner()
     }
@@ -88,12 +88,12 @@ fn colour_of(pixel: &[u8]) -> Rgb {
     [pixel[0], pixel[1], pixel[2]]
 }
 
-/// The most frequent colours of a picture.
+/// Returns the most frequent colours of a frame.
 fn palette(pixels: &[u8]) -> Vec<Rgb> {
     let mut counts: SortedMap<Rgb, u32> = SortedMap::default();
     let mut rest = pixels.chunks_exact(4).map(colour_of).peekable();
     while let Some(colour) = rest.next() {
-        // Flat drawings: mostly the same colour goes on.
+        // Flat drawings have long runs of one colour, so count a whole run before touching the map.
         let mut run = 1;
         while rest.next_if_eq(&colour).is_some() {
             run += 1;
@@ -106,12 +106,13 @@ fn palette(pixels: &[u8]) -> Vec<Rgb> {
     most_first.into_iter().take(COLOURS).map(|place| colours[place]).collect()
 }
 
-/// Of equally frequent colours those that are left out should lie between others, not all at one end.
+/// Hashes a colour to break ties, so that the colours dropped from the palette are spread out rather than
+/// clustered at one end.
 fn scattered([red, green, blue]: Rgb) -> u32 {
     u32::from_be_bytes([0, red, green, blue]).wrapping_mul(0x9e37_79b1)
 }
 
-/// Finds the place of colours in a palette.
+/// Maps colours to their nearest palette index, with caching.
 struct Indexer<'p> {
     palette: &'p [Rgb],
     known: SortedMap<Rgb, u8>,
@@ -145,7 +146,8 @@ fn nearest(palette: &[Rgb], colour: Rgb) -> u8 {
 mod tests {
     use super::*;
 
-    /// A picture of a flat ground with a square on it, and a ramp of more colours than a palette has.
+    /// Returns a frame with a flat background, a square, and a gradient that has more colours than fit in a
+    /// palette.
     fn picture(at: usize) -> Vec<u8> {
         let pixel = |i: usize| match (i % 64, i / 64) {
             (x, y) if (at..at + 8).contains(&x) && (8..16).contains(&y) => [200, 0, 0, 255],
@@ -176,7 +178,7 @@ mod tests {
                     shown.copy_from_slice(new);
                 }
             }
-            // Frequent colours are as they were, others near.
+            // Frequent colours must be exact, and the rest must be close.
             for (i, (got, wanted)) in shown.chunks_exact(4).zip(picture(at).chunks_exact(4)).enumerate() {
                 let far = got.iter().zip(wanted).map(|(a, b)| a.abs_diff(*b)).max();
                 assert!(

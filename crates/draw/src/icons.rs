@@ -1,14 +1,13 @@
-//! The icons of buttons: paths in a 16 × 16 box.
-#![allow(missing_docs, reason = "an icon is named after what its button does")]
+//! Button icons, as SVG paths in a 16 × 16 box.
 
 use yew::prelude::*;
 
-/// An icon, hidden from those who hear the page.
+/// Renders an icon that is hidden from screen readers.
 pub fn icon(path: &'static str) -> Html {
     html! { <svg viewBox="0 0 16 16" aria-hidden="true"><path d={path} /></svg> }
 }
 
-/// The product's mark.
+/// Renders the Netsplit logo.
 pub fn logo() -> Html {
     html! {
         <svg class="logo" viewBox="0 0 24 24" aria-hidden="true">

@@ -1,5 +1,5 @@
-//! What is drawn and written of a run: for the page, and for the command line, which has no browser. Nothing here names
-//! a protocol.
+//! Renders runs as drawings and text, both for the page and for the command line, which has no browser.
+//! Nothing here is specific to a protocol.
 
 pub mod chart;
 pub mod class;

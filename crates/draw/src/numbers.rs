@@ -1,32 +1,32 @@
-//! Numbers as the page prints them.
+//! Number formatting for the page.
 
 use netsplit_sim::{Micros, format_decimal};
 use netsplit_text::decimal_mark;
 
 pub use netsplit_text::{capital, clock, fixed, seconds, shown, thousands};
 
-/// A time in milliseconds, as captions show it: `4218.4 ms`.
+/// Formats a time in milliseconds for a caption, such as `4218.4 ms`.
 pub fn milliseconds(at: Micros) -> String {
     format!("{}{}{} ms", at / 1_000, decimal_mark(), at % 1_000 / 100)
 }
 
-/// The value, or the bound that it is beyond. (`f64::clamp` names its bounds when it panics, unless it is told them while
-/// it is compiled: that brings 20 KB of conversions of floats into the module.)
+/// Clamps `value` to `low..=high`. Unless its bounds are constants, `f64::clamp` formats them in its panic
+/// message, which adds 20 KB of float formatting code to the Wasm module.
 pub fn within(value: f64, low: f64, high: f64) -> f64 {
     value.max(low).min(high)
 }
 
-/// A number with at most so many decimals: `2`, `2.5`.
+/// Formats a number with at most `places` decimals, such as `2` or `2.5`.
 pub fn number(value: f64, places: u32) -> String {
     format_decimal(libm::round(value * 10_u64.pow(places) as f64) as i64, places)
 }
 
-/// A place for a `transform` attribute.
+/// Formats a translation for a `transform` attribute.
 pub fn translate(x: f64, y: f64) -> String {
     format!("translate({} {})", px(x), px(y))
 }
 
-/// A coordinate for an SVG attribute, in tenths of a pixel.
+/// Formats a coordinate for an SVG attribute, rounded to a tenth of a pixel.
 pub fn px(value: f64) -> String {
     let tenths = libm::round(value * 10.0) as i64;
     let (whole, rest) = (tenths.unsigned_abs() / 10, tenths.unsigned_abs() % 10);

@@ -1,27 +1,27 @@
-//! QR codes of links, for the phones of an audience.
+//! QR codes for links, so that an audience can open them on their phones.
 
 use qrcodegen::{QrCode, QrCodeEcc};
 use std::fmt::Write;
 
-/// A link of more characters makes squares too small to be read from the back of a room.
+/// The maximum length of a link. A longer link makes the squares too small to scan from the back of a room.
 pub const LINK_MAX: usize = 300;
-/// White squares around a code: readers ask for four.
+/// The width of the white border, in squares. Scanners require four.
 const QUIET: i32 = 4;
 
-/// A QR code.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Qr {
-    /// The link that it holds.
+    /// The encoded link.
     pub link: String,
-    /// Whether that is the run's start, because the link of the moment is too long.
+    /// Whether `link` points to the start of the run because the link to the current moment was too long.
     pub of_start: bool,
-    /// The dark squares, as the path of an SVG.
+    /// The dark squares, as an SVG path.
     pub path: String,
-    /// Its width and height in squares, with the white ones around.
+    /// The width and height in squares, including the white border.
     pub side: i32,
 }
 
-/// The code of a moment's link; of the link of the run's start, where the first is too long.
+/// Encodes the link to a moment, falling back to `start`, the link to the start of the run, if `link` is too
+/// long.
 pub fn of(link: &str, start: Option<&str>) -> Option<Qr> {
     let fits = |link: &&str| link.len() <= LINK_MAX;
     let (link, of_start) =
@@ -30,7 +30,7 @@ pub fn of(link: &str, start: Option<&str>) -> Option<Qr> {
     Some(Qr { link: link.to_owned(), of_start, path: path(&code), side: code.size() + 2 * QUIET })
 }
 
-/// The dark squares, those beside each other as one.
+/// Builds the SVG path of the dark squares, merging horizontal runs.
 fn path(code: &QrCode) -> String {
     let mut out = String::new();
     for y in 0..code.size() {
@@ -71,7 +71,7 @@ mod tests {
         let runs =
             path.split('M').skip(1).map(|run| run.split(['h', 'v']).nth(1).unwrap().parse::<i32>().unwrap());
         assert_eq!(runs.sum::<i32>(), dark);
-        // The corner square of a finder is seven wide.
+        // The finder pattern in the corner is seven squares wide.
         assert!(path.starts_with("M4 4h7v1h-7z"), "{path}");
     }
 }

@@ -1,33 +1,33 @@
-//! How two events stand to each other, and why: told from their clocks, entry by entry. They are called a and b, as in
-//! the papers.
+//! The causal relation between two events, explained by comparing their clocks entry by entry. The events are
+//! called a and b, as in the papers.
 
 use super::describe::name;
 use netsplit_sim::{Causality, EventKind, EventRecord, LogicalClock, LogicalClockDisplay, Trace};
 use netsplit_text::t;
 
-/// Events looked through for a pair, at most.
+/// The maximum number of events to search for a pair.
 const LOOK_MAX: u64 = 400;
 
-/// How events a and b stand to each other.
+/// The causal relation between events a and b.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Relation {
-    /// What happened before what, as the world counted it.
+    /// The true causal order, as tracked by the simulator.
     pub truth: Causality,
-    /// What the clocks say that are shown at the events: in a lab whose nodes keep their own, a rule that is off can make
-    /// them wrong.
+    /// The order according to the displayed clocks. If a lab's nodes keep their own clocks, switching off a
+    /// rule can make this wrong.
     pub shown: Causality,
-    /// The clocks shown.
+    /// The displayed clocks of a and b.
     pub clocks: [LogicalClock; 2],
 }
 
-/// How events a and b stand to each other, where vector clocks were kept.
+/// Returns the relation between events a and b, or `None` if no vector clocks were recorded.
 pub fn relation(a: &EventRecord, b: &EventRecord) -> Option<Relation> {
     let clocks = [a, b].map(|event| event.displayed_logical_clock().clone());
     let kept = !a.clock.vector.is_empty();
     kept.then(|| Relation { truth: a.clock.compare(&b.clock), shown: clocks[0].compare(&clocks[1]), clocks })
 }
 
-/// What happened before what, in a sentence.
+/// Describes a causal order in one sentence.
 pub fn verdict(causality: Causality) -> &'static str {
     match causality {
         Causality::Before => t!("a happened before b."),
@@ -37,7 +37,7 @@ pub fn verdict(causality: Causality) -> &'static str {
     }
 }
 
-/// The word of `data-relation`.
+/// Returns the value of the `data-relation` attribute.
 pub fn word(causality: Causality) -> &'static str {
     match causality {
         Causality::Before => "before",
@@ -47,7 +47,7 @@ pub fn word(causality: Causality) -> &'static str {
     }
 }
 
-/// How an entry of a stands to that of b.
+/// Returns the symbol that compares two vector entries.
 pub fn sign(a: u32, b: u32) -> &'static str {
     match a.cmp(&b) {
         std::cmp::Ordering::Less => "<",
@@ -57,12 +57,12 @@ pub fn sign(a: u32, b: u32) -> &'static str {
 }
 
 impl Relation {
-    /// The entries of both vectors, by node.
+    /// Iterates over the corresponding entries of the two vectors, in node order.
     pub fn entries(&self) -> impl Iterator<Item = (u32, u32)> + '_ {
         self.clocks[0].vector.iter().copied().zip(self.clocks[1].vector.iter().copied())
     }
 
-    /// What the vectors say, and by which entries.
+    /// Explains which order the vectors imply, and which entries decide it.
     pub fn why(&self, names: &[String]) -> String {
         let ahead = |a_first: bool| {
             let found = self.entries().position(|(a, b)| if a_first { a > b } else { b > a });
@@ -89,7 +89,7 @@ impl Relation {
         }
     }
 
-    /// What the Lamport clocks say, and what they do not.
+    /// Explains what can and cannot be concluded from the Lamport clocks.
     pub fn lamport(&self) -> String {
         let [a, b] = [self.clocks[0].lamport, self.clocks[1].lamport];
         let (low, high, first) = if a <= b { ("a", "b", a) } else { ("b", "a", b) };
@@ -123,7 +123,7 @@ impl Relation {
         }
     }
 
-    /// That the vectors shown are wrong, if they are.
+    /// Returns a warning if the displayed vectors disagree with the true order.
     pub fn wrong(&self) -> Option<String> {
         let said = || match self.shown {
             Causality::Before => {
@@ -147,13 +147,14 @@ impl Relation {
     }
 }
 
-/// Whether clocks count an event: to start is none where nodes keep their own.
+/// Returns whether logical clocks count this event. A start event doesn't count when nodes keep their own
+/// clocks.
 pub fn counts(event: &EventRecord) -> bool {
     event.kind != EventKind::Start || event.own.is_none()
 }
 
-/// The newest two events up to `edge` of which the first has the lower Lamport clock, and which are concurrent all the
-/// same.
+/// Finds the latest pair of events up to `edge` that are concurrent even though the first has the lower
+/// Lamport clock.
 pub fn ordered_yet_concurrent(trace: &Trace, edge: u64) -> Option<(u64, u64)> {
     let first = edge.saturating_sub(LOOK_MAX) + 1;
     let events =
@@ -168,7 +169,7 @@ pub fn ordered_yet_concurrent(trace: &Trace, edge: u64) -> Option<(u64, u64)> {
     })
 }
 
-/// The clock of an event as it stands beside it, where one is shown.
+/// Returns the clock label to draw beside an event, if clocks are displayed.
 pub fn label(event: &EventRecord, face: Option<LogicalClockDisplay>) -> Option<String> {
     face.filter(|_| counts(event)).map(|face| event.displayed_logical_clock().display_text(face))
 }

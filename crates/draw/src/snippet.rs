@@ -1,32 +1,33 @@
-//! What an author copies into a page of their own to have a lab there (`docs/embedding.md`).
+//! The HTML snippet that an author copies to embed a lab in their own page (see `docs/embedding.md`).
 
-/// How it is put there.
+/// The way a lab is embedded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Form {
-    /// As a `<netsplit-lab>`, with its script.
+    /// As a `<netsplit-lab>` element, with its script.
     Element,
     /// As an `<iframe>`.
     Frame,
 }
 
-/// How it looks; what is as it is anyway is not written.
+/// The appearance of an embedded lab. Default values are left out of the snippet.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Look {
-    /// Its height, CSS pixels.
+    /// The height, in CSS pixels.
     pub height: u32,
     /// `auto`, `light` or `dark`.
     pub theme: &'static str,
     /// `bar`, `full` or `none`.
     pub controls: &'static str,
-    /// The code of the language that it speaks in a frame; an element speaks that of the text around it.
+    /// The language code for an `<iframe>`. A `<netsplit-lab>` element uses the language of the surrounding
+    /// text instead.
     pub language: &'static str,
-    /// What it is called: for those who hear the page, and where no script runs.
+    /// The title, used by screen readers and when scripts don't run.
     pub title: String,
-    /// The id of its lab, of which there is a picture, unless it's the playground.
+    /// The lab's ID, which selects the fallback picture. The playground has no picture.
     pub lab: &'static str,
 }
 
-/// What puts the page of an address (`#/beacon?seed=7`) there; `home` is the address of Netsplit's page.
+/// Returns the HTML that embeds the page at `address`, such as `#/beacon?seed=7`. `home` is Netsplit's URL.
 pub fn snippet(form: Form, address: &str, look: &Look, home: &str) -> String {
     let home = home.split(['#', '?']).next().unwrap_or_default();
     let home = home.strip_suffix("index.html").unwrap_or(home);
@@ -62,7 +63,7 @@ pub fn snippet(form: Form, address: &str, look: &Look, home: &str) -> String {
     }
 }
 
-/// What stands there without scripts, in a feed reader and on paper: a picture, and the way to the lab.
+/// Returns the fallback for feed readers, print and pages without scripts: a picture and a link to the lab.
 fn still(address: &str, look: &Look, home: &str) -> String {
     let theme = if look.theme == "dark" { "dark" } else { "light" };
     let [picture, link, title] =
@@ -77,7 +78,7 @@ fn still(address: &str, look: &Look, home: &str) -> String {
     )
 }
 
-/// The attributes that ask for what an address asks for.
+/// Converts an address to the equivalent `<netsplit-lab>` attributes.
 fn attributes(address: &str) -> Vec<(&str, String)> {
     let path = address.trim_start_matches("#/");
     let (path, query) = path.split_once('?').unwrap_or((path, ""));
@@ -90,7 +91,7 @@ fn attributes(address: &str) -> Vec<(&str, String)> {
     };
     for (key, value) in pairs {
         match key {
-            // An author's own lesson.
+            // A lesson written by the embedding author.
             "from" => all[0].1 = own(value),
             "watch" => {}
             _ => all.push((key, own(value))),
@@ -99,7 +100,7 @@ fn attributes(address: &str) -> Vec<(&str, String)> {
     all
 }
 
-/// A text as the value of an attribute between double quotes.
+/// Escapes text for use in a double-quoted attribute value.
 fn escaped(text: &str) -> String {
     text.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;")
 }

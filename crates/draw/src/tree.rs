@@ -1,4 +1,4 @@
-//! Things that follow each other and fork, as SVG: what counts stands in one row, other branches below it.
+//! Draws a block tree as SVG, with the main chain in the top row and the other branches below it.
 
 use super::class::class;
 use super::describe::name;
@@ -7,22 +7,23 @@ use netsplit_sim::{BlockBranchStatus, BlockTree, BlockTreeNode};
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 
-/// From one to the next, to the right and down, px.
+/// The horizontal and vertical spacing of blocks, in px.
 const STEP: (f64, f64) = (46.0, 46.0);
-/// The size of one, px.
+/// The size of a block, in px.
 const SIZE: (f64, f64) = (36.0, 24.0);
-/// Room above for their numbers, px.
+/// The space at the top for the level numbers, in px.
 const HEAD: f64 = 22.0;
-/// Room above each row where things have signs, px.
+/// The extra space above each row when blocks have marks, in px.
 const SIGNS: f64 = 14.0;
-/// Numbers stand at least so far apart, px.
+/// The minimum distance between level numbers, in px.
 const NUMBERS: f64 = 30.0;
-/// Letters that are smaller than this part of their size are left out.
+/// Below this scale, text is too small to read and is omitted.
 const LEGIBLE: f64 = 0.7;
 
-/// Which row each of them is in, from the top.
+/// Returns the row of each block, counted from the top.
 pub fn rows(nodes: &[BlockTreeNode]) -> Vec<usize> {
-    // Which branch each is on, and where it begins and ends; the first is what counts.
+    // Assign each block to a branch, and record each branch's first and last level. Branch 0 is the main
+    // chain.
     let mut branches: Vec<(u64, u64)> = vec![(0, u64::MAX)];
     let mut on: Vec<usize> = Vec::with_capacity(nodes.len());
     for node in nodes {
@@ -42,7 +43,7 @@ pub fn rows(nodes: &[BlockTreeNode]) -> Vec<usize> {
             }
         });
     }
-    // Each where there is room for all of it, and a gap before the next.
+    // Put each branch in the first row where it fits with a gap before it.
     let mut taken: Vec<Vec<(u64, u64)>> = vec![vec![branches[0]]];
     let mut row_of = vec![0];
     for (first, last) in branches.iter().skip(1) {
@@ -59,21 +60,22 @@ pub fn rows(nodes: &[BlockTreeNode]) -> Vec<usize> {
     on.into_iter().map(|branch| row_of[branch]).collect()
 }
 
-/// How it is drawn.
+/// The options for drawing a block tree.
 pub struct View<'a> {
     /// The nodes' names.
     pub names: &'a [String],
-    /// How large.
+    /// The zoom factor.
     pub scale: f64,
-    /// The one that is picked, by its place.
+    /// The index of the selected block.
     pub picked: Option<usize>,
-    /// The one that somebody has altered: it and all after it no longer hold.
+    /// The index of the block that the reader has tampered with, which invalidates the block and its
+    /// descendants.
     pub altered: Option<usize>,
-    /// Picks one.
+    /// Called with a block's index when the reader selects it.
     pub pick: Callback<usize>,
 }
 
-/// How wide all of it is, px.
+/// Returns the total width of the tree, in px.
 pub fn width(tree: &BlockTree, scale: f64) -> f64 {
     let (first, last) = ends(tree);
     (last - first + 1) as f64 * STEP.0 * scale + 8.0
@@ -84,7 +86,7 @@ fn ends(tree: &BlockTree) -> (u64, u64) {
     (levels().min().unwrap_or(0), levels().max().unwrap_or(0))
 }
 
-/// The tree.
+/// Draws the tree.
 pub fn tree(tree: &BlockTree, view: &View) -> Html {
     let (first, last) = ends(tree);
     let rows = rows(&tree.nodes);
@@ -142,7 +144,7 @@ pub fn tree(tree: &BlockTree, view: &View) -> Html {
     }
 }
 
-/// Whether people count in such steps: 1, 2, 5, 10…
+/// Returns whether `step` is a round number: 1, 2 or 5 times a power of ten.
 fn is_round(step: u64) -> bool {
     let mut rest = step;
     while rest.is_multiple_of(10) {
@@ -151,7 +153,7 @@ fn is_round(step: u64) -> bool {
     matches!(rest, 1 | 2 | 5)
 }
 
-/// What no longer holds when this one is altered.
+/// Returns, for each block, whether tampering with block `altered` invalidates it.
 fn broken(tree: &BlockTree, altered: Option<usize>) -> Vec<bool> {
     let mut broken = vec![false; tree.nodes.len()];
     for (i, node) in tree.nodes.iter().enumerate() {
@@ -160,18 +162,19 @@ fn broken(tree: &BlockTree, altered: Option<usize>) -> Vec<bool> {
     broken
 }
 
-/// From where to where one of them reaches, px.
+/// Returns the left and right edges of a block, in px.
 pub fn span(tree: &BlockTree, node: usize, scale: f64) -> (f64, f64) {
     let left = left(tree.nodes[node].level - ends(tree).0, scale);
     (left, left + SIZE.0 * scale)
 }
 
-/// Where a column begins, px.
+/// Returns the left edge of a column, in px.
 fn left(column: u64, scale: f64) -> f64 {
     column as f64 * STEP.0 * scale + 4.0
 }
 
-/// Where an arrow key leads from this one: back, on (where it forks, to what counts), or to another one of the same level.
+/// Returns the block that an arrow key moves to: the parent, a child (preferring the main chain), or another
+/// block at the same level.
 pub fn node_for_key(nodes: &[BlockTreeNode], from: usize, key: &str) -> Option<usize> {
     let level = nodes.get(from)?.level;
     let mut all = nodes.iter().enumerate();
@@ -199,7 +202,7 @@ fn spoken(tree: &BlockTree) -> String {
     )
 }
 
-/// A block in words: `block 7 of m2, in the chain that counts; m1 m3 go on from here`.
+/// Describes a block in words: its level, label and branch status, and the nodes whose chain ends there.
 fn told(node: &BlockTreeNode, names: &[String]) -> String {
     let stands = match node.status {
         BlockBranchStatus::Main => t!("on the main chain"),
@@ -259,7 +262,7 @@ mod tests {
     fn branches_stand_below_what_counts_and_never_on_each_other() {
         let main = |parent, level| node(parent, level, BlockBranchStatus::Main);
         let side = |parent, level| node(Some(parent), level, BlockBranchStatus::Side);
-        // 0 – 1 – 2 – 3 – 4 count; 1' 2' follow 0, 2" follows 1, 4' follows 3.
+        // The main chain is 0 – 1 – 2 – 3 – 4. Blocks 1' and 2' fork from 0, 2" from 1, and 4' from 3.
         let nodes = [
             main(None, 0),
             main(Some(0), 1),
@@ -276,7 +279,7 @@ mod tests {
 
     #[test]
     fn arrow_keys_lead_along_the_branches() {
-        // 0 – 1 – 2, and 1' beside 1.
+        // The main chain is 0 – 1 – 2, and 1' forks from 0.
         let side = node(Some(0), 1, BlockBranchStatus::Side);
         let nodes = [
             node(None, 0, BlockBranchStatus::Main),

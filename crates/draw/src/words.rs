@@ -1,21 +1,21 @@
-//! Finds the technical words in a text, so that each can carry its definition.
+//! Finds glossary terms in a text, so that each can be shown with its definition.
 
 use netsplit_text::tr_as;
 
-/// A lab's words, each with its definition.
+/// A lab's terms, each with its definition.
 pub type Glossary = &'static [(&'static str, &'static str)];
 
-/// A piece of a text.
+/// A span of text: either plain text or a glossary term.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Piece<'a> {
-    /// Plain words.
+    /// Text that contains no glossary term.
     Plain(&'a str),
-    /// A word of the glossary as it stands in the text, and its place in the glossary.
+    /// A glossary term as written in the text, and its index in the glossary.
     Word(&'a str, usize),
 }
 
-/// Splits a text at the words of a glossary: whole words, whatever their case, the longest that fits first, a
-/// plural `s` with them.
+/// Splits a text at glossary terms. Terms match as whole words, ignoring ASCII case and allowing a plural
+/// `s`, and the longest match wins.
 pub fn split_at_terms<'a>(text: &'a str, glossary: &[(&str, &str)]) -> Vec<Piece<'a>> {
     let forms: Vec<Vec<&str>> = glossary.iter().map(|(word, _)| forms(word).collect()).collect();
     let mut pieces = Vec::new();
@@ -41,7 +41,8 @@ pub fn split_at_terms<'a>(text: &'a str, glossary: &[(&str, &str)]) -> Vec<Piece
     pieces
 }
 
-/// The longest word that `text` begins with, in any of the forms of each: its length in `text` and its place.
+/// Finds the longest term that `text` starts with, in any of the term's forms. Returns the length of the
+/// match and the term's index.
 fn longest(text: &str, words: &[Vec<&str>]) -> Option<(usize, usize)> {
     let fits = |(place, forms): (usize, &Vec<&str>)| {
         let length = forms.iter().filter_map(|form| begins(text, form)).max()?;
@@ -50,7 +51,7 @@ fn longest(text: &str, words: &[Vec<&str>]) -> Option<(usize, usize)> {
     words.iter().enumerate().filter_map(fits).max_by_key(|(length, _)| *length)
 }
 
-/// How much of `text` is this form of a word, with a plural `s` if there is one; none if it begins otherwise.
+/// Returns the length of the match if `text` starts with `form` as a whole word, including any plural `s`.
 fn begins(text: &str, form: &str) -> Option<usize> {
     let length = form.len();
     let same = text.get(..length).is_some_and(|start| start.eq_ignore_ascii_case(form));
@@ -65,28 +66,30 @@ fn begins(text: &str, form: &str) -> Option<usize> {
     }
 }
 
-/// The forms of a word in the reader's language, that of the list first.
+/// Returns the forms of a term in the reader's language, starting with the headword.
 fn forms(word: &str) -> impl Iterator<Item = &str> {
     tr_as(Some("word"), word).split('|')
 }
 
-/// A word as the glossary lists it, in the reader's language.
+/// Returns a term's glossary headword in the reader's language.
 pub fn head(word: &str) -> &str {
     forms(word).next().unwrap_or(word)
 }
 
-/// Letters of Europe's languages, digits, `_`. (Unicode's own tables would bring 12 KB.)
+/// Returns whether a character is a Latin letter, a digit or `_`. Using the full Unicode tables would add 12
+/// KB.
 fn part_of_word(letter: char) -> bool {
     letter.is_ascii_alphanumeric() || letter == '_' || ('\u{c0}'..='\u{24f}').contains(&letter)
 }
 
-/// Whether `text` contains `part`, whatever the case of ASCII letters.
+/// Returns whether `text` contains `part`, ignoring ASCII case.
 pub fn contains(text: &str, part: &str) -> bool {
     let (text, part) = (text.as_bytes(), part.as_bytes());
     text.windows(part.len().max(1)).any(|window| window.eq_ignore_ascii_case(part))
 }
 
-/// The parts of a text, each with whether it is a formula such as `3f + 1`, which a line break would make hard to read.
+/// Splits a text into parts and flags each formula, such as `3f + 1`, which a line break would make hard to
+/// read.
 pub fn split_at_formulas(text: &str) -> impl Iterator<Item = (&str, bool)> {
     let words: Vec<&str> = text.split(' ').collect();
     let is_operator = |i: usize| words.get(i).is_some_and(|word| OPERATORS.contains(word));

@@ -1,17 +1,18 @@
-//! Numbers of proposals, as Paxos has them.
+//! Proposal numbers, as used in Paxos.
 
 use netsplit_sim::{Epoch, NodeId};
 use netsplit_text::msg;
 
-/// The next number above `highest` that is this proposer's own: of two proposers the first has the odd ones (Lamport
-/// 2001, §2.5). So no two proposals ever share a number.
+/// Returns this proposer's next number above `highest`. Proposers draw from disjoint sets, so no two
+/// proposals ever share a number (Lamport 2001, §2.5). With two proposers, for example, the first uses the
+/// odd numbers.
 pub fn next(highest: u64, me: NodeId, proposers: u64) -> u64 {
     let mine = u64::from(me.0) + 1;
     let round = (highest + proposers - mine) / proposers;
     round * proposers + mine
 }
 
-/// A number as an epoch.
+/// Wraps a proposal number in an `Epoch` for display.
 pub fn number(n: u64) -> Epoch {
     Epoch { word: msg!("number"), mark: "#", number: n }
 }

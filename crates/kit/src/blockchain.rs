@@ -1,4 +1,4 @@
-//! Blocks each of which names the one before it by its hash: a tree, whatever decides which of its branches counts.
+//! A tree of blocks, each linked to its parent by hash. Choosing the main branch is left to the protocol.
 
 use super::sha256::Hash;
 use netsplit_sim::{
@@ -9,37 +9,36 @@ use netsplit_text::{t, tn};
 use serde::{Serialize, Serializer};
 use std::rc::Rc;
 
-/// What a chain is made of.
+/// A block that can be stored in a chain.
 pub trait Block: Clone + std::fmt::Debug {
-    /// The hash of all that it says.
+    /// Returns the hash of the block's entire contents.
     fn hash(&self) -> Hash;
-    /// The hash of the block before it.
+    /// Returns the hash of the parent block.
     fn prev(&self) -> Hash;
-    /// How many blocks are before it.
+    /// Returns the number of ancestors that the block has.
     fn height(&self) -> u64;
-    /// What it adds to the weight of its chain.
+    /// Returns the weight that the block adds to its chain.
     fn weight(&self) -> u64;
 }
 
-/// A block with its place in the tree.
+/// A block and its position in the tree.
 #[derive(Clone, Debug)]
 pub struct Entry<B> {
-    /// The block.
     pub block: Rc<B>,
-    /// The weight of it and of all before it, the first one left out.
+    /// The total weight of this block and its ancestors, excluding the root.
     pub weight: u64,
-    /// Where the block before it stands; the first one's is its own.
+    /// The index of the parent block. The root is its own parent.
     pub parent: u32,
 }
 
 impl<B: Block> Serialize for Entry<B> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        // The hash says all that the block does.
+        // The hash covers the block's entire contents, so nothing else needs to be serialised.
         self.block.hash().serialize(serializer)
     }
 }
 
-/// The blocks, in the order in which they became known: each after the one that it follows.
+/// A tree of blocks, stored in insertion order so that every block comes after its parent.
 #[derive(Clone, Debug, Serialize)]
 #[serde(bound = "B: Block")]
 pub struct Chain<B> {
@@ -55,14 +54,14 @@ impl<B> Default for Chain<B> {
 }
 
 impl<B: Block> Chain<B> {
-    /// A tree of its first block alone.
+    /// Creates a tree with `first` as its root.
     pub fn new(first: B) -> Self {
         let mut chain = Chain::default();
         chain.begin(Rc::new(first));
         chain
     }
 
-    /// Puts the first block into an empty tree.
+    /// Inserts the root block into an empty tree.
     pub fn begin(&mut self, first: Rc<B>) {
         self.put(first, 0, 0);
     }
@@ -72,7 +71,7 @@ impl<B: Block> Chain<B> {
         self.entries.push(Entry { block, weight, parent });
     }
 
-    /// Adds a block whose predecessor is known; others are left out.
+    /// Adds a block. Does nothing if its parent is unknown or the block is already present.
     pub fn add(&mut self, block: Rc<B>) {
         if let Some(parent) = self.place(block.prev()).filter(|_| self.place(block.hash()).is_none()) {
             let weight = self.entry(parent).weight + block.weight();
@@ -80,50 +79,50 @@ impl<B: Block> Chain<B> {
         }
     }
 
-    /// How many blocks there are.
+    /// Returns the number of blocks.
     pub fn len(&self) -> usize {
         self.entries.len()
     }
 
-    /// Whether there is none, not even the first.
+    /// Returns whether the tree has no blocks, not even a root.
     pub fn is_empty(&self) -> bool {
         self.entries.is_empty()
     }
 
-    /// Where a block stands among them.
+    /// Returns the index of the block with the given hash.
     pub fn place(&self, hash: Hash) -> Option<u32> {
         self.places.get(&hash).copied()
     }
 
-    /// The block in this place.
+    /// Returns the entry at the given index.
     pub fn entry(&self, place: u32) -> &Entry<B> {
         self.entries.get(place as usize).expect("places are of blocks that are known")
     }
 
-    /// The block with this hash.
+    /// Returns the entry for the block with the given hash.
     pub fn get(&self, hash: Hash) -> Option<&Entry<B>> {
         self.place(hash).map(|place| self.entry(place))
     }
 
-    /// The blocks from this place on.
+    /// Iterates over the entries from index `place` onwards.
     pub fn since(&self, place: usize) -> impl Iterator<Item = &Entry<B>> {
         self.entries.iter_from(place)
     }
 
-    /// The block with this hash and all before it, the newest first.
+    /// Iterates over the block with the given hash and its ancestors, newest first.
     pub fn ancestors(&self, from: Hash) -> impl Iterator<Item = &Entry<B>> {
         let first = self.place(from);
         let before = |place: &u32| Some(self.entry(*place).parent).filter(|parent| parent != place);
         std::iter::successors(first, before).map(|place| self.entry(place))
     }
 
-    /// The block of this height in the chain that ends here.
+    /// Returns the block at `height` in the chain that ends at `end`.
     pub fn block_at_height(&self, end: Hash, height: u64) -> Option<&Rc<B>> {
         let mut back = self.ancestors(end).map(|entry| &entry.block);
         back.find(|block| block.height() <= height).filter(|block| block.height() == height)
     }
 
-    /// The last block that two chains have in common.
+    /// Returns the latest block that two chains have in common.
     pub fn common_ancestor(&self, one: Hash, other: Hash) -> &Entry<B> {
         let (mut one, mut other) = (self.place(one).unwrap_or(0), self.place(other).unwrap_or(0));
         while one != other {
@@ -139,7 +138,7 @@ impl<B: Block> Chain<B> {
         self.entry(one)
     }
 
-    /// Forgets a block and all that follow it.
+    /// Removes a block and all its descendants.
     pub fn forget(&mut self, hash: Hash) {
         let old = std::mem::take(self);
         for entry in old.entries.iter() {
@@ -151,7 +150,7 @@ impl<B: Block> Chain<B> {
         }
     }
 
-    /// These blocks up to the one that somebody has missed, the oldest first: no more than `most`.
+    /// Returns at most `most` consecutive blocks that end with `wanted`, oldest first.
     pub fn blocks_up_to(&self, wanted: Hash, most: usize) -> Vec<Rc<B>> {
         let mut blocks: Vec<Rc<B>> =
             self.ancestors(wanted).take(most).map(|entry| entry.block.clone()).collect();
@@ -160,7 +159,7 @@ impl<B: Block> Chain<B> {
     }
 }
 
-/// Blocks that follow one that is not known yet.
+/// Blocks whose parent isn't in the chain yet.
 #[derive(Clone, Debug, Serialize)]
 #[serde(bound = "B: Serialize")]
 pub struct OrphanBlocks<B>(Vec<Rc<B>>);
@@ -172,7 +171,7 @@ impl<B> Default for OrphanBlocks<B> {
 }
 
 impl<B: Block> OrphanBlocks<B> {
-    /// Lets a block wait.
+    /// Stores a block until its parent arrives, ignoring duplicates.
     pub fn push(&mut self, block: Rc<B>) {
         if self.get(block.hash()).is_none() {
             self.0.push(block);
@@ -183,23 +182,24 @@ impl<B: Block> OrphanBlocks<B> {
         self.0.iter().map(|block| &**block).find(|block| block.hash() == hash)
     }
 
-    /// What is to be asked for when this one is missing: where it waits itself, what that waits for; nothing once that is known.
+    /// Returns the hash of the block to request in order to connect `hash` to the chain, following parent
+    /// links through the stored orphans. Returns `None` if that block is already in `chain`.
     pub fn missing_ancestor(&self, hash: Hash, chain: &Chain<B>) -> Option<Hash> {
         let before = |hash: &Hash| self.get(*hash).map(Block::prev);
         std::iter::successors(Some(hash), before).last().filter(|wanted| chain.place(*wanted).is_none())
     }
 
-    /// One that has waited for this one, if there is any; it waits no longer.
+    /// Removes and returns an orphan whose parent is `hash`, if there is one.
     pub fn take_child_of(&mut self, hash: Hash) -> Option<Rc<B>> {
         let place = self.0.iter().position(|block| block.prev() == hash)?;
         Some(self.0.swap_remove(place))
     }
 }
 
-/// Cells beside a node.
+/// The maximum number of blocks shown beside a node.
 const CELLS: usize = 6;
 
-/// Shows the chain that ends here beside a node, without its first block.
+/// Shows the chain that ends at `end` beside a node, omitting the root.
 pub fn view<B: Block>(chain: &Chain<B>, end: Hash, cell: impl Fn(&B) -> LogCell, out: &mut NodeView) {
     let blocks = || chain.ancestors(end).map(|entry| &*entry.block).take_while(|block| block.height() > 0);
     out.cells = blocks().take(CELLS).map(cell).collect();
@@ -208,18 +208,18 @@ pub fn view<B: Block>(chain: &Chain<B>, end: Hash, cell: impl Fn(&B) -> LogCell,
     out.cells_summary = tn!(out.cells_total, "{n} block", "{n} blocks");
 }
 
-/// Several blocks in a few words: `blocks 3–7`.
+/// Describes a range of blocks by height, as in `blocks 3–7`.
 pub fn describe_blocks<B: Block>(blocks: &[Rc<B>]) -> String {
     let height = |block: Option<&Rc<B>>| block.map_or(0, |block| block.height());
     t!("blocks {first}–{last}", first = height(blocks.first()), last = height(blocks.last()))
 }
 
-/// The beginnings of their hashes.
+/// Returns the blocks' abbreviated hashes as a list.
 pub fn hashes<B: Block>(blocks: &[Rc<B>]) -> Value {
     Value::List(blocks.iter().map(|block| block.hash().short().into()).collect())
 }
 
-/// Who is where, by the ends of the chains that the nodes go on from, in their order.
+/// Groups nodes by the head of their chain. `heads` must yield one hash per node, in id order.
 pub fn nodes_by_head(heads: impl Iterator<Item = Hash>) -> SortedMap<Hash, Vec<NodeId>> {
     let mut at: SortedMap<Hash, Vec<NodeId>> = SortedMap::default();
     for (place, head) in heads.enumerate() {
@@ -228,10 +228,11 @@ pub fn nodes_by_head(heads: impl Iterator<Item = Hash>) -> SortedMap<Hash, Vec<N
     at
 }
 
-/// So many blocks are shown at most, the newest.
+/// The maximum number of blocks in the tree panel. Only the newest are shown.
 const SHOWN: usize = 250;
 
-/// The tree as a panel: the chain that ends in `main` counts, and `show` says of each block how it looks otherwise.
+/// Renders the tree as a panel. The chain that ends at `main` is marked as the main branch, and `show`
+/// determines the rest of each block's appearance.
 pub fn tree<B: Block>(
     title: &'static str,
     chain: &Chain<B>,
@@ -281,7 +282,7 @@ mod tests {
         }
     }
 
-    /// a – b – c – d, and c' after b.
+    /// Builds the chain a – b – c – d, with a fork c' after b.
     fn chain() -> Chain<Word> {
         let mut chain = Chain::new(Word("a", "", 0));
         for word in

@@ -1,4 +1,4 @@
-//! What becomes of two writes to one key whose servers did not know of each other.
+//! Conflict resolution for concurrent writes to the same key.
 
 use super::dotted_versions::{Siblings, Version};
 use netsplit_sim::{Context, Protocol, SortedSet, narrate};
@@ -14,17 +14,18 @@ netsplit_sim::story! {
 netsplit_sim::choices! {
     /// How conflicting writes are resolved.
     pub enum Conflicts {
-        /// The one with the later timestamp stays.
+        /// The write with the later timestamp wins.
         LastWins "the latest wins" => "last write wins",
-        /// Both stay until a server that has both takes another write.
+        /// Both writes are kept as siblings until a server that has both accepts another write.
         KeepBoth "both are kept" => "keep both",
-        /// They are lists, and everything in either of them stays.
+        /// The values are treated as lists and merged into their union.
         Merge "they are merged" => "merge both",
     }
 }
 
 impl Conflicts {
-    /// Puts a version to those that are stored; the order in which versions come is of no account.
+    /// Merges a new version into the stored versions. The result doesn't depend on the order in which
+    /// versions arrive.
     pub fn add_version(self, stored: &mut Siblings, new: &Rc<Version>) {
         let new = Siblings::one(new.clone());
         match self {
@@ -33,7 +34,7 @@ impl Conflicts {
         }
     }
 
-    /// What a client is told.
+    /// Returns the value that a client reads from the stored versions.
     pub fn shown(self, stored: &Siblings) -> Option<String> {
         let mut values: Vec<&str> = Vec::new();
         for version in stored.iter() {
@@ -45,7 +46,7 @@ impl Conflicts {
         (!values.is_empty()).then_some(text)
     }
 
-    /// Tells what has become of a value and its rival, now that this is stored.
+    /// Narrates how the conflict between two values was resolved, given the versions now stored.
     pub fn tell<P: Protocol>(
         self,
         key: &str,
@@ -64,14 +65,14 @@ impl Conflicts {
     }
 }
 
-/// The value that is stored and did not know of this version, nor this of it.
+/// Returns the value of a stored version that is concurrent with `new`, if any.
 pub fn rival(stored: &Siblings, new: &Version) -> Option<Rc<str>> {
     let apart =
         |old: &&Rc<Version>| old.dot != new.dot && !new.past.contains(old.dot) && !old.past.contains(new.dot);
     stored.iter().find(apart).map(|old| old.value.clone())
 }
 
-/// All that stands in any of these lists, once: `eggs, milk` of `milk` and `eggs, milk`.
+/// Returns the sorted union of comma-separated lists. For example, `milk` and `eggs, milk` give `eggs, milk`.
 fn merged(lists: &[&str]) -> String {
     let mut all: SortedSet<&str> = SortedSet::default();
     for item in lists.iter().flat_map(|list| list.split(',')).map(str::trim).filter(|item| !item.is_empty()) {

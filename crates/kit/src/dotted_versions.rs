@@ -1,21 +1,23 @@
-//! Versions of a value: which one descends from which, and which ones are siblings.
+//! Dotted version vectors, which track whether versions of a value descend from each other or are siblings.
 //!
-//! Sources: Stott Parker et al., *Detection of Mutual Inconsistency in Distributed Systems*, 1983, for version vectors;
-//! DeCandia et al., *Dynamo*, 2007, §4.4, for contexts and siblings; Nuno Preguiça et al., *Dotted Version Vectors*, 2010.
-//! A vector alone can't say that somebody has seen a node's second write but not its first, and would take the first for
-//! overwritten. So a version has a name of its own, its dot, beside what it descends from. Where that can't be, the plain
-//! [`super::version_vector`] does.
+//! Sources: Stott Parker et al., *Detection of Mutual Inconsistency in Distributed Systems*, 1983, for
+//! version vectors; DeCandia et al., *Dynamo*, 2007, §4.4, for contexts and siblings; Nuno Preguiça et al.,
+//! *Dotted Version Vectors*, 2010.
+//!
+//! A plain vector can't express that a client has seen a node's second write but not its first, and would
+//! treat the first as overwritten. Each version therefore has a unique identifier, its dot, in addition to
+//! its causal past. Where such gaps can't occur, the plain [`super::version_vector`] is enough.
 
 use netsplit_sim::{Micros, NodeId, SharedVec, Value};
 use serde::Serialize;
 use std::rc::Rc;
 
-/// A version's name: the node that made it, and the how-manyth it was of its key there, from 1.
+/// A version's unique identifier: the node that created the version, and a sequence number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Dot {
-    /// Who made it.
+    /// The node that created the version.
     pub node: NodeId,
-    /// Its number there.
+    /// The version's sequence number for this key at that node, starting at 1.
     pub count: u32,
 }
 
@@ -23,7 +25,7 @@ pub struct Dot {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct VersionSet(Vec<Part>);
 
-/// The versions of one node: all up to a number, and some beyond.
+/// The versions created by one node: a contiguous prefix, plus individual later versions.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 struct Part {
     node: NodeId,
@@ -48,12 +50,11 @@ impl Part {
 }
 
 impl VersionSet {
-    /// Whether it has this version.
     pub fn contains(&self, dot: Dot) -> bool {
         self.0.iter().any(|part| part.node == dot.node && part.contains(dot.count))
     }
 
-    /// Whether it has all of these versions.
+    /// Returns whether this set is a superset of `other`.
     pub fn covers(&self, other: &VersionSet) -> bool {
         other.0.iter().all(|theirs| {
             let mine = self.0.iter().find(|part| part.node == theirs.node);
@@ -63,7 +64,7 @@ impl VersionSet {
         })
     }
 
-    /// How many of these versions it lacks.
+    /// Counts the versions in `other` that are missing from this set.
     fn lacks(&self, other: &VersionSet) -> usize {
         let missing = |theirs: &Part| {
             let mine = self.0.iter().find(|part| part.node == theirs.node);
@@ -74,17 +75,16 @@ impl VersionSet {
         other.0.iter().map(missing).sum()
     }
 
-    /// Whether it has this version and all before it of the same node.
+    /// Returns whether the set contains `last` and all earlier versions from the same node.
     pub fn contains_all_up_to(&self, last: Dot) -> bool {
         self.0.iter().any(|part| part.node == last.node && part.up_to >= last.count)
     }
 
-    /// Adds a version.
     pub fn add(&mut self, dot: Dot) {
         self.part(dot.node).add(dot.count);
     }
 
-    /// Adds all of these versions.
+    /// Adds all the versions in `other` to this set.
     pub fn join(&mut self, other: &VersionSet) {
         for theirs in &other.0 {
             let mine = self.part(theirs.node);
@@ -94,7 +94,8 @@ impl VersionSet {
         }
     }
 
-    /// For each node: up to which number it has all of its versions, and which ones beyond.
+    /// Yields each node with the end of its contiguous prefix of versions and the individual versions after
+    /// that prefix.
     pub fn parts(&self) -> impl Iterator<Item = (NodeId, u32, &[u32])> {
         self.0.iter().map(|part| (part.node, part.up_to, &*part.beyond))
     }
@@ -107,7 +108,8 @@ impl VersionSet {
         &mut self.0[place]
     }
 
-    /// As a version vector: for each node how many of its versions, and where some are missing, which ones.
+    /// Formats the set as a version vector. Each node maps to the length of its contiguous prefix, followed
+    /// by any later versions, as in `2+#4`.
     pub fn vector(&self) -> Value {
         let part = |part: &Part| {
             let mut shown = if part.up_to == 0 { Vec::new() } else { vec![part.up_to.to_string()] };
@@ -118,8 +120,8 @@ impl VersionSet {
     }
 }
 
-/// What somebody who has `theirs` lacks of a log with the versions `own`, in its order. It is mostly the end of the log: so it is
-/// looked for from there.
+/// Returns the entries of `log` that are missing from `theirs`, in log order. `own` is the set of versions in
+/// `log`. The search runs backwards, because missing entries are usually at the end.
 pub fn missing<T: Clone>(
     log: &SharedVec<T>,
     own: &VersionSet,
@@ -132,21 +134,20 @@ pub fn missing<T: Clone>(
     missing
 }
 
-/// A value that somebody wrote, and what they knew when they did.
+/// A written value, together with the versions that its writer had seen.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Version {
-    /// The value.
     pub value: Rc<str>,
-    /// Its name.
+    /// The version's unique identifier.
     pub dot: Dot,
-    /// What it replaces, because its writer had seen it.
+    /// The versions that the writer had seen, which this version supersedes.
     pub past: VersionSet,
-    /// When it was written, by the clock of the node that made it, µs.
+    /// The time of the write in µs, by the clock of the node that created the version.
     pub stamp: Micros,
 }
 
 impl Version {
-    /// What it replaces, and itself: its version vector.
+    /// Returns the version's full version vector: its causal past plus its own dot.
     pub fn history(&self) -> VersionSet {
         let mut history = self.past.clone();
         history.add(self.dot);
@@ -154,42 +155,41 @@ impl Version {
     }
 }
 
-/// Versions of one key of which none descends from another, in the order of their dots. Cheap to clone.
+/// Concurrent versions of one key, sorted by dot. Cheap to clone.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Siblings(Vec<Rc<Version>>);
 
 impl Siblings {
-    /// One version.
+    /// Creates a set that holds a single version.
     pub fn one(version: Rc<Version>) -> Self {
         Siblings(vec![version])
     }
 
-    /// How many there are.
     pub fn len(&self) -> usize {
         self.0.len()
     }
 
-    /// Whether there are none.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// The versions.
+    /// Iterates over the versions in dot order.
     pub fn iter(&self) -> impl Iterator<Item = &Rc<Version>> {
         self.0.iter()
     }
 
-    /// Whether this version is here, or one that descends from it.
+    /// Returns whether a sibling is the version `dot` or descends from it.
     pub fn cover(&self, dot: Dot) -> bool {
         self.0.iter().any(|version| version.dot == dot || version.past.contains(dot))
     }
 
-    /// Whether something is there that is news here.
+    /// Returns whether `those` contains a version that these siblings don't cover.
     pub fn lack(&self, those: &Siblings) -> bool {
         those.0.iter().any(|version| !self.cover(version.dot))
     }
 
-    /// Takes in what is news here and drops what that replaces. The order of mergers is of no account.
+    /// Adds the new versions from `those` and drops the versions that they supersede. The order of merges
+    /// doesn't matter.
     pub fn merge(&mut self, those: &Siblings) {
         for version in &those.0 {
             if self.cover(version.dot) {
@@ -201,22 +201,22 @@ impl Siblings {
         }
     }
 
-    /// Takes in whatever was written last by the clocks, and drops everything else, whether it was seen by its writer or
-    /// not.
+    /// Merges by last writer wins: keeps only the version with the latest timestamp, whether or not its
+    /// writer had seen the others.
     pub fn merge_by_time(&mut self, those: &Siblings) {
         let latest =
             self.0.iter().chain(&those.0).max_by_key(|version| (version.stamp, version.dot)).cloned();
         self.0 = latest.into_iter().collect();
     }
 
-    /// All that they are and replace: the context of who has seen them.
+    /// Returns the siblings and all their ancestors, which is the context of a client that has read them.
     pub fn history(&self) -> VersionSet {
         let mut history = VersionSet::default();
         self.0.iter().for_each(|version| history.join(&version.history()));
         history
     }
 
-    /// A number that differs when the versions do.
+    /// Returns a hash of the siblings' dots, for detecting differences.
     pub fn fingerprint(&self) -> u64 {
         self.0.iter().fold(0, |sum, version| {
             let dot = u64::from(version.dot.node.0) << 32 | u64::from(version.dot.count);
@@ -224,7 +224,8 @@ impl Siblings {
         })
     }
 
-    /// The values as text, none when there are none: `2`, or `1 | 2` of siblings.
+    /// Formats the values as `2`, or as `1 | 2` if there are several siblings. Returns `None` if there are no
+    /// versions.
     pub fn text(&self) -> Option<String> {
         let values: Vec<&str> = self.0.iter().map(|version| &*version.value).collect();
         (!values.is_empty()).then(|| values.join(" | "))
@@ -262,7 +263,7 @@ mod tests {
         into
     }
 
-    /// Dynamo's Figure 3: Sx, Sy and Sz are the nodes 0, 1 and 2.
+    /// Figure 3 of the Dynamo paper, with Sx, Sy and Sz as nodes 0, 1 and 2.
     #[test]
     fn versions_evolve_as_in_figure_3() {
         let d1 = version("D1", (0, 1), &[]);
@@ -281,7 +282,8 @@ mod tests {
         assert_eq!(merged(&[&d5, &siblings]).text().as_deref(), Some("D5"));
     }
 
-    /// Two blind writes at one node; who has seen only the second must not overwrite the first.
+    /// After two blind writes at one node, a client that has seen only the second must not overwrite the
+    /// first.
     #[test]
     fn a_version_that_nobody_saw_is_not_overwritten() {
         let (first, second) = (version("1", (0, 1), &[]), version("2", (0, 2), &[]));
@@ -311,7 +313,7 @@ mod tests {
                 .all(|(node, count)| joined.contains(dot(node, count)) == all.contains(&(node, count))));
         }
 
-        /// Whoever writes has seen some of the versions there are.
+        /// Each writer has seen a random subset of the existing versions.
         #[test]
         fn merging_knows_no_order(writes in prop::collection::vec((0_u16..3, 0_u8..255), 1..9), turn in 0_usize..9) {
             let mut all: Vec<Siblings> = Vec::new();

@@ -1,7 +1,6 @@
-//! Words of the field that several labs use, each defined once. A lab's own words stand in its own glossary.
-#![expect(missing_docs, reason = "each word says itself what it means")]
+//! Glossary terms shared by several labs. Terms specific to one lab are defined in that lab's glossary.
 
-/// A word, and what it means.
+/// A term and its definition.
 pub type Word = (&'static str, &'static str);
 
 pub const ACKNOWLEDGED: Word = ("acknowledged", "Confirmed to the sender as received or completed.");

@@ -1,8 +1,9 @@
-//! The contents of a set, a queue or a long string. A judge keeps a state for every operation, so copies must share nearly
-//! all their memory, and comparing or hashing them must not depend on their length.
+//! The contents of a set, a queue or a long string. A checker keeps a state for every operation, so copies
+//! must share nearly all their memory, and the cost of comparing or hashing them must not depend on their
+//! length.
 //!
-//! This is a treap (Raimund Seidel and Cecilia Aragon, *Randomized Search Trees*, 1996) that is never changed in place. An
-//! item's priority is its hash, so equal contents always have the same shape.
+//! This is an immutable treap (Raimund Seidel and Cecilia Aragon, *Randomized Search Trees*, 1996). An item's
+//! priority is its hash, so equal contents always produce the same shape.
 
 use std::cmp::Ordering;
 use std::hash::{Hash, Hasher};
@@ -14,7 +15,8 @@ pub struct Items<T: Eq>(Option<Rc<Node<T>>>);
 
 #[derive(Debug, PartialEq, Eq)]
 struct Node<T: Eq> {
-    /// The sum of all priorities in this tree. It comes first so that different trees differ immediately.
+    /// The sum of all priorities in this subtree. It is the first field so that comparing unequal trees fails
+    /// fast.
     sum: u64,
     priority: u64,
     item: T,
@@ -41,12 +43,12 @@ impl<T: Eq> Items<T> {
 }
 
 impl<T: Clone + Ord + Hash> Items<T> {
-    /// The least item.
+    /// Returns the smallest item.
     pub fn first(&self) -> Option<&T> {
         self.0.as_ref().map(|node| node.less.first().unwrap_or(&node.item))
     }
 
-    /// The greatest item.
+    /// Returns the largest item.
     pub fn last(&self) -> Option<&T> {
         self.0.as_ref().map(|node| node.greater.last().unwrap_or(&node.item))
     }
@@ -60,7 +62,7 @@ impl<T: Clone + Ord + Hash> Items<T> {
         }
     }
 
-    /// These items and one more.
+    /// Returns a copy of the set with `item` added.
     #[must_use]
     pub fn with(&self, item: T) -> Self {
         let mut hasher = twox_hash::XxHash64::with_seed(0);
@@ -70,7 +72,7 @@ impl<T: Clone + Ord + Hash> Items<T> {
         less.join(&single).join(&greater)
     }
 
-    /// These items except for one.
+    /// Returns a copy of the set with `item` removed.
     #[must_use]
     pub fn without(&self, item: &T) -> Self {
         let (less, greater) = self.split(item);
@@ -82,7 +84,7 @@ impl<T: Clone + Ord + Hash> Items<T> {
         Items(Some(Rc::new(Node { sum, priority, item, less, greater })))
     }
 
-    /// The items that are less than this one, and those that are greater.
+    /// Splits the set into the items less than `at` and the items greater than `at`.
     fn split(&self, at: &T) -> (Self, Self) {
         let Some(node) = &self.0 else { return (Items(None), Items(None)) };
         match at.cmp(&node.item) {
@@ -98,7 +100,7 @@ impl<T: Clone + Ord + Hash> Items<T> {
         }
     }
 
-    /// These items and others, all of which are greater.
+    /// Joins this set with `greater`, whose items must all be greater than the items in this set.
     fn join(&self, greater: &Self) -> Self {
         match (&self.0, &greater.0) {
             (None, _) => greater.clone(),
@@ -112,7 +114,7 @@ impl<T: Clone + Ord + Hash> Items<T> {
 }
 
 impl<T: Clone + Ord + Hash> Node<T> {
-    /// Its item above other subtrees.
+    /// Builds a tree with this node's item at the root and the given subtrees.
     fn above(&self, less: Items<T>, greater: Items<T>) -> Items<T> {
         Items::tree(self.priority, self.item.clone(), less, greater)
     }

@@ -1,5 +1,5 @@
-//! A key–value store as a state machine, which remembers what it answered to each client so that a request that
-//! comes twice takes effect once (the Raft paper, §8).
+//! A key–value state machine. It caches the last response to each client, so that a duplicate request takes
+//! effect only once (the Raft paper, §8).
 
 use netsplit_sim::{
     ArgumentKind, ArgumentSpec, CommandCall, CommandError, CommandIssuer, CommandSpec, NodeId, NodeView,
@@ -10,20 +10,20 @@ use serde::Serialize;
 use std::fmt;
 use std::rc::Rc;
 
-/// So many keys are shown at a node.
+/// The maximum number of keys shown as badges on a node.
 const BADGES: usize = 2;
 
-/// The longest key or value, in characters.
+/// The maximum length of a key or value, in characters.
 const TEXT_MAX: usize = 12;
 
-/// The key of the commands `write` and `read`.
+/// The key argument of the `write` and `read` commands.
 pub const KEY: ArgumentSpec =
     ArgumentSpec { name: msg!("key"), default: "x", kind: ArgumentKind::Text(TEXT_MAX) };
-/// The value of the command `write`.
+/// The value argument of the `write` command.
 pub const VALUE: ArgumentSpec =
     ArgumentSpec { name: msg!("value"), default: "1", kind: ArgumentKind::Text(TEXT_MAX) };
 
-/// A client writes.
+/// The command that makes a client write a value.
 pub const WRITE: CommandSpec = CommandSpec {
     name: "write",
     label: msg!("Write"),
@@ -32,7 +32,7 @@ pub const WRITE: CommandSpec = CommandSpec {
     issuer: CommandIssuer::Client,
     arguments: &[KEY, VALUE],
 };
-/// A client reads.
+/// The command that makes a client read a key.
 pub const READ: CommandSpec = CommandSpec {
     name: "read",
     label: msg!("Read"),
@@ -45,27 +45,27 @@ pub const READ: CommandSpec = CommandSpec {
 /// An operation on the store.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Op {
-    /// On which key.
+    /// The key to read or write.
     pub key: Rc<str>,
-    /// What to write there; none = a read.
+    /// The value to write, or `None` for a read.
     pub value: Option<Rc<str>>,
 }
 
 impl Op {
-    /// Writes `value` under `key`.
+    /// Creates an operation that writes `value` to `key`.
     pub fn write(key: &str, value: &str) -> Self {
         Op { key: key.into(), value: Some(value.into()) }
     }
 
-    /// Reads what is under `key`.
+    /// Creates an operation that reads `key`.
     pub fn read(key: &str) -> Self {
         Op { key: key.into(), value: None }
     }
 
-    /// What the command `write` or `read` asks for.
+    /// Parses a `write` or `read` command.
     ///
     /// # Errors
-    /// When it is another command, or its key or value is missing or too long.
+    /// Fails for any other command, or if the key or value is missing or too long.
     pub fn of(line: &CommandCall) -> Result<Self, CommandError> {
         let text = |argument: &ArgumentSpec| line.text_arg(argument.name, TEXT_MAX);
         match line.name.as_str() {
@@ -75,13 +75,13 @@ impl Op {
         }
     }
 
-    /// Its name in a history: `read` or `write`.
+    /// Returns the operation's name in a history: `read` or `write`.
     pub fn name(&self) -> &'static str {
         if self.value.is_some() { "write" } else { "read" }
     }
 }
 
-/// `x←5` for a write, `x?` for a read.
+/// Formats a write as `x←5` and a read as `x?`.
 impl fmt::Display for Op {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &self.value {
@@ -91,23 +91,23 @@ impl fmt::Display for Op {
     }
 }
 
-/// What makes a request unique: a client gives each of its requests a serial number.
+/// Uniquely identifies a request by its client, session and serial number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct RequestId {
-    /// Who asks.
+    /// The client that sent the request.
     pub client: NodeId,
-    /// Which life of it: a client that restarts has forgotten its serial numbers and begins a new session.
+    /// The client's session. A client that restarts has forgotten its serial numbers, so it starts a new
+    /// session.
     pub session: u32,
-    /// The number of the request in its session, from 1.
+    /// The request's number within its session, starting at 1.
     pub serial: u32,
 }
 
-/// A change of the data, as logs have it.
+/// A write, as stored in a log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Update {
-    /// The client's request that it answers.
+    /// The client request that caused the write.
     pub origin: RequestId,
-    /// The write.
     pub op: Op,
 }
 
@@ -117,17 +117,17 @@ impl fmt::Display for Update {
     }
 }
 
-/// What the store answered last in a session.
+/// The store's most recent response in a session.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 struct Answered {
     serial: u32,
     response: Response,
 }
 
-/// What a read found; none for a write, or when nothing is there.
+/// The value returned by a read. It is `None` for a write or a missing key.
 pub type Response = Option<Rc<str>>;
 
-/// The store. Cheap to clone; copies itself when it is changed while shared.
+/// A copy-on-write key–value store that is cheap to clone.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Store {
     data: Rc<SortedMap<Rc<str>, Rc<str>>>,
@@ -135,13 +135,14 @@ pub struct Store {
 }
 
 impl Store {
-    /// What was answered to this request, if it has taken effect already.
+    /// Returns the cached response if the request has already been applied.
     pub fn answered(&self, origin: RequestId) -> Option<Response> {
         let last = self.sessions.get(&(origin.client, origin.session))?;
         (origin.serial <= last.serial).then(|| last.response.clone())
     }
 
-    /// Carries out an operation, unless this very request has taken effect before; returns the answer.
+    /// Applies an operation and returns its response. A duplicate request gets the cached response instead of
+    /// being applied again.
     pub fn apply(&mut self, origin: Option<RequestId>, op: &Op) -> Response {
         if let Some(response) = origin.and_then(|origin| self.answered(origin)) {
             return response;
@@ -160,19 +161,19 @@ impl Store {
         response
     }
 
-    /// What is under `key`.
+    /// Returns the value stored under `key`.
     pub fn read(&self, key: &str) -> Response {
         self.data.get(key).cloned()
     }
 
-    /// The first of its data, as badges of a node: `x = 5`.
+    /// Adds the first few entries to a node's view as badges, such as `x = 5`.
     pub fn badges(&self, out: &mut NodeView) {
         for (key, value) in self.iter().take(BADGES) {
             out.add_badge(format!("{key} = {value}"), Tone::Good);
         }
     }
 
-    /// All keys and values, by key.
+    /// Iterates over all keys and values in key order.
     pub fn iter(&self) -> impl Iterator<Item = (&str, &str)> {
         self.data.iter().map(|(key, value)| (&**key, &**value))
     }

@@ -1,5 +1,5 @@
-//! What several protocols share: logs, majorities, a key–value store, clients, experiments, isolation, and how a lab is
-//! described.
+//! Building blocks shared by several protocols: logs, majorities, a key–value store, clients, experiments,
+//! isolation, and lab descriptions.
 
 pub mod ballot;
 pub mod blockchain;

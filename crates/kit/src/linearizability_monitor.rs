@@ -1,16 +1,17 @@
-//! Linearizability as a run goes on: is there an order of the clients' operations, each at one instant between its
-//! call and its answer, in which every answer is right?
+//! An online linearizability checker: can the clients' operations be ordered, each at one instant between its
+//! call and its reply, so that every reply is correct?
 //!
-//! Sources: Maurice Herlihy and Jeannette Wing, *Linearizability: A Correctness Condition for Concurrent Objects*,
-//! 1990, whose locality lets every key be judged by itself; Gavin Lowe, *Testing for Linearizability*, 2017: the
-//! *just-in-time* algorithm. For each key it keeps every configuration that explains what was answered so far: a
-//! state, and the open operations that have taken effect already, with the answers that they must then get. An
-//! operation takes effect no earlier than some answer needs it to. When an answer leaves no configuration, no order
-//! explains it.
+//! Sources: Maurice Herlihy and Jeannette Wing, *Linearizability: A Correctness Condition for Concurrent
+//! Objects*, 1990, whose locality property lets each key be checked separately; Gavin Lowe, *Testing for
+//! Linearizability*, 2017, for the *just-in-time* algorithm. For each key, the checker keeps every
+//! configuration that is consistent with the replies so far. A configuration is a state, plus the pending
+//! operations that have already taken effect and the replies they must get. An operation takes effect only
+//! when some reply requires it. If a reply rules out every configuration, the history isn't linearizable.
 //!
-//! An operation whose client has given up may take effect at any time, or never. Nothing will tell which, so of two
-//! configurations that differ only in such operations, the one with fewer of them can do all that the other can, and
-//! the other is forgotten (Lowe has no such operations; they would double the configurations every time).
+//! An operation whose client has given up may take effect at any time, or never, and no reply will settle the
+//! question. If two configurations differ only in such operations, the configuration that has applied fewer
+//! of them subsumes the other, which is dropped. (Lowe has no abandoned operations. Without this pruning,
+//! each would double the number of configurations.)
 
 use super::kv::Op;
 use super::model::{Answer, Call, Model, State};
@@ -18,8 +19,8 @@ use netsplit_sim::{NodeId, Operation, OperationUpdates, Outcome, PropertyReport,
 use netsplit_text::{msg, t};
 use std::rc::Rc;
 
-/// With more configurations than this the key can no longer be judged. A key on which eight operations are open at a
-/// time stays below it.
+/// The checker gives up on a key that has more configurations than this. A key with eight concurrent
+/// operations stays below the limit.
 const CONFIGURATIONS_MAX: usize = 4_000;
 
 const NO_CLIENT: NodeId = NodeId(u16::MAX);
@@ -28,58 +29,58 @@ netsplit_sim::story! {
     NOT_LINEAR "kit.not-linear" "{0} sent {1} and got the reply “{2}”, but {3}. The service isn't linearizable.";
 }
 
-/// The property, for a lab's table.
+/// The description of linearizability in a lab's table of properties.
 pub const ABOUT: &str = msg!(
     "The service is linearizable: every operation appears to take effect at a single instant between its \
      request and its reply, as if there were only one copy of the data."
 );
 
-/// What is known of a history so far. Cheap to clone.
+/// Checks a history for linearizability incrementally, as the run proceeds. Cheap to clone.
 #[derive(Clone, Debug, Default)]
 pub struct LinearizabilityMonitor {
     objects: Rc<SortedMap<Rc<str>, Rc<Object>>>,
-    /// How many writes no client asked for.
+    /// The number of writes that no client requested.
     without_client: u32,
 }
 
-/// What an answer says about a key.
+/// The result of checking a reply against a key's history.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Finding {
-    /// Some order explains it.
+    /// At least one order of the operations is consistent with the reply.
     Explained,
-    /// No order explains it: it could only have been one of these.
+    /// No order of the operations is consistent with the reply. Holds the replies that were possible.
     Impossible(Vec<Answer>),
-    /// There is too much to be looked at; from here on this key is not judged.
+    /// There are too many configurations to explore, so the key is no longer checked.
     Unsure,
 }
 
-/// One key.
+/// The checker's state for one key.
 #[derive(Clone, Debug)]
 struct Object {
     open: Vec<Open>,
     configurations: Vec<Configuration>,
 }
 
-/// An operation that has no answer.
+/// An operation that has been invoked but has had no reply.
 #[derive(Clone, Debug)]
 struct Open {
     number: u32,
     client: NodeId,
     call: Call,
-    /// Its client no longer waits.
+    /// Whether the client has stopped waiting for the reply.
     given_up: bool,
 }
 
-/// One way to explain all answers so far.
+/// One possible linearization of the replies so far.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Configuration {
     state: State,
-    /// The open operations that have taken effect, by number, and what they must answer.
+    /// The pending operations that have taken effect, sorted by number, each with the reply it must get.
     done: Vec<(u32, Answer)>,
 }
 
 impl LinearizabilityMonitor {
-    /// Takes in what clients asked and were told in an event, and reports what is wrong.
+    /// Checks the operations that began or ended during an event, and reports any violation.
     pub fn observe(
         &mut self,
         model: Model,
@@ -87,7 +88,8 @@ impl LinearizabilityMonitor {
         property: usize,
         report: &mut PropertyReport,
     ) {
-        // What began in this event cannot be ordered before what was answered in it.
+        // An operation invoked during this event can't be ordered before an earlier operation that completed
+        // during it.
         let (late, early) =
             asked.ended.iter().partition::<Vec<u32>, _>(|number| **number >= asked.first_new_operation);
         for number in early {
@@ -106,7 +108,7 @@ impl LinearizabilityMonitor {
         }
     }
 
-    /// An operation has ended.
+    /// Checks the outcome of a completed operation, and reports a violation if that outcome is impossible.
     fn end(
         &mut self,
         model: Model,
@@ -143,7 +145,7 @@ impl LinearizabilityMonitor {
         }
     }
 
-    /// An operation on `key` has been invoked.
+    /// Records the invocation of an operation on `key`.
     pub fn invoke(&mut self, model: Model, key: &str, number: u32, client: NodeId, call: Call) {
         let objects = Rc::make_mut(&mut self.objects);
         if !objects.contains(key) {
@@ -155,7 +157,8 @@ impl LinearizabilityMonitor {
         }
     }
 
-    /// Takes in a write to a key–value store that no client asked for, and that takes effect now. Ignores a read.
+    /// Records a key–value write that no client requested and that takes effect immediately. Reads are
+    /// ignored.
     pub fn apply_write_without_client(&mut self, op: &Op, property: usize, report: &mut PropertyReport) {
         let Some(number) = self.invoke_without_client(op) else { return };
         if self.answer(&op.key, number, &Answer::Done) == Finding::Unsure {
@@ -163,7 +166,7 @@ impl LinearizabilityMonitor {
         }
     }
 
-    /// The same for a write that can take effect at any time from now on, or never.
+    /// Records a write that no client requested and that may take effect at any later time, or never.
     pub fn allow_write_without_client(&mut self, op: &Op) {
         if let Some(number) = self.invoke_without_client(op) {
             self.give_up(NO_CLIENT, Some(number));
@@ -172,19 +175,19 @@ impl LinearizabilityMonitor {
 
     fn invoke_without_client(&mut self, op: &Op) -> Option<u32> {
         let call = Call::Write(Some(op.value.as_deref()?).into());
-        // Counted from the top, so that no client's operation has the same number.
+        // Count down from the maximum to avoid colliding with the numbers of client operations.
         let number = u32::MAX - self.without_client;
         self.without_client += 1;
         self.invoke(Model::KeyValue, &op.key, number, NO_CLIENT, call);
         Some(number)
     }
 
-    /// An operation on `key` has been answered.
+    /// Records the reply to an operation on `key`, and checks that the reply is possible.
     pub fn answer(&mut self, key: &str, number: u32, answer: &Answer) -> Finding {
         self.change(key, |object| object.answer(number, answer))
     }
 
-    /// An operation on `key` turned out to have had no effect.
+    /// Records that an operation on `key` had no effect.
     pub fn on_no_effect(&mut self, key: &str, number: u32) -> Finding {
         self.change(key, |object| {
             object.open.retain(|open| open.number != number);
@@ -193,7 +196,8 @@ impl LinearizabilityMonitor {
         })
     }
 
-    /// A client no longer waits for an operation, or for any of its own.
+    /// Records that `client` has stopped waiting for operation `number`, or for all its operations if
+    /// `number` is `None`.
     pub fn give_up(&mut self, client: NodeId, number: Option<u32>) -> Finding {
         let waits =
             |open: &Open| open.client == client && !open.given_up && number.is_none_or(|n| n == open.number);
@@ -217,7 +221,8 @@ impl LinearizabilityMonitor {
 }
 
 impl Object {
-    /// Whether it is still judged: not after a violation, nor when there was too much to look at.
+    /// Returns whether the key is still being checked. Checking stops after a violation, or when there are
+    /// too many configurations.
     fn judged(&self) -> bool {
         !self.configurations.is_empty()
     }
@@ -253,10 +258,12 @@ impl Object {
         if self.judged() { Finding::Explained } else { Finding::Impossible(could) }
     }
 
-    /// All configurations that open operations other than `number` can lead to, where it has not taken effect yet.
+    /// Returns every configuration that is reachable by applying pending operations before operation
+    /// `number`, or `None` if there are too many.
     fn reach(&self, number: u32) -> Option<Vec<Configuration>> {
         let mut reached = self.configurations.clone();
-        // Only configurations with the same state can replace each other, and comparing all pairs is slow.
+        // Group by state: a configuration can only subsume another with the same state, and comparing all
+        // pairs is slow.
         let mut groups = Vec::new();
         for (place, known) in reached.iter().enumerate() {
             group_of(&known.state, &mut groups).push(place);
@@ -283,7 +290,8 @@ impl Object {
         Some(reached)
     }
 
-    /// Whether `one` can do nothing that `other` cannot: it is the same but for operations that nobody waits for.
+    /// Returns whether `other` subsumes `one`: they are the same, except that `one` may have applied more
+    /// abandoned operations.
     fn no_better(&self, one: &Configuration, other: &Configuration) -> bool {
         let given_up = |number: u32| self.open.iter().any(|open| open.number == number && open.given_up);
         one.state == other.state
@@ -307,18 +315,19 @@ impl Object {
 }
 
 impl Configuration {
-    /// What an operation must answer, if it has taken effect.
+    /// Returns the reply that operation `number` must get, or `None` if it hasn't taken effect.
     fn answer_of(&self, number: u32) -> Option<&Answer> {
         self.done.iter().find(|(other, _)| *other == number).map(|(_, answer)| answer)
     }
 
-    /// The configuration after an open operation has taken effect, if it can and has not yet.
+    /// Returns the configuration after applying a pending operation, or `None` if the operation can't be
+    /// applied or has been already.
     fn after(&self, open: &Open) -> Option<Configuration> {
         if self.answer_of(open.number).is_some() {
             return None;
         }
         let (state, answer) = self.state.step(&open.call)?;
-        // What nobody waits for matters only by what it changes.
+        // An abandoned operation matters only if it changes the state.
         if open.given_up && state == self.state {
             return None;
         }
@@ -328,7 +337,7 @@ impl Configuration {
     }
 }
 
-/// The places of the configurations that have this state.
+/// Returns the indices of the configurations with `state`, adding an empty group if there are none.
 fn group_of<'a>(state: &State, groups: &'a mut Vec<(State, Vec<usize>)>) -> &'a mut Vec<usize> {
     let place = groups.iter().position(|(known, _)| known == state).unwrap_or_else(|| {
         groups.push((state.clone(), Vec::new()));
@@ -337,22 +346,22 @@ fn group_of<'a>(state: &State, groups: &'a mut Vec<(State, Vec<usize>)>) -> &'a 
     &mut groups[place].1
 }
 
-/// What an outcome says about an operation.
+/// An operation's outcome, as the checker interprets it.
 pub enum Ended {
-    /// It took effect with this answer.
+    /// The operation took effect and returned this reply.
     Answered(Answer),
-    /// It had no effect, and tells nothing else.
+    /// The operation had no effect and reveals nothing about the state.
     Void,
-    /// It may have taken effect, or still may.
+    /// The operation may have taken effect, or may do so later.
     Unknown,
 }
 
-/// The call of an operation in a run, if the model has it.
+/// Converts a run's operation to a call, or returns `None` if the model doesn't support the operation.
 pub fn call_of(model: Model, operation: &Operation) -> Option<Call> {
     model.call(operation.f, operation.value.as_deref().into())
 }
 
-/// What an operation's outcome says about its call.
+/// Interprets a client's `outcome` as the result of `call`.
 pub fn outcome_of(call: &Call, outcome: &Outcome) -> Ended {
     match outcome {
         Outcome::Ok(value) if call.asks() => Ended::Answered(Answer::Value(value.as_deref().into())),
@@ -362,7 +371,7 @@ pub fn outcome_of(call: &Call, outcome: &Outcome) -> Ended {
     }
 }
 
-/// What would have been right, in words.
+/// Describes the replies that were possible, for a violation message.
 fn only(could: &[Answer]) -> String {
     let answers = could.iter().map(Answer::to_string).reduce(|one, other| t!("{one} or {other}", one, other));
     match answers {
@@ -378,7 +387,7 @@ mod tests {
 
     const READER: NodeId = NodeId(9);
 
-    /// A history of one register; every write is by another client.
+    /// The history of a single register, in which each write comes from a different client.
     struct Register(LinearizabilityMonitor);
 
     impl Register {

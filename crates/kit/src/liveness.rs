@@ -1,6 +1,7 @@
-//! Liveness of a service with a leader: there is one, and clients get their replies.
+//! Liveness for a leader-based service: a leader gets elected, and clients get their replies.
 //!
-//! An election or an open request is normal at any moment, so what counts is how long they last.
+//! An election or a pending request is normal at any given moment, so the monitor measures how long each
+//! lasts.
 
 use super::quorum::Tally;
 use netsplit_sim::{MS, Micros, MonitorContext, NodeId, Protocol, SortedMap};
@@ -9,28 +10,29 @@ use netsplit_text::msg;
 /// How long the servers can be without a leader, or a client without its reply, once the faults are over.
 pub const DEADLINE: Micros = 5_000 * MS;
 
-/// The property, for a lab's table.
+/// The description of liveness in a lab's table of properties.
 pub const ABOUT: &str = msg!(
     "Once the faults are over, a leader is eventually elected, and every waiting client gets its reply."
 );
 
-/// Whether the deadline leaves time for eight elections and two retries. With longer timeouts, missing it means nothing.
+/// Returns whether the deadline leaves time for eight elections and two retries. If it doesn't, a missed
+/// deadline proves nothing.
 pub fn fits_deadline(election_timeout: Micros, client_timeout: Micros) -> bool {
     8 * election_timeout + 2 * client_timeout <= DEADLINE
 }
 
-/// Who is being waited for, and since when.
+/// Tracks how long the servers have been without a leader, and how long each client has been waiting.
 #[derive(Clone, Debug, Default)]
 pub struct LivenessMonitor {
     leaders: Tally,
-    /// When a server was last seen to lead.
+    /// The last time at which a server was observed to be the leader.
     last_led: Micros,
     /// When each waiting client first sent its request.
     requests: SortedMap<NodeId, Micros>,
 }
 
 impl LivenessMonitor {
-    /// Takes in an event at a server, which `leads` after it or doesn't.
+    /// Records an event at a server. `leads` is whether the server is a leader after the event.
     pub fn observe_server<P: Protocol>(&mut self, seen: &MonitorContext<P>, leads: bool) {
         if self.leaders.contains(seen.node) {
             self.last_led = seen.when.at;
@@ -38,7 +40,7 @@ impl LivenessMonitor {
         self.leaders = if leads { self.leaders.with(seen.node) } else { self.leaders.without(seen.node) };
     }
 
-    /// Takes in an event at a client that sends one request at a time.
+    /// Records an event at a client that sends one request at a time.
     pub fn observe_client<P: Protocol>(&mut self, seen: &MonitorContext<P>) {
         let operations = &seen.operations;
         if (operations.first_new_operation as usize) < operations.history.len() {
@@ -48,7 +50,7 @@ impl LivenessMonitor {
         }
     }
 
-    /// When the longest wait began, for a leader or for a reply.
+    /// Returns the start time of the longest current wait for a leader or a reply.
     pub fn waiting_since(&self) -> Option<Micros> {
         let leaderless = (self.leaders.count() == 0).then_some(self.last_led);
         self.requests.iter().map(|(_, sent)| *sent).chain(leaderless).min()

@@ -1,4 +1,4 @@
-//! Load: when requests come and how long they take, by chance; and how long people wait under it, as a distribution.
+//! Load modelling: random arrival and service times, and the distribution of the resulting response times.
 
 use netsplit_sim::{
     Context, Curve, DelayDistribution, LineChart, MS, Micros, OperationUpdates, Outcome, Protocol, SharedVec,
@@ -6,52 +6,55 @@ use netsplit_sim::{
 };
 use netsplit_text::{msg, t, tn};
 
-/// A time of which only the mean is known: exponentially distributed. So far apart are requests of many people, and so long
-/// does work take in the models of queueing theory.
+/// Samples an exponentially distributed duration with the given mean. Queueing theory uses this distribution
+/// for both inter-arrival times and service times.
 pub fn exponential<P: Protocol>(mean: Micros, cx: &mut Context<P>) -> Micros {
     let draw = cx.random(0, u32::MAX.into());
     DelayDistribution::Exponential { mean }.sample(draw << 32 | u64::from(u32::MAX))
 }
 
-/// Sets the timer for when somebody comes next, if that is `between` on average; without it, for when to look whether that has changed.
+/// Sets the timer for the next arrival, where `between` is the mean time between arrivals. If `between` is
+/// `None`, the timer fires after about a second so that the caller can check again.
 pub fn set_arrival_timer<P: Protocol>(between: Option<Micros>, timer: P::Timer, cx: &mut Context<P>) {
     let after = exponential(between.unwrap_or(1_000 * MS), cx);
     cx.set_timer(timer, after);
 }
 
-/// How many wait, for a tag that is always there: nothing moves when somebody has to wait.
+/// Formats a queue length for a badge. An empty queue gets text too, so that the layout doesn't shift when a
+/// request has to wait.
 pub fn describe_queue(count: u64) -> String {
     if count == 0 { t!("none waiting").to_owned() } else { tn!(count, "{n} waiting", "{n} waiting") }
 }
 
-/// The requests that end within so much time make one point of a curve, µs.
+/// The length of a window, in µs. The requests that finish in one window form one point on a curve.
 const WINDOW: Micros = 200 * MS;
 
-/// How long requests took. Failures are kept apart: a service that refuses everything immediately isn't fast.
+/// Response times of requests. Failures are tracked separately, so that a service that rejects everything
+/// immediately doesn't look fast.
 #[derive(Clone, Debug, Default)]
 pub struct ResponseTimes {
     succeeded: Percentiles,
     failed: Percentiles,
-    /// When the current window ends, µs.
+    /// The end of the current window, in µs.
     window_end: Micros,
 }
 
-/// A point for each window in which requests ended.
+/// Response time percentiles, with one point for each window in which requests finished.
 #[derive(Clone, Debug, Default)]
 struct Percentiles {
     points: SharedVec<Point>,
-    /// How long the requests of the current window took, µs.
+    /// The response times in the current window, in µs.
     times: Vec<Micros>,
 }
 
-/// The requests of one window.
+/// The response time percentiles of one window.
 #[derive(Clone, Copy, Debug)]
 struct Point {
-    /// When it ended, µs.
+    /// The end of the window, in µs.
     at: Micros,
-    /// Half of them took longer than this, µs.
+    /// The median response time, in µs.
     half: Micros,
-    /// One of a hundred took longer than this, µs.
+    /// The 99th percentile response time, in µs.
     slowest: Micros,
 }
 
@@ -72,7 +75,7 @@ impl Percentiles {
 }
 
 impl ResponseTimes {
-    /// Takes in what has ended in an event at this time.
+    /// Records the response times of the operations that ended during the event at `now`.
     pub fn watch(&mut self, now: Micros, asked: &OperationUpdates) {
         if now >= self.window_end {
             self.succeeded.close_window(self.window_end);
@@ -86,7 +89,7 @@ impl ResponseTimes {
         }
     }
 
-    /// The curves, for a panel.
+    /// Returns the latency chart for a panel.
     pub fn series(&self) -> LineChart {
         let curves = vec![
             self.failed.curve(msg!("time until failure (median)"), Tone::Bad, |point| point.half),

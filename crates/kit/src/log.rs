@@ -1,32 +1,31 @@
-//! A replicated log: entries by index from 1, each with the term in which it was made.
+//! A replicated log. Entries are indexed from 1, and each records the term in which it was created.
 
 use netsplit_sim::SharedVec;
 use serde::ser::SerializeSeq;
 use serde::{Serialize, Serializer};
 
-/// An entry of a log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Entry<C> {
-    /// The term (ballot, epoch) in which a leader made it.
+    /// The term (ballot, epoch) in which a leader created the entry.
     pub term: u64,
-    /// What it asks of the state machine.
+    /// The command to apply to the state machine.
     pub command: C,
 }
 
-/// An entry with the fingerprint of the log up to it.
+/// An entry, with the fingerprint of the log up to and including that entry.
 #[derive(Clone, Debug)]
 struct Kept<C> {
     entry: Entry<C>,
     fingerprint: u64,
 }
 
-/// A log. Index 0 is the empty beginning, of term 0.
+/// A replicated log. Index 0 denotes the empty prefix and has term 0.
 ///
-/// Beside its entries it keeps, for those who judge a run, a fingerprint of every prefix, so that two logs can be
-/// compared without reading them. No protocol may look at fingerprints.
+/// The log stores a fingerprint of every prefix, so that property checkers can compare two logs without
+/// reading their entries. Protocols must not use the fingerprints.
 ///
-/// Its beginning can be discarded, when a snapshot has taken its place. No protocol can reach what was discarded; it
-/// too is kept only for those who judge.
+/// A prefix can be discarded once a snapshot has replaced it. Discarded entries are retained for the property
+/// checkers, but protocols must not read them.
 #[derive(Clone, Debug)]
 pub struct Log<C> {
     kept: SharedVec<Kept<C>>,
@@ -39,23 +38,23 @@ impl<C: Clone + Serialize> Default for Log<C> {
     }
 }
 
-/// Where the entry of an index from 1 lies.
+/// Converts a 1-based log index to a 0-based vector position.
 fn place(index: u64) -> Option<usize> {
     usize::try_from(index.checked_sub(1)?).ok()
 }
 
 impl<C: Clone + Serialize> Log<C> {
-    /// The index of the last entry, 0 when there is none.
+    /// Returns the index of the last entry, or 0 if the log is empty.
     pub fn last_index(&self) -> u64 {
         self.kept.len() as u64
     }
 
-    /// The term of the last entry, 0 when there is none.
+    /// Returns the term of the last entry, or 0 if the log is empty.
     pub fn last_term(&self) -> u64 {
         self.kept.last().map_or(0, |kept| kept.entry.term)
     }
 
-    /// The index of the last entry that was discarded, 0 when none was.
+    /// Returns the index of the last discarded entry, or 0 if nothing has been discarded.
     pub fn last_discarded(&self) -> u64 {
         self.base
     }
@@ -65,7 +64,8 @@ impl<C: Clone + Serialize> Log<C> {
         if index > self.base { self.recorded(index) } else { None }
     }
 
-    /// The term of the entry at `index`, also of the last that was discarded; 0 at index 0; none beyond the end.
+    /// Returns the term of the entry at `index`, or 0 for index 0. Returns `None` if `index` is past the end
+    /// or before the last discarded entry.
     pub fn term(&self, index: u64) -> Option<u64> {
         match index {
             _ if index < self.base => None,
@@ -74,7 +74,7 @@ impl<C: Clone + Serialize> Log<C> {
         }
     }
 
-    /// The entry at `index`, even if it was discarded. Only for those who judge a run.
+    /// Returns the entry at `index`, even if it was discarded. For property checkers only.
     pub fn recorded(&self, index: u64) -> Option<&Entry<C>> {
         self.kept.get(place(index)?).map(|kept| &kept.entry)
     }
@@ -84,7 +84,7 @@ impl<C: Clone + Serialize> Log<C> {
         self.base = index.clamp(self.base, self.last_index());
     }
 
-    /// The discarded entries alone: the log of a node that has nothing but a snapshot of them.
+    /// Returns a log with only the discarded entries, as held by a node that has just their snapshot.
     #[must_use]
     pub fn discarded_part(&self) -> Self {
         let mut past = self.clone();
@@ -101,17 +101,17 @@ impl<C: Clone + Serialize> Log<C> {
         self.kept.push(Kept { entry, fingerprint });
     }
 
-    /// Deletes the entry at `index` and all that follow it; what was discarded stays so.
+    /// Deletes the entry at `index` and all later entries. Discarded entries are unaffected.
     pub fn delete_from(&mut self, index: u64) {
         self.kept.truncate(place(index.max(self.base + 1)).unwrap_or(0));
     }
 
-    /// The entries from `index` on, in order, without those that were discarded.
+    /// Iterates over the entries from `index` onwards, skipping discarded entries.
     pub fn from(&self, index: u64) -> impl Iterator<Item = &Entry<C>> {
         self.kept.iter_from(place(index.max(self.base + 1)).unwrap_or(0)).map(|kept| &kept.entry)
     }
 
-    /// A hash of everything up to and including `index`; 0 at index 0 and beyond the end.
+    /// Returns a hash of the entries up to and including `index`, or 0 if `index` is 0 or past the end.
     pub fn fingerprint(&self, index: u64) -> u64 {
         place(index).and_then(|place| self.kept.get(place)).map_or(0, |kept| kept.fingerprint)
     }
@@ -142,7 +142,7 @@ impl<C: Clone + Serialize> FromIterator<Entry<C>> for Log<C> {
 
 impl<C: Serialize + Clone> Serialize for Log<C> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        // The length is given: postcard writes it first.
+        // Pass the length explicitly, because postcard writes it before the elements.
         let mut seq = serializer.serialize_seq(Some(self.kept.len() - self.base as usize))?;
         self.from(1).try_for_each(|entry| seq.serialize_element(entry))?;
         seq.end()

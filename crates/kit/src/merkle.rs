@@ -1,53 +1,50 @@
-//! Merkle trees over a range of keys: two nodes that compare them from the root down find what differs by exchanging
-//! little of what does not.
+//! Merkle trees over a range of keys. By comparing their trees from the root down, two nodes can find the
+//! keys that differ while exchanging very little data.
 //!
-//! Sources: Ralph Merkle, *A Digital Signature Based on a Conventional Encryption Function*, 1987; DeCandia et al.,
-//! *Dynamo*, 2007, §4.7.
+//! Sources: Ralph Merkle, *A Digital Signature Based on a Conventional Encryption Function*, 1987; DeCandia
+//! et al., *Dynamo*, 2007, §4.7.
 
 use twox_hash::XxHash64;
 
-/// How many levels are below the root.
+/// The number of levels below the root.
 pub const DEPTH: u32 = 3;
-/// How many leaves there are.
 const LEAVES: usize = 1 << DEPTH;
 
-/// A node of a tree: the root is 1, the children of `i` are `2i` and `2i + 1`.
+/// The index of a tree node. The root is 1, and the children of `i` are `2i` and `2i + 1`.
 pub type TreeIndex = u8;
 
-/// The root.
 pub const ROOT: TreeIndex = 1;
 
-/// A tree of hashes. The hash of a node under which nothing is stored is 0.
+/// A tree of hashes. An empty subtree has hash 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Tree([u64; 2 * LEAVES]);
 
-/// Where a key belongs.
+/// Returns the leaf that covers `key`.
 pub fn leaf(key: &str) -> TreeIndex {
     (LEAVES as u64 + (XxHash64::oneshot(0, key.as_bytes()) >> (64 - DEPTH))) as TreeIndex
 }
 
-/// Whether a node of the tree is a leaf.
 pub fn is_leaf(place: TreeIndex) -> bool {
     usize::from(place) >= LEAVES
 }
 
-/// The children of a node of the tree that is no leaf.
+/// Returns the two children of an inner node.
 pub fn children(place: TreeIndex) -> [TreeIndex; 2] {
     [2 * place, 2 * place + 1]
 }
 
-/// How far below the root a node of the tree is.
+/// Returns the depth of a tree node, where the root has depth 0.
 pub fn level(place: TreeIndex) -> u32 {
     place.max(1).ilog2()
 }
 
 impl Tree {
-    /// The tree over keys and the fingerprints of what is stored there.
+    /// Builds a tree from pairs of a key and the fingerprint of its value.
     pub fn of<'a>(entries: impl IntoIterator<Item = (&'a str, u64)>) -> Self {
         let mut hashes = [0_u64; 2 * LEAVES];
         for (key, fingerprint) in entries {
             let hash = &mut hashes[usize::from(leaf(key))];
-            // A sum: the order of the entries is of no account.
+            // Sum the hashes, so that the order of the entries doesn't matter.
             *hash = hash.wrapping_add(XxHash64::oneshot(fingerprint, key.as_bytes()));
         }
         for place in (1..LEAVES).rev() {
@@ -57,7 +54,7 @@ impl Tree {
         Tree(hashes)
     }
 
-    /// The hash of a node of the tree; 0 where there is none.
+    /// Returns the hash of a tree node, or 0 if `place` is out of range.
     pub fn hash(&self, place: TreeIndex) -> u64 {
         self.0.get(usize::from(place)).copied().unwrap_or(0)
     }

@@ -1,7 +1,8 @@
-//! Sequential specifications: what an object answers when it is asked one thing at a time.
+//! Sequential specifications: how an object responds to operations that run one at a time.
 //!
-//! Histories of clients are judged by them. Each is a pure state machine, total where it can be; a call that cannot
-//! happen in a state (acquiring a lock that is held, adding to a number that is none) has no step there.
+//! Client histories are checked against these models. Each model is a pure state machine, and is total where
+//! possible. A call that is impossible in a state, such as acquiring a held lock or adding to a non-number,
+//! has no transition.
 
 use super::items::Items;
 use netsplit_text::t;
@@ -12,15 +13,12 @@ use std::rc::Rc;
 /// A value that clients write and read: a JSON scalar. Numbers and strings are different values.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Datum {
-    /// Nothing: what an unwritten key reads.
+    /// The value that a read of an unwritten key returns.
     Null,
-    /// `true` or `false`.
     Bool(bool),
-    /// A whole number.
     Int(i64),
-    /// Any other number, as it is written in its shortest form.
+    /// Any other number, stored as its shortest text representation.
     Number(Rc<str>),
-    /// A string.
     Text(Rc<str>),
 }
 
@@ -30,7 +28,7 @@ impl From<Option<&str>> for Datum {
     }
 }
 
-/// The value without quotes; `nothing` for none.
+/// Formats the value without quotation marks.
 impl fmt::Display for Datum {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -42,41 +40,41 @@ impl fmt::Display for Datum {
     }
 }
 
-/// What is asked of an object.
+/// An operation on an object, with its arguments.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Call {
-    /// The value of a register or counter, or all members of a set.
+    /// Reads the value of a register or counter, or all members of a set.
     Read,
-    /// Put a value into a register.
+    /// Writes a value to a register.
     Write(Datum),
-    /// Put the second value into a register if the first is there.
+    /// Compare-and-set: writes the second value if the register holds the first.
     Cas(Datum, Datum),
-    /// Put a string at the end of the one in a register; an unwritten register holds the empty one.
+    /// Appends to the string in a register. An unwritten register counts as the empty string.
     Append(Rc<str>),
-    /// Add to a counter.
+    /// Adds to a counter.
     Add(i64),
-    /// Put a value at the end of a queue.
+    /// Adds a value to the back of a queue.
     Enqueue(Datum),
-    /// Take the value at the front of a queue; nothing when it is empty.
+    /// Removes and returns the value at the front of a queue, or returns null if the queue is empty.
     Dequeue,
-    /// Put a value into a set.
+    /// Inserts a value into a set.
     Insert(Datum),
-    /// Take a value out of a set, whether or not it is in it.
+    /// Removes a value from a set. Succeeds even if the value is absent.
     Remove(Datum),
-    /// Take a lock that nobody holds.
+    /// Acquires a lock, which must be free.
     Acquire,
-    /// Give a lock back that somebody holds.
+    /// Releases a lock, which must be held.
     Release,
 }
 
-/// What an object answers.
+/// An object's reply to a call.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Answer {
-    /// It is done.
+    /// The call succeeded and returns no value.
     Done,
-    /// It was not done: the register holds another value than the one to be replaced.
+    /// A compare-and-set failed because the register didn't hold the expected value.
     Refused,
-    /// A value.
+    /// The value returned by a read or a dequeue.
     Value(Datum),
     /// The members of a set, in ascending order.
     Members(Rc<[Datum]>),
@@ -85,37 +83,36 @@ pub enum Answer {
 /// The state of one object.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum State {
-    /// What a register or counter holds, or whether a lock is held.
+    /// The value of a register or counter, or whether a lock is held.
     One(Datum),
     /// A register that has been appended to: the pieces of its string, numbered in order.
     Pieces(Items<(u64, Rc<str>)>),
-    /// What is in a queue, numbered from its front.
+    /// The elements of a queue, numbered from front to back.
     Queue(Items<(u64, Datum)>),
     /// The members of a set.
     Set(Items<Datum>),
 }
 
-/// A sequential specification. Where operations name keys, each key is an object of its own.
+/// A sequential specification. If operations have keys, each key is an independent object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Model {
-    /// Read and write.
+    /// A register that supports read and write.
     Register,
     /// A register with compare-and-set.
     CasRegister,
-    /// Registers under keys: read, write, compare-and-set and append.
+    /// One register per key, supporting read, write, compare-and-set and append.
     KeyValue,
-    /// Add and read; begins at 0.
+    /// A counter that starts at 0 and supports add and read.
     Counter,
-    /// First in, first out.
+    /// A FIFO queue.
     Queue,
-    /// Add, remove and read all.
+    /// A set that supports adding, removing, and reading all members.
     Set,
-    /// A lock: acquire and release, by anybody.
+    /// A lock that any client can acquire or release.
     Mutex,
 }
 
 impl Model {
-    /// Every model.
     pub const ALL: [Model; 7] = [
         Model::Register,
         Model::CasRegister,
@@ -126,7 +123,7 @@ impl Model {
         Model::Mutex,
     ];
 
-    /// Its name on the command line.
+    /// Returns the model's name on the command line.
     pub fn name(self) -> &'static str {
         match self {
             Model::Register => "register",
@@ -139,7 +136,7 @@ impl Model {
         }
     }
 
-    /// What clients may ask of it, by the names in a history.
+    /// Returns the names of the operations that the model supports, as they appear in a history.
     pub fn functions(self) -> &'static [&'static str] {
         match self {
             Model::Register => &["read", "write"],
@@ -152,7 +149,7 @@ impl Model {
         }
     }
 
-    /// An object that nobody has touched.
+    /// Returns the state of an object before any operation.
     pub fn initial(self) -> State {
         match self {
             Model::Register | Model::CasRegister | Model::KeyValue => State::One(Datum::Null),
@@ -163,8 +160,9 @@ impl Model {
         }
     }
 
-    /// The call that a history writes as a name and at most one value; none when the model has no such call, it
-    /// needs another kind of value, or it is a compare-and-set, which has two.
+    /// Builds a call from the function name and value recorded in a history. Returns `None` if the model has
+    /// no such function, the value has the wrong type, or the function is compare-and-set, which takes two
+    /// values.
     pub fn call(self, f: &str, value: Datum) -> Option<Call> {
         if !self.functions().contains(&f) {
             return None;
@@ -176,7 +174,7 @@ impl Model {
             ("add", Datum::Int(by)) if self == Model::Counter => Call::Add(by),
             ("add", value) if self == Model::Set => Call::Insert(value),
             ("remove", value) => Call::Remove(value),
-            // Nothing is what an empty queue gives.
+            // Null can't be enqueued, because dequeuing null means that the queue is empty.
             ("enqueue", value) if value != Datum::Null => Call::Enqueue(value),
             ("dequeue", _) => Call::Dequeue,
             ("acquire", _) => Call::Acquire,
@@ -187,12 +185,12 @@ impl Model {
 }
 
 impl Call {
-    /// Whether its answer is a value.
+    /// Returns whether the reply to this call carries a value.
     pub fn asks(&self) -> bool {
         matches!(self, Call::Read | Call::Dequeue)
     }
 
-    /// The call on an object under `key`, in short: `x?`, `x←1`.
+    /// Formats the call on `key` in short notation, such as `x?` or `x←1`.
     pub fn text(&self, key: &str) -> String {
         let sign = if key.is_empty() { "" } else { " " };
         match self {
@@ -211,7 +209,7 @@ impl Call {
     }
 }
 
-/// In words: `done`, `refused`, or the value.
+/// Formats the reply as `done`, `refused`, or the returned value.
 impl fmt::Display for Answer {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -230,7 +228,8 @@ impl fmt::Display for Answer {
 }
 
 impl State {
-    /// What a call makes of this state, and what it answers; none when it cannot happen here.
+    /// Applies `call` and returns the new state and the reply, or `None` if the call is impossible in this
+    /// state.
     pub fn step(&self, call: &Call) -> Option<(State, Answer)> {
         match self {
             State::One(value) => step_one(value, call),
@@ -240,7 +239,8 @@ impl State {
         }
     }
 
-    /// What a call makes of this state if it gives this answer, or any if none is known.
+    /// Returns the state after `call`, provided that the call is possible and its reply matches `answer`. An
+    /// `answer` of `None` matches any reply.
     pub fn apply(&self, call: &Call, answer: Option<&Answer>) -> Option<State> {
         let (state, given) = self.step(call)?;
         answer.is_none_or(|answer| *answer == given).then_some(state)
@@ -297,7 +297,7 @@ fn step_set(members: &Items<Datum>, call: &Call) -> Option<(State, Answer)> {
     Some((State::Set(next), answer))
 }
 
-/// Numbered values with one more at the end.
+/// Returns a copy of `values` with `value` appended under the next number.
 fn pushed<T: Clone + Ord + Hash>(values: &Items<(u64, T)>, value: &T) -> Items<(u64, T)> {
     values.with((values.last().map_or(0, |(number, _)| number + 1), value.clone()))
 }
@@ -310,7 +310,7 @@ mod tests {
         Datum::Int(value)
     }
 
-    /// Makes the calls one after the other and returns the answers, up to the first that cannot happen.
+    /// Applies the calls in order and returns their replies, stopping at the first impossible call.
     fn play(model: Model, calls: &[Call]) -> Vec<Answer> {
         let mut state = model.initial();
         let step = |call: &Call| {

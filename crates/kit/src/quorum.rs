@@ -1,21 +1,21 @@
-//! Majorities.
+//! Helpers for counting votes and computing majorities.
 
 use netsplit_sim::{ArgumentKind, ArgumentSpec, CommandCall, CommandError, NodeId, Value, find_node_by_name};
 use netsplit_text::{msg, t};
 use serde::Serialize;
 use smallvec::SmallVec;
 
-/// The longest list of members, in characters.
+/// The maximum length of a member list, in characters.
 const MEMBERS_MAX: usize = 160;
 
-/// Who is to be a member, as an argument of a command.
+/// A command argument that lists the servers that should be members.
 pub const MEMBERS: ArgumentSpec =
     ArgumentSpec { name: msg!("members"), default: "n1,n2,n3", kind: ArgumentKind::Text(MEMBERS_MAX) };
 
-/// The servers that are to be members: `n1,n2,n4`.
+/// Parses the `members` argument, a list of servers such as `n1,n2,n4`.
 ///
 /// # Errors
-/// When one of them is no server, or none is named.
+/// Fails if the list is empty or contains a name that isn't a server.
 pub fn members(line: &CommandCall, names: &[String]) -> Result<Tally, CommandError> {
     let text = line.arg("members").unwrap_or_default();
     let listed = text
@@ -29,12 +29,12 @@ pub fn members(line: &CommandCall, names: &[String]) -> Result<Tally, CommandErr
     Ok(members.into_iter().fold(Tally::default(), Tally::with))
 }
 
-/// The smallest number of `nodes` of which any two sets meet.
+/// Returns the size of the smallest majority of `nodes`. Any two sets of this size intersect.
 pub fn majority(nodes: u64) -> u64 {
     nodes / 2 + 1
 }
 
-/// The largest value that a majority of nodes has reached, given what each of them has reached.
+/// Given one value per node, returns the largest value that a majority of the nodes have reached.
 pub fn reached_by_majority(values: impl IntoIterator<Item = u64>) -> u64 {
     let mut sorted: SmallVec<[u64; 32]> = SmallVec::new();
     for value in values {
@@ -44,74 +44,73 @@ pub fn reached_by_majority(values: impl IntoIterator<Item = u64>) -> u64 {
     sorted.get(others).copied().unwrap_or(0)
 }
 
-/// The places that are to be filled, the first `filled` of them full: `●●○`. Of more than nine none, where numbers say more.
+/// Renders `filled` out of `all` votes as dots, such as `●●○`. Returns an empty string if `all` exceeds nine,
+/// where numbers are easier to read.
 pub fn vote_dots(filled: u64, all: u64) -> String {
     let place = |nth| if nth < filled { '●' } else { '○' };
     (0..all).filter(|_| all <= 9).map(place).collect()
 }
 
-/// Who has said yes: a set of the first 64 nodes.
+/// A set of nodes, typically those that have voted yes. Only the first 64 nodes can be stored.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Tally(u64);
 
 impl Tally {
-    /// Counts `node`, once.
+    /// Adds `node` to the set. Adding a node twice has no effect.
     pub fn add(&mut self, node: NodeId) {
         self.0 |= 1_u64.checked_shl(node.0.into()).unwrap_or(0);
     }
 
-    /// The first `count` nodes.
+    /// Returns the set of the first `count` nodes.
     pub fn first(count: u64) -> Self {
         Tally(if count < 64 { (1 << count) - 1 } else { u64::MAX })
     }
 
-    /// These and `node`.
+    /// Returns the set with `node` added.
     #[must_use]
     pub fn with(mut self, node: NodeId) -> Self {
         self.add(node);
         self
     }
 
-    /// These but for `node`.
+    /// Returns the set with `node` removed.
     #[must_use]
     pub fn without(self, node: NodeId) -> Self {
         self.except(Tally::default().with(node))
     }
 
-    /// These and those.
     #[must_use]
     pub fn union(self, those: Tally) -> Self {
         Tally(self.0 | those.0)
     }
 
-    /// Those of these that are among those.
+    /// Returns the intersection of the two sets.
     #[must_use]
     pub fn among(self, those: Tally) -> Self {
         Tally(self.0 & those.0)
     }
 
-    /// These but for those.
+    /// Returns the nodes that are in `self` but not in `those`.
     #[must_use]
     pub fn except(self, those: Tally) -> Self {
         Tally(self.0 & !those.0)
     }
 
-    /// Whether `node` is counted.
     pub fn contains(self, node: NodeId) -> bool {
         Tally::default().with(node).0 & self.0 != 0
     }
 
-    /// How many are counted.
+    /// Returns the number of nodes in the set.
     pub fn count(self) -> u64 {
         self.0.count_ones().into()
     }
 
-    /// Whether more than half of `nodes` are counted.
+    /// Returns whether the set is a majority in a cluster of size `nodes`.
     pub fn is_majority(self, nodes: u64) -> bool {
         self.count() >= majority(nodes)
     }
 
-    /// The nodes counted, in order.
+    /// Iterates over the nodes in ascending order.
     pub fn iter(self) -> impl Iterator<Item = NodeId> {
         let mut rest = self.0;
         std::iter::from_fn(move || {
@@ -122,7 +121,7 @@ impl Tally {
     }
 }
 
-/// The list of those that are counted.
+/// Converts the set to a list of nodes.
 impl From<Tally> for Value {
     fn from(tally: Tally) -> Self {
         Value::List(tally.iter().map(Value::Node).collect())

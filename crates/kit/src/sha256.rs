@@ -1,15 +1,15 @@
-//! SHA-256 of texts, so that whoever reads one can check its hash with `sha256sum`.
+//! SHA-256 hashes of text, which a reader can verify with `sha256sum`.
 
 use serde::{Serialize, Serializer};
 use sha2::{Digest, Sha256};
 use std::fmt;
 
-/// The SHA-256 of a text, in four parts: numbers are compared sooner than bytes.
+/// A SHA-256 hash, stored as four words because they are faster to compare than bytes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Hash([u64; 4]);
 
 impl Hash {
-    /// The hash of a text.
+    /// Hashes the UTF-8 bytes of `text`.
     pub fn of(text: &str) -> Self {
         Hash::from_bytes(Sha256::digest(text.as_bytes()).into())
     }
@@ -21,17 +21,17 @@ impl Hash {
         Hash([part(0), part(1), part(2), part(3)])
     }
 
-    /// Its first eight digits as a number.
+    /// Returns the first eight hex digits as a number.
     pub fn first_digits(&self) -> u32 {
         (self.0[0] >> 32) as u32
     }
 
-    /// Whether they are lower than this.
+    /// Returns whether the first eight hex digits, read as a number, are below `limit`.
     pub fn begins_below(&self, limit: u32) -> bool {
         self.first_digits() < limit
     }
 
-    /// Its first six digits.
+    /// Returns the first six hex digits.
     pub fn short(&self) -> String {
         format!("{:06x}", self.first_digits() >> 8)
     }
@@ -49,18 +49,18 @@ impl fmt::Display for Hash {
     }
 }
 
-/// Many hashes of texts that begin alike and end in a number: what they have in common is hashed once.
+/// Hashes many strings that consist of a common prefix followed by a number. The prefix is hashed only once.
 pub struct NonceSearch(Sha256);
 
 impl NonceSearch {
-    /// What they begin with.
+    /// Starts a search with `begin` as the common prefix.
     pub fn new(begin: &str) -> Self {
         NonceSearch(Sha256::new_with_prefix(begin.as_bytes()))
     }
 
-    /// The hash of the text that ends in this number.
+    /// Returns the hash of the prefix followed by `number` in decimal.
     pub fn with(&self, number: u64) -> Hash {
-        // The digits, from the last place of as many as the largest number has.
+        // Write the digits right to left into a buffer that is large enough for any `u64`.
         let mut digits = [0; 20];
         let (mut first, mut rest) = (digits.len(), number);
         loop {

@@ -1,16 +1,16 @@
-//! The small shop that several labs show from different sides: the same people buy the same lamps.
+//! The example shop that several labs share, in which the same customers buy the same lamps.
 
 use netsplit_sim::NodeId;
 
-/// Who may be customers, in the order of their seats.
+/// The customers' names, in node order.
 pub const CUSTOMERS: [&str; 3] = ["ann", "ben", "cleo"];
 
-/// The name of the customer at this place.
+/// Returns the name of the customer at index `place`, or `?` if there is none.
 pub fn customer(place: u16) -> &'static str {
     CUSTOMERS.get(usize::from(place)).copied().unwrap_or("?")
 }
 
-/// The name of a customer that is a node, where `first` is the first of them.
+/// Returns the name of a customer node, where `first` is the first customer's node.
 pub fn customer_name(node: NodeId, first: NodeId) -> &'static str {
     node.0.checked_sub(first.0).map_or("?", customer)
 }

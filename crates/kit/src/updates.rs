@@ -1,29 +1,28 @@
-//! What a log of updates looks like: cells beside its server, and a panel with a row for each.
+//! Displays a log of updates, both as cells next to its server and as a panel with one row per server.
 
 use super::kv::Update;
 use super::log::{Entry, Log};
 use netsplit_sim::{LogCell, LogGridRow, LogIndexMarker, NodeId, NodeView, Panel};
 use netsplit_text::{msg, tn};
 
-/// Cells beside a node.
+/// The maximum number of cells shown next to a node.
 const CELLS: u64 = 5;
 
-/// Columns of the panel.
+/// The maximum number of columns in the panel.
 const COLUMNS: u64 = 60;
 
-/// A server's log, as it is shown.
+/// A server's log, with the details needed to display it.
 #[derive(Clone, Copy, Debug)]
 pub struct LogDisplay<'a> {
-    /// The log.
     pub log: &'a Log<Update>,
-    /// Up to where clients have their answers, as far as the server knows.
+    /// The highest index that has been acknowledged to clients, as far as the server knows.
     pub answered: u64,
-    /// What is printed in the cell of an update, of its place and its entry.
+    /// Computes the number shown in an update's cell from the update's index and entry.
     pub number: fn(u64, &Entry<Update>) -> u64,
 }
 
 impl LogDisplay<'_> {
-    /// Puts the last few beside the node.
+    /// Shows the last few updates next to the node.
     pub fn view(self, out: &mut NodeView) {
         let last = self.log.last_index();
         out.cells = self.cells(last.saturating_sub(CELLS) + 1);
@@ -31,7 +30,7 @@ impl LogDisplay<'_> {
         out.cells_summary = tn!(last, "{n} update", "{n} updates");
     }
 
-    /// From this one on, in order.
+    /// Returns the cells for the entries from index `first` onwards.
     fn cells(self, first: u64) -> Vec<LogCell> {
         let cell = |(index, entry): (u64, &Entry<Update>)| {
             let (epoch, value) = ((self.number)(index, entry), entry.command.to_string());
@@ -41,7 +40,8 @@ impl LogDisplay<'_> {
     }
 }
 
-/// The logs of all servers, which are the first nodes: a row a server, a column an update.
+/// Builds a panel with one row per server and one column per update. The servers must be the first nodes of
+/// the run.
 pub fn panel(title: &'static str, servers: &[LogDisplay]) -> Panel {
     let longest = servers.iter().map(|server| server.log.last_index()).max().unwrap_or(0);
     let first = longest.saturating_sub(COLUMNS) + 1;

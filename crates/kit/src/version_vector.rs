@@ -1,36 +1,37 @@
-//! Version vectors and siblings: which version of a value has taken in which others (*Dynamo*, 2007,
-//! §4.4, after Parker et al., 1983).
+//! Version vectors and siblings, which track the versions of a value that descend from other versions
+//! (*Dynamo*, 2007, §4.4, after Parker et al., 1983).
 //!
-//! This is the plain vector, as printed there, for a store in which whoever writes takes in all that its replica keeps:
-//! then a number stands for all writes up to it. Where a writer may have seen a replica's second write but not its first
-//! it would lose the first; [`super::dotted_versions`] names every write for that, and costs more to carry and to read.
+//! This is the paper's plain vector. It suits a store in which a writer has seen everything that its replica
+//! holds, so that a counter covers all writes up to that number. If a writer can see a replica's second write
+//! without its first, the first write would be lost. [`super::dotted_versions`] solves this by naming every
+//! write, but is larger and harder to read.
 
 use netsplit_sim::NodeId;
 use serde::Serialize;
 
-/// How many writes of each replica a version has taken in.
+/// The number of writes from each replica that a version includes.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct VersionVector(Vec<u32>);
 
 impl VersionVector {
-    /// The writes of this replica that it has taken in.
+    /// Returns the number of writes from `replica` that the vector includes.
     pub fn writes_of(&self, replica: NodeId) -> u32 {
         self.0.get(replica.index()).copied().unwrap_or(0)
     }
 
-    /// All entries, by replica; what is missing at the end is 0.
+    /// Returns the counters, indexed by replica. Trailing zeros may be omitted.
     pub fn entries(&self) -> &[u32] {
         &self.0
     }
 
-    /// Counts a write at this replica.
+    /// Increments the counter for `replica`.
     pub fn tick(&mut self, replica: NodeId) {
         let entries = self.0.len().max(replica.index() + 1);
         self.0.resize(entries, 0);
         self.0[replica.index()] += 1;
     }
 
-    /// Takes in what the other has.
+    /// Merges `other` into this vector by taking the maximum of each counter.
     pub fn merge(&mut self, other: &Self) {
         let entries = self.0.len().max(other.0.len());
         self.0.resize(entries, 0);
@@ -39,14 +40,14 @@ impl VersionVector {
         }
     }
 
-    /// Whether it has taken in everything that the other has.
+    /// Returns whether this vector includes every write that `other` includes.
     pub fn covers(&self, other: &Self) -> bool {
         other.0.iter().enumerate().all(|(replica, writes)| *writes <= self.writes_of(NodeId::from(replica)))
     }
 }
 
-/// Puts a version among those that a replica keeps: what another covers goes, and what is left are siblings, written by
-/// clients that did not know of each other. Returns whether the new one is kept.
+/// Adds a version to a replica's siblings, dropping any version that another covers. The remaining versions
+/// are concurrent. Returns whether the new version was kept.
 pub fn add_sibling<V>(siblings: &mut Vec<V>, new: V, vector: impl Fn(&V) -> &VersionVector) -> bool {
     if siblings.iter().any(|old| vector(old).covers(vector(&new))) {
         return false;
@@ -65,8 +66,8 @@ mod tests {
         VersionVector(entries.to_vec())
     }
 
-    /// Figure 3 of the Dynamo paper: D2 descends from D1; D3 and D4 descend from D2, and neither from the other; D5 is
-    /// written by who has read both.
+    /// Figure 3 of the Dynamo paper: D2 descends from D1, D3 and D4 are concurrent descendants of D2, and D5
+    /// is written by a client that has read D3 and D4.
     #[test]
     fn figure_3_of_the_dynamo_paper() {
         let mut kept = Vec::new();

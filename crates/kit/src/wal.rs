@@ -4,13 +4,14 @@
 use netsplit_sim::SharedVec;
 use serde::Serialize;
 
-/// A write-ahead log, kept with what survives a crash; [`Wal::recover`] drops what does not.
+/// A write-ahead log. Store it in a node's durable state, and call [`Wal::recover`] after a crash to drop
+/// unforced records.
 #[derive(Clone, Debug, Serialize)]
 pub struct Wal<R: Clone> {
     records: SharedVec<R>,
-    /// How many are on disk.
+    /// The number of records that have been forced to disk.
     forced: u64,
-    /// How many were ever appended, for those who judge a run: no protocol may look at it.
+    /// The total number of records ever appended. For property checkers only: protocols must not read it.
     #[serde(skip)]
     appended: u64,
 }
@@ -22,48 +23,48 @@ impl<R: Clone> Default for Wal<R> {
 }
 
 impl<R: Clone> Wal<R> {
-    /// Appends a record, which a crash still loses.
+    /// Appends a record, which isn't durable until the log is forced.
     pub fn append(&mut self, record: R) {
         self.records.push(record);
         self.appended += 1;
     }
 
-    /// Brings everything that was appended to disk.
+    /// Forces all appended records to disk.
     pub fn force(&mut self) {
         self.forced = self.len();
     }
 
-    /// After a crash: drops what was never forced.
+    /// Drops the records that were never forced. Call this after a crash.
     pub fn recover(&mut self) {
         self.records.truncate(self.forced as usize);
     }
 
-    /// How many records there are.
+    /// Returns the number of records, including those not yet forced.
     pub fn len(&self) -> u64 {
         self.records.len() as u64
     }
 
-    /// Whether there are none.
     pub fn is_empty(&self) -> bool {
         self.records.is_empty()
     }
 
-    /// How many of them are on disk.
+    /// Returns the number of records that have been forced to disk.
     pub fn forced(&self) -> u64 {
         self.forced
     }
 
-    /// The records in order.
+    /// Iterates over the records, oldest first.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = &R> {
         self.records.iter()
     }
 
-    /// The records from index `first` (counted from 0) on.
+    /// Iterates over the records, starting at the 0-based index `first`.
     pub fn from(&self, first: u64) -> impl Iterator<Item = &R> {
         self.records.iter_from(first as usize)
     }
 
-    /// What was appended since there had been `seen` records, lost ones counted, and how many there have been by now.
+    /// Returns the total number of records ever appended, and the records appended since that total was
+    /// `seen`. Totals include records lost in a crash.
     pub fn appended_since(&self, seen: u64) -> (u64, impl Iterator<Item = &R>) {
         let new = (self.appended - seen).min(self.len());
         (self.appended, self.from(self.len() - new))

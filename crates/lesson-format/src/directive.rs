@@ -1,4 +1,4 @@
-//! The lines of a block ```` ```netsplit ````.
+//! Parses the directives in a ```` ```netsplit ```` block.
 
 use crate::role::{self, Part as Split};
 use crate::{
@@ -7,23 +7,23 @@ use crate::{
 };
 use netsplit_text::msg;
 
-/// What a line may begin with.
+/// The keywords that can start a line, as listed in error messages.
 const WORDS: &str = msg!(
     "say, begin, do, wait, ask, show, hide, focus, ring, pace, note, call, name, answer, right, wrong or \
      `-`"
 );
 
-/// Parts of the page that a lesson shows and hides; at its beginning they are hidden. The stage, and play and pause, are
-/// always there. Cells are what stands beside nodes: the entries of their logs, their blocks.
+/// The parts of the page that a lesson can show and hide. All start out hidden, while the stage and the play
+/// and pause controls are always visible. `cells` refers to the log entries or blocks shown next to nodes.
 pub const PARTS: [&str; 5] = ["cells", "diagram", "panels", "scenarios", "tools"];
 
-/// All of [`PARTS`], and all nodes.
+/// The keyword that selects all of [`PARTS`] and all nodes.
 pub const EVERYTHING: &str = "everything";
 
-/// A day, µs: the longest that can be waited.
+/// The longest allowed wait: one day, in µs.
 const WAIT_MAX: u64 = 24 * 3_600_000_000;
 
-/// Reads the lines of a block, of which the first is number `first` of the text.
+/// Parses a block of directives. `first` is the line number at which the block starts in the lesson.
 pub fn read(block: &str, first: u32, moves: &mut Vec<Move>, problems: &mut Vec<Problem>) {
     let begun = moves.len();
     for (line, number) in block.lines().zip(first..) {
@@ -54,7 +54,7 @@ impl Question {
     }
 }
 
-/// Reads a line that belongs to a question; none when it is another kind of line.
+/// Parses a line that belongs to a question. Returns `None` for any other kind of line.
 fn answer<'m>(text: &str, last: impl FnOnce() -> Option<&'m mut Move>) -> Option<Result<(), ProblemKind>> {
     let (word, rest) = text.split_once(' ').unwrap_or((text, ""));
     if !matches!(word, "-" | "answer" | "right" | "wrong") {
@@ -159,7 +159,7 @@ fn wait_for(rest: &str, text: &str) -> Result<Action, ProblemKind> {
     Ok(Action::WaitFor { milestone: milestone.trim().to_owned(), within, otherwise })
 }
 
-/// Reads a time: `500 ms`, `1.5 s`, in µs.
+/// Parses a duration such as `500 ms` or `1.5 s` into µs.
 fn time(text: &str) -> Option<u64> {
     let text = text.trim();
     let (number, scale) = match text.strip_suffix("ms") {
@@ -174,10 +174,10 @@ fn time(text: &str) -> Option<u64> {
     (1..=WAIT_MAX).contains(&time).then_some(time)
 }
 
-/// Reads an input with roles in braces: `kill {leader}`.
+/// Parses an input that may contain roles in braces, such as `kill {leader}`.
 ///
 /// # Errors
-/// When what stands in braces is no role.
+/// Fails if a brace is unclosed or doesn't contain a role.
 pub fn phrase(text: &str) -> Result<Phrase, ProblemKind> {
     let piece = |part| match part {
         Split::Words(words) => Piece::Text(words),
@@ -186,7 +186,7 @@ pub fn phrase(text: &str) -> Result<Phrase, ProblemKind> {
     Ok(role::split(text)?.into_iter().map(piece).collect())
 }
 
-/// Reads names of parts of the page and roles, with commas or spaces between them.
+/// Parses a list of roles and names of page parts, separated by commas or spaces.
 fn parts(text: &str) -> Option<Vec<Part>> {
     let mut parts = Vec::new();
     for part in role::split(text).ok()? {
@@ -201,7 +201,7 @@ fn parts(text: &str) -> Option<Vec<Part>> {
     (!parts.is_empty()).then_some(parts)
 }
 
-/// Reads parts of the page that there are, and roles.
+/// Parses a list of roles and page parts, and rejects unknown part names.
 fn page(text: &str, form: ProblemKind) -> Result<Vec<Part>, ProblemKind> {
     let parts = parts(text).ok_or(form)?;
     let unknown = parts.iter().find_map(|part| match part {

@@ -1,11 +1,11 @@
-//! The table at the beginning: which lab, which settings, under which topic.
+//! Parses a lesson's front matter, which specifies its lab, settings and topic.
 
 use crate::{Lesson, Problem, ProblemKind, SourcePos};
 use netsplit_text::msg;
 
 const NAMES: [&str; 9] = ["lab", "topic", "about", "needs", "scenario", "settings", "seed", "rule", "terms"];
 
-/// Reads the lines between `---` and `---`, which begin after line 1.
+/// Parses the lines between the two `---` delimiters. `text` starts at line 2 of the lesson.
 pub fn read(text: &str, lesson: &mut Lesson, problems: &mut Vec<Problem>) {
     for (line, number) in text.lines().zip(2..) {
         if line.trim().is_empty() {
@@ -51,7 +51,7 @@ fn set(name: &str, value: &str, place: SourcePos, lesson: &mut Lesson) -> Result
     Ok(())
 }
 
-/// Reads `name=value`, several with spaces between them.
+/// Parses a space-separated list of `name=value` pairs.
 pub fn settings(value: &str) -> Result<Vec<(String, String)>, ProblemKind> {
     let form = msg!("`servers=5 loss=2`, with spaces only between settings");
     let wrong = |pair: &str| ProblemKind::Form(pair.to_owned(), form);

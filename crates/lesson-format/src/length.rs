@@ -1,18 +1,19 @@
-//! How long a lesson is: in words, and in minutes.
+//! Estimates the length of a lesson, in words and in minutes.
 
 use crate::{Action, Answers, Inline, Lesson, Move};
 
-/// What a learner needs for a word, ms: twice as long as one who only reads.
+/// The time a learner spends on each word, in ms. This is twice the time for ordinary reading.
 const WORD: usize = 500;
-/// For an answer.
+/// The time to answer a question, in ms.
 const ANSWER: usize = 15_000;
-/// For watching what a lesson waits for: on the screen that passes in a second or two, whatever its simulated time.
+/// The time to watch a `wait` directive, in ms. A wait takes a second or two on screen, regardless of its
+/// simulated duration.
 const WAIT: usize = 2_000;
-/// For going on to the next step.
+/// The time to move on to the next step, in ms.
 const STEP: usize = 3_000;
 
 impl Lesson {
-    /// How long somebody takes who meets all of it for the first time, in whole minutes.
+    /// Estimates how many minutes a first-time learner needs for the lesson, rounded up.
     pub fn minutes(&self) -> u32 {
         let moves = self.steps.iter().flat_map(|step| &step.moves);
         let all = moves.map(time).sum::<usize>() + self.steps.len() * STEP;
@@ -20,7 +21,7 @@ impl Lesson {
     }
 }
 
-/// How long one move takes its reader, ms.
+/// Estimates the time that a learner spends on one move, in ms.
 fn time(one: &Move) -> usize {
     match &one.what {
         Action::Ask(question) => {
@@ -36,7 +37,7 @@ fn time(one: &Move) -> usize {
 }
 
 impl Move {
-    /// How many words it says.
+    /// Counts the words in a `Say` move. Returns 0 for other moves.
     pub fn words(&self) -> usize {
         match &self.what {
             Action::Say(block) => block.lines().iter().map(|line| words(line)).sum(),

@@ -1,8 +1,8 @@
-//! Lessons: Markdown that a tutorial author writes, and that drives a lab. `docs/lessons.md` is for authors.
+//! Parses lessons: Markdown tutorials that drive a lab. See `docs/lessons.md` for the author's guide.
 //!
-//! A lesson is a list of steps; a step is a list of [`Move`]s that happen one after the other and then come to rest.
-//! What they mean in a run is for the program to know that plays it: here the name of a node, a role or a milestone
-//! is a text like any other.
+//! A lesson is a list of steps, and a step is a list of [`Move`]s that play in order, after which the lesson
+//! pauses. The program that plays the lesson interprets the moves. This crate treats the names of nodes,
+//! roles and milestones as plain strings.
 
 mod directive;
 mod front;

@@ -1,79 +1,75 @@
-//! What a lesson is made of.
+//! The data model of a lesson.
 
 use serde::{Deserialize, Serialize};
 
-/// A place in a text: line and column in characters, both from 1.
+/// A position in the source text. Lines and columns start at 1, and columns count characters.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct SourcePos {
-    /// The line.
     pub line: u32,
-    /// The column.
     pub column: u32,
 }
 
-/// A lesson.
+/// A parsed lesson: its front matter, steps and summary.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Lesson {
-    /// Its name on the page.
+    /// The title shown on the page.
     pub title: String,
-    /// The heading in the table of contents under which it stands.
+    /// The heading under which the table of contents lists the lesson.
     pub topic: String,
-    /// What it is about, in a sentence.
+    /// A one-sentence description of the lesson.
     pub about: String,
-    /// The id of the lab that it drives.
+    /// The id of the lab that the lesson drives.
     pub lab: String,
-    /// The id of the lesson that should come before it, if one should.
+    /// The id of the prerequisite lesson, if any.
     pub needs: Option<String>,
-    /// The lab's scenario that it begins as.
+    /// The lab scenario that the lesson starts from, if any.
     pub scenario: Option<String>,
-    /// Settings that differ from the lab's own, as they are written.
+    /// Overrides of the lab's default settings, as unparsed name–value pairs.
     pub settings: Vec<(String, String)>,
-    /// The seed, if it gives one.
+    /// The random seed, if the lesson specifies one.
     pub seed: Option<u64>,
-    /// The rule of the lab that its reader is invited to switch off at the end: its key.
+    /// The key of the lab rule that the reader is invited to switch off at the end.
     pub rule: Option<String>,
-    /// The terms and formulas that its topic is examined in.
+    /// The terms and formulas that an exam on this topic would use.
     pub terms: Vec<String>,
-    /// The steps.
     pub steps: Vec<Step>,
-    /// The card at its end: the terms and formulas, an exam question, and a model answer.
+    /// The closing summary card: the terms and formulas, an exam question and a model answer.
     pub summary: Option<[Section; 3]>,
-    /// Where in the text these stand: lab, scenario, settings, rule, terms.
+    /// The source positions of the `lab`, `scenario`, `settings`, `rule` and `terms` values, in that order.
     pub places: [SourcePos; 5],
 }
 
-/// A part of the summary. It names no roles, so it can be shown without a run.
+/// A section of the summary. It contains no roles, so it can be shown without a run.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Section {
-    /// The heading over it.
     pub heading: String,
-    /// Its paragraphs and lists.
+    /// The section's paragraphs and lists.
     pub blocks: Vec<Block>,
 }
 
-/// A lesson as the table of contents shows it.
+/// A lesson's entry in the table of contents.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Heading {
-    /// Its name in links.
+    /// The identifier used in links.
     pub id: String,
-    /// Its name on the page.
+    /// The title shown on the page.
     pub title: String,
-    /// The heading under which it stands.
+    /// The heading under which the lesson is listed.
     pub topic: String,
-    /// What it is about, in a sentence.
+    /// A one-sentence description of the lesson.
     pub about: String,
-    /// The id of its lab.
+    /// The id of the lab that the lesson drives.
     pub lab: String,
-    /// The id of the lesson that should come before it, if one should.
+    /// The id of the prerequisite lesson, if any.
     pub needs: Option<String>,
-    /// How many steps it has.
+    /// The number of steps in the lesson.
     pub steps: u32,
-    /// How long it takes, minutes.
+    /// The estimated duration, in minutes.
     pub minutes: u32,
 }
 
 impl Heading {
-    /// That of a lesson.
+    /// Builds the table of contents entry for `lesson`.
     pub fn of(id: &str, lesson: &Lesson) -> Self {
         let Lesson { title, topic, about, lab, needs, steps, .. } = lesson.clone();
         let (steps, minutes) = (steps.len() as u32, lesson.minutes());
@@ -81,133 +77,128 @@ impl Heading {
     }
 }
 
-/// What happens between two presses of *Continue*.
+/// The part of a lesson that plays between two presses of *Continue*.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Step {
-    /// The heading over it, if it has one of its own.
+    /// The step's heading, if it has one.
     pub heading: Option<String>,
-    /// What happens, one after the other.
+    /// The moves, in the order in which they play.
     pub moves: Vec<Move>,
-    /// Where it begins.
+    /// The source position at which the step starts.
     pub place: SourcePos,
 }
 
-/// A move of a lesson.
+/// One action in a lesson, with its source position.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Move {
-    /// Where it stands.
     pub place: SourcePos,
-    /// What it is.
     pub what: Action,
 }
 
-/// What a move is.
+/// The action that a move performs.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Action {
-    /// Words appear.
+    /// Shows a block of prose.
     Say(Block),
-    /// Another run begins in the place of this one, with these settings besides those of the lesson, as they are written.
+    /// Replaces the current run with a new run, overriding the given settings (unparsed name–value pairs).
     Begin(Vec<(String, String)>),
-    /// Something is done: an input as text (`kill {leader}`).
+    /// Applies an input, written as text such as `kill {leader}`.
     Do(Phrase),
-    /// So much simulated time passes, µs.
+    /// Lets the given amount of simulated time pass, in µs.
     Wait(u64),
-    /// The run goes on until the story marks a milestone.
+    /// Runs the simulation until the story reaches a milestone.
     WaitFor {
-        /// The milestone.
+        /// The id of the milestone to wait for.
         milestone: String,
-        /// How long at most, simulated µs.
+        /// The timeout, in µs of simulated time.
         within: u64,
-        /// What is said if it does not come.
+        /// The text to show if the milestone isn't reached in time.
         otherwise: Option<Vec<Inline>>,
     },
-    /// The reader is asked what will happen.
+    /// Asks the reader to predict what will happen.
     Ask(Question),
-    /// Parts of the page or nodes appear.
+    /// Reveals nodes or parts of the page.
     Show(Vec<Part>),
-    /// Parts of the page or nodes are hidden.
+    /// Hides nodes or parts of the page.
     Hide(Vec<Part>),
-    /// These nodes are pointed at; none takes the pointer away.
+    /// Highlights the given nodes. An empty list clears the highlight.
     Focus(Vec<Role>),
-    /// A ring is drawn round these nodes, with a word; none takes all rings away.
+    /// Draws a labelled ring around the given nodes. An empty list removes all rings.
     Ring(Vec<Role>, String),
-    /// How time passes.
+    /// Sets the playback speed.
     Pace(Pace),
-    /// From here on a node goes by a name, whatever it becomes.
+    /// Gives a node an alias, which keeps referring to that node even if its role changes.
     Call(Role, String),
-    /// The same, and the name stands at the node.
+    /// Gives a node an alias, as `Call` does, and also labels the node with it.
     Name(Role, String),
-    /// A note for whoever teaches the step; nobody else sees it.
+    /// A note that only the teacher sees.
     Note(Vec<Inline>),
 }
 
-/// Part of what can be seen.
+/// Something that a lesson can show or hide.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Part {
-    /// A part of the page, by its name.
+    /// A named part of the page.
     Page(String),
-    /// Nodes.
+    /// The nodes that have a role.
     Nodes(Role),
 }
 
-/// How time passes.
+/// The playback speed of a lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Pace {
-    /// As what happens needs.
+    /// Adapts the speed to the run, slowing down for important events.
     Follow,
-    /// Always so many times as fast as real time: a numerator and a denominator.
+    /// A fixed multiple of real time, as a numerator and a denominator.
     Fixed(u32, u32),
 }
 
-/// A question before something is shown.
+/// A question that the reader answers before seeing the outcome.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Question {
-    /// What is asked.
     pub text: Vec<Inline>,
-    /// How it is answered.
+    /// The way the reader answers, and the feedback for each answer.
     pub answers: Answers,
 }
 
-/// How a question is answered.
+/// The way in which the reader answers a question.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Answers {
-    /// By choosing.
+    /// The reader picks one of several choices.
     Choose(Vec<Choice>),
-    /// By pressing a node.
+    /// The reader clicks a node.
     Node {
-        /// Which node it is, known when the step has come to rest.
+        /// The role of the correct node, resolved when the step ends.
         right: Role,
-        /// What is said to whoever pressed it.
+        /// The feedback for a correct answer.
         yes: Vec<Inline>,
-        /// What is said to everybody else.
+        /// The feedback for a wrong answer.
         no: Vec<Inline>,
     },
 }
 
-/// A possible answer.
+/// One option in a multiple-choice question.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Choice {
-    /// Whether it is right.
+    /// Whether this choice is correct.
     pub right: bool,
-    /// What it says.
     pub text: Vec<Inline>,
-    /// What is said to whoever chose it.
+    /// The feedback shown to a reader who picks this choice.
     pub feedback: Vec<Inline>,
 }
 
-/// Prose.
+/// A block-level element of a lesson's prose.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Block {
-    /// A paragraph.
     Paragraph(Vec<Inline>),
-    /// A list.
+    /// A list, with one line of prose per item.
     List(Vec<Vec<Inline>>),
     /// Preformatted text.
     Code(String),
 }
 
 impl Block {
-    /// The paragraph, or the items of the list.
+    /// Returns a paragraph as a single line, or a list as one line per item. A code block has no lines.
     pub fn lines(&self) -> &[Vec<Inline>] {
         match self {
             Block::Paragraph(line) => std::slice::from_ref(line),
@@ -217,42 +208,43 @@ impl Block {
     }
 }
 
-/// A piece of prose.
+/// An inline element of a lesson's prose.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Inline {
-    /// Plain words.
+    /// Unformatted text.
     Text(String),
-    /// Words in italics.
+    /// Italic text.
     Emphasis(String),
-    /// Words in bold.
+    /// Bold text.
     Strong(String),
-    /// Words as they are typed.
+    /// An inline code span.
     Code(String),
-    /// Words that lead to an address: `https://…`, or `#/…` on the page itself.
+    /// A link's address and text. The address is either external (`https://…`) or within the app (`#/…`).
     Link(String, String),
-    /// Who has a role.
+    /// A reference to the nodes that have a role.
     Role(Role),
 }
 
-/// An input with roles in the place of nodes.
+/// The text of an input, with roles as placeholders for nodes.
 pub type Phrase = Vec<Piece>;
 
 /// A piece of a [`Phrase`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Piece {
-    /// As it stands.
+    /// Literal text.
     Text(String),
-    /// The name of whoever has the role.
+    /// A placeholder for the names of the nodes that have the role.
     Role(Role),
 }
 
-/// Who is meant, without naming a node: `{leader}`, `{follower 2}`, `{all followers}`, `{others}`.
+/// A reference to nodes by role instead of by name: `{leader}`, `{follower 2}`, `{all followers}`,
+/// `{others}`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Role {
-    /// The n-th node, from 1, that has this role or was called so.
+    /// The n-th node with this role or alias, counting from 1.
     One(String, u32),
-    /// All that have it, in the plural.
+    /// All nodes with this role, whose name is given in the plural.
     All(String),
-    /// All nodes that the same line does not name otherwise.
+    /// All nodes that aren't mentioned elsewhere on the same line.
     Others,
 }

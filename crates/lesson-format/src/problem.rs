@@ -1,37 +1,36 @@
-//! What can be wrong in the text of a lesson.
+//! Errors in the source text of a lesson.
 
 use crate::{EVERYTHING, PARTS, SourcePos};
 use netsplit_text::{t, tr};
 
-/// Something wrong, and where.
+/// An error in a lesson, with its source position.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Problem {
-    /// Where.
     pub place: SourcePos,
-    /// What, and what would do.
+    /// The kind of error. Its message suggests a fix.
     pub wrong: ProblemKind,
 }
 
-/// What is wrong.
+/// The kinds of error that a lesson's source text can contain.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
 pub enum ProblemKind {
-    /// The table at the beginning is missing.
+    /// The front matter is missing.
     #[error(
         "{}",
         t!("the front matter is missing. Start the file with `---`, lines for `lab:`, `topic:` and `about:`, \
             and another `---`")
     )]
     NoFront,
-    /// A line of that table.
+    /// A line in the front matter has no colon.
     #[error("{}", t!("`{line}` has no colon. Write `name: value`", line = .0))]
     FrontLine(String),
-    /// A name in that table.
+    /// The front matter has an unknown field. Holds the field's name and the list of valid names.
     #[error("{}", t!("there is no field called `{name}`. Available fields: {known}", name = .0, known = .1))]
     FrontName(String, String),
-    /// Something that has to be in that table.
+    /// The front matter lacks a required field.
     #[error("{}", t!("the front matter is incomplete. Add a line `{name}: …`", name = .0))]
     FrontMissing(&'static str),
-    /// Not a seed.
+    /// The seed isn't a valid `u64`.
     #[error(
         "{}",
         t!("`{found}` isn't a valid seed. Use a whole number from 0 to 18446744073709551615", found = .0)
@@ -40,13 +39,13 @@ pub enum ProblemKind {
     /// The title is missing.
     #[error("{}", t!("the lesson has no title. Add a line such as `# Leader election`"))]
     NoTitle,
-    /// A `#` heading after that of the summary.
+    /// Another `#` heading follows the summary's heading.
     #[error(
         "{}",
         t!("only the title and the summary start with `#`. Use `##` for the heading of a step")
     )]
     ThirdTitle,
-    /// A summary that doesn't have its three parts.
+    /// The summary doesn't have exactly three sections.
     #[error(
         "{}",
         t!(
@@ -55,16 +54,16 @@ pub enum ProblemKind {
         )
     )]
     SummaryParts,
-    /// A part of the summary without text: its heading.
+    /// A section of the summary has no text. Holds the section's heading.
     #[error("{}", t!("there's no text below `{heading}`. Add a paragraph or a list", heading = .0))]
     EmptySection(String),
-    /// A directive or code block in the summary.
+    /// The summary contains a directive or a code block.
     #[error(
         "{}",
         t!("the summary can have only paragraphs and lists. Move this into a step, or remove it")
     )]
     InSummary,
-    /// A role in the summary.
+    /// The summary contains a role.
     #[error(
         "{}",
         t!(
@@ -73,10 +72,10 @@ pub enum ProblemKind {
         )
     )]
     RoleInSummary,
-    /// There is nothing in it.
+    /// The lesson has no steps.
     #[error("{}", t!("the lesson has no steps. Add text or a `netsplit` block below the title"))]
     NoSteps,
-    /// Markup that lessons do not have.
+    /// The text uses markup that lessons don't support.
     #[error(
         "{}",
         t!(
@@ -86,14 +85,14 @@ pub enum ProblemKind {
         )
     )]
     Markup(&'static str),
-    /// A link to somewhere else.
+    /// A link's address has an unsupported prefix.
     #[error(
         "{}",
         t!("the link to `{address}` won't work. Start the address with `https://`, `http://` or, for a page \
             of Netsplit, `#/`", address = .0)
     )]
     Link(String),
-    /// A brace that is never closed, or holds nothing.
+    /// A brace is unclosed, or a pair of braces is empty.
     #[error(
         "{}",
         t!(
@@ -103,13 +102,13 @@ pub enum ProblemKind {
         )
     )]
     Brace(String),
-    /// A line that begins with no directive.
+    /// A line starts with an unknown directive.
     #[error("{}", t!("`{word}` isn't a directive. Start the line with {words}", word = .0, words = tr(.1)))]
     Word(String, &'static str),
-    /// A directive that can't be read.
+    /// A directive is malformed. Holds the offending text and the expected form.
     #[error("{}", t!("can't read `{line}`. Expected: {form}", line = .0, form = tr(.1)))]
     Form(String, &'static str),
-    /// A part of the page that there is not.
+    /// A directive names an unknown part of the page.
     #[error(
         "{}",
         t!(
@@ -119,10 +118,10 @@ pub enum ProblemKind {
         )
     )]
     Part(String),
-    /// A line that belongs to a question, without one.
+    /// An answer line doesn't follow a question.
     #[error("{}", t!("`{line}` doesn't belong to a question. Put it below an `ask` line", line = .0))]
     Stray(String),
-    /// A question that nobody can answer.
+    /// A question's answers are incomplete or inconsistent.
     #[error(
         "{}",
         t!(

@@ -1,11 +1,11 @@
-//! Prose: what of Markdown a lesson can show.
+//! Parses the subset of inline Markdown that lessons support.
 
 use crate::role::{self, Part};
 use crate::{Inline, ProblemKind};
 use netsplit_text::msg;
 use pulldown_cmark::{Event, Parser, Tag, TagEnd};
 
-/// How the words are set that are being read.
+/// The inline formatting that applies at the parser's current position.
 #[derive(Default)]
 pub struct Style {
     emphasis: u32,
@@ -13,7 +13,8 @@ pub struct Style {
     link: Option<String>,
 }
 
-/// Adds what an event of the Markdown parser says to a line; false when it is no part of a line.
+/// Applies a Markdown parser event to `line` and `style`. Returns `false` if the event isn't supported inline
+/// content.
 pub fn add(event: &Event, style: &mut Style, line: &mut Vec<Inline>) -> Result<bool, ProblemKind> {
     match event {
         Event::Text(text) => set(text, style, line)?,
@@ -48,7 +49,7 @@ fn set(text: &str, style: &Style, line: &mut Vec<Inline>) -> Result<(), ProblemK
     Ok(())
 }
 
-/// Reads the words of a directive.
+/// Parses the inline Markdown in a directive's text.
 pub fn line(text: &str) -> Result<Vec<Inline>, ProblemKind> {
     let (mut style, mut line) = (Style::default(), Vec::new());
     for event in Parser::new(text.trim()) {
@@ -60,7 +61,7 @@ pub fn line(text: &str) -> Result<Vec<Inline>, ProblemKind> {
     Ok(joined(line))
 }
 
-/// Puts together plain words that follow each other.
+/// Merges adjacent runs of plain text.
 pub fn joined(line: Vec<Inline>) -> Vec<Inline> {
     let mut joined: Vec<Inline> = Vec::new();
     for piece in line {
@@ -72,7 +73,7 @@ pub fn joined(line: Vec<Inline>) -> Vec<Inline> {
     joined
 }
 
-/// What a kind of markup is called.
+/// Returns the name of the event's kind of markup, for error messages.
 pub fn name(event: &Event) -> &'static str {
     match event {
         Event::Html(_) | Event::InlineHtml(_) | Event::Start(Tag::HtmlBlock) => msg!("HTML"),
@@ -86,7 +87,7 @@ pub fn name(event: &Event) -> &'static str {
     }
 }
 
-/// A line as plain words.
+/// Converts a line to plain text, dropping formatting and roles.
 pub fn plain(line: &[Inline]) -> String {
     let word = |piece: &Inline| match piece {
         Inline::Text(words)

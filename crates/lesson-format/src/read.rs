@@ -1,14 +1,14 @@
-//! Reading the text of a lesson.
+//! Parses a lesson from its Markdown source.
 
 use crate::prose::{self, Style};
 use crate::{Action, Block, Inline, Lesson, Move, Problem, ProblemKind, SourcePos, Step};
 use crate::{directive, front, summary};
 use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Parser, Tag, TagEnd};
 
-/// The word after the fence of a block of directives.
+/// The info string that marks a fenced code block as directives.
 const DIRECTIVES: &str = "netsplit";
 
-/// Reads a lesson. What is wrong in it is told with its place; what is right is read all the same.
+/// Parses a lesson, and returns it with any errors and their positions. Parsing continues after an error.
 pub fn read(text: &str) -> (Lesson, Vec<Problem>) {
     let text = text.replace("\r\n", "\n");
     let mut reader = Reader::new(&text);
@@ -23,7 +23,7 @@ pub fn read(text: &str) -> (Lesson, Vec<Problem>) {
     reader.end()
 }
 
-/// What is being read.
+/// The kind of block that the parser is currently in.
 #[derive(PartialEq)]
 enum Inside {
     Nothing,
@@ -33,13 +33,13 @@ enum Inside {
     List,
     Directives,
     Code,
-    /// Something that was complained about, until its end.
+    /// A block that is being skipped after an error, with the current nesting depth.
     Skipped(u32),
 }
 
 struct Reader<'t> {
     text: &'t str,
-    /// Where the lines of the text begin.
+    /// The byte offset at which each line starts.
     lines: Vec<usize>,
     lesson: Lesson,
     problems: Vec<Problem>,
@@ -48,10 +48,10 @@ struct Reader<'t> {
     style: Style,
     line: Vec<Inline>,
     items: Vec<Vec<Inline>>,
-    /// Text in which Markdown means nothing, and the line at which it begins.
+    /// The raw text of the current code block, and the number of its first line.
     verbatim: (String, u32),
     front: bool,
-    /// How many steps come before the summary, once that has begun.
+    /// The number of steps before the summary, or `None` if the summary hasn't started.
     summary: Option<usize>,
 }
 
@@ -74,8 +74,9 @@ impl<'t> Reader<'t> {
         }
     }
 
-    /// Reads the table at the beginning; returns where what follows it begins. (A Markdown parser would take any line
-    /// `---` with something right below it for the beginning of such a table.)
+    /// Parses the front matter and returns the offset at which the body starts. This is done by hand because
+    /// the Markdown parser would treat any `---` line with text directly below it as the start of front
+    /// matter.
     fn front(&mut self) -> usize {
         let Some(rest) = self.text.strip_prefix("---\n") else { return 0 };
         let Some(end) = rest.find("\n---\n") else { return 0 };
@@ -124,7 +125,7 @@ impl<'t> Reader<'t> {
         }
     }
 
-    /// Begins a block; false when it is none.
+    /// Handles an opening tag. Returns `false` if the tag doesn't start a supported block.
     fn begin(&mut self, tag: &Tag, start: usize) -> Result<bool, ProblemKind> {
         let inside = match tag {
             Tag::Heading { level: HeadingLevel::H1, .. } => Inside::Title,
@@ -145,7 +146,7 @@ impl<'t> Reader<'t> {
         Ok(true)
     }
 
-    /// Ends a block; false when it is none.
+    /// Handles a closing tag. Returns `false` if the tag doesn't end a supported block.
     fn finish(&mut self, tag: TagEnd) -> bool {
         match tag {
             TagEnd::Item => {
@@ -192,7 +193,7 @@ impl<'t> Reader<'t> {
         self.lesson.steps.push(Step { heading, moves: Vec::new(), place });
     }
 
-    /// The moves of the step that is being read.
+    /// Returns the moves of the current step, starting the first step if necessary.
     fn moves(&mut self) -> &mut Vec<Move> {
         if self.lesson.steps.is_empty() {
             self.lesson.steps.push(Step { heading: None, moves: Vec::new(), place: self.place });
@@ -206,7 +207,7 @@ impl<'t> Reader<'t> {
         self.moves().push(Move { place, what: Action::Say(block) });
     }
 
-    /// The end of a block in which Markdown means nothing.
+    /// Finishes a code block, adding it as preformatted text or parsing it as directives.
     fn end_verbatim(&mut self) {
         let (text, first) = std::mem::take(&mut self.verbatim);
         if self.inside == Inside::Code {

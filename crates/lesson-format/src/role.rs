@@ -1,15 +1,15 @@
-//! Roles in braces.
+//! Parses roles, which are written in braces, such as `{leader}`.
 
 use crate::{ProblemKind, Role};
 
-/// A piece of a text with roles in it.
+/// A segment of text: either literal words or a role.
 #[derive(Debug, PartialEq)]
 pub enum Part {
     Words(String),
     Role(Role),
 }
 
-/// Splits a text at its roles. `{{` stands for a brace.
+/// Splits `text` into literal words and roles. `{{` is the escape for a literal brace.
 pub fn split(text: &str) -> Result<Vec<Part>, ProblemKind> {
     let mut parts = Vec::new();
     let mut words = String::new();
@@ -36,7 +36,7 @@ pub fn split(text: &str) -> Result<Vec<Part>, ProblemKind> {
     Ok(parts)
 }
 
-/// The only role of a text.
+/// Parses `text` as a single role, or returns `None` if it contains anything else.
 pub fn only(text: &str) -> Option<Role> {
     match <[Part; 1]>::try_from(split(text).ok()?) {
         Ok([Part::Role(role)]) => Some(role),
@@ -44,7 +44,7 @@ pub fn only(text: &str) -> Option<Role> {
     }
 }
 
-/// Reads what stands between braces: `leader`, `follower 2`, `all followers`, `others`.
+/// Parses the text between braces, such as `leader`, `follower 2`, `all followers` or `others`.
 fn role(name: &str) -> Option<Role> {
     let words: Vec<&str> = name.split_whitespace().collect();
     match words[..] {

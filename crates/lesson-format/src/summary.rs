@@ -1,8 +1,8 @@
-//! The summary at the end of a lesson. It is read like steps, of which it allows only the prose.
+//! The summary at the end of a lesson. Its sections are parsed as steps, but may contain only prose.
 
 use crate::{Action, Block, Inline, Problem, ProblemKind, Section, Step};
 
-/// Makes the summary of what was read from its heading on.
+/// Builds the summary from the steps that were parsed from its heading onwards.
 pub fn from_steps(steps: Vec<Step>, problems: &mut Vec<Problem>) -> Option<[Section; 3]> {
     let place = steps.first()?.place;
     let sections: Vec<Section> = steps.into_iter().map(|step| section(step, problems)).collect();

@@ -1,10 +1,10 @@
-//! Whether a lesson uses the terms that its topic is examined in.
+//! Checks that a lesson uses the terms that an exam on its topic would use.
 
 use crate::{Action, Answers, Inline, Lesson, Question, prose};
 
 impl Lesson {
-    /// The terms that occur in no step. Case doesn't matter, and a term may be part of a longer word, so that plurals
-    /// and German compounds count.
+    /// Returns the terms that don't occur in any step. Matching ignores case and accepts part of a longer
+    /// word, so that plurals and German compounds count.
     pub fn missing_terms(&self) -> impl Iterator<Item = &str> {
         let lines = self.steps.iter().flat_map(|step| &step.moves).flat_map(|one| lines(&one.what));
         let lines: Vec<String> = lines.map(|line| comparable(&prose::plain(line))).collect();
@@ -15,7 +15,7 @@ impl Lesson {
     }
 }
 
-/// What a move gives its reader to read.
+/// Returns the lines of prose and question text that an action shows to the reader.
 fn lines(what: &Action) -> Vec<&Vec<Inline>> {
     match what {
         Action::Say(block) => block.lines().iter().collect(),

@@ -9,7 +9,7 @@ fn lesson(body: &str) -> Lesson {
     lesson
 }
 
-/// What is wrong in a lesson with this body, whose first line is line 9.
+/// Returns the line, column and message of each error in a lesson with this body. The body starts at line 9.
 fn wrong(body: &str) -> Vec<(u32, u32, String)> {
     let (_, problems) = read(&format!("{FRONT}# Who leads\n{body}"));
     problems.into_iter().map(|p| (p.place.line, p.place.column, p.wrong.to_string())).collect()

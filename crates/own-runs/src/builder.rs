@@ -1,22 +1,22 @@
-//! Puts a [`Run`] together from events that arrive in order of time.
+//! Builds a [`Run`] from events that arrive in time order.
 
 use super::{Event, Finding, ImportError, NodeState, Run, shortened};
 use netsplit_sim::Micros;
 use std::collections::BTreeMap;
 
-/// The most lanes of a run.
+/// The maximum number of lanes in a run.
 pub const LANES_MAX: usize = 1_000;
-/// Events with further topics have none.
+/// The maximum number of distinct topics. Events with any further topic are stored without one.
 const TOPICS_MAX: usize = 48;
-/// The longest name of a lane or a topic, in characters.
+/// The maximum length of a lane or topic name, in characters.
 const NAME_MAX: usize = 60;
-/// The longest text of an event, in characters.
+/// The maximum length of an event's text, in characters.
 const TEXT_MAX: usize = 2_000;
-/// The latest time, µs: 35 years, which a float still holds exactly.
+/// The maximum time, in µs. This is about 35 years, which a float can still represent exactly.
 pub const TIME_MAX: Micros = 1 << 50;
 /// How many findings of one kind are kept. Later ones usually follow from the first.
 const FINDINGS_MAX: usize = 3;
-/// How many rows of bars a lane has.
+/// The maximum number of rows of bars in a lane.
 const ROWS_MAX: usize = 6;
 
 /// A run under construction. Lanes are numbered in order of appearance until [`Builder::finish`] sorts them.
@@ -28,7 +28,7 @@ pub struct Builder {
 }
 
 impl Builder {
-    /// The lane of a node, which is added if it's new.
+    /// Returns a node's lane, adding the lane if the node is new.
     pub fn lane(&mut self, name: &str) -> Result<u16, ImportError> {
         if let Some(lane) = self.known_lane(name) {
             return Ok(lane);
@@ -45,7 +45,7 @@ impl Builder {
         self.lanes.get(name).copied()
     }
 
-    /// The lane for what belongs to no node.
+    /// Returns the lane for events that belong to no node, adding it if necessary.
     pub fn outside_lane(&mut self, name: &str) -> u16 {
         let lane = self.run.outside_lane.unwrap_or_else(|| self.add_lane(name));
         *self.run.outside_lane.insert(lane)
@@ -68,8 +68,8 @@ impl Builder {
         self.topics.get(name).copied()
     }
 
-    /// Adds an event and returns its index. Threads can print slightly out of order, so it's never placed before the
-    /// previous one.
+    /// Adds an event and returns its index. Threads can print slightly out of order, so an event is never
+    /// placed before the previous one.
     pub fn event(&mut self, line: u32, at: Micros, lane: u16, topic: &str, text: &str) -> u32 {
         let (at, topic) = (at.min(TIME_MAX).max(self.now()), self.topic(topic));
         let text = printable(text, TEXT_MAX).into();
@@ -77,7 +77,7 @@ impl Builder {
         self.run.events.len() as u32 - 1
     }
 
-    /// Keeps a line that wasn't understood: on `lane`, or else on that of the previous event.
+    /// Adds an unrecognised line to `lane`, or by default to the lane of the previous event.
     pub fn unread(&mut self, line: u32, lane: Option<u16>, text: &str) {
         let lane =
             lane.or(self.run.events.last().map(|event| event.lane)).unwrap_or_else(|| self.outside_lane("?"));
@@ -101,20 +101,20 @@ impl Builder {
         }
     }
 
-    /// Records a finding, unless there are enough of its kind.
+    /// Records a finding, unless the limit for its kind has been reached.
     pub fn report(&mut self, finding: Finding) {
         if self.run.findings.iter().filter(|known| known.kind == finding.kind).count() < FINDINGS_MAX {
             self.run.findings.push(finding);
         }
     }
 
-    /// The run, with its lanes sorted by name.
+    /// Finishes the run, sorting its lanes by name.
     pub fn finish(self) -> Run {
         let names = self.run.lanes.clone();
         self.finish_by(|lane| natural_order(&names[usize::from(lane)]))
     }
 
-    /// The run, with its lanes sorted by a key.
+    /// Finishes the run, sorting its lanes by `key`.
     pub fn finish_by<K: Ord>(self, key: impl Fn(u16) -> K) -> Run {
         let mut run = self.run;
         let mut order: Vec<u16> = (0..run.lanes.len() as u16).collect();
@@ -139,7 +139,7 @@ impl Builder {
     }
 }
 
-/// Puts each bar into the first row of its lane that is free.
+/// Assigns each bar to the first free row of its lane.
 fn assign_rows(run: &mut Run) {
     let mut ends = vec![[0; ROWS_MAX]; run.lanes.len()];
     for span in &mut run.spans {
@@ -156,12 +156,12 @@ fn natural_order(name: &str) -> (bool, &str, Option<u64>) {
     (stem == "C", stem, name[stem.len()..].parse().ok())
 }
 
-/// A text that is safe in a terminal and in XML, of at most so many characters.
+/// Truncates `text` to `letters` characters and replaces any that are unsafe in a terminal or in XML.
 pub fn printable(text: &str, letters: usize) -> String {
     let is_unsafe = |letter: char| {
         letter.is_control() || matches!(letter, '\u{202a}'..='\u{202e}' | '\u{fffe}' | '\u{ffff}')
     };
-    // Going through characters is slow, and nearly every text is short and plain.
+    // Iterating over characters is slow, and nearly all texts are short and plain ASCII.
     let is_plain = text.len() <= letters
         && (text.bytes().all(|byte| (b' '..=b'~').contains(&byte)) || !text.contains(is_unsafe));
     if is_plain { text.to_owned() } else { shortened(text, letters).replace(is_unsafe, " ") }

@@ -8,14 +8,14 @@ use netsplit_sim::Causality;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cone {
     event: u32,
-    /// For each lane, its last event in the past.
+    /// For each lane, the last event in the causal past.
     past: Vec<Option<u32>>,
-    /// For each lane, its first event in the future.
+    /// For each lane, the first event in the causal future.
     future: Vec<u32>,
 }
 
 impl Cone {
-    /// Follows the arrows whose sender and receiver are both known.
+    /// Computes the cone of `event` by following the arrows whose send and receive events are both known.
     pub fn of(run: &Run, event: u32) -> Self {
         let (mut past, mut future) = (vec![None; run.lanes.len()], vec![u32::MAX; run.lanes.len()]);
         let lane = usize::from(run.event(event).lane);
@@ -37,7 +37,7 @@ impl Cone {
         Cone { event, past, future }
     }
 
-    /// How an event on this lane is related to the cone's own.
+    /// Returns how `event`, which is on `lane`, is causally related to the cone's event.
     pub fn relation(&self, event: u32, lane: u16) -> Causality {
         let lane = usize::from(lane);
         if event == self.event {

@@ -1,8 +1,9 @@
-//! Logs with vector clocks, as GoVector writes them and ShiViz reads them (Beschastnikh and others, *Visualizing Distributed
-//! System Executions*, 2020).
+//! Imports logs with vector clocks, in the format that GoVector writes and ShiViz reads (Beschastnikh et al.,
+//! *Visualizing Distributed System Executions*, 2020).
 //!
-//! An event's clock says which event of each other node it knows about. Where that has advanced since the node's previous
-//! event, and no other such event knew it already, a message has arrived.
+//! An event's clock identifies the latest event of each other node in its causal past. A message is inferred
+//! wherever an entry has advanced since the node's previous event, unless another incoming message already
+//! accounts for the advance.
 
 use super::builder::Builder;
 use super::pattern::{self, Pattern};
@@ -10,10 +11,10 @@ use super::{Arrow, Axis, Check, Finding, Format, ImportError, Log, Run, head, nu
 use netsplit_sim::PropertyStatus;
 use netsplit_text::t;
 
-/// Within so many lines a log must have its first clock.
+/// A log must have its first clock within this many lines.
 const FIRST_CLOCK_WITHIN: usize = 500;
 
-/// The states of a TLA+ error trace whose specification was written for ShiViz.
+/// Matches the states of a TLA+ error trace whose specification was written for ShiViz.
 const TLC: &str =
     r#"^State \d+: <(?<event>\w*).*\n/\\ Host = "?(?<host>[^"\n]*)"?\n/\\ Clock = "(?<clock>.*)""#;
 
@@ -30,8 +31,8 @@ enum Entry<'a> {
     Other(u32, &'a str),
 }
 
-/// Reads a log whose first line can be an expression for its entries, and whose second can then be one for the lines
-/// between executions.
+/// Parses a log. The first line can be a regular expression that matches entries; if so, the second can be
+/// one that matches the delimiter between executions.
 pub fn read(text: &str) -> Result<Log, ImportError> {
     let mut lines = text.lines().map(str::trim);
     let Some(source) = lines.next().filter(|line| line.contains("(?<clock>")) else {
@@ -44,7 +45,7 @@ pub fn read(text: &str) -> Result<Log, ImportError> {
         .filter(|line| line.contains("(?<trace>") || line.starts_with('^'))
         .and_then(|line| pattern::compile(line).ok());
     let header = 1 + u32::from(delimiter.is_some());
-    // These are many times faster to read without the expression.
+    // These two layouts are much faster to parse without the regular expression.
     let usual = [r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)", r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})"];
     if let Some(layout) = usual.iter().position(|usual| *usual == source) {
         return executions(usual_entries(text, header, layout == 1), delimiter.as_ref());
@@ -56,7 +57,7 @@ pub fn read(text: &str) -> Result<Log, ImportError> {
     with_pattern.map_or_else(|| read_usual_layouts(text, header, delimiter.as_ref()), Ok)
 }
 
-/// Reads a log with an expression that has a group `clock`.
+/// Parses a log using a regular expression that has a `clock` group.
 pub fn read_with(text: &str, pattern: &Pattern) -> Result<Log, ImportError> {
     let header = u32::from(text.lines().next().is_some_and(|line| line.contains("(?<clock>")));
     let log = executions(pattern_entries(text, pattern).filter(|entry| entry.line() > header), None);
@@ -83,7 +84,7 @@ fn pattern_entries<'a>(text: &'a str, pattern: &Pattern) -> impl Iterator<Item =
     })
 }
 
-/// Reads a log in which each clock has its event's text on the same line, on the next, or on the previous one.
+/// Parses a log in which each event's text is on the same line as its clock, or on the line before or after.
 fn read_usual_layouts(
     text: &str,
     header: u32,
@@ -124,8 +125,8 @@ fn usual_entries(text: &str, header: u32, text_comes_first: bool) -> impl Iterat
     })
 }
 
-/// The text before the node, the node, its clock, and the text after that. The node is the clock's own key that stands
-/// nearest before it.
+/// Splits a line into the leading text, the node, its clock and the trailing text. The node is the key of the
+/// clock that appears directly before it.
 fn split_at_clock(line: &str) -> Option<[&str; 4]> {
     line.rmatch_indices('{').take(4).find_map(|(open, _)| {
         let close = open + line[open..].find('}')? + 1;
@@ -145,7 +146,8 @@ fn split_at_clock(line: &str) -> Option<[&str; 4]> {
     })
 }
 
-/// The entries of a clock such as `{"a":1, "b":2}`; `None` for one that is malformed. TLC escapes the quotation marks.
+/// Parses the entries of a clock such as `{"a":1, "b":2}`, yielding `None` for a malformed entry. Accepts
+/// escaped quotation marks, as written by TLC.
 fn counts(clock: &str) -> impl Iterator<Item = Option<(&str, u32)>> {
     let mut rest = clock.trim().trim_start_matches('{').trim_end_matches('}').trim();
     std::iter::from_fn(move || {
@@ -161,7 +163,7 @@ fn counts(clock: &str) -> impl Iterator<Item = Option<(&str, u32)>> {
     })
 }
 
-/// The name of the execution that a line begins, if it begins one.
+/// Returns the execution's title if `line` is a delimiter that starts a new execution.
 fn execution_title<'a>(line: &'a str, delimiter: Option<&regex_lite::Regex>) -> Option<&'a str> {
     match delimiter {
         Some(delimiter) => {
@@ -175,12 +177,12 @@ fn execution_title<'a>(line: &'a str, delimiter: Option<&regex_lite::Regex>) -> 
 struct Stamped<'a> {
     line: u32,
     lane: u16,
-    /// Counts by lane, sorted; zeros are left out.
+    /// The nonzero entries of the clock, sorted by lane.
     clock: Vec<(u16, u32)>,
-    /// The parts of what is shown, ending with the clock as it's written.
+    /// The parts of the displayed text, ending with the clock as written in the log.
     text: [&'a str; 4],
     topic: &'a str,
-    /// The lines after it that weren't understood.
+    /// The unrecognised lines that follow the event.
     unread: Vec<(u32, &'a str)>,
 }
 
@@ -235,7 +237,7 @@ fn executions<'a>(
 }
 
 impl Execution<'_> {
-    /// A clock by lanes; `None` if it's malformed or empty.
+    /// Parses a clock into counts by lane. Returns `None` if the clock is malformed or empty.
     fn clock(&mut self, text: &str) -> Result<Option<Vec<(u16, u32)>>, ImportError> {
         let Some(counts) = counts(text).collect::<Option<Vec<_>>>().filter(|counts| !counts.is_empty())
         else {
@@ -250,11 +252,11 @@ impl Execution<'_> {
         Ok(Some(clock))
     }
 
-    /// Lays the events out by Lamport time: each one step after the latest event that it depends on.
+    /// Lays out the events by Lamport time, placing each one step after the latest event that it depends on.
     fn finish(self) -> Option<Run> {
         let Execution { mut builder, mut events } = self;
         events.first()?;
-        // An event's clock adds up to more than that of any event before it.
+        // The sum of an event's clock exceeds that of every causally earlier event, so this sorts causally.
         events
             .sort_by_cached_key(|event| event.clock.iter().map(|(_, count)| u64::from(*count)).sum::<u64>());
         let links = Links::of(&events, builder.run.lanes.len());
@@ -304,14 +306,14 @@ impl Execution<'_> {
     }
 }
 
-/// How events depend on each other, by their places in causal order.
+/// The dependencies between events, which are identified by their index in causal order.
 #[derive(Default)]
 struct Links {
     /// The Lamport time of each event.
     steps: Vec<u64>,
-    /// Sending and receiving events.
+    /// The send and receive event of each message.
     messages: Vec<(usize, usize)>,
-    /// Successive events of one node whose clock doesn't grow.
+    /// Pairs of consecutive events on one node between which the clock fails to increase.
     contradictions: Vec<(usize, usize)>,
 }
 
@@ -323,7 +325,7 @@ impl Links {
             let known = |lane| previous.map_or(0, |previous| events[previous].count(lane));
             let learned =
                 event.clock.iter().filter(|(lane, count)| *lane != event.lane && *count > known(*lane));
-            // If the very event is missing from the log, the last one before it is still a cause.
+            // If the exact event is missing from the log, the last event before it is still a cause.
             let candidates = learned.filter_map(|&(lane, count)| {
                 let earlier = &by_lane[usize::from(lane)];
                 let sender = *earlier[..earlier.partition_point(|other| events[*other].count(lane) <= count)]
@@ -346,7 +348,7 @@ impl Links {
     }
 }
 
-/// Those of the candidates that no other candidate knows about.
+/// Returns the candidates that aren't in the causal past of any other candidate.
 fn direct_causes(events: &[Stamped], mut candidates: Vec<usize>) -> Vec<usize> {
     candidates.sort_unstable();
     let mut direct: Vec<usize> = Vec::new();

@@ -1,17 +1,17 @@
-//! Why a file can't be opened.
+//! Import errors, and examples of the supported formats.
 
 use super::builder::LANES_MAX;
 use super::{BYTES_MAX, Format, LINES_MAX, RUNS_MAX};
 use netsplit_text::{t, thousands};
 
-/// Why a file can't be opened.
+/// An error from importing a file.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ImportError {
-    /// It has no text.
+    /// The file contains no text.
     #[error("{}", t!("This file is empty. If you redirected your program's output, try adding 2>&1 at the \
         end of the command: Go's log package prints to standard error."))]
     Empty,
-    /// It's beyond [`BYTES_MAX`] or [`LINES_MAX`].
+    /// The file exceeds [`BYTES_MAX`] or [`LINES_MAX`].
     #[error("{}", t!(
         "This file is too large: the limits are {megabytes} MB and {lines} lines. Cut it down to the part \
             you need.",
@@ -19,7 +19,7 @@ pub enum ImportError {
         lines = thousands(LINES_MAX as u64)
     ))]
     TooLarge,
-    /// It's in none of the formats. Whoever shows this should show [`EXAMPLES`] too.
+    /// The file isn't in any supported format. Callers should display [`EXAMPLES`] along with this error.
     #[error("{}", t!("Netsplit doesn't recognise this file's format. Use one of the formats below, or \
         describe your log with a regular expression."))]
     Unrecognised,
@@ -27,17 +27,17 @@ pub enum ImportError {
     #[error("{}", t!("The regular expression matches nothing in this file. Edit it, or clear it and let \
         Netsplit detect the format."))]
     NoMatch,
-    /// It names more nodes than a diagram has room for.
+    /// The file names more nodes than a diagram has room for.
     #[error("{}", t!(
         "This file names more than {most} different nodes. Filter it down to fewer, or check whether the \
             wrong field is being read as the node's name.",
         most = thousands(LANES_MAX as u64)
     ))]
     TooManyNodes,
-    /// It has more tests or executions than can be listed.
+    /// The file has more tests or executions than can be listed.
     #[error("{}", t!("This file has more than {most} runs. Cut it down to the part you need.", most = thousands(RUNS_MAX as u64)))]
     TooManyRuns,
-    /// The format is clear, but nothing in it can be read.
+    /// The format was recognised, but no events could be parsed.
     #[error("{}", t!(
         "Netsplit recognised the format ({format}) but stopped at line {line} without reading any events. \
             The file is probably damaged: try exporting it again.",
@@ -47,7 +47,7 @@ pub enum ImportError {
     Damaged(Format, u32),
 }
 
-/// Each format with a few lines in it, and the name of a whole example in `static/own_runs`.
+/// Each supported format, with a short excerpt and the name of a complete example file in `static/own_runs`.
 pub const EXAMPLES: [(Format, &str, &str); 6] = [
     (
         Format::Course,

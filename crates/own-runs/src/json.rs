@@ -1,8 +1,8 @@
-//! What the readers of JSON files share: finding a value's line, and saving what can be saved of a file that breaks off.
+//! Helpers shared by the JSON parsers: finding a value's line number, and salvaging truncated files.
 
 use serde_json::value::RawValue;
 
-/// Finds the line numbers of parts of one text.
+/// Maps slices of a text to their line numbers.
 pub struct LineNumbers<'a> {
     text: &'a str,
     /// The offsets of all line breaks.
@@ -14,20 +14,20 @@ impl<'a> LineNumbers<'a> {
         LineNumbers { text, breaks: text.match_indices('\n').map(|(at, _)| at).collect() }
     }
 
-    /// The line in which `part`, a slice of the text, begins.
+    /// Returns the number of the line on which `part` begins. `part` must be a slice of the text.
     pub fn of(&self, part: &str) -> u32 {
         let offset = part.as_ptr().addr().saturating_sub(self.text.as_ptr().addr());
         self.breaks.partition_point(|at| *at < offset) as u32 + 1
     }
 }
 
-/// Reads one element of an array, which was kept raw so that a damaged one doesn't spoil the others.
+/// Parses one element of an array. Elements are kept raw so that a damaged one doesn't affect the others.
 pub fn element<'a, T: serde::Deserialize<'a>>(raw: &'a RawValue) -> Option<T> {
     serde_json::from_str(raw.get()).ok()
 }
 
-/// The brackets of a JSON or EDN text that are outside strings and comments, with their offsets. A string ends with its line at the
-/// latest, so that a lost quotation mark doesn't spoil the rest.
+/// Returns the brackets outside strings and comments in a JSON or EDN text, with their offsets. Strings never
+/// extend past the end of a line, so that a missing quotation mark doesn't affect the rest.
 pub fn brackets(text: &str) -> impl Iterator<Item = (usize, u8)> {
     let (mut in_string, mut in_comment, mut escaped) = (false, false, false);
     text.bytes().enumerate().filter(move |(_, byte)| {
@@ -44,8 +44,8 @@ pub fn brackets(text: &str) -> impl Iterator<Item = (usize, u8)> {
     })
 }
 
-/// For JSON that is damaged or breaks off: the text up to the last object that ends before the damage, with the open
-/// brackets closed. `None` if the first value of the text is intact, or nothing can be saved.
+/// Repairs damaged or truncated JSON by cutting it after the last complete object and closing the open
+/// brackets. Returns `None` if the text's first value is intact or nothing can be salvaged.
 pub fn repaired(text: &str) -> Option<String> {
     let error =
         serde_json::Deserializer::from_str(text).into_iter::<serde::de::IgnoredAny>().next()?.err()?;

@@ -1,7 +1,7 @@
-//! Runs that other programs recorded: course logs, vector-clock logs, OpenTelemetry traces, client histories, and our own
-//! exports (`docs/own-runs.md`).
+//! Imports runs recorded by other programs: course logs, vector-clock logs, OpenTelemetry traces, client
+//! histories, and our own exports (`docs/own-runs.md`).
 //!
-//! [`read`] recognises the format and turns the file into [`Run`]s, which look the same whatever they were read from.
+//! [`read`] detects the format and converts the file into [`Run`]s, a representation common to all formats.
 
 mod builder;
 mod causality;
@@ -25,14 +25,14 @@ pub use run::{Arrow, Axis, Cause, Check, Event, Finding, Format, Log, NodeState,
 
 use std::borrow::Cow;
 
-/// The largest file that is read, bytes.
+/// The maximum file size, in bytes.
 pub const BYTES_MAX: usize = 100_000_000;
-/// The most lines. Browsers can't scroll through a longer list.
+/// The maximum number of lines in a file. Browsers can't scroll through a longer list.
 pub const LINES_MAX: usize = 800_000;
-/// The most runs in one file.
+/// The maximum number of runs in a file.
 const RUNS_MAX: usize = 5_000;
 
-/// The text of a file. PowerShell's `>` writes UTF-16, and invalid bytes become U+FFFD.
+/// Decodes a file as UTF-8 or as UTF-16, which PowerShell's `>` writes. Invalid bytes become U+FFFD.
 pub fn decode(bytes: &[u8]) -> Cow<'_, str> {
     let utf16 = |rest: &[u8], unit: fn([u8; 2]) -> u16| {
         let units: Vec<u16> = rest.as_chunks().0.iter().copied().map(unit).collect();
@@ -45,10 +45,11 @@ pub fn decode(bytes: &[u8]) -> Cow<'_, str> {
     }
 }
 
-/// Reads a log: with `pattern` if there is one, otherwise in whichever format it turns out to have.
+/// Parses a log using `pattern` if given, or otherwise by detecting its format.
 ///
 /// # Errors
-/// When the text is too large, or no part of it is understood. Single lines that aren't understood are kept as text.
+/// Fails if the text is too large or none of it can be parsed. Individual lines that can't be parsed are kept
+/// as plain text.
 pub fn read(text: &str, pattern: Option<&Pattern>) -> Result<Log, ImportError> {
     let lines = text.lines().count();
     if text.len() > BYTES_MAX || lines > LINES_MAX {
@@ -79,7 +80,8 @@ fn recognise(text: &str) -> Result<Log, ImportError> {
         .unwrap_or(Err(ImportError::Unrecognised))
 }
 
-/// A few lines that look like vector clocks don't make a course log a vector-clock log.
+/// Parses a vector-clock log or a course log. A course log isn't misclassified just because a few of its
+/// lines look like vector clocks.
 fn read_text_log(text: &str) -> Result<Log, ImportError> {
     match clocks::read(text) {
         Err(ImportError::Unrecognised) => course::read(text),
@@ -93,17 +95,17 @@ fn read_text_log(text: &str) -> Result<Log, ImportError> {
     }
 }
 
-/// The lines of a text with their numbers, from 1.
+/// Returns the lines of `text`, numbered from 1.
 fn numbered(text: &str) -> impl Iterator<Item = (u32, &str)> + Clone {
     (1..).zip(text.lines())
 }
 
-/// At most the first `bytes` bytes of a text.
+/// Returns at most the first `bytes` bytes of `text`, cut at a character boundary.
 fn head(text: &str, bytes: usize) -> &str {
     &text[..text.floor_char_boundary(bytes)]
 }
 
-/// A text of at most `letters` characters, ending in an ellipsis if it was longer.
+/// Truncates `text` to at most `letters` characters, ending with an ellipsis if anything was cut.
 pub fn shortened(text: &str, letters: usize) -> Cow<'_, str> {
     let mut starts = text.char_indices().skip(letters.saturating_sub(1));
     match (starts.next(), starts.next()) {

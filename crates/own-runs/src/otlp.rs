@@ -14,15 +14,15 @@ use std::collections::BTreeMap;
 
 #[derive(Deserialize)]
 struct Request<'a> {
-    /// Tempo calls them `batches`.
+    /// Tempo calls this field `batches`.
     #[serde(rename = "resourceSpans", alias = "resource_spans", alias = "batches", default, borrow)]
     resources: Vec<ResourceSpans<'a>>,
-    /// The query APIs of Jaeger and Tempo wrap it.
+    /// The query APIs of Jaeger and Tempo wrap the request in this field.
     #[serde(alias = "trace", borrow)]
     result: Option<Box<Request<'a>>>,
 }
 
-/// The requests of a text: an array of them, or one after another. `None` stands for one that can't be read, and is the last.
+/// Parses an array or a sequence of requests. An invalid request yields `None` and ends the list.
 fn requests(text: &str) -> Vec<Option<Request<'_>>> {
     if let Ok(all) = serde_json::from_str(text) {
         return all;
@@ -44,7 +44,7 @@ struct ScopeSpans<'a> {
     spans: Vec<&'a RawValue>,
 }
 
-/// Times and enums can be numbers or strings.
+/// A span as encoded in JSON, where times and enums can be either numbers or strings.
 #[derive(Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
 struct RawSpan<'a> {
@@ -64,12 +64,12 @@ struct RawSpan<'a> {
     status: Value,
 }
 
-/// A span that could be read.
+/// A successfully parsed span.
 struct ReadSpan<'a> {
     raw: RawSpan<'a>,
     line: u32,
     lane: u16,
-    /// µs since 1970.
+    /// The start time, in µs since the Unix epoch.
     from: Micros,
     until: Micros,
 }
@@ -79,7 +79,7 @@ impl ReadSpan<'_> {
         self.raw.status["code"] == 2 || self.raw.status["code"] == "STATUS_CODE_ERROR"
     }
 
-    /// Whether its service waited for the response to a request.
+    /// Returns whether this is a client span, in which the service waits for a response.
     fn is_client(&self) -> bool {
         self.raw.kind == 3 || self.raw.kind == "SPAN_KIND_CLIENT"
     }
@@ -126,7 +126,7 @@ pub fn read(text: &str) -> Result<Log, ImportError> {
     Ok(Log { is_truncated: repaired.is_some(), ..Log::new(Format::Otlp, vec![finish(builder)]) })
 }
 
-/// Puts the services in the order in which they are first called, as in a waterfall.
+/// Finishes the run, ordering the services by when they are first called, as in a waterfall view.
 fn finish(builder: Builder) -> Run {
     let mut firsts = vec![usize::MAX; builder.run.lanes.len()];
     for (index, event) in builder.run.events.iter().enumerate().rev() {
@@ -157,7 +157,7 @@ fn span(raw: &RawValue, line: u32, lane: u16) -> Option<ReadSpan<'_>> {
     Some(ReadSpan { raw, line, lane, from, until: until.max(from) })
 }
 
-/// Adds spans that are sorted by their start, so that each has the same index as its event.
+/// Adds `spans`, which must be sorted by start time so that each span has the same index as its event.
 fn add_spans(builder: &mut Builder, spans: &[ReadSpan]) {
     let origin = spans[0].from;
     let places: BTreeMap<(&str, &str), u32> = spans
@@ -190,15 +190,16 @@ fn add_spans(builder: &mut Builder, spans: &[ReadSpan]) {
     report_skew(builder, spans);
 }
 
-/// Smaller offsets mean nothing, µs: some SDKs round start times, and a server can close its span just after replying.
+/// The smallest clock offset worth reporting, in µs. Some SDKs round start times, and a server can close its
+/// span just after replying.
 const OFFSET_MIN: Micros = MS;
 
-/// Reports the largest offset that is visible between each pair of services.
+/// Reports the largest observable clock offset between each pair of services.
 fn report_skew(builder: &mut Builder, spans: &[ReadSpan]) {
     let mut largest: BTreeMap<(u16, u16, bool), (Micros, u32, u32)> = BTreeMap::new();
     for (bar, child) in builder.run.spans.iter().zip(spans) {
         let Some((place, parent)) = bar.parent.map(|place| (place, &spans[place as usize])) else { continue };
-        // A client that has timed out doesn't wait for the end.
+        // A client that has timed out doesn't wait for the child span to end.
         let has_waited = parent.is_client()
             && !parent.has_failed()
             && child.until - child.from <= parent.until - parent.from;

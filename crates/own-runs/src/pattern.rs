@@ -1,44 +1,45 @@
-//! Regular expressions with named groups that describe the lines of a log, written as for ShiViz.
+//! ShiViz-style regular expressions, whose named groups describe the lines of a log.
 
 use super::head;
 use netsplit_text::t;
 use regex_lite::{Regex, RegexBuilder};
 
-/// The longest expression, bytes.
+/// The maximum length of an expression, in bytes.
 const SOURCE_MAX: usize = 1_000;
-/// The largest compiled expression, bytes. Matching takes time in proportion, and a file can bring its own expression.
+/// The maximum size of a compiled expression, in bytes. Matching time grows with this size, and a file can
+/// supply its own expression.
 const COMPILED_MAX: usize = 16_000;
-/// How much of one line is matched, bytes.
+/// How many bytes of each line are matched against.
 const LINE_MAX: usize = 4_000;
 
-/// Why a text isn't a usable expression.
+/// An error from compiling a regular expression.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum PatternError {
-    /// The library's reason, in English.
+    /// The syntax is invalid. Holds the regex library's message, which is always in English.
     #[error("{}", t!("This isn't a valid regular expression: {why}.", why = .0))]
     Syntax(String),
-    /// Longer than `SOURCE_MAX`.
+    /// The expression is longer than `SOURCE_MAX`.
     #[error("{}", t!("The regular expression is too long. Use at most {most} characters.", most = SOURCE_MAX))]
     TooLong,
-    /// It doesn't say where the node is.
+    /// The expression has no group for the node.
     #[error("{}", t!("The regular expression needs a group called “node”, such as {example}.", example = r"(?<node>\S+)"))]
     NoNode,
 }
 
-/// A compiled expression. Its groups are `node` (or `host`), `event` (or `text`), `clock`, `time` (or `timestamp`, `date`),
-/// `topic` and `term`; only the first is required.
+/// A compiled regular expression. The recognised groups are `node` (or `host`), `event` (or `text`), `clock`,
+/// `time` (or `timestamp`, `date`), `topic` and `term`. Only `node` is required.
 #[derive(Clone, Debug)]
 pub struct Pattern {
     regex: Regex,
     /// How many lines one match covers.
     lines: usize,
-    /// Whether the group `event` takes the rest of its line. It's then compiled as an empty group, which saves most of the time.
+    /// Whether the `event` group captures the rest of its line. If so, it is compiled as an empty group,
+    /// which makes matching much faster.
     has_open_end: bool,
 }
 
-/// What an expression found in one entry of a log. Missing groups are empty.
+/// The groups captured from one log entry. Missing groups are empty.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[allow(missing_docs, reason = "each field is the group of that name")]
 pub struct Fields<'a> {
     pub node: &'a str,
     pub event: &'a str,
@@ -49,13 +50,13 @@ pub struct Fields<'a> {
 }
 
 impl Pattern {
-    /// Compiles an expression.
+    /// Compiles a regular expression.
     ///
     /// # Errors
-    /// When it's malformed, too large, or has no group for the node.
+    /// Fails if the expression is malformed, is too large or has no group for the node.
     pub fn new(source: &str) -> Result<Self, PatternError> {
         let regex = compile(source)?;
-        // With a flag, `.` can mean something else.
+        // Flags can change the meaning of `.`.
         let has_flags = source.split("(?").skip(1).any(|rest| !rest.starts_with(['<', ':', 'P']));
         let start = source
             .trim_end_matches('$')
@@ -79,7 +80,8 @@ impl Pattern {
         self.regex.capture_names().flatten().any(|known| known == name)
     }
 
-    /// The entries of a text: the number of each one's first line, that line, and its fields if the expression matches.
+    /// Splits `text` into entries, yielding each entry's line number, its first line and, if the expression
+    /// matches, its fields.
     pub fn entries<'a>(&self, text: &'a str) -> impl Iterator<Item = (u32, &'a str, Option<Fields<'a>>)> {
         let (mut rest, mut number) = (text, 1);
         std::iter::from_fn(move || {
@@ -93,8 +95,8 @@ impl Pattern {
         })
     }
 
-    /// The fields of a match that begins in the first line, and how many lines it covers. Looking at only a few lines at
-    /// a time keeps the cost linear.
+    /// Returns the fields and line count of a match that begins on the first line of `text`. Only a few lines
+    /// are searched at a time, which keeps the total cost linear.
     fn match_at_start<'a>(&self, text: &'a str) -> Option<(Fields<'a>, usize)> {
         let length: usize = text.split_inclusive('\n').take(self.lines).map(str::len).sum();
         let window = head(&text[..length], self.lines * LINE_MAX).trim_end_matches(['\r', '\n']);
@@ -129,8 +131,9 @@ pub(super) fn compile(source: &str) -> Result<Regex, PatternError> {
     regex.map_err(|why| PatternError::Syntax(why.to_string()))
 }
 
-/// Escapes what JavaScript takes literally and `regex_lite` doesn't: braces that count nothing, and `[` inside a class.
-/// A line break can be Windows's too.
+/// Translates a JavaScript expression for `regex_lite`. Escapes what only JavaScript treats as literal
+/// (braces that aren't quantifiers, and `[` inside a class), and makes line breaks match Windows line endings
+/// too.
 fn translated(source: &str) -> String {
     let (mut out, mut in_class) = (String::new(), false);
     let mut letters = source.char_indices();
@@ -152,7 +155,7 @@ fn translated(source: &str) -> String {
     out
 }
 
-/// Whether what follows a `{` is a count such as `2}` or `2,5}`.
+/// Returns whether the text after a `{` is a quantifier such as `2}` or `2,5}`.
 fn is_count(rest: &str) -> bool {
     let inside = rest.split_once('}').map_or("", |(inside, _)| inside);
     inside.starts_with(|letter: char| letter.is_ascii_digit())

@@ -4,25 +4,25 @@ use super::{Cone, Event, Run};
 use netsplit_sim::{Causality, Micros, parse_fixed_point};
 use netsplit_text::{t, unmarked};
 
-/// Which events to show.
+/// A filter that selects which events to show.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Query {
-    /// What their text must and must not contain.
+    /// The words that an event's text must and must not contain.
     pub text: TextFilter,
-    /// Lanes that are switched off.
+    /// The lanes whose events are hidden.
     pub hidden_lanes: Vec<u16>,
-    /// Topics that are switched off; `None` stands for events without a topic.
+    /// The topics whose events are hidden. `None` stands for events without a topic.
     pub hidden_topics: Vec<Option<u16>>,
-    /// The earliest time, µs.
+    /// The earliest time to include, in µs.
     pub from: Option<Micros>,
-    /// The latest time, µs.
+    /// The latest time to include, in µs.
     pub until: Option<Micros>,
-    /// Only the causal past of this event.
+    /// If set, only this event and its causal past are shown.
     pub causes_of: Option<u32>,
 }
 
 impl Query {
-    /// The events that match, in order.
+    /// Returns the indices of the matching events, in order.
     pub fn matches(&self, run: &Run) -> Vec<u32> {
         let cone = self.causes_of.map(|event| Cone::of(run, event));
         let is_cause = |index, event: &Event| {
@@ -40,17 +40,18 @@ impl Query {
         matching.map(|(index, _)| index).collect()
     }
 
-    /// Whether the event's lane and topic are both switched on.
+    /// Returns whether neither the event's lane nor its topic is hidden.
     pub fn is_switched_on(&self, event: &Event) -> bool {
         !self.hidden_lanes.contains(&event.lane) && !self.hidden_topics.contains(&event.topic)
     }
 }
 
 impl Run {
-    /// The event in the line whose number was typed, or else in the nearest line before it.
+    /// Parses a line number typed by the user, and returns the event on that line or on the nearest line
+    /// before it.
     ///
     /// # Errors
-    /// What to type instead.
+    /// Returns a message that gives the valid range of lines.
     pub fn event_in_line(&self, typed: &str) -> Result<u32, String> {
         let lines = self.events.iter().map(|event| event.line);
         let (first, last) = (lines.clone().min().unwrap_or(0), lines.clone().max().unwrap_or(0));
@@ -63,11 +64,12 @@ impl Run {
             .ok_or_else(|| t!("This run covers lines {first} to {last}.", first, last))
     }
 
-    /// The first event at or after the time that was typed: `1500`, `1500 ms`, `1.5 s`, or `015000` as in a course log. For a
-    /// run without times, a step.
+    /// Parses a time typed by the user, and returns the first event at or after it. Accepts `1500`,
+    /// `1500 ms`, `1.5 s` or, as in a course log, `015000`. For a run without timestamps, the number is a
+    /// step.
     ///
     /// # Errors
-    /// What to type instead.
+    /// Returns a message that gives the valid range of times.
     pub fn event_at_time(&self, typed: &str) -> Result<u32, String> {
         let typed = unmarked(typed.trim());
         let (number, places) = match (typed.strip_suffix("ms"), typed.strip_suffix('s')) {
@@ -93,16 +95,16 @@ impl Run {
     }
 }
 
-/// Words to search for, ignoring case: all of them must occur. `-word` must not occur, `"two words"` is a phrase, and
-/// `one|other` is either.
+/// A case-insensitive text search in which every word must occur. `-word` excludes a word, `"two words"`
+/// matches a phrase, and `one|other` matches either word.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct TextFilter {
-    /// Each term with whether it's wanted.
+    /// Each search term, with `true` if it is required and `false` if it is excluded.
     terms: Vec<(String, bool)>,
 }
 
 impl TextFilter {
-    /// Reads what was typed into a search box.
+    /// Parses the contents of a search box.
     pub fn new(typed: &str) -> Self {
         let typed = typed.to_lowercase();
         let mut terms = Vec::new();
@@ -113,7 +115,7 @@ impl TextFilter {
                 continue;
             }
             excludes_phrase = part.ends_with('-');
-            // An arrow (`->`) and a negative number are searched for as they are.
+            // Arrows (`->`) and negative numbers are searched for literally.
             terms.extend(part.trim_end_matches('-').split_whitespace().map(
                 |word| match word.strip_prefix('-') {
                     Some(rest) if rest.starts_with(char::is_alphabetic) => (rest.to_owned(), false),
@@ -125,7 +127,7 @@ impl TextFilter {
         TextFilter { terms }
     }
 
-    /// Whether it accepts everything.
+    /// Returns whether the filter has no terms and so matches everything.
     pub fn is_empty(&self) -> bool {
         self.terms.is_empty()
     }

@@ -1,29 +1,29 @@
-//! What a file was found to contain.
+//! The format-independent representation of an imported file.
 
 use netsplit_sim::{
     Glyph, GlyphShape, Health, Label, MS, Micros, PropertyStatus, Tone, format_decimal, label,
 };
 use netsplit_text::{marked, t};
 
-/// The formats that are read.
+/// A supported file format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Format {
-    /// A line for each event, with a time, a topic and a node, as in the debug logs of MIT's 6.5840.
+    /// One line per event, with a time, a topic and a node, as in the debug logs of MIT's 6.5840.
     Course,
-    /// Events with vector clocks, as ShiViz reads them.
+    /// Events with vector clocks, in the format that ShiViz reads.
     VectorClocks,
     /// OpenTelemetry spans in OTLP's JSON encoding.
     Otlp,
     /// A client history from Jepsen or Maelstrom.
     Jepsen,
-    /// The page that Porcupine writes about a client history.
+    /// Porcupine's HTML visualisation of a client history.
     Porcupine,
     /// A trace that Netsplit exported.
     Netsplit,
 }
 
 impl Format {
-    /// Its name for programs.
+    /// Returns the format's machine-readable identifier.
     pub fn id(self) -> &'static str {
         match self {
             Format::Course => "course-log",
@@ -35,7 +35,7 @@ impl Format {
         }
     }
 
-    /// Its name for people.
+    /// Returns the format's display name.
     pub fn name(self) -> &'static str {
         match self {
             Format::Course => t!("Course log"),
@@ -47,29 +47,30 @@ impl Format {
         }
     }
 
-    /// Whether its arrows are all the messages there were, so that events without a path between them are concurrent.
+    /// Returns whether the format records every message, so that events with no path between them are known
+    /// to be concurrent.
     pub fn has_exact_causality(self) -> bool {
         matches!(self, Format::VectorClocks | Format::Netsplit)
     }
 
-    /// Whether it's a client history.
+    /// Returns whether the format is a client history.
     pub fn is_history(self) -> bool {
         matches!(self, Format::Jepsen | Format::Porcupine)
     }
 }
 
-/// A file that has been read.
+/// An imported file.
 #[derive(Debug)]
 pub struct Log {
-    /// Its format.
+    /// The file's format.
     pub format: Format,
     /// One run for each test or execution; never empty, and every run has an event.
     pub runs: Vec<Run>,
-    /// How many lines the file has.
+    /// The number of lines in the file.
     pub lines: u32,
-    /// Whether the file is JSON that breaks off, so that only its beginning was read.
+    /// Whether the file is truncated JSON, of which only the beginning was imported.
     pub is_truncated: bool,
-    /// For a Netsplit trace, the address that replays it in its lab (`#/m/…`).
+    /// For a Netsplit trace, the URL that replays the run in its lab (`#/m/…`).
     pub address: Option<String>,
 }
 
@@ -78,12 +79,12 @@ impl Log {
         Log { format, runs, lines: 0, is_truncated: false, address: None }
     }
 
-    /// How many lines weren't understood, and are kept as text.
+    /// Returns the number of lines that couldn't be parsed and were kept as plain text.
     pub fn unread_lines(&self) -> u64 {
         self.runs.iter().flat_map(|run| &run.events).filter(|event| event.is_unread).count() as u64
     }
 
-    /// The run to look at first: the first one with a finding, if any has one.
+    /// Returns the index of the run to show first: the first run with a finding, or else 0.
     pub fn first_run(&self) -> usize {
         self.runs.iter().position(|run| !run.findings.is_empty()).unwrap_or(0)
     }
@@ -92,18 +93,18 @@ impl Log {
 /// What the horizontal axis of a run measures.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Axis {
-    /// Time.
+    /// Elapsed time.
     #[default]
     Time,
-    /// Steps of [`Axis::STEP`] each, because the file gives only an order.
+    /// Evenly spaced steps of [`Axis::STEP`], for files that give an order but no times.
     Order,
 }
 
 impl Axis {
-    /// How far apart two steps are.
+    /// The distance between consecutive steps.
     pub const STEP: Micros = MS;
 
-    /// A position on the axis: `90.8 ms`, `step 12`.
+    /// Formats a position on the axis, such as `90.8 ms` or `step 12`.
     pub fn label(self, at: Micros) -> String {
         match self {
             Axis::Time => marked(format!("{} ms", format_decimal(at as i64, 3))),
@@ -115,13 +116,13 @@ impl Axis {
 /// One test or execution. Events are referred to by their index in [`Run::events`].
 #[derive(Debug, Default)]
 pub struct Run {
-    /// Its name in the file; can be empty.
+    /// The run's name in the file. Can be empty.
     pub title: String,
-    /// What [`Event::at`] means.
+    /// Whether [`Event::at`] is a time or a position in an order.
     pub axis: Axis,
     /// The names of the nodes, services or clients.
     pub lanes: Vec<String>,
-    /// The lane of the test runner or the faults, which is no node. It's the last one.
+    /// The lane for the test runner or for faults, if any. It isn't a node, and it always comes last.
     pub outside_lane: Option<u16>,
     /// The names of the topics.
     pub topics: Vec<String>,
@@ -129,35 +130,35 @@ pub struct Run {
     pub events: Vec<Event>,
     /// The messages, in order of their [last events](Arrow::last_event).
     pub arrows: Vec<Arrow>,
-    /// The bars, in order of their events.
+    /// The bars, in the order of their start events.
     pub spans: Vec<Span>,
     /// For each lane, the events that change its state, each with the new state.
     pub states: Vec<Vec<(u32, NodeState)>>,
-    /// What was checked, and what couldn't be.
+    /// The properties that were checked, including those that couldn't be decided.
     pub checks: Vec<Check>,
-    /// What went wrong, in order of time.
+    /// The problems found, in time order.
     pub findings: Vec<Finding>,
-    /// The address of this history on the consistency board, if it fits there.
+    /// A link to this history on the consistency board, if the board can show it.
     pub board: Option<String>,
 }
 
 impl Run {
-    /// The event with this index.
+    /// Returns the event at `index`.
     pub fn event(&self, index: u32) -> &Event {
         &self.events[index as usize]
     }
 
-    /// The name of a lane.
+    /// Returns the name of a lane.
     pub fn lane(&self, lane: u16) -> &str {
         &self.lanes[usize::from(lane)]
     }
 
-    /// The names of the lanes that are nodes.
+    /// Returns the names of the lanes that are nodes.
     pub fn nodes(&self) -> &[String] {
         &self.lanes[..self.outside_lane.map_or(self.lanes.len(), usize::from)]
     }
 
-    /// When the first event happens, and when the last event or bar ends.
+    /// Returns the time of the first event and the time at which the last event or bar ends.
     pub fn extent(&self) -> (Micros, Micros) {
         let ends = self
             .events
@@ -168,14 +169,14 @@ impl Run {
         (self.events.first().map_or(0, |event| event.at), ends.max().unwrap_or(0))
     }
 
-    /// The state of a lane just after an event.
+    /// Returns the state of a lane just after `event`.
     pub fn state(&self, lane: u16, event: u32) -> NodeState {
         let changes = &self.states[usize::from(lane)];
         let known = changes.partition_point(|(changed, _)| *changed <= event);
         changes[..known].last().map_or_else(NodeState::default, |(_, state)| *state)
     }
 
-    /// The numbers of the lines of these events, in the same order and each only once.
+    /// Returns the line numbers of `events` in the same order, without consecutive duplicates.
     pub fn lines_of(&self, events: &[u32]) -> Vec<u32> {
         let mut lines: Vec<u32> = events.iter().map(|event| self.event(*event).line).collect();
         lines.dedup();
@@ -183,90 +184,90 @@ impl Run {
     }
 }
 
-/// Something that happened at one node: usually one line of the file.
+/// An event at one node, usually corresponding to one line of the file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Event {
-    /// Its line in the file, from 1.
+    /// The line number in the file, starting at 1.
     pub line: u32,
-    /// When it happened, µs.
+    /// The time of the event, in µs.
     pub at: Micros,
-    /// Its index in [`Run::lanes`].
+    /// The event's lane, as an index into [`Run::lanes`].
     pub lane: u16,
-    /// Its index in [`Run::topics`].
+    /// The event's topic, as an index into [`Run::topics`].
     pub topic: Option<u16>,
-    /// What the file says about it.
+    /// The event's text from the file.
     pub text: Box<str>,
-    /// Whether the line wasn't understood, so that its lane and time are guesses.
+    /// Whether the line couldn't be parsed, in which case its lane and time are guesses.
     pub is_unread: bool,
 }
 
-/// A message. At least one of its two events is known.
+/// A message between two lanes. At least one of its send and receive events is known.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Arrow {
     /// The sender's lane.
     pub from: u16,
     /// The receiver's lane.
     pub to: u16,
-    /// The event that sent it.
+    /// The send event, if known.
     pub sent: Option<u32>,
-    /// The event that received it; always after `sent`.
+    /// The receive event, if known. It always comes after `sent`.
     pub received: Option<u32>,
 }
 
 impl Arrow {
-    /// The earlier of its known events.
+    /// Returns the message's earliest known event.
     pub fn first_event(&self) -> u32 {
         self.sent.or(self.received).unwrap_or(0)
     }
 
-    /// The later of its known events.
+    /// Returns the message's latest known event.
     pub fn last_event(&self) -> u32 {
         self.received.or(self.sent).unwrap_or(0)
     }
 }
 
-/// Something that took time: a span of a trace, or a client's operation.
+/// An interval drawn as a bar: a span of a trace, or a client operation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Span {
-    /// The event with which it begins.
+    /// The event that starts the span.
     pub event: u32,
-    /// When it ends, µs.
+    /// The end time, in µs.
     pub until: Micros,
-    /// What is written on its bar.
+    /// The text shown on the bar.
     pub label: Box<str>,
-    /// Which row of its lane it's in, so that bars don't cover each other.
+    /// The bar's row within its lane, chosen so that bars don't overlap.
     pub row: u8,
-    /// How it ended.
+    /// How the span ended.
     pub outcome: Outcome,
-    /// The span that it's part of, by index in [`Run::spans`].
+    /// The parent span, as an index into [`Run::spans`].
     pub parent: Option<u32>,
-    /// Spans of the same trace have the same number.
+    /// An identifier shared by all spans of the same trace.
     pub trace: u32,
 }
 
 /// How a [`Span`] ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    /// As it should.
+    /// The span or operation succeeded.
     Ok,
     /// A span of a trace has the status *error*.
     Error,
     /// A client's operation had no effect.
     Failed,
-    /// A client's operation might have taken effect, or might still.
+    /// A client's operation might have taken effect, or might still do so.
     Unknown,
 }
 
-/// What is known about a node at some point.
+/// The known state of a node at one point in a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NodeState {
-    /// Its role and term.
+    /// The node's role and term.
     pub glyph: Glyph,
-    /// Whether it runs.
+    /// Whether the node is running.
     pub health: Health,
-    /// Whether the test has disconnected it from the others.
+    /// Whether the test has disconnected the node from the others.
     pub is_disconnected: bool,
-    /// Its commit index.
+    /// The node's commit index, if known.
     pub commit: Option<u64>,
 }
 
@@ -286,42 +287,42 @@ impl Default for NodeState {
 /// A property that the run was checked for.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Check {
-    /// Its name; for a client history, the verdict.
+    /// The property's name, or the verdict in the case of a client history.
     pub name: String,
-    /// [`PropertyStatus::Unknown`] if the file doesn't say enough.
+    /// The result, which is [`PropertyStatus::Unknown`] if the file lacks the necessary information.
     pub status: PropertyStatus,
-    /// What the verdict rests on, or what the file would have to say.
+    /// The evidence for the verdict, or the information that the file is missing.
     pub detail: String,
 }
 
-/// Something that went wrong.
+/// A problem found in a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding {
-    /// Its kind, for programs: `two-leaders`.
+    /// A machine-readable category, such as `two-leaders`.
     pub kind: &'static str,
-    /// What happened, in a sentence.
+    /// A one-sentence description of the problem.
     pub message: String,
-    /// Where to look for the cause; can be empty.
+    /// Advice on where to look for the cause. Can be empty.
     pub hint: String,
-    /// What probably led to it, if the log shows that. It's shown instead of the hint.
+    /// The likely cause, if the log reveals one. It is shown instead of the hint.
     pub cause: Option<Cause>,
-    /// The events that show it, in order; never empty.
+    /// The events that demonstrate the problem, in order. Never empty.
     pub events: Vec<u32>,
-    /// The event at which it has become visible.
+    /// The event at which the problem becomes visible.
     pub at: u32,
 }
 
 /// The likely cause of a [`Finding`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cause {
-    /// The event that shows it.
+    /// The event that reveals the cause.
     pub event: u32,
-    /// What happened there, and what to check.
+    /// A description of the cause, with advice on what to check.
     pub message: String,
 }
 
 impl Finding {
-    /// A finding that the last of these events makes visible.
+    /// Creates a finding that becomes visible at the last of `events`.
     pub(super) fn new(kind: &'static str, mut events: Vec<u32>, message: String, hint: &str) -> Self {
         events.sort_unstable();
         events.dedup();

@@ -1,4 +1,4 @@
-//! The trace that *Export* and `netsplit run --trace` write (`draw::out::json`).
+//! Imports the traces that *Export* and `netsplit run --trace` write (`draw::out::json`).
 
 use super::builder::Builder;
 use super::json::{self, LineNumbers};
@@ -134,7 +134,7 @@ fn micros(milliseconds: f64) -> Micros {
     libm::round(milliseconds * 1_000.0) as Micros
 }
 
-/// The topic and the text of an event.
+/// Returns an event's topic and text.
 fn describe<'a>(what: &'a Value, message: Option<&'a Message>) -> (&'a str, String) {
     match (message, what.as_object().and_then(|what| what.iter().next())) {
         (Some(message), _) => (&message.kind, format!("← {}: {}", message.from, message.label)),

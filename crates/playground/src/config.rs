@@ -7,17 +7,17 @@ use netsplit_sim::{Config, Param};
 #[derive(Clone)]
 pub struct ProgramConfig {
     pub program: &'static Program,
-    /// In the order of the program's parameters.
+    /// The value of each setting, in the order of the program's parameters.
     values: Vec<i64>,
 }
 
 impl ProgramConfig {
-    /// The program with its default settings.
+    /// Creates a configuration with the program's default settings.
     pub fn new(program: &'static Program) -> Self {
         ProgramConfig { program, values: program.params.iter().map(|param| param.default).collect() }
     }
 
-    /// A request to this entry point of `runtime.js`, with the settings as its first argument.
+    /// Starts a request to an entry point of `runtime.js`, with the settings as its first argument.
     pub fn request(&self, entry_point: &str) -> Request {
         let mut request = Request::new(entry_point);
         request.list(|settings| self.values.iter().for_each(|value| _ = settings.number(*value)));

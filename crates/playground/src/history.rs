@@ -1,14 +1,16 @@
-//! Linearizability, within a budget. Judging it takes exponential time in the number of open operations, and a program
-//! can open as many as it likes.
+//! Checks linearizability within a step budget. The check is exponential in the number of open operations,
+//! and a program can open as many as it likes.
 
 use netsplit_kit::linearizability_monitor::LinearizabilityMonitor;
 use netsplit_kit::model::Model;
 use netsplit_sim::{OperationUpdates, PropertyReport};
 
-/// With more open operations than this on one key, or in all, the verdict is unknown from then on.
+/// The maximum number of open operations per key; `OPEN_MAX` limits the total. Once either limit is exceeded,
+/// the verdict stays unknown.
 const OPEN_PER_KEY_MAX: usize = 8;
 const OPEN_MAX: usize = 64;
-/// What an operation costs from a run's budget, in steps; each one that is open beside it multiplies the second part by four.
+/// The steps charged to the run's budget per operation: a fixed part, and a part that quadruples with each
+/// open operation on the busiest key.
 const OPERATION_STEPS: (u64, u64) = (20_000, 40);
 
 #[derive(Clone, Default)]
@@ -20,7 +22,8 @@ pub struct HistoryMonitor {
 }
 
 impl HistoryMonitor {
-    /// Judges what has happened in an event, unless that takes more steps than are left. Returns how many it takes.
+    /// Checks the operations of one event, unless that would cost more than `steps_left`. Returns the cost in
+    /// steps.
     pub fn observe(
         &mut self,
         updates: &OperationUpdates,

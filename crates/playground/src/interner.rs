@@ -1,15 +1,17 @@
-//! The simulator's views name things with `&'static str`, but a protocol in JavaScript makes up names as it runs.
+//! A string interner. The simulator's views use `&'static str` for names, but a JavaScript protocol creates
+//! names at run time.
 
 use std::collections::BTreeSet;
 use std::sync::{Mutex, PoisonError};
 
-/// Beyond this many, new names are shown as `…`. They are only ever displayed, so this doesn't change a run.
+/// The maximum number of interned names. Further names are shown as `…`, which doesn't affect a run because
+/// names are only displayed.
 const NAMES_MAX: usize = 20_000;
 const NAME_CHARS_MAX: usize = 40;
 
 static NAMES: Mutex<BTreeSet<&'static str>> = Mutex::new(BTreeSet::new());
 
-/// A name that lives for ever, shortened if necessary.
+/// Returns a `'static` copy of `name`, truncated if necessary.
 pub fn intern(name: &str) -> &'static str {
     let name = shortened(name, NAME_CHARS_MAX);
     let mut names = NAMES.lock().unwrap_or_else(PoisonError::into_inner);
@@ -24,7 +26,7 @@ pub fn intern(name: &str) -> &'static str {
     name
 }
 
-/// A text of at most so many characters, the last of which is `…` if any are missing.
+/// Truncates `text` to at most `chars_max` characters, ending with `…` if anything was cut.
 pub fn shortened(text: &str, chars_max: usize) -> String {
     if text.chars().nth(chars_max).is_none() {
         return text.to_owned();

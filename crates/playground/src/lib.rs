@@ -1,17 +1,19 @@
-//! The playground: a protocol written in JavaScript, run by the same simulator as all the others (`docs/playground.md`).
+//! The playground runs protocols written in JavaScript on the same simulator as the built-in protocols
+//! (`docs/playground.md`).
 //!
-//! The code runs in `QuickJS`, compiled to a WebAssembly module that imports nothing (`vendor/`). The browser and the
-//! command line run that same module, so they agree on every result, and on when a handler has run for too long.
-//! A node's state lives outside the interpreter, as JSON, so worlds can be copied and rewound like any others.
+//! The code runs in `QuickJS`, compiled to a WebAssembly module with no imports (`vendor/`). The browser and
+//! the command line run the same module, so they agree on every result, including when a handler has run for
+//! too long. Node state lives outside the interpreter as JSON, so these worlds can be cloned and rewound like
+//! any other.
 //!
-//! | file | what is in it |
+//! | Module | Contents |
 //! |---|---|
 //! | `sandbox` | the interpreter, its limits, and a cache of its replies |
-//! | `runtime.js` | what runs beside the protocol: `node` and its methods |
-//! | `manifest`, `program` | what a protocol exports, and the lab that is made from it |
-//! | `node`, `properties`, `history`, `view` | the protocol as the simulator sees it |
-//! | `mistake`, `missing_field` | what can go wrong in the code, and how we say so |
-//! | `meter` | how much work programs have done |
+//! | `runtime.js` | the JavaScript support code: `node` and its methods |
+//! | `manifest`, `program` | a protocol's exports, and the lab built from them |
+//! | `node`, `properties`, `history`, `view` | the adapters between the protocol and the simulator |
+//! | `mistake`, `missing_field` | errors in the user's code, and their messages |
+//! | `meter` | a counter of the steps that programs have executed |
 //! | `samples` | examples and exercises |
 
 mod config;

@@ -1,4 +1,4 @@
-//! What a protocol exports, checked.
+//! Reads and validates a protocol's exports.
 
 use crate::interner::shortened;
 use crate::mistake::Mistake;
@@ -7,18 +7,18 @@ use netsplit_kit::lab::Faults;
 use netsplit_sim::{NetworkConfig, Param, Unit};
 
 const NODES_MAX: usize = 16;
-/// The most handlers, settings, commands, arguments or properties.
+/// The maximum number of handlers, settings, commands, arguments or properties.
 const ENTRIES_MAX: usize = 64;
 const NAME_CHARS_MAX: usize = 24;
-/// Names that addresses use for something else.
+/// Names that are reserved as URL parameters and so can't be used for settings.
 const ADDRESS_KEYS: [&str; 7] = ["seed", "scenario", "challenge", "example", "exercise", "code", "from"];
 
 /// A function that the protocol exports.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Handler {
-    /// Its key: `RequestVote`.
+    /// The key under which the function is exported, such as `RequestVote`.
     pub name: &'static str,
-    /// Its first line, counted from 1.
+    /// The line on which the function starts, counted from 1.
     pub line: u32,
     pub line_count: u32,
 }
@@ -26,7 +26,7 @@ pub struct Handler {
 /// A command's arguments, each with its name and its default.
 pub type Arguments = Vec<(String, String)>;
 
-/// What a protocol exports. Everything here is data; the functions stay in the sandbox.
+/// A protocol's exports. This holds only data; the functions stay in the sandbox.
 #[derive(Clone, Debug)]
 pub struct Manifest {
     pub title: String,
@@ -36,7 +36,7 @@ pub struct Manifest {
     pub start: Option<Handler>,
     pub handlers: Vec<Handler>,
     pub commands: Vec<Handler>,
-    /// Those of each command.
+    /// The arguments of each command, in the same order as `commands`.
     pub arguments: Vec<Arguments>,
     pub safety: Vec<Handler>,
     pub liveness: Vec<Handler>,
@@ -63,7 +63,8 @@ type Description = (
 const DEFAULT_FAULTS: Faults = Faults { offset: 0, drift: 0, ..Faults::ALL };
 
 impl Manifest {
-    /// Stands in for a protocol that can't be loaded: it has a node for the mistake to happen on.
+    /// Returns a placeholder for a protocol that can't be loaded. It has a single node, on which the error is
+    /// reported.
     pub fn placeholder() -> Self {
         Manifest {
             title: String::new(),
@@ -115,7 +116,7 @@ impl Manifest {
     }
 }
 
-/// The line that declares a top-level name, or 0.
+/// Returns the number of the line that declares a top-level name, or 0 if there is none.
 pub fn declaration_line(source: &str, name: &str) -> u32 {
     let declares = |line: &str| {
         let mut words = line.split(|c: char| !c.is_alphanumeric()).skip_while(|word| *word == "export");
@@ -132,7 +133,7 @@ fn check_count(export: &str, count: usize) -> Result<(), Mistake> {
     }
 }
 
-/// These names appear in addresses and in lines such as `kill n1`.
+/// Checks that a name is safe to use in URLs and in commands such as `kill n1`.
 fn check_name(name: &str, export: &str) -> Result<(), Mistake> {
     let is_plain = name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_' || c == '-');
     if is_plain && name.starts_with(|c: char| c.is_ascii_alphabetic()) && name.len() <= NAME_CHARS_MAX {
@@ -164,7 +165,7 @@ fn read_setting((name, default, unit, about): Setting) -> Result<Param, Mistake>
         "ms" => (Unit::Ms, default.max(60_000_000)),
         _ => (Unit::Count, default.max(1_000_000)),
     };
-    // A switch that starts on is a rule that readers can switch off.
+    // A switch that defaults to on is treated as a rule that the user can turn off.
     let rule = unit == Unit::Switch && default == 1;
     let (key, about) = (&*name.leak(), shortened(&about, 200).leak());
     Ok(Param { key, label: key, about, unit, min: 0, max, default, live: rule, rule })

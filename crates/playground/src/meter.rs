@@ -7,7 +7,7 @@ thread_local! {
     static STEPS: Cell<u64> = const { Cell::new(0) };
 }
 
-/// The steps so far, including those whose result came from the cache.
+/// Returns the number of steps executed so far, including those whose results came from the cache.
 pub fn steps_so_far() -> u64 {
     STEPS.get()
 }

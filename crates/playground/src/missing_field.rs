@@ -1,14 +1,16 @@
-//! The hint for a property or `look` that reads a field which no code ever sets. JavaScript gives it `undefined`, so the
-//! property passes or fails for the wrong reason. It's only a hint, because the read might be intended.
+//! Produces a hint when a property or `look` reads a field that no code ever sets. JavaScript returns
+//! `undefined` for such a field, so the property passes or fails for the wrong reason. This is only a hint,
+//! because the read might be intentional.
 
 use crate::mistake::Mistake;
 use crate::program::Program;
 
-/// Each name makes every call a little slower.
+/// The maximum number of names to watch. Each one makes every call slightly slower.
 const NAMES_MAX: usize = 48;
 const ASSIGNMENTS: [&str; 6] = ["??=", "||=", "+=", "-=", "++", "--"];
 
-/// The names that the code might read on a node but never sets there, each in quotation marks and followed by a comma.
+/// Returns the fields that the code might read from a node but never assigns, each quoted and followed by a
+/// comma.
 pub fn unassigned_names(source: &str) -> String {
     if source.contains("Object.assign") {
         return String::new();
@@ -32,18 +34,18 @@ pub fn unassigned_names(source: &str) -> String {
             read.push(name);
         }
     }
-    // Properties usually come last.
+    // Search from the end, because properties usually come last in the source.
     let unassigned = read.iter().rev().filter(|name| !assigned.contains(name)).take(NAMES_MAX);
     unassigned.fold(String::new(), |list, name| list + "\"" + name + "\",")
 }
 
 impl Program {
-    /// The first such read in any run of this program so far.
+    /// Returns the first read of a never-assigned field in any run of this program so far.
     pub fn missing_field(&self) -> Option<&Mistake> {
         self.missing_field.get()
     }
 
-    /// Remembers what `runtime.js` has noticed: a name and a line.
+    /// Records a missing field reported by `runtime.js` as a name and a line number.
     pub(crate) fn note_missing_field(&self, noticed: Option<&str>) {
         let Some((name, line)) = noticed.and_then(|text| text.split_once(' ')) else { return };
         self.missing_field.get_or_init(|| {

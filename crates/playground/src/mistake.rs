@@ -1,4 +1,4 @@
-//! Mistakes in a protocol's code, and the sentences that explain them.
+//! Errors in a protocol's code, and the messages that explain them.
 
 use crate::interner::shortened;
 use netsplit_sim::{Sim, StoryLine, Value, story};
@@ -10,9 +10,9 @@ story! {
     ANYWHERE "playground.mistake" "{0}";
 }
 
-/// What `fail` in `runtime.js` puts in front of a code.
+/// The prefix that `fail` in `runtime.js` puts before an error code.
 const MARKER: &str = "Error: netsplit:";
-/// Parts of JavaScript or the browser that people might expect.
+/// JavaScript, browser and Node.js globals that users might expect but the sandbox lacks.
 const ABSENT: [&str; 12] = [
     "Date",
     "performance",
@@ -33,7 +33,7 @@ const METHODS: [&str; 8] = ["send", "broadcast", "timer", "cancel", "random", "s
 /// A mistake in a protocol's code.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mistake {
-    /// Counted from 1; 0 if no line is to blame.
+    /// The line number, starting at 1, or 0 if the mistake has no specific line.
     pub line: u32,
     pub(crate) code: String,
     pub(crate) details: Vec<String>,
@@ -48,7 +48,7 @@ impl Mistake {
         }
     }
 
-    /// An exception that nothing has caught.
+    /// Creates a mistake from an uncaught exception.
     pub(crate) fn thrown(message: &str, line: u32) -> Self {
         let ours = message.strip_prefix(MARKER).and_then(|json| serde_json::from_str(json).ok());
         if let Some((fallback, code, details)) = ours {
@@ -74,7 +74,8 @@ impl Mistake {
         mistake.or_at_line(line)
     }
 
-    /// `QuickJS` doesn't say what isn't a function. If the line calls something on `node` that isn't built in, that's it.
+    /// Adds the callee's name to a “not a function” error, which `QuickJS` omits. If the line calls a method
+    /// of `node` that isn't built in, that method is assumed to be the cause.
     #[must_use]
     pub(crate) fn naming_unknown_method(self, source: &str) -> Self {
         let line = source
@@ -94,13 +95,13 @@ impl Mistake {
         }
     }
 
-    /// Blames this line, unless one is known already.
+    /// Attributes the mistake to `line`, unless it already has a line.
     #[must_use]
     pub(crate) fn or_at_line(self, line: u32) -> Self {
         Mistake { line: if self.line == 0 { line } else { self.line }, ..self }
     }
 
-    /// The export that is to blame, for a mistake that was found after the code had run.
+    /// Returns the export responsible for a mistake that was found after the code had run.
     pub(crate) fn concerned_export(&self) -> Option<&str> {
         match &*self.code {
             "nodes" | "duplicate-node" => Some("nodes"),
@@ -114,7 +115,7 @@ impl Mistake {
         }
     }
 
-    /// The line and the explanation of the mistake that has halted a run, if one has.
+    /// Returns the line and explanation of the mistake that halted a run, if any.
     pub fn halting(world: &dyn Sim) -> Option<(u32, String)> {
         match world.halt_reason()?.args.as_slice() {
             [Value::Int(line), Value::Text(text)] => Some((*line as u32, text.clone())),
@@ -130,7 +131,7 @@ impl Mistake {
         }
     }
 
-    /// What is wrong and what to do about it, without the line.
+    /// Returns a message that describes the mistake and how to fix it, without the line number.
     pub fn explanation(&self) -> String {
         let details =
             [0, 1, 2].map(|index| shortened(self.details.get(index).map_or("", String::as_str), 200));
@@ -189,7 +190,7 @@ fn in_exports(code: &str, name: &str, other: &str) -> Option<String> {
     })
 }
 
-/// What a line calls, such as `node.acks.add`, apart from the built-in functions of `node`.
+/// Returns the functions called on a line, such as `node.acks.add`, except the built-in methods of `node`.
 fn suspect_calls(line: &str) -> Vec<&str> {
     let heads = line.split_inclusive('(').filter_map(|piece| piece.strip_suffix('('));
     let paths =
@@ -265,7 +266,7 @@ fn in_handler(code: &str, first: &str, second: &str, third: &str) -> Option<Stri
     })
 }
 
-/// What ordinary JavaScript allows, but a protocol must not do.
+/// Explains mistakes in the use of JavaScript itself, such as features that protocols must not use.
 fn in_language(code: &str, name: &str) -> Option<String> {
     Some(match code {
         "punctuation" => {

@@ -21,18 +21,19 @@ story! {
     SENDS "playground.sends" "{0} sends {1} to {2}.";
 }
 
-/// The most that a node's memory and disk can hold together, as JSON.
+/// The maximum combined size of a node's memory and disk, as JSON.
 pub const STATE_BYTES_MAX: usize = 32_000;
 const MESSAGE_BYTES_MAX: usize = 8_000;
 const EFFECTS_MAX: usize = 500;
-/// What an effect costs from a run's budget, and each of its bytes. This bounds the memory that a run needs outside the sandbox.
+/// The steps charged to the run's budget per effect; `BYTE_STEPS` is charged per byte. This bounds the memory
+/// that a run needs outside the sandbox.
 const EFFECT_STEPS: u64 = 2_000;
 const BYTE_STEPS: u64 = 20;
-/// A timer that fired immediately could keep time from passing.
+/// The shortest timer delay. A timer that fired immediately could stop time from advancing.
 const TIMER_MIN: Micros = MS;
 const TIMER_MAX: Micros = 1_000_000_000 * MS;
 
-/// What a node loses when it crashes.
+/// A node's volatile state, which is lost in a crash.
 #[derive(Clone, Debug, Serialize)]
 pub struct Node {
     /// The fields of `node`, as JSON.
@@ -40,21 +41,23 @@ pub struct Node {
     /// The seed for the next handler that calls `node.random`. Other events leave it alone, so that adding a message to a
     /// protocol doesn't change its random numbers.
     seed: u32,
-    /// The client operations that are open: the number that the code knows, and the simulator's.
+    /// The open client operations, each as the number seen by the JavaScript code and the number used by the
+    /// simulator.
     operations: Vec<(u32, u32)>,
     #[serde(skip)]
     pub look: Rc<Look>,
-    /// For the monitors: what went wrong in the last event.
+    /// The mistake made in the last event, if any, for the monitors to report.
     #[serde(skip)]
     pub mistake: Option<Rc<Mistake>>,
 }
 
-/// What survives a crash.
+/// A node's persistent state, which survives a crash.
 #[derive(Clone, Debug, Serialize)]
 pub struct Disk {
     /// `node.disk`, as JSON.
     pub json: Rc<str>,
-    /// Numbers of operations aren't reused after a restart, because a late reply might still carry one.
+    /// The next operation number. Numbers aren't reused after a restart, because a late reply might still
+    /// carry an old one.
     next_operation: u32,
     /// The steps that this node has used. They are left out of the digest, so that a faster interpreter keeps old links valid.
     #[serde(skip)]
@@ -79,13 +82,13 @@ pub struct Message {
 
 #[derive(Debug)]
 pub struct Command {
-    /// Its position in `commands`.
+    /// The command's index in `commands`.
     pub index: usize,
-    /// Its arguments.
+    /// The command's arguments, as JSON.
     pub json: String,
 }
 
-/// What a handler has asked for. Handlers and nodes are given by their positions.
+/// A side effect requested by a handler. Handlers and nodes are identified by index.
 #[derive(Deserialize)]
 #[serde(rename_all = "lowercase")]
 enum Effect<'a> {
@@ -93,7 +96,7 @@ enum Effect<'a> {
     Timer(u16, Micros),
     Cancel([u16; 1]),
     Say([String; 1]),
-    /// Whether it's a write, the key and the value.
+    /// Starts a client operation. The fields are whether it is a write, the key and the value.
     Invoke(bool, String, Option<String>),
     Respond(u32, Option<String>),
 }
@@ -101,9 +104,9 @@ enum Effect<'a> {
 /// The reply of `handle` in `runtime.js`: memory, disk, effects, look, and a missing field that `look` has read.
 type Handled<'a> = (&'a RawValue, &'a RawValue, Vec<Effect<'a>>, Look, Option<String>);
 
-/// What makes a handler run.
+/// An event that triggers a handler.
 struct Event<'a> {
-    /// The key of its table in `runtime.js`.
+    /// The key of the handler table in `runtime.js`.
     table: &'static str,
     index: usize,
     handler: Option<&'a Handler>,
@@ -196,7 +199,7 @@ fn tampered() -> Mistake {
     Mistake::new("tampered", &[])
 }
 
-/// Refuses more than `limit` bytes with the mistake of this code.
+/// Returns the mistake named by `code` if `bytes` exceeds `limit`.
 pub fn check_size(bytes: usize, limit: usize, code: &str) -> Result<(), Mistake> {
     if bytes > limit { Err(Mistake::new(code, &[&(limit / 1_000).to_string()])) } else { Ok(()) }
 }
@@ -291,7 +294,7 @@ impl Node {
                 cx.disk.next_operation += 1;
                 check_size(self.operations.len() * 8, STATE_BYTES_MAX, "state-size")?;
             }
-            // A second response is ignored: a duplicated message easily causes one.
+            // Ignore a second response, since a duplicated message can easily cause one.
             Effect::Respond(own, value) => {
                 if let Some(index) = self.operations.iter().position(|(known, _)| *known == own) {
                     cx.end_operation(self.operations.remove(index).1, Outcome::Ok(value));
@@ -303,7 +306,7 @@ impl Node {
 }
 
 impl Effect<'_> {
-    /// A message counts once for each receiver.
+    /// Returns how many effects this counts as. A message counts once per receiver.
     fn count(&self) -> usize {
         if let Effect::Send(receivers, ..) = self { receivers.len().max(1) } else { 1 }
     }
@@ -320,7 +323,8 @@ impl Effect<'_> {
     }
 }
 
-/// Replaces a text if it differs, and says whether it did. Snapshots go on sharing one that doesn't.
+/// Replaces `text` if it differs from `new`, and returns whether it did. An unchanged string stays shared
+/// between snapshots.
 pub fn replace(text: &mut Rc<str>, new: &str) -> bool {
     let differs = **text != *new;
     if differs {

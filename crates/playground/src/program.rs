@@ -1,4 +1,4 @@
-//! A protocol in JavaScript, with everything that a lab needs to know about it.
+//! A JavaScript protocol, with the metadata needed to run it as a lab.
 
 use crate::config::ProgramConfig;
 use crate::manifest::{Arguments, Handler, Manifest, declaration_line};
@@ -16,16 +16,17 @@ use netsplit_sim::{
 use netsplit_text::{capital, msg};
 use std::sync::{Mutex, OnceLock, PoisonError};
 
-/// How the id of a program's lab begins.
+/// The prefix of every playground lab's id.
 pub const ID_PREFIX: &str = "js:";
-/// The longest protocol. A link has to hold it.
+/// The maximum size of a protocol's source, which has to fit in a link.
 pub const SOURCE_BYTES_MAX: usize = 64_000;
-/// The longest argument of a command, in characters.
+/// The maximum length of a command argument, in characters.
 pub const ARGUMENT_CHARS_MAX: usize = 100;
 pub const CLIENT: &str = "client";
 
-/// The id of the lab that runs this code. It contains the code, so whatever names a lab (a link, a scenario file, a
-/// worker's job) can carry a program. An exercise brings its own faults and properties.
+/// Returns the id of the lab that runs `source`. The id embeds the code, so anything that names a lab (a
+/// link, a scenario file, a worker's job) can carry a program. An exercise supplies its own faults and
+/// properties.
 pub fn program_id(source: &str, exercise: Option<&str>) -> String {
     [ID_PREFIX, exercise.unwrap_or_default(), "\n", source].concat()
 }
@@ -34,39 +35,46 @@ type Build = fn(&'static Program, &[(String, i64)], u64) -> Result<Box<dyn Sim>,
 
 /// A protocol in JavaScript.
 pub struct Program {
-    /// Its lab.
+    /// The metadata of the program's lab.
     pub about: About,
-    /// The code.
+    /// The JavaScript source code.
     pub source: &'static str,
-    /// The exercise that it's meant to solve.
+    /// The exercise that the program is meant to solve, if any.
     pub exercise: Option<&'static Exercise>,
-    /// Why the code can't be loaded. Such a program still has a run, which stops at its first event.
+    /// The mistake that prevents the code from loading, if any. Such a program can still be run, but halts at
+    /// its first event.
     pub load_mistake: Option<Mistake>,
-    /// The same as a sentence, for the page's main module, which doesn't have the explanations.
+    /// `load_mistake` as a finished message, for the page's main module, which doesn't include the
+    /// explanations.
     pub load_error: Option<StoryLine>,
-    /// Its settings.
+    /// The program's settings.
     pub params: &'static [Param],
-    /// The faults that it claims to tolerate.
+    /// The faults that the program claims to tolerate.
     pub faults: Faults,
-    /// What its author should know if the search finds nothing.
+    /// A remark shown to the author if the search finds no violation.
     pub passing_remark: Option<&'static str>,
-    /// Makes a world from settings and a seed. It's a pointer so that the page's main module doesn't need the interpreter.
+    /// Builds a world from settings and a seed. This is a function pointer so that the page's main module
+    /// doesn't need the interpreter.
     pub build: Build,
-    /// Whether the code calls `node.say`. If it doesn't, its messages make up the story.
+    /// Whether the code calls `node.say`. If not, the story is generated from the messages that the nodes
+    /// exchange.
     pub(crate) tells_own_story: bool,
     pub(crate) manifest: Manifest,
-    /// The program whose properties are checked instead of its own. It runs in another interpreter, out of this one's reach.
+    /// The program whose properties are checked instead of this program's own. It runs in a separate
+    /// interpreter, so this program can't tamper with it.
     pub(crate) examiner: Option<&'static Program>,
     pub(crate) properties: Vec<PropertyDescription>,
     pub(crate) commands: Vec<CommandSpec>,
     pub(crate) missing_field: OnceLock<Mistake>,
 }
 
-/// Labs refer to their parts with `&'static`, so programs are never freed. Each takes about twice the size of its code.
+/// Every program opened so far. They are never freed, because labs refer to their parts with `&'static`. Each
+/// takes about twice the size of its source.
 static PROGRAMS: Mutex<Vec<&'static Program>> = Mutex::new(Vec::new());
 
 impl Program {
-    /// The program of a [`program_id`], or `None` if this isn't one. In a browser, wait for [`crate::prepare`] first.
+    /// Opens the program for a [`program_id`], or returns `None` if `id` isn't one. In a browser, wait for
+    /// [`crate::prepare`] first.
     pub fn open(id: &str) -> Option<&'static Program> {
         let programs = || PROGRAMS.lock().unwrap_or_else(PoisonError::into_inner);
         let source_start = id.strip_prefix(ID_PREFIX).and(id.find('\n'))? + 1;
@@ -80,7 +88,7 @@ impl Program {
             &id[ID_PREFIX.len()..source_start - 1],
             &id[source_start..],
         )));
-        // Another thread might have opened it meanwhile.
+        // Another thread might have opened the same program in the meantime.
         let mut all = programs();
         if find(&all).is_none() {
             all.push(program);
@@ -125,7 +133,7 @@ impl Program {
         }
     }
 
-    /// The function that ran in an event of this trace.
+    /// Returns the handler that ran in the given event of `trace`.
     pub fn handler_of_event(&self, trace: &Trace, event: u64) -> Option<&Handler> {
         let Manifest { start, handlers, commands, .. } = &self.manifest;
         let (table, name) = match trace.event(event)?.kind {
@@ -149,7 +157,8 @@ fn load(source: &'static str, examiner: Option<&Program>) -> Result<Manifest, Mi
         return Err(Mistake::new("source-size", &[&(SOURCE_BYTES_MAX / 1_000).to_string()]));
     }
     if let Some(index) = source.lines().position(|line| line.contains('\0')) {
-        // The sandbox would take it for the end of the code, and ignore what the editor shows after it.
+        // The sandbox would treat a null character as the end of the code, and ignore the rest that the
+        // editor shows.
         return Err(Mistake::new("null-character", &[]).or_at_line(index as u32 + 1));
     }
     let manifest = Manifest::read(source)?;
@@ -194,7 +203,7 @@ fn build(
     Ok(Box::new(World::<Node>::new(config, network, seed)))
 }
 
-/// The kinds of node, each once: either the clients' or all the others'.
+/// Returns the distinct kinds of either the client nodes or all the other nodes, depending on `clients`.
 fn kinds(manifest: &Manifest, clients: bool) -> Vec<&'static str> {
     let mut kinds = Vec::new();
     for (_, kind) in &manifest.nodes {
@@ -205,7 +214,7 @@ fn kinds(manifest: &Manifest, clients: bool) -> Vec<&'static str> {
     kinds
 }
 
-/// Commands are offered at the clients if there are any, and otherwise at every node.
+/// Builds the lab's commands. They are offered on the clients if there are any, and otherwise on every node.
 fn commands(manifest: &Manifest, has_clients: bool) -> Vec<CommandSpec> {
     let clients = kinds(manifest, true);
     let at: &[&str] = if clients.is_empty() { kinds(manifest, false) } else { clients }.leak();
@@ -225,7 +234,8 @@ fn commands(manifest: &Manifest, has_clients: bool) -> Vec<CommandSpec> {
     manifest.commands.iter().zip(&manifest.arguments).map(command).collect()
 }
 
-/// What the search does between faults. An argument keeps its default, unless that is a number.
+/// Picks a random command for the search to issue between faults. Numeric arguments are randomised; the
+/// others keep their defaults.
 fn random_command(cast: &Participants, rng: &mut RandomStream) -> Option<Input> {
     let mut pick = |count: usize| Some(rng.random_in_range(0, count.checked_sub(1)? as u64) as usize);
     let command = cast.commands[pick(cast.commands.len())?];
@@ -259,7 +269,7 @@ fn about(id: &'static str, title: &'static str, manifest: &Manifest, has_clients
         experiments: &[],
         fault_model: FaultModel {
             targets: kinds(manifest, false).leak(),
-            // `Program::faults` takes its place.
+            // Unused, because `Program::faults` overrides this.
             tolerated: |_| Faults::ALL,
             required_settings: &[],
             prologues: &[],

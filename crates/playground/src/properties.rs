@@ -25,18 +25,20 @@ story! {
 
 /// How long an entry of `eventually` can stay false once the faults have ended.
 const DEADLINE: Micros = 2_000 * MS;
-/// The steps that a whole run can take. A link can make the page compute this much before it shows anything.
+/// The step budget of a whole run. It bounds how much a link can make the page compute before anything is
+/// shown.
 const RUN_STEPS_MAX: u64 = 600_000_000;
-/// Running out of steps this early is a mistake. Later it only means that the run has been long.
+/// Running out of steps before this time counts as a mistake. After it, the run has merely been long.
 const EARLY: Micros = 5_000 * MS;
 /// Properties that take more steps than this aren't run again to see which nodes they depend on.
 const CHEAP_STEPS: u32 = 200_000;
-/// Every snapshot holds on to the last reply, so a long one isn't kept.
+/// The largest reply that is kept for reuse. The limit is low because every snapshot retains the last reply.
 const KEPT_REPLY_BYTES_MAX: usize = 1_000;
-/// More messages than this in a simulated second, on average, are taken for a storm.
+/// The highest average message rate per simulated second. Anything above it is treated as a message storm.
 const MESSAGES_PER_SECOND_MAX: u64 = 10_000;
 
-/// The entries of `properties` and `eventually`, then linearizability if there are clients, then the absence of mistakes.
+/// Describes a program's properties: the entries of `properties` and `eventually`, then linearizability if
+/// there are clients, then the absence of errors.
 pub fn descriptions(manifest: &Manifest, has_clients: bool) -> Vec<PropertyDescription> {
     let own = |kind: PropertyKind| {
         move |property: &Handler| PropertyDescription {
@@ -58,9 +60,10 @@ pub fn descriptions(manifest: &Manifest, has_clients: bool) -> Vec<PropertyDescr
 pub struct Monitors {
     /// The properties' second argument, as JSON; `None` until they have run.
     notes: Option<Rc<str>>,
-    /// For each property that is false: since when, and the sentence that it has returned, which might be empty.
+    /// For each property that is currently false: when it became false, and the message it returned, which
+    /// can be empty.
     false_since: Vec<Option<(Micros, Rc<str>)>>,
-    /// The reply that `notes` and `false_since` were read from. Most events get the same one again.
+    /// The reply that `notes` and `false_since` were parsed from. Most events produce the same reply again.
     last_reply: Option<Rc<str>>,
     history: HistoryMonitor,
     has_been_violated: bool,
@@ -150,7 +153,8 @@ fn check_message_rate(seen: &MonitorContext<Node>) -> Result<(), Mistake> {
     Ok(())
 }
 
-/// The reply of `check` in `runtime.js`: a sentence for each property that is false, the notes, and a missing field.
+/// The reply of `check` in `runtime.js`: a message for each property that is false, the notes, and any
+/// missing field.
 type Checked<'a> = (Vec<Option<String>>, &'a RawValue, Option<String>);
 
 /// Runs the properties on the nodes that are up, except `left_out`.
@@ -172,14 +176,14 @@ fn run_properties(
     sandbox::call(judge.program.source, request, Environment { now: seen.when.at, seed: 0 })
 }
 
-/// Whether a name is one of the words of a sentence.
+/// Returns whether `name` occurs as a whole word in `sentence`.
 fn mentions(sentence: &str, name: &str) -> bool {
     let is_gap = |byte: &u8| !byte.is_ascii_alphanumeric() && !b"_-".contains(byte);
     sentence.as_bytes().split(is_gap).any(|word| word == name.as_bytes())
 }
 
 impl Monitors {
-    /// The steps of the properties and of all handlers together.
+    /// Returns the total steps used by the properties and all handlers.
     fn steps_with(&self, nodes: &[NodeState<Node>]) -> u64 {
         self.steps + nodes.iter().map(|node| node.disk.steps).sum::<u64>()
     }
@@ -196,7 +200,7 @@ impl Monitors {
         let old_notes = self.notes.get_or_insert_with(|| "{}".into()).clone();
         let reply = run_properties(judge, seen, &old_notes, None);
         self.steps += u64::from(reply.steps);
-        // The examiner's lines aren't those in the editor.
+        // The examiner's line numbers don't refer to the code in the editor.
         let blame = |mistake: &Mistake| Mistake {
             line: if examiner.is_some() { 0 } else { mistake.line },
             ..mistake.clone()

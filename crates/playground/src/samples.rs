@@ -2,26 +2,27 @@
 
 use netsplit_text::msg;
 
-/// A protocol to start from.
+/// An example protocol to start from.
 #[derive(Debug, PartialEq)]
 pub struct Example {
-    /// Its name in addresses and on the command line.
+    /// The example's name in URLs and on the command line.
     pub id: &'static str,
-    /// The `title` that its code exports.
+    /// The `title` that the example's code exports.
     pub title: &'static str,
-    /// Empty in the page, which fetches only the example that it opens.
+    /// The source code. Empty in the browser build, which fetches an example only when it is opened.
     pub source: &'static str,
 }
 
-/// A protocol with a mistake for a student to repair.
+/// A protocol with a bug for the student to fix.
 #[derive(Debug, PartialEq)]
 pub struct Exercise {
-    /// Its name in addresses and on the command line.
+    /// The exercise's name in URLs and on the command line.
     pub id: &'static str,
     pub title: &'static str,
-    /// What the student has to do.
+    /// The instructions for the student.
     pub task: &'static str,
-    /// The code to start from. Its faults and properties apply to every solution, whatever that exports.
+    /// The starter code. Its faults and properties apply to every solution, regardless of what the solution
+    /// exports.
     pub start: &'static str,
 }
 
@@ -49,7 +50,7 @@ macro_rules! exercise {
     };
 }
 
-/// The playground opens with the first.
+/// The examples. The playground opens the first one by default.
 pub static EXAMPLES: [Example; 9] = [
     example!("ping", msg!("Ping")),
     example!("reliable-broadcast", msg!("Reliable broadcast")),
@@ -62,7 +63,7 @@ pub static EXAMPLES: [Example; 9] = [
     example!("raft-election", msg!("Raft election")),
 ];
 
-/// In rising difficulty.
+/// The exercises, in order of increasing difficulty.
 pub static EXERCISES: [Exercise; 5] = [
     exercise!(
         "count-acks",
@@ -118,12 +119,12 @@ pub static EXERCISES: [Exercise; 5] = [
     ),
 ];
 
-/// The example of this id.
+/// Returns the example with the given id.
 pub fn example(id: &str) -> Option<&'static Example> {
     EXAMPLES.iter().find(|example| example.id == id)
 }
 
-/// The exercise of this id.
+/// Returns the exercise with the given id.
 pub fn exercise(id: &str) -> Option<&'static Exercise> {
     EXERCISES.iter().find(|exercise| exercise.id == id)
 }

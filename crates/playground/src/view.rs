@@ -1,4 +1,4 @@
-//! How a program's nodes and messages look, and how its commands are read.
+//! Displays a program's nodes and messages, and parses its commands.
 
 use crate::config::ProgramConfig;
 use crate::interner::{intern, shortened};
@@ -13,7 +13,7 @@ use serde::Deserialize;
 use serde_json::value::RawValue;
 use std::collections::BTreeMap;
 
-/// The roles that have a look of their own.
+/// The role names that get a special shape and colour.
 const ROLES: [(&[&str], GlyphShape, Tone); 6] = [
     (&["leader", "primary", "coordinator"], GlyphShape::Crown, Tone::Lead),
     (&["candidate", "waiting"], GlyphShape::Hand, Tone::Candidate),
@@ -25,11 +25,11 @@ const ROLES: [(&[&str], GlyphShape, Tone); 6] = [
 /// A message whose type ends in one of these is drawn as a reply.
 const REPLY_ENDINGS: [&str; 7] = ["Reply", "Response", "Ack", "Ok", "Pong", "Granted", "Yes"];
 const BADGE_CHARS_MAX: usize = 16;
-/// Longer labels of messages run into each other on the stage.
+/// The preferred maximum length of a message label. Longer labels overlap on the stage.
 const LABEL_CHARS_WANTED: usize = 24;
 const FIELDS_MAX: usize = 40;
 
-/// What `look` has returned: the role, the badges and the term.
+/// The return value of `look`: the node's role, badges and term.
 #[derive(Debug, Default, Deserialize)]
 pub struct Look(Option<String>, Vec<String>, Option<u64>);
 
@@ -38,7 +38,7 @@ impl Look {
         self.0.as_deref()
     }
 
-    /// Cuts it down to what the stage can show.
+    /// Truncates the role and badges to fit on the stage.
     pub fn fitted(self) -> Self {
         let fit = |text: &String| shortened(text, BADGE_CHARS_MAX);
         Look(self.0.as_ref().map(fit), self.1.iter().take(3).map(fit).collect(), self.2)
@@ -101,7 +101,8 @@ impl ProtocolView for Node {
     }
 }
 
-/// Numbers, `true` and `false` arrive as such; anything else is a string.
+/// Converts a command argument to JSON. Numbers, `true` and `false` keep their types; anything else becomes a
+/// string.
 fn argument_json(text: &str) -> String {
     let is_number = text.starts_with(|c: char| c == '-' || c.is_ascii_digit())
         && serde_json::from_str::<&RawValue>(text).is_ok();
@@ -133,7 +134,8 @@ impl netsplit_sim::Message for Message {
     }
 }
 
-/// A message's type and its first short field, or two if there is room: `Vote term=3`.
+/// Returns a label with the message's type and its first short field, or two if there is room, such as
+/// `Vote term=3`.
 pub fn message_label(kind: &str, json: &str) -> String {
     let short = |(name, json): &(String, &RawValue)| {
         let value = json.get().trim_matches('"');
@@ -148,7 +150,7 @@ pub fn message_label(kind: &str, json: &str) -> String {
     shortened(&[kind, &shown.concat(), more].concat(), 40)
 }
 
-/// The entries of a JSON object in the order in which they were written; none if it's something else.
+/// Returns the entries of a JSON object in source order, or an empty list if `json` isn't an object.
 fn entries(json: &str) -> Vec<(String, &RawValue)> {
     let map: BTreeMap<String, &RawValue> = serde_json::from_str(json).unwrap_or_default();
     let mut entries: Vec<_> = map.into_iter().collect();
@@ -165,7 +167,8 @@ fn fields(json: &str, disk: bool) -> Vec<InspectorField> {
     entries(json).into_iter().take(FIELDS_MAX).map(field).collect()
 }
 
-/// JSON with room to wrap, and without the tags that `crates/playground/vendor/state.h` puts on sets, maps and infinite numbers.
+/// Formats JSON for display. Adds spaces so that it can wrap, and removes the tags that
+/// `crates/playground/vendor/state.h` puts on sets, maps and infinite numbers.
 fn readable(json: &str) -> String {
     let mut text = String::new();
     // For each open brace, whether it belongs to a tag.
@@ -192,7 +195,7 @@ fn readable(json: &str) -> String {
     shortened(&text, 400)
 }
 
-/// The length of the JSON string at the start of a text, with its quotation marks.
+/// Returns the length of the JSON string at the start of `text`, including its quotation marks.
 fn string_length(text: &str) -> usize {
     let mut is_escaped = false;
     let is_end = |byte: u8| {

@@ -1,4 +1,4 @@
-//! The addresses of the practice and exam pages.
+//! The URLs of the practice and exam pages.
 
 use super::dice::Dice;
 use super::kind::{Kind, Level, Task};
@@ -7,41 +7,43 @@ use super::plan::{self, INSTRUCTIONS_MAX, ITEMS, Item, Plan, PlanError, TITLE_MA
 use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 use std::fmt;
 
-/// The level of an item that names none.
+/// The level of an item that doesn't specify one.
 pub const DEFAULT_LEVEL: Level = Level::Apply;
 
-/// The kinds that a reader wants to practise; empty for all.
+/// The kinds of exercise that the reader wants to practise. An empty list means all kinds.
 pub type Selection = Vec<&'static Kind>;
 
-/// What an address below `#/practice` asks for.
+/// A parsed URL under `#/practice`.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Address {
-    /// `#/practice`, `#/practice?kinds=elections,ring`, `#/practice?lesson=before`: the kinds and the reader's progress.
+    /// The overview of exercise kinds and the reader's progress, such as `#/practice`,
+    /// `#/practice?kinds=elections,ring` or `#/practice?lesson=before`.
     Overview(Selection),
-    /// `#/practice/elections?level=2&seed=7`: an exercise. Without a seed, a new one.
+    /// A single exercise, such as `#/practice/elections?level=2&seed=7`.
     Exercise {
-        /// Its kind.
+        /// The kind of exercise.
         kind: &'static Kind,
-        /// Its level.
+        /// The difficulty level.
         level: Level,
-        /// Its seed.
+        /// The seed that generates the exercise, or `None` for a new exercise.
         seed: Option<u64>,
         /// The kinds that the next exercise is chosen from.
         among: Selection,
     },
-    /// `#/practice?kinds=elections:2,ring:1&seed=2027&exercise=2`: the same exercises for a whole class, those of variant 1 of
-    /// the exam with this seed.
+    /// A fixed set of exercises for a whole class, such as
+    /// `#/practice?kinds=elections:2,ring:1&seed=2027&exercise=2`. The exercises match variant 1 of the exam
+    /// with the same seed.
     Worksheet {
-        /// Its exercises.
+        /// The kind and level of each exercise.
         items: Vec<Item>,
-        /// Its seed.
+        /// The seed that generates the exercises.
         seed: u64,
         /// The index of the exercise to show.
         index: usize,
     },
 }
 
-/// The settings after the `?` of an address.
+/// The name-value pairs in a URL's query string.
 struct Query(Vec<(String, String)>);
 
 impl Query {
@@ -84,10 +86,10 @@ impl Query {
 }
 
 impl Address {
-    /// Reads what follows `#/practice`.
+    /// Parses the part of a URL that follows `#/practice`.
     ///
     /// # Errors
-    /// When it names a kind, level or setting that doesn't exist.
+    /// Fails if the URL names an unknown kind, level or setting.
     pub fn parse(rest: &str) -> Result<Self, PlanError> {
         let (path, query) = rest.split_once('?').unwrap_or((rest, ""));
         let id = path.trim_matches('/');
@@ -104,7 +106,7 @@ impl Address {
         Ok(Address::Worksheet { items, seed, index: number as usize - 1 })
     }
 
-    /// The labs that have to be loaded before it can be shown.
+    /// Returns the labs that must be loaded before the page can be shown.
     pub fn labs(&self) -> Vec<&'static str> {
         match self {
             Address::Overview(_) => Vec::new(),
@@ -147,11 +149,11 @@ impl fmt::Display for Address {
 }
 
 impl Plan {
-    /// Reads the query of `#/exam?kinds=elections:2:10,ring&variants=30&seed=2027&title=…`. It may have no items yet. If it has no
-    /// seed, it gets `seed`.
+    /// Parses the query of a URL such as `#/exam?kinds=elections:2:10,ring&variants=30&seed=2027&title=…`.
+    /// The list of items may be empty. Uses `seed` if the query has no seed.
     ///
     /// # Errors
-    /// When a setting is unknown or invalid.
+    /// Fails if a setting is unknown or invalid.
     pub fn parse(query: &str, seed: u64) -> Result<Self, PlanError> {
         let query =
             Query::parse(query, &["kinds", "level", "variants", "seed", "title", "instructions", "sides"])?;
@@ -170,7 +172,7 @@ impl Plan {
         })
     }
 
-    /// The address of the page that shows this exam and its solutions.
+    /// Returns the URL of the page that shows this exam and its solutions.
     pub fn address(&self) -> String {
         let encoded = |text| utf8_percent_encode(text, NON_ALPHANUMERIC).to_string();
         let settings = [
@@ -188,12 +190,13 @@ impl Plan {
         format!("#/exam?{}", pairs.collect::<Vec<_>>().join("&"))
     }
 
-    /// Variant 1 as a worksheet. The address contains the exam's seed.
+    /// Returns variant 1 as a worksheet. The worksheet's URL reveals the exam's seed.
     pub fn worksheet(&self) -> Address {
         Address::Worksheet { items: self.items.clone(), seed: self.seed, index: 0 }
     }
 
-    /// A worksheet with the same kinds and levels but other numbers, whose address doesn't contain the exam's seed.
+    /// Returns a worksheet with the same kinds and levels as the exam but different numbers. Its URL doesn't
+    /// reveal the exam's seed.
     pub fn mock_worksheet(&self) -> Address {
         Plan { seed: Dice::new(self.seed, "mock").seed(), ..self.clone() }.worksheet()
     }

@@ -1,4 +1,4 @@
-//! A reader's way through one exercise, part by part.
+//! A reader's progress through one exercise, part by part.
 
 use super::exercise::{Exercise, Part, Verdict};
 use super::form::Answer;
@@ -7,43 +7,45 @@ use super::form::Answer;
 #[derive(Clone)]
 pub struct Attempt {
     exercise: Exercise,
-    /// What has happened in each part that has been reached.
+    /// The state of each part reached so far.
     parts: Vec<PartState>,
-    /// Every answer given, in order; `None` for a solution that was asked for.
+    /// Every answer given, in order. `None` means that the reader asked for the solution.
     log: Vec<Option<Answer>>,
 }
 
-/// What has happened in a part.
+/// The reader's progress on one part.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PartState {
-    /// The latest answer and its verdict. After *Show solution*, the model answer.
+    /// The latest answer and its verdict. After *Show solution*, this holds the model answer.
     pub latest: Option<(Answer, Verdict)>,
-    /// How many wrong answers were given.
+    /// The number of wrong answers given.
     pub mistakes: u32,
     /// Whether the reader asked for the solution.
     pub is_revealed: bool,
 }
 
 impl PartState {
-    /// The right answer that finished this part, if it's finished.
+    /// Returns the correct answer that finished this part, or `None` if the part is unfinished.
     pub fn right_answer(&self) -> Option<&Answer> {
         self.latest.as_ref().filter(|(_, verdict)| verdict.is_right).map(|(answer, _)| answer)
     }
 
-    /// For each number of the latest answer, that number if it's wrong. Empty if there are several right answers to compare with.
+    /// Returns the numbers of the latest answer, with `None` in place of each correct number. The result is
+    /// empty if the part accepts several answers.
     pub fn wrong_numbers(&self, part: &Part) -> Vec<Option<u32>> {
         let (Some((given, _)), [right]) = (&self.latest, &part.accepted[..]) else { return Vec::new() };
         given.iter().zip(right).map(|(given, right)| (given != right).then_some(*given)).collect()
     }
 
-    /// Whether the reader has needed neither a second try nor the solution.
+    /// Returns whether the reader has neither made a mistake nor asked for the solution.
     pub fn is_flawless(&self) -> bool {
         self.mistakes == 0 && !self.is_revealed
     }
 }
 
 impl Attempt {
-    /// Resumes an exercise from what [`Attempt::saved`] wrote, or starts it if that is empty. Skips what it can't read.
+    /// Resumes an exercise from the output of [`Attempt::saved`], or starts afresh if `saved` is empty. Skips
+    /// malformed entries.
     pub fn resume(exercise: Exercise, saved: &str) -> Self {
         let mut attempt = Attempt { exercise, parts: vec![PartState::default()], log: Vec::new() };
         for entry in saved.split_terminator(';') {
@@ -56,7 +58,7 @@ impl Attempt {
         attempt
     }
 
-    /// The answers so far, as text.
+    /// Serialises the answers given so far.
     pub fn saved(&self) -> String {
         let entry = |answer: &Option<Answer>| match answer {
             Some(answer) => answer.iter().map(u32::to_string).collect::<Vec<_>>().join(" ") + ";",
@@ -65,22 +67,22 @@ impl Attempt {
         self.log.iter().map(entry).collect()
     }
 
-    /// Whether anything has been answered.
+    /// Returns whether the reader has given an answer or asked for a solution.
     pub fn is_started(&self) -> bool {
         !self.log.is_empty()
     }
 
-    /// The exercise.
+    /// Returns the exercise being attempted.
     pub fn exercise(&self) -> &Exercise {
         &self.exercise
     }
 
-    /// The finished parts and the current one.
+    /// Returns the finished parts and the current part, each with its state.
     pub fn reached(&self) -> impl Iterator<Item = (&Part, &PartState)> {
         self.exercise.parts.iter().zip(&self.parts)
     }
 
-    /// The part to answer next; `None` once all are finished.
+    /// Returns the part to answer next, or `None` once all parts are finished.
     pub fn current(&self) -> Option<&Part> {
         self.reached().find(|(_, state)| state.right_answer().is_none()).map(|(part, _)| part)
     }
@@ -112,7 +114,8 @@ impl Attempt {
         Some(())
     }
 
-    /// Whether the exercise counts as solved, which takes every part right at the first try. `None` while that is still open.
+    /// Returns whether the exercise counts as solved, which requires answering every part correctly on the
+    /// first try. Returns `None` while the outcome is still open.
     pub fn is_solved(&self) -> Option<bool> {
         let is_flawless = self.parts.iter().all(PartState::is_flawless);
         (!is_flawless || self.current().is_none()).then_some(is_flawless)

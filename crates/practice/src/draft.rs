@@ -9,18 +9,18 @@ use netsplit_text::t;
 pub struct Draft {
     /// The options chosen so far, or the position dragged to.
     pub answer: Answer,
-    /// Whether the reader has said that none of the options applies.
+    /// Whether the reader has indicated that none of the options applies.
     pub is_none: bool,
-    /// The text in each box for a number.
+    /// The text typed into each number box.
     pub typed: Vec<String>,
-    /// The node at which an arrow has been started.
+    /// The start node of the arrow that is being drawn.
     pub tail: Option<usize>,
-    /// Where the thing to drag was at first.
+    /// The initial position of the draggable item.
     origin: Option<u32>,
 }
 
 impl Draft {
-    /// An empty answer.
+    /// Creates an empty answer for `form`.
     pub fn new(form: &Form, figures: &[Figure]) -> Self {
         match form {
             Form::Numbers { labels, .. } => {
@@ -34,7 +34,7 @@ impl Draft {
         }
     }
 
-    /// Chooses an option, or takes it back if it's chosen and the form allows that.
+    /// Selects an option, or deselects it if it is already selected and the form allows deselecting.
     pub fn toggle(&mut self, form: &Form, option: u32) {
         self.is_none = false;
         match (form, self.answer.iter().position(|chosen| *chosen == option)) {
@@ -45,13 +45,14 @@ impl Draft {
         }
     }
 
-    /// Says that none of the options applies, or takes that back.
+    /// Toggles the choice that none of the options applies.
     pub fn toggle_none(&mut self) {
         self.answer.clear();
         self.is_none = !self.is_none;
     }
 
-    /// Handles a click on the thing with this name in a figure. An arrow takes two: its tail, then its head.
+    /// Handles a click on the named element of a figure. Drawing an arrow takes two clicks: first the tail,
+    /// then the head.
     pub fn click(&mut self, form: &Form, name: &str) {
         let Some(clicked) = form.clickable().iter().position(|known| known == name) else { return };
         let Form::Arrows(nodes) = form else { return self.toggle(form, clicked as u32) };
@@ -61,7 +62,7 @@ impl Draft {
         }
     }
 
-    /// Moves what is dragged as close to `position` as it may go.
+    /// Moves the dragged item to `position`, clamped to the allowed range.
     pub fn drag_to(&mut self, form: &Form, position: i64) {
         if let Form::Drag(drag) = form {
             let (first, last) = (i64::from(*drag.range.start()), i64::from(*drag.range.end()));
@@ -69,10 +70,10 @@ impl Draft {
         }
     }
 
-    /// The finished answer.
+    /// Returns the finished answer.
     ///
     /// # Errors
-    /// Says what is still missing.
+    /// If the answer is incomplete, returns a message that tells the reader what is missing.
     pub fn finish(&self, form: &Form) -> Result<Answer, String> {
         let answer = match form {
             Form::Numbers { .. } => self.typed.iter().filter_map(|text| text.trim().parse().ok()).collect(),

@@ -7,14 +7,14 @@ use super::plan::{Item, Plan};
 use netsplit_text::{marked, t};
 use std::fmt;
 
-/// How often an exercise is drawn again because another sheet already has it.
+/// The maximum number of times that an exercise is regenerated because it duplicates another in the exam.
 const REDRAWS_MAX: usize = 20;
 
-/// An exam in all its variants.
+/// An exam with all its variants.
 pub struct Exam {
-    /// Its heading.
+    /// The heading of each sheet.
     pub title: String,
-    /// What students are told below the heading.
+    /// The instructions for students, printed below the heading.
     pub instructions: String,
     /// See [`Plan::is_double_sided`].
     pub is_double_sided: bool,
@@ -22,25 +22,25 @@ pub struct Exam {
     pub variants: Vec<Vec<Problem>>,
 }
 
-/// An exercise on a sheet.
+/// An exercise as it appears on an exam sheet.
 pub struct Problem {
-    /// What determines it.
+    /// The kind, level and seed that determine the exercise.
     pub task: Task,
-    /// The exercise.
+    /// The exercise generated from `task`.
     pub exercise: Exercise,
-    /// What each of its parts is worth in this exam.
+    /// The points for each part in this exam.
     pub points: Vec<Points>,
 }
 
-/// Points, counted in halves.
+/// A score, counted in half points.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Points {
-    /// Twice the points.
+    /// The number of half points.
     pub halves: u32,
 }
 
 impl Points {
-    /// The sum of several.
+    /// Returns the sum of the given scores.
     pub fn total<'a>(points: impl IntoIterator<Item = &'a Points>) -> Points {
         Points { halves: points.into_iter().map(|points| points.halves).sum() }
     }
@@ -60,14 +60,14 @@ impl fmt::Display for Points {
 }
 
 impl Exam {
-    /// The exam of a plan, or `None` if its labs aren't loaded.
+    /// Generates the exam that `plan` describes. Returns `None` if the required labs aren't loaded.
     pub fn of(plan: &Plan) -> Option<Exam> {
         let mut exam = Exam::without_variants(plan);
         (0..plan.variants).try_for_each(|_| exam.add_variant(plan))?;
         Some(exam)
     }
 
-    /// The beginning of the exam of a plan.
+    /// Creates the exam that `plan` describes, with no variants yet.
     pub fn without_variants(plan: &Plan) -> Exam {
         let or = |text: &str, default: &str| if text.is_empty() { default } else { text }.to_owned();
         let marking = t!(
@@ -82,7 +82,8 @@ impl Exam {
         }
     }
 
-    /// Adds the next variant, which doesn't depend on how many follow. Returns `None` if the labs aren't loaded.
+    /// Adds the next variant, whose contents don't depend on the total number of variants. Returns `None` if
+    /// the labs aren't loaded.
     pub fn add_variant(&mut self, plan: &Plan) -> Option<()> {
         let mut problems = Vec::new();
         for item in &plan.items {
@@ -116,8 +117,8 @@ impl Problem {
     }
 }
 
-/// Shares out points in proportion to the weights, by the Sainte-Laguë method, after giving each part its first half point. Parts
-/// of equal weight rise together for as long as there are enough points left.
+/// Gives each part half a point, then distributes the rest of `total` in proportion to the weights, using the
+/// Sainte-Laguë method. Parts of equal weight get equal shares as far as the total allows.
 fn apportion(total: u32, weights: &[u32]) -> Vec<Points> {
     let mut shares = vec![Points { halves: 1 }; weights.len()];
     let mut left = (2 * total as usize).saturating_sub(weights.len());

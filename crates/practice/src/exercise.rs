@@ -8,15 +8,17 @@ use std::rc::Rc;
 /// the same points, so that the variants of an exam are equally hard.
 #[derive(Clone)]
 pub struct Exercise {
-    /// The situation, a paragraph each. It states every assumption that the answers depend on.
+    /// The paragraphs that describe the situation, including every assumption that the answers depend on.
     pub setting: Vec<String>,
-    /// What the questions are about.
+    /// The figures that the questions refer to.
     pub figures: Vec<Figure>,
-    /// The questions. On paper all are visible together, so none gives away the answer to another.
+    /// The questions. On paper they are all visible together, so no question may give away the answer to
+    /// another.
     pub parts: Vec<Part>,
 }
 
-/// Marks an answer that [fits](Form::fits) its form, by playing or checking a run. It doesn't use the answer key.
+/// A callback that marks an answer by playing or checking a run, without using the answer key. The answer
+/// must [fit](Form::fits) its form.
 pub type Judge = Rc<dyn Fn(&Answer) -> Verdict>;
 
 /// One question.
@@ -24,33 +26,34 @@ pub type Judge = Rc<dyn Fn(&Answer) -> Verdict>;
 pub struct Part {
     /// The question, worded so that it works on paper as well as on a screen.
     pub question: String,
-    /// How it is answered.
+    /// How the question is answered.
     pub form: Form,
-    /// The names of the things in the figures that it asks about. The page highlights them.
+    /// The names of the figure elements that the question refers to. The page highlights them.
     pub focus: Vec<String>,
-    /// What it is worth in an exam.
+    /// The points that the question is worth in an exam.
     pub points: u32,
     /// The answer key: every right answer, with the model answer first.
     pub accepted: Vec<Answer>,
-    /// The steps that lead to the model answer, a sentence each. A teacher uses them as marking points.
+    /// The steps that lead to the model answer, one sentence each. A teacher can use them as a marking
+    /// scheme.
     pub reasoning: Vec<String>,
     /// Marks an answer.
     pub judge: Judge,
 }
 
-/// What a judge says about an answer.
+/// The result of marking an answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Verdict {
-    /// Whether it's right.
+    /// Whether the answer is correct.
     pub is_right: bool,
     /// Why this particular answer is right or wrong.
     pub explanation: String,
-    /// The address of the moment that shows it.
+    /// A link to the moment in a run that demonstrates the verdict.
     pub link: String,
 }
 
 impl Exercise {
-    /// Whether a reader would see no difference between the two.
+    /// Returns whether the two exercises would look identical to a reader.
     pub fn asks_the_same_as(&self, other: &Exercise) -> bool {
         let is_same = |(a, b): (&Part, &Part)| a.question == b.question && a.form == b.form;
         self.figures == other.figures
@@ -65,7 +68,7 @@ impl Part {
         &self.accepted[0]
     }
 
-    /// Marks an answer. `None` if it doesn't fit the form.
+    /// Marks an answer. Returns `None` if the answer doesn't fit the form.
     pub fn mark(&self, answer: &Answer) -> Option<Verdict> {
         self.form.fits(answer).then(|| (self.judge)(answer))
     }

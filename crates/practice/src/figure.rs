@@ -4,14 +4,14 @@ use super::form::{Answer, Drag, Form, Handle};
 use super::words::list;
 use netsplit_text::t;
 
-/// A figure. Questions refer to the things in it by their names, which are short and unique.
+/// A figure in an exercise. Questions refer to its elements by their names, which are short and unique.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Figure {
-    /// Logs, schedules, the states of replicas.
+    /// A table of logs, schedules or replica states.
     Table(Table),
     /// Events and the messages between them.
     SpaceTime(SpaceTime),
-    /// Operations of clients over time.
+    /// Client operations over time.
     History(History),
     /// Nodes and keys on a hash ring.
     Ring(Ring),
@@ -19,23 +19,24 @@ pub enum Figure {
     Graph(Graph),
 }
 
-/// A table. The headings of its rows and columns are their names.
+/// A table. Rows and columns are named by their headings.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Table {
-    /// What it shows.
+    /// A description of the table's contents.
     pub caption: String,
-    /// The headings of the columns. The first stands above the headings of the rows.
+    /// The column headings. The first belongs to the column of row headings.
     pub columns: Vec<String>,
-    /// Each row's heading, and a cell for each further column.
+    /// Each row's heading, followed by one cell for each remaining column.
     pub rows: Vec<(String, Vec<Cell>)>,
 }
 
 /// A cell of a table.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Cell {
-    /// What it says; empty for a blank.
+    /// The cell's text, which is empty for a blank cell.
     pub text: String,
-    /// Cells with the same shade have the same colour, such as the log entries of one term.
+    /// An optional colour group. Cells with the same shade, such as the log entries of one term, get the same
+    /// colour.
     pub shade: Option<u32>,
 }
 
@@ -59,13 +60,15 @@ pub struct SpaceTime {
 /// An event in a space-time diagram.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Event {
-    /// One to three characters.
+    /// The event's name, one to three characters long.
     pub name: String,
-    /// The index of its lane.
+    /// The index of the event's lane.
     pub lane: usize,
-    /// Its place in time, from 0. A message arrives in a later column than it was sent.
+    /// The event's position in time, starting at 0. A message must be received in a later column than it was
+    /// sent.
     pub column: u32,
-    /// Up to ten characters to print beside it, such as its clocks. Each word gets a line.
+    /// A note of up to ten characters printed beside the event, such as its timestamps. Each word goes on its
+    /// own line.
     pub note: String,
 }
 
@@ -74,28 +77,28 @@ pub struct Event {
 pub struct History {
     /// The names of the clients.
     pub clients: Vec<String>,
-    /// Where the time axis ends.
+    /// The length of the time axis, in ticks.
     pub ticks: u32,
-    /// The operations.
+    /// One bar for each operation.
     pub bars: Vec<Bar>,
 }
 
 /// An operation in a history. It lasts at least three ticks, to leave room for its label.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Bar {
-    /// One or two characters.
+    /// The operation's name, one or two characters long.
     pub name: String,
-    /// The index of its client.
+    /// The index of the client that invoked the operation.
     pub client: usize,
-    /// The tick at which it was invoked.
+    /// The tick at which the operation was invoked.
     pub start: u32,
-    /// The tick at which it returned.
+    /// The tick at which the operation returned.
     pub end: u32,
-    /// Up to ten characters: `write x=1`.
+    /// A label of up to ten characters, such as `write x=1`.
     pub label: String,
 }
 
-/// A hash ring. Positions grow clockwise from the top.
+/// A hash ring. Positions increase clockwise from the top.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Ring {
     /// The number of positions.
@@ -109,14 +112,14 @@ pub struct Ring {
 /// A directed graph with up to five nodes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Graph {
-    /// Their names.
+    /// The names of the nodes.
     pub nodes: Vec<String>,
     /// The indices of each arrow's tail and head.
     pub arrows: Vec<(usize, usize)>,
 }
 
 impl Figure {
-    /// The names of the things in it.
+    /// Returns the names of the figure's elements.
     pub fn names(&self) -> Vec<&String> {
         match self {
             Figure::Table(table) => table.columns.iter().chain(table.rows.iter().map(|row| &row.0)).collect(),
@@ -127,14 +130,14 @@ impl Figure {
         }
     }
 
-    /// The tick at which the handle of a bar is, if the bar is in this figure.
+    /// Returns the tick at which a draggable bar's handle lies, or `None` if the bar isn't in this figure.
     pub fn position(&self, drag: &Drag) -> Option<u32> {
         let Figure::History(history) = self else { return None };
         let bar = history.bars.iter().find(|bar| bar.name == drag.name)?;
         Some(if drag.handle == Handle::End { bar.end } else { bar.start })
     }
 
-    /// Shows an answer that is given in the figure: moves what was dragged, or draws the arrows.
+    /// Updates the figure to show an answer, by moving the dragged bar or drawing the arrows.
     pub fn show_answer(&mut self, form: &Form, answer: &Answer) {
         match (self, form, &answer[..]) {
             (Figure::History(history), Form::Drag(drag), &[to]) => {
@@ -153,7 +156,7 @@ impl Figure {
         }
     }
 
-    /// Everything that it shows, as lines of text for readers who can't see it.
+    /// Returns a complete text description of the figure, for readers who can't see it.
     pub fn description(&self) -> Vec<String> {
         match self {
             Figure::Table(table) => table.description(),

@@ -4,10 +4,11 @@ use super::words::list;
 use netsplit_text::t;
 use std::ops::RangeInclusive;
 
-/// An answer as plain numbers, so that it fits in a link. Each [`Form`] says what they mean.
+/// An answer, encoded as plain numbers so that it fits in a link. Their meaning depends on the [`Form`].
 pub type Answer = Vec<u32>;
 
-/// How a question is answered. An option that has the name of something in a figure can also be chosen by clicking there.
+/// How a question is answered. An option that is named after an element of a figure can also be chosen by
+/// clicking that element.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Form {
     /// Choose one option. The answer is its index.
@@ -23,7 +24,8 @@ pub enum Form {
     },
     /// Put all the items in order. The answer is their indices in that order.
     Order(Vec<String>),
-    /// Draw arrows between these nodes of a graph. The answer is indices into [`Form::arrows`], ascending.
+    /// Draw arrows between the given nodes of a graph. The answer is a list of indices into [`Form::arrows`],
+    /// in ascending order.
     Arrows(Vec<String>),
     /// Drag a bar of a history. The answer is the tick at which its handle ends up.
     Drag(Drag),
@@ -32,31 +34,32 @@ pub enum Form {
 /// A bar that can be dragged.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Drag {
-    /// Its name in the figure.
+    /// The bar's name in the figure.
     pub name: String,
-    /// Which part of it moves.
+    /// The part of the bar that moves.
     pub handle: Handle,
-    /// Where the handle can go. It starts inside this range, at a position that isn't a right answer.
+    /// The positions that the handle can take. The initial position is within this range, and is not a
+    /// correct answer.
     pub range: RangeInclusive<u32>,
 }
 
 /// The part of a bar that is dragged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Handle {
-    /// All of it, by its start.
+    /// The whole bar, positioned by its start.
     Whole,
-    /// Its end.
+    /// Only the end of the bar.
     End,
 }
 
 impl Form {
-    /// Every possible arrow between this number of nodes, as the indices of its tail and its head.
+    /// Returns every possible arrow among `nodes` nodes, as pairs of tail and head indices.
     pub fn arrows(nodes: usize) -> Vec<(usize, usize)> {
         let pairs = (0..nodes).flat_map(|from| (0..nodes).map(move |to| (from, to)));
         pairs.filter(|(from, to)| from != to).collect()
     }
 
-    /// What the indices in an answer refer to. Empty if the answer is made of numbers.
+    /// Returns the options that an answer's indices refer to. The list is empty if the answer is numeric.
     pub fn options(&self) -> Vec<String> {
         match self {
             Form::One(options) | Form::Many(options) | Form::Order(options) => options.clone(),
@@ -68,7 +71,7 @@ impl Form {
         }
     }
 
-    /// The names that answer it when they are clicked in a figure.
+    /// Returns the names of the figure elements that can be clicked to answer the question.
     pub fn clickable(&self) -> &[String] {
         match self {
             Form::One(names) | Form::Many(names) | Form::Order(names) | Form::Arrows(names) => names,
@@ -76,7 +79,7 @@ impl Form {
         }
     }
 
-    /// Whether an answer is complete and possible, be it right or wrong.
+    /// Returns whether an answer is complete and well formed, whether or not it is correct.
     pub fn fits(&self, answer: &Answer) -> bool {
         let count = self.options().len() as u32;
         let are_options = answer.iter().all(|index| *index < count);
@@ -93,7 +96,7 @@ impl Form {
         }
     }
 
-    /// Every answer that fits.
+    /// Returns an iterator over all well-formed answers.
     pub fn answers(&self) -> Box<dyn Iterator<Item = Answer>> {
         let count = self.options().len() as u32;
         match self {
@@ -113,7 +116,7 @@ impl Form {
         }
     }
 
-    /// How many answers fit.
+    /// Returns the number of well-formed answers.
     pub fn answer_count(&self) -> u64 {
         let count = self.options().len() as u64;
         match self {
@@ -125,7 +128,7 @@ impl Form {
         }
     }
 
-    /// An answer that fits, in words.
+    /// Describes a well-formed answer in words.
     pub fn describe(&self, answer: &Answer) -> String {
         let options = self.options();
         let chosen = answer.iter().filter_map(|index| options.get(*index as usize));

@@ -6,10 +6,11 @@ use netsplit_core::labs::{self, Lab};
 use netsplit_core::scenario::Evidence;
 use netsplit_text::t;
 
-/// How many runs a generator may discard before it has a good one. It usually needs a handful.
+/// The maximum number of runs that a generator may try before finding a suitable one. A handful is usually
+/// enough.
 const ATTEMPTS_MAX: u32 = 5_000;
 
-/// How much an exercise asks of its reader.
+/// The difficulty of an exercise.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Level {
     /// Use the rule once, on a small case.
@@ -21,30 +22,31 @@ pub enum Level {
 }
 
 impl Level {
-    /// From easiest to hardest.
+    /// All levels, from easiest to hardest.
     pub const ALL: [Level; 3] = [Level::Recognise, Level::Apply, Level::Construct];
 
-    /// Its number in links and on the command line: 1, 2 or 3.
+    /// Returns the level's number (1, 2 or 3), as used in links and on the command line.
     pub fn number(self) -> u32 {
         self as u32
     }
 
-    /// What the parts of an exercise at this level add up to.
+    /// Returns the total points for an exercise at this level.
     pub fn points(self) -> u32 {
         2 + 2 * self.number()
     }
 
-    /// Whether choosing none of the options can be right. A construction always chooses something.
+    /// Returns whether choosing none of the options can be correct. A construction exercise always requires a
+    /// choice.
     pub fn allows_none(self) -> bool {
         self != Level::Construct
     }
 
-    /// The level with this number.
+    /// Parses a level from its number.
     pub fn parse(number: &str) -> Option<Level> {
         Level::ALL.into_iter().find(|level| number.parse() == Ok(level.number()))
     }
 
-    /// What people call it.
+    /// Returns the level's translated display name.
     pub fn name(self) -> &'static str {
         match self {
             Level::Recognise => t!(level: "Recognise"),
@@ -57,22 +59,22 @@ impl Level {
 /// A kind of exercise. Its texts are marked for translation.
 #[derive(Debug)]
 pub struct Kind {
-    /// Its name in links and on the command line.
+    /// The identifier used in links and on the command line.
     pub id: &'static str,
-    /// Its heading.
+    /// The heading shown to the reader.
     pub title: &'static str,
-    /// What the reader does at each level, in a sentence.
+    /// A one-sentence description of the task at each level.
     pub levels: [&'static str; 3],
-    /// The rules that solve it, for a reader who needs a reminder.
+    /// The rules needed to solve the exercise, shown as a reminder.
     pub rules: &'static [&'static str],
-    /// The labs whose runs it uses.
+    /// The ids of the labs that the exercises are generated from.
     pub labs: &'static [&'static str],
     /// Where in a lab the reader can see why an answer is right or wrong.
     pub evidence: Evidence,
-    /// The lessons that prepare for it, the most useful first.
+    /// The lessons that prepare the reader for this kind of exercise, most useful first.
     pub lessons: &'static [&'static str],
-    /// Plays one random run of the [`labs`](Kind::labs), which it is given in that order. Returns `None` if the run would make a
-    /// trivial or ambiguous exercise.
+    /// Generates an exercise from one random run. The first argument holds the [`labs`](Kind::labs), in the
+    /// same order. Returns `None` if the run would make a trivial or ambiguous exercise.
     pub(super) generate: fn(&[&'static Lab], Level, &mut Dice) -> Option<Exercise>,
 }
 
@@ -83,7 +85,8 @@ impl PartialEq for Kind {
 }
 
 impl Kind {
-    /// The exercise with this seed, which is the same on every machine and in every language. `None` if its labs aren't loaded.
+    /// Generates the exercise for `seed`, which is the same on every machine and in every language. Returns
+    /// `None` if the required labs aren't loaded.
     pub fn exercise(&self, level: Level, seed: u64) -> Option<Exercise> {
         let labs: Vec<_> = self.labs.iter().map(|id| labs::find(id)).collect::<Option<_>>()?;
         let mut dice = Dice::new(seed, &format!("{} {}", self.id, level.number()));
@@ -94,11 +97,11 @@ impl Kind {
 /// Everything that determines an exercise.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Task {
-    /// Its kind.
+    /// The kind of exercise.
     pub kind: &'static Kind,
-    /// Its level.
+    /// The difficulty level.
     pub level: Level,
-    /// Its seed.
+    /// The seed for the generator's random choices.
     pub seed: u64,
 }
 

@@ -1,9 +1,10 @@
-//! Exercises that the simulator makes and marks.
+//! Exercises that the simulator generates and marks.
 //!
-//! A [`Kind`] turns a level and a seed into an [`Exercise`] by playing a run of its lab. Every answer is worked out twice. The
-//! textbook rule, applied to nothing but what the reader is shown, gives the answer key. The lab or its checker marks the
-//! reader's answer, and gives a link to the moment that settles it. The tests require the two to agree, which also shows that
-//! the question leaves out nothing that matters.
+//! A [`Kind`] turns a level and a seed into an [`Exercise`] by playing a run of its lab. Every answer is
+//! worked out twice. The answer key comes from the textbook rule, applied only to the information shown to
+//! the reader. The reader's answer is marked by the lab or its checker, which also provides a link to the
+//! deciding moment. The tests require the two methods to agree, which also shows that the question omits
+//! nothing relevant.
 
 mod address;
 mod attempt;

@@ -1,4 +1,4 @@
-//! What a teacher asks for, as links and the command line write it.
+//! A teacher's specification of an exam, and its syntax in links and on the command line.
 
 use super::kind::{Kind, Level};
 use super::kinds;
@@ -6,55 +6,57 @@ use netsplit_text::t;
 use std::fmt;
 use std::ops::RangeInclusive;
 
-/// How many exercises an exam can have.
+/// The allowed number of exercises in an exam.
 pub const ITEMS: RangeInclusive<u32> = 1..=40;
-/// How many variants an exam can have.
+/// The allowed number of variants of an exam.
 pub const VARIANTS: RangeInclusive<u32> = 1..=300;
-/// What an exercise can be worth. The minimum leaves at least half a point for each part.
+/// The allowed points for an exercise. The minimum leaves at least half a point for each part.
 pub const POINTS: RangeInclusive<u32> = 3..=100;
-/// The longest title in a link, in characters.
+/// The maximum length of a title in a link, in characters.
 pub const TITLE_MAX: usize = 100;
-/// The longest instructions in a link, in characters.
+/// The maximum length of the instructions in a link, in characters.
 pub const INSTRUCTIONS_MAX: usize = 600;
 
 /// An exam or worksheet. The same plan always gives the same sheets.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Plan {
-    /// Its heading; empty for the default.
+    /// The heading of each sheet, or empty for the default.
     pub title: String,
-    /// What students are told below the heading; empty for the default, which is a marking rule.
+    /// The instructions printed below the heading, or empty for the default, which explains the marking.
     pub instructions: String,
-    /// Whether each exercise gets a page, and each variant an even number of pages.
+    /// Whether to lay out the sheets for double-sided printing, with one page per exercise and an even number
+    /// of pages per variant.
     pub is_double_sided: bool,
-    /// Its exercises, in order.
+    /// The exercises, in order.
     pub items: Vec<Item>,
-    /// How many different sheets there are.
+    /// The number of different sheets.
     pub variants: u32,
-    /// Decides all their numbers. Anyone who has it can work out the solutions, so question sheets don't show it.
+    /// The seed that determines every exercise. Anyone who has the seed can work out the solutions, so
+    /// question sheets don't show it.
     pub seed: u64,
 }
 
 /// One exercise of a plan, written `KIND`, `KIND:LEVEL` or `KIND:LEVEL:POINTS`.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Item {
-    /// Its kind.
+    /// The kind of exercise.
     pub kind: &'static Kind,
-    /// Its level.
+    /// The difficulty level.
     pub level: Level,
-    /// What it's worth, if not what its parts add up to.
+    /// The points for the exercise, or `None` for the level's default.
     pub points: Option<u32>,
 }
 
-/// Why a plan or an address can't be read.
+/// An error from parsing a plan or a URL.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum PlanError {
-    /// No such kind.
+    /// An unknown kind of exercise.
     #[error("{}", t!("there is no kind of exercise called `{id}`. Available kinds: {known}", id = .0, known = known_kinds()))]
     Kind(String),
-    /// No such level.
+    /// An unknown level.
     #[error("{}", t!("`{found}` isn't a level. Use 1 (recognise), 2 (apply) or 3 (construct)", found = .0))]
     Level(String),
-    /// The value of a setting is no number in its range.
+    /// A setting's value isn't a whole number in the allowed range.
     #[error(
         "{}",
         t!("`{found}` isn't a valid value for `{name}`. Use a whole number from {min} to {max}", name = .0, found = .1, min = .2.start(), max = .2.end())
@@ -63,7 +65,7 @@ pub enum PlanError {
     /// Too few or too many exercises.
     #[error("{}", t!("you chose {found} exercises. Choose between 1 and {most}", found = .0, most = ITEMS.end()))]
     Items(usize),
-    /// A name in an address that means nothing.
+    /// An unknown setting in a URL.
     #[error("{}", t!("the link has an unknown setting `{name}`. Available settings: {known}", name = .0, known = .1))]
     Setting(String, String),
 }
@@ -72,31 +74,31 @@ fn known_kinds() -> String {
     kinds::ALL.iter().map(|kind| kind.id).collect::<Vec<_>>().join(", ")
 }
 
-/// As much of a mistake as an error repeats.
+/// Truncates invalid input for quoting in an error message.
 pub(super) fn excerpt(text: &str) -> String {
     text.chars().take(40).collect()
 }
 
-/// Reads the id of a kind.
+/// Parses the id of a kind.
 ///
 /// # Errors
-/// When there is no such kind.
+/// Fails if there is no such kind.
 pub fn parse_kind(id: &str) -> Result<&'static Kind, PlanError> {
     kinds::find(id).ok_or_else(|| PlanError::Kind(excerpt(id)))
 }
 
-/// Reads the number of a level.
+/// Parses a level number.
 ///
 /// # Errors
-/// When there is no such level.
+/// Fails if there is no such level.
 pub fn parse_level(text: &str) -> Result<Level, PlanError> {
     Level::parse(text).ok_or_else(|| PlanError::Level(excerpt(text)))
 }
 
-/// Reads the value of the setting `name`.
+/// Parses the value of the setting `name`.
 ///
 /// # Errors
-/// When it's no whole number in the range.
+/// Fails if `text` isn't a whole number in `range`.
 pub fn parse_number(name: &'static str, text: &str, range: RangeInclusive<u32>) -> Result<u32, PlanError> {
     let number = text.trim().parse().ok().filter(|number| range.contains(number));
     number.ok_or_else(|| {
@@ -104,18 +106,19 @@ pub fn parse_number(name: &'static str, text: &str, range: RangeInclusive<u32>) 
     })
 }
 
-/// Reads a seed.
+/// Parses a seed.
 ///
 /// # Errors
-/// When it's no whole number.
+/// Fails if `text` isn't a whole number.
 pub fn parse_seed(text: &str) -> Result<u64, PlanError> {
     text.trim().parse().map_err(|_| PlanError::Number("seed", excerpt(text), 0..=u64::MAX))
 }
 
-/// Reads a comma-separated list of items. A kind without a level comes once at each of `levels`; `all` stands for every kind.
+/// Parses a comma-separated list of items. A kind without a level is included once for each of `levels`, and
+/// `all` stands for every kind.
 ///
 /// # Errors
-/// When an item can't be read, or there are too few or too many.
+/// Fails if an item is malformed, or if there are too few or too many items.
 pub fn parse_items(list: &str, levels: &[Level]) -> Result<Vec<Item>, PlanError> {
     let mut items = Vec::new();
     for text in list.split(',').map(str::trim).filter(|text| !text.is_empty()) {
@@ -135,7 +138,7 @@ pub fn parse_items(list: &str, levels: &[Level]) -> Result<Vec<Item>, PlanError>
 }
 
 impl Item {
-    /// Its points.
+    /// Returns the item's points, falling back to the level's default.
     pub fn worth(&self) -> u32 {
         self.points.unwrap_or(self.level.points())
     }

@@ -1,28 +1,28 @@
-//! What a reader has solved, and what they should do next.
+//! Tracks the exercises that a reader has solved, and suggests what to practise next.
 
 use super::kind::{Kind, Level, Task};
 use super::kinds;
 use netsplit_text::t;
 
-/// How many exercises in a row have to be solved to master a level.
+/// The number of consecutive exercises that must be solved to master a level.
 pub const STREAK: usize = 2;
-/// How many other exercises come before one that went wrong comes back.
+/// The number of other exercises between a mistake and its review.
 const REVIEW_GAP: usize = 3;
-/// How many results are kept for each kind and level.
+/// The number of results kept for each kind and level.
 const KEPT: usize = 5;
 
 /// A reader's latest results, oldest first.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Progress(Vec<(Task, bool)>);
 
-/// What to do next, and why.
+/// A suggested next exercise, with the reason for suggesting it.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Suggestion {
     /// The kind of exercise.
     pub kind: &'static Kind,
-    /// Its level.
+    /// The difficulty level.
     pub level: Level,
-    /// Why this one.
+    /// Why this exercise is suggested.
     pub reason: Reason,
 }
 
@@ -31,20 +31,20 @@ pub struct Suggestion {
 pub enum Reason {
     /// The reader hasn't tried this level yet.
     New,
-    /// The last one went wrong.
+    /// The reader got the last exercise at this level wrong.
     Retry,
-    /// One of these went wrong a while ago.
+    /// The reader got an exercise of this kind and level wrong a while ago.
     Review,
-    /// The level above went wrong twice in a row.
+    /// The reader failed the next level up twice in a row.
     StepBack,
-    /// The last one was solved, but the level isn't mastered yet.
+    /// The reader solved the last exercise at this level, but hasn't mastered the level yet.
     Confirm,
-    /// Everything is mastered, and this was practised longest ago.
+    /// The reader has mastered every kind, and this kind was practised least recently.
     Refresh,
 }
 
 impl Reason {
-    /// The reason, in a sentence.
+    /// Returns the reason as a sentence for the reader.
     pub fn text(self) -> &'static str {
         match self {
             Reason::New => t!("You haven't tried this one yet."),
@@ -60,7 +60,7 @@ impl Reason {
 }
 
 impl Progress {
-    /// Reads what [`Progress::saved`] wrote, skipping what it doesn't understand.
+    /// Parses the output of [`Progress::saved`], skipping malformed lines.
     pub fn load(saved: &str) -> Self {
         let result = |line: &str| {
             let [kind, level, seed, solved] = line.split(' ').collect::<Vec<_>>()[..] else { return None };
@@ -71,7 +71,7 @@ impl Progress {
         Progress(saved.lines().filter_map(result).collect())
     }
 
-    /// The results as text.
+    /// Serialises the results, one per line.
     pub fn saved(&self) -> String {
         let line = |(task, solved): &(Task, bool)| {
             format!("{} {} {} {solved}\n", task.kind.id, task.level.number(), task.seed)
@@ -79,17 +79,18 @@ impl Progress {
         self.0.iter().map(line).collect()
     }
 
-    /// Whether nothing has been tried yet.
+    /// Returns whether the reader has no results yet.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// Whether this very exercise was solved, if it has been tried.
+    /// Returns whether this exact exercise was solved, or `None` if it hasn't been tried.
     pub fn result(&self, task: Task) -> Option<bool> {
         self.0.iter().find(|(known, _)| *known == task).map(|(_, solved)| *solved)
     }
 
-    /// Adds a result. Only the first counts for each exercise, because after that the reader knows the answers.
+    /// Records a result. Only the first result for each exercise counts, because after that the reader knows
+    /// the answers.
     pub fn record(&mut self, task: Task, is_solved: bool) {
         if self.result(task).is_some() {
             return;
@@ -106,7 +107,7 @@ impl Progress {
             .filter(move |index| self.0[*index].0.kind == kind && self.0[*index].0.level == level)
     }
 
-    /// Whether each of the latest exercises of a level was solved, oldest first.
+    /// Returns the recent results for a kind and level, oldest first, with `true` for each solved exercise.
     pub fn results(&self, kind: &Kind, level: Level) -> Vec<bool> {
         self.indices(kind, level).map(|index| self.0[index].1).collect()
     }
@@ -116,8 +117,9 @@ impl Progress {
         self.results(kind, level).ends_with(&[true; STREAK])
     }
 
-    /// What to do next. Old mistakes come first. Otherwise the reader stays with a level until it's mastered. Then the kinds that
-    /// they have `chosen` take turns; if they have chosen none, they finish one kind after the other.
+    /// Suggests the next exercise. Reviews of old mistakes take priority, and otherwise the reader stays at a
+    /// level until it is mastered. After that, the `chosen` kinds take turns. If no kinds are chosen, the
+    /// reader finishes each kind before starting the next.
     pub fn suggestion(&self, chosen: &[&'static Kind]) -> Suggestion {
         let among = if chosen.is_empty() { kinds::ALL } else { chosen };
         let latest = self.0.iter().rev().map(|(task, _)| *task).find(|task| among.contains(&task.kind));
@@ -133,7 +135,8 @@ impl Progress {
         self.review(among).or_else(stay).or_else(move_on).unwrap_or_else(|| self.refresher(among))
     }
 
-    /// The oldest mistake that hasn't been followed by another exercise of its level.
+    /// Suggests reviewing the oldest mistake that hasn't been followed by another exercise of the same kind
+    /// and level.
     fn review(&self, among: &[&'static Kind]) -> Option<Suggestion> {
         let old = self.0.iter().enumerate().take(self.0.len().saturating_sub(REVIEW_GAP));
         let mut mistakes = old.filter(|(_, (task, solved))| !solved && among.contains(&task.kind));
@@ -151,8 +154,8 @@ impl Progress {
         Some(Suggestion { kind: latest.kind, level, reason: Reason::StepBack })
     }
 
-    /// The first level from `from` on that is still to be learnt. Mastering a level makes those below it unnecessary, unless the
-    /// reader's last try there went wrong.
+    /// Suggests the first level, starting at `from`, that is still to be learnt. Levels below a mastered
+    /// level are skipped, unless the reader's last attempt at them failed.
     fn unmastered(&self, kind: &'static Kind, from: Level) -> Option<Suggestion> {
         let is_open = |level: &Level| {
             let is_surpassed =

@@ -1,11 +1,11 @@
-//! A run that a generator plays, recorded so that any moment of it can become a link.
+//! A run played by an exercise generator, recorded so that any of its moments can be turned into a link.
 
 use netsplit_core::labs::Lab;
 use netsplit_core::scenario::{CAPTION_MAX, Scenario, route};
 use netsplit_sim::{Input, Micros, NodeId, RunOutcome, Sim, TimedInput, Trace, Value, When};
 use std::rc::Rc;
 
-/// A run in progress. Cloning it branches it.
+/// A run in progress. A clone is an independent branch of the run.
 pub struct Run {
     scenario: Scenario,
     start: Rc<dyn Sim>,
@@ -25,7 +25,7 @@ impl Clone for Run {
 }
 
 impl Run {
-    /// Starts a lab with these stored values as its settings.
+    /// Starts a run of `lab`. The `settings` are given as raw stored values.
     pub fn new(lab: &Lab, settings: &[(&str, i64)], seed: u64) -> Self {
         let settings: Vec<_> = settings.iter().map(|(key, value)| ((*key).to_owned(), *value)).collect();
         let world = lab.build(&settings, seed).expect("a generator chooses valid settings");
@@ -35,22 +35,21 @@ impl Run {
         run
     }
 
-    /// The simulation as it stands.
+    /// Returns the current state of the simulation.
     pub fn world(&self) -> &dyn Sim {
         &*self.world
     }
 
-    /// What has happened so far.
+    /// Returns the trace of everything that has happened so far.
     pub fn trace(&self) -> &Trace {
         &self.trace
     }
 
-    /// The name of a node.
     pub fn name(&self, node: NodeId) -> &str {
         &self.world.node_names()[node.index()]
     }
 
-    /// What the inspector shows for a node under this name.
+    /// Returns the value of the named field in the node's inspector.
     pub fn field(&self, node: NodeId, name: &str) -> Option<Value> {
         let fields = self.world.inspect_node(node).fields;
         fields.into_iter().find(|field| field.name == name).map(|field| field.value)
@@ -63,13 +62,15 @@ impl Run {
         self.scenario.inputs.push(TimedInput { when, input });
     }
 
-    /// Lets `duration` µs pass, even if a property is violated on the way. With 0, handles whatever is due now.
+    /// Advances the run by `duration` µs, even if a property is violated on the way. A duration of 0
+    /// processes the events that are due now.
     pub fn advance(&mut self, duration: Micros) {
         let until = When::after_all_events_at(self.world.when().at + duration);
         while self.world.run(until, Some(&mut self.trace)) == RunOutcome::Violated {}
     }
 
-    /// Goes on event by event until `is_done`, but for at most `limit` µs. Returns whether it got there.
+    /// Advances one event at a time until `is_done` returns `true`, for at most `limit` µs. Returns whether
+    /// the condition was met.
     pub fn advance_until(&mut self, limit: Micros, mut is_done: impl FnMut(&Run) -> bool) -> bool {
         let end = self.world.when().at + limit;
         while !is_done(self) {
@@ -80,26 +81,26 @@ impl Run {
         true
     }
 
-    /// The address of this moment. The lab shows the caption beside it.
+    /// Returns a link to the current moment, which the lab shows with the given caption.
     pub fn link(&self, caption: &str) -> String {
         self.address(self.world(), caption)
     }
 
-    /// The address of an earlier moment, from which the run plays on as it did here.
+    /// Returns a link to an earlier moment, from which the run continues as it did here.
     pub fn link_at(&self, shown: When, caption: &str) -> String {
         let mut world = self.start.fork();
         Scenario { shown, ..self.scenario.clone() }.play(&mut *world, None);
         self.address(&*world, caption)
     }
 
-    /// With its digest, a moment opens paused.
+    /// Builds the link to a moment. Including the digest makes the link open paused.
     fn address(&self, moment: &dyn Sim, caption: &str) -> String {
         let (shown, digest) = (moment.when(), Some(moment.digest() as u32));
         route::address(&Scenario { shown, digest, caption: shortened(caption), ..self.scenario.clone() })
     }
 }
 
-/// As many whole sentences as fit in a caption.
+/// Truncates `text` to as many whole sentences as fit in a caption.
 fn shortened(text: &str) -> String {
     let mut caption = String::new();
     for sentence in text.split_inclusive(". ") {

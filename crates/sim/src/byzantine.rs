@@ -1,16 +1,16 @@
-//! Ways in which nodes can lie.
+//! Byzantine faults: the ways in which a node can deviate from its protocol.
 
 use serde::Serialize;
 
-/// What a Byzantine node does instead of what the protocol asks of it, where a protocol names such ways. Its handlers ask
-/// for it with [`Context::has_byzantine_fault`](super::Context::has_byzantine_fault).
+/// A kind of misbehaviour that a protocol defines for its Byzantine nodes. Handlers check for it with
+/// [`Context::has_byzantine_fault`](super::Context::has_byzantine_fault).
 #[derive(Debug, PartialEq, Eq, Serialize)]
 pub struct ByzantineFault {
-    /// How it is written, in links, lessons and files: `two-faced`.
+    /// The identifier used in links, lessons and files, e.g. `two-faced`.
     pub id: &'static str,
-    /// Its name on the page: `two-faced`.
+    /// The name shown on the page, e.g. `two-faced`.
     pub label: &'static str,
-    /// What a node that does it says and does, in a sentence.
+    /// A one-sentence description of how a node with this fault behaves.
     pub about: &'static str,
     /// The node roles that can have this fault (see [`NodeSpec::role`](super::NodeSpec::role)).
     pub at: &'static [&'static str],

@@ -6,18 +6,17 @@ use super::value::Value;
 use serde::Serialize;
 use smallvec::SmallVec;
 
-/// The clocks of one event: its Lamport time, and the number of events of every lane that it has seen.
+/// An event's logical timestamps: its Lamport time and its vector clock.
 #[derive(Debug, Default, PartialEq, Eq, Serialize)]
 pub struct LogicalClock {
-    /// Lamport's clock.
     pub lamport: u32,
-    /// The vector clock, one entry a lane; empty where vector clocks are off.
+    /// The vector clock, with one entry per node. Empty if vector clocks are disabled.
     pub vector: SmallVec<[u32; 8]>,
 }
 
 impl Clone for LogicalClock {
     fn clone(&self) -> Self {
-        // Entries are copied as a block: every message carries a clock.
+        // Copy the entries in bulk. This is a hot path, because every message carries a clock.
         LogicalClock { lamport: self.lamport, vector: SmallVec::from_slice(&self.vector) }
     }
 }
@@ -25,37 +24,38 @@ impl Clone for LogicalClock {
 /// Which logical clock is shown beside each event, in a lab whose nodes keep their own.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum LogicalClockDisplay {
-    /// Lamport's.
+    /// The Lamport clock.
     Lamport,
     /// The vector clock.
     Vector,
-    /// Both.
+    /// The Lamport clock and the vector clock.
     Both,
-    /// Neither: the clocks are hidden until the learner needs them.
+    /// No clock. Used to hide the clocks until the learner needs them.
     Hidden,
 }
 
 /// The causal order of two events.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Causality {
-    /// The first happened before the second.
+    /// The first event happened before the second.
     Before,
-    /// The second happened before the first.
+    /// The second event happened before the first.
     After,
-    /// Neither could have influenced the other.
+    /// Neither event could have influenced the other.
     Concurrent,
-    /// They are one event.
+    /// The two clocks belong to the same event.
     Same,
 }
 
 impl LogicalClock {
-    /// A clock of `lanes` entries, all 0; of none in a swarm, where causality uses the recorded cause of each event.
+    /// Creates a zeroed clock with `lanes` entries. In a swarm the vector is left empty, and causality is
+    /// derived from each event's recorded cause instead.
     pub fn new(lanes: usize) -> Self {
         let lanes = if lanes > SWARM_THRESHOLD { 0 } else { lanes };
         LogicalClock { lamport: 0, vector: SmallVec::from_elem(0, lanes) }
     }
 
-    /// The clock as it stands at an event: `4`, `[1,2,1]`, or both.
+    /// Formats the clock for display beside an event: `4`, `[1,2,1]`, or both.
     pub fn display_text(&self, face: LogicalClockDisplay) -> String {
         let vector = || Value::Clock(self.vector.to_vec()).display_text(&[]);
         match face {
@@ -66,7 +66,7 @@ impl LogicalClock {
         }
     }
 
-    /// Takes in what the sender of a message knew.
+    /// Merges in the clock of a received message by taking the element-wise maximum.
     pub fn merge(&mut self, other: &LogicalClock) {
         self.lamport = self.lamport.max(other.lamport);
         for (mine, theirs) in self.vector.iter_mut().zip(&other.vector) {
@@ -74,7 +74,7 @@ impl LogicalClock {
         }
     }
 
-    /// Counts an event of `lane`.
+    /// Advances the clock for an event at node `lane`.
     pub fn tick(&mut self, lane: NodeId) {
         self.lamport += 1;
         if let Some(entry) = self.vector.get_mut(lane.index()) {
@@ -82,16 +82,18 @@ impl LogicalClock {
         }
     }
 
-    /// How the event with this clock stands to the one with `other`: V(a) < V(b) iff a → b.
+    /// Returns the causal order of this clock's event and `other`'s: V(a) < V(b) iff a → b.
     ///
-    /// Mattern defines this for time vectors u and v (*Virtual Time and Global States of Distributed Systems*, 1988):
+    /// Mattern defines this for time vectors u and v (*Virtual Time and Global States of Distributed
+    /// Systems*, 1988):
     ///
     /// - `u ≤ v iff ∀i: u[i] ≤ v[i]`
     /// - `u < v iff u ≤ v ∧ u ≠ v`
     /// - `u ∥ v iff ¬(u < v) ∧ ¬(v < u)`
     pub fn compare(&self, other: &LogicalClock) -> Causality {
         let pairs = || self.vector.iter().zip(&other.vector);
-        // u ≤ v, and v ≤ u. Both hold if u = v: by the definition that is ∥, too, but here it is one event.
+        // Test u ≤ v and v ≤ u. The definition counts u = v as concurrent, but here equal vectors mean the
+        // same event.
         match (pairs().all(|(a, b)| a <= b), pairs().all(|(a, b)| a >= b)) {
             (true, true) => Causality::Same,
             (true, false) => Causality::Before,

@@ -1,30 +1,31 @@
-//! What people can tell nodes to do, as data: the page makes forms of it, links and lessons name it.
+//! Descriptions of the commands that users can give to nodes. The page builds forms from these descriptions,
+//! and links and lessons refer to commands by name.
 
 use netsplit_text::t;
 
-/// A command that people can give, as data: the page makes a form of it.
+/// Describes a command that the user can give. The page builds a form from this description.
 #[derive(Debug)]
 pub struct CommandSpec {
-    /// Its name in links and lessons: `write`.
+    /// The name used in links and lessons, e.g. `write`.
     pub name: &'static str,
-    /// Its button: `Write`.
+    /// The button label, e.g. `Write`.
     pub label: &'static str,
-    /// One sentence on what it does.
+    /// A one-sentence description of the command.
     pub about: &'static str,
-    /// The roles (see [`NodeSpec::role`](super::NodeSpec::role)) at which it is offered.
+    /// The node roles that offer this command (see [`NodeSpec::role`](super::NodeSpec::role)).
     pub at: &'static [&'static str],
-    /// Who asks for it.
     pub issuer: CommandIssuer,
-    /// What it needs to know, besides `to`.
+    /// The command's arguments, not including `to`.
     pub arguments: &'static [ArgumentSpec],
 }
 
-/// Who asks for a command.
+/// The party that issues a command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CommandIssuer {
     /// The user, who gives the command directly to the selected node.
     User,
-    /// A client that is a node: it sends what it asks to the selected node, named in the argument `to`.
+    /// A client node, which sends its request to the selected node. The argument `to` names the selected
+    /// node.
     Client,
     /// A client with no node of its own, which calls the selected node.
     ImplicitClient,
@@ -33,37 +34,36 @@ pub enum CommandIssuer {
 /// An argument of a command.
 #[derive(Debug)]
 pub struct ArgumentSpec {
-    /// Its name: `key`.
+    /// The argument's name, e.g. `key`.
     pub name: &'static str,
-    /// What is prefilled.
+    /// The value that the form is prefilled with.
     pub default: &'static str,
-    /// What it may be.
     pub kind: ArgumentKind,
 }
 
-/// What an argument may be.
+/// The type of value that an argument accepts.
 #[derive(Clone, Copy, Debug)]
 pub enum ArgumentKind {
-    /// Up to so many characters.
+    /// Text of at most this many characters.
     Text(usize),
-    /// The name of a node at which the command is offered.
+    /// The name of a node that offers the command.
     Node,
-    /// The name of a node of this role (see [`NodeSpec::role`](super::NodeSpec::role)).
+    /// The name of a node with this role (see [`NodeSpec::role`](super::NodeSpec::role)).
     NodeOfRole(&'static str),
 }
 
-/// Why a command was refused.
+/// The reason a command was rejected.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum CommandError {
     /// No such command.
     #[error("{}", t!("`{name}` isn't a command here. Check its name and arguments", name = .0))]
     Unknown(String),
-    /// An argument is missing or unreadable.
+    /// An argument is missing or can't be parsed.
     #[error("{}", t!("`{command}` needs `{argument}`: {wanted}", command, argument, wanted))]
     Argument {
-        /// The command.
+        /// The command's name.
         command: String,
-        /// The argument.
+        /// The argument's name.
         argument: &'static str,
         /// A description of the valid values.
         wanted: String,

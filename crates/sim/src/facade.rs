@@ -1,4 +1,5 @@
-//! What the rest of the program holds: a world whose protocol it does not know, taking and returning owned data.
+//! The type-erased interface to a simulation. The rest of the program uses it without depending on a specific
+//! protocol.
 
 use super::byzantine::ByzantineFault;
 use super::clock::LogicalClockDisplay;
@@ -24,52 +25,51 @@ pub enum RunOutcome {
     ReachedTarget,
     /// A property was violated by the last event.
     Violated,
-    /// Time can't advance: events keep causing more events at the same instant, which only an input can end, or more
-    /// messages are in flight than there is memory for, or the protocol has [halted](Sim::halt_reason) the run.
+    /// Time can't advance. Either events keep causing more events at the same instant (only an input can
+    /// break the loop), too many messages are in flight to fit in memory, or the protocol has
+    /// [halted](Sim::halt_reason) the run.
     Stuck,
 }
 
-/// More nodes than this are a swarm: vector clocks are off, a frame carries no full views, and the page draws dots.
+/// A run with more nodes than this is a swarm: vector clocks are disabled, frames omit the full node views,
+/// and the page draws nodes as dots.
 pub const SWARM_THRESHOLD: usize = 100;
 
-/// A run is stuck once more messages than this are in flight: each copy of its world would take over 100 MB.
+/// The maximum number of messages in flight. Beyond this the run counts as stuck, because each copy of the
+/// world would take over 100 MB.
 pub const FLIGHTS_MAX: usize = 400_000;
 
-/// One node at an instant.
+/// A snapshot of one node, for drawing.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct NodeFrame {
-    /// Its id.
     pub id: NodeId,
-    /// What kind of node it is: `server`, `client`.
+    /// The kind of node, e.g. `server` or `client`.
     pub kind: &'static str,
-    /// Where it stands.
     pub place: StagePosition,
-    /// Whether it runs.
+    /// Whether the node is up, crashed or paused.
     pub health: Health,
-    /// How it lies, if it does.
+    /// The node's Byzantine fault, if any.
     pub fault: Option<&'static ByzantineFault>,
-    /// How it looks.
     pub glyph: Glyph,
-    /// Its next timer.
+    /// The node's next timer to fire.
     pub countdown: Option<Countdown>,
-    /// Offset (µs) and drift (ppm) of its clock.
+    /// The offset (µs) and drift (ppm) of the node's clock.
     pub skew: (i64, i32),
     /// Fields, cells and caption; empty in a swarm.
     pub view: NodeView,
 }
 
-/// The whole world at an instant, apart from the messages, which the [`Trace`] knows.
+/// A snapshot of the whole world, except for the messages, which are in the [`Trace`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct Frame {
-    /// The instant.
     pub when: When,
-    /// The nodes, by id.
+    /// The nodes, indexed by id.
     pub nodes: Vec<NodeFrame>,
-    /// The cuts in force.
+    /// The active network partitions.
     pub cuts: Vec<Cut>,
     /// Whether messages are held until delivered by hand.
     pub held: bool,
-    /// Whether nodes have badges, now or at any other time.
+    /// Whether nodes can have badges at any point in the run.
     pub badges: bool,
 }
 
@@ -81,7 +81,7 @@ impl Frame {
 }
 
 impl dyn Sim + '_ {
-    /// If the run is stuck, a message that says so and suggests a fix.
+    /// If the run is stuck, returns a message that explains why and suggests a fix.
     pub fn stuck_explanation(&self) -> Option<String> {
         let time = || FormattedMs(self.when().at);
         self.is_stuck().then(|| {
@@ -106,80 +106,80 @@ impl dyn Sim + '_ {
 
 /// A simulation of any protocol.
 ///
-/// `trace`, where a method takes one, is what the world writes down; it must be the trace of exactly this run so
-/// far, or none.
+/// Methods that take a `trace` record into it. If given, it must be the trace of exactly this run so far.
 pub trait Sim {
-    /// The instant it stands at.
+    /// Returns the current instant.
     fn when(&self) -> When;
-    /// The time of the next event. `None` if there is none or the run is stuck.
+    /// Returns the time of the next event, or `None` if there are no events or the run is stuck.
     fn next_event_time(&mut self) -> Option<Micros>;
-    /// Runs until `until`: all events due by its time, but no more than its count; then time stands there.
-    /// Stops early after an event that violates a property for the first time.
+    /// Processes the events due by the time of `until`, without exceeding its event count, and advances the
+    /// clock to that time. Stops early after an event that violates a property for the first time.
     fn run(&mut self, until: When, trace: Option<&mut Trace>) -> RunOutcome;
-    /// Whether this could be done to it now.
+    /// Checks whether `input` could be applied now, without applying it.
     ///
     /// # Errors
-    /// When [`Sim::apply_input`] would refuse it.
+    /// Fails if [`Sim::apply_input`] would reject the input.
     fn check_input(&self, input: &Input) -> Result<(), InputError>;
-    /// Whether the last run ended with [`RunOutcome::Stuck`], and nothing was done since.
+    /// Whether the last run ended with [`RunOutcome::Stuck`] and no input has been applied since.
     fn is_stuck(&self) -> bool;
-    /// Why the protocol has ended the run for good, if it has: see [`PropertyReport::halt`](crate::PropertyReport::halt).
+    /// Returns the reason if the protocol has permanently halted the run. See
+    /// [`PropertyReport::halt`](crate::PropertyReport::halt).
     fn halt_reason(&self) -> Option<&StoryLine>;
     /// See [`Properties::steps_taken`](crate::Properties::steps_taken).
     fn steps_taken(&self) -> Option<u64>;
     /// Applies an input at the current instant.
     ///
     /// # Errors
-    /// When the input cannot be read or does not fit this run; then nothing has changed.
+    /// Fails if the input can't be parsed or is invalid for this run. The world is then left unchanged.
     fn apply_input(&mut self, input: &Input, trace: Option<&mut Trace>) -> Result<(), InputError>;
     /// An independent copy of this world.
     fn fork(&self) -> Box<dyn Sim>;
     /// A hash of the whole state: equal states have equal digests, on every machine.
     fn digest(&self) -> u64;
-    /// Cuts a trace of this run (or of one with the same beginning) back to this instant.
+    /// Truncates `trace` to the current instant. The trace must come from this run or from a run with the
+    /// same prefix.
     fn truncate_trace(&self, trace: &mut Trace);
 
-    /// What the stage shows.
+    /// Returns a snapshot of the world for the stage to draw.
     fn frame(&self) -> Frame;
-    /// How many messages have been sent, copies counted.
+    /// Returns the number of messages sent so far, including duplicates.
     fn message_count(&self) -> u64;
-    /// How many messages are in flight.
+    /// Returns the number of messages in flight.
     fn flight_count(&self) -> usize;
-    /// Whether two nodes talk to each other as a matter of course.
+    /// Whether two nodes normally communicate with each other.
     fn are_linked(&self, a: NodeId, b: NodeId) -> bool;
-    /// The names of the nodes, by id.
+    /// Returns the node names, indexed by id.
     fn node_names(&self) -> &[String];
-    /// Everything about one node.
+    /// Returns the full view of one node, for the inspector.
     fn inspect_node(&self, node: NodeId) -> NodeView;
     /// The fields of a message in flight.
     fn message_fields(&self, name: MessageId) -> Option<Vec<InspectorField>>;
-    /// How the properties stand.
+    /// Returns the current verdict on each property.
     fn verdicts(&self) -> Vec<Verdict>;
-    /// How many properties are violated.
+    /// Returns the number of violated properties.
     fn violation_count(&self) -> usize;
-    /// The lab's further panels.
+    /// Returns the lab's extra panels.
     fn panels(&self) -> Vec<Panel>;
-    /// What clients asked and were told.
+    /// Returns the history of client operations.
     fn client_operations(&self) -> &SharedVec<Operation>;
-    /// The operations that are no longer in the history.
+    /// Returns the operations that have been pruned from the history.
     fn pruned_operations(&self) -> &PrunedOperations;
     /// Prunes the history to the newest `kept` operations once it is twice that long. This affects neither
     /// the run nor the property checks.
     fn prune_operations(&mut self, kept: usize);
-    /// What people can do with it.
+    /// Returns the commands that the user can give.
     fn commands(&self) -> Vec<&'static CommandSpec>;
-    /// The ways in which nodes can lie.
+    /// Returns the Byzantine faults that the protocol supports.
     fn byzantine_faults(&self) -> &'static [ByzantineFault];
-    /// Which of the commands have a gesture of their own.
+    /// Returns the commands that are bound to a gesture.
     fn command_gestures(&self) -> CommandGestures;
-    /// Which clock stands at every event, where nodes keep clocks of their own.
+    /// Returns which clock to show beside each event, if the nodes keep their own logical clocks.
     fn clock_display(&self) -> Option<LogicalClockDisplay>;
     /// Whether messages wait until they are delivered by hand.
     fn holds_messages(&self) -> bool;
-    /// The value of a parameter, of the protocol or of the network.
+    /// Returns the value of a protocol or network parameter.
     fn setting(&self, key: &str) -> Option<i64>;
-    /// The network's dials.
     fn network_config(&self) -> &NetworkConfig;
-    /// What is questionable about the settings.
+    /// Returns warnings about questionable settings.
     fn setting_warnings(&self) -> Vec<String>;
 }

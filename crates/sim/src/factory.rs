@@ -1,8 +1,8 @@
-//! Makes worlds of a protocol for code that doesn't know the protocol's type.
+//! Creates worlds for code that doesn't know the protocol's type.
 
 use crate::{ByzantineFault, Config, NetworkConfig, Param, ProtocolView, SettingError, Sim, World};
 
-/// Makes a world at time 0 from settings and a seed.
+/// A function that creates a world at time 0 from settings and a seed.
 type Build = fn(&[(String, i64)], u64) -> Result<Box<dyn Sim>, SettingError>;
 
 /// A protocol with its type erased. Keep it in a `static` beside the protocol: the simulator is then compiled for the protocol in
@@ -25,18 +25,19 @@ fn build<P: ProtocolView>(settings: &[(String, i64)], seed: u64) -> Result<Box<d
     Ok(Box::new(World::<P>::new(config, network, seed)))
 }
 
-/// The configuration that these settings make. They are checked one by one, and then together.
+/// Builds the protocol and network configurations from `settings`, validating each value and then their
+/// combination.
 ///
 /// # Errors
-/// When a name is unknown, a value is out of range, or values exclude each other.
+/// Fails if a key is unknown, a value is out of range, or values conflict.
 pub fn configure<C: Config>(settings: &[(String, i64)]) -> Result<(C, NetworkConfig), SettingError> {
     configure_from(C::default(), settings)
 }
 
-/// Like [`configure`], but starts from this configuration instead of the default one.
+/// Like [`configure`], but starts from `config` instead of the default configuration.
 ///
 /// # Errors
-/// As for [`configure`].
+/// See [`configure`].
 pub fn configure_from<C: Config>(
     mut config: C,
     settings: &[(String, i64)],
@@ -59,7 +60,7 @@ fn find_param(params: &'static [Param], key: &str) -> Result<&'static Param, Set
 }
 
 impl SettingError {
-    /// The error for a key that is not among these parameters.
+    /// Creates the error for a `key` that is not in `params`.
     pub fn unknown(key: &str, params: impl Iterator<Item = &'static Param>) -> Self {
         let known = params.map(|param| param.key).collect::<Vec<_>>().join(", ");
         SettingError::Unknown { key: key.to_owned(), known }

@@ -1,4 +1,4 @@
-//! What clients asked and were told: the history that consistency is judged by.
+//! The history of client operations, against which consistency is checked.
 
 use super::ids::{Micros, NodeId};
 use super::shared_vec::SharedVec;
@@ -7,44 +7,43 @@ use serde::Serialize;
 /// How an operation ended, as its client saw it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Outcome {
-    /// It took effect; a read carries what it returned.
+    /// The operation took effect. For a read, this holds the value returned.
     Ok(Option<String>),
-    /// It had no effect.
+    /// The operation had no effect.
     Fail(String),
-    /// The client gave up: it may take effect at any time, or never.
+    /// The client gave up. The operation might take effect at any time, or never.
     Unknown,
 }
 
-/// One operation of one client.
+/// A single client operation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Operation {
-    /// Who asked.
+    /// The client that invoked the operation.
     pub client: NodeId,
-    /// What: `read`, `write`.
+    /// The kind of operation, e.g. `read` or `write`.
     pub f: &'static str,
-    /// On which key.
     pub key: String,
-    /// With which value, for a write.
+    /// The value, if the operation is a write.
     pub value: Option<String>,
-    /// When it was invoked, µs.
+    /// The invocation time, in µs.
     pub invoked: Micros,
-    /// When it ended and how; none = still open.
+    /// The end time and outcome, or `None` while the operation is pending.
     pub ended: Option<(Micros, Outcome)>,
-    /// The events in which it was invoked and ended (0 = still open), as several happen in the same µs. What ends in
-    /// an event does so before anything is invoked in it.
+    /// The numbers of the events in which the operation began and ended (0 while pending). These order
+    /// operations within the same µs. Within one event, completions precede invocations.
     pub events: (u64, u64),
 }
 
 /// Counts and latencies of the operations that have ended.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct OperationStats {
-    /// How many were answered, whether the answer was yes or no.
+    /// The number of operations that got a reply, whether success or failure.
     pub answered: u64,
-    /// How long they took together, µs.
+    /// The total latency of the answered operations.
     pub total_latency_us: Micros,
-    /// How long the slowest of them took, µs.
+    /// The highest latency of any answered operation.
     pub max_latency_us: Micros,
-    /// How many their clients gave up.
+    /// The number of operations that their clients gave up on.
     pub given_up: u64,
 }
 
@@ -77,12 +76,12 @@ impl PrunedOperations {
         self.ended
     }
 
-    /// Those that are still open.
+    /// Returns the pruned operations that are still pending.
     pub fn pending_operations(&self) -> impl Iterator<Item = &Operation> {
         self.open.iter().map(|(_, operation)| operation)
     }
 
-    /// Forgets all but the newest `kept` operations of a history.
+    /// Prunes `history` down to its newest `kept` operations.
     pub(super) fn prune_history(&mut self, history: &mut SharedVec<Operation>, kept: usize) {
         let whole = history.clone();
         history.forget_before(history.len().saturating_sub(kept));
@@ -95,26 +94,26 @@ impl PrunedOperations {
         });
     }
 
-    /// One that was open when it was forgotten.
+    /// Looks up an operation that was still pending when it was pruned.
     pub(super) fn pending_operation_mut(&mut self, number: u32) -> Option<&mut Operation> {
         self.open.iter_mut().find(|(open, _)| *open == number).map(|(_, operation)| operation)
     }
 }
 
-/// What clients asked and were told in one event.
+/// The client operations that began or ended in one event.
 #[derive(Debug)]
 pub struct OperationUpdates<'a> {
-    /// All operations of the run; in a long one, the newest.
+    /// The run's operations. In a long run, only the newest are kept.
     pub history: &'a SharedVec<Operation>,
     pub(super) forgotten: &'a PrunedOperations,
-    /// The operations with this number and higher ones began.
+    /// Operations numbered from here on began in this event.
     pub first_new_operation: u32,
-    /// The operations with these numbers ended.
+    /// The numbers of the operations that ended in this event.
     pub ended: &'a [u32],
 }
 
 impl OperationUpdates<'_> {
-    /// One of those that ended.
+    /// Looks up an operation, even if it was pruned while still pending.
     pub fn operation_by_number(&self, number: u32) -> Option<&Operation> {
         let forgotten = || self.forgotten.open.iter().find(|(open, _)| *open == number);
         self.history.get(number as usize).or_else(|| forgotten().map(|(_, operation)| operation))

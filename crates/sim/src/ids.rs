@@ -1,4 +1,4 @@
-//! Names of things in a world: nodes, sets of nodes, instants.
+//! Identifiers for nodes, sets of nodes and instants.
 
 use super::sorted::SortedSet;
 use netsplit_text::{marked, tn};
@@ -11,7 +11,8 @@ pub type Micros = u64;
 /// Microseconds in a millisecond.
 pub const MS: Micros = 1_000;
 
-/// A node's place in the roster, from 0. What people call it (`n1`) is in its [`NodeSpec`](super::NodeSpec).
+/// A node's zero-based index in the roster. The display name (`n1`) is in the node's
+/// [`NodeSpec`](super::NodeSpec).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct NodeId(pub u16);
 
@@ -28,28 +29,25 @@ impl From<usize> for NodeId {
     }
 }
 
-/// A set of nodes, kept sorted and without repetition so that equal sets are equal bytes.
+/// A set of nodes, kept sorted and deduplicated so that equal sets serialise to equal bytes.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(from = "Vec<NodeId>")]
 pub struct NodeSet(Vec<NodeId>);
 
 impl NodeSet {
-    /// Whether the set holds `node`.
     pub fn contains(&self, node: NodeId) -> bool {
         self.0.binary_search(&node).is_ok()
     }
 
-    /// The members, in order.
+    /// Iterates over the members in ascending order.
     pub fn iter(&self) -> impl Iterator<Item = NodeId> + '_ {
         self.0.iter().copied()
     }
 
-    /// How many members there are.
     pub fn len(&self) -> usize {
         self.0.len()
     }
 
-    /// Whether there are none.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
@@ -59,7 +57,7 @@ impl NodeSet {
 const NAMED_MAX: usize = 40;
 
 impl NodeSet {
-    /// The members' names, or how many they are where that says more: `n1 n2`, `5000 nodes`.
+    /// Formats the set as a list of names (`n1 n2`), or as a count (`5000 nodes`) if it is large.
     pub fn names_or_count(&self, names: &[String]) -> String {
         if self.len() > NAMED_MAX {
             return tn!(self.len() as u64, "{count} node", "{count} nodes", count = self.len());
@@ -82,20 +80,20 @@ impl FromIterator<NodeId> for NodeSet {
     }
 }
 
-/// An instant of a run: a time, and how many events were done by then.
+/// An instant in a run: a time plus the number of events processed so far.
 ///
-/// Several events may share a time, so the time alone does not say which of them have happened. An instant is
-/// just *after* its last event, and after every input stamped with the same pair.
+/// Several events can share a time, so the time alone doesn't determine which have happened. An instant lies
+/// just *after* its last event, and after every input with the same stamp.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct When {
-    /// Simulated time, µs.
+    /// Simulated time, in µs.
     pub at: Micros,
-    /// Events done.
+    /// The number of events processed so far.
     pub events: u64,
 }
 
 impl When {
-    /// The instant at the end of time `at`, when everything due by then is done.
+    /// Returns the instant just after all events due by time `at`.
     pub fn after_all_events_at(at: Micros) -> Self {
         When { at, events: u64::MAX }
     }
@@ -107,7 +105,7 @@ impl fmt::Display for When {
     }
 }
 
-/// Shows a time in milliseconds, without trailing zeros, to people: `231 ms`, `14.25 ms`.
+/// Displays a time in milliseconds without trailing zeros, e.g. `231 ms` or `14.25 ms`.
 #[derive(Clone, Copy, Debug)]
 pub struct FormattedMs(pub Micros);
 
@@ -117,7 +115,7 @@ impl fmt::Display for FormattedMs {
     }
 }
 
-/// Shows a time as people say it: to the whole millisecond from 10 ms on.
+/// Displays a time in milliseconds, rounded to a whole number from 10 ms upwards.
 #[derive(Clone, Copy, Debug)]
 pub struct FormattedRoundedMs(pub Micros);
 
@@ -128,7 +126,7 @@ impl fmt::Display for FormattedRoundedMs {
     }
 }
 
-/// Shows how far a clock is off, µs, to people: `+48 ms`, `-2.5 ms`, `±0 ms`.
+/// Displays a clock offset given in µs, e.g. `+48 ms`, `-2.5 ms` or `±0 ms`.
 #[derive(Clone, Copy, Debug)]
 pub struct FormattedClockOffset(pub i64);
 
@@ -146,7 +144,7 @@ impl fmt::Display for FormattedClockOffset {
     }
 }
 
-/// Formats a fixed-point number without trailing zeros, in any language: `format_decimal(14_250, 3)` is
+/// Formats a fixed-point number without trailing zeros, regardless of locale: `format_decimal(14_250, 3)` is
 /// `14.25`.
 pub fn format_decimal(value: i64, places: u32) -> String {
     let scale = 10_u64.pow(places);

@@ -1,4 +1,5 @@
-//! Inputs: faults, commands and settings, all one timestamped thing, whether from a click, a lesson or a search.
+//! Inputs: faults, commands and setting changes. They share one timestamped type, whether they come from a
+//! click, a lesson or a search.
 
 use super::command::{CommandError, CommandSpec};
 use super::ids::{Micros, NodeId, NodeSet, When};
@@ -6,39 +7,37 @@ use super::network::{CutId, DelayRule};
 use netsplit_text::t;
 use serde::{Deserialize, Serialize};
 
-/// A message by name: the `nth` from `from` to `to`, and which copy of it the network made.
+/// Identifies a message: the `nth` sent from `from` to `to`, plus a copy number for duplicates.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct MessageId {
-    /// Sender.
     pub from: NodeId,
-    /// Receiver.
     pub to: NodeId,
-    /// Counted on this link from 1.
+    /// The sequence number on this link, starting at 1.
     pub nth: u64,
-    /// 0 = the original.
+    /// The copy number, or 0 for the original.
     pub copy: u8,
 }
 
-/// A command as text: its name and its arguments by name, which the protocol reads.
+/// A command in text form, with named arguments, for the protocol to parse.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CommandCall {
-    /// The command: `write`.
+    /// The command's name, e.g. `write`.
     pub name: String,
-    /// Arguments by name: `("key", "x")`.
+    /// The arguments as name-value pairs, e.g. `("key", "x")`.
     pub args: Vec<(String, String)>,
 }
 
 impl CommandCall {
-    /// A command with arguments.
     pub fn new(name: &str, args: &[(&str, &str)]) -> Self {
         let args = args.iter().map(|(key, value)| ((*key).to_owned(), (*value).to_owned())).collect();
         CommandCall { name: name.to_owned(), args }
     }
 
-    /// A command as somebody types it, `write alice 50`: its name, then its arguments in their order. The last one takes the rest.
+    /// Parses a typed line such as `write alice 50`: the command's name, then its arguments in order. The
+    /// last argument takes the rest of the line.
     ///
     /// # Errors
-    /// When none of the commands has this name.
+    /// Fails if the name is not in `commands`, or if a command without arguments is given some.
     pub fn parse(line: &str, commands: &[&CommandSpec]) -> Result<Self, CommandError> {
         let word = |text: &str| {
             let (word, rest) = text.split_once(char::is_whitespace).unwrap_or((text, ""));
@@ -64,24 +63,25 @@ impl CommandCall {
         }
     }
 
-    /// The argument `key`.
+    /// Returns the argument named `key`.
     pub fn arg(&self, key: &str) -> Option<&str> {
         self.args.iter().find(|(name, _)| name == key).map(|(_, value)| value.as_str())
     }
 
-    /// The argument `key`, of 1 to `max` characters.
+    /// Returns the argument named `key`, which must be 1 to `max` characters long.
     ///
     /// # Errors
-    /// When it is missing, empty or too long.
+    /// Fails if the argument is missing, empty or too long.
     pub fn text_arg(&self, key: &'static str, max: usize) -> Result<&str, CommandError> {
         let text = self.arg(key).map(str::trim).filter(|text| (1..=max).contains(&text.chars().count()));
         text.ok_or_else(|| self.invalid_argument_error(key, &t!("1 to {max} characters", max)))
     }
 
-    /// The node that the argument `key` names, if it names one: see [`find_node_by_name`] for `letter` and `names`.
+    /// Returns the node named by the argument `key`, or `None` if the argument is missing or blank. See
+    /// [`find_node_by_name`] for `letter` and `names`.
     ///
     /// # Errors
-    /// When it names none of these; `wanted` says what would do.
+    /// Fails if no node matches. The error uses `wanted` to describe the valid values.
     pub fn node_arg(
         &self,
         key: &'static str,
@@ -101,100 +101,96 @@ impl CommandCall {
     }
 }
 
-/// The node of this name, among `names` in the order of their ids; only one whose name begins with `letter`.
+/// Looks up a node in `names`, which is indexed by id. Only names that start with `letter` match.
 pub fn find_node_by_name(name: &str, letter: &str, names: &[String]) -> Option<NodeId> {
     let place = names.iter().position(|known| known == name.trim() && known.starts_with(letter))?;
     Some(NodeId::from(place))
 }
 
-/// Something done to a run from outside. Where it does not apply (a node that is already down) it is a recorded
-/// no-op. New kinds go at the end: links store the position.
+/// An external action applied to a run. An input that has no effect, such as crashing a crashed node, is
+/// still recorded. Add new variants at the end, because links store the variant index.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Input {
-    /// Memory gone, disk kept.
+    /// Crashes a node, which loses its memory but keeps its disk.
     Crash(NodeId),
     /// Starts a crashed node from its disk.
     Restart(NodeId),
-    /// Runs nothing until resumed.
+    /// Pauses a node until it is resumed.
     Pause(NodeId),
-    /// Runs what came due meanwhile, in due order.
+    /// Resumes a paused node, which then handles the events that fell due in the meantime, in order.
     Resume(NodeId),
-    /// Separates the sides from each other; `one_way`: only what goes from the first side to another is cut.
+    /// Partitions the network into `sides`.
     Cut {
-        /// At least two groups. A node in none is cut off from nobody.
+        /// At least two groups of nodes. A node that is in no group is unaffected.
         sides: Vec<NodeSet>,
-        /// Whether answers still pass.
+        /// If true, only messages leaving the first side are blocked.
         one_way: bool,
     },
     /// Removes one cut.
     Heal(CutId),
     /// Removes all cuts.
     HealAll,
-    /// Sets a node's clock: an offset (µs) and a drift (parts per million) against true time.
+    /// Sets the offset and drift of a node's clock relative to true time.
     Skew {
-        /// Whose clock.
         node: NodeId,
-        /// Offset, µs.
+        /// The offset, in µs.
         offset: i64,
-        /// Drift, ppm; timers of a fast clock (positive) fire early.
+        /// The drift, in ppm. A positive drift makes the clock run fast, so its timers fire early.
         drift: i32,
     },
     /// A protocol's command, given to `node`.
     Command {
-        /// Who carries it out.
+        /// The node that executes the command.
         node: NodeId,
-        /// What.
         command: CommandCall,
     },
-    /// Changes a live parameter, of the protocol or of the network.
+    /// Changes a live protocol or network parameter.
     Set {
-        /// The parameter.
+        /// The parameter's name.
         key: String,
-        /// Its stored value (see [`super::Param`]).
+        /// The new value, in its stored form (see [`super::Param`]).
         value: i64,
     },
-    /// Adds a rule to the list that decides delays.
+    /// Adds a delay rule.
     Rule(DelayRule),
-    /// Removes the rules.
+    /// Removes all added delay rules.
     ClearRules,
-    /// Loses a message in flight.
+    /// Drops a message in flight.
     Drop(MessageId),
-    /// Sends a copy of a message in flight, a µs behind it.
+    /// Duplicates a message in flight. The copy arrives 1 µs after the original.
     Duplicate(MessageId),
-    /// Keeps a message in flight longer, by µs.
+    /// Delays a message in flight by the given number of µs.
     Postpone(MessageId, Micros),
-    /// Delivers a message in flight, or held, at once.
+    /// Immediately delivers a message that is in flight or held.
     Deliver(MessageId),
-    /// Holds messages until they are delivered by hand, or stops holding those sent from now on.
+    /// Sets whether new messages are held until they are delivered by hand.
     Hold(bool),
-    /// Makes a node lie in one of the protocol's ways: its place in [`Protocol::BYZANTINE_FAULTS`](super::Protocol::BYZANTINE_FAULTS), from 1;
-    /// 0 = it is honest again.
+    /// Gives a node a Byzantine fault, by its 1-based index in
+    /// [`Protocol::BYZANTINE_FAULTS`](super::Protocol::BYZANTINE_FAULTS). 0 makes the node honest again.
     Byzantine(NodeId, u8),
-    /// New random draws from here on.
+    /// Reseeds all random draws from this point on.
     Reseed(u64),
 }
 
 /// An input and the instant at which it is applied.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct TimedInput {
-    /// When.
     #[serde(flatten)]
     pub when: When,
-    /// What.
     pub input: Input,
 }
 
-/// Why an input was refused. A refused input changes nothing.
+/// The reason an input was rejected. A rejected input changes nothing.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum InputError {
     /// A node that is not in the roster.
     #[error("{}", t!("there is no node {number}: the {count} nodes are numbered from 0", number = .0, count = .1))]
     NoNode(u16, u16),
-    /// A cut that separates nothing.
+    /// A cut with an empty side.
     #[error("{}", t!("each side of a partition needs at least one node"))]
     EmptySide,
-    /// A node on two sides.
+    /// A node that is on two sides of a cut.
     #[error("{}", t!("a node can't be on two sides of a partition. Choose one"))]
     NodeOnTwoSides,
     /// An invalid setting.
@@ -213,7 +209,7 @@ pub enum InputError {
     /// A delay that is out of range.
     #[error("{}", t!("the delay is too long. Enter at most 24 hours"))]
     Delay,
-    /// A recording that can only be watched.
+    /// The run is a read-only recording.
     #[error("{}", t!("this run is a recording: you can watch it, but not change it"))]
     ReadOnly,
 }

@@ -1,4 +1,4 @@
-//! The world that protocols live in: an event queue, a network with faults, clocks, a trace. It knows no protocol.
+//! The protocol-independent simulator: an event queue, a network with faults, clocks and a trace.
 
 mod byzantine;
 mod clock;

@@ -1,5 +1,5 @@
-//! The network: delays, loss, duplication, cuts. What becomes of a message is decided when it is sent, from draws
-//! that only its name and the seed determine.
+//! The simulated network: delays, loss, duplication and cuts. A message's fate is decided when it is sent, by
+//! random draws that depend only on its id and the seed.
 
 use super::ids::{Micros, NodeId, NodeSet};
 use super::param::Unit;
@@ -8,7 +8,7 @@ use netsplit_text::t;
 use serde::{Deserialize, Serialize};
 
 crate::config! {
-    /// The dials that every lab's network has.
+    /// The network settings that every lab has.
     pub struct NetworkConfig {
         delay_min: u64 = 10_000, 0..=60_000_000, Unit::Ms, live, "Minimum delay",
             "The shortest time that a message takes to arrive.";
@@ -25,37 +25,37 @@ crate::config! {
 }
 
 impl NetworkConfig {
-    /// Whether this setting belongs to the network and not to a protocol.
+    /// Whether `key` names a network setting rather than a protocol setting.
     pub fn has_setting(key: &str) -> bool {
         <Self as super::Config>::params().iter().any(|param| param.key == key)
     }
 }
 
-/// What kind of channel a protocol's links are.
+/// The kind of channel that connects a protocol's nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum LinkKind {
     /// Messages are independent and can be lost, duplicated or reordered.
     Datagram,
-    /// In order, nothing lost silently; a cut or crash tells both ends that they are disconnected. A cut in one
-    /// direction breaks the connection in both.
+    /// Messages arrive in order and are never lost silently: a cut or a crash is reported to both ends as a
+    /// disconnect. A one-way cut breaks the connection in both directions.
     Stream,
 }
 
-/// Overrides the delay of the messages it matches. The first rule that matches decides.
+/// Overrides the delay of matching messages. The first matching rule wins.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct DelayRule {
-    /// Senders; none named = all.
+    /// The senders to match. An empty set matches every sender.
     pub from: NodeSet,
-    /// Receivers; none named = all.
+    /// The receivers to match. An empty set matches every receiver.
     pub to: NodeSet,
-    /// Message kind; none = all.
+    /// The message kind to match. `None` matches every kind.
     pub kind: Option<String>,
-    /// The delay instead.
+    /// The delay to use for matching messages.
     pub delay: DelayDistribution,
 }
 
 impl DelayRule {
-    /// The delay of all messages of a kind.
+    /// Creates a rule that sets the delay of all messages of one kind.
     pub fn for_message_kind(kind: &str, delay: DelayDistribution) -> Self {
         DelayRule { from: NodeSet::default(), to: NodeSet::default(), kind: Some(kind.to_owned()), delay }
     }
@@ -66,22 +66,21 @@ impl DelayRule {
     }
 }
 
-/// A cut's number: the first is 1.
+/// Identifies a cut. Cuts are numbered from 1.
 pub type CutId = u32;
 
-/// A cut: messages do not pass between its sides.
+/// A network partition, which blocks messages between its sides.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Cut {
-    /// Its number in this run.
     pub id: CutId,
-    /// The groups that it separates.
+    /// The groups of nodes that are separated from each other.
     pub sides: Vec<NodeSet>,
-    /// Whether only what leaves the first side is cut.
+    /// Whether only messages leaving the first side are blocked.
     pub one_way: bool,
 }
 
 impl Cut {
-    /// Whether a message from `from` to `to` is stopped.
+    /// Whether this cut blocks messages from `from` to `to`.
     pub fn blocks(&self, from: NodeId, to: NodeId) -> bool {
         let side = |node| self.sides.iter().position(|side| side.contains(node));
         match (side(from), side(to)) {
@@ -91,33 +90,31 @@ impl Cut {
     }
 }
 
-/// In hundredths of a per cent, as the setting has it.
+/// A loss rate of 100%, in the setting's unit of hundredths of a per cent.
 const TOTAL_LOSS: u64 = 10_000;
 
-/// Missing a deadline means something only if it leaves time for this many messages, one after another.
+/// A missed deadline only counts if it allowed time for this many consecutive message delays.
 const DELAYS_PER_DEADLINE: u64 = 25;
 
-/// The network's state.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Network {
-    /// The dials.
     pub config: NetworkConfig,
-    /// Delay rules, first match first.
+    /// The delay rules added during the run. The first match wins.
     pub rules: Vec<DelayRule>,
-    /// The lab's own delay rules, which come after those. They follow from its settings, so they are no part of the
-    /// digest.
+    /// The lab's own delay rules, tried after `rules`. They are derived from the settings, so they are left
+    /// out of the digest.
     #[serde(skip)]
     pub usual: Vec<DelayRule>,
-    /// The cuts in force.
+    /// The active cuts.
     pub cuts: Vec<Cut>,
-    /// How many cuts were ever made.
+    /// The number of cuts made so far, including healed ones.
     pub cuts_made: CutId,
     /// Whether messages are held until delivered by hand.
     pub held: bool,
 }
 
 impl Network {
-    /// Whether a cut stops messages from `from` to `to`.
+    /// Whether any cut blocks messages from `from` to `to`.
     pub fn blocks(&self, from: NodeId, to: NodeId) -> bool {
         self.cuts.iter().any(|cut| cut.blocks(from, to))
     }
@@ -127,21 +124,21 @@ impl Network {
         !self.cuts.is_empty() || self.config.loss == TOTAL_LOSS
     }
 
-    /// Whether so many messages are lost or slow that even a correct protocol might miss this deadline (µs).
+    /// Whether the network is so lossy or slow that even a correct protocol might miss `deadline` (in µs).
     pub(crate) fn is_too_poor_for(&self, deadline: Micros) -> bool {
         let medians = self.rules.iter().map(|rule| rule.delay.sample(u64::MAX / 2));
         let delay = medians.fold(self.config.delay_max, Micros::max);
         self.config.loss >= TOTAL_LOSS / 2 || delay.saturating_mul(DELAYS_PER_DEADLINE) > deadline
     }
 
-    /// The delay that `draw` stands for on this link, µs.
+    /// Maps the random `draw` to a delay on this link, in µs.
     pub fn sample_delay(&self, from: NodeId, to: NodeId, kind: &str, draw: u64) -> Micros {
         let rule = self.rules.iter().chain(&self.usual).find(|rule| rule.matches(from, to, kind));
         let dial = DelayDistribution::Uniform { min: self.config.delay_min, max: self.config.delay_max };
         rule.map_or(dial, |rule| rule.delay).sample(draw)
     }
 
-    /// The chance that a message is lost.
+    /// The probability that a message is lost.
     pub fn loss_chance(&self) -> Probability {
         Probability(self.config.loss as u32 * 100)
     }

@@ -1,5 +1,5 @@
-//! Further panels that a protocol shows beside its nodes: grids, tables, curves, graphs, trees, documents. The page draws these,
-//! too, without knowing which protocol it is looking at.
+//! Extra panels that a protocol can show beside its nodes: grids, tables, charts, graphs, trees and
+//! documents. The page draws them without any protocol-specific code.
 
 use super::ids::NodeId;
 use super::input::{CommandCall, Input};
@@ -8,138 +8,131 @@ use netsplit_text::msg;
 use serde::Serialize;
 use std::rc::Rc;
 
-/// A row of a grid: one node's log, aligned with the others'.
+/// A grid row that holds one node's log, aligned with the other nodes' logs.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct LogGridRow {
-    /// Whose row it is.
     pub node: NodeId,
-    /// Its cells, by index from `Panel::Grid::first`.
+    /// The cells, starting at index `Panel::Grid::first`.
     pub cells: Vec<LogCell>,
-    /// Marks at indexes of this row.
+    /// Markers that point at indices in this row.
     pub marks: Vec<LogIndexMarker>,
 }
 
-/// A mark at an index of a grid row: `commitIndex`, a leader's `nextIndex` for it.
+/// A marker at an index in a grid row, such as `commitIndex` or the leader's `nextIndex` for that node.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct LogIndexMarker {
-    /// The paper's name.
+    /// The variable's name in the paper.
     pub name: &'static str,
-    /// Where, from 1.
+    /// The log index, starting at 1.
     pub index: u64,
 }
 
-/// A further panel of a lab, shown as a tab.
+/// An extra panel in a lab, shown as a tab.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub enum Panel {
-    /// Rows of cells aligned by index: logs.
+    /// Logs, shown as rows of cells aligned by index.
     Grid {
-        /// The tab's name: `Logs`.
+        /// The tab's name, e.g. `Logs`.
         title: &'static str,
         /// The index of the leftmost column.
         first: u64,
-        /// A row a node.
+        /// One row per node.
         rows: Vec<LogGridRow>,
     },
     /// A plain table.
     Table {
         /// The tab's name.
         title: &'static str,
-        /// Column heads.
+        /// The column headings.
         head: Vec<&'static str>,
         /// Rows of values.
         rows: Vec<Vec<Value>>,
     },
-    /// Curves that grow while the run goes on.
+    /// A line chart that grows as the run progresses.
     Series(LineChart),
-    /// Things that depend on each other: transactions, blocks.
+    /// A graph of dependencies, e.g. between transactions or blocks.
     Graph(DependencyGraph),
-    /// What stands on the screens of nodes at which people type commands, step by step.
+    /// Terminals in which the user types commands to nodes.
     Screens(Vec<TerminalScreen>),
-    /// Things that follow each other, and fork.
+    /// A chain of blocks that can fork.
     Tree(BlockTree),
-    /// A document as each node has it, where people write in it.
+    /// Each node's replica of a document that the user can edit.
     Sheets(Vec<DocumentReplica>),
-    /// What took how long, and as part of what.
+    /// The nested spans of a trace, with their durations.
     Waterfall(SpanWaterfall),
 }
 
-/// Bars over time, each under the one that it is part of: a trace.
+/// A trace drawn as bars over time, with each span below its parent.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct SpanWaterfall {
     /// The tab's name.
     pub title: &'static str,
-    /// The bars, from the top.
+    /// The bars, from top to bottom.
     pub bars: Vec<WaterfallBar>,
-    /// The same for another program.
+    /// The same trace as a file for use in another tool.
     pub file: Option<DownloadableFile>,
 }
 
 /// One span: the time that a node spent on a piece of work.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct WaterfallBar {
-    /// Which node.
     pub node: NodeId,
-    /// How deep it is within others.
+    /// The span's nesting depth.
     pub level: u32,
-    /// From when, µs.
+    /// The start time, in µs.
     pub from: i64,
-    /// Until when, µs.
+    /// The end time, in µs.
     pub to: i64,
-    /// Its colour family.
     pub tone: Tone,
 }
 
 /// A file that can be saved.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct DownloadableFile {
-    /// What it is called.
     pub name: String,
-    /// Its media type.
+    /// The media type.
     pub kind: &'static str,
     /// The file's contents.
     pub text: String,
-    /// What the button that saves it says: `Save for Jaeger`.
+    /// The label of the save button, e.g. `Save for Jaeger`.
     pub button: &'static str,
 }
 
-/// A node's copy of a document. What is typed in it are the commands `insert` (`at`, `text`) and `delete` (`at`, `letters`), `undo` and `redo`.
+/// A node's replica of a document. Edits reach the node as the commands `insert` (`at`, `text`), `delete`
+/// (`at`, `letters`), `undo` and `redo`.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct DocumentReplica {
-    /// Whose it is.
     pub node: NodeId,
-    /// All letters in order.
+    /// All characters in document order, including deleted ones.
     pub letters: Rc<[DocumentCharacter]>,
     /// Whether there is something to undo.
     pub undo: bool,
-    /// Whether there is something to do again.
+    /// Whether there is something to redo.
     pub redo: bool,
-    /// What is done first when somebody writes here.
+    /// An input to apply before the user's edits to this replica.
     pub first: Option<Input>,
-    /// What else stands in it.
+    /// The parts of the document other than its text.
     pub entries: Vec<DocumentField>,
 }
 
-/// A letter of a document.
+/// A character in a document.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct DocumentCharacter {
-    /// Its name, the same in all copies and for ever.
+    /// A permanent identifier, the same on every replica.
     pub name: u64,
-    /// What it is.
     pub letter: char,
-    /// Who wrote it.
+    /// The node that inserted the character.
     pub by: NodeId,
-    /// Whether people see it; otherwise it is deleted, and only keeps its place.
+    /// Whether the character is visible. A deleted character remains as a tombstone.
     pub shown: bool,
 }
 
 /// A part of a document other than its text.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct DocumentField {
-    /// What it is called.
     pub name: &'static str,
-    /// What stands there.
     pub value: Value,
-    /// What can be pressed: what the button says, and the command that it gives.
+    /// The field's buttons, each a label and the command to issue.
     pub presses: Vec<(String, CommandCall)>,
 }
 
@@ -148,57 +141,56 @@ pub struct DocumentField {
 pub struct BlockTree {
     /// The tab's name.
     pub title: &'static str,
-    /// The things, each after the one that it follows.
+    /// The blocks, ordered so that parents come before their children.
     pub nodes: Vec<BlockTreeNode>,
 }
 
 /// A block in the tree.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct BlockTreeNode {
-    /// What it follows, by its place in [`BlockTree::nodes`], if that is shown.
+    /// The parent's index in [`BlockTree::nodes`], if the parent is shown.
     pub parent: Option<u32>,
-    /// How many are before it.
+    /// The block's height.
     pub level: u64,
-    /// What stands in it, in a few letters.
+    /// A short summary of the block's contents.
     pub label: String,
-    /// What its hue cycles with.
+    /// A number that selects the block's hue from a repeating palette.
     pub hue: u64,
-    /// Which branch it is on.
     pub status: BlockBranchStatus,
-    /// How sure it is, as a sign and in a word: `✓✓`, `final`.
+    /// How firmly the block is confirmed, as a symbol and a word, e.g. `✓✓` and `final`.
     pub mark: Option<(&'static str, &'static str)>,
-    /// Who goes on from here.
+    /// The nodes that are building on this block.
     pub at: Vec<NodeId>,
-    /// All that it says. Whoever hashes it with SHA-256 gets its name.
+    /// The block's full contents. The SHA-256 hash of this text identifies the block.
     pub text: String,
-    /// With proof of work, the bound that the first eight digits of its hash must stay below.
+    /// With proof of work, the target that the first eight digits of the block's hash must be below.
     pub limit: Option<u32>,
 }
 
-/// Which branch of a tree something is on.
+/// The kind of branch that a block is on.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub enum BlockBranchStatus {
-    /// The one that counts.
+    /// The canonical chain.
     Main,
-    /// Another one.
+    /// A fork off the canonical chain.
     #[default]
     Side,
-    /// One that only its maker knows.
+    /// A branch that its creator has not published.
     Secret,
-    /// One that others refuse.
+    /// A branch that other nodes reject.
     Refused,
 }
 
-/// What stands on a node's screen.
+/// The contents of a node's terminal.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct TerminalScreen {
-    /// Whose it is. What is typed there are commands to this node.
+    /// The node that receives the commands typed in this terminal.
     pub node: NodeId,
-    /// How things stand there, in a few words: `in T3`.
+    /// A short status text, e.g. `in T3`.
     pub status: Option<String>,
-    /// What was typed, and what was answered, the oldest first; none = no answer yet.
+    /// The typed lines and their replies, oldest first. The reply is `None` while it is pending.
     pub lines: Vec<(String, Option<String>)>,
-    /// Lines to begin with, as they can be typed: `read alice`.
+    /// Example commands to get the user started, e.g. `read alice`.
     pub examples: &'static [&'static str],
 }
 
@@ -207,26 +199,25 @@ pub struct TerminalScreen {
 pub struct DependencyGraph {
     /// The tab's name.
     pub title: &'static str,
-    /// The things, each in a word (`T3`), with its colour family.
+    /// The vertices, each with a short label (`T3`) and a colour family.
     pub nodes: Vec<(String, Tone)>,
-    /// What joins them.
     pub edges: Vec<GraphEdge>,
-    /// What is to be said of it, in a sentence: the cycle in words.
+    /// A one-sentence caption, such as a description of the cycle.
     pub caption: Option<String>,
 }
 
-/// An arrow of a graph.
+/// A directed edge in a graph.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct GraphEdge {
-    /// From this node to that, by their places in [`DependencyGraph::nodes`].
+    /// The source and target, as indices into [`DependencyGraph::nodes`].
     pub ends: (u16, u16),
-    /// What it says: `rw x`.
+    /// The edge's label, e.g. `rw x`.
     pub label: String,
-    /// Whether it is part of what is wrong: a cycle.
+    /// Whether the edge is highlighted as part of an anomaly, such as a cycle.
     pub lit: bool,
 }
 
-/// Curves of something over time, and what they are to be compared with.
+/// A chart of values over time, with reference marks for comparison.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct LineChart {
     /// The tab's name.
@@ -235,22 +226,21 @@ pub struct LineChart {
     pub x: (&'static str, f64),
     /// The y axis: its title and its maximum.
     pub y: (&'static str, f64),
-    /// The curves, from the back to the front.
+    /// The curves, in back-to-front order.
     pub curves: Vec<Curve>,
-    /// Places on the x axis that theory marks, with what it says: `log₂ n + ln n`.
+    /// Positions on the x axis that theory predicts, each with a label such as `log₂ n + ln n`.
     pub marks: Vec<(String, f64)>,
-    /// What is measured along with it, under the paper's names.
+    /// Related measurements, named as in the paper.
     pub measures: Vec<(&'static str, Value)>,
 }
 
-/// One curve of a series.
+/// One curve in a line chart.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Curve {
-    /// What it counts.
+    /// The name of the plotted quantity.
     pub name: &'static str,
-    /// Its colour family.
     pub tone: Tone,
-    /// Its points, by ascending x.
+    /// The points, in ascending order of x.
     pub points: Vec<(f64, f64)>,
 }
 

@@ -1,12 +1,13 @@
-//! Parameters: every dial of a lab as data, so that links, controls, files and the command line treat them alike.
+//! Describes every lab parameter as data, so that links, controls, files and the command line all handle
+//! parameters the same way.
 
 use super::ids::format_decimal;
 use netsplit_text::{Label, marked, t};
 
-/// What a parameter's whole number counts.
+/// The unit of a parameter's stored integer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unit {
-    /// Things.
+    /// A plain count.
     Count,
     /// Milliseconds, stored in µs.
     Ms,
@@ -16,12 +17,12 @@ pub enum Unit {
     PerSecond,
     /// On (1) or off (0).
     Switch,
-    /// One of these, stored by its position.
+    /// One of the listed choices, stored as its index.
     Choice(&'static [Label]),
 }
 
 impl Unit {
-    /// How many decimal places the stored whole number has when it is shown.
+    /// Returns the number of implied decimal places in the stored integer.
     pub fn decimal_places(self) -> u32 {
         match self {
             Unit::Ms => 3,
@@ -30,7 +31,7 @@ impl Unit {
         }
     }
 
-    /// What stands behind the number: `ms`, `%`.
+    /// Returns the suffix shown after the number, e.g. `ms` or `%`.
     pub fn suffix(self) -> &'static str {
         match self {
             Unit::Ms => " ms",
@@ -41,26 +42,22 @@ impl Unit {
     }
 }
 
-/// One parameter: its name, what it means, its range and its default.
+/// A parameter's name, description, range and default.
 #[derive(Clone, Debug)]
 pub struct Param {
-    /// The name in links, files and `--set`: `timeout_min`.
+    /// The name used in links, files and `--set`, e.g. `timeout_min`.
     pub key: &'static str,
-    /// The name on the page: `Election timeout, shortest`.
+    /// The name shown on the page, e.g. `Election timeout, shortest`.
     pub label: &'static str,
-    /// One sentence on what it does, or for a rule why it exists.
+    /// One sentence that explains what the setting does or, for a rule, why the rule exists.
     pub about: &'static str,
-    /// What it counts.
     pub unit: Unit,
-    /// Smallest value.
     pub min: i64,
-    /// Largest value.
     pub max: i64,
-    /// The value unless set.
     pub default: i64,
-    /// Whether it can change while the run goes on; otherwise a change restarts the run.
+    /// Whether the parameter can change during a run. If not, changing it restarts the run.
     pub live: bool,
-    /// Whether it is a rule of the protocol (a bug switch, on = the rule holds) rather than a setting.
+    /// Whether this is a protocol rule rather than a setting. Turning a rule off introduces a bug.
     pub rule: bool,
 }
 
@@ -70,45 +67,39 @@ pub enum SettingError {
     /// No such parameter.
     #[error("{}", t!("there is no setting called `{key}`. Available settings: {known}", key, known))]
     Unknown {
-        /// What was asked for.
+        /// The requested key.
         key: String,
-        /// The names there are.
+        /// The valid keys, separated by commas.
         known: String,
     },
     /// A parameter that isn't live was changed during a run.
     #[error("{}", t!("`{key}` can only be set at the start of a run", key))]
-    NotLive {
-        /// The parameter.
-        key: &'static str,
-    },
-    /// Not a number, or not one of the choices.
+    NotLive { key: &'static str },
+    /// The value is not a number, or not one of the choices.
     #[error("{}", t!("`{key}` is `{found}`, but should be {wanted}", key, found, wanted))]
     Unreadable {
-        /// The parameter.
         key: &'static str,
-        /// What stood there.
+        /// The text that could not be parsed.
         found: String,
-        /// What would do.
+        /// A description of the valid values.
         wanted: String,
     },
-    /// Outside the range.
+    /// The value is out of range.
     #[error("{}", t!("`{key}` is {found}, but should be {wanted}", key, found, wanted))]
     OutOfRange {
-        /// The parameter.
         key: &'static str,
-        /// What stood there.
+        /// The rejected value.
         found: String,
-        /// The range.
+        /// A description of the valid range.
         wanted: String,
     },
-    /// Values that exclude each other.
+    /// Some values conflict with each other.
     #[error("{0}")]
     Conflict(String),
 }
 
 impl Param {
-    /// The value as text in this parameter's unit, without the suffix and without spaces, as links and files need it:
-    /// `150`, `on`, `read-committed`.
+    /// Formats `value` for links and files, with no unit suffix or spaces: `150`, `on`, `read-committed`.
     pub fn format_plain(&self, value: i64) -> String {
         match self.unit {
             Unit::Switch => if value == 0 { "off" } else { "on" }.to_owned(),
@@ -119,7 +110,7 @@ impl Param {
         }
     }
 
-    /// The value as [`Param::format_plain`] has it, but for people alone, in their language.
+    /// Like [`Param::format_plain`], but localised for display.
     pub fn format_localized(&self, value: i64) -> String {
         match self.unit {
             Unit::Switch => if value == 0 { t!("off") } else { t!("on") }.to_owned(),
@@ -128,15 +119,15 @@ impl Param {
         }
     }
 
-    /// The value with its unit, for people: `150 ms`.
+    /// Formats `value` for display with its unit, e.g. `150 ms`.
     pub fn format_with_unit(&self, value: i64) -> String {
         format!("{}{}", self.format_localized(value), self.unit.suffix())
     }
 
-    /// Reads a value written in this parameter's unit.
+    /// Parses a value written in this parameter's unit.
     ///
     /// # Errors
-    /// When it is no such value, or outside the range.
+    /// Fails if the text is malformed or the value is out of range.
     pub fn parse(&self, text: &str) -> Result<i64, SettingError> {
         let text = text.trim();
         let value = match self.unit {
@@ -161,10 +152,10 @@ impl Param {
         self.check_range(value)
     }
 
-    /// The value itself when it is within range.
+    /// Returns `value` if it is within range.
     ///
     /// # Errors
-    /// When it is outside the range.
+    /// Fails if the value is out of range.
     pub fn check_range(&self, value: i64) -> Result<i64, SettingError> {
         if (self.min..=self.max).contains(&value) {
             return Ok(value);
@@ -192,12 +183,13 @@ fn choice(choices: &[Label], value: i64) -> Option<Label> {
     choices.get(usize::try_from(value).ok()?).copied()
 }
 
-/// A choice's id in links and files, which have no room for spaces: `read-committed`.
+/// Converts a choice's name to its id in links and files, which can't contain spaces, e.g. `read-committed`.
 pub fn choice_name_to_id(name: &str) -> String {
     name.replace(' ', "-")
 }
 
-/// Reads `12.5` with up to `places` decimals as a whole number of `10^-places`.
+/// Parses a decimal such as `12.5`, with at most `places` decimal places, into an integer multiple of
+/// `10^-places`.
 pub fn parse_fixed_point(text: &str, places: u32) -> Option<i64> {
     let (sign, digits) = text.strip_prefix('-').map_or((1, text), |rest| (-1, rest));
     let (whole, rest) = digits.split_once('.').unwrap_or((digits, ""));
@@ -210,31 +202,31 @@ pub fn parse_fixed_point(text: &str, places: u32) -> Option<i64> {
     Some(sign * (whole * 10_i64.pow(places) + rest))
 }
 
-/// A protocol's parameters as a value. [`config!`](crate::config) writes this from a table.
+/// A protocol's configuration. [`config!`](crate::config) generates the implementation from a table.
 pub trait Config: Clone + Default + 'static {
     /// Every parameter, in the order in which the page shows them.
     fn params() -> &'static [Param];
-    /// The parameters of this value: those of its type, unless the protocol is defined at run time.
+    /// Returns this configuration's parameters. These are the type's parameters, unless the protocol is
+    /// defined at run time.
     fn own_params(&self) -> &'static [Param] {
         Self::params()
     }
     /// The value of `key`.
     fn get(&self, key: &str) -> Option<i64>;
-    /// Sets `key` to a value within its range; false when there is no such key.
+    /// Sets `key` to `value`, which must be within range. Returns `false` if there is no such key.
     fn set(&mut self, key: &str, value: i64) -> bool;
-    /// Why these values are incompatible, if they are.
+    /// Describes the conflict between the current values, if there is one.
     fn describe_conflict(&self) -> Option<String> {
         None
     }
 }
 
-/// What a parameter can be besides a number: a switch, or one of several choices.
+/// A non-numeric parameter type: a switch, or one of several choices.
 pub trait SwitchOrChoice: Copy {
-    /// Its unit.
     const UNIT: Unit;
     /// The largest stored value; the smallest is 0.
     const MAX: i64;
-    /// The value that is stored as this whole number, which is within range.
+    /// Converts from the stored integer, which must be within range.
     fn from_stored(value: i64) -> Self;
 }
 
@@ -247,9 +239,10 @@ impl SwitchOrChoice for bool {
     }
 }
 
-/// Declares an enum whose variants are what a parameter can be: `Variant "id"`, or `Variant "id" => "newer wording"`.
+/// Declares an enum of a parameter's choices, each written as `Variant "id"` or
+/// `Variant "id" => "newer wording"`.
 ///
-/// Links store the position of a variant, so new ones go at the end.
+/// Links store the variant index, so add new variants at the end.
 #[macro_export]
 macro_rules! choices {
     ($(#[$doc:meta])* $visible:vis enum $name:ident {
@@ -275,8 +268,9 @@ macro_rules! choices {
     };
 }
 
-/// Declares a configuration, one parameter a line: a number as `name: u64 = default, min..=max, unit, how, label, about;`,
-/// a switch or a choice (see [`choices!`](crate::choices)) as `name: Type = default, how, label, about;`.
+/// Declares a configuration with one parameter per line. A number is written as
+/// `name: u64 = default, min..=max, unit, how, label, about;`, and a switch or a choice (see
+/// [`choices!`](crate::choices)) as `name: Type = default, how, label, about;`.
 ///
 /// `how` is `live`, `restart` or `rule`.
 #[macro_export]

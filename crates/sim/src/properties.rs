@@ -1,4 +1,4 @@
-//! What a protocol guarantees, and how that is judged after every event.
+//! The properties that a protocol guarantees, and how they are checked after every event.
 
 use super::clock::LogicalClock;
 use super::history::OperationUpdates;
@@ -9,42 +9,41 @@ use super::story::StoryLine;
 use netsplit_text::{Label, msg};
 use serde::Serialize;
 
-/// When a property is judged.
+/// When a property is checked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum PropertyKind {
-    /// After every event: nothing bad happens.
+    /// A safety property, checked after every event.
     Safety,
-    /// This long (µs) after the last fault healed: something good has happened.
+    /// A liveness property, which must hold within this many µs after the last fault has healed.
     Eventually(u64),
 }
 
-/// A property under its published name.
+/// The name, description and kind of a property.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct PropertyDescription {
-    /// Its published name, `Election Safety`, and the id that links and lessons use.
+    /// The published name, e.g. `Election Safety`, and the id that links and lessons use.
     pub label: Label,
-    /// What it says, in a sentence of our own with the paper's section: `No term ever has two leaders. (§5.2)`.
+    /// A one-sentence paraphrase of the property that cites the paper's section, e.g.
+    /// `No term ever has two leaders. (§5.2)`.
     pub about: &'static str,
-    /// When it is judged.
     pub kind: PropertyKind,
 }
 
-/// Where a property stands.
+/// The current status of a property.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum PropertyStatus {
-    /// Never violated so far; an `eventually`, fulfilled.
+    /// The property has not been violated or, for an `eventually` property, has been fulfilled.
     Holds,
-    /// Violated.
     Violated,
-    /// Not due yet.
+    /// The property's deadline has not been reached yet.
     Pending,
-    /// Could not be judged.
+    /// The property could not be checked.
     Unknown,
 }
 
 impl PropertyStatus {
-    /// The word of `data-verdict`.
+    /// Returns the value for the `data-verdict` attribute.
     pub fn as_str(self) -> &'static str {
         match self {
             PropertyStatus::Holds => msg!("holds"),
@@ -58,31 +57,29 @@ impl PropertyStatus {
 /// The first violation of a property: the event, the nodes and the values.
 #[derive(Clone, Debug, Serialize)]
 pub struct Violation {
-    /// Which of the protocol's properties, by position.
+    /// The property's index in the protocol's list.
     pub property: usize,
-    /// The instant just after the event that violated it.
+    /// The instant just after the violating event.
     pub when: When,
-    /// The nodes concerned.
+    /// The nodes involved.
     pub nodes: Vec<NodeId>,
-    /// What is wrong, with the values.
+    /// A description of the violation, including the offending values.
     pub line: StoryLine,
 }
 
-/// A property and how it stands.
+/// A property and its current status.
 #[derive(Clone, Debug, Serialize)]
 pub struct Verdict {
-    /// The property.
     pub property: PropertyDescription,
-    /// How it stands.
     pub standing: PropertyStatus,
-    /// How it was violated, if it was.
+    /// The first violation, if any.
     pub violation: Option<Violation>,
-    /// What an `eventually` property is still waiting for, if the protocol says.
+    /// The condition that an `eventually` property is still waiting for, if the protocol describes it.
     #[serde(skip)]
     pub awaited: Option<StoryLine>,
 }
 
-/// Collects what monitors find after one event.
+/// Collects the monitors' findings after one event.
 #[derive(Debug, Default)]
 pub struct PropertyReport {
     pub(super) found: Vec<(usize, Vec<NodeId>, StoryLine)>,
@@ -92,22 +89,22 @@ pub struct PropertyReport {
 }
 
 impl PropertyReport {
-    /// Says that the property at this position is violated, by which nodes and how.
+    /// Reports a violation of the property at this index, with the nodes involved and an explanation.
     pub fn add_violation(&mut self, property: usize, nodes: &[NodeId], line: StoryLine) {
         self.found.push((property, nodes.to_vec(), line));
     }
 
-    /// Says that from here on it cannot be told whether the property at this position holds.
+    /// Reports that the property at this index can't be decided from now on.
     pub fn mark_undecided(&mut self, property: usize) {
         self.undecided.push(property);
     }
 
-    /// Ends the run with this event, for this reason. No input can make it continue.
+    /// Halts the run after this event. No input can resume it.
     pub fn halt(&mut self, reason: StoryLine) {
         self.halt = Some(reason);
     }
 
-    /// What is said of each violation.
+    /// Returns the explanation of each violation.
     pub fn violation_lines(&self) -> impl Iterator<Item = &StoryLine> {
         self.found.iter().map(|(_, _, line)| line)
     }
@@ -118,11 +115,11 @@ impl PropertyReport {
     }
 }
 
-/// Declares a protocol's properties, each as `NAME "Published Name": "what it says";`, or with
-/// `, eventually WITHIN` after it where it must hold this long (µs) after the last fault. A newer wording
-/// of the name follows the old one: `"Old Name" => "New Name"`.
+/// Declares a protocol's properties, each as `NAME "Published Name": "what it says";`. Append
+/// `, eventually WITHIN` for a property that must hold within that many µs of the last fault. To reword a
+/// name, write `"Old Name" => "New Name"`.
 ///
-/// It makes `PROPERTIES`, and of each name a constant for [`PropertyReport::add_violation`].
+/// Generates `PROPERTIES` and one constant per property, for use with [`PropertyReport::add_violation`].
 #[macro_export]
 macro_rules! properties {
     ($($(#[$doc:meta])* $name:ident $id:literal $(=> $text:literal)?: $about:expr $(, eventually $within:expr)?;)+) => {
@@ -141,39 +138,37 @@ macro_rules! properties {
     (@kind $within:expr) => { $crate::PropertyKind::Eventually($within) };
 }
 
-/// What monitors are shown after each event and fault.
+/// The state passed to the monitors after each event or fault.
 #[derive(Debug)]
 pub struct MonitorContext<'a, P: Protocol> {
-    /// The instant just after it.
+    /// The instant just after the event.
     pub when: When,
-    /// The node it happened at: only this one can have changed.
+    /// The node where the event happened. No other node can have changed.
     pub node: NodeId,
-    /// What that node's own clock says, µs.
+    /// The time on that node's own clock, in µs.
     pub local_time: Micros,
-    /// All nodes.
     pub nodes: &'a [NodeState<P>],
-    /// The configuration.
     pub config: &'a P::Config,
-    /// What clients asked and were told in it.
+    /// The client operations that began or ended in the event.
     pub operations: OperationUpdates<'a>,
-    /// Whether anything has gone wrong so far: a node, a clock, a message.
+    /// Whether any node, clock or message fault has occurred so far.
     pub faulty: bool,
     /// The simulator's logical clock for this node, which is exact whatever clocks the protocol keeps.
     pub clock: &'a LogicalClock,
 }
 
-/// A protocol's promises: its properties under their published names, judged after every event.
+/// The properties that a protocol guarantees, which are checked after every event.
 pub trait Properties: Protocol {
-    /// What the monitors remember; cloned with the world.
+    /// The monitors' state, which is cloned along with the world.
     type Monitors: Clone + Default;
 
-    /// What it promises.
     const PROPERTIES: &'static [PropertyDescription];
 
     /// Whether [`Properties::check_after_event`] is also called when a node is paused or resumes.
     const OBSERVES_PAUSES: bool = false;
 
-    /// The properties with this configuration: [`Properties::PROPERTIES`], unless the protocol is defined at run time.
+    /// Returns the properties for this configuration. These are [`Properties::PROPERTIES`], unless the
+    /// protocol is defined at run time.
     fn properties(_config: &Self::Config) -> &'static [PropertyDescription] {
         Self::PROPERTIES
     }
@@ -181,22 +176,24 @@ pub trait Properties: Protocol {
     fn is_crash_stop(_config: &Self::Config) -> bool {
         false
     }
-    /// For a protocol whose events can be very slow: the work that the run has taken so far, in interpreter steps. Such a protocol
-    /// must [halt](PropertyReport::halt) the run after a fixed number of them.
+    /// Returns the number of interpreter steps that the run has taken so far, for a protocol whose events can
+    /// be very slow. Such a protocol must [halt](PropertyReport::halt) the run after a fixed number of steps.
     fn steps_taken(_monitors: &Self::Monitors, _nodes: &[NodeState<Self>]) -> Option<u64> {
         None
     }
-    /// Judges the properties after an event; must cost a constant amount of work in the usual case.
+    /// Checks the properties after an event. Must take constant time in the common case.
     fn check_after_event(
         monitors: &mut Self::Monitors,
         seen: &MonitorContext<Self>,
         report: &mut PropertyReport,
     );
-    /// Whether the property at this position is promised with these settings; otherwise it is not judged or shown.
+    /// Whether the property at this index applies with these settings. A disabled property is neither checked
+    /// nor shown.
     fn is_property_enabled(_property: usize, _config: &Self::Config) -> bool {
         true
     }
-    /// Whether what its `eventually` properties assume is the case. If it isn't, a missed deadline refutes nothing.
+    /// Whether the assumptions behind the `eventually` properties hold. If they don't, a missed deadline is
+    /// not a violation.
     fn do_liveness_assumptions_hold(
         _slots: &[NodeState<Self>],
         _config: &Self::Config,
@@ -204,16 +201,16 @@ pub trait Properties: Protocol {
     ) -> bool {
         true
     }
-    /// Whether the `eventually` property at this position is fulfilled now.
+    /// Whether the `eventually` property at this index is currently fulfilled.
     fn is_liveness_fulfilled(_property: usize, _slots: &[NodeState<Self>], _config: &Self::Config) -> bool {
         true
     }
-    /// For an `eventually` property that has to come true again and again: since when it has been waited for, if it is.
-    /// It is violated when one wait lasts as long as the property allows after a fault.
+    /// Returns when the current wait began, for an `eventually` property that must be fulfilled repeatedly.
+    /// The property is violated if a single wait reaches its deadline.
     fn waiting_since(_property: usize, _monitors: &Self::Monitors) -> Option<Micros> {
         None
     }
-    /// What is missing during such a wait.
+    /// Describes the condition that a recurring `eventually` property is waiting for.
     fn describe_wait(_property: usize, _monitors: &Self::Monitors) -> Option<StoryLine> {
         None
     }

@@ -1,9 +1,11 @@
-//! The contract between a protocol and the world (sans I/O): its rules.
+//! The sans-I/O interface between a protocol and the simulator.
 //!
-//! A protocol's type is one node's volatile state. It is handed an event and a [`Context`], changes itself, and
-//! leaves effects in the context. It never reads a clock, a random source or the network by itself.
+//! A protocol's type holds one node's volatile state. Each handler receives an event and a [`Context`],
+//! updates the state and queues effects in the context. It never accesses a clock, a random source or the
+//! network directly.
 //!
-//! What it promises is [`Properties`](super::Properties), what people see of it and can do with it [`ProtocolView`](super::ProtocolView).
+//! A protocol's guarantees are in [`Properties`](super::Properties), and its display and commands are in
+//! [`ProtocolView`](super::ProtocolView).
 
 use super::byzantine::ByzantineFault;
 use super::history::{Operation, Outcome};
@@ -16,72 +18,69 @@ use super::value::StagePosition;
 use super::view::Message;
 use serde::Serialize;
 
-/// A member of the roster.
+/// Describes one node in the roster.
 #[derive(Clone, Debug)]
 pub struct NodeSpec<P: Protocol> {
-    /// What people call it: `n1`.
+    /// The display name, e.g. `n1`.
     pub name: String,
-    /// What kind of node sits here.
     pub kind: P::Kind,
-    /// The kind in a word: `server`, `client`.
+    /// A one-word name for the node's kind, e.g. `server` or `client`.
     pub role: &'static str,
-    /// Where it stands.
     pub place: StagePosition,
-    /// What is on its disk at first.
+    /// The initial contents of the node's disk.
     pub disk: P::Disk,
 }
 
 /// A node as monitors and overviews see it.
 #[derive(Clone, Debug, Serialize)]
 pub struct NodeState<P: Protocol> {
-    /// Volatile state; none = crashed.
+    /// The volatile state, or `None` while the node is crashed.
     pub state: Option<P>,
     /// Persistent state.
     pub disk: P::Disk,
-    /// Whether it runs.
+    /// Whether the node is up, crashed or paused.
     pub health: super::value::Health,
-    /// How it lies: the place in [`Protocol::BYZANTINE_FAULTS`], from 1; 0 = it is honest.
+    /// The node's fault, as a 1-based index into [`Protocol::BYZANTINE_FAULTS`], or 0 if the node is honest.
     pub fault: u8,
 }
 
 impl<P: Protocol> NodeState<P> {
-    /// How it lies, if it does.
+    /// Returns the node's Byzantine fault, if any.
     pub(super) fn byzantine_fault(&self) -> Option<&'static ByzantineFault> {
         P::BYZANTINE_FAULTS.get(usize::from(self.fault).checked_sub(1)?)
     }
 }
 
-/// A protocol's rules: who takes part, and what a node does with what happens to it.
+/// A protocol's logic: the nodes that take part, and how each node handles events.
 pub trait Protocol: Clone + Serialize + std::fmt::Debug + 'static {
     /// Kinds of node: server, client, coordinator…
     type Kind: Copy + std::fmt::Debug;
-    /// What nodes say to each other.
     type Message: Message + std::fmt::Debug;
-    /// A node's timers, by name: setting one again replaces it.
+    /// Identifies one of a node's timers. Setting a timer again replaces it.
     type Timer: Copy + PartialEq + Serialize + std::fmt::Debug;
-    /// What people can tell a node to do.
+    /// A command that the user can give to a node.
     type Command: std::fmt::Debug;
     /// Parameters and bug switches.
     type Config: Config + std::fmt::Debug;
-    /// What survives a crash.
+    /// The state that survives a crash.
     type Disk: Clone + Serialize + std::fmt::Debug;
 
-    /// What kind of channel links nodes.
+    /// The kind of channel that connects the nodes.
     const LINK_KIND: LinkKind = LinkKind::Datagram;
-    /// The ways in which its nodes can lie, if it is about that.
+    /// The Byzantine faults that this protocol's nodes can have, if any.
     const BYZANTINE_FAULTS: &'static [ByzantineFault] = &[];
 
-    /// Who takes part, in the order of their ids.
+    /// Returns the participating nodes, in id order.
     fn roster(config: &Self::Config) -> Vec<NodeSpec<Self>>;
-    /// Boot and restart alike: memory is new, `cx.disk` is what survived.
+    /// Creates a node's volatile state at boot or on restart. Only `cx.disk` survives a restart.
     fn start(kind: Self::Kind, cx: &mut Context<Self>) -> Self;
-    /// A message has arrived.
+    /// Handles an incoming message.
     fn on_message(&mut self, from: NodeId, message: Self::Message, cx: &mut Context<Self>);
-    /// A timer has fired; it is no longer set.
+    /// Handles an expired timer, which is no longer set.
     fn on_timer(&mut self, timer: Self::Timer, cx: &mut Context<Self>);
-    /// Somebody told this node to do something.
+    /// Handles a command from the user.
     fn on_command(&mut self, command: Self::Command, cx: &mut Context<Self>);
-    /// A stream link to `peer` broke: what was in flight on it is lost.
+    /// Handles a broken stream link to `peer`. Any messages in flight on the link are lost.
     fn on_disconnect(&mut self, _peer: NodeId, _cx: &mut Context<Self>) {}
 
     /// Delay rules that override the network's settings. The first match applies, and rules added to the run
@@ -89,8 +88,8 @@ pub trait Protocol: Clone + Serialize + std::fmt::Debug + 'static {
     fn delay_rules(_config: &Self::Config) -> Vec<DelayRule> {
         Vec::new()
     }
-    /// Whether an adversary that sees all nodes holds back a message that is about to arrive. It is asked again after the
-    /// network's longest delay, but only a few times: every message arrives eventually.
+    /// Whether an omniscient adversary holds back a message that is about to arrive. Called again after the
+    /// network's maximum delay, but only a few times, so every message arrives eventually.
     fn holds_back(
         _from: NodeId,
         _to: NodeId,
@@ -100,59 +99,59 @@ pub trait Protocol: Clone + Serialize + std::fmt::Debug + 'static {
     ) -> bool {
         false
     }
-    /// Whether a node is down when the run begins. That is no fault that is to heal before properties are judged.
+    /// Whether a node is down when the run begins. Property checks don't treat this as a fault that has to
+    /// heal first.
     fn is_initially_down(_node: NodeId, _config: &Self::Config) -> bool {
         false
     }
-    /// How a node's clock runs when the run begins: its offset (µs; no clock shows less than 0) and its drift (ppm).
+    /// Returns the initial offset (µs) and drift (ppm) of a node's clock. A clock never reads less than 0.
     fn initial_clock_skew(_node: NodeId, _config: &Self::Config) -> (i64, i32) {
         (0, 0)
     }
-    /// How a node lies when the run begins, if it does: one of [`Protocol::BYZANTINE_FAULTS`].
+    /// Returns a node's initial fault, if any, which must be one of [`Protocol::BYZANTINE_FAULTS`].
     fn initial_byzantine_fault(_node: NodeId, _config: &Self::Config) -> Option<&'static ByzantineFault> {
         None
     }
-    /// Whether messages wait until they are delivered by hand; asked at the start and when a parameter changes.
+    /// Whether messages are held until they are delivered by hand. Called at the start and whenever a
+    /// parameter changes.
     fn holds_messages(_config: &Self::Config) -> bool {
         false
     }
 }
 
-/// What a handler knows and may do. Effects take place when the handler returns, in the order in which it left
-/// them.
+/// A handler's interface to the simulator. Effects are applied in order after the handler returns.
 #[derive(Debug)]
 pub struct Context<'a, P: Protocol> {
     /// This node.
     pub me: NodeId,
-    /// This node's own clock, which may be off, µs.
+    /// The time on this node's own clock, in µs. The clock might be skewed.
     pub now: Micros,
-    /// The parameters.
     pub config: &'a P::Config,
-    /// Persistent state: what is written here survives a crash.
+    /// The persistent state, which survives a crash.
     pub disk: &'a mut P::Disk,
-    /// How this node lies, if it does.
+    /// This node's Byzantine fault, if any.
     pub fault: Option<&'static ByzantineFault>,
     pub(super) rng: &'a mut RandomStream,
     pub(super) out: &'a mut HandlerEffects<P>,
 }
 
-/// What a handler left to be done.
+/// The effects queued by a handler.
 #[derive(Debug)]
 pub(super) struct HandlerEffects<P: Protocol> {
-    /// Messages, until the world takes them.
+    /// Outgoing messages. Each becomes `None` once the world has taken it.
     pub sends: Vec<Option<P::Message>>,
     pub timers: Vec<(P::Timer, Option<Micros>)>,
     pub outbox: UntypedEffects,
-    /// The command that was read last.
+    /// The most recently parsed command.
     pub command: Option<P::Command>,
 }
 
-/// The part of it that knows no protocol.
+/// The protocol-independent part of a handler's effects.
 #[derive(Debug, Default)]
 pub(super) struct UntypedEffects {
-    /// Who the messages are for.
+    /// The receiver of each outgoing message.
     pub receivers: Vec<NodeId>,
-    /// Timers by their place in the node's table.
+    /// Timer changes, keyed by index in the node's timer table.
     pub timers: Vec<(u16, Option<Micros>)>,
     pub lines: Vec<StoryLine>,
     pub invoked: Vec<Operation>,
@@ -161,7 +160,7 @@ pub(super) struct UntypedEffects {
     pub ended: Vec<u32>,
     /// The id of the next operation.
     pub next_operation: u32,
-    /// Whether anybody reads the story.
+    /// Whether the story is being recorded.
     pub listening: bool,
 }
 
@@ -183,17 +182,17 @@ impl<P: Protocol> Context<'_, P> {
         self.out.sends.push(Some(message));
     }
 
-    /// Sets a timer to fire after so many µs of this node's clock; setting it again replaces it.
+    /// Sets a timer to fire after `after` µs on this node's clock, replacing any earlier deadline.
     pub fn set_timer(&mut self, timer: P::Timer, after: Micros) {
         self.out.timers.push((timer, Some(after)));
     }
 
-    /// Stops a timer; nothing happens when it is not set.
+    /// Cancels a timer. Does nothing if the timer is not set.
     pub fn cancel_timer(&mut self, timer: P::Timer) {
         self.out.timers.push((timer, None));
     }
 
-    /// A random whole number in `low..=high`, from this node's own stream.
+    /// Returns a random integer in `low..=high` from this node's own random stream.
     pub fn random(&mut self, low: u64, high: u64) -> u64 {
         self.rng.random_in_range(low, high)
     }
@@ -204,7 +203,7 @@ impl<P: Protocol> Context<'_, P> {
         these.get(self.random(0, last as u64) as usize)
     }
 
-    /// A uniformly random node among the first `count`, other than `but` unless that is the only one.
+    /// Picks one of the first `count` nodes uniformly at random, excluding `but` unless it is the only node.
     pub fn random_node(&mut self, count: u64, but: Option<NodeId>) -> NodeId {
         let Some(but) = but.map(|but| u64::from(but.0)).filter(|but| count > 1 && *but < count) else {
             return NodeId(self.random(0, count - 1) as u16);
@@ -213,17 +212,17 @@ impl<P: Protocol> Context<'_, P> {
         NodeId((drawn + u64::from(drawn >= but)) as u16)
     }
 
-    /// Whether this node lies, and in this way.
+    /// Whether this node has the given Byzantine fault.
     pub fn has_byzantine_fault(&self, lie: &ByzantineFault) -> bool {
         self.fault.is_some_and(|mine| mine.id == lie.id)
     }
 
-    /// True with the given chance.
+    /// Returns `true` with the given probability.
     pub fn random_bool(&mut self, chance: Probability) -> bool {
         self.rng.random_bool(chance)
     }
 
-    /// Whether anybody reads the story: `narrate!` asks before it puts a sentence together.
+    /// Whether the story is being recorded. `narrate!` checks this before building a sentence.
     pub fn is_story_recorded(&self) -> bool {
         self.out.outbox.listening
     }
@@ -233,7 +232,8 @@ impl<P: Protocol> Context<'_, P> {
         self.out.outbox.lines.push(line);
     }
 
-    /// A client operation begins; returns its number for [`Context::end_operation`].
+    /// Records the start of a client operation and returns its number, to be passed to
+    /// [`Context::end_operation`].
     pub fn begin_operation(&mut self, f: &'static str, key: &str, value: Option<&str>) -> u32 {
         let (key, value) = (key.to_owned(), value.map(str::to_owned));
         let client = self.me;
@@ -250,7 +250,7 @@ impl<P: Protocol> Context<'_, P> {
         self.out.outbox.next_operation - 1
     }
 
-    /// A client operation ends.
+    /// Records the outcome of a client operation.
     pub fn end_operation(&mut self, operation: u32, outcome: Outcome) {
         self.out.outbox.answered.push((operation, outcome));
     }

@@ -1,34 +1,33 @@
-//! The event queue: a heap of keys that knows no message types, so that it is compiled once for all protocols.
+//! The event queue. Its entries don't depend on message types, so it is compiled once for all protocols.
 
 use super::ids::{Micros, NodeId};
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
-/// What a key stands for.
+/// The event that a queue entry refers to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum QueuedEvent {
-    /// The flight in this slot arrives.
+    /// The in-flight message in this slot arrives.
     Flight(u32),
-    /// The timer in this place of the node's table fires.
+    /// The timer at this index in the node's timer table fires.
     Timer(NodeId, u16),
     /// The node boots.
     Start(NodeId),
-    /// The node learns that its stream to the other broke.
+    /// The first node learns that its stream to the second has broken.
     Disconnect(NodeId, NodeId),
 }
 
-/// When something is due; `seq` orders what is due at the same time, and tells stale keys from valid ones.
+/// An event and its due time. `seq` breaks ties and is also used to detect stale entries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct QueueEntry {
-    /// Simulated time, µs.
+    /// The due time, in simulated µs.
     pub at: Micros,
-    /// Order of creation.
+    /// A sequence number that increases in order of creation.
     pub seq: u64,
-    /// What.
     pub due: QueuedEvent,
 }
 
-/// Keys in the order in which they fall due.
+/// A priority queue of events, ordered by due time.
 #[derive(Clone, Debug, Default)]
 pub struct Queue {
     heap: BinaryHeap<Reverse<QueueEntry>>,
@@ -36,28 +35,27 @@ pub struct Queue {
 }
 
 impl Queue {
-    /// A fresh sequence number.
+    /// Allocates a new sequence number.
     pub fn next_seq(&mut self) -> u64 {
         self.seq += 1;
         self.seq
     }
 
-    /// The last number that was given.
+    /// Returns the most recently allocated sequence number.
     pub fn last_seq(&self) -> u64 {
         self.seq
     }
 
-    /// Adds a key.
     pub fn push(&mut self, at: Micros, seq: u64, due: QueuedEvent) {
         self.heap.push(Reverse(QueueEntry { at, seq, due }));
     }
 
-    /// The first key.
+    /// Returns the earliest entry without removing it.
     pub fn peek(&self) -> Option<QueueEntry> {
         self.heap.peek().map(|key| key.0)
     }
 
-    /// Takes the first key.
+    /// Removes and returns the earliest entry.
     pub fn pop(&mut self) -> Option<QueueEntry> {
         self.heap.pop().map(|key| key.0)
     }

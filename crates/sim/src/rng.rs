@@ -1,14 +1,14 @@
-//! Random draws. Every draw is an integer from PCG-32, so a run is the same on every machine.
+//! Deterministic random numbers. Every draw is an integer from PCG-32, so a run is the same on every machine.
 //!
-//! A node has one stream of its own. What the network does to a message is a keyed function of the seed and the
-//! message's name, with the same number of draws for each, so that dropping one message changes no other.
+//! Each node has its own stream. The network's draws for a message depend only on the seed and the message's
+//! id, so dropping one message doesn't affect the draws for any other.
 
 use super::ids::{Micros, NodeId};
 use rand::{Rng, RngExt};
 use rand_pcg::Pcg32;
 use serde::{Deserialize, Serialize};
 
-/// One part in this many is the unit of a [`Probability`].
+/// The denominator of a [`Probability`].
 const MILLION: u32 = 1_000_000;
 
 /// A probability in parts per million.
@@ -16,7 +16,7 @@ const MILLION: u32 = 1_000_000;
 pub struct Probability(pub u32);
 
 impl Probability {
-    /// Whether a uniform 32-bit draw falls within this chance.
+    /// Whether a uniform 32-bit draw counts as a success at this probability.
     pub fn is_hit_by_draw(self, draw: u32) -> bool {
         (u64::from(draw) * u64::from(MILLION)) >> 32 < u64::from(self.0)
     }
@@ -27,36 +27,36 @@ impl Probability {
 pub struct RandomStream(#[serde(serialize_with = "state")] Pcg32);
 
 fn state<S: serde::Serializer>(rng: &Pcg32, serializer: S) -> Result<S::Ok, S::Error> {
-    // PCG does not show its state: the next number stands for it.
+    // PCG doesn't expose its state, so serialise its next output instead.
     serializer.serialize_u64(rng.clone().next_u64())
 }
 
 impl RandomStream {
-    /// The stream of `node` in the run of `seed`.
+    /// Creates the stream for `node` in the run with this `seed`.
     pub fn new(seed: u64, node: NodeId) -> Self {
-        // Streams of PCG that begin in the same state are correlated, so the node is in the state as well.
+        // PCG streams that start from the same state are correlated, so mix the node id into the state too.
         RandomStream(Pcg32::new(scramble_bits(seed ^ scramble_bits(u64::from(node.0))), u64::from(node.0)))
     }
 
-    /// A whole number in `low..=high`, every one as likely.
+    /// Returns a uniformly random integer in `low..=high`.
     pub fn random_in_range(&mut self, low: u64, high: u64) -> u64 {
         if low >= high { low } else { self.0.random_range(low..=high) }
     }
 
-    /// True with the given chance.
+    /// Returns `true` with the given probability.
     pub fn random_bool(&mut self, chance: Probability) -> bool {
         chance.is_hit_by_draw(self.0.next_u32())
     }
 }
 
-/// The draws that decide one message's journey: always these, whether they are used or not.
+/// The random draws that decide a message's fate. All are drawn, whether or not they are used.
 #[derive(Clone, Copy, Debug)]
 pub struct MessageRandomDraws {
     /// Decides the delay.
     pub delay: u64,
-    /// Decides whether it is lost.
+    /// Decides whether the message is lost.
     pub loss: u32,
-    /// Decides whether the network duplicates it.
+    /// Decides whether the message is duplicated.
     pub duplicate: u32,
     /// Decides the duplicate's delay.
     pub duplicate_delay: u64,
@@ -65,13 +65,13 @@ pub struct MessageRandomDraws {
 }
 
 impl MessageRandomDraws {
-    /// The draw that decides its delay, alone: all that is needed where nothing is lost or doubled.
+    /// Returns only the draw for a message's delay, which is enough when there is no loss or duplication.
     #[inline]
     pub fn delay_draw(seed: u64, from: NodeId, to: NodeId, nth: u64) -> u64 {
         message_rng(seed, from, to, nth).next_u64()
     }
 
-    /// The draws of the `nth` message on the link `from → to`.
+    /// Returns the draws for the `nth` message on the link `from → to`.
     pub fn for_message(seed: u64, from: NodeId, to: NodeId, nth: u64) -> Self {
         let mut rng = message_rng(seed, from, to, nth);
         MessageRandomDraws {
@@ -84,7 +84,7 @@ impl MessageRandomDraws {
     }
 }
 
-/// The numbers of the `nth` message on the link `from → to`.
+/// Creates the generator for the `nth` message on the link `from → to`.
 fn message_rng(seed: u64, from: NodeId, to: NodeId, nth: u64) -> Pcg32 {
     let link = u64::from(from.0) << 16 | u64::from(to.0);
     Pcg32::new(scramble_bits(seed ^ scramble_bits(nth ^ scramble_bits(link))), link)
@@ -103,45 +103,42 @@ pub fn scramble_bits(key: u64) -> u64 {
 pub enum DelayDistribution {
     /// Uniform over `min..=max`.
     Uniform {
-        /// Shortest, µs.
+        /// The minimum delay, in µs.
         min: Micros,
-        /// Longest, µs.
+        /// The maximum delay, in µs.
         max: Micros,
     },
     /// Exponential with the given mean, µs.
-    Exponential {
-        /// Mean, µs.
-        mean: Micros,
-    },
+    Exponential { mean: Micros },
     /// Pareto with scale `min` (µs) and shape `alpha_milli / 1000`.
     Pareto {
-        /// Shortest, µs.
+        /// The minimum delay, in µs.
         min: Micros,
-        /// Shape in thousandths.
+        /// The shape parameter, in thousandths.
         alpha_milli: u32,
     },
-    /// Pareto for a share of the messages, exponential for the others: a body and a tail, as latencies of production
-    /// systems were fitted by Bailis et al. (*Probabilistically Bounded Staleness*, 2012, table 3).
+    /// Pareto for a share of the messages and exponential for the rest. Bailis et al. fitted this model to
+    /// production latencies (*Probabilistically Bounded Staleness*, 2012, table 3).
     Mixture {
-        /// How many are Pareto, in thousandths of a per cent.
+        /// The share of Pareto-distributed messages, in thousandths of a per cent.
         share_milli: u32,
-        /// The shortest of those, µs.
+        /// The minimum delay of the Pareto part, in µs.
         min: Micros,
-        /// Their shape in thousandths.
+        /// The shape parameter of the Pareto part, in thousandths.
         alpha_milli: u32,
-        /// The mean of the others, µs.
+        /// The mean of the exponential part, in µs.
         mean: Micros,
     },
 }
 
-/// All messages, as a share in thousandths of a per cent.
+/// 100%, in thousandths of a per cent.
 const WHOLE_MILLI: u32 = 100_000;
 
-/// The longest delay, µs: a day.
+/// The maximum delay: one day, in µs.
 pub const DELAY_MAX: Micros = 86_400_000_000;
 
 impl DelayDistribution {
-    /// Whether its times are no longer than [`DELAY_MAX`], and a share no more than the whole.
+    /// Whether all time parameters are at most [`DELAY_MAX`] and a mixture's share is at most 100%.
     pub fn is_within_limits(self) -> bool {
         match self {
             DelayDistribution::Uniform { max: longest, .. }
@@ -153,7 +150,7 @@ impl DelayDistribution {
         }
     }
 
-    /// The delay that a uniform 64-bit draw stands for, µs.
+    /// Maps a uniform 64-bit draw to a delay in µs.
     pub fn sample(self, draw: u64) -> Micros {
         match self {
             DelayDistribution::Uniform { min, max } => {
@@ -165,7 +162,8 @@ impl DelayDistribution {
                 round(min as f64 * libm::pow(unit(draw), -1000.0 / f64::from(alpha_milli.max(1))))
             }
             DelayDistribution::Mixture { share_milli, min, alpha_milli, mean } => {
-                // One draw decides both: its place on its side of the border is again uniform.
+                // One draw picks both the component and the delay: rescaled to its side of `border`, the draw
+                // is still uniform.
                 let border = (u128::from(share_milli) << 64) / u128::from(WHOLE_MILLI);
                 let draw = u128::from(draw);
                 if draw < border {
@@ -179,12 +177,12 @@ impl DelayDistribution {
     }
 }
 
-/// A draw as a number in (0, 1].
+/// Maps a draw to a number in (0, 1].
 fn unit(draw: u64) -> f64 {
     ((draw >> 11) + 1) as f64 / (1_u64 << 53) as f64
 }
 
-/// To the nearest µs, at most a day: a tail must not overflow a clock.
+/// Rounds to the nearest µs and caps the result at one day, so that a long tail can't overflow a clock.
 fn round(delay: f64) -> Micros {
     libm::round(delay).clamp(0.0, DELAY_MAX as f64) as Micros
 }
@@ -217,7 +215,7 @@ mod tests {
     const PINNED_DRAWS: (u32, u32, u32) = (1_078_566_156, 2_155_388_313, 21_483_914);
     const PINNED_DELAYS: [u64; 5] = [11_313, 20_301, 38_706, 2_122, 13_431];
 
-    /// The mean of a mixture is the mean of its parts, each by its share.
+    /// The mean of a mixture is the weighted mean of its components.
     #[test]
     fn a_mixture_is_of_its_parts() {
         let mut rng = RandomStream::new(3, NodeId(0));
@@ -231,7 +229,7 @@ mod tests {
             alpha_milli: 10_000,
             mean: 602,
         };
-        // A Pareto's mean is min · α / (α − 1).
+        // The mean of a Pareto distribution is min · α / (α − 1).
         let (pareto, exponential) = (235.0 * 10.0 / 9.0, 602.0);
         for share in [0.0, 0.38, 0.9122, 1.0] {
             let (found, wanted) =
@@ -241,7 +239,7 @@ mod tests {
         assert!(mixture(100_000).is_within_limits() && !mixture(100_001).is_within_limits());
     }
 
-    /// The first draws of two nodes, over many seeds, have nothing to do with each other.
+    /// Across many seeds, the first draws of two nodes are uncorrelated.
     #[test]
     fn streams_are_independent() {
         let draw =

@@ -1,17 +1,17 @@
-//! A large sorted map in shared chunks, so that forking a world does not copy what it has gathered in hours.
+//! A sorted map stored in shared chunks, so that forking a world doesn't copy hours of accumulated data.
 
 use serde::ser::SerializeMap;
 use serde::{Serialize, Serializer};
 use std::rc::Rc;
 
-/// Entries per chunk, at most.
+/// The maximum number of entries per chunk.
 const CHUNK: usize = 128;
 
-/// A map that is cheap to clone: only the chunk that is written to is copied. For up to some hundred entries
-/// [`super::SortedMap`] is smaller and quicker.
+/// A copy-on-write map that is cheap to clone: a write copies only the affected chunk. Up to a few hundred
+/// entries, [`super::SortedMap`] is smaller and faster.
 #[derive(Clone, Debug)]
 pub struct SharedMap<K, V> {
-    /// Sorted, and none of them empty.
+    /// The chunks, sorted by key. No chunk is empty.
     chunks: Vec<Rc<Vec<(K, V)>>>,
     len: usize,
 }
@@ -23,7 +23,8 @@ impl<K, V> Default for SharedMap<K, V> {
 }
 
 impl<K: Ord + Clone, V: Clone> SharedMap<K, V> {
-    /// The chunk in which a key is or belongs, and its place there.
+    /// Returns the index of the chunk where `key` belongs, and the result of a binary search within that
+    /// chunk.
     fn place(&self, key: &K) -> (usize, Result<usize, usize>) {
         let after = self.chunks.partition_point(|chunk| chunk.first().is_some_and(|(first, _)| first <= key));
         let chunk = after.saturating_sub(1);
@@ -31,24 +32,22 @@ impl<K: Ord + Clone, V: Clone> SharedMap<K, V> {
         (chunk, self.chunks.get(chunk).map_or(Err(0), place))
     }
 
-    /// What is under `key`.
     pub fn get(&self, key: &K) -> Option<&V> {
         let (chunk, Ok(place)) = self.place(key) else { return None };
         Some(&self.chunks[chunk][place].1)
     }
 
-    /// Whether something is under `key`.
     pub fn contains(&self, key: &K) -> bool {
         self.place(key).1.is_ok()
     }
 
-    /// What is under `key`, to be changed.
+    /// Returns a mutable reference to the value for `key`, copying its chunk first if the chunk is shared.
     pub fn get_mut(&mut self, key: &K) -> Option<&mut V> {
         let (chunk, Ok(place)) = self.place(key) else { return None };
         Some(&mut Rc::make_mut(&mut self.chunks[chunk])[place].1)
     }
 
-    /// Puts `value` under `key`.
+    /// Inserts `value` for `key`, replacing any existing value.
     pub fn insert(&mut self, key: K, value: V) {
         match self.place(&key) {
             (chunk, Ok(place)) => Rc::make_mut(&mut self.chunks[chunk])[place].1 = value,
@@ -56,14 +55,14 @@ impl<K: Ord + Clone, V: Clone> SharedMap<K, V> {
         }
     }
 
-    /// Adds an entry in its place; a chunk that is full is parted first.
+    /// Inserts a new entry at index `place` of a chunk, splitting the chunk first if it is full.
     fn add(&mut self, chunk: usize, place: usize, entry: (K, V)) {
         self.len += 1;
         let Some(entries) = self.chunks.get_mut(chunk) else { return self.chunks.push(Rc::new(vec![entry])) };
         if entries.len() < CHUNK {
             return Rc::make_mut(entries).insert(place, entry);
         }
-        // Keys mostly come in order: then the full chunk stays as it is.
+        // Keys mostly arrive in ascending order, so leave the full chunk intact when appending.
         let half = if place == CHUNK { CHUNK } else { CHUNK / 2 };
         let mut rest = Rc::make_mut(entries).split_off(half);
         match place.checked_sub(half) {
@@ -73,24 +72,22 @@ impl<K: Ord + Clone, V: Clone> SharedMap<K, V> {
         self.chunks.insert(chunk + 1, Rc::new(rest));
     }
 
-    /// How many entries there are.
     pub fn len(&self) -> usize {
         self.len
     }
 
-    /// Whether there are none.
     pub fn is_empty(&self) -> bool {
         self.len == 0
     }
 
-    /// The entries in order.
+    /// Iterates over the entries in key order.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = &(K, V)> {
         self.chunks.iter().flat_map(|chunk| chunk.iter())
     }
 }
 
 impl<K: Ord + Copy, V: Clone + Default> SharedMap<K, V> {
-    /// What is under `key`, to be changed; its default when there was nothing.
+    /// Returns a mutable reference to the value for `key`, inserting the default if the key is absent.
     pub fn get_or_insert_default(&mut self, key: K) -> &mut V {
         if !self.contains(&key) {
             self.insert(key, V::default());
@@ -107,10 +104,10 @@ impl<K: Ord + Clone, V: Clone> FromIterator<(K, V)> for SharedMap<K, V> {
     }
 }
 
-/// The same bytes as of any other map.
+/// Serialises to the same bytes as any other map.
 impl<K: Serialize, V: Serialize> Serialize for SharedMap<K, V> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        // The length is given: postcard writes it first.
+        // Postcard writes the length first, so it has to be known up front.
         let mut map = serializer.serialize_map(Some(self.len))?;
         let mut entries = self.chunks.iter().flat_map(|chunk| chunk.iter());
         entries.try_for_each(|(key, value)| map.serialize_entry(key, value))?;

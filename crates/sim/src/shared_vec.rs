@@ -7,16 +7,16 @@ use std::rc::Rc;
 /// Entries per chunk. A fork followed by a push copies at most this many.
 const CHUNK: usize = 64;
 
-/// More points than this no curve can show.
+/// The maximum number of points worth keeping for a curve.
 const POINTS_MAX: usize = 4_000;
 
-/// A list that is cheap to clone: full chunks are shared, and only a chunk that is written to is copied.
+/// A list that is cheap to clone: chunks are shared, and a write copies only the affected chunk.
 ///
-/// Its oldest entries can be forgotten. The others keep their indices.
+/// The oldest entries can be pruned without changing the indices of the rest.
 #[derive(Clone, Debug)]
 pub struct SharedVec<T> {
     chunks: Vec<Rc<Vec<T>>>,
-    /// The index of the oldest entry that is kept.
+    /// The index of the oldest retained entry.
     first: usize,
     len: usize,
 }
@@ -28,38 +28,37 @@ impl<T> Default for SharedVec<T> {
 }
 
 impl<T: Clone> SharedVec<T> {
-    /// An empty list.
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// An empty list that goes on after `len` entries that are forgotten.
+    /// Creates a list that behaves as if its first `len` entries had been pruned.
     pub fn starting_at_index(len: usize) -> Self {
         SharedVec { chunks: Vec::new(), first: len, len }
     }
 
-    /// The index of the oldest entry that is not forgotten.
+    /// Returns the index of the oldest entry that has not been pruned.
     pub fn first_kept_index(&self) -> usize {
         self.first
     }
 
-    /// How many entries there are, forgotten ones included: one more than the index of the newest.
+    /// Returns the number of entries, including pruned ones.
     pub fn len(&self) -> usize {
         self.len
     }
 
-    /// Whether there never was one.
+    /// Whether the list has no entries, not even pruned ones.
     pub fn is_empty(&self) -> bool {
         self.len == 0
     }
 
-    /// The entry at `index`, from 0, unless it is forgotten.
+    /// Returns the entry at `index`, or `None` if it is out of bounds or has been pruned.
     pub fn get(&self, index: usize) -> Option<&T> {
         let place = index.checked_sub(self.first)?;
         self.chunks.get(place / CHUNK)?.get(place % CHUNK)
     }
 
-    /// The entry at `index`, to be changed; copies its chunk when it is shared.
+    /// Returns a mutable reference to the entry at `index`, copying its chunk first if the chunk is shared.
     pub fn get_mut(&mut self, index: usize) -> Option<&mut T> {
         let place = index.checked_sub(self.first)?;
         Rc::make_mut(self.chunks.get_mut(place / CHUNK)?).get_mut(place % CHUNK)
@@ -81,7 +80,7 @@ impl<T: Clone> SharedVec<T> {
         self.len += 1;
     }
 
-    /// Appends a point of a curve. When there are too many points, every second one is left out.
+    /// Appends a point to a curve, first dropping every other point if the curve has grown too long.
     pub fn push_with_downsampling(&mut self, point: T) {
         if self.len >= POINTS_MAX {
             *self = self.iter().step_by(2).cloned().collect();
@@ -104,19 +103,19 @@ impl<T: Clone> SharedVec<T> {
         }
     }
 
-    /// Forgets entries before `index`, as far as whole chunks consist of them.
+    /// Prunes the entries before `index`. Only whole chunks are dropped, so a few entries can remain.
     pub fn forget_before(&mut self, index: usize) {
         let chunks = index.min(self.len).saturating_sub(self.first) / CHUNK;
         self.chunks.drain(..chunks);
         self.first += chunks * CHUNK;
     }
 
-    /// The entries that are not forgotten, in order.
+    /// Iterates over the retained entries in order.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = &T> {
         self.chunks.iter().flat_map(|chunk| chunk.iter())
     }
 
-    /// The entries from `start` (counted from 0) on, or from the oldest that is not forgotten.
+    /// Iterates over the retained entries from index `start` onwards.
     pub fn iter_from(&self, start: usize) -> impl Iterator<Item = &T> {
         let start = start.saturating_sub(self.first);
         let first = start / CHUNK;
@@ -137,7 +136,7 @@ impl<T: Clone> FromIterator<T> for SharedVec<T> {
 
 impl<T: Serialize + Clone> Serialize for SharedVec<T> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        // The length is given: postcard writes it first.
+        // Postcard writes the length first, so it has to be known up front.
         let mut seq = serializer.serialize_seq(Some(self.len - self.first))?;
         self.iter().try_for_each(|entry| seq.serialize_element(entry))?;
         seq.end()

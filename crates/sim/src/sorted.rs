@@ -1,16 +1,17 @@
-//! Small maps and sets as sorted lists, and the one sort.
+//! Small maps and sets backed by sorted vectors, and a single shared sort routine.
 //!
-//! In WebAssembly every kind of B-tree and every kind of element that is sorted costs several KB; a sorted list costs
-//! next to nothing, and up to some thousand entries it is no slower.
+//! In WebAssembly, each instantiation of a B-tree or a sort adds several KB of code. A sorted vector adds
+//! almost nothing, and is no slower up to a few thousand entries.
 
 use serde::{Serialize, Serializer};
 use std::borrow::Borrow;
 
-/// A map as a list sorted by key. Entries that come in order are appended; others move what follows them.
+/// A map backed by a vector sorted by key. Inserting in key order appends; any other insertion shifts the
+/// later entries.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SortedMap<K, V>(Vec<(K, V)>);
 
-/// A set as a sorted list.
+/// A set backed by a sorted vector.
 pub type SortedSet<K> = SortedMap<K, ()>;
 
 impl<K, V> Default for SortedMap<K, V> {
@@ -30,7 +31,6 @@ impl<K: Ord, V> SortedMap<K, V> {
         }
     }
 
-    /// What is under `key`.
     pub fn get<Q: Ord + ?Sized>(&self, key: &Q) -> Option<&V>
     where
         K: Borrow<Q>,
@@ -38,7 +38,6 @@ impl<K: Ord, V> SortedMap<K, V> {
         Some(&self.0[self.place(key).ok()?].1)
     }
 
-    /// Whether something is under `key`.
     pub fn contains<Q: Ord + ?Sized>(&self, key: &Q) -> bool
     where
         K: Borrow<Q>,
@@ -46,7 +45,7 @@ impl<K: Ord, V> SortedMap<K, V> {
         self.place(key).is_ok()
     }
 
-    /// Puts `value` under `key`.
+    /// Inserts `value` for `key`, replacing any existing value.
     pub fn insert(&mut self, key: K, value: V) {
         match self.place(&key) {
             Ok(place) => self.0[place].1 = value,
@@ -54,7 +53,7 @@ impl<K: Ord, V> SortedMap<K, V> {
         }
     }
 
-    /// Takes out what is under `key`.
+    /// Removes `key` and returns its value, if any.
     pub fn remove<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<V>
     where
         K: Borrow<Q>,
@@ -63,7 +62,6 @@ impl<K: Ord, V> SortedMap<K, V> {
         Some(self.0.remove(place).1)
     }
 
-    /// What is under `key`, to be changed.
     pub fn get_mut<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<&mut V>
     where
         K: Borrow<Q>,
@@ -72,14 +70,14 @@ impl<K: Ord, V> SortedMap<K, V> {
         Some(&mut self.0[place].1)
     }
 
-    /// Keeps the entries that `keep` says, which may change their values.
+    /// Retains only the entries for which `keep` returns `true`. The predicate can also modify the values.
     pub fn retain(&mut self, mut keep: impl FnMut(&K, &mut V) -> bool) {
         self.0.retain_mut(|(key, value)| keep(key, value));
     }
 }
 
 impl<K: Ord, V: Default> SortedMap<K, V> {
-    /// What is under `key`, to be changed; its default when there was nothing.
+    /// Returns a mutable reference to the value for `key`, inserting the default if the key is absent.
     pub fn get_or_insert_default(&mut self, key: K) -> &mut V {
         let place = self.place(&key).unwrap_or_else(|place| {
             self.0.insert(place, (key, V::default()));
@@ -90,22 +88,20 @@ impl<K: Ord, V: Default> SortedMap<K, V> {
 }
 
 impl<K, V> SortedMap<K, V> {
-    /// How many entries there are.
     pub fn len(&self) -> usize {
         self.0.len()
     }
 
-    /// Whether there are none.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// The entries in order.
+    /// Iterates over the entries in key order.
     pub fn iter(&self) -> std::slice::Iter<'_, (K, V)> {
         self.0.iter()
     }
 
-    /// The values in order of their keys, to be changed.
+    /// Iterates mutably over the values in key order.
     pub fn values_mut(&mut self) -> impl Iterator<Item = &mut V> {
         self.0.iter_mut().map(|(_, value)| value)
     }
@@ -129,7 +125,7 @@ impl<K, V> IntoIterator for SortedMap<K, V> {
     }
 }
 
-/// Fast for keys that come in ascending order.
+/// Fast if the keys are already in ascending order.
 impl<K: Ord> FromIterator<K> for SortedSet<K> {
     fn from_iter<I: IntoIterator<Item = K>>(keys: I) -> Self {
         let mut set = SortedSet::default();
@@ -138,7 +134,7 @@ impl<K: Ord> FromIterator<K> for SortedSet<K> {
     }
 }
 
-/// Fast for keys that come in ascending order.
+/// Fast if the keys are already in ascending order.
 impl<K: Ord, V> FromIterator<(K, V)> for SortedMap<K, V> {
     fn from_iter<I: IntoIterator<Item = (K, V)>>(entries: I) -> Self {
         let mut map = SortedMap::default();
@@ -147,21 +143,21 @@ impl<K: Ord, V> FromIterator<(K, V)> for SortedMap<K, V> {
     }
 }
 
-/// The same bytes as of any other map.
+/// Serialises to the same bytes as any other map.
 impl<K: Serialize, V: Serialize> Serialize for SortedMap<K, V> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.collect_map(self.0.iter().map(|(key, value)| (key, value)))
     }
 }
 
-/// The places of the keys in ascending order, equal ones as they come.
+/// Returns the indices that sort `keys` in ascending order. The sort is stable.
 pub fn sorted_indices(keys: impl IntoIterator<Item = u64>) -> Vec<usize> {
     let mut keyed: Vec<(u64, usize)> = keys.into_iter().zip(0..).collect();
     keyed.sort_unstable();
     keyed.into_iter().map(|(_, place)| place).collect()
 }
 
-/// A number that orders as `value` does among all that are not NaN.
+/// Maps a float to an integer with the same ordering. `value` must not be NaN.
 pub fn float_sort_key(value: f64) -> u64 {
     let bits = (value + 0.0).to_bits();
     if bits >> 63 == 0 { bits | 1 << 63 } else { !bits }

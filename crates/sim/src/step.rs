@@ -1,39 +1,38 @@
-//! One handler call outside a world: for model checkers, which go through every order of events instead of one.
+//! Runs a single handler outside a world, for model checkers that explore every ordering of events.
 //!
-//! There is no time and no chance here: the clock stands at 0, and the node draws the first numbers of a fresh stream in
-//! every call, so that the same node does the same in the same event. What the handler leaves is handed back; nothing
-//! is carried out.
+//! The clock always reads 0 and each call gets a fresh random stream, so the same state and event always give
+//! the same result. The handler's effects are returned rather than applied.
 
 use super::ids::{Micros, NodeId};
 use super::protocol::{Context, HandlerEffects, NodeState, Protocol};
 use super::rng::RandomStream;
 use super::value::Health;
 
-/// What happens to a node.
+/// An event for a node to handle.
 #[derive(Debug)]
 pub enum NodeEvent<P: Protocol> {
-    /// It boots or restarts: memory is new, the disk is what survived.
+    /// The node boots or restarts. Only its disk survives a restart.
     Start(P::Kind),
     /// A message arrives.
     Message(NodeId, P::Message),
-    /// A timer fires; it is no longer set.
+    /// A timer fires and is no longer set.
     Timer(P::Timer),
-    /// Somebody tells it to do something.
+    /// The user gives the node a command.
     Command(P::Command),
     /// The stream link to this node broke.
     Disconnect(NodeId),
 }
 
-/// What a handler left to be done, in its order.
+/// The effects queued by a handler, in order.
 #[derive(Debug)]
 pub struct StepEffects<P: Protocol> {
     /// Messages, each with its receiver.
     pub sends: Vec<(NodeId, P::Message)>,
-    /// Timers set to fire after so many µs, or stopped.
+    /// Timer changes: a delay in µs, or `None` to cancel the timer.
     pub timers: Vec<(P::Timer, Option<Micros>)>,
 }
 
-/// Lets a node handle one event. A crashed node handles nothing but its start.
+/// Runs a node's handler for one event. A crashed node ignores every event except `Start`.
 pub fn run_one_handler<P: Protocol>(
     me: NodeId,
     slot: &mut NodeState<P>,

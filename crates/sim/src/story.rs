@@ -1,13 +1,13 @@
-//! The story: one plain sentence per event that matters, as a template and its arguments.
+//! The story of a run: one sentence per significant event, stored as a template and its arguments.
 
 use super::value::Value;
 use netsplit_text::{Label, tr};
 use serde::Serialize;
 
-/// A sentence with holes `{0}`, `{1}`…, known by its id.
+/// A sentence template with placeholders `{0}`, `{1}` and so on.
 #[derive(Debug)]
 pub struct StoryTemplate {
-    /// Stable id, the protocol and a word: `world.crashed`.
+    /// A stable id made of the protocol's name and a word, e.g. `world.crashed`.
     pub id: &'static str,
     /// The sentence in English, written for a learner.
     pub text: &'static str,
@@ -15,18 +15,19 @@ pub struct StoryTemplate {
     pub milestone: Option<Label>,
 }
 
-/// A template with `N` holes, made by `story!`: a sentence with too few or too many values does not compile.
+/// A template with `N` placeholders, created by `story!`. Passing the wrong number of values is a compile
+/// error.
 #[derive(Debug)]
 pub struct ArityCheckedTemplate<const N: usize>(pub StoryTemplate);
 
 impl<const N: usize> ArityCheckedTemplate<N> {
-    /// The sentence with its holes filled.
+    /// Builds a story line from this template and `args`.
     pub fn fill_placeholders(&'static self, args: [Value; N]) -> StoryLine {
         StoryLine::new(&self.0, args.into())
     }
 }
 
-/// How many holes a sentence has: `{0}`, `{1}`… up to the highest number in it, at most ten.
+/// Returns the number of placeholders in `text`, which is one more than the highest index and at most ten.
 pub const fn placeholder_count(text: &str) -> usize {
     let bytes = text.as_bytes();
     let (mut place, mut count) = (0, 0);
@@ -43,13 +44,14 @@ pub const fn placeholder_count(text: &str) -> usize {
     count
 }
 
-/// Declares the sentences of a protocol's story: `NAME "id" "text";`, with `=> "milestone"` when it marks one, or
-/// `=> "milestone" => "newer wording"`. A first line `all NAME;` names the list of them.
+/// Declares a protocol's story templates, each as `NAME "id" "text";`. Append `=> "milestone"` to mark a
+/// milestone, or `=> "milestone" => "newer wording"` to reword it too. An optional first line `all NAME;`
+/// also declares a list of all the templates.
 #[macro_export]
 macro_rules! story {
     (all $all:ident; $($name:ident $id:literal $text:literal $(=> $milestone:literal $(=> $wording:literal)?)?;)*) => {
         $crate::story! { $($name $id $text $(=> $milestone $(=> $wording)?)?;)* }
-        /// Every sentence of the story.
+        /// All of this story's templates.
         pub static $all: &[&$crate::StoryTemplate] = &[$(&$name.0),*];
     };
     ($($name:ident $id:literal $text:literal $(=> $milestone:literal $(=> $wording:literal)?)?;)*) => {
@@ -67,9 +69,10 @@ macro_rules! story {
     (@milestone $($label:tt)+) => { Some($crate::label!($($label)+)) };
 }
 
-/// Tells the story a sentence, from inside a handler: `narrate!(cx, VOTES, candidate, term)`. The node itself fills the hole
-/// `{0}`, the values the others in order. Where another comes first, all are given: `narrate!(cx, REFUSED; from, cx.me)`.
-/// Nothing is put together when nobody listens.
+/// Adds a sentence to the story from inside a handler: `narrate!(cx, VOTES, candidate, term)`. The current
+/// node fills `{0}`, and the values fill the remaining placeholders in order. To supply `{0}` too, use a
+/// semicolon: `narrate!(cx, REFUSED; from, cx.me)`. The values are only evaluated if the story is being
+/// recorded.
 #[macro_export]
 macro_rules! narrate {
     ($cx:expr, $sentence:expr; $($value:expr),* $(,)?) => {
@@ -91,16 +94,17 @@ pub struct StoryLine {
     /// The template's text.
     #[serde(skip)]
     pub text: &'static str,
-    /// The milestone that it marks.
+    /// The milestone that this line marks, if any.
     pub milestone: Option<Label>,
-    /// What fills the holes.
+    /// The values for the template's placeholders.
     pub args: Vec<Value>,
 }
 
-/// A piece of a sentence, for whoever sets it: nodes are bold, values italic, words may have a definition.
+/// A piece of a sentence, for rendering: node names are bold, values are italic, and words can have a
+/// definition.
 #[derive(Clone, Debug, PartialEq)]
 pub enum SentencePart {
-    /// The template's own words.
+    /// Literal text from the template.
     Words(&'static str),
     /// A node's name.
     Node(String),
@@ -109,17 +113,16 @@ pub enum SentencePart {
 }
 
 impl StoryLine {
-    /// A sentence from its template.
     pub fn new(template: &'static StoryTemplate, args: Vec<Value>) -> Self {
         StoryLine { id: template.id, text: template.text, milestone: template.milestone, args }
     }
 
-    /// Whether it marks the milestone of this id, or is the sentence of this id.
+    /// Whether `id` matches this line's template or its milestone.
     pub fn has_id_or_milestone(&self, id: &str) -> bool {
         self.id == id || self.milestone.is_some_and(|milestone| milestone.id() == id)
     }
 
-    /// The sentence in pieces, in the reader's language, nodes under their `names`.
+    /// Translates the sentence and splits it into parts, looking up nodes in `names`.
     pub fn sentence_parts(&self, names: &[String]) -> Vec<SentencePart> {
         let mut spans = Vec::new();
         let mut rest = tr(self.text);

@@ -1,10 +1,10 @@
-//! The trace: what happened, in full, for whoever draws or reads it. The world writes one only when asked to.
+//! The trace: a full record of a run, for drawing and inspection. The world only records a trace on request.
 //!
-//! Events and messages are numbered by the world in the order in which they happen, and the number is the place
-//! in the trace; so a trace can be cut back to any instant by the world's own counts.
+//! The world numbers events and messages in the order in which they occur, and those numbers index the trace.
+//! A trace can therefore be truncated to any instant using the world's own counters.
 //!
-//! A long run would fill any memory. So the details of its beginning can be forgotten: of it only milestones and what was
-//! done from outside are kept. Running again from an instant there brings them back, in a trace that goes on from it.
+//! To bound memory use, the early part of a long run can be pruned down to its milestones and inputs.
+//! Replaying from an instant in that part recovers the details in a continuation trace.
 
 use super::clock::LogicalClock;
 use super::ids::{Micros, NodeId, When};
@@ -18,42 +18,41 @@ use netsplit_text::Label;
 use serde::Serialize;
 use std::ops::Range;
 
-/// What an event was.
+/// The kind of a recorded event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum EventKind {
     /// The node booted.
     Start,
-    /// A message arrived: its number.
+    /// The message with this number arrived.
     Deliver(u64),
     /// A timer fired.
     Timer(&'static str),
-    /// Somebody told the node to do something.
+    /// The node received a command.
     Command,
     /// A stream link broke.
     Disconnect(NodeId),
 }
 
-/// One event: one call of a handler.
+/// A recorded event, which corresponds to one handler call.
 #[derive(Clone, Debug, Serialize)]
 pub struct EventRecord {
-    /// When, µs.
+    /// The time of the event, in µs.
     pub at: Micros,
-    /// Where.
     pub node: NodeId,
-    /// What.
     pub kind: EventKind,
-    /// The event that caused it (sent the message, set the timer), counted from 1; none for what people did.
+    /// The 1-based number of the event that caused this one, by sending the message or setting the timer.
+    /// `None` for user actions.
     pub cause: Option<u64>,
-    /// Its clocks.
+    /// The simulator's logical clock at this event.
     pub clock: LogicalClock,
-    /// The clocks that the node keeps itself, where it does: shown in place of the world's.
+    /// The node's own logical clock, if it keeps one. Shown instead of the simulator's clock.
     pub own: Option<Box<LogicalClock>>,
-    /// How the node looked afterwards.
+    /// The node's appearance after the event.
     pub glyph: Glyph,
 }
 
 impl EventRecord {
-    /// The clocks that are shown at it: the node's own where it keeps some.
+    /// Returns the clock to display: the node's own if it keeps one, otherwise the simulator's.
     pub fn displayed_logical_clock(&self) -> &LogicalClock {
         self.own.as_deref().unwrap_or(&self.clock)
     }
@@ -62,178 +61,171 @@ impl EventRecord {
 /// Why a message was lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum LossReason {
-    /// By the network, at random.
+    /// The network lost the message at random.
     Network,
-    /// At a cut.
+    /// A cut blocked the message.
     Cut,
-    /// At a crashed node.
+    /// The receiver had crashed.
     Dead,
-    /// Somebody dropped it.
+    /// An input dropped the message.
     Dropped,
 }
 
-/// What became of a message.
+/// The fate of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum DeliveryStatus {
-    /// On its way, or held.
+    /// In flight or held.
     Flying,
-    /// Delivered by this event (counted from 1).
+    /// Delivered in the event with this 1-based number.
     Arrived(u64),
-    /// Lost.
     Lost(LossReason),
 }
 
-/// One message.
+/// A recorded message.
 #[derive(Clone, Debug, Serialize)]
 pub struct MessageRecord {
-    /// Its name.
     pub name: MessageId,
-    /// The event that sent it, counted from 1.
+    /// The 1-based number of the event that sent the message.
     pub sent_by: u64,
-    /// What it looks like.
     pub style: MessageStyle,
-    /// Its label.
     pub label: Box<str>,
-    /// Its size: the length of its postcard bytes.
+    /// The message's size when serialised with postcard.
     pub bytes: u32,
-    /// When it was sent, µs.
+    /// The send time, in µs.
     pub sent: Micros,
-    /// When it would arrive by its delay, µs; `u64::MAX` while it is held.
+    /// The scheduled arrival time in µs, or `u64::MAX` while the message is held.
     pub due: Micros,
-    /// When its journey ends: arrival, or loss, µs.
+    /// The time at which the message arrives or is lost, in µs.
     pub ends: Micros,
-    /// What became of it.
     pub fate: DeliveryStatus,
 }
 
-/// Something done from outside.
+/// A recorded input.
 #[derive(Clone, Debug, Serialize)]
 pub struct InputRecord {
-    /// The instant it was applied.
+    /// The instant at which the input was applied.
     pub when: When,
-    /// What.
     pub input: Input,
-    /// Whether it changed anything.
+    /// Whether the input had any effect.
     pub applied: bool,
 }
 
-/// A sentence of the story and where it belongs.
+/// A story line and its position in the run.
 #[derive(Clone, Debug, Serialize)]
 pub struct StoryRecord {
-    /// The instant just after what it tells.
+    /// The instant just after the event or input that the line describes.
     pub when: When,
-    /// How many inputs had been applied by then, its own included.
+    /// The number of inputs applied so far, including any that this line describes.
     pub inputs: u64,
-    /// The event it tells of, counted from 1; none for a fault.
+    /// The 1-based number of the event that the line describes, or `None` for a fault.
     pub event: Option<u64>,
-    /// The node concerned most.
+    /// The node that the line is mainly about.
     pub node: Option<NodeId>,
-    /// The sentence.
     pub line: StoryLine,
 }
 
 impl StoryRecord {
-    /// Whether it is kept when the details around it are forgotten: a milestone, or something done from outside.
+    /// Whether this line is kept when the trace is pruned. Only milestones and lines about inputs are kept.
     fn survives_pruning(&self) -> bool {
         self.event.is_none() || self.line.milestone.is_some()
     }
 }
 
-/// A change of how a lane looks, for the tint of its role.
+/// A change in a node's appearance, used to tint its lane by role.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct AppearanceChange {
-    /// From when, µs.
+    /// The time of the change, in µs.
     pub at: Micros,
-    /// After how many events.
+    /// The number of events processed so far.
     pub events: u64,
-    /// After how many inputs.
+    /// The number of inputs applied so far.
     pub inputs: u64,
-    /// Whose lane.
     pub node: NodeId,
-    /// How it looks from here on.
+    /// The node's new appearance.
     pub glyph: Glyph,
-    /// Whether it runs.
+    /// Whether the node is up, crashed or paused.
     pub health: Health,
 }
 
-/// Messages per entry of the index that finds what is in flight and counts what was sent.
+/// The number of messages per block of the index, which speeds up in-flight queries and traffic totals.
 const BLOCK: usize = 64;
 
 /// The maximum number of story lines kept from the pruned part of a run.
 const PRUNED_STORY_LINES_MAX: usize = 4_000;
 
-/// What the index knows of a block of messages.
+/// The index's summary of one block of messages.
 #[derive(Clone, Copy, Debug, Default)]
 struct Block {
-    /// The latest end of a journey, µs.
+    /// The latest time at which any of the messages arrives or is lost, in µs.
     latest: Micros,
-    /// Bytes of all its messages.
+    /// The total size of the block's messages.
     bytes: u64,
-    /// How many of them are lost by the time their journeys have ended.
+    /// The number of messages in the block that end up lost.
     lost: u64,
 }
 
-/// What had gone over the network by an instant.
+/// Network traffic totals up to some instant.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Traffic {
-    /// Messages sent; copies that the network or somebody made are messages too.
+    /// The number of messages sent, including duplicates.
     pub messages: u64,
-    /// Their bytes.
+    /// The total size of the messages sent.
     pub bytes: u64,
-    /// Those whose journeys had ended in a loss.
+    /// The number of messages lost.
     pub lost: u64,
 }
 
-/// How a node looks.
+/// A node's glyph and health, once recorded.
 type Look = Option<(Glyph, Health)>;
 
-/// What is known of the part of a run whose details are forgotten.
+/// A summary of the pruned part of a run.
 #[derive(Clone, Debug, Default)]
 struct PrunedSummary {
-    /// What its messages amount to.
+    /// Totals for the pruned messages.
     traffic: Traffic,
-    /// How the lanes looked at its end, by node.
+    /// Each node's appearance at the end of the pruned part.
     looks: Vec<Look>,
-    /// Its milestones and what was done from outside, each with its place in the story.
+    /// The surviving lines (milestones and inputs), each with its index in the story.
     lines: SharedVec<(usize, StoryRecord)>,
-    /// When messages were lost that were still on their way at its end, µs.
+    /// The loss times, in µs, of messages that were still in flight at the end of the pruned part.
     late_losses: Vec<Micros>,
 }
 
-/// A run's trace.
+/// The full record of a run.
 #[derive(Clone, Debug, Default)]
 pub struct Trace {
-    /// Events; number `n` is at `n - 1`.
+    /// The events. Event number `n` is at index `n - 1`.
     pub events: SharedVec<EventRecord>,
-    /// Messages, by number.
+    /// The messages, indexed by number.
     pub messages: SharedVec<MessageRecord>,
     /// Faults and commands.
     pub inputs: SharedVec<InputRecord>,
-    /// The story.
     pub story: SharedVec<StoryRecord>,
-    /// Changes of lanes.
+    /// Changes in the nodes' appearance.
     pub appearances: SharedVec<AppearanceChange>,
-    /// For each block of messages, where their journeys end and what they amount to.
+    /// An index over the messages, with one summary per block.
     blocks: Vec<Block>,
-    /// How each lane looks since its newest change, by node.
+    /// Each node's latest appearance.
     looks: Vec<Look>,
     forgotten: PrunedSummary,
-    /// Whether it is an outline.
+    /// Whether this trace records only milestones and byte counts.
     outline: bool,
 }
 
 impl Trace {
-    /// A trace that keeps milestones alone and counts bytes: it costs a long run little, and nothing can be drawn by it.
+    /// Creates a trace that records only milestones and byte counts. It is cheap even for a long run, but
+    /// can't be drawn.
     pub fn milestones_only() -> Self {
         Trace { outline: true, ..Trace::default() }
     }
 
-    /// This trace, unless it keeps only milestones.
+    /// Returns this trace, unless it records only milestones.
     pub(super) fn if_detailed(&mut self) -> Option<&mut Self> {
         (!self.outline).then_some(self)
     }
 
-    /// The beginning of a trace that goes on from where this one ends, once it [remembers](Trace::copy_earlier_milestones_and_inputs) what came before.
+    /// Creates an empty trace that continues from the end of this one. Before use, [copy
+    /// in](Trace::copy_earlier_milestones_and_inputs) the earlier milestones and inputs.
     #[must_use]
     pub fn empty_continuation(&self) -> Self {
         let messages = self.messages.len();
@@ -305,22 +297,22 @@ impl Trace {
         self.forgotten.traffic.lost += (late - losses.len()) as u64;
     }
 
-    /// The bytes of all messages.
+    /// Returns the total size of all messages.
     pub fn total_message_bytes(&self) -> u64 {
         self.forgotten.traffic.bytes + self.blocks.iter().map(|block| block.bytes).sum::<u64>()
     }
 
-    /// Event number `n`, counted from 1.
+    /// Returns event number `n`, counting from 1.
     pub fn event(&self, n: u64) -> Option<&EventRecord> {
         self.events.get(usize::try_from(n.checked_sub(1)?).ok()?)
     }
 
-    /// Message number `n`, counted from 0.
+    /// Returns message number `n`, counting from 0.
     pub fn message(&self, n: u64) -> Option<&MessageRecord> {
         self.messages.get(usize::try_from(n).ok()?)
     }
 
-    /// The message that arrived in event `n`, if one did.
+    /// Returns the message that was delivered in event `n`, if any.
     pub fn message_received_by(&self, n: u64) -> Option<&MessageRecord> {
         let EventKind::Deliver(message) = self.event(n)?.kind else { return None };
         self.message(message)
@@ -335,7 +327,7 @@ impl Trace {
         sent.enumerate().map(move |(i, message)| ((first + i) as u64, message))
     }
 
-    /// The place of the first story line after the instant.
+    /// Returns the index of the first story line after `when`.
     pub fn story_index_after(&self, when: When) -> usize {
         let place =
             first_index_where(self.story.len(), |i| self.story.get(i).is_some_and(|line| line.when > when));
@@ -347,7 +339,7 @@ impl Trace {
         earlier.get(first_index_where(earlier.len(), is_later)).map_or(place, |(place, _)| *place)
     }
 
-    /// The lines in these places of the story, as far as they are kept, each with its place.
+    /// Iterates over the retained story lines in the index range `places`, with their indices.
     pub fn story_lines(
         &self,
         places: Range<usize>,
@@ -362,14 +354,15 @@ impl Trace {
         earlier.map(|(place, line)| (*place, line)).chain(later)
     }
 
-    /// From when on all details are kept, µs; none if they are from the start.
+    /// Returns the time, in µs, from which full details are kept, or `None` if nothing has been pruned.
     pub fn details_start_time(&self) -> Option<Micros> {
         let first = self.events.first_kept_index();
         let event = self.events.get(first).filter(|_| first > 0);
         event.map(|event| event.at)
     }
 
-    /// The messages in the air at time `at`, or whose journey ended no more than `linger` µs before, with numbers.
+    /// Returns the messages in flight at time `at`, with their numbers. Includes messages that arrived or
+    /// were lost up to `linger` µs earlier.
     pub fn messages_in_flight(&self, at: Micros, linger: Micros) -> Vec<(u64, &MessageRecord)> {
         let end = first_index_where(self.messages.len(), |i| {
             self.messages.get(i).is_some_and(|message| message.sent > at)
@@ -388,8 +381,8 @@ impl Trace {
         found
     }
 
-    /// What the first `messages` messages amount to at time `at`, by which they had been sent. Whole blocks are
-    /// counted from the index, so that a long run costs little more than a short one.
+    /// Returns the traffic totals at time `at` for the first `messages` messages, which must have been sent
+    /// by then. Whole blocks are summed from the index, so this stays cheap in a long run.
     pub fn traffic_totals_at(&self, messages: u64, at: Micros) -> Traffic {
         let end = self.messages.len().min(usize::try_from(messages).unwrap_or(usize::MAX));
         let mut sum = Traffic { messages: end as u64, ..self.forgotten.traffic };
@@ -413,7 +406,7 @@ impl Trace {
         firsts.zip(&self.blocks)
     }
 
-    /// Counts the bytes of a message that an outline does not keep.
+    /// Counts the bytes of a message that a milestones-only trace doesn't store.
     pub(super) fn add_message_bytes(&mut self, bytes: u32) {
         if self.blocks.is_empty() {
             self.blocks.push(Block::default());
@@ -421,14 +414,14 @@ impl Trace {
         self.blocks[0].bytes += u64::from(bytes);
     }
 
-    /// Adds a sentence of the story.
+    /// Appends a story line. A milestones-only trace ignores lines that aren't milestones.
     pub(super) fn push_story(&mut self, told: StoryRecord) {
         if !self.outline || told.line.milestone.is_some() {
             self.story.push(told);
         }
     }
 
-    /// Adds a message.
+    /// Appends a message and updates the index.
     pub(super) fn push_message(&mut self, message: MessageRecord) {
         if (self.messages.len() - self.messages.first_kept_index()).is_multiple_of(BLOCK) {
             self.blocks.push(Block::default());
@@ -441,7 +434,7 @@ impl Trace {
         self.messages.push(message);
     }
 
-    /// Changes a message's journey.
+    /// Updates the timing and fate of message `n`.
     pub(super) fn update_delivery(&mut self, n: u64, due: Micros, ends: Micros, fate: DeliveryStatus) {
         let index = n as usize;
         let first = self.messages.first_kept_index();
@@ -459,14 +452,14 @@ impl Trace {
         (message.due, message.ends, message.fate) = (due, ends, fate);
     }
 
-    /// Notes how a lane looks from now on, when that has changed.
+    /// Records a node's appearance if it has changed.
     pub(super) fn push_appearance(&mut self, change: AppearanceChange) {
         if set_look(&mut self.looks, &change) {
             self.appearances.push(change);
         }
     }
 
-    /// Makes the index fit messages that were cut back.
+    /// Brings the index up to date after the messages have been truncated.
     fn recount_last(&mut self) {
         let kept = self.messages.len() - self.messages.first_kept_index();
         self.blocks.truncate(kept.div_ceil(BLOCK));
@@ -479,9 +472,9 @@ impl Trace {
         }
     }
 
-    /// Forgets what came after the instant at which so many messages had been sent and inputs applied. The instant
-    /// alone does not say: an input may be applied at the very instant that the trace is cut back to. It must not lie
-    /// before the part whose details are kept.
+    /// Discards everything after `when`, keeping the given numbers of messages and inputs. The counts are
+    /// needed because an input can be applied at exactly that instant. `when` must not lie in the pruned
+    /// part.
     pub(super) fn truncate(&mut self, when: When, messages: u64, inputs: u64) {
         self.events.truncate(when.events as usize);
         self.messages.truncate(messages as usize);
@@ -504,7 +497,7 @@ impl Trace {
     }
 }
 
-/// Notes how a lane looks; whether that is new.
+/// Stores a node's appearance and returns whether it changed.
 fn set_look(looks: &mut Vec<Look>, change: &AppearanceChange) -> bool {
     let lane = change.node.index();
     looks.resize(looks.len().max(lane + 1), None);
@@ -512,8 +505,8 @@ fn set_look(looks: &mut Vec<Look>, change: &AppearanceChange) -> bool {
     std::mem::replace(&mut looks[lane], look) != look
 }
 
-/// Leaves out every second of the commonest milestones until few enough lines are left: what is rare stays, and so does the
-/// first of its kind after anything done from outside.
+/// Repeatedly drops every other occurrence of the most common milestone until few enough lines remain. Rare
+/// milestones survive, as does the first of each kind after any input.
 fn thin_out_milestones(lines: &SharedVec<(usize, StoryRecord)>) -> SharedVec<(usize, StoryRecord)> {
     let mut kept: Vec<_> = lines.iter().cloned().collect();
     let mut many = usize::MAX;
@@ -534,7 +527,8 @@ fn thin_out_milestones(lines: &SharedVec<(usize, StoryRecord)>) -> SharedVec<(us
     kept.into_iter().collect()
 }
 
-/// The first index for which `later` holds, given that it holds for all that follow; `len` when for none.
+/// Binary-searches `0..len` for the first index where `later` holds, returning `len` if there is none.
+/// `later` must also hold for all subsequent indices.
 pub fn first_index_where(len: usize, later: impl Fn(usize) -> bool) -> usize {
     let (mut low, mut high) = (0, len);
     while low < high {

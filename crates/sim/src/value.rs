@@ -1,36 +1,35 @@
-//! What a protocol shows of itself, as closed sets of shapes, tones and values. The page draws these
-//! without knowing which protocol it is looking at.
+//! The fixed vocabulary of shapes, tones and values in which a protocol presents its state. The page draws
+//! these without any protocol-specific code.
 
 use super::hash_ring::HashRingView;
 use super::ids::{FormattedClockOffset, Micros, NodeId};
 use netsplit_text::{Label, marked, msg, t};
 use serde::Serialize;
 
-/// What a node looks like at a glance. All that a swarm of 10,000 is asked for, so it is `Copy`.
+/// A node's appearance at a glance. This is all that is computed per node in a swarm of 10,000, so it is
+/// `Copy`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Glyph {
-    /// The role in the protocol's own word: `leader`, `follower`, `client`.
+    /// The protocol's name for the node's role, e.g. `leader`, `follower` or `client`.
     pub role: Label,
-    /// The shape that tells the role without colour.
+    /// A shape that identifies the role without relying on colour.
     pub shape: GlyphShape,
     /// The colour family.
     pub tone: Tone,
-    /// Term, ballot, view…
+    /// The node's current term, ballot or view, if any.
     pub epoch: Option<Epoch>,
 }
 
 /// A protocol's epoch: a term, a ballot, a view.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Epoch {
-    /// The protocol's word for it: `term`.
+    /// The protocol's name for an epoch, e.g. `term`.
     pub word: &'static str,
-    /// The short mark before the number on the stage: `T`.
+    /// The prefix shown before the number on the stage, e.g. `T`.
     pub mark: &'static str,
-    /// Its number.
     pub number: u64,
 }
 
-/// Shapes of glyphs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum GlyphShape {
     /// A leader, primary or coordinator.
@@ -41,16 +40,16 @@ pub enum GlyphShape {
     Hand,
     /// A client.
     Square,
-    /// One that passes on what it has.
+    /// A node that is passing on its information.
     Star,
-    /// One that has what it needs and is done.
+    /// A node that has the information it needs and has finished.
     Tick,
 }
 
 /// Colour families of glyphs and messages; the style sheet gives the colours.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Tone {
-    /// Leaders and what they say.
+    /// Leaders and their messages.
     Lead,
     /// Followers.
     Follow,
@@ -58,28 +57,28 @@ pub enum Tone {
     Candidate,
     /// Clients and their requests.
     Client,
-    /// Consent: a vote, an acknowledgement.
+    /// A positive reply, such as a vote or an acknowledgement.
     Good,
-    /// Refusal.
+    /// A rejection.
     Bad,
-    /// Lies, and what comes of them.
+    /// Byzantine behaviour and its consequences.
     Lie,
 }
 
-/// Whether a node runs.
+/// Whether a node is up, crashed or paused.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub enum Health {
     /// Running.
     #[default]
     Up,
-    /// Crashed: memory gone, disk kept.
+    /// Crashed. The node has lost its memory but keeps its disk.
     Crashed,
-    /// Paused: runs nothing, keeps everything.
+    /// Paused. The node handles no events but keeps all its state.
     Paused,
 }
 
 impl Health {
-    /// The word of the accessible names: `up`, `crashed`, `paused`.
+    /// Returns the word used in accessible names: `up`, `crashed` or `paused`.
     pub fn as_str(self) -> &'static str {
         match self {
             Health::Up => msg!("up"),
@@ -89,44 +88,39 @@ impl Health {
     }
 }
 
-/// Where a node stands on the stage.
+/// A node's position on the stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum StagePosition {
-    /// Around the ellipse, in roster order.
+    /// On the ellipse, in roster order.
     Ring,
-    /// Outside the ring, as clients are.
+    /// Outside the ring. Used for clients.
     Side,
-    /// In this column, from the left, under those that were there before: tiers, a pipeline. Where it is higher than wide,
-    /// columns lie as rows, from the top.
+    /// In the given column, counting from the left, below earlier nodes. Used for tiers and pipelines. On a
+    /// portrait stage, the columns become rows, counting from the top.
     Column(u8),
-    /// On a circle, at so many thousandths of a turn from the top, clockwise: a hash ring.
+    /// On a circle, at this many thousandths of a turn clockwise from the top. Used for hash rings.
     At(u16),
-    /// In this data centre or rack: each has a ring of its own.
+    /// In the given data centre or rack, each of which has its own ring.
     Site(u8),
 }
 
 /// One value in an inspector field or a table.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub enum Value {
-    /// Nothing there: `votedFor` before a vote.
+    /// No value, such as `votedFor` before the first vote.
     None,
-    /// A number.
     Int(i64),
-    /// Yes or no.
     Bool(bool),
-    /// A duration or time, µs.
+    /// A duration or a time, in µs.
     Time(Micros),
-    /// Words.
     Text(String),
-    /// A node.
     Node(NodeId),
-    /// An epoch.
     Epoch(Epoch),
     /// A vector clock.
     Clock(Vec<u32>),
-    /// Several values; a set is a sorted list.
+    /// A list of values. Sets are represented as sorted lists.
     List(Vec<Value>),
-    /// Values by key: `nextIndex` by server.
+    /// Key-value pairs, such as `nextIndex` for each server.
     Map(Vec<(Value, Value)>),
 }
 
@@ -167,7 +161,7 @@ impl<T: Into<Value>> From<Option<T>> for Value {
 }
 
 impl Value {
-    /// The value as plain text, nodes under their `names`.
+    /// Formats the value as plain text, looking up nodes in `names`.
     pub fn display_text(&self, names: &[String]) -> String {
         match self {
             Value::None => "–".to_owned(),
@@ -195,82 +189,83 @@ impl Value {
     }
 }
 
-/// One line of the inspector, under the paper's own name.
+/// A named value shown as one row of the inspector.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct InspectorField {
-    /// The paper's name: `currentTerm`.
+    /// The field's name in the paper, e.g. `currentTerm`.
     pub name: &'static str,
-    /// Its value now.
     pub value: Value,
-    /// Whether it survives a crash.
+    /// Whether the field survives a crash.
     pub disk: bool,
 }
 
-/// A timer that the stage shows running down.
+/// A timer that the stage shows counting down.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Countdown {
-    /// When it fires, simulated time, µs.
+    /// The simulated time at which the timer fires, in µs.
     pub due: Micros,
-    /// How long it was when it was set, µs.
+    /// The timer's full duration, in µs.
     pub whole: Micros,
 }
 
 /// One cell of the strip beside a node: a log entry, a block, a chunk.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct LogCell {
-    /// Its index, from 1.
+    /// The cell's index, starting at 1.
     pub index: u64,
-    /// A letter that is printed before the epoch, or nothing: what kind of record it is.
+    /// A letter printed before the epoch to show the kind of record. Can be empty.
     pub mark: &'static str,
-    /// What is printed, and what the hue cycles with: the entry's term.
+    /// The entry's term, which is printed in the cell and selects its hue.
     pub epoch: u64,
-    /// What it holds, shown on hover: `x←5`.
+    /// The cell's contents, shown on hover, e.g. `x←5`.
     pub value: String,
-    /// Filled when committed, outlined when not.
+    /// Committed cells are drawn filled, and uncommitted cells outlined.
     pub committed: bool,
 }
 
 impl LogCell {
-    /// What stands in a cell of which a node knows nothing, while it knows of later ones.
+    /// The mark for a gap: an entry that a node is missing although it has later entries.
     pub const GAP: &str = "?";
 
-    /// What is printed in it.
+    /// Returns the text printed in the cell.
     pub fn label(&self) -> String {
         if self.mark == LogCell::GAP { self.mark.to_owned() } else { format!("{}{}", self.mark, self.epoch) }
     }
 }
 
-/// A short tag at a node: `A €100`, `stale`, or with a running stopwatch `lock A 340 ms`. The first few are shown,
-/// so the one that matters most comes first.
+/// A short tag beside a node, such as `A €100`, `stale` or, with a stopwatch, `lock A 340 ms`. Only the first
+/// few badges are shown, so put the most important first.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Badge {
-    /// What it says, in 16 characters at most with its stopwatch's six.
+    /// The badge's text. At most 16 characters, including six for the stopwatch if there is one.
     pub text: String,
-    /// Its colour family.
     pub tone: Tone,
-    /// Since when its stopwatch runs, if it has one, µs: in [`ProtocolView::fill_node_view`](super::ProtocolView::fill_node_view) on the node's own
-    /// clock, in a frame in simulated time.
+    /// The stopwatch's start time in µs, if there is a stopwatch. It is on the node's own clock in
+    /// [`ProtocolView::fill_node_view`](super::ProtocolView::fill_node_view), and in simulated time in a
+    /// frame.
     pub since: Option<Micros>,
-    /// When the stopwatch stops and it says *over*, if ever, on the same clock.
+    /// The time at which the stopwatch stops and the badge reads *ended*, on the same clock as `since`.
     pub until: Option<Micros>,
     /// A clock whose offset from true time the badge shows.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub dial: Option<ClockDial>,
 }
 
-/// A clock that a node shows, with a hand that goes round once a second.
+/// A clock face shown beside a node, with a hand that goes round once a second.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct ClockDial {
-    /// A time, µs: in [`ProtocolView::fill_node_view`](super::ProtocolView::fill_node_view) on the node's own clock, in a frame in simulated time.
+    /// The reference time in µs. It is on the node's own clock in
+    /// [`ProtocolView::fill_node_view`](super::ProtocolView::fill_node_view), and in simulated time in a
+    /// frame.
     pub at: Micros,
-    /// What it showed then, µs.
+    /// The dial's reading at time `at`, in µs.
     pub shows: i64,
-    /// How much faster it runs than that clock, ppm.
+    /// How much faster the dial runs than the reference clock, in ppm.
     pub rate: i64,
 }
 
 impl ClockDial {
-    /// What it shows at this time, µs.
+    /// Returns the dial's reading at `time`, in µs.
     pub fn reading_at(&self, time: Micros) -> i64 {
         let passed = time as i64 - self.at as i64;
         self.shows + passed + passed * self.rate / 1_000_000
@@ -278,7 +273,7 @@ impl ClockDial {
 }
 
 impl Badge {
-    /// What it says at this simulated time, µs.
+    /// Returns the badge's text at the given simulated time (µs).
     pub fn text_at(&self, time: Micros) -> String {
         if let Some(dial) = self.dial {
             return FormattedClockOffset(dial.reading_at(time) - time as i64).to_string();
@@ -306,31 +301,30 @@ pub struct NodeView {
     pub fields: Vec<InspectorField>,
     /// The last few cells, oldest first.
     pub cells: Vec<LogCell>,
-    /// How many cells there are in all.
+    /// The total number of cells.
     pub cells_total: u64,
-    /// The same in words, for where there is no room: `len 12 · commit 9`.
+    /// A text summary of the cells for when space is tight, e.g. `len 12 · commit 9`.
     pub cells_summary: String,
-    /// A caption where the state needs one: `old leader, cannot commit`.
+    /// An optional caption that explains the state, e.g. `old leader, cannot commit`.
     pub caption: Option<String>,
-    /// Tags, the most important one first.
+    /// The badges, most important first.
     pub badges: Vec<Badge>,
-    /// Its part of a hash ring, in labs that have one.
+    /// The node's part of the hash ring, in labs that have one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub hash_ring: Option<HashRingView>,
 }
 
 impl NodeView {
-    /// Adds a tag.
     pub fn add_badge(&mut self, text: impl Into<String>, tone: Tone) {
         self.badges.push(Badge { text: text.into(), tone, since: None, until: None, dial: None });
     }
 
-    /// Adds a tag with a stopwatch, which has run since `since` on the node's own clock.
+    /// Adds a badge with a stopwatch that started at `since` on the node's own clock.
     pub fn add_stopwatch_badge(&mut self, text: impl Into<String>, tone: Tone, since: Micros) {
         self.badges.push(Badge { text: text.into(), tone, since: Some(since), until: None, dial: None });
     }
 
-    /// Adds a tag with a stopwatch that runs from the first of these to the second, on the node's own clock.
+    /// Adds a badge with a stopwatch that runs from `since` to `until` on the node's own clock.
     pub fn add_expiring_stopwatch_badge(
         &mut self,
         text: impl Into<String>,
@@ -346,12 +340,12 @@ impl NodeView {
         });
     }
 
-    /// Adds a clock.
+    /// Adds a badge that shows a clock face.
     pub fn add_clock_dial(&mut self, dial: ClockDial, tone: Tone) {
         self.badges.push(Badge { text: String::new(), tone, since: None, until: None, dial: Some(dial) });
     }
 
-    /// Adds a field in memory.
+    /// Adds a volatile field, which is lost in a crash.
     pub fn add_memory_field(&mut self, name: &'static str, value: impl Into<Value>) {
         self.fields.push(InspectorField { name, value: value.into(), disk: false });
     }

@@ -1,4 +1,4 @@
-//! What people see of a protocol, and what they can do with it.
+//! How a protocol is displayed, and the commands that it offers the user.
 
 use super::byzantine::ByzantineFault;
 use super::clock::{LogicalClock, LogicalClockDisplay};
@@ -13,89 +13,89 @@ use super::value::{Glyph, InspectorField, NodeView, Tone};
 use netsplit_text::Label;
 use serde::Serialize;
 
-/// What a message looks like on its way.
+/// The appearance of a message in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct MessageStyle {
-    /// The paper's name, if it has one: `AppendEntries`.
+    /// The message type, named as in the paper where possible, e.g. `AppendEntries`.
     pub kind: Label,
     /// Request, reply or rejection.
     pub form: MessageRole,
-    /// Its colour family.
     pub tone: Tone,
-    /// Routine traffic (an empty heartbeat) passes quickly, faint and without a label.
+    /// Whether this is routine traffic, such as an empty heartbeat, which passes quickly and is drawn faintly
+    /// with no label.
     pub routine: bool,
 }
 
-/// Whether a message asks, answers or refuses.
+/// Whether a message is a request, a reply or a rejection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum MessageRole {
-    /// A filled dot.
+    /// Drawn as a filled dot.
     Request,
-    /// A diamond.
+    /// Drawn as a diamond.
     Reply,
-    /// A hollow diamond.
+    /// Drawn as a hollow diamond.
     Rejection,
 }
 
 /// A protocol's messages.
 pub trait Message: Clone + Serialize + 'static {
-    /// What it looks like.
+    /// Returns the message's appearance.
     fn style(&self) -> MessageStyle;
-    /// Its label on the stage: the kind and the one or two fields that matter (`AppendEntries T4`).
+    /// Returns the label shown on the stage: the kind and one or two key fields, e.g. `AppendEntries T4`.
     fn label(&self) -> String;
-    /// All its fields, under the paper's names.
+    /// Returns all of the message's fields, named as in the paper.
     fn fields(&self) -> Vec<InspectorField>;
 }
 
-/// Reads a command: its arguments, and the nodes' names by id.
+/// Parses a command, given the call and the node names indexed by id.
 ///
 /// # Errors
-/// When the arguments are not readable.
+/// Fails if the arguments are invalid.
 pub type CommandParser<P> = fn(&CommandCall, &[String]) -> Result<<P as Protocol>::Command, CommandError>;
 
 /// The commands that have a shortcut on the stage.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct CommandGestures {
-    /// Given by dragging from a node to another: at the first, with the second in the argument `to`.
+    /// The command issued by dragging from one node to another. It runs at the first node, with the second as
+    /// the argument `to`.
     pub drag: Option<&'static str>,
-    /// Given by the key E, at the selected node.
+    /// The command issued to the selected node by pressing E.
     pub key: Option<&'static str>,
 }
 
-/// A node that is to be drawn.
+/// The data available for drawing a node.
 #[derive(Debug)]
 pub struct NodeContext<'a, P: Protocol> {
-    /// Which one.
     pub me: NodeId,
-    /// What kind of node it is.
     pub kind: P::Kind,
-    /// Volatile state; none while it is crashed.
+    /// The volatile state, or `None` while the node is crashed.
     pub state: Option<&'a P>,
     /// Persistent state.
     pub disk: &'a P::Disk,
-    /// The settings.
     pub config: &'a P::Config,
-    /// How it lies, if it does.
+    /// The node's Byzantine fault, if any.
     pub fault: Option<&'static ByzantineFault>,
 }
 
-/// How a protocol is shown and handled.
+/// How a protocol is displayed and how the user interacts with it.
 pub trait ProtocolView: Properties {
-    /// What people can do with it, and how what they say is read.
+    /// The commands that the user can give, each with its parser.
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)];
-    /// Which of the commands have a gesture of their own.
+    /// The commands that are bound to a gesture.
     const GESTURES: CommandGestures = CommandGestures { drag: None, key: None };
-    /// Whether room is kept for badges beside the nodes. It is kept from the start, so that no node moves when one appears.
+    /// Whether to reserve space for badges beside the nodes. The space is reserved from the start, so that
+    /// nodes don't move when a badge appears.
     const BADGES: bool = true;
 
-    /// The commands with this configuration: [`ProtocolView::COMMANDS`], unless the protocol is defined at run time.
+    /// Returns the commands for this configuration. These are [`ProtocolView::COMMANDS`], unless the protocol
+    /// is defined at run time.
     fn commands(_config: &Self::Config) -> Vec<&'static CommandSpec> {
         Self::COMMANDS.iter().map(|(command, _)| command).collect()
     }
-    /// Reads one of [`ProtocolView::commands`].
+    /// Parses a call to one of [`ProtocolView::commands`].
     ///
     /// # Errors
-    /// When there is no such command, or its arguments are not readable.
+    /// Fails if the command is unknown or its arguments are invalid.
     fn parse_command(
         _config: &Self::Config,
         call: &CommandCall,
@@ -107,29 +107,30 @@ pub trait ProtocolView: Properties {
     }
     /// A timer's name in the trace: `election timeout`.
     fn timer_name(timer: Self::Timer) -> &'static str;
-    /// How a node looks.
+    /// Returns a node's appearance.
     fn glyph(node: &NodeContext<Self>) -> Glyph;
-    /// What the inspector shows of a node, under the paper's names.
+    /// Fills `out` with the node's state for the inspector, using the paper's names.
     fn fill_node_view(node: &NodeContext<Self>, out: &mut NodeView);
-    /// Whether one node turns to another as a matter of course. The stage draws a line between such nodes, and
-    /// between others only while a message is on its way.
+    /// Whether one node normally sends messages to another. The stage always draws a line between such nodes,
+    /// and between other nodes only while a message is in flight.
     fn talks_to(_from: &NodeContext<Self>, _to: &NodeContext<Self>) -> bool {
         true
     }
-    /// Further panels: logs, charts, tables. What a history is needed for is in the monitors' memory.
+    /// Returns extra panels, such as logs, charts and tables. Any history that they need is kept in the
+    /// monitors.
     fn panels(_slots: &[NodeState<Self>], _monitors: &Self::Monitors, _config: &Self::Config) -> Vec<Panel> {
         Vec::new()
     }
-    /// What is questionable about these settings, for the read-out: one sentence each.
+    /// Returns a one-sentence warning for each questionable setting.
     fn setting_warnings(_config: &Self::Config, _network: &NetworkConfig) -> Vec<String> {
         Vec::new()
     }
-    /// Which clock stands at every event, where nodes keep logical clocks of their own. They are shown in place of the
-    /// world's, and to start is no event that clocks count.
+    /// Returns which clock to show beside each event, if the nodes keep their own logical clocks. Those
+    /// clocks replace the simulator's in the display, and booting doesn't count as an event for them.
     fn clock_display(_config: &Self::Config) -> Option<LogicalClockDisplay> {
         None
     }
-    /// The logical clocks that a node keeps itself; asked only where [`ProtocolView::clock_display`] names one.
+    /// Returns the node's own logical clock. Only called if [`ProtocolView::clock_display`] returns `Some`.
     fn logical_clock(_disk: &Self::Disk) -> LogicalClock {
         LogicalClock::default()
     }

@@ -1,13 +1,14 @@
-//! Numbers as the reader's language writes them.
+//! Locale-aware number formatting.
 
 use super::spoken;
 
-/// What stands between units and tenths.
+/// Returns the decimal separator of the current language.
 pub fn decimal_mark() -> char {
     spoken().marks.0
 }
 
-/// A number as the program writes it (`4.25`), with the language's own mark (`4,25`). A list of them stays as it is.
+/// Replaces the decimal point in `number` with the current language's separator, so that `4.25` may become
+/// `4,25`. A list of numbers is left unchanged.
 pub fn marked(mut number: String) -> String {
     let place = number.find('.').filter(|_| decimal_mark() != '.' && !number.contains(", "));
     if let Some(place) = place {
@@ -16,8 +17,8 @@ pub fn marked(mut number: String) -> String {
     number
 }
 
-/// A number that somebody typed, with the language's own mark or a point, as the program reads it. What has several
-/// marks is a list, and stays as it is.
+/// Replaces the current language's decimal separator in user input with a point, ready for parsing. Input
+/// with several separators is treated as a list and left unchanged.
 pub fn unmarked(number: &str) -> String {
     match number.split_once(decimal_mark()) {
         Some((whole, rest)) if !rest.contains(decimal_mark()) && !rest.starts_with(' ') => {
@@ -27,7 +28,7 @@ pub fn unmarked(number: &str) -> String {
     }
 }
 
-/// A count with its thousands apart: `1,284`.
+/// Formats a count with thousands separators, as in `1,284`.
 pub fn thousands(count: u64) -> String {
     let digits = count.to_string();
     let mut out = String::with_capacity(digits.len() + digits.len() / 3);
@@ -40,24 +41,25 @@ pub fn thousands(count: u64) -> String {
     out
 }
 
-/// A time in µs in seconds with three places, as the story's margin shows it: `04.218`.
+/// Formats a time in µs as seconds with three decimal places, as shown in the story's margin: `04.218`.
 pub fn seconds(at: u64) -> String {
     let ms = at / 1_000;
     format!("{:02}{}{:03}", ms / 1_000, decimal_mark(), ms % 1_000)
 }
 
-/// A time in µs as `4.218 s`.
+/// Formats a time in µs as seconds with a unit, as in `4.218 s`.
 pub fn clock(time: f64) -> String {
     let ms = (time / 1_000.0) as u64;
     format!("{}{}{:03} s", ms / 1_000, decimal_mark(), ms % 1_000)
 }
 
-/// A number for people to read, with so many decimals.
+/// Formats a number for display, with `places` decimal places and the current language's separator.
 pub fn shown(value: f64, places: u32) -> String {
     marked(fixed(value, places))
 }
 
-/// A text with its first letter as a capital. (Letters of our languages alone: Unicode's tables of cases would bring 12 KB each.)
+/// Capitalises the first letter of `text`. Only the letters of the supported languages are handled, because
+/// each Unicode case table would add 12 KB.
 pub fn capital(text: &str) -> String {
     let mut letters = text.chars();
     letters.next().map_or_else(String::new, |first| {
@@ -71,7 +73,8 @@ pub fn capital(text: &str) -> String {
     })
 }
 
-/// A number with so many decimals, for machines to read: `2.0`. (`{:.1}` brings 20 KB of exact conversions of floats into the module.)
+/// Formats a number in machine-readable form with `places` decimal places, as in `2.0`. Using `{:.1}` instead
+/// would add 20 KB of exact float conversion code to the module.
 pub fn fixed(value: f64, places: u32) -> String {
     if !value.is_finite() {
         return "–".to_owned();

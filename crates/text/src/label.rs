@@ -1,42 +1,43 @@
-//! Names whose wording can change.
+//! Labels with a stable id and a wording that can change.
 
 use crate::tr;
 use serde::{Serialize, Serializer};
 
-/// What something is called: an id for links, lessons and files, which nobody is shown, and a text for people.
+/// A name with two forms: a stable id for links, lessons and files, and a text for display.
 ///
-/// Made by [`label!`](crate::label). The id is the first wording and stays when the wording improves, so whatever was
-/// shared before keeps working.
+/// Create labels with [`label!`](crate::label). The id is the original wording and stays the same when the
+/// text is reworded, so existing links and files keep working.
 #[derive(Clone, Copy, Debug)]
 pub struct Label {
     id: &'static str,
-    /// None if people read the id.
+    /// The display text, or `None` if the id is displayed untranslated.
     text: Option<&'static str>,
 }
 
 impl Label {
-    /// For [`label!`](crate::label) and macros like it.
+    /// An implementation detail of [`label!`](crate::label) and similar macros.
     #[doc(hidden)]
     pub const fn new(id: &'static str, text: &'static str) -> Self {
         Label { id, text: Some(text) }
     }
 
-    /// What has the same name in every language, such as a message that a paper names: `AppendEntries`.
+    /// Creates a label that is the same in every language, such as a message name from a paper
+    /// (`AppendEntries`).
     pub const fn untranslated(id: &'static str) -> Self {
         Label { id, text: None }
     }
 
-    /// What links, lessons, files and `data-` attributes say.
+    /// Returns the stable id used in links, lessons, files and `data-` attributes.
     pub const fn id(self) -> &'static str {
         self.id
     }
 
-    /// Its current wording in English.
+    /// Returns the current English wording.
     pub fn english(self) -> &'static str {
         self.text.unwrap_or(self.id)
     }
 
-    /// What people read, in their language.
+    /// Returns the display text in the current language.
     pub fn text(self) -> &'static str {
         self.text.map_or(self.id, tr)
     }
@@ -56,8 +57,8 @@ impl Serialize for Label {
     }
 }
 
-/// Makes a [`Label`]: `label!("leader")`, or with a newer wording than its id `label!("client answered" => "client has
-/// its answer")`.
+/// Creates a [`Label`]. Write `label!("leader")`, or `label!("client answered" => "client has its answer")`
+/// if the wording has changed since the id was chosen.
 #[macro_export]
 macro_rules! label {
     ($id:literal) => {

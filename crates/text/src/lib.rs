@@ -1,11 +1,13 @@
-//! What the program says, in the reader's language, as gettext does it: the English sentence stands in the code, and is
-//! the name under which a catalogue has it in another language.
+//! Translation in the style of gettext: the English text appears in the code and serves as the key into each
+//! language's catalogue.
 //!
-//! [`t!`] says a sentence, [`tn!`] one in which a number decides, [`msg!`] marks one that is said elsewhere by [`tr`]: a
-//! name in a table. The catalogues are `static/languages/*.po`; a test reads the sources for these marks and holds every
-//! catalogue to them. What is not learnt ([`speak`], [`learn`]) is said in English.
+//! [`t!`] translates a message, and [`tn!`] translates a message with plural forms. [`msg!`] only marks a
+//! string, such as a name in a table, that [`tr`] translates later. The catalogues are in
+//! `static/languages/*.po`, and a test scans the sources for these macros and checks every catalogue against
+//! them. A message whose translation hasn't been loaded ([`speak`], [`learn`]) falls back to English.
 //!
-//! What is said must not decide what happens: neither a node's state nor a message may hold a text from here.
+//! The language must not affect the simulation, so node states and network messages must never contain
+//! translated text.
 
 mod figure;
 mod label;
@@ -21,34 +23,35 @@ use std::fmt::{Display, Write};
 use std::hash::Hasher;
 use twox_hash::XxHash64;
 
-/// What a language is like, and what it says.
+/// A language's plural rule, number format and translations.
 #[derive(Debug)]
 pub struct Catalogue {
-    /// The language's code, as in `lang` attributes: `de`.
+    /// The language code used in `lang` attributes, such as `de`.
     pub code: &'static str,
-    /// Which of a message's texts goes with a number.
+    /// Returns the index of the plural form to use for a count.
     pub form: fn(u64) -> usize,
-    /// What stands between units and tenths, and between thousands.
+    /// The decimal separator and the thousands separator.
     pub marks: (char, char),
-    /// The parts that are known from the start, as [`write_part`] writes them; others are learnt later ([`learn`]).
+    /// The parts that are available from the start, as encoded by [`write_part`]. Other parts are loaded
+    /// later with [`learn`].
     pub parts: &'static [&'static [u8]],
 }
 
-/// English, which needs no messages.
+/// The English catalogue, which needs no translations.
 static ENGLISH: Catalogue = Catalogue { code: "en", form: one_or_more, marks: ('.', ','), parts: &[] };
 
-/// The rule of the Germanic languages: one thing, or another number of things.
+/// The plural rule of the Germanic languages: singular for exactly one, and plural otherwise.
 pub fn one_or_more(count: u64) -> usize {
     usize::from(count != 1)
 }
 
 thread_local! {
     static SPOKEN: Cell<&'static Catalogue> = const { Cell::new(&ENGLISH) };
-    /// What was learnt of the catalogue, the latest last.
+    /// The loaded parts of the current catalogue, in load order.
     static LEARNT: RefCell<Vec<Part>> = const { RefCell::new(Vec::new()) };
 }
 
-/// From here on, this thread speaks the language of this catalogue. Of another one it forgets what it has learnt.
+/// Sets this thread's language. If the language changes, the previous language's translations are unloaded.
 pub fn speak(catalogue: &'static Catalogue) {
     if SPOKEN.replace(catalogue).code != catalogue.code {
         LEARNT.set(Vec::new());
@@ -58,7 +61,7 @@ pub fn speak(catalogue: &'static Catalogue) {
     }
 }
 
-/// Learns a part of the catalogue of the language that is spoken. To learn it again changes nothing.
+/// Loads a part of the current language's catalogue. Loading the same part again has no effect.
 pub fn learn(part: &'static [u8]) {
     if let Some(part) = Part::read(part) {
         LEARNT.with_borrow_mut(|learnt| {
@@ -69,15 +72,15 @@ pub fn learn(part: &'static [u8]) {
     }
 }
 
-/// The catalogue of the language that is spoken.
+/// Returns the catalogue of the current language.
 pub fn spoken() -> &'static Catalogue {
     SPOKEN.get()
 }
 
-/// Between a context and a message, as in gettext's own files.
+/// The separator between a context and a message, as in gettext's own files.
 const CONTEXT_END: &str = "\u{4}";
 
-/// The key under which a catalogue has a message: the English text, after its context if it has one.
+/// Returns a message's catalogue key: a hash of its context, if any, and its English text.
 pub fn key(context: Option<&str>, text: &str) -> u32 {
     let key = match context {
         None => XxHash64::oneshot(0, text.as_bytes()),
@@ -92,7 +95,7 @@ pub fn key(context: Option<&str>, text: &str) -> u32 {
     key as u32
 }
 
-/// A message in the spoken language for a grammatical number, if it was learnt.
+/// Looks up the given plural form of a message in the loaded translations.
 fn find(context: Option<&str>, text: &str, form: usize) -> Option<&'static str> {
     LEARNT.with_borrow(|learnt| {
         if learnt.is_empty() {
@@ -103,27 +106,28 @@ fn find(context: Option<&str>, text: &str, form: usize) -> Option<&'static str> 
     })
 }
 
-/// A message in the spoken language; what no catalogue knows is said as it is.
+/// Translates `text` into the current language, or returns it unchanged if there is no translation.
 pub fn tr(text: &str) -> &str {
     tr_as(None, text)
 }
 
-/// The same for what means one thing here and another elsewhere.
+/// Translates `text`, using `context` to distinguish between different meanings of the same English text.
 pub fn tr_as<'a>(context: Option<&str>, text: &'a str) -> &'a str {
     find(context, text, 0).unwrap_or(text)
 }
 
-/// The form of a message that goes with a number.
+/// Translates a message, choosing the plural form for `count`.
 pub fn tr_number<'a>(count: u64, one: &'a str, more: &'a str) -> &'a str {
     find(None, one, (spoken().form)(count)).unwrap_or([one, more][one_or_more(count)])
 }
 
-/// What fills a hole: its name and the value.
+/// A placeholder's name and the value to substitute for it.
 pub type Hole<'a> = (&'a str, &'a dyn Display);
 
-/// A text with its holes `{name}` filled; what is in no braces or has no value stays as it is.
+/// Substitutes values for the `{name}` placeholders in `text`. Placeholders without a value are left
+/// unchanged.
 pub fn fill(text: &str, holes: &[Hole]) -> String {
-    // No more room than it takes: a recording keeps many of them.
+    // Avoid over-allocating, because a recording stores many of these strings.
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
     while let Some(at) = place(rest, b'{') {
@@ -141,14 +145,16 @@ pub fn fill(text: &str, holes: &[Hole]) -> String {
     out
 }
 
-/// Where a mark stands first. (On texts as short as these a plain loop is quicker than `find`.)
+/// Returns the index of the first occurrence of `mark`. On strings this short, a plain loop is faster than
+/// `find`.
 fn place(text: &str, mark: u8) -> Option<usize> {
     text.bytes().position(|byte| byte == mark)
 }
 
-/// Says a sentence in the reader's language. Without holes it is a `&'static str`, else a `String`: `t!("Play")`,
-/// `t!("Go to {time}", time)`, `t!("{name} is {age} old", name, age = self.age())`; with a context for what means
-/// another thing elsewhere: `t!(verb: "cut")`.
+/// Translates a message into the current language. Returns a `&'static str` if there are no placeholders, and
+/// a `String` otherwise: `t!("Play")`, `t!("Go to {time}", time)`,
+/// `t!("{name} is {age} old", name, age = self.age())`. Add a context to disambiguate a text with several
+/// meanings: `t!(verb: "cut")`.
 #[macro_export]
 macro_rules! t {
     ($text:literal) => { $crate::tr($text) };
@@ -161,8 +167,8 @@ macro_rules! t {
     };
 }
 
-/// Says a sentence in which a number (a `u64`) decides: `tn!(count, "{n} event", "{n} events")`. `{n}` is the number;
-/// other holes are as in [`t!`].
+/// Translates a message whose plural form depends on a `u64` count: `tn!(count, "{n} event", "{n} events")`.
+/// `{n}` is replaced by the count, and other placeholders work as in [`t!`].
 #[macro_export]
 macro_rules! tn {
     ($count:expr, $one:literal, $more:literal $(, $name:ident $(= $value:expr)?)* $(,)?) => {{
@@ -175,7 +181,8 @@ macro_rules! tn {
     }};
 }
 
-/// Marks a noun of which there may be several, to be counted by [`counted`]. It is a regular one: `server`, `switch`.
+/// Marks a noun for translation by [`counted`]. The noun must have a regular plural, like `server` or
+/// `switch`.
 #[macro_export]
 macro_rules! noun {
     ($text:literal) => {
@@ -183,7 +190,7 @@ macro_rules! noun {
     };
 }
 
-/// A number of things, by a noun that `noun!` marks: `1 server`, `5 servers`.
+/// Formats a count with a noun marked by `noun!`, as in `1 server` or `5 servers`.
 pub fn counted(count: u64, noun: &str) -> String {
     let [one, more] = [noun.to_owned(), plural(noun)].map(|noun| format!("{{count}} {noun}"));
     fill(tr_number(count, &one, &more), &[("count", &count)])
@@ -195,7 +202,7 @@ pub fn plural(noun: &str) -> String {
     format!("{noun}{}", if hissing { "es" } else { "s" })
 }
 
-/// A name and a value, for `t!` and `tn!`.
+/// Builds a placeholder's name–value pair for `t!` and `tn!`.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! hole {
@@ -207,7 +214,8 @@ macro_rules! hole {
     };
 }
 
-/// Marks a text, which stays as it is, as one that is said elsewhere by [`tr`], or with a context by [`tr_as`].
+/// Marks a string for later translation by [`tr`], or by [`tr_as`] if it has a context. Expands to the string
+/// unchanged.
 #[macro_export]
 macro_rules! msg {
     ($text:literal) => {
@@ -223,7 +231,7 @@ mod tests {
     use super::*;
     use std::collections::BTreeMap;
 
-    /// A part of messages, each with its context.
+    /// Encodes a catalogue part from each message's context, English text and translations.
     fn written(messages: &[(Option<&str>, &str, &[&str])]) -> &'static [u8] {
         let mut part = BTreeMap::new();
         for (context, text, texts) in messages {

@@ -1,18 +1,18 @@
-//! A part of a catalogue as bytes, in which messages are found as they stand: nothing is decoded, nothing copied.
+//! The binary format of a catalogue part. Messages are looked up in place, without decoding or copying.
 //!
-//! First come numbers of four bytes, the lowest first: how many messages there are, their keys in order, and where the
-//! texts of each begin. Then come the texts; between those for different numbers of things stands a `\0`.
+//! The header consists of little-endian 32-bit integers: the number of messages, their keys in ascending
+//! order, and the offset of each message's text. The texts follow, with a `\0` between plural forms.
 
 use std::collections::BTreeMap;
 
-/// A number as it is written.
+/// A little-endian 32-bit integer.
 type Number = [u8; 4];
 
 fn number(written: Number) -> usize {
     u32::from_le_bytes(written) as usize
 }
 
-/// Writes a part, of messages by their keys, each with its text, or one for each grammatical number.
+/// Encodes a catalogue part. `messages` maps each key to its translation, with one string per plural form.
 pub fn write_part(messages: &BTreeMap<u32, Vec<String>>) -> Vec<u8> {
     let (mut begins, mut all) = (Vec::new(), String::new());
     for texts in messages.values() {
@@ -23,7 +23,7 @@ pub fn write_part(messages: &BTreeMap<u32, Vec<String>>) -> Vec<u8> {
     numbers.flat_map(u32::to_le_bytes).chain(all.into_bytes()).collect()
 }
 
-/// A part that can be looked up.
+/// A zero-copy view of an encoded catalogue part.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Part {
     keys: &'static [Number],
@@ -32,7 +32,7 @@ pub struct Part {
 }
 
 impl Part {
-    /// The part that these bytes are, if they are one.
+    /// Parses an encoded part, or returns `None` if the bytes are malformed.
     pub fn read(bytes: &'static [u8]) -> Option<Self> {
         let (count, rest) = bytes.split_first_chunk()?;
         let count = number(*count);
@@ -41,7 +41,7 @@ impl Part {
         Some(Part { keys, begins, texts: std::str::from_utf8(texts).ok()? })
     }
 
-    /// The text of a message for a grammatical number; its first one where there are fewer.
+    /// Returns the given plural form of a message, falling back to the first form if there are too few.
     pub fn find(&self, key: u32, form: usize) -> Option<&'static str> {
         let place = self.keys.binary_search_by_key(&key, |key| u32::from_le_bytes(*key)).ok()?;
         let begin = |place: usize| self.begins.get(place).map_or(self.texts.len(), |begin| number(*begin));
@@ -50,7 +50,7 @@ impl Part {
     }
 }
 
-/// So many numbers, and what stands behind them.
+/// Splits `bytes` into `count` leading integers and the remaining bytes.
 fn numbers(bytes: &'static [u8], count: usize) -> Option<(&'static [Number], &'static [u8])> {
     let (numbers, rest) = bytes.split_at_checked(count.checked_mul(size_of::<Number>())?)?;
     Some((numbers.as_chunks().0, rest))
@@ -74,7 +74,7 @@ mod tests {
         assert_eq!(found, ["{n} Ereignis", "Äpfel", "Größe"].map(Some));
         assert_eq!([1, 2].map(|form| part.find(7, form)), [Some("{n} Ereignisse"), Some("{n} Ereignis")]);
         assert!([0, 8, 301].iter().all(|key| part.find(*key, 0).is_none()));
-        // What is cut off is no part, or lacks texts.
+        // A truncated part either fails to parse or is missing text.
         for end in 0..written.len() {
             let cut = Part::read(&written[..end]);
             assert!(cut.is_none_or(|cut| cut.find(u32::MAX, 0) != Some("Größe")), "{end}");

@@ -1,5 +1,5 @@
-//! Challenges: goals that people reach with the tools on the page. Each has a solution, and a test checks that no step of
-//! it can be left out.
+//! Challenges: goals that the user reaches with the tools on the page. Each has a solution, and a test checks
+//! that every step of the solution is needed.
 
 use super::scenes::EVEN;
 use crate::alternating_bit::{RECEIVER, SENDER};
@@ -16,6 +16,6 @@ pub static CHALLENGES: &[Challenge] = &[Challenge {
     seed: 1,
     script: Vec::new,
     aim: Aim::Violate("In Order, Once"),
-    // Message 1 comes again when B expects message 3, which has the same bit.
+    // A delayed copy of message 1 arrives when B expects message 3, which has the same bit.
     solution: || vec![(10 * MS, delay(SENDER, RECEIVER, 1, 100 * MS))],
 }];

@@ -3,7 +3,8 @@
 use netsplit_kit::lab::{FaultModel, Faults};
 use netsplit_sim::MS;
 
-/// One bit is not enough where messages overtake each other, as they do with `network`. They get lost by cuts, too.
+/// Every fault except `network`, which can reorder messages so that one bit is no longer enough. Cut links
+/// still exercise message loss.
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["sender", "receiver"],
     tolerated: |_| Faults { network: false, ..Faults::ALL },

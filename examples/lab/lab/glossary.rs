@@ -2,7 +2,7 @@
 
 use netsplit_kit::glossary::{self, Word};
 
-/// Words and what they mean.
+/// The lab's terms and their definitions.
 pub static GLOSSARY: &[Word] = &[
     glossary::MESSAGE,
     ("acknowledgement", "What a receiver answers, so that the sender knows that its message has come."),

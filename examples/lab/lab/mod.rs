@@ -1,4 +1,5 @@
-//! The lab: everything that people see of the protocol. The rules in the folder above never use it.
+//! The lab: the protocol's user-facing presentation. The protocol logic in the parent module never depends on
+//! it.
 
 mod challenges;
 mod fault_model;

@@ -1,14 +1,15 @@
-//! Scenarios: settings, a seed, and what happens when.
+//! Scenarios, each consisting of settings, a seed and a script of timed inputs.
 
 use crate::alternating_bit::{RECEIVER, SENDER};
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::lose;
 use netsplit_sim::{Input, MS, Micros};
 
-/// There is always something to send, and every message takes 20 ms, so that a script can say what is on its way.
+/// Settings under which the sender never pauses and every message takes 20 ms, so that a script can predict
+/// which messages are in flight.
 pub(super) const EVEN: [(&str, i64); 3] = [("pause", 0), ("delay_min", 20_000), ("delay_max", 20_000)];
 
-/// The scenarios, in the order of the page.
+/// The scenarios, in the order in which the page lists them.
 pub static SCENES: &[Scene] = &[
     Scene {
         id: "exchange",
@@ -46,7 +47,7 @@ pub static SCENES: &[Scene] = &[
     },
 ];
 
-/// The first acknowledgement is on its way from 20 to 40 ms.
+/// Drops the first acknowledgement, which is in flight from 20 to 40 ms.
 fn lose_ack() -> Vec<(Micros, Input)> {
     vec![(30 * MS, lose(RECEIVER, SENDER, 1))]
 }

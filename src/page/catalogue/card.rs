@@ -1,4 +1,4 @@
-//! The card of a topic: a small picture, what makes one curious, the lesson and the lab.
+//! A topic's card: a thumbnail, a teaser, and links to the lesson and the lab.
 
 use super::thumbnail::lab_thumbnail_view;
 use crate::page::lesson::progress::load_progress;
@@ -9,11 +9,11 @@ use netsplit_lesson_format::Heading;
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 
-/// A topic: a lab with its lessons, or a lesson that stands for itself.
+/// A topic: either a lab with its lessons, or a standalone lesson.
 pub struct Topic {
-    /// The lab's id, or the lesson's.
+    /// The ID of the lab or of the standalone lesson.
     id: String,
-    /// The part of the field.
+    /// The subject area that the topic is listed under.
     pub group: &'static str,
     title: String,
     hook: String,
@@ -21,10 +21,11 @@ pub struct Topic {
     lessons: Vec<Heading>,
 }
 
-/// The card of what is read before any lab: its lesson's topic is not that of the lab it uses.
+/// The group of introductory lessons. Each gets its own card, because its topic differs from that of the lab
+/// it uses.
 const FIRST: &str = "Foundations";
 
-/// All topics, in the order of the registry.
+/// Returns all topics, in registry order.
 pub fn all_topics() -> Vec<Topic> {
     let (english, lessons) = (lesson::topics(), lesson::contents());
     let with = |topic: &str, lab: &str| {
@@ -56,7 +57,7 @@ pub fn all_topics() -> Vec<Topic> {
     topics
 }
 
-/// The card.
+/// Renders a topic's card.
 pub fn topic_card_view(topic: &Topic) -> Html {
     let next =
         topic.lessons.iter().enumerate().find(|(_, lesson)| load_progress(&lesson.id) != Progress::Done);
@@ -73,7 +74,8 @@ pub fn topic_card_view(topic: &Topic) -> Html {
     }
 }
 
-/// The way to one of so many lessons of a topic, all of which are `done` or not.
+/// Renders the link to lesson `i` of a topic that has `of` lessons. `done` is true if the reader has finished
+/// them all.
 fn lesson_link_view(i: usize, lesson: &Heading, of: usize, done: bool) -> Html {
     let step = match load_progress(&lesson.id) {
         Progress::Begun(steps) => steps - 1,

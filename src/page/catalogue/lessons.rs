@@ -1,4 +1,4 @@
-//! All lessons in order: how long each takes, what it needs, and how far its reader has come.
+//! Lists all lessons in order, with each lesson's duration, its prerequisite and the reader's progress.
 
 use crate::page::header::page_header;
 use crate::page::lesson::progress::load_progress;
@@ -12,7 +12,7 @@ use netsplit_text::t;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The page of all lessons.
+/// The page that lists all lessons.
 pub static LESSONS: Lazy<fn(u32, &Rc<Route>) -> Html> =
     lazy!(course: fn(u32, &Rc<Route>) -> Html = |key, _| html! { <Lessons {key} /> });
 
@@ -51,7 +51,7 @@ fn Lessons() -> Html {
     }
 }
 
-/// Which lessons come after this one.
+/// Renders the list of lessons that build on lesson `id`.
 fn next(id: &str, all: &[Heading]) -> Option<Html> {
     // If nearly every lesson builds on this one, listing them all wouldn't help.
     let after = all.iter().filter(|other| other.needs.as_deref() == Some(id));

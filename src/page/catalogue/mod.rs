@@ -1,4 +1,4 @@
-//! The first page: a map of the field. Every topic is a card, under the question that it answers.
+//! The home page: a map of the field, with a card for each topic under the question that the topic answers.
 
 mod card;
 mod lessons;
@@ -21,11 +21,11 @@ use search_box::CatalogueSearchBox;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The first page.
+/// The lazily loaded home page.
 pub static MAP: Lazy<fn(u32, &Rc<Route>) -> Html> =
     lazy!(catalogue: fn(u32, &Rc<Route>) -> Html = |key, _| html! { <Map {key} /> });
 
-/// The parts of the field in the order in which one learns them, each with its question.
+/// The subject areas in teaching order, each with its guiding question.
 const GROUPS: [(&str, &str); 8] = [
     (msg!("Foundations"), msg!("What is a distributed system, and what makes it hard?")),
     (msg!("Time"), msg!("Which event came first, if no two clocks agree?")),
@@ -37,7 +37,7 @@ const GROUPS: [(&str, &str); 8] = [
     (msg!("Microservices"), msg!("What if the service you call is slow or down?")),
 ];
 
-/// The page.
+/// The home page.
 #[component]
 fn Map() -> Html {
     use_effect_with((), |()| platform::set_title(t!("Netsplit: distributed systems, live")));
@@ -75,7 +75,7 @@ fn Map() -> Html {
                     <a href="#/board">{ t!("Check a history for consistency") }</a>
                     <a href="#/exam">{ t!("Make an exam") }</a>
                     <a href="#/bench">{ t!("Benchmark this browser") }</a>
-                    // Once the browser has kept everything (static/boot.js).
+                    // Shown once the browser has cached every file (see static/boot.js).
                     <span class="kept">{ t!("Ready to use offline") }</span>
                 </footer>
             </main>
@@ -83,7 +83,7 @@ fn Map() -> Html {
     }
 }
 
-/// The way into the lessons: on from where the reader was, or the first one.
+/// Renders the button that continues the reader's unfinished lesson, or starts the first lesson.
 fn begin() -> Html {
     let begun = progress::latest_unfinished_lesson().and_then(|(id, step)| {
         let heading = lesson::contents().into_iter().find(|lesson| lesson.id == id)?;
@@ -103,20 +103,21 @@ fn begin() -> Html {
     html! { <a class="btn primary" {href}>{ label }</a> }
 }
 
-/// Leads to a part of the field further down. (The address is taken: it says which page is open.)
+/// Renders a button that scrolls to a subject area. An anchor link wouldn't work, because the URL fragment
+/// already selects the page.
 fn jump(name: &'static str, count: usize) -> Html {
     let onclick = Callback::from(move |_: MouseEvent| platform::show_element(&id(name)));
     html! { <button key={name} class="chip" {onclick}>{ tr(name) }{ " " }<b>{ count }</b></button> }
 }
 
-/// The id of a group's heading.
+/// Returns the element ID of a group's heading.
 fn id(name: &str) -> String {
     format!("group-{}", name.to_ascii_lowercase().replace(' ', "-"))
 }
 
 fn group((name, question, topics): &(&'static str, &'static str, Vec<&Topic>)) -> Html {
     html! {
-        // One or two cards leave room for the next group beside them.
+        // A group with only one or two cards leaves room for the next group beside it.
         <section key={*name} class={format!("group of-{}", topics.len().min(3))} aria-labelledby={id(name)}>
             <div class="group-head"><h2 id={id(name)} tabindex="-1">{ tr(name) }</h2><p>{ tr(question) }</p></div>
             <ul class="cards">{ for topics.iter().map(|topic| topic_card_view(topic)) }</ul>

@@ -1,4 +1,4 @@
-//! *Find*: labs, lessons, scenarios, challenges and words, by what people call them.
+//! The search box, which finds labs, lessons, scenarios, challenges and glossary terms by their common names.
 
 use super::search_index::{CatalogueSearchFn, FINDER, SearchResult};
 use crate::platform;
@@ -9,10 +9,10 @@ use web_sys::HtmlInputElement;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-/// What is shown of all that was found.
+/// The maximum number of results shown.
 const SHOWN: usize = 9;
 
-/// The field, and below it what was found.
+/// The search field, with the results below it.
 #[component]
 pub fn CatalogueSearchBox() -> Html {
     let (query, chosen, field) = (use_state(String::new), use_state(|| 0_usize), use_node_ref());
@@ -33,7 +33,7 @@ pub fn CatalogueSearchBox() -> Html {
             move || drop(keys)
         });
     }
-    // What can be found comes with the first visit to the field, its words after it.
+    // Load the search index when the field gets focus, then add the glossary terms once they arrive.
     let onfocus = {
         let finder = finder.setter();
         Callback::from(move |_: FocusEvent| {
@@ -74,7 +74,8 @@ pub fn CatalogueSearchBox() -> Html {
                     }
                 }
                 "Escape" => {
-                    // The field keeps its text by itself: setting it while somebody types would lose letters.
+                    // The input is uncontrolled, because setting its value while the reader types would drop
+                    // characters.
                     if let Some(field) = field.cast::<HtmlInputElement>() {
                         field.set_value("");
                     }
@@ -112,7 +113,7 @@ pub fn CatalogueSearchBox() -> Html {
     }
 }
 
-/// Why nothing is found.
+/// Returns the message to show when there are no results.
 fn none(finder: Option<&Result<CatalogueSearchFn, LoadError>>) -> String {
     match finder {
         None => t!("Loading…").to_owned(),

@@ -1,4 +1,4 @@
-//! What *Find* finds. In the page it is loaded with the first visit to the field.
+//! The index behind the search box. The page loads it when the search field first gets focus.
 
 use crate::page::glossary;
 use netsplit_core::labs::find::{SearchEntry, find};
@@ -11,20 +11,19 @@ use netsplit_draw::words::head;
 use netsplit_text::{t, tr};
 use std::rc::Rc;
 
-/// Finds what a query means, the best first.
+/// Returns the results for a query, best match first.
 pub type CatalogueSearchFn = Rc<dyn Fn(&str) -> Vec<SearchResult>>;
 
-/// Makes what finds everything; words only once they are loaded.
+/// Builds the search function. Glossary terms are included only if they have already been loaded.
 pub static FINDER: Lazy<fn() -> CatalogueSearchFn> = lazy!(find: fn() -> CatalogueSearchFn = finder);
 
-/// Something to open.
+/// A search result that the reader can open.
 #[derive(Clone)]
 pub struct SearchResult {
-    /// What it is called.
     pub title: String,
-    /// What it is: a lab, a scenario of which lab, a definition.
+    /// A short description, such as the kind of result, a scenario's lab or a term's definition.
     pub about: String,
-    /// Where it is.
+    /// The URL that the result opens.
     pub href: String,
 }
 
@@ -33,7 +32,7 @@ fn finder() -> CatalogueSearchFn {
     Rc::new(move |query| find(query, &sought).into_iter().map(|place| entries[place].clone()).collect())
 }
 
-/// Everything, each with that by which it is found.
+/// Returns every possible result, paired with the text that it is matched by.
 fn entries() -> Vec<(SearchEntry, SearchResult)> {
     let mut entries = Vec::new();
     let mut add = |title: &str, english: &str, also: &str, about: String, href: String| {
@@ -98,7 +97,7 @@ fn entries() -> Vec<(SearchEntry, SearchResult)> {
     entries
 }
 
-/// The pages that are no lab or lesson: title, keywords, description and address.
+/// Returns the title, keywords, description and URL of each page that is neither a lab nor a lesson.
 fn tools() -> [(&'static str, &'static str, &'static str, &'static str); 4] {
     let (exercises, logs) = (
         t!("exercises exam quiz worksheet"),

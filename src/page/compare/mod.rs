@@ -1,4 +1,4 @@
-//! The page on which two runs are compared: one playback with two stages, and what each run costs and comes to.
+//! The page that compares two runs: one playback with two stages, and each run's costs and results.
 
 mod side;
 mod view;
@@ -17,7 +17,7 @@ use yew::prelude::*;
 /// Properties of [`ComparePage`].
 #[derive(Properties)]
 pub struct Props {
-    /// The address that it was opened by.
+    /// The route that opened the page.
     pub route: Rc<Route>,
 }
 
@@ -27,33 +27,34 @@ impl PartialEq for Props {
     }
 }
 
-/// What happens to the page.
+/// An event handled by the comparison page.
 pub enum Event {
-    /// A part of it asks for something, on this side.
+    /// A child component sent a message for the given side.
     Do(Side, Msg),
-    /// So many seconds have passed since the last frame.
+    /// An animation frame, with the seconds elapsed since the previous frame.
     Frame(f64),
-    /// A stage has a new size.
+    /// A stage was resized.
     Size(Side, f64, f64),
     /// A key was pressed.
     Key(KeyboardEvent),
-    /// What is said is taken away.
+    /// The reader dismissed the notice.
     CloseNotice,
-    /// A side is to be looked at alone.
+    /// The reader asked to open one side's run on its own.
     Alone(Side),
-    /// The notes window of a talk says something.
+    /// An event from the presenter's notes window.
     Notes(NotesEvent),
-    /// What a talk needs is loaded, or did not come.
+    /// The code that connects to the notes window finished loading, or failed to load.
     Talk(Result<ConnectToNotesWindow, LoadError>),
 }
 
-/// The page.
+/// The page that compares two runs.
 pub struct ComparePage {
     playback: Playback,
-    /// One callback a side for all parts: a new one in every frame would render every part in every frame.
+    /// One callback per side, shared by all child components. Creating a new callback each frame would
+    /// re-render every child.
     dispatch: [Callback<Msg>; 2],
     dialog: Option<Dialog>,
-    /// Whom it is shown to.
+    /// The state of presenter mode.
     shown: Presentation,
     reduced: bool,
     sizes: [(f64, f64); 2],
@@ -124,7 +125,7 @@ impl Component for ComparePage {
             Event::Size(side, width, height) => self.sizes[side as usize] = (width, height),
             Event::CloseNotice => self.playback.notice = None,
             Event::Alone(side) => {
-                // The caption is about both.
+                // Drop the caption, which describes the comparison and not this run alone.
                 let alone = Scenario {
                     caption: String::new(),
                     ..self.playback.current_player(side).get().to_scenario()
@@ -157,7 +158,7 @@ impl Component for ComparePage {
 }
 
 impl ComparePage {
-    /// A frame: time passes.
+    /// Advances playback by one animation frame, and returns whether to re-render.
     fn frame(&mut self, passed: f64) -> bool {
         let passed = self.playback.advance_by_real_seconds(passed, platform::now);
         if matches!(passed, AdvanceOutcome::Jumped | AdvanceOutcome::Stopped(_)) {
@@ -176,7 +177,7 @@ impl ComparePage {
         }
     }
 
-    /// Opens another page. Time stops, and with it what is written into the address.
+    /// Navigates to another page. Playback is paused first, so that it stops updating the URL.
     fn leave(&mut self, address: &str) {
         self.playback.set_playing(false);
         platform::go(address);
@@ -196,13 +197,14 @@ impl ComparePage {
         true
     }
 
-    /// Tells the notes window, if there is one, how things stand.
+    /// Sends the current status to the notes window, if one is open.
     fn report_status(&mut self) {
         let titles = Side::BOTH.map(|side| self.playback.current_player(side).get().lab().about.title);
         self.shown.send_status_to_notes_window(&view::comparison_title(titles), None, &self.playback);
     }
 
-    /// Does what is asked for on a side; what concerns panels, and a lab alone, is nothing to this page.
+    /// Handles a message for one side. Messages that only apply to panels or to a single lab's page are
+    /// ignored.
     fn handle_msg(&mut self, side: Side, msg: Msg) {
         match self.shown.handle_msg(msg, &mut self.playback) {
             None => {}

@@ -1,4 +1,5 @@
-//! One side: its stage, and below it what the run has cost and come to, with what differs from the other side set off.
+//! One side of a comparison: its stage, with the run's costs and results below. Differences from the other
+//! side are highlighted.
 
 use super::{ComparePage, Event};
 use crate::page::memo::memo_view_by_version;
@@ -15,11 +16,11 @@ use netsplit_text::{t, tn, tr};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Milestones shown: the newest.
+/// The number of recent milestones shown.
 const MILESTONES: usize = 3;
 
 impl ComparePage {
-    /// A side as a region of its own.
+    /// Renders one side as a labelled region.
     pub(super) fn side_view(&self, ctx: &Context<Self>, side: Side) -> Html {
         let player = self.playback.current_player(side).get();
         let running = player.is_playing();
@@ -66,7 +67,7 @@ impl ComparePage {
         })
     }
 
-    /// The settings in force that differ between the sides, as this one has them.
+    /// Renders this side's values for the settings that differ between the two sides.
     fn differing(&self, side: Side) -> Html {
         let (own, other) = (
             self.playback.player_at_last_panel_refresh(side).clone(),
@@ -76,7 +77,7 @@ impl ComparePage {
         memo_view_by_version((version, side as u64), move || differing(&own.get(), &other.get()))
     }
 
-    /// What the run has cost and come to.
+    /// Renders the run's statistics, property verdicts and milestones.
     fn facts(&self, side: Side) -> Html {
         let (own, other) = (
             self.playback.player_at_last_panel_refresh(side).clone(),
@@ -84,7 +85,7 @@ impl ComparePage {
         );
         let dispatch = self.dispatch[side as usize].clone();
         let version = self.playback.revision_at_last_panel_refresh();
-        // Counts go by the time shown too, which passes without events.
+        // The statistics also depend on the displayed time, which can advance without any events.
         memo_view_by_version(
             (version, self.playback.time_at_last_panel_refresh() << 1 | side as u64),
             move || facts(&own, &other, &dispatch),
@@ -118,16 +119,16 @@ fn facts(own: &PlayerHandle, other: &PlayerHandle, dispatch: &Callback<Msg>) -> 
     }
 }
 
-/// What is counted.
+/// A row of the statistics table.
 struct Row {
     id: &'static str,
     label: &'static str,
-    /// Whether it is about what clients ask.
+    /// Whether the statistic is about client requests.
     of_clients: bool,
     value: Option<u64>,
-    /// Whether the value is a time, µs, or a plain count.
+    /// Whether the value is a duration in µs rather than a count.
     is_time: bool,
-    /// What stands beside the value.
+    /// A note shown next to the value.
     note: Option<String>,
 }
 
@@ -162,7 +163,7 @@ fn ms(time: Micros) -> String {
     shown(time as f64 / 1_000.0, 1)
 }
 
-/// A count, and by how much it differs from the other side's.
+/// Renders a statistic and its difference from the other side's value.
 fn count(mine: &Row, theirs: &Row) -> Html {
     let text = |value: u64| if mine.is_time { format!("{} ms", ms(value)) } else { thousands(value) };
     let difference = mine.value.zip(theirs.value).filter(|(own, other)| own != other).map(|(own, other)| {
@@ -180,7 +181,7 @@ fn count(mine: &Row, theirs: &Row) -> Html {
     }
 }
 
-/// How the properties stand; those that stand otherwise on the other side are set off.
+/// Renders each property's verdict, highlighting verdicts that differ from the other side's.
 fn verdicts(own: &Player, other: &Player) -> Html {
     let theirs = other.world().verdicts();
     let mine = own.world().verdicts();
@@ -199,7 +200,7 @@ fn verdicts(own: &Player, other: &Player) -> Html {
     html! { <ul class="laws" aria-label={tn!(mine.len() as u64, "{n} property", "{n} properties")}>{ for mine.iter().map(law) }</ul> }
 }
 
-/// The newest milestones, newest first.
+/// Renders the latest milestones, newest first.
 fn milestones(player: &Player, dispatch: &Callback<Msg>) -> Html {
     let (trace, names, glossary) = (player.trace(), player.node_names(), player.lab().words());
     let end = trace.story_index_after(player.current_instant());

@@ -1,4 +1,4 @@
-//! What the page looks like: a header, the tools, two sides, one transport.
+//! Layout of the comparison page: a header, a toolbar, the two runs and their shared playback controls.
 
 use super::{ComparePage, Event};
 use crate::page::dialogs::{Props as Asked, active_dialog_view};
@@ -14,7 +14,7 @@ use netsplit_draw::icons::{self, icon, logo};
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 
-/// `Two-phase commit beside Three-phase commit`, of the labs' own titles.
+/// Builds the page title from the titles of the two labs, such as `Two-phase commit vs Three-phase commit`.
 pub fn comparison_title([left, right]: [&str; 2]) -> String {
     if left == right {
         t!("{lab}: two runs", lab = tr(left))
@@ -24,7 +24,6 @@ pub fn comparison_title([left, right]: [&str; 2]) -> String {
 }
 
 impl ComparePage {
-    /// The whole page.
     pub(super) fn page_view(&self, ctx: &Context<Self>) -> Html {
         let playback = &self.playback;
         let beside = playback.current_player(playback.side.other()).clone();
@@ -70,17 +69,18 @@ impl ComparePage {
         })
     }
 
-    /// What an open dialog has to say: it covers everything else.
+    /// Returns the error to show inside the open dialog, which covers the rest of the page.
     fn problem(&self) -> Option<String> {
         let notice =
             self.playback.notice.as_ref().filter(|notice| notice.is_error() && self.dialog.is_some());
         notice.map(|notice| notice.text().to_owned())
     }
 
-    /// What the page says at once, else what both runs are about.
+    /// Renders the current notice or, if there is none, the caption of the comparison.
     fn words(&self, ctx: &Context<Self>) -> Html {
         let Some(notice) = self.playback.notice.as_ref().filter(|_| self.problem().is_none()) else {
-            // Shown to a room it would tell what comes: the notes have it.
+            // In presenter mode the caption would give away the outcome, so it appears only in the speaker
+            // notes.
             let caption = if self.shown.is_presenting() {
                 String::new()
             } else {
@@ -103,7 +103,8 @@ impl ComparePage {
     }
 }
 
-/// The header: what is compared, and what can be done with both runs as a whole; shown to a room, what opens the notes.
+/// Renders the header: the title, the buttons that act on both runs and, in presenter mode, the speaker notes
+/// button.
 fn header([left, right]: &[PlayerHandle; 2], notes: Option<&'static str>, dispatch: &Callback<Msg>) -> Html {
     let (left, right) = (left.get(), right.get());
     let about = left.lab().about;

@@ -1,4 +1,4 @@
-//! What stands above the board, and what the chosen bar does.
+//! The toolbar above the board and the editor for the selected operation.
 
 use super::{BoardPage, EDGES, Event, open_file};
 use crate::platform;
@@ -10,10 +10,10 @@ use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::html::Scope;
 use yew::prelude::*;
 
-/// The longest key or value that is typed, characters.
+/// The maximum length of a key or value in the editor, in characters.
 const NAME_MAX: usize = 12;
 
-/// Something that is done to the board.
+/// Creates a click callback that applies `change` to the board.
 fn change(link: &Scope<BoardPage>, change: impl Fn(&mut Board) + 'static) -> Callback<MouseEvent> {
     let change: Rc<dyn Fn(&mut Board)> = Rc::new(change);
     link.callback(move |_| Event::Change(change.clone()))
@@ -26,7 +26,7 @@ impl BoardPage {
             html! { <button class="btn" aria-pressed={pressed} onclick={link.callback(move |_| Event::Draws(writes))}>{ label }</button> }
         };
         let copied = link.clone();
-        // The address bar has it.
+        // The current URL already encodes the board.
         let copy = Callback::from(move |_: MouseEvent| {
             let (link, address) = (copied.clone(), platform::full_address(&platform::hash()));
             platform::copy_then(&address, move || link.send_message(Event::Copied));
@@ -35,7 +35,7 @@ impl BoardPage {
         let examples = link.batch_callback(|event: web_sys::Event| {
             let list = event.target_unchecked_into::<HtmlSelectElement>();
             let place = list.value().parse().ok().map(Event::Example);
-            // So that the same one can be chosen again.
+            // Reset the list so that the same example can be chosen again.
             list.set_value("");
             place
         });
@@ -131,7 +131,7 @@ impl BoardPage {
             }
         };
         let written = self.board.written(&key);
-        // What it finds may have been taken away since.
+        // The write whose value this step reads may have been deleted since.
         let lost = step.value().filter(|value| !written.contains(value)).cloned();
         let values = std::iter::once(None).chain(written.into_iter().chain(lost).map(Some));
         html! {

@@ -1,4 +1,4 @@
-//! The bars, a lane for each client.
+//! Draws operations as bars, with one lane per client.
 
 use super::{BoardPage, Event, Judgements};
 use netsplit_checkers::consistency_board::{Judged, Spot, Step};
@@ -10,7 +10,7 @@ use netsplit_text::t;
 use yew::html::Scope;
 use yew::prelude::*;
 
-/// How far above its bar the middle of a mark is, px.
+/// The distance from the top of a bar up to the centre of its mark, in pixels.
 const MARK: f64 = 4.0;
 
 impl BoardPage {
@@ -63,14 +63,15 @@ impl BoardPage {
         }
     }
 
-    /// Where the chosen bar begins and ends, for all clients to see.
+    /// Draws vertical guides across all lanes at the start and end of the selected bar.
     fn guides(&self, chart: &Chart, place: usize) -> Html {
         let Some(bar) = self.board.bars.get(place) else { return html! {} };
         let line = |tick: u32| format!("M{} 0V{}", px(chart.x(f64::from(tick)) - 1.0), px(chart.size.1));
         html! { <path class="board-guide" d={line(bar.from) + &line(bar.end())} /> }
     }
 
-    /// What proves it: numbers at the bars, an order that explains them; or letters at those that contradict each other.
+    /// Draws the evidence for the verdict: numbers that give a valid order, or letters on the operations that
+    /// contradict each other.
     fn marks(&self, chart: &Chart, judgements: &Judgements) -> Html {
         let mark = |place: usize, bar: usize, at: f64, text: String| {
             let (left, top, width) = chart.bar(&self.board, bar);

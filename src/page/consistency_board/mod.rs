@@ -1,4 +1,5 @@
-//! The board: operations as bars that people draw, move and stretch, and what every consistency model says to them.
+//! The consistency board, where the reader draws, moves and resizes operations and sees which consistency
+//! models allow the history.
 
 mod editor;
 mod lanes;
@@ -25,65 +26,63 @@ use web_sys::Element;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-/// The board.
+/// The lazily loaded view of the consistency board.
 pub static BOARD: Lazy<fn(u32, &Rc<Route>) -> Html> =
     lazy!(board: fn(u32, &Rc<Route>) -> Html = |key, route| html! { <BoardPage {key} {route} /> });
 
-/// What is tried before a model gives up (see [`consistency_board::judge`]).
+/// The search limit after which a model's check gives up (see [`consistency_board::judge`]).
 const LIMIT: u32 = 20_000;
-/// Boards with more bars are judged when nothing has changed for a moment.
+/// Boards with more bars than this are checked only after a short pause in editing.
 const IMMEDIATE_CHECK_BARS_MAX: usize = 120;
-/// That moment, ms.
+/// How long a large board must stay unchanged before it is checked, in milliseconds.
 const PAUSE: u32 = 120;
 
 /// Properties of [`BoardPage`].
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// The address.
     route: Rc<Route>,
 }
 
-/// What people do.
+/// An event handled by the board page.
 pub enum Event {
-    /// The board has so much room, px.
+    /// The width available to the board changed, in pixels.
     Width(f64),
-    /// A pointer was pressed, moved or released; or it was taken away.
+    /// Pointer events: press, move, release and cancel.
     Press(PointerEvent),
     Move(PointerEvent),
     Release(PointerEvent),
     Cancel,
     /// A key was pressed on a bar.
     Key(usize, KeyboardEvent),
-    /// An operation is added behind all others.
+    /// Appends an operation after all the others.
     Append,
-    /// Something is done to the board.
+    /// Applies an edit to the board.
     Change(Rc<dyn Fn(&mut Board)>),
-    /// What a press on a free place draws: a write or a read.
+    /// Sets whether pressing on empty space draws a write (`true`) or a read.
     Draws(bool),
-    /// Takes the last change back.
+    /// Undoes the last change.
     Undo,
-    /// A model is asked.
+    /// Selects the consistency model whose verdict is explained.
     Ask(Consistency),
-    /// The history that tells two models apart, by its place among [`EDGES`].
+    /// Loads the example history that separates two models, given its index in [`EDGES`].
     Example(usize),
     /// A file was read.
     File(Result<Board, String>),
-    /// It is time to judge.
+    /// The delay before checking a large board has elapsed.
     Judge,
     /// The link was copied.
     Copied,
 }
 
-/// What the models say.
+/// The verdicts of the consistency models on the current board.
 struct Judgements {
     all: [PropertyStatus; Consistency::ALL.len()],
-    /// That of the model that is asked.
+    /// The verdict of the selected model.
     asked: Judged,
-    /// What it forbids, if it forbids the board.
+    /// The smallest part of the history that the selected model forbids, if any.
     part: Option<ForbiddenPart>,
 }
 
-/// The page.
 pub struct BoardPage {
     board: Board,
     before: Vec<Board>,
@@ -92,12 +91,12 @@ pub struct BoardPage {
     draws_writes: bool,
     drag: Option<DragState>,
     width: f64,
-    /// None: there was no time yet.
+    /// `None` while the check is still pending.
     judgements: Option<Judgements>,
     wait: Option<Timeout>,
-    /// What went wrong.
+    /// The error from loading a link or a file, if any.
     error: Option<String>,
-    /// The exercise that the reader has come from.
+    /// The exercise that the reader came from, if any.
     visit: Option<ExerciseVisit>,
     copied: bool,
     scroll: NodeRef,
@@ -180,7 +179,7 @@ impl Component for BoardPage {
             Event::Example(place) => {
                 (self.model, self.selected) = (EDGES[place].stronger, None);
                 self.alter(ctx, example(place));
-                // On a phone the map is far below the bars.
+                // On a phone, the model hierarchy is far below the bars.
                 if platform::media("(max-width: 900px)") {
                     platform::show_element("board-lanes");
                 }
@@ -226,7 +225,7 @@ impl Component for BoardPage {
     }
 }
 
-/// The history at an edge of the map.
+/// Returns the example history for an edge of the model hierarchy.
 fn example(place: usize) -> Board {
     consistency_board::read(EDGES[place].board).expect("a test reads them all")
 }
@@ -236,7 +235,7 @@ impl BoardPage {
         Chart::of(&self.board, self.width)
     }
 
-    /// Shows another board, and keeps this one for *Undo* if they differ.
+    /// Replaces the board, pushing the old one onto the undo stack if the two differ.
     fn alter(&mut self, ctx: &Context<Self>, board: Board) {
         if self.board != board {
             self.before.push(self.board.clone());
@@ -246,10 +245,10 @@ impl BoardPage {
         self.recheck_and_update_url(ctx);
     }
 
-    /// Something has changed: it is judged, now or as soon as there is time, and written into the address.
+    /// Checks the board again, after a short delay if it is large, and updates the URL.
     fn recheck_and_update_url(&mut self, ctx: &Context<Self>) {
         (self.copied, self.wait) = (false, None);
-        // There is always a lane to draw in.
+        // Always keep an empty lane to draw in.
         let busy = |client: usize| self.board.bars.iter().any(|bar| bar.client == client);
         if self.board.clients.len() < 2 || busy(self.board.clients.len() - 1) {
             self.board.add_client();
@@ -282,7 +281,7 @@ impl BoardPage {
         format!("#/board?model={}&bars={}", self.model.id(), consistency_board::write(&self.board))
     }
 
-    /// A new bar on a free place.
+    /// Creates a read or a write, depending on the drawing mode, on the most recently used key.
     fn new_operation(&self, board: &Board, client: usize, from: u32, to: u32) -> BoardOperation {
         let latest = board.bars.last().and_then(|bar| bar.steps.last());
         let key = latest.map_or_else(|| "x".into(), |step| step.key().clone());
@@ -295,13 +294,13 @@ impl BoardPage {
         BoardOperation { client, from, to: Some(to), steps: vec![step] }
     }
 
-    /// What a press at a place hits.
+    /// Hit-tests a point on the board, with a larger tolerance for touch.
     fn hit(&self, at: (f64, f64), touch: bool) -> Hit {
         self.chart().hit(&self.board, at, if touch { 12.0 } else { 4.0 })
     }
 }
 
-/// Reads a file that was chosen.
+/// Reads the file chosen in a file input and passes the parsed board to `opened`.
 fn open_file(event: &web_sys::Event, opened: Callback<Result<Board, String>>) {
     let field = event.target_unchecked_into::<web_sys::HtmlInputElement>();
     let Some(file) = field.files().and_then(|files| files.get(0)) else { return };
@@ -313,6 +312,6 @@ fn open_file(event: &web_sys::Event, opened: Callback<Result<Board, String>>) {
             read.and_then(|text| consistency_board::of_file(text.as_bytes()).map_err(|why| why.to_string()));
         opened.emit(board.map_err(|why| t!("{file}: {why}.", file = file.name(), why)));
     });
-    // The same file can be opened again.
+    // Clear the input so that the same file can be opened again.
     field.set_value("");
 }

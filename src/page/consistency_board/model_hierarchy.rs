@@ -1,4 +1,4 @@
-//! The map of models, each as it stands to what is on the board.
+//! The hierarchy of consistency models, each marked with its verdict on the current board.
 
 use super::{BoardPage, EDGES, Event};
 use netsplit_checkers::consistency_board::{Consistency, Edge};
@@ -10,7 +10,7 @@ use netsplit_text::{t, tr};
 use yew::html::Scope;
 use yew::prelude::*;
 
-/// How wide a heading may be, px.
+/// The maximum width of a column heading, in pixels.
 const COLUMN: f64 = 92.0;
 
 impl BoardPage {
@@ -61,13 +61,13 @@ impl BoardPage {
     }
 }
 
-/// What stands in a column, in its upper corner.
+/// Draws a column heading in a top corner of the hierarchy.
 fn heading(text: &str, side: &'static str, x: f64) -> Html {
     let line = |(place, line): (usize, String)| html! { <tspan key={place} x={px(x)} dy={if place == 0 { "0" } else { "15" }}>{ line }</tspan> };
     html! { <text class={class!("board-column", side)} y="20">{ for lines(text, COLUMN).into_iter().enumerate().map(line) }</text> }
 }
 
-/// The ends of an edge, px.
+/// Returns the two endpoints of an edge, in pixels.
 fn ends(edge: &Edge) -> [(f64, f64); 2] {
     let ((x, y, _), (to_x, to_y, _)) = (place(edge.stronger), place(edge.weaker));
     [(x, y + HEIGHT / 2.0), (to_x, to_y - HEIGHT / 2.0)]
@@ -78,7 +78,8 @@ fn line(edge: &Edge) -> Html {
     html! { <path class="board-edge" d={format!("M{} {}L{} {}", px(x), px(y), px(to_x), px(to_y))} /> }
 }
 
-/// In the middle of an edge; the list of examples does the same for whoever has no pointer.
+/// Draws the dot in the middle of an edge that loads the edge's example. Keyboard users have the list of
+/// examples instead.
 fn dot(place: usize, edge: &Edge, link: &Scope<BoardPage>) -> Html {
     let [(x, y), (to_x, to_y)] = ends(edge);
     let (x, y) = (px(f64::midpoint(x, to_x)), px(f64::midpoint(y, to_y)));

@@ -1,4 +1,4 @@
-//! What hands do on the board: pressing, dragging, and the keys that do the same.
+//! Pointer and keyboard handling for the board: drawing, moving and resizing bars.
 
 use super::BoardPage;
 use crate::platform;
@@ -7,21 +7,21 @@ use netsplit_draw::consistency_board::chart::Hit;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// A pointer that is pressed.
+/// The state of a press or drag in progress.
 pub struct DragState {
-    /// On what.
+    /// The part of the board that was pressed.
     hit: Hit,
-    /// At which tick, not rounded; in a bar from its beginning.
+    /// The fractional tick of the press. For a press inside a bar, this is relative to the bar's start.
     from: f64,
-    /// The board before.
+    /// The board as it was before the drag.
     before: Board,
-    /// Whether it has moved.
+    /// Whether the pointer has moved since the press.
     moved: bool,
     pointer: i32,
 }
 
 impl BoardPage {
-    /// Where an event happened on the board, px.
+    /// Returns the position of a pointer event on the board, in pixels.
     fn point(&self, event: &PointerEvent) -> (f64, f64) {
         let Some(scroll) = self.scroll.cast::<Element>() else { return (0.0, 0.0) };
         let frame = scroll.get_bounding_client_rect();
@@ -58,7 +58,7 @@ impl BoardPage {
         let Some(drag) = self.drag.as_mut().filter(|drag| drag.pointer == event.pointer_id()) else {
             return false;
         };
-        // A finger on a free place scrolls.
+        // On a touch screen, dragging on empty space scrolls instead of drawing.
         if matches!(drag.hit, Hit::Lane(_)) && event.pointer_type() == "touch" {
             return false;
         }
@@ -86,7 +86,7 @@ impl BoardPage {
         self.show(ctx, board)
     }
 
-    /// Shows the board as it would be.
+    /// Previews `board` without adding an undo step. Returns whether the board changed.
     fn show(&mut self, ctx: &Context<Self>, board: Board) -> bool {
         let changed = self.board != board;
         if changed {
@@ -123,7 +123,7 @@ impl BoardPage {
         }
     }
 
-    /// Arrow keys move a bar, with Shift they stretch it; Delete takes it away.
+    /// Handles a key press on a bar: arrow keys move it, Shift+arrow resizes it and Delete removes it.
     pub(super) fn on_key_down(&mut self, ctx: &Context<Self>, place: usize, event: &KeyboardEvent) -> bool {
         let Some(bar) = self.board.bars.get(place) else { return false };
         let (client, from, to) = (bar.client, bar.from, bar.end());
@@ -162,7 +162,7 @@ impl BoardPage {
         true
     }
 
-    /// A new bar behind all others, for whoever has no pointer.
+    /// Creates an operation after all the others, so that bars can be added without a pointer.
     pub(super) fn new_operation_at_end(&self) -> BoardOperation {
         let end = self.board.bars.iter().map(BoardOperation::end).max().unwrap_or(0);
         let client = self.board.bars.last().map_or(0, |bar| bar.client);

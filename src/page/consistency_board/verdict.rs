@@ -1,4 +1,4 @@
-//! What the model that is asked says, and why.
+//! The selected model's verdict and its explanation.
 
 use super::{BoardPage, Judgements};
 use netsplit_checkers::consistency_board::Judged;

@@ -1,4 +1,4 @@
-//! The pieces of the diagram that are in sight. Each is rendered again only when its numbers have changed.
+//! The visible chunks of the diagram. A chunk is re-rendered only when its data changes.
 
 use crate::page::memo::memo_view;
 use netsplit_core::controls::PlayerHandle;
@@ -11,33 +11,32 @@ use netsplit_sim::{LogicalClockDisplay, SortedMap};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// What the pieces are drawn from.
+/// Properties of `VisibleDiagramChunks`.
 #[derive(Properties, PartialEq)]
 pub struct ChunksProps {
-    /// The player.
     pub player: PlayerHandle,
     /// Pixels per µs.
     pub scale: f64,
-    /// The lanes.
     pub lanes: Rc<Lanes>,
-    /// The first piece to draw.
+    /// The index of the first chunk to draw.
     pub first: i64,
-    /// The last.
+    /// The index of the last chunk to draw, inclusive.
     pub last: i64,
-    /// What is lit.
+    /// Determines which events are highlighted.
     pub focus: Focus,
-    /// What the reader looks for.
+    /// The text in the search field.
     pub query: AttrValue,
 }
 
-/// Pieces that show density, kept as long as their events are the same: counting 100,000 takes a while.
+/// A cache of density chunks, each valid until its events change. Counting 100,000 events is too slow to
+/// repeat.
 #[derive(Default)]
 struct Kept {
     of: Option<(usize, f64, Rc<Lanes>, Focus, AttrValue)>,
     scenes: SortedMap<i64, ((u64, u64), Rc<Scene>)>,
 }
 
-/// All pieces in sight.
+/// Renders the chunks that are in the viewport.
 #[component]
 pub fn VisibleDiagramChunks(props: &ChunksProps) -> Html {
     let kept = use_mut_ref(Kept::default);

@@ -1,4 +1,4 @@
-//! The diagram's own buttons: follow, zoom, find, lanes.
+//! The diagram's toolbar: following the playhead, zooming, searching and hiding lanes.
 
 use netsplit_core::controls::{Msg, PlayerHandle, Selection};
 use netsplit_text::t;
@@ -6,36 +6,34 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// What the buttons know and ask for.
+/// The state and callbacks of the diagram's toolbar.
 #[derive(PartialEq)]
 pub struct ControlsProps {
-    /// The player.
     pub player: PlayerHandle,
-    /// Whether there is more than the way back to the playhead.
+    /// Whether to show the search, lane and zoom controls as well as the follow button.
     pub tools: bool,
     /// Whether there are too many lanes to list.
     pub swarm: bool,
-    /// Whether the view was moved away from the playhead.
+    /// Whether the reader has panned away from the playhead.
     pub panned: bool,
-    /// The lanes that are hidden.
+    /// The nodes whose lanes are hidden.
     pub hidden: Rc<netsplit_sim::SortedSet<u16>>,
-    /// What the reader looks for.
+    /// The text in the search field.
     pub query: AttrValue,
-    /// The selected event, where a search goes on from.
+    /// The selected event, from which a search continues.
     pub from: Option<u64>,
-    /// Back to the playhead.
+    /// Makes the view follow the playhead again.
     pub follow: Callback<()>,
-    /// Zoom by this factor.
+    /// Zooms by the given factor.
     pub zoom: Callback<f64>,
-    /// Hide a lane or show it again.
+    /// Hides or shows a node's lane.
     pub toggle: Callback<u16>,
-    /// Look for this.
+    /// Sets the search query.
     pub find: Callback<AttrValue>,
-    /// To the page.
+    /// Sends a message to the page.
     pub dispatch: Callback<Msg>,
 }
 
-/// The row of buttons.
 pub fn diagram_toolbar_view(props: &ControlsProps) -> Html {
     let zoom = |factor: f64| {
         let zoom = props.zoom.clone();

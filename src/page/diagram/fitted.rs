@@ -1,10 +1,10 @@
-//! The diagram where it has to see itself how large its place is: in an embed.
+//! A diagram that measures its own container, for use in embeds.
 
 use super::view::{DiagramProps, SpaceTimeDiagram};
 use crate::platform::SizeObserver;
 use yew::prelude::*;
 
-/// The diagram, as large as its place; the size that is given means nothing.
+/// Renders the diagram at the size of its container, ignoring `props.size`.
 #[component]
 pub fn AutoSizedDiagram(props: &DiagramProps) -> Html {
     let place = use_node_ref();

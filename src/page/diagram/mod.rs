@@ -1,4 +1,4 @@
-//! The space-time diagram under the reader's hands: panned, zoomed, searched, its events selected.
+//! The interactive space-time diagram, with panning, zooming, search and selection.
 
 mod chunk;
 mod controls;

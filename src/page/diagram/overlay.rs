@@ -1,4 +1,4 @@
-//! What lies over the diagram's content: the playhead, what is selected or hovered, and captions.
+//! Overlays on the diagram: drag handles, selection and hover highlights, and tooltips.
 
 use super::pointer::MessageDrag;
 use netsplit_core::player::Player;
@@ -10,10 +10,11 @@ use netsplit_draw::diagram::scene::message_endpoints;
 use netsplit_draw::numbers::px;
 use yew::prelude::*;
 
-/// Width of a caption's letter and height of its line, px.
+/// The character width and line height of a tooltip, in pixels.
 const LETTER: (f64, f64) = (7.3, 17.0);
 
-/// In a lab where messages are sent by dragging: a handle on every lane where time is now, and what is being dragged.
+/// Draws a handle on each lane at the playhead, and the line being dragged, in labs where messages are sent
+/// by dragging.
 pub fn message_drag_overlay(player: &Player, now: f64, lanes: &Lanes, sending: Option<MessageDrag>) -> Html {
     if player.world().command_gestures().drag.is_none() {
         return Html::default();
@@ -30,7 +31,7 @@ pub fn message_drag_overlay(player: &Player, now: f64, lanes: &Lanes, sending: O
     }
 }
 
-/// The newest event at the instant shown, which the edge would otherwise hide by half, and what is picked.
+/// Highlights the picked event or message.
 pub fn selection_overlay(
     player: &Player,
     window: Window,
@@ -69,7 +70,7 @@ fn message_line(player: &Player, window: Window, lanes: &Lanes, n: u64, class: &
     html! { <path class={class!("st-picked", class)} d={path} /> }
 }
 
-/// What an event is called while it is compared with another.
+/// Draws the letter that labels an event while two events are being compared.
 pub fn compared_event_label_view(
     player: &Player,
     window: Window,
@@ -87,7 +88,7 @@ pub fn compared_event_label_view(
     }
 }
 
-/// The caption of what is picked, beside it.
+/// Draws a tooltip next to the picked event or message.
 pub fn selection_tooltip_view(
     player: &Player,
     window: Window,
@@ -120,7 +121,7 @@ pub fn selection_tooltip_view(
     }
 }
 
-/// A caption's lines and where it belongs.
+/// Returns the lines of a tooltip and the point that it is anchored to.
 fn words(
     player: &Player,
     window: Window,

@@ -1,4 +1,4 @@
-//! What the pointer does in the diagram: drag to pan, pinch or Ctrl+wheel to zoom, hover, click.
+//! Pointer handling for the diagram: drag to pan, pinch or Ctrl+wheel to zoom, hover and click.
 
 use netsplit_core::controls::{Msg, PlayerHandle, Selection};
 use netsplit_core::player::Player;
@@ -11,70 +11,68 @@ use std::rc::Rc;
 use web_sys::{Element, PointerEvent};
 use yew::prelude::*;
 
-/// A press becomes a drag after so many px.
+/// How far the pointer must move for a press to become a drag, in pixels.
 const SLOP: f64 = 4.0;
-/// What is this near to the pointer is meant, px; for a finger, the second.
+/// The hit radius for a mouse and for touch, in pixels.
 const RADIUS: (f64, f64) = (12.0, 22.0);
 
-/// The fingers or the button that are down.
+/// Tracks the pointers that are currently pressed.
 #[derive(Default)]
 pub struct PointerState {
-    /// Id and newest place of each.
+    /// The id and latest x coordinate of each pressed pointer.
     down: Vec<(i32, f64)>,
-    /// Where the first went down, and the left edge then, µs.
+    /// The x coordinate of the first press, and the time at the window's left edge at that moment, in µs.
     start: (f64, f64),
-    /// The distance of two fingers and the scale, when the second went down.
+    /// The distance between the two fingers and the scale at the start of a pinch.
     spread: Option<(f64, f64)>,
     dragged: bool,
-    /// From whose lane a message is being dragged.
+    /// The node from whose lane a message is being dragged.
     sender: Option<NodeId>,
 }
 
-/// A message that is being dragged from a lane to another.
+/// A message that is being dragged from one lane to another.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct MessageDrag {
-    /// Whose lane it comes from.
+    /// The sending node.
     pub from: NodeId,
-    /// Where the pointer is.
+    /// The current pointer position.
     pub at: (f64, f64),
 }
 
-/// What the handlers need of the moment at which they were made.
+/// The pointer handlers, with the state that they capture from the render that created them.
 #[derive(Clone)]
 pub struct DiagramPointerHandler {
-    /// The player.
     pub player: PlayerHandle,
-    /// What is shown.
+    /// The visible part of the diagram.
     pub window: Window,
-    /// The lanes.
     pub lanes: Rc<Lanes>,
-    /// Room left of the plot, px.
+    /// The width of the margin to the left of the plot, in pixels.
     pub gutter: f64,
-    /// What is down.
     pub state: Rc<RefCell<PointerState>>,
-    /// The drawing. (Yew listens at the root of the page, so an event's current target is not the drawing.)
+    /// The `<svg>` element. Yew listens at the root of the page, so an event's current target can't be used
+    /// instead.
     pub svg: NodeRef,
-    /// Moves the view.
+    /// The state handle used to pan the view.
     pub view: UseStateHandle<View>,
-    /// Sets the scale, px per µs.
+    /// Sets the scale, in pixels per µs.
     pub rescale: Callback<f64>,
-    /// What is selected.
     pub selection: Option<Selection>,
-    /// Whether a click also goes to the instant of what it selects. In a lesson that would leave the step.
+    /// Whether a click also seeks to the item that it selects. In a lesson, seeking would leave the current
+    /// step.
     pub seeks: bool,
-    /// A message that is being dragged.
+    /// The message being dragged, if any.
     pub sending: UseStateHandle<Option<MessageDrag>>,
-    /// What is hovered.
+    /// The event or message under the pointer.
     pub hover: UseStateHandle<Option<Pick>>,
-    /// To the page.
+    /// Sends a message to the page.
     pub dispatch: Callback<Msg>,
 }
 
 impl DiagramPointerHandler {
-    /// Where the pointer is in the plot.
+    /// Returns the pointer's position in plot coordinates.
     fn place(&self, event: &PointerEvent) -> Option<(f64, f64)> {
         let svg = self.svg.cast::<Element>()?.get_bounding_client_rect();
-        // In front of a room the style sheet enlarges the drawing.
+        // In presenter mode, the style sheet scales the drawing up.
         let large = svg.width() / (self.window.width + self.gutter);
         let at = |client: i32, edge: f64| (f64::from(client) - edge) / large;
         Some((at(event.client_x(), svg.left()) - self.gutter, at(event.client_y(), svg.top())))
@@ -87,7 +85,6 @@ impl DiagramPointerHandler {
         hit::pick(player.trace(), player.recording_end(), self.window, &self.lanes, place, radius)
     }
 
-    /// A button or finger goes down.
     pub fn on_pointer_down(&self, event: &PointerEvent) {
         let Some((x, y)) = self.place(event).filter(|_| event.button() == 0) else { return };
         let mut state = self.state.borrow_mut();
@@ -104,7 +101,6 @@ impl DiagramPointerHandler {
         }
     }
 
-    /// The pointer moves.
     pub fn on_pointer_move(&self, event: &PointerEvent) {
         let Some((x, y)) = self.place(event) else { return };
         let mut state = self.state.borrow_mut();
@@ -144,7 +140,7 @@ impl DiagramPointerHandler {
         }
     }
 
-    /// The button or finger goes up: a click, unless it dragged.
+    /// Handles a pointer release, which counts as a click unless the pointer was dragged.
     pub fn on_pointer_up(&self, event: &PointerEvent) {
         let mut state = self.state.borrow_mut();
         let before = state.down.len();
@@ -177,7 +173,7 @@ impl DiagramPointerHandler {
         }
     }
 
-    /// The selected event that a click with Shift on event `b` compares it with.
+    /// Returns the selected event that a Shift+click on event `b` would compare `b` with.
     fn first_of_pair(&self, b: u64) -> Option<u64> {
         match self.selection {
             Some(Selection::Event(a) | Selection::Pair(a, _)) => Some(a).filter(|a| *a != b),
@@ -185,7 +181,7 @@ impl DiagramPointerHandler {
         }
     }
 
-    /// The lane whose handle is at a place, in a lab where messages are sent by dragging.
+    /// Returns the node whose drag handle is at the given point, in labs where messages are sent by dragging.
     fn handle_at(&self, (x, y): (f64, f64)) -> Option<NodeId> {
         let player = self.player.get();
         let drag = player.world().command_gestures().drag;
@@ -194,13 +190,13 @@ impl DiagramPointerHandler {
         lane.map(|(node, _)| node)
     }
 
-    /// The lane nearest to a height, and how far it is.
+    /// Returns the lane nearest to `y` and its distance from `y`.
     fn lane_at(&self, y: f64) -> Option<(NodeId, f64)> {
         let lanes = self.lanes.iter().map(|(node, lane)| (node, (lane - y).abs()));
         lanes.min_by(|a, b| a.1.total_cmp(&b.1))
     }
 
-    /// A message was dragged from this lane to where the pointer is.
+    /// Sends a message from `from` to the node whose lane is under the pointer.
     fn send(&self, from: NodeId, event: &PointerEvent) {
         let to = self.place(event).and_then(|(_, y)| self.lane_at(y));
         let Some((to, _)) = to.filter(|(to, far)| *to != from && *far <= self.lanes.gap / 2.0) else {
@@ -212,21 +208,21 @@ impl DiagramPointerHandler {
         }
     }
 
-    /// Keeps the drag when the pointer leaves the drawing.
+    /// Captures the pointer so that the drag continues outside the drawing.
     fn capture(&self, event: &PointerEvent) {
         if let Some(svg) = self.svg.cast::<Element>() {
-            // Fails only when the pointer has just gone away; then there is nothing to follow.
+            // This fails only if the pointer is already gone, in which case there is nothing to track.
             let _ = svg.set_pointer_capture(event.pointer_id());
         }
     }
 
-    /// The press was taken away: the page scrolls.
+    /// Abandons the gesture, for example when the browser takes it over to scroll the page.
     pub fn on_pointer_cancel(&self) {
         *self.state.borrow_mut() = PointerState::default();
         self.sending.set(None);
     }
 
-    /// Zooms so that the time at `x` stays.
+    /// Zooms to `scale`, keeping the time at `x` fixed.
     pub fn zoom_to(&self, scale: f64, x: f64) {
         let scale = clamp_scale(scale);
         self.rescale.emit(scale);
@@ -243,7 +239,7 @@ fn selection(pick: Pick) -> Selection {
     }
 }
 
-/// What a click asks for: the selection, and to go there and stop.
+/// Returns the messages for a click on `pick`: select the item, then seek to it or pause.
 fn choose(player: &Player, pick: Pick) -> Vec<Msg> {
     let go = match pick {
         Pick::Event(n) => player.instant_after_event(n).map(Msg::Seek),

@@ -1,4 +1,4 @@
-//! The diagram as a component.
+//! The Yew component for the space-time diagram.
 
 use super::chunk::VisibleDiagramChunks;
 use super::controls::{ControlsProps, diagram_toolbar_view};
@@ -23,44 +23,42 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, WheelEvent};
 use yew::prelude::*;
 
-/// Below this width the buttons have a row of their own, px.
+/// Below this width in pixels, the toolbar gets its own row.
 const NARROW: f64 = 620.0;
-/// Lanes of a swarm shown at once.
+/// The maximum number of lanes shown for a swarm.
 const PINNED_MAX: usize = 8;
-/// That row's height, px.
+/// The height of the toolbar's row in the narrow layout, in pixels.
 const ROW: f64 = 44.0;
 
-/// What the diagram shows.
+/// Properties of `SpaceTimeDiagram`.
 #[derive(Clone, Properties, PartialEq)]
 pub struct DiagramProps {
-    /// The player.
     pub player: PlayerHandle,
-    /// The time shown with its fraction, µs.
+    /// The playhead time, in fractional µs.
     pub time: f64,
-    /// What is selected.
     pub selection: Option<Selection>,
-    /// The events that *Why?* lights up.
+    /// The events highlighted by *Why?*.
     pub highlight: Rc<SortedSet<u64>>,
-    /// Width and height, px.
+    /// The width and height, in pixels.
     pub size: (f64, f64),
-    /// Whether there is more to press than the way back from where somebody has dragged it: a lesson needs no more.
+    /// Whether to show the full toolbar. Lessons need only the button that returns to the playhead.
     pub tools: bool,
-    /// To the page.
+    /// Sends a message to the page.
     pub dispatch: Callback<Msg>,
 }
 
-/// A number that no other diagram of the page has, for the names of its patterns.
+/// Returns a number that is unique on the page, used in the ids of a diagram's SVG patterns.
 fn own_number() -> u32 {
     thread_local!(static NEXT: Cell<u32> = const { Cell::new(0) });
     NEXT.with(|next| next.replace(next.get() + 1))
 }
 
-/// The flights in sight are at most this long, µs: how far left of the window pieces are drawn.
+/// Returns an upper bound on a message's flight time, in µs. Chunks are drawn this far to the left of the
+/// window.
 fn flight_max(player: &PlayerHandle) -> f64 {
     player.get().world().network_config().delay_max as f64 * 1.2
 }
 
-/// The space-time diagram.
 #[component]
 pub fn SpaceTimeDiagram(props: &DiagramProps) -> Html {
     let id = use_memo((), |()| AttrValue::from(format!("st{}", own_number())));
@@ -194,7 +192,7 @@ pub fn SpaceTimeDiagram(props: &DiagramProps) -> Html {
     }
 }
 
-/// What stands in the place of a swarm's lanes.
+/// Returns the placeholder text shown instead of a swarm's lanes.
 fn no_room(lanes: u64) -> String {
     tn!(
         lanes,
@@ -205,8 +203,8 @@ fn no_room(lanes: u64) -> String {
     )
 }
 
-/// The lanes of a swarm that are shown: of the nodes selected last, and of those that take part in a selected event or
-/// message.
+/// Tracks which lanes of a swarm to show: the most recently selected nodes, including nodes involved in a
+/// selected event or message.
 #[hook]
 fn use_pinned(selection: Option<Selection>, player: &PlayerHandle) -> UseStateHandle<Rc<SortedSet<u16>>> {
     let pinned = use_state_eq(Rc::<SortedSet<u16>>::default);
@@ -226,7 +224,7 @@ fn use_pinned(selection: Option<Selection>, player: &PlayerHandle) -> UseStateHa
     pinned
 }
 
-/// The nodes that a selection concerns.
+/// Returns the nodes involved in a selection.
 fn concerned(selection: Option<Selection>, player: &PlayerHandle) -> Vec<u16> {
     let player = player.get();
     let at = |event: u64| player.trace().event(event).map(|event| event.node.0);
@@ -242,7 +240,7 @@ fn concerned(selection: Option<Selection>, player: &PlayerHandle) -> Vec<u16> {
     }
 }
 
-/// The set with the node put in or taken out; the last lane stays.
+/// Returns a copy of the set with `node` added if it was absent, or removed if it was present.
 fn toggled(hidden: &SortedSet<u16>, node: u16) -> Rc<SortedSet<u16>> {
     let mut hidden = hidden.clone();
     if hidden.remove(&node).is_none() {
@@ -251,8 +249,8 @@ fn toggled(hidden: &SortedSet<u16>, node: u16) -> Rc<SortedSet<u16>> {
     Rc::new(hidden)
 }
 
-/// Ctrl+wheel zooms; the plain wheel stays the page's. Yew's own wheel listeners are passive and could not keep
-/// the browser from zooming too.
+/// Zooms on Ctrl+wheel and leaves plain scrolling to the page. Yew's wheel listeners are passive, so they
+/// can't stop the browser from zooming too.
 #[hook]
 fn use_wheel(canvas: NodeRef, shown: bool, pointer: Rc<RefCell<Option<DiagramPointerHandler>>>) {
     use_effect_with((canvas, shown), move |(canvas, _)| {
@@ -279,7 +277,7 @@ fn use_wheel(canvas: NodeRef, shown: bool, pointer: Rc<RefCell<Option<DiagramPoi
     });
 }
 
-/// What one frame is drawn from.
+/// The inputs needed to draw one frame.
 struct Picture<'a> {
     props: &'a DiagramProps,
     pointer: &'a DiagramPointerHandler,
@@ -288,7 +286,7 @@ struct Picture<'a> {
     selected: Option<Pick>,
     hover: Option<Pick>,
     query: &'a AttrValue,
-    /// Plain names that a lesson has given, by node.
+    /// The labels that a lesson has given to the nodes, indexed by node.
     labels: Rc<Vec<Option<String>>>,
     toggle: Callback<u16>,
 }
@@ -356,7 +354,7 @@ fn picture(picture: &Picture) -> Html {
     }
 }
 
-/// What stands behind and above the events is drawn from this.
+/// The inputs for the tints behind the events and the marks above them.
 #[derive(Clone, PartialEq)]
 struct Backdrop {
     player: PlayerHandle,
@@ -374,7 +372,7 @@ fn marks(from: &Backdrop) -> Html {
 }
 
 impl Picture<'_> {
-    /// The event that the selected one is compared with.
+    /// Returns the second event of a selected pair.
     fn other(&self) -> Option<Pick> {
         match self.props.selection {
             Some(Selection::Pair(_, b)) => Some(Pick::Event(b)),
@@ -383,7 +381,7 @@ impl Picture<'_> {
     }
 }
 
-/// What lies over the events: what is picked, the newest one, the time shown.
+/// Draws the layer above the events: hover and selection highlights, the newest event and the playhead.
 fn over(picture: &Picture, player: &Player, now: f64) -> Html {
     let (window, lanes) = (picture.pointer.window, &picture.pointer.lanes);
     let picked = |pick, class| overlay::selection_overlay(player, window, lanes, pick, class);
@@ -399,7 +397,7 @@ fn over(picture: &Picture, player: &Player, now: f64) -> Html {
     }
 }
 
-/// The captions of what is picked.
+/// Draws the tooltips and labels of the selected and hovered items.
 fn captions(picture: &Picture, player: &Player) -> Html {
     let (window, lanes) = (picture.pointer.window, &picture.pointer.lanes);
     let caption = |pick, selected| overlay::selection_tooltip_view(player, window, lanes, pick, selected);
@@ -420,12 +418,12 @@ struct LaneNames {
     lanes: Rc<Lanes>,
     width: f64,
     gutter: f64,
-    /// Plain names that a lesson has given, by node.
+    /// The labels that a lesson has given to the nodes, indexed by node.
     labels: Rc<Vec<Option<String>>>,
     toggle: Callback<u16>,
 }
 
-/// The lanes' lines and names; a click on a name hides the lane.
+/// Draws each lane's line and name. Clicking a name hides the lane.
 fn lane_names(props: &LaneNames) -> Html {
     let player = props.player.get();
     let names = player.node_names();

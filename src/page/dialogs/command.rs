@@ -1,4 +1,4 @@
-//! The arguments of a command, as a form.
+//! The form for entering a command's arguments.
 
 use netsplit_core::controls::{Msg, PlayerHandle, requesting_client};
 use netsplit_core::player::Player;
@@ -15,17 +15,16 @@ use yew::prelude::*;
 /// Properties of [`CommandForm`].
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// The player.
     pub player: PlayerHandle,
-    /// The command's name.
     pub name: &'static str,
-    /// The node that was selected.
+    /// The node that was selected when the dialog opened, if any.
     pub node: Option<NodeId>,
-    /// What to ask for.
+    /// Sends a message to the page.
     pub dispatch: Callback<Msg>,
 }
 
-/// The node to address when none is selected: the crowned one of the highest epoch, else the first that is up.
+/// Returns the default target when no node is selected: the crowned node with the highest epoch, or else the
+/// first eligible node that is up.
 fn natural_target(frame: &Frame, command: &CommandSpec) -> Option<NodeId> {
     let fits =
         || frame.nodes.iter().filter(|node| command.at.contains(&node.kind) && node.health == Health::Up);
@@ -34,7 +33,7 @@ fn natural_target(frame: &Frame, command: &CommandSpec) -> Option<NodeId> {
     newest.or_else(|| fits().next()).map(|node| node.id)
 }
 
-/// The input that a filled-in form stands for, or why there is none.
+/// Converts the completed form into an input for the run, or returns an error message.
 fn input(
     player: &Player,
     command: &CommandSpec,
@@ -65,8 +64,9 @@ fn input(
     Ok(Input::Command { node, command: CommandCall { name: command.name.to_owned(), args } })
 }
 
-/// The nodes that an argument may name: those of its role, or at which the command is offered. One that is given by dragging goes to
-/// another node; one that need not name any begins with the empty name.
+/// Returns the node names that `argument` accepts: the nodes with the argument's role, or the nodes that
+/// offer the command. A drag command excludes its own target, and an optional argument's list starts with an
+/// empty name.
 fn node_options(
     player: &Player,
     command: &CommandSpec,
@@ -85,13 +85,12 @@ fn node_options(
     none.into_iter().chain(others.map(|node| player.node_names()[node.id.index()].clone())).collect()
 }
 
-/// The name among these that is meant: the one given, or else the first.
+/// Returns `given` if it is among `options`, and the first option otherwise.
 fn chosen<'o>(options: &'o [String], given: &str) -> &'o str {
     let known = options.iter().find(|name| *name == given).or_else(|| options.first());
     known.map_or("", String::as_str)
 }
 
-/// A command's form.
 #[component]
 pub fn CommandForm(props: &Props) -> Html {
     let player = props.player.get();

@@ -1,4 +1,4 @@
-//! What to compare a run with: the same lab with other settings, another lab of its family, another branch.
+//! The dialog for comparing a run with different settings, a related lab or another branch.
 
 use crate::page::setting_controls::setting_control_view;
 use netsplit_core::controls::{ComparisonTarget, Msg, PlayerHandle};
@@ -13,18 +13,18 @@ use yew::prelude::*;
 /// Properties of [`ComparisonForm`].
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// The player of the run at the left.
+    /// The player of the run on the left.
     pub player: PlayerHandle,
-    /// What to ask for.
+    /// Sends a message to the page.
     pub dispatch: Callback<Msg>,
 }
 
-/// What a run can be compared with.
+/// A candidate for the right side of a comparison.
 #[derive(Clone, Copy)]
 enum Other {
     /// The same lab, with other settings.
     Same,
-    /// Another one of its family, which may not be loaded yet.
+    /// Another lab in the same family, which might not be loaded yet.
     Lab(&'static Card),
     Branch(usize),
 }
@@ -37,7 +37,7 @@ fn others(player: &Player) -> Vec<Other> {
 }
 
 impl Other {
-    /// The lab that would stand at the right, if it is loaded.
+    /// Returns the lab for the right side, if it is loaded.
     fn lab(self, player: &Player) -> Option<&'static Lab> {
         match self {
             Other::Lab(card) => labs::find(card.id),
@@ -54,7 +54,6 @@ fn label(player: &Player, other: Other) -> String {
     }
 }
 
-/// The form.
 #[component]
 pub fn ComparisonForm(props: &Props) -> Html {
     let player = props.player.get();
@@ -119,7 +118,7 @@ pub fn ComparisonForm(props: &Props) -> Html {
     }
 }
 
-/// The rules and settings that the right side is to have.
+/// Renders the controls for the right side's rules and settings.
 fn settings(
     player: &Player,
     lab: &'static Lab,

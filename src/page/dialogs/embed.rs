@@ -1,4 +1,4 @@
-//! What to copy to have this lab in a page of one's own.
+//! The dialog that generates HTML for embedding a lab in another page.
 
 use crate::platform;
 use netsplit_core::controls::PlayerHandle;
@@ -10,13 +10,12 @@ use yew::prelude::*;
 /// Properties of [`EmbedCodeForm`].
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// The player.
     pub player: PlayerHandle,
-    /// The address of the lesson that is given, if one is.
+    /// The URL of the active lesson, if any.
     pub lesson: Option<String>,
 }
 
-/// The least and the most height, CSS pixels.
+/// The allowed heights of an embed, in CSS pixels.
 const HEIGHTS: std::ops::RangeInclusive<u32> = 240..=2_000;
 const HEIGHT: u32 = 420;
 
@@ -30,7 +29,7 @@ const CONTROLS: [(&str, &str); 3] = [
     ("none", msg!("None (scripts control it)")),
 ];
 
-/// What can be embedded: a label and an address each, the first of which is meant mostly.
+/// Returns a label and a URL for each embedding option, with the default first.
 fn addresses(props: &Props) -> Vec<(&'static str, String)> {
     use netsplit_core::scenario::route;
     let player = props.player.get();
@@ -40,7 +39,7 @@ fn addresses(props: &Props) -> Vec<(&'static str, String)> {
     lesson.into_iter().chain([(t!("This moment"), route::address(&scenario))]).chain(start).collect()
 }
 
-/// The snippet for what is on the screen.
+/// Shows the HTML snippet that embeds the current run or lesson.
 #[component]
 pub fn EmbedCodeForm(props: &Props) -> Html {
     let addresses = use_memo((), |()| addresses(props));

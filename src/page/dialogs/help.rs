@@ -1,4 +1,4 @@
-//! The keys.
+//! The help dialog that lists the keyboard shortcuts.
 
 use crate::page::keys;
 use crate::platform;
@@ -6,7 +6,7 @@ use netsplit_text::{msg, t, tr};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// Keys and what they do, in the order of use.
+/// Each shortcut and its description, roughly in order of use.
 const KEYS: &[(&str, &str)] = &[
     (msg!("Space"), msg!("play or pause")),
     ("← →", msg!("step back or forward in the story")),
@@ -35,7 +35,7 @@ const KEYS: &[(&str, &str)] = &[
     ("?", msg!("this list")),
 ];
 
-/// The list of keys, and the switch that turns them off.
+/// Renders the list of shortcuts and the checkbox that disables them.
 pub fn keyboard_help_view() -> Html {
     let flip = Callback::from(|event: Event| {
         let on = event.target_unchecked_into::<HtmlInputElement>().checked();

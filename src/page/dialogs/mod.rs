@@ -1,4 +1,5 @@
-//! Dialogs: native `<dialog>` elements, which keep the focus, close on Escape and give the focus back.
+//! Modal dialogs, built on the native `<dialog>` element, which traps focus, closes on Escape and restores
+//! focus afterwards.
 
 mod command;
 mod compare;
@@ -20,24 +21,23 @@ use netsplit_text::{t, tr};
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
-/// What [`active_dialog_view`] is drawn from.
+/// Properties of [`active_dialog_view`].
 #[derive(Clone, PartialEq)]
 pub struct Props {
-    /// Which dialog is open.
+    /// The open dialog, if any.
     pub open: Option<Dialog>,
-    /// What could not be done as it was filled in, and why.
+    /// The error message to show below the dialog's form, if any.
     pub problem: Option<String>,
-    /// The player.
     pub player: PlayerHandle,
-    /// The run beside it that is shared with it.
+    /// The other run of a comparison, to include in the shared link.
     pub beside: Option<PlayerHandle>,
-    /// The address of the lesson that is given on it, if one is.
+    /// The URL of the active lesson, if any.
     pub lesson: Option<String>,
-    /// What to ask for.
+    /// Sends a message to the page.
     pub dispatch: Callback<Msg>,
 }
 
-/// The dialog that is open, if any.
+/// Renders the open dialog, if any.
 pub fn active_dialog_view(props: &Props) -> Html {
     let open = props.open.is_some().then(|| lazy_view("dialog", props.clone(), &OPEN));
     html! { <div class="dialogs">{ for open }</div> }
@@ -89,7 +89,7 @@ fn open(props: &Props) -> Html {
 #[derive(Properties, PartialEq)]
 struct FrameProps {
     title: &'static str,
-    /// Whether it needs all the room there is.
+    /// Whether the dialog takes up all the available width.
     wide: bool,
     problem: Option<String>,
     close: Callback<()>,

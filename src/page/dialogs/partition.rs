@@ -1,4 +1,4 @@
-//! Splitting without dragging: each node is put into a group.
+//! The dialog for partitioning the network without dragging, by assigning each node to a group.
 
 use netsplit_core::controls::{Msg, PlayerHandle};
 use netsplit_sim::{Frame, Input, NodeId, NodeSet, SWARM_THRESHOLD, StagePosition};
@@ -6,20 +6,20 @@ use netsplit_text::t;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// Groups that can be made.
+/// The names of the available groups.
 const GROUPS: [&str; 4] = ["A", "B", "C", "D"];
 
 /// Properties of [`PartitionForm`].
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// The player.
     pub player: PlayerHandle,
-    /// What to ask for.
+    /// Sends a message to the page.
     pub dispatch: Callback<Msg>,
 }
 
-/// At first the ring is split into a minority and a majority, and those beside it fall to both in turn,
-/// beginning with the majority: the stage puts the second beside the first of the ring.
+/// Returns the initial group of each node. The ring is split into a minority and a majority. Nodes beside the
+/// ring alternate between the two, starting with the majority, because the stage places the second of them
+/// next to the ring's first node.
 fn first_guess(frame: &Frame) -> Vec<usize> {
     let ring = frame.nodes.iter().filter(|node| node.place == StagePosition::Ring).count();
     let (mut rings, mut sides) = (0, 0);
@@ -31,7 +31,7 @@ fn first_guess(frame: &Frame) -> Vec<usize> {
     frame.nodes.iter().map(|node| place(node.place == StagePosition::Ring)).collect()
 }
 
-/// The groups that an assignment makes, without empty ones.
+/// Converts a group index per node into sets of nodes, omitting empty groups.
 fn sides(groups: &[usize]) -> Vec<NodeSet> {
     let side = |group| -> NodeSet {
         let members = groups.iter().enumerate().filter(|(_, g)| **g == group);
@@ -40,7 +40,8 @@ fn sides(groups: &[usize]) -> Vec<NodeSet> {
     (0..GROUPS.len()).map(side).filter(|side| !side.is_empty()).collect()
 }
 
-/// Where there are too many nodes to list them: how many are in the first group; the others are in the second.
+/// Renders a slider for the size of the first group, used when there are too many nodes to list. The
+/// remaining nodes form the second group.
 fn share(groups: &UseStateHandle<Vec<usize>>) -> Html {
     let (all, first) = (groups.len(), groups.iter().filter(|group| **group == 0).count());
     let oninput = {
@@ -57,7 +58,7 @@ fn share(groups: &UseStateHandle<Vec<usize>>) -> Html {
     }
 }
 
-/// The list in which each node is assigned to a group.
+/// The form for assigning each node to a group.
 #[component]
 pub fn PartitionForm(props: &Props) -> Html {
     let player = props.player.get();

@@ -1,13 +1,13 @@
-//! The QR code of a link, small beside it or as large as the screen.
+//! The QR code for a link, shown either next to the link or full screen.
 
 use netsplit_draw::qr::Qr;
 use netsplit_text::t;
 use yew::prelude::*;
 
-/// Nobody types a link of more characters.
+/// Links longer than this are too long to type, so they aren't printed below the code.
 const TYPED_MAX: usize = 90;
 
-/// The code, of a lesson or of a moment, with its words. `show` opens and closes the large one.
+/// Renders the QR code for a lesson or a moment, with a hint. `show` opens and closes the enlarged code.
 pub fn enlargeable_qr_code_view(qr: &Qr, lesson: bool, large: bool, show: &Callback<bool>) -> Html {
     let words = if lesson {
         t!("Scan to open this lesson on your phone.")
@@ -17,7 +17,7 @@ pub fn enlargeable_qr_code_view(qr: &Qr, lesson: bool, large: bool, show: &Callb
         t!("Scan to open this moment.")
     };
     let click = |on: bool| show.reform(move |_: MouseEvent| on);
-    // Escape leaves the large code first, and only then the dialog.
+    // Escape closes the enlarged code first, and the dialog only on a second press.
     let onkeydown = {
         let show = show.clone();
         Callback::from(move |event: KeyboardEvent| {
@@ -46,7 +46,6 @@ pub fn enlargeable_qr_code_view(qr: &Qr, lesson: bool, large: bool, show: &Callb
     }
 }
 
-/// The code itself.
 pub fn qr_code_svg(qr: &Qr) -> Html {
     let side = qr.side.to_string();
     html! {

@@ -1,4 +1,4 @@
-//! Sharing: the link of the moment with a caption, what was done, and a QR code.
+//! The share dialog: a link to the current moment with a caption, the reader's achievement and a QR code.
 
 use crate::platform;
 use netsplit_core::controls::achievement::describe_achievement;
@@ -13,29 +13,29 @@ use yew::prelude::*;
 /// Properties of [`ShareLinkForm`].
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// The player.
     pub player: PlayerHandle,
-    /// The run beside it, which the link then carries too.
+    /// The other run of a comparison, which the link also encodes.
     pub beside: Option<PlayerHandle>,
-    /// The address of the lesson that is given, if one is.
+    /// The URL of the active lesson, if any.
     pub lesson: Option<String>,
-    /// What to ask for.
+    /// Sends a message to the page.
     pub dispatch: Callback<Msg>,
 }
 
-/// What there is to share.
+/// The links and texts offered for sharing.
 struct Texts {
-    /// The link of the moment.
+    /// The link to the current moment.
     link: String,
-    /// What was done, if something was.
+    /// A description of the reader's achievement followed by the link, if there is an achievement.
     done: Option<String>,
-    /// The link of the lesson, from this step.
+    /// The link to the lesson's current step.
     lesson: Option<String>,
-    /// The QR code of the lesson, else of the link, or of the run's start; of two runs only of the link.
+    /// The QR code for the lesson or, without one, for the moment. If a single run's link is too long, the
+    /// code links to the start of the run.
     qr: Option<Qr>,
 }
 
-/// What there is to share, with a caption.
+/// Builds the links and texts to share, with `caption` included in the link.
 fn texts(Props { player, beside, lesson, .. }: &Props, caption: &str) -> Texts {
     let player = player.get();
     let scenario = Scenario { caption: caption.trim().to_owned(), ..player.to_scenario() };
@@ -55,7 +55,8 @@ fn texts(Props { player, beside, lesson, .. }: &Props, caption: &str) -> Texts {
     Texts { link, done, lesson, qr }
 }
 
-/// The link of the moment, and what was done, one of them copied at once; a caption; a QR code.
+/// Shows the links to share, a caption field and a QR code. The most relevant link is copied as soon as the
+/// form opens.
 #[component]
 pub fn ShareLinkForm(props: &Props) -> Html {
     let caption = use_state(|| props.player.get().current_branch().setup.caption.clone());

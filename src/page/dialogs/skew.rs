@@ -1,4 +1,4 @@
-//! A node's clock.
+//! The dialog for setting a node's clock offset and drift.
 
 use netsplit_core::controls::{Msg, PlayerHandle};
 use netsplit_sim::{Input, NodeId, format_decimal, parse_fixed_point};
@@ -9,18 +9,17 @@ use yew::prelude::*;
 /// Properties of [`ClockSkewForm`].
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// The player.
     pub player: PlayerHandle,
-    /// Whose clock.
+    /// The node whose clock is being set.
     pub node: NodeId,
-    /// What to ask for.
+    /// Sends a message to the page.
     pub dispatch: Callback<Msg>,
 }
 
-/// Decimals that a field may have; what is finer than the input's unit is rounded.
+/// The most decimal places that a field accepts. Values are then rounded to the resolution of `Input::Skew`.
 const PLACES: u32 = 6;
 
-/// Reads the two fields: ms and per cent.
+/// Parses the offset (in milliseconds) and the drift (in per cent).
 fn read(node: NodeId, offset: &str, drift: &str) -> Result<Input, String> {
     let number = |text: &str, places: u32| {
         let value = parse_fixed_point(&unmarked(text.trim().trim_start_matches('+')), PLACES)?;

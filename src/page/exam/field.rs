@@ -1,4 +1,4 @@
-//! A text field that keeps what is being typed while the page around it is drawn again.
+//! A text field that preserves uncommitted input when the surrounding page re-renders.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -7,9 +7,9 @@ use yew::prelude::*;
 pub struct Props {
     pub label: AttrValue,
     pub value: String,
-    /// Gets the text when the reader presses Enter or leaves the field.
+    /// Called with the text when the reader presses Enter or leaves the field.
     pub on_commit: Callback<String>,
-    /// The most characters. Without a limit, the field is for a number.
+    /// The maximum length, in characters. A field without a limit is numeric.
     #[prop_or_default]
     pub limit: Option<usize>,
     #[prop_or_default]

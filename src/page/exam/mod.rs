@@ -1,4 +1,4 @@
-//! The page on which teachers make exams: the settings, and beside them the sheets as they will be printed.
+//! The page where teachers make exams, with the settings next to a print preview of the sheets.
 
 mod field;
 mod output;
@@ -20,22 +20,22 @@ use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Draws the page of a route.
+/// A function that renders the page for a route.
 type Draw = fn(u32, &Rc<Route>) -> Html;
 
-/// Loads the labs of all kinds.
+/// Loads the labs needed by every kind of exercise, then validates the exam's query string.
 pub static PREPARE_EXAM: Lazy<Prepare> = lazy!(practice: Prepare = |query| Box::pin(async move {
     load_resources(&kinds::ALL.iter().flat_map(|kind| kind.labs).copied().collect::<Vec<_>>()).await?;
     Ok(Plan::parse(&query, 0).err().map(|why| why.to_string()))
 }));
 
-/// The page.
+/// The lazily loaded exam page.
 pub static EXAM: Lazy<Draw> = lazy!(practice: Draw = |key, route| {
     let Route::Exam(query) = &**route else { return Html::default() };
     Plan::parse(query, settings::secret_seed()).map(|plan| html! { <ExamPage {key} {plan} /> }).unwrap_or_default()
 });
 
-/// How long variants are made without letting the page respond, ms.
+/// How long to generate variants before yielding to the browser, in milliseconds.
 const SLICE_MS: f64 = 40.0;
 
 #[derive(Properties, PartialEq)]
@@ -52,10 +52,10 @@ enum Event {
 
 struct ExamPage {
     plan: Plan,
-    /// The variants made so far.
+    /// The exam, with the variants generated so far.
     exam: Exam,
     sheets: Sheets,
-    /// Why the last change was refused.
+    /// The reason the last change was rejected, if it was.
     error: Option<PlanError>,
     next_slice: Option<Timeout>,
     _printing: [platform::Listener; 2],
@@ -141,7 +141,7 @@ impl ExamPage {
     }
 }
 
-/// Browsers print a page's address in the footer, and this one leads to the solutions.
+/// Hides the exam's URL during printing. Browsers print the URL in the footer, and it leads to the solutions.
 fn hide_address_while_printing() -> [platform::Listener; 2] {
     let hidden = Rc::new(Cell::new(None));
     let restored = hidden.clone();

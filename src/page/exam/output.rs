@@ -1,4 +1,4 @@
-//! What a teacher takes away: paper, files and links.
+//! An exam's outputs: printed sheets, downloads and links.
 
 use crate::platform;
 use netsplit_draw::practice::{Sheets, json, markdown, moodle};
@@ -7,7 +7,7 @@ use netsplit_practice::{Address, Exam};
 use netsplit_text::{t, tn};
 use yew::prelude::*;
 
-/// A format to download.
+/// A file format in which an exam can be downloaded.
 #[derive(Clone, Copy)]
 pub enum Download {
     Markdown,
@@ -25,7 +25,7 @@ impl Download {
             Download::Json => ("exam.json".to_owned(), "application/json", json(plan, exam, &site)),
             Download::Moodle => ("moodle.xml".to_owned(), "application/xml", moodle(exam)),
         };
-        // A browser that refuses says so itself.
+        // If the browser blocks the download, it shows its own message.
         let _ = platform::save_text(&name, media_type, &text);
     }
 }

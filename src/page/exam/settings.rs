@@ -1,4 +1,4 @@
-//! The form that describes an exam.
+//! The form for an exam's settings.
 
 use super::field::Field;
 use crate::platform;
@@ -7,21 +7,21 @@ use netsplit_practice::{Exam, Kind, Level, Points, kinds};
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 
-/// A change to a plan, with what was typed.
+/// An edit to an exam plan, carrying any typed text unparsed.
 pub enum Change {
     Title(String),
     Instructions(String),
     ToggleSides,
     Variants(String),
     Seed(String),
-    /// Adds an exercise at the end, or takes it out.
+    /// Appends an exercise, or removes it if it is already in the plan.
     Toggle(&'static Kind, Level),
     Points(usize, String),
     MoveUp(usize),
 }
 
 impl Change {
-    /// Changes the plan, or leaves it as it was and says why.
+    /// Applies the change. On error, the plan is left unchanged.
     pub fn apply(self, plan: &mut Plan) -> Result<(), PlanError> {
         match self {
             Change::Title(title) => plan.title = title,
@@ -45,7 +45,7 @@ impl Change {
     }
 }
 
-/// A seed that is too long for students to find by trying.
+/// Returns a random seed that is too long for students to guess.
 pub fn secret_seed() -> u64 {
     platform::random_seed(15)
 }

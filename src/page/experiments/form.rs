@@ -1,4 +1,4 @@
-//! Which experiment, with which parameters.
+//! The form for choosing an experiment and its parameters.
 
 use super::view::Event;
 use crate::page::setting_controls::setting_control_view;
@@ -8,20 +8,19 @@ use netsplit_text::{t, tr};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-/// What the form is drawn from.
+/// Properties of `experiment_form_view`.
 #[derive(PartialEq)]
 pub struct ExperimentFormProps {
-    /// The experiments there are.
+    /// All of the lab's experiments.
     pub all: &'static [Experiment],
-    /// The plan, as far as it is made.
+    /// The plan as configured so far.
     pub plan: Plan,
-    /// Whether it is being run, and nothing can be changed.
+    /// Whether the experiment is running, which disables the form.
     pub running: bool,
-    /// To the dialog.
+    /// Sends an event to the dialog.
     pub to: Callback<Event>,
 }
 
-/// The form.
 pub fn experiment_form_view(form: &ExperimentFormProps) -> Html {
     let chosen = form.plan.experiment.about;
     let choose = form.to.reform(|event: yew::Event| {
@@ -36,7 +35,7 @@ pub fn experiment_form_view(form: &ExperimentFormProps) -> Html {
         let change = form.to.reform(move |text| Event::Set(param, text));
         setting_control_view("experiment", param, form.plan.show(param), None, &change)
     };
-    // A table has a row for each value of its axis.
+    // A table has a row for each value of its axis, so the axis parameter needs no field.
     let asked = |param: &&'static Param| !(form.plan.is_table() && param.key == chosen.axis);
     html! {
         <div class="experiment-form">

@@ -1,11 +1,12 @@
-//! The picture of an experiment that finds out what can happen: a table, in whose cells words change as trials go on.
+//! The results table for experiments that test which outcomes are possible. Its cells update as trials
+//! complete.
 
 use netsplit_draw::experiments::numbers::{Drawn, Row, words};
 use netsplit_kit::experiment::{Measure, Plan, Possibility};
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 
-/// A row for each point, a column for each measure.
+/// Renders a table with a row for each point and a column for each measure.
 pub fn outcome_table_view(plan: &Plan, rows: &[Row]) -> Html {
     let about = plan.experiment.about;
     let head = |measure: &Measure| html! { <th key={measure.key} scope="col">{ tr(measure.label) }</th> };
@@ -15,7 +16,7 @@ pub fn outcome_table_view(plan: &Plan, rows: &[Row]) -> Html {
     };
     html! {
         <>
-            // Where it is wider than its place the keyboard must be able to move it.
+            // Focusable, so that a table that overflows can be scrolled with the keyboard.
             <div class="scroll-x" tabindex="0" role="group" aria-label={t!("Table of possible outcomes")}>
                 <table class="ledger possibilities" aria-label={tr(about.title)}>
                     <thead><tr><th scope="col">{ tr(about.heading.unwrap_or(plan.axis().label)) }</th>{ for plan.measures().iter().map(head) }</tr></thead>
@@ -27,7 +28,7 @@ pub fn outcome_table_view(plan: &Plan, rows: &[Row]) -> Html {
     }
 }
 
-/// What was found, and below it what was published.
+/// Renders a cell with the observed outcome above the published one.
 fn cell((measure, drawn): (&Measure, &Drawn)) -> Html {
     let look = drawn.found.map(|found| match found {
         Possibility::No => "never",

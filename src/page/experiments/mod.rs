@@ -1,4 +1,4 @@
-//! Experiments: a lab run many times, and the result as a chart that grows, or a table that fills.
+//! Experiments, which run a lab many times and show the results in a live chart or table.
 
 mod form;
 mod matrix;

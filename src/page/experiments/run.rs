@@ -1,38 +1,35 @@
-//! A run of an experiment, a slice in every frame, so that the page stays as it is.
+//! Runs an experiment in short slices, one per frame, so that the page stays responsive.
 
 use crate::platform;
 use netsplit_draw::experiments::numbers::{self, Row};
 use netsplit_kit::experiment::{Plan, Tally};
 use std::rc::Rc;
 
-/// What trials may take of a frame, ms.
+/// The time spent on trials in each frame, in milliseconds.
 const FRAME_BUDGET_MS: f64 = 6.0;
-/// The chart is redrawn only after the trials have grown by one part in this many and a minimum time has
-/// passed, because sorting the samples gets slower as they grow.
+/// The chart is redrawn only after the trial count has grown by 1/N, where N is this divisor, and a minimum
+/// time has passed, because sorting the samples gets slower as they accumulate.
 const REDRAW_GROWTH_DIVISOR: u64 = 12;
 const REDRAW_INTERVAL_MS: f64 = 200.0;
 
-/// A run of an experiment.
+/// The progress and results of one run of an experiment.
 pub struct ExperimentRun {
-    /// What is run.
     pub plan: Rc<Plan>,
-    /// How many trials are done.
+    /// The number of completed trials.
     pub done: u64,
-    /// What was measured when the chart was drawn last.
+    /// The results as of the last redraw.
     pub rows: Rc<Vec<Row>>,
     tallies: Vec<Vec<Tally>>,
-    /// When it began, when it was drawn last, and how long it has gone on; ms.
+    /// The start time, the time of the last redraw and the elapsed time, in milliseconds.
     began: f64,
     last_redraw_ms: f64,
     elapsed_ms: f64,
-    /// How many trials were done when it was drawn last.
     trials_at_last_redraw: u64,
-    /// Whether it has been given up.
     cancelled: bool,
 }
 
 impl ExperimentRun {
-    /// A run that has just begun.
+    /// Starts a run of `plan`, with no trials completed yet.
     pub fn new(plan: Plan) -> Self {
         let (tallies, now) = (plan.tallies(), platform::now());
         let plan = Rc::new(plan);
@@ -49,23 +46,23 @@ impl ExperimentRun {
         }
     }
 
-    /// Whether it goes on.
+    /// Returns whether trials remain and the run hasn't been cancelled.
     pub fn is_running(&self) -> bool {
         !self.cancelled && self.done < self.plan.total()
     }
 
-    /// Whether it was given up before the end.
+    /// Returns whether the run was cancelled before it finished.
     pub fn is_cancelled(&self) -> bool {
         self.cancelled
     }
 
-    /// Gives it up; what it has measured stays.
+    /// Cancels the run, keeping the results so far.
     pub fn cancel(&mut self) {
         self.cancelled = self.is_running();
         self.draw();
     }
 
-    /// Trials for as long as they may take of one frame.
+    /// Runs trials until this frame's time budget is used up.
     pub fn run_trials_for_one_frame(&mut self) {
         let begin = platform::now();
         while self.is_running() && platform::now() - begin < FRAME_BUDGET_MS {
@@ -88,12 +85,12 @@ impl ExperimentRun {
         self.rows = Rc::new(numbers::rows(&self.plan, &self.tallies));
     }
 
-    /// Per cent of the trials.
+    /// Returns the percentage of trials completed.
     pub fn progress_percent(&self) -> u64 {
         self.done * 100 / self.plan.total()
     }
 
-    /// Trials a second so far.
+    /// Returns the average number of trials per second so far.
     pub fn trials_per_second(&self) -> u64 {
         (self.done as f64 / self.elapsed_ms.max(1.0) * 1_000.0) as u64
     }

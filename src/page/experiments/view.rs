@@ -1,4 +1,4 @@
-//! The dialog: a form, the progress, the chart, the table.
+//! The experiments dialog: the form, the progress bar, the chart and the table of results.
 
 use super::form::{ExperimentFormProps, experiment_form_view};
 use super::matrix::outcome_table_view;
@@ -30,35 +30,35 @@ impl PartialEq for Props {
     }
 }
 
-/// What happens to the dialog.
+/// An event handled by the experiments dialog.
 pub enum Event {
-    /// The experiment of this number is chosen.
+    /// Selects the experiment with this index.
     Choose(usize),
-    /// A parameter is to have this value.
+    /// Sets a parameter from the text in its field.
     Set(&'static Param, String),
-    /// The experiment is to be run.
+    /// Starts the experiment.
     Run,
-    /// It is to be given up.
+    /// Cancels the running experiment.
     Cancel,
-    /// The measure at this place is to be drawn.
+    /// Plots the measure with this index.
     Show(usize),
-    /// A frame.
+    /// An animation frame has elapsed.
     Frame,
-    /// The chart has so much room, px.
+    /// The width available to the chart changed, in pixels.
     Size(f64),
-    /// The table is to be copied.
+    /// Copies the table to the clipboard as CSV.
     Copy,
 }
 
-/// The dialog.
+/// The dialog for configuring and running a lab's experiments.
 pub struct ExperimentsDialog {
     plan: Plan,
     problem: Option<String>,
-    /// Which measure is drawn.
+    /// The index of the plotted measure.
     shown: usize,
     run: Option<ExperimentRun>,
     copied: bool,
-    /// One for all time: a new one in every frame would draw the form in every frame.
+    /// Created once, because a new callback on every frame would re-render the form on every frame.
     to: Callback<Event>,
     width: f64,
     place: NodeRef,
@@ -197,7 +197,7 @@ impl ExperimentsDialog {
         }
     }
 
-    /// Which of several measures is drawn.
+    /// Renders a drop-down for choosing the plotted measure, if there are several.
     fn chooser(&self) -> Html {
         let measures = self.plan.measures();
         if measures.len() < 2 || self.plan.is_table() {
@@ -230,7 +230,7 @@ impl ExperimentsDialog {
     }
 }
 
-/// How far a run is, in words.
+/// Describes the progress of a run.
 fn progress(run: &ExperimentRun) -> String {
     let (total, done, rate) = (run.plan.total(), thousands(run.done), thousands(run.trials_per_second()));
     if run.is_cancelled() {
@@ -252,19 +252,19 @@ fn progress(run: &ExperimentRun) -> String {
     }
 }
 
-/// What the chart and the table are drawn from.
+/// The inputs for the chart and the table.
 #[derive(Clone)]
 struct Seen {
     plan: Rc<Plan>,
     rows: Rc<Vec<Row>>,
-    /// Which measure is drawn.
+    /// The index of the plotted measure.
     shown: usize,
     width: f64,
 }
 
 impl PartialEq for Seen {
     fn eq(&self, other: &Self) -> bool {
-        // The numbers change only together.
+        // The rows are always replaced as a whole, so comparing pointers is enough.
         Rc::ptr_eq(&self.rows, &other.rows)
             && (self.shown, self.width) == (other.shown, other.width)
             && self.plan == other.plan
@@ -293,7 +293,7 @@ fn draw(seen: &Seen) -> Html {
 
 fn table(seen: &Seen) -> Html {
     let (plan, rows) = (&seen.plan, &seen.rows);
-    // Its picture is a table already.
+    // This experiment's results are already shown as a table.
     if plan.is_table() {
         return html! {};
     }
@@ -315,7 +315,7 @@ fn table(seen: &Seen) -> Html {
     };
     html! {
         <div class="experiment-numbers">
-            // Where it is wider than its place the keyboard must be able to move it.
+            // Focusable, so that a table that overflows can be scrolled with the keyboard.
             <div class="scroll-x" tabindex="0" role="group" aria-label={t!("Table of the results")}>
                 <table class="ledger" aria-label={t!("Results")}>
                     <thead><tr><th scope="col">{ name }</th>{ for numbers::head(plan).into_iter().enumerate().map(|(i, head)| html! { <th key={i} scope="col">{ head }</th> }) }</tr></thead>

@@ -1,11 +1,11 @@
-//! What the page says at once: an error, a violation, a second future.
+//! Banners for notices such as an error, a violation or a new branch.
 
 use netsplit_core::controls::{ComparisonTarget, Dialog, Msg, Notice};
 use netsplit_draw::class::class;
 use netsplit_text::t;
 use yew::prelude::*;
 
-/// The banner for a notice; `close` takes it away.
+/// Renders the banner for a notice. `close` dismisses it.
 pub fn notice_banner_view(notice: Option<&Notice>, dispatch: &Callback<Msg>, close: &Callback<()>) -> Html {
     let ask = |msg: Msg| dispatch.reform(move |_: MouseEvent| msg.clone());
     let close = close.reform(|_: MouseEvent| ());
@@ -52,7 +52,7 @@ pub fn notice_banner_view(notice: Option<&Notice>, dispatch: &Callback<Msg>, clo
     };
     let bad = notice.is_some_and(Notice::is_error);
     let done = matches!(notice, Some(Notice::GoalReached { .. }));
-    // How a goal stands is said by the page's live region; the card need not say it again.
+    // The page's live region already announces the goal's status, so the banner doesn't repeat it.
     let goal = match notice {
         Some(Notice::GoalReached { .. }) => Some(t!("Goal reached")),
         Some(Notice::GoalMissed(_)) => Some(t!("Goal not reached")),
@@ -66,7 +66,7 @@ pub fn notice_banner_view(notice: Option<&Notice>, dispatch: &Callback<Msg>, clo
     let cue = matches!(notice, Some(Notice::SceneEnd | Notice::ReadersTurn));
     html! {
         <div class={class!("banner-place", cue.then_some("cue"))}>
-            // Each a new one: those that only tell something fade by themselves where the page is shown to a room.
+            // The key gives each notice a new element, because transient banners fade out in presenter mode.
             <div key={notice.map_or("", Notice::text)} class={class!("banner", bad.then_some("bad"), done.then_some("good"), notice.is_some_and(Notice::is_transient).then_some("passing"))} {role} aria-label={goal}>
                 { body }
                 <button class="btn ghost small" aria-label={t!("Dismiss")} onclick={close}>{ "✕" }</button>

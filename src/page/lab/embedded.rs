@@ -1,4 +1,4 @@
-//! A lab in somebody else's page: what of the page is shown, and what the page around it is told.
+//! The layout of an embedded lab, and the events that it reports to the host page.
 
 use super::host_mode::{EmbedControls, EmbedOptions, HostMode};
 use super::{LabPage, frames};
@@ -20,19 +20,21 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// Below the first of these widths the sentence has a line of its own; below the second buttons have no words. CSS pixels.
+/// Breakpoints in CSS pixels. Below the first, the story line gets its own row; below the second, buttons
+/// lose their labels.
 pub(super) const NARROW: [f64; 2] = [760.0, 480.0];
 
-/// The tools, which few embeds have.
+/// The stage tools, loaded lazily because few embeds use them.
 static TOOLS: Lazy<fn(&StageOverlayProps) -> Html> =
     lazy!(desk: fn(&StageOverlayProps) -> Html = stage_overlay_view);
 
-/// The space-time diagram, which only lessons show in an embed.
+/// The space-time diagram, loaded lazily because embeds show it only in lessons.
 static DIAGRAM: Lazy<fn(&DiagramProps) -> Html> =
     lazy!(desk: fn(&DiagramProps) -> Html = |props| html! { <AutoSizedDiagram ..props.clone() /> });
 
 impl LabPage {
-    /// The class of an embed that has little room; it cannot go by the width of somebody else's page.
+    /// Returns the CSS classes for a narrow embed. A media query would measure the host page instead of the
+    /// embed.
     pub(super) fn narrow_embed_css_class(&self) -> Option<&'static str> {
         let [narrow, tight] = NARROW.map(|width| self.size.0 < width);
         match &self.place {
@@ -42,7 +44,7 @@ impl LabPage {
         }
     }
 
-    /// What is shown of the page.
+    /// Renders the lab in its embedded layout.
     pub(super) fn embedded_view(&self, ctx: &Context<Self>, embedding: &EmbedOptions) -> Html {
         let title = match &self.active_lesson {
             Some(active_lesson) => active_lesson.title().to_owned(),
@@ -73,7 +75,7 @@ impl LabPage {
         }
     }
 
-    /// The diagram, if the lesson shows it.
+    /// Renders the diagram if the active lesson uses it.
     fn lesson_diagram(&self) -> Html {
         if !self.active_lesson.as_ref().is_some_and(|active_lesson| active_lesson.has_diagram()) {
             return Html::default();
@@ -90,7 +92,7 @@ impl LabPage {
         html! { <div class="embed-diagram">{ lazy_view("diagram", props, &DIAGRAM) }</div> }
     }
 
-    /// That the past is shown, and the way back.
+    /// Renders the notice that the run is rewound, with a button to return to the present.
     fn past(&self) -> Html {
         let (player, dispatch) =
             (self.playback.player_at_last_panel_refresh(Side::Left).clone(), self.dispatch.clone());
@@ -100,13 +102,13 @@ impl LabPage {
         )
     }
 
-    /// The newest sentence, what one mostly does, and the way to the whole page.
+    /// Renders the embed's bar: the latest story line, the most common actions and a link to the full page.
     fn embed_bar(&self, embedding: &EmbedOptions) -> Html {
         let ask = |msg: Msg| self.dispatch.reform(move |_: MouseEvent| msg.clone());
         let undoable = self.player().undo_description().is_some();
         let player = self.playback.current_player(Side::Left).clone();
         let lesson = self.active_lesson.as_ref().map(|active_lesson| active_lesson.current_step_url());
-        // The address of this very moment takes a while to write: it is written when somebody is about to go there.
+        // Encoding the current moment as a URL is slow, so do it only when the link is pressed.
         let aim = Callback::from(move |event: MouseEvent| {
             let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
             let link = target.and_then(|target| target.closest("a").ok()?);
@@ -117,7 +119,7 @@ impl LabPage {
         });
         html! {
             <div class="embed-bar">
-                // A lesson says itself what happens, and the stage needs the room.
+                // A lesson has its own narration, and the stage needs the space.
                 if self.active_lesson.is_none() { <div class="latest">{ self.latest() }</div> }
                 if !self.is_lesson_without_tools() {
                     <button class="btn small" aria-label={t!("Split the network")} title={t!("Split the network")} onclick={ask(Msg::Dialog(Some(Dialog::Split)))}>{ icon(icons::SPLIT) }{ t!("Split") }</button>
@@ -136,7 +138,7 @@ impl LabPage {
         self.frames = (!rests).then(|| self.frames.take().unwrap_or_else(|| frames(ctx)));
     }
 
-    /// Tells the page around it what has happened since it was last told.
+    /// Sends the host page any events that haven't been reported yet.
     pub(super) fn report_to_host(&mut self) {
         let HostMode::Embedded(embedding) = &self.place else { return };
         let error = match &self.playback.notice {

@@ -1,4 +1,4 @@
-//! The goal of a run, and its caption: the line over the stage.
+//! The line above the stage that shows a run's goal and caption.
 
 use netsplit_core::controls::achievement::{describe_action_count, describe_challenge_result, describe_goal};
 use netsplit_core::controls::{PlayerHandle, caption_of_run};
@@ -6,7 +6,8 @@ use netsplit_draw::class::class;
 use netsplit_text::t;
 use yew::prelude::*;
 
-/// The goal, how it stands, and the caption unless it was put `away`; always text, never markup.
+/// Renders the goal, its progress and, unless `away` is set, the caption. The caption is always plain text,
+/// never markup.
 pub fn goal_and_caption_view(handle: &PlayerHandle, away: bool, close: &Callback<()>) -> Html {
     let player = handle.get();
     let caption = Some(caption_of_run(&player)).filter(|caption| !away && !caption.is_empty());

@@ -9,16 +9,16 @@ use netsplit_text::t;
 use std::collections::VecDeque;
 use yew::prelude::*;
 
-/// Reads what a line asks of a run.
+/// A function that parses a command line into an action on the run.
 pub type EmbedCommandInterpreter = fn(&str, &Player) -> EmbedCommandAction;
 
-/// Is told why a command failed, or `None` if it succeeded.
+/// A callback that receives a command's error message, or `None` on success.
 pub type Answer = Callback<Option<String>>;
 
 pub struct HostCommand {
     pub line: String,
     pub read: EmbedCommandInterpreter,
-    /// Whether it waits for a node to take the role that it names.
+    /// Whether to wait until a node has the role that the command names.
     pub waits: bool,
     pub answer: Answer,
 }
@@ -26,7 +26,7 @@ pub struct HostCommand {
 #[derive(Default)]
 pub struct HostQueue {
     commands: VecDeque<HostCommand>,
-    /// The answer to the command that the run is catching up with.
+    /// The reply callback of the command that the run is catching up with.
     unanswered: Option<Answer>,
 }
 
@@ -35,7 +35,7 @@ impl HostQueue {
         self.commands.is_empty() && self.unanswered.is_none()
     }
 
-    /// Refuses the commands that are left, so that the host doesn't wait for ever.
+    /// Rejects all outstanding commands so that the host doesn't wait forever.
     pub fn cancel(&mut self) {
         for answer in
             self.unanswered.take().into_iter().chain(self.commands.drain(..).map(|command| command.answer))
@@ -54,7 +54,7 @@ impl LabPage {
         }
     }
 
-    /// Runs as many commands as fit into this slice of time.
+    /// Runs as many queued commands as fit in the current time slice.
     pub(super) fn run_host_commands(&mut self, ctx: &Context<Self>) {
         if self.playback.is_catching_up() && self.playback.catch_up(0.0) == AdvanceOutcome::Jumped {
             self.refresh_after_change();
@@ -75,7 +75,8 @@ impl LabPage {
                     self.defer_command_until_role_exists(command, &role);
                 }
                 action => {
-                    // Links in the prose wait, and their reader wants to see what the action does.
+                    // Commands with `waits` come from links in the host's text, and the reader who clicks one
+                    // wants to see its effect.
                     let resumes = command.waits
                         && matches!(action, EmbedCommandAction::Do(Msg::Act(_)))
                         && matches!(self.playback.notice, Some(Notice::Violation { .. }));
@@ -90,7 +91,7 @@ impl LabPage {
                 }
             }
         }
-        // A lab that is out of view gets no animation frames.
+        // Use a timer, because a lab that is out of view gets no animation frames.
         ctx.link().send_future(async {
             TimeoutFuture::new(0).await;
             Event::ResumeHostCommands
@@ -102,9 +103,9 @@ impl LabPage {
         self.playback.player_mut().look_for_step(step)
     }
 
-    /// Does it now, or says that no node has the role.
+    /// Performs the action immediately, or shows an error if no node has the required role.
     pub(super) fn perform_host_action(&mut self, action: EmbedCommandAction) {
-        // An earlier error must not be taken for this command's.
+        // Clear any earlier error so that it isn't attributed to this command.
         self.playback.notice.take_if(|notice| matches!(notice, Notice::Error(_)));
         self.handle_msg(match action {
             EmbedCommandAction::Do(msg) => msg,

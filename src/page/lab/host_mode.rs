@@ -1,4 +1,4 @@
-//! Where the page of a lab is shown, and what somebody else's page wants of it.
+//! How a lab is hosted, and the options that a host page can set on an embed.
 
 use netsplit_core::controls::host_events::EmbedHostEvent;
 use netsplit_core::controls::{Msg, Playback, Tool};
@@ -7,15 +7,15 @@ use netsplit_sim::Micros;
 use netsplit_text::t;
 use std::rc::Rc;
 
-/// Where the page of a lab is shown.
+/// The context in which a lab page is shown.
 #[derive(Clone, Default)]
 pub enum HostMode {
-    /// On a page of its own, whose address, title and keys are its.
+    /// A standalone page, where the lab owns the URL, the title and the keyboard.
     #[default]
     Page,
-    /// Only drawn to be measured: it leaves the address and the keys alone.
+    /// Rendered only for benchmarking, without touching the URL or handling keys.
     Measured,
-    /// In somebody else's page.
+    /// Embedded in a host page.
     Embedded(Rc<EmbedOptions>),
 }
 
@@ -29,7 +29,8 @@ impl PartialEq for HostMode {
 }
 
 impl HostMode {
-    /// The tool in hand at first. In an embed a click kills, unless the lab or a lesson wants the hand for something.
+    /// Returns the initially selected tool. Embeds start with the kill tool, unless a lesson or a drag
+    /// gesture needs the pointer.
     pub fn initial_tool(&self, player: &Player, lesson: bool) -> Tool {
         match self {
             HostMode::Embedded(_) if !lesson && player.world().command_gestures().drag.is_none() => {
@@ -39,41 +40,40 @@ impl HostMode {
         }
     }
 
-    /// Whether a key, and what it would ask for, are left to the page around it.
+    /// Returns whether an embed should leave this key to the host page. This applies to scrolling keys and
+    /// presenter shortcuts.
     pub fn leaves_key_to_host(&self, key: &str, asked: &Msg) -> bool {
         let scrolls = matches!(key, "PageUp" | "PageDown" | "Home" | "End");
         let shows = matches!(asked, Msg::Present | Msg::Blackout | Msg::Spotlight(_));
         self.is_embedded() && (scrolls || shows)
     }
 
-    /// Whether it is in somebody else's page.
     pub fn is_embedded(&self) -> bool {
         matches!(self, HostMode::Embedded(_))
     }
 
-    /// Its class.
     pub fn css_class(&self) -> Option<&'static str> {
         self.is_embedded().then_some("embed")
     }
 }
 
-/// Which controls an embedded lab has.
+/// The set of controls that an embedded lab shows.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum EmbedControls {
-    /// The transport, and what one mostly does.
+    /// The playback controls and the most common actions.
     #[default]
     Bar,
-    /// All tools over the stage too.
+    /// The bar, plus all the stage tools.
     Full,
-    /// None: the page around it drives it.
+    /// No controls. The host page drives the lab.
     None,
 }
 
 impl EmbedControls {
-    /// Reads their name.
+    /// Parses the name of a set of controls.
     ///
     /// # Errors
-    /// When there is no such name: what there is.
+    /// Returns a message listing the valid names if `name` is unknown.
     pub fn parse(name: &str) -> Result<Self, String> {
         match name {
             "" | "bar" => Ok(EmbedControls::Bar),
@@ -84,27 +84,27 @@ impl EmbedControls {
     }
 }
 
-/// What the page around an embedded lab wants of it, and how it is told what happens.
+/// The host page's options and callbacks for an embedded lab.
 pub struct EmbedOptions {
-    /// The controls.
     pub controls: EmbedControls,
-    /// Whether time passes at first; if it is not said, unless the address is that of a moment.
+    /// Whether playback starts immediately. If `None`, the run plays unless the URL points to a specific
+    /// moment.
     pub running: Option<bool>,
-    /// How much simulated time passes before it is shown from its beginning again.
+    /// The simulated time after which the run loops back to its start.
     pub repeat: Option<Micros>,
-    /// Where the address leads on a page of its own.
+    /// The URL that opens the same content on a standalone page.
     pub address: String,
-    /// Hears that it stands on the page.
+    /// Called once the lab has been rendered into the host page.
     pub on_mounted: Box<dyn Fn()>,
-    /// Hears what happens.
+    /// Called for each event reported to the host page.
     pub on_event: Box<dyn Fn(EmbedHostEvent<'_>)>,
 }
 
 impl EmbedOptions {
-    /// Has the run begin as it should.
+    /// Applies the looping and autoplay options to `playback`.
     pub fn apply_to(&self, playback: &mut Playback) {
         playback.loop_after_us = self.repeat;
-        // A loop must not pause, nor a run that has no button to carry on with.
+        // Don't pause at cues if the run loops or has no button to resume it.
         if self.repeat.is_some() || self.controls == EmbedControls::None {
             playback.player_mut().set_cues(Cues::Pace);
         }

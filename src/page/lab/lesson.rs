@@ -1,4 +1,4 @@
-//! The lesson that is given on this page, if one is.
+//! Connects the lab page to the active lesson, if there is one.
 
 use super::LabPage;
 use netsplit_core::controls::{LessonAction, Selection};
@@ -6,7 +6,7 @@ use netsplit_core::player::Side;
 use yew::prelude::*;
 
 impl LabPage {
-    /// Does what the reader asks of the lesson.
+    /// Forwards the reader's action to the active lesson.
     pub(super) fn handle_lesson_msg(&mut self, turn: LessonAction) {
         if let Some(active_lesson) = &mut self.active_lesson {
             active_lesson.handle_msg(turn, &mut self.playback.player_mut());
@@ -14,7 +14,8 @@ impl LabPage {
         }
     }
 
-    /// Answers the open question with what was clicked, if there is one that asks for a node.
+    /// Uses the clicked node to answer the open question, if that question asks for a node. Returns whether
+    /// the click was used.
     pub(super) fn try_answer_question_with_node(&mut self, clicked: Selection) -> bool {
         let active_lesson = self.active_lesson.as_mut();
         active_lesson.is_some_and(|active_lesson| {
@@ -22,14 +23,13 @@ impl LabPage {
         })
     }
 
-    /// Lets the lesson see what has become of the run.
+    /// Updates the active lesson after the run has changed.
     pub(super) fn sync_lesson_with_run(&mut self) {
         if let Some(active_lesson) = &mut self.active_lesson {
             active_lesson.sync_with_run(&mut self.playback.player_mut());
         }
     }
 
-    /// The card of the lesson.
     pub(super) fn lesson_card_view(&self) -> Html {
         let player = self.playback.player_at_last_panel_refresh(Side::Left);
         let card =

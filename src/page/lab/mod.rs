@@ -1,5 +1,5 @@
-//! The page of a lab: a playback with its stage and transport. Whatever else stands there is loaded after them, and an
-//! embed does without most of it.
+//! The lab page: a playback with its stage and playback controls. The surrounding panels load later, and
+//! embeds omit most of them.
 
 mod banner;
 mod embedded;
@@ -39,9 +39,8 @@ use yew::prelude::*;
 /// Properties of [`LabPage`].
 #[derive(Properties)]
 pub struct Props {
-    /// The address that it was opened by.
+    /// The route that opened the page.
     pub route: Rc<Route>,
-    /// Where it is shown.
     #[prop_or_default]
     pub place: HostMode,
 }
@@ -52,61 +51,60 @@ impl PartialEq for Props {
     }
 }
 
-/// What happens to the page.
+/// An event handled by the lab page.
 pub enum Event {
-    /// A part of it asks for something.
+    /// A message from a child component.
     Do(Msg),
-    /// So many seconds have passed since the last frame.
+    /// An animation frame, with the seconds elapsed since the previous one.
     Frame(f64),
-    /// The stage has a new size.
+    /// The stage was resized.
     Size(f64, f64),
     /// A key was pressed.
     Key(KeyboardEvent),
-    /// The banner is taken away.
+    /// The banner was dismissed.
     CloseNotice,
-    /// The caption is put away.
+    /// The caption was dismissed.
     CloseCaption,
-    /// What stands around the stage is loaded, or did not come.
+    /// The panels finished loading, or failed to load.
     Loaded(Result<lab_panels::CreateLabPanels, LoadError>),
-    /// That is to be tried again.
+    /// Retries loading the panels.
     Again,
-    /// Something happens around the stage.
+    /// An event for the panels around the stage.
     Panels(lab_panels::Event),
-    /// The page around it sends a command.
+    /// A command from the host page.
     HostCommand(HostCommand),
-    /// It's time to catch up further, for the sake of that page's commands.
+    /// Continues catching up and running the host page's queued commands.
     ResumeHostCommands,
-    /// It is out of view, or in view again.
+    /// The embed was scrolled out of view (`true`) or back into view.
     Suspend(bool),
-    /// It is the one of several that speaks, or no longer.
+    /// Turns screen reader announcements on or off, so that only one of several embeds announces.
     SetSpeaking(bool),
 }
 
-/// The page of a lab.
 pub struct LabPage {
     playback: Playback,
-    /// One callback for all parts: a new one in every frame would render every part in every frame.
+    /// Created once and shared, because a new callback on every frame would re-render every child component.
     dispatch: Callback<Msg>,
     place: HostMode,
     active_lesson: Option<Box<dyn ActiveLesson>>,
-    /// What stands around the stage, once it is loaded; never in an embed.
+    /// The panels around the stage, once loaded. Always `None` in an embed.
     panels: Option<Box<dyn LabPanels>>,
-    /// Why it did not come, if it didn't.
+    /// The error from loading the panels, if any.
     unloaded: Option<LoadError>,
     dialog: Option<Dialog>,
     reduced: bool,
-    /// What the page around it has been told of.
+    /// Tracks which events have been reported to the host page.
     host_reporter: EmbedHostReporter,
-    /// Whether it speaks to screen readers.
+    /// Whether screen reader announcements are enabled.
     voice: bool,
     host_queue: HostQueue,
-    /// What somebody's page has asked for and is done later.
+    /// Host commands that are waiting for a node to take a role.
     pending_commands: Vec<CommandWaitingForRole>,
     size: (f64, f64),
     root: NodeRef,
     stage: NodeRef,
     observer: Option<SizeObserver>,
-    /// None while it rests.
+    /// `None` while the animation is suspended.
     frames: Option<FrameLoop>,
     keys: Option<Listener>,
 }
@@ -210,22 +208,22 @@ impl Component for LabPage {
     }
 }
 
-/// A loop over the frames of the page.
+/// Starts a loop that sends the page an event on every animation frame.
 fn frames(ctx: &Context<LabPage>) -> FrameLoop {
     let link = ctx.link().clone();
     FrameLoop::new(move |passed| link.send_message(Event::Frame(passed)))
 }
 
-/// What stays free at the top and at the bottom of a lesson's stage, where no tools lie over it, CSS pixels.
+/// The top and bottom insets of a lesson's stage when no tools overlay it, in CSS pixels.
 const BARE: (f64, f64) = (16.0, 16.0);
-/// The same in an embed, whose tools and *Back to now* are at its top.
+/// The top and bottom insets of an embed's stage, which has its tools and *Back to now* at the top.
 const EMBED: (f64, f64) = (50.0, 8.0);
-/// The same in an embed that is so narrow that its tools are at the bottom.
+/// The top and bottom insets of an embed so narrow that its tools move to the bottom.
 const TOOLS_BELOW: (f64, f64) = (50.0, 54.0);
-/// From this size on a lesson's stage is drawn large, CSS pixels.
+/// The minimum size at which a lesson's stage is drawn enlarged, in CSS pixels.
 const ROOMY: (f64, f64) = (620.0, 320.0);
 
-/// The run that an address opens, and the lesson if it opens one.
+/// Opens the run for a route, along with the lesson if the route names one.
 fn open_run(route: &Route) -> (Playback, Option<Box<dyn ActiveLesson>>) {
     match route {
         Route::Lab(scenario) => {
@@ -257,17 +255,16 @@ fn open_run(route: &Route) -> (Playback, Option<Box<dyn ActiveLesson>>) {
 }
 
 impl LabPage {
-    /// Its player.
     pub fn player(&self) -> std::cell::Ref<'_, Player> {
         self.playback.player()
     }
 
-    /// Whether something of it is still being loaded.
+    /// Returns whether the panels are still loading.
     fn is_loading(&self) -> bool {
         self.panels.is_none() && self.unloaded.is_none() && !self.place.is_embedded()
     }
 
-    /// The page with all its parts.
+    /// Renders the standalone layout, with the header and all panels.
     fn full_page(&self, ctx: &Context<Self>) -> Html {
         let parts = match (&self.panels, &self.unloaded) {
             (Some(panels), _) => panels.render_slots(&self.playback, self.active_lesson.as_deref()),
@@ -298,7 +295,7 @@ impl LabPage {
         self.player().lab().program().is_some() && !self.place.is_embedded()
     }
 
-    /// The code of a lab in the playground.
+    /// Renders the code editor if this is a playground lab.
     fn workbench(&self) -> Html {
         if !self.has_workbench() {
             return Html::default();
@@ -309,7 +306,7 @@ impl LabPage {
         html! { <>{ lazy_view("workbench", props, &WORKBENCH) }</> }
     }
 
-    /// The dialog that is open, if one is.
+    /// Returns the properties for rendering the open dialog, if any.
     fn asked_dialog(&self) -> Asked {
         let lesson = self.active_lesson.as_ref().filter(|_| self.dialog.is_some());
         Asked {
@@ -322,7 +319,7 @@ impl LabPage {
         }
     }
 
-    /// What an open dialog has to say: it covers the banner.
+    /// Returns the error to show inside the open dialog, which covers the banner.
     fn problem(&self) -> Option<String> {
         match (&self.dialog, &self.playback.notice) {
             (Some(_), Some(Notice::Error(why))) => Some(why.clone()),
@@ -330,19 +327,20 @@ impl LabPage {
         }
     }
 
-    /// Whether a lesson says itself what its run shows: nothing may cover that.
+    /// Returns whether a lesson is active with its tools hidden. Such a lesson narrates the run itself, so
+    /// nothing should cover the stage.
     fn is_lesson_without_tools(&self) -> bool {
         self.active_lesson.as_ref().is_some_and(|active_lesson| !active_lesson.has_tools())
     }
 
-    /// The stage with what stands over it and beside it.
+    /// Renders the stage with its overlays, its banners and the content above and below it.
     fn stage_place(&self, ctx: &Context<Self>, [above, over, below]: [Html; 3]) -> Html {
         let news = |notice: &&Notice| {
             !(self.is_lesson_without_tools() && matches!(notice, Notice::Violation { .. }))
         };
         let notice = self.playback.notice.as_ref().filter(|_| self.problem().is_none()).filter(news);
         let close = ctx.link().callback(|()| Event::CloseNotice);
-        // A result lies over the goal and its caption, so that the nodes that brought it about stay in sight.
+        // A result banner covers the goal and caption, so that the nodes that caused the result stay visible.
         let (result, other) =
             (notice.filter(|said| said.is_result()), notice.filter(|said| !said.is_result()));
         // A violation stays until the reader has looked at the nodes, so it must not cover them.
@@ -363,7 +361,7 @@ impl LabPage {
         }
     }
 
-    /// Hears keys: on a page of its own wherever they are pressed, in somebody else's only inside of it.
+    /// Listens for key presses: anywhere on a standalone page, but only inside the lab when it is embedded.
     fn listen(&self, ctx: &Context<Self>) -> Listener {
         let root = self.root.cast::<web_sys::Element>().filter(|_| self.place.is_embedded());
         super::keys::listen(
@@ -413,7 +411,7 @@ impl LabPage {
         })
     }
 
-    /// What stays free at the top and the bottom of a stage that has no tools over it.
+    /// Returns the top and bottom insets of the stage, or `None` to use the defaults.
     fn stage_insets(&self) -> Option<(f64, f64)> {
         match &self.place {
             _ if self.is_lesson_without_tools() => Some(BARE),
@@ -427,13 +425,13 @@ impl LabPage {
         }
     }
 
-    /// Whether a lesson's text stands beside the stage, in letters that ask for large ones there.
+    /// Returns whether to enlarge the stage to match the large type of the lesson text next to it.
     fn should_enlarge_lesson_stage(&self) -> bool {
         let roomy = self.size.0 >= ROOMY.0 && self.size.1 >= ROOMY.1;
         roomy && !self.place.is_embedded() && self.is_lesson_without_tools()
     }
 
-    /// What the stage shows of the nodes.
+    /// Returns the stage highlights, combining the lesson's highlights with the presenter's spotlight.
     fn highlights(&self) -> Rc<Highlights> {
         let light = self
             .active_lesson
@@ -446,7 +444,8 @@ impl LabPage {
         }
     }
 
-    /// What waits, else the newest line of the story, for where the panels are drawers.
+    /// Renders the first pending command or else the latest story line, for layouts where the panels are
+    /// drawers.
     fn latest(&self) -> Html {
         if let Some(first) = self.pending_commands.first() {
             return html! { <p class="waits">{ first.waiting_text() }</p> };

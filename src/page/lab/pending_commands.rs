@@ -10,19 +10,19 @@ use netsplit_sim::{MS, Micros};
 use netsplit_text::t;
 use yew::Callback;
 
-/// How long a command waits for a node to take its role, µs of simulated time.
+/// How long a command waits for a node to take its role, in µs of simulated time.
 const TIMEOUT: Micros = 10_000 * MS;
 
 pub struct CommandWaitingForRole {
     command: HostCommand,
-    /// For whom, in words.
+    /// The display name of the awaited role.
     role: String,
-    /// When it is given up.
+    /// The simulated time at which the command times out.
     until: Micros,
 }
 
 impl CommandWaitingForRole {
-    /// That it waits, in words.
+    /// Returns the status message shown while the command waits.
     pub fn waiting_text(&self) -> String {
         t!("{line}: waiting, no {role} yet", line = self.command.line, role = self.role)
     }
@@ -48,7 +48,7 @@ impl LabPage {
         self.pending_commands.push(awaited);
     }
 
-    /// Gives up what waits: another run begins.
+    /// Rejects all pending commands because a new run is starting.
     pub(super) fn cancel_pending_commands(&mut self) {
         for awaited in self.pending_commands.drain(..) {
             awaited
@@ -58,7 +58,8 @@ impl LabPage {
         }
     }
 
-    /// Does what has waited longest, if it can be done by now.
+    /// Runs the oldest pending command if a node now has its role, or rejects the command if it has timed
+    /// out.
     pub(super) fn run_next_pending_command(&mut self) {
         let first = self
             .pending_commands

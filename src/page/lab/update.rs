@@ -1,4 +1,4 @@
-//! What the page does when something happens.
+//! Event handling for the lab page.
 
 use super::host_mode::HostMode;
 use super::{Event, LabPage};
@@ -13,7 +13,7 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 impl LabPage {
-    /// Handles an event of the page; whether something is to be drawn.
+    /// Handles an event and returns whether the page needs to re-render.
     pub(super) fn handle_event(&mut self, ctx: &Context<Self>, event: Event) -> bool {
         match event {
             Event::Frame(passed) => return self.frame(passed),
@@ -41,7 +41,7 @@ impl LabPage {
         true
     }
 
-    /// Loads what stands around the stage, unless it is there.
+    /// Starts loading the panels unless they are already installed.
     pub(super) fn load_panels(&self, ctx: &Context<Self>) {
         if self.panels.is_none() {
             let link = ctx.link().clone();
@@ -49,7 +49,6 @@ impl LabPage {
         }
     }
 
-    /// Puts up what stands around the stage.
     pub(super) fn install_panels(&mut self, ctx: &Context<Self>, set_up: lab_panels::CreateLabPanels) {
         self.panels = Some(set_up(self.dispatch.clone(), ctx.link().callback(Event::Panels)));
     }
@@ -61,7 +60,7 @@ impl LabPage {
         new
     }
 
-    /// A frame: time passes.
+    /// Advances by one animation frame and returns whether the page needs to re-render.
     fn frame(&mut self, passed: f64) -> bool {
         let around =
             self.panels.as_mut().is_some_and(|panels| panels.on_animation_frame(passed, &mut self.playback));
@@ -78,7 +77,7 @@ impl LabPage {
         around || passed != AdvanceOutcome::Unchanged
     }
 
-    /// Everything sees the run as it stands now.
+    /// Brings the lesson, the panels, the host page and the URL up to date with the run.
     pub(super) fn refresh_after_change(&mut self) {
         self.sync_lesson_with_run();
         if self.playback.refresh_after_change() {
@@ -90,7 +89,7 @@ impl LabPage {
         }
     }
 
-    /// Tells whoever follows from outside how things stand.
+    /// Sends the current status to the notes window and the host page.
     fn report_status(&mut self) {
         if let Some(panels) = &mut self.panels {
             panels.send_status_to_notes_window(&self.playback, self.active_lesson.as_deref());
@@ -124,8 +123,7 @@ impl LabPage {
         true
     }
 
-    /// Does what is asked for: what concerns neither what stands around the stage, nor the lesson, nor a dialog is for
-    /// the playback.
+    /// Routes a message to the panels, the lesson or a dialog. Any other message goes to the playback.
     pub(super) fn handle_msg(&mut self, msg: Msg) {
         let msg = match &mut self.panels {
             Some(panels) => panels.handle_msg(msg, &mut self.playback),
@@ -147,7 +145,7 @@ impl LabPage {
                     self.dialog = None;
                 }
                 self.playback.handle_msg(Side::Left, msg);
-                // A lesson's card says so itself.
+                // The lesson card already tells the reader about the new branch.
                 if self.active_lesson.is_some() && matches!(self.playback.notice, Some(Notice::Branched(_))) {
                     self.playback.notice = None;
                 }
@@ -155,7 +153,8 @@ impl LabPage {
         }
     }
 
-    /// Goes to the page of the comparison. Until it is there nothing may write this page's address over its own.
+    /// Navigates to the comparison page. Playback stops first, so that this page can't overwrite the new URL
+    /// in the meantime.
     fn compare(&mut self, with: &ComparisonTarget) {
         self.playback.set_playing(false);
         let address = with.comparison_url(&self.playback.player());
@@ -164,7 +163,7 @@ impl LabPage {
     }
 
     fn open(&mut self, dialog: Option<Dialog>) {
-        // Sharing is of a moment: time stops while it is shared. Experiments need the time themselves.
+        // Sharing and exporting capture a single moment, so pause playback. Experiments need the CPU time.
         if matches!(dialog, Some(Dialog::Share | Dialog::Export | Dialog::Embed | Dialog::Experiments)) {
             self.playback.set_playing(false);
         }
@@ -175,7 +174,8 @@ impl LabPage {
     }
 }
 
-/// Loads what creates the panels, and the words that their texts explain; the panels work without those, too.
+/// Loads the panels' code and the glossary terms for their texts. The panels still work if the terms fail to
+/// load.
 async fn panels() -> Result<lab_panels::CreateLabPanels, LoadError> {
     spawn_local(async { drop(LAB_PANELS.load().await) });
     let _ = labs::load_words().await;

@@ -1,4 +1,4 @@
-//! The challenges in the left panel.
+//! The list of challenges in the left panel.
 
 use crate::page::solved_challenges::{is_solved, load_solved_challenges};
 use netsplit_core::controls::{Msg, current_challenge};
@@ -8,7 +8,7 @@ use netsplit_kit::lab::Challenge;
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 
-/// The challenges in the left panel, if the lab has any.
+/// Renders the list of challenges, if the lab has any.
 pub fn challenge_list_view(player: &Player, dispatch: &Callback<Msg>) -> Html {
     let about = player.lab().about;
     let solved = load_solved_challenges();

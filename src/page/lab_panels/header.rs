@@ -1,4 +1,4 @@
-//! The header of a lab: where one is, and what can be done with the run as a whole.
+//! A lab's header: the breadcrumb and the buttons that act on the whole run.
 
 use crate::page::language::language_picker_view;
 use crate::page::presentation::presenter_buttons_view;
@@ -8,8 +8,8 @@ use netsplit_draw::icons::{self, icon, logo};
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 
-/// The header; `notes` is what the button of the notes window says, in presenter mode; of a `lesson` it has the title, and
-/// whether all controls are shown.
+/// Renders the header. In presenter mode, `notes` is the label of the notes window's button. `lesson` holds
+/// the active lesson's title and whether all controls are shown.
 pub fn lab_header_view(
     player: &PlayerHandle,
     notes: Option<&'static str>,

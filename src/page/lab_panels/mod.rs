@@ -1,5 +1,5 @@
-//! What stands around the stage of a lab that has a page of its own: the header, the panels, the diagram, the tools, the
-//! search for a violation, a talk. It is loaded once the stage runs, which needs nothing of it.
+//! The UI around the stage of a standalone lab: the header, panels, diagram, tools, violation search and
+//! presenter mode. The stage doesn't depend on this module, which loads once the stage is running.
 
 mod challenges;
 mod header;
@@ -27,37 +27,37 @@ use netsplit_text::{t, tr};
 use search_runner::SearchRunner;
 use yew::prelude::*;
 
-/// What stands around the stage.
+/// The lab page's interface to the lazily loaded UI around the stage.
 pub trait LabPanels {
-    /// What it looks like now, in a lesson or without one.
+    /// Renders the content of each layout slot.
     fn render_slots(&self, playback: &Playback, lesson: Option<&dyn ActiveLesson>) -> LayoutSlots;
-    /// The classes of the page: which drawer is open, whether it is shown to a room.
+    /// Returns the page's CSS classes for the open drawer and for presenter mode.
     fn css_classes(&self) -> AttrValue;
-    /// Whether it is shown to a room: large, without chrome.
+    /// Returns whether presenter mode is on, which enlarges the stage and hides the surrounding UI.
     fn is_presenting(&self) -> bool;
-    /// The node in the spotlight.
+    /// Returns the node in the presenter's spotlight, if any.
     fn spotlight_node(&self) -> Option<NodeId>;
     /// Handles a message, and returns it if the caller has to handle it too.
     fn handle_msg(&mut self, asked: Msg, playback: &mut Playback) -> Option<Msg>;
-    /// Hears what happens to it, in a lesson or without one; whether something is to be drawn.
+    /// Handles a panel event and returns whether the page needs to re-render. `lesson` is true if a lesson is
+    /// active.
     fn on_event(&mut self, event: Event, lesson: bool, playback: &mut Playback) -> bool;
-    /// Seconds of real time pass; whether something is to be drawn.
+    /// Advances by `seconds` of real time and returns whether the page needs to re-render.
     fn on_animation_frame(&mut self, seconds: f64, playback: &mut Playback) -> bool;
-    /// Tells whoever follows from outside how things stand.
     fn send_status_to_notes_window(&mut self, playback: &Playback, lesson: Option<&dyn ActiveLesson>);
-    /// It stands on the page.
+    /// Called after each render of the page.
     fn after_render(&mut self);
 }
 
-/// Its parts, each with its place on the page; before it has come they are there, and empty.
+/// The content of each region around the stage. The regions are empty until the panels have loaded.
 pub struct LayoutSlots {
-    /// Over everything.
+    /// At the top of the page.
     pub header: Html,
     /// Left of the stage.
     pub left: Html,
     /// Above the stage.
     pub above: Html,
-    /// Over the stage itself.
+    /// Overlaid on the stage.
     pub over: Html,
     /// Directly below the stage.
     pub below: Html,
@@ -65,12 +65,12 @@ pub struct LayoutSlots {
     pub diagram: Html,
     /// Right of the stage.
     pub right: Html,
-    /// At the bottom, where the sides are drawers.
+    /// The bottom bar, for narrow layouts where the side panels are drawers.
     pub bottom: Html,
 }
 
 impl LayoutSlots {
-    /// The places of all, with nothing but this in the header.
+    /// Returns slots that are all empty except for the header.
     pub fn with_header(header: Html) -> Self {
         let header = html! { <header class="top">{ header }</header> };
         let (none, bottom) = (Html::default, html! { <div class="bottom"></div> });
@@ -87,39 +87,39 @@ impl LayoutSlots {
     }
 }
 
-/// What happens to it.
+/// An event handled by the panels.
 pub enum Event {
-    /// The diagram has a new size.
+    /// The diagram was resized.
     Size(f64, f64),
-    /// A drawer is opened, or closed when it was open.
+    /// Opens a drawer, or closes it if it is already open.
     Drawer(Option<Drawer>),
-    /// Somebody who searches for a violation tells how far it is.
+    /// A progress report from a worker that is searching for a violation.
     Searched(search::WorkerUpdate),
-    /// What a talk needs is loaded, or did not come.
+    /// The code that connects to the notes window finished loading, or failed to load.
     Talk(Result<ConnectToNotesWindow, LoadError>),
-    /// The notes window says something.
+    /// An event from the notes window.
     Notes(NotesEvent),
 }
 
 /// Creates the panels from the page's callbacks for messages and for panel events.
 pub type CreateLabPanels = fn(Callback<Msg>, Callback<Event>) -> Box<dyn LabPanels>;
 
-/// What sets it up.
+/// The lazily loaded constructor of the panels.
 pub static LAB_PANELS: Lazy<CreateLabPanels> =
     lazy!(desk: CreateLabPanels = |dispatch, happens| Box::new(LoadedLabPanels::new(dispatch, happens)));
 
-/// A part of the page that is a drawer where there is little room.
+/// A part of the page that becomes a drawer on small screens.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Drawer {
-    /// Scenarios, rules, settings.
+    /// The scenarios, rules and settings.
     Lab,
     /// The space-time diagram.
     Diagram,
-    /// Inspect, Story, Checks…
+    /// The tabbed panels, such as *Inspect*, *Story* and *Checks*.
     Panels,
 }
 
-/// On a phone, the playground's stage is below the code.
+/// Scrolls to the playground's stage, which is below the code on a phone.
 fn scroll_to_stage() {
     crate::platform::scroll_to(".playground .stage-place");
 }
@@ -128,11 +128,11 @@ struct LoadedLabPanels {
     dispatch: Callback<Msg>,
     happens: Callback<Event>,
     drawer: Option<Drawer>,
-    /// Whether the panels open when the causes have been played: their list is there.
+    /// Whether to open the panels drawer, which lists the causes, once they have been replayed.
     opens_on_causes: bool,
-    /// The panel that somebody has opened.
+    /// The index of the tab that the reader opened, if any.
     tab: Option<usize>,
-    /// The exercise that the reader has come from.
+    /// The exercise that the reader came from, if any.
     visit: Option<ExerciseVisit>,
     search: SearchRunner,
     shown: Presentation,
@@ -182,7 +182,8 @@ impl LoadedLabPanels {
     fn sidebar(&self, playback: &Playback) -> Html {
         let (player, dispatch) =
             (playback.player_at_last_panel_refresh(Side::Left).clone(), self.dispatch.clone());
-        // What was refused, and so raised a notice, must stand in its field again; what was solved gets its tick.
+        // Re-render when a notice appears, to reset a field whose value was rejected or to tick a solved
+        // challenge.
         let noticed = playback.notice.is_some().into();
         let version = sidebar::sidebar_memo_key(&player.get());
         memo_view_by_version((version, noticed), move || sidebar::sidebar_view(&player, &dispatch))
@@ -263,7 +264,7 @@ impl LoadedLabPanels {
         self.drawer = if self.drawer == drawer { None } else { drawer };
     }
 
-    /// Closes a drawer, if it is this one that is open.
+    /// Closes `drawer` if it is open.
     fn close(&mut self, drawer: Drawer) {
         self.drawer = self.drawer.filter(|open| *open != drawer);
     }
@@ -314,7 +315,7 @@ impl LabPanels for LoadedLabPanels {
             Msg::Search(ask) => self.handle_search_msg(ask, playback),
             other => {
                 match other {
-                    // What these do is seen on the stage.
+                    // These messages take effect on the stage, so uncover it.
                     Msg::Scene(_) => self.drawer = None,
                     Msg::ReplayCauses(_) => {
                         self.close(Drawer::Panels);

@@ -1,4 +1,4 @@
-//! The line over the stage of a run that was opened with a rule switched off, as the end of a lesson does.
+//! The line above the stage for a run opened with a rule switched off, such as from the end of a lesson.
 
 use crate::page::search::search_button;
 use netsplit_core::controls::Msg;
@@ -7,7 +7,8 @@ use netsplit_sim::Param;
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 
-/// The rule that the run began without, while it is still off. A scenario or challenge explains its own settings.
+/// Returns the rule that was off when the run began, if it is still off. Returns `None` for scenarios and
+/// challenges, which explain their own settings.
 pub fn rule(player: &Player) -> Option<&'static Param> {
     let setup = &player.current_branch().setup;
     if setup.scene.is_some() || setup.goal.is_some() {
@@ -18,7 +19,7 @@ pub fn rule(player: &Player) -> Option<&'static Param> {
     off.filter_map(|(key, _)| setup.lab.param(key).ok()).find(|param| param.rule && param.default != 0)
 }
 
-/// Names that rule, and offers the search for what goes wrong without it.
+/// Renders the name of the disabled rule and a button that searches for a violation.
 pub fn line(player: &Player, dispatch: &Callback<Msg>) -> Html {
     let Some(rule) = rule(player) else { return Html::default() };
     html! {

@@ -1,4 +1,4 @@
-//! The page and its search: begins it, hears from those at work, shows what was found.
+//! Runs the violation search for the page: starts it, handles worker updates and shows the result.
 
 use super::{Drawer, LoadedLabPanels, scroll_to_stage};
 use crate::page::panels::CHECKS;
@@ -16,29 +16,31 @@ use netsplit_text::{t, tr};
 use std::rc::Rc;
 use yew::Callback;
 
-/// Seconds between two drawings of the progress.
+/// The time between redraws of the search's progress, in seconds.
 const DRAWN: f64 = 0.2;
 
-/// The schedules that are tried in the playground at first. JavaScript runs far more slowly than our own protocols.
+/// The default number of schedules to try in the playground, where JavaScript runs far more slowly than the
+/// built-in protocols.
 const PROGRAM_RUNS: u64 = 5_000;
 
-/// The search of a page, and who is at work for it.
+/// The state of the page's violation search, and the workers that run it.
 pub struct SearchRunner {
     pub state: Rc<SearchState>,
     team: SearchWorkers,
-    /// When it began, ms since the page was opened.
+    /// The time at which the search began, in milliseconds since the page loaded.
     began: f64,
     since_drawn: f64,
-    /// What was said last.
+    /// The last status announced to screen readers.
     said: String,
-    /// Whether the card is to have the focus as soon as it is drawn.
+    /// Whether to focus the search card once it is rendered.
     wants_focus: bool,
-    /// Whether its top is to be scrolled into view. The playground's panel is so low that the result can be out of sight.
+    /// Whether to scroll the top of the card into view. The playground's panel is so short that the result
+    /// can be hidden.
     wants_scroll: bool,
 }
 
 impl SearchRunner {
-    /// No search yet; `told` will get what workers tell.
+    /// Creates an idle runner. `told` receives the workers' updates.
     pub fn new(told: Callback<WorkerUpdate>) -> Self {
         SearchRunner {
             state: Rc::default(),
@@ -55,13 +57,13 @@ impl SearchRunner {
         Rc::make_mut(&mut self.state)
     }
 
-    /// Gives the card the focus, or scrolls to it, if that is wanted and the card is drawn.
+    /// Performs any pending request to focus or scroll to the card, once the card is rendered.
     pub fn focus_card_if_requested(&mut self) {
         self.wants_focus = self.wants_focus && !platform::focus("hunt-go");
         self.wants_scroll = self.wants_scroll && !platform::scroll_to(".hunt");
     }
 
-    /// Stops the search and drops its result, which was about other code. The form stays as it is.
+    /// Stops the search and discards its result, which applied to the old code. The form is kept.
     pub fn forget(&mut self) {
         self.team.stop();
         let form = self.state.form.clone();
@@ -70,13 +72,13 @@ impl SearchRunner {
         self.said.clear();
     }
 
-    /// Stops whoever is at work.
+    /// Stops the workers and marks the search as cancelled.
     fn cancel(&mut self) {
         self.team.stop();
         self.state().cancel();
     }
 
-    /// Hears from somebody at work; whether that is more than progress.
+    /// Handles a worker's update. Returns `false` if the update only reports progress.
     fn on_update(&mut self, part: usize, update: JobUpdate) -> bool {
         let next = self.state().on_worker_update(part, update);
         self.follow(next)
@@ -101,7 +103,7 @@ fn is_program(playback: &Playback) -> bool {
 }
 
 impl LoadedLabPanels {
-    /// Does what the reader asks of the search.
+    /// Handles an action from the search card.
     pub(super) fn handle_search_msg(&mut self, ask: SearchCardAction, playback: &mut Playback) {
         match ask {
             SearchCardAction::OpenAndStart => {
@@ -140,11 +142,11 @@ impl LoadedLabPanels {
         self.announce_search(playback);
     }
 
-    /// Opens the card and begins, unless a search is going on.
+    /// Opens the search card and starts a search, unless one is already running.
     fn try_to_break_it(&mut self, playback: &Playback) {
         if self.tab != Some(CHECKS) {
             self.tab = Some(CHECKS);
-            // What had the focus may be gone; the playground's button stays.
+            // Switching tabs can remove the focused element, except in the playground, whose button stays.
             self.search.wants_focus = !is_program(playback);
         }
         self.drawer = Some(Drawer::Panels);
@@ -170,7 +172,7 @@ impl LoadedLabPanels {
         }
     }
 
-    /// Searches without workers.
+    /// Runs the search on the main thread.
     fn search_without_workers(&mut self, playback: &Playback) {
         let Some(run) =
             self.search.state.searched_scenario().or_else(|| Some(playback.player().to_scenario()))
@@ -184,14 +186,14 @@ impl LoadedLabPanels {
         }
     }
 
-    /// Hears from a worker; whether something is to be drawn at once.
+    /// Handles a worker's update and returns whether the page needs to re-render immediately.
     pub(super) fn on_worker_update(&mut self, told: WorkerUpdate, playback: &mut Playback) -> bool {
         if !self.search.team.is_from_current_search(&told) {
             return false;
         }
         let news = match told.update {
             Some(update) => self.search.on_update(told.part, update),
-            // One that could not even start: there are none to be had here.
+            // The worker failed before doing any work, so assume that workers are unavailable.
             None if self.search.state.schedule_and_event_counts().0 == 0 => {
                 self.search_without_workers(playback);
                 true
@@ -208,7 +210,8 @@ impl LoadedLabPanels {
         news
     }
 
-    /// A frame passes: the page works where it must itself; whether something is to be drawn.
+    /// Advances the search by one animation frame, running a slice on the main thread if needed. Returns
+    /// whether the page needs to re-render.
     pub(super) fn advance_search(&mut self, passed: f64, playback: &mut Playback) -> bool {
         let search = &mut self.search;
         if !search.state.is_running() {
@@ -229,7 +232,7 @@ impl LoadedLabPanels {
         news || (due && self.search.state.open)
     }
 
-    /// Something has come of the search: it is said, and what was found is played at once.
+    /// Announces a change in the search's status and immediately plays any violation that was found.
     fn on_search_news(&mut self, playback: &mut Playback) {
         if matches!(self.search.state.phase, SearchPhase::Found(_, true)) {
             self.dispatch.emit(Msg::Search(SearchCardAction::PlayBesideCard));
@@ -244,7 +247,7 @@ impl LoadedLabPanels {
         self.announce_search(playback);
     }
 
-    /// Says aloud what the search has come to.
+    /// Announces the search's status to screen readers, if it has changed.
     fn announce_search(&mut self, playback: &mut Playback) {
         let said = screen_reader_text(&self.search.state, tr(playback.player().lab().about.title));
         if let Some(said) = said.filter(|said| *said != self.search.said) {

@@ -1,4 +1,4 @@
-//! The left panel: scenarios, rules, settings.
+//! The left panel, with the scenarios, rules and settings.
 
 use crate::page::search::search_button;
 use crate::page::setting_controls::{
@@ -15,8 +15,8 @@ use netsplit_sim::{Input, Param};
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 
-/// A number that differs when what the panel shows does: the run, and the settings in force. Time passes without it,
-/// so what is being typed into a field stays there.
+/// Returns a hash of the lab, branch and settings that the sidebar shows. The hash ignores time, so playback
+/// doesn't wipe out text being typed in a field.
 pub fn sidebar_memo_key(player: &Player) -> u64 {
     let settings = player.lab().params().filter_map(|param| player.world().setting(param.key));
     // In the playground, an edit replaces the lab.
@@ -26,7 +26,6 @@ pub fn sidebar_memo_key(player: &Player) -> u64 {
     })
 }
 
-/// The left panel.
 pub fn sidebar_view(player: &PlayerHandle, dispatch: &Callback<Msg>) -> Html {
     let player = player.get();
     let lab = player.lab();
@@ -43,7 +42,7 @@ pub fn sidebar_view(player: &PlayerHandle, dispatch: &Callback<Msg>) -> Html {
     };
     let seed = player.current_branch().setup.seed;
     let off = rules.iter().find(|rule| player.world().setting(rule.key) == Some(0)).map(|rule| rule.key);
-    // The line above the stage has the button for the rule that it names.
+    // If the line above the stage names a disabled rule, that line already has the search button.
     let off = off.filter(|_| super::rule_off::rule(&player).is_none());
     let rule = |param: &&'static Param| {
         let here = off == Some(param.key);
@@ -79,7 +78,7 @@ pub fn sidebar_view(player: &PlayerHandle, dispatch: &Callback<Msg>) -> Html {
     }
 }
 
-/// The lab's sources, and where it departs from them.
+/// Renders the lab's sources and its simplifications of them.
 fn about_view(lab: &Lab) -> Html {
     html! {
         <section class="about-lab" aria-labelledby="sources-head">
@@ -91,7 +90,7 @@ fn about_view(lab: &Lab) -> Html {
     }
 }
 
-/// What the lab can be compared with, side by side.
+/// Renders links to the lab's side-by-side comparisons.
 fn comparisons(lab: &Lab, dispatch: &Callback<Msg>) -> Html {
     let open = dispatch.reform(|_: MouseEvent| Msg::Dialog(Some(Dialog::Compare)));
     let item = |comparison: &'static netsplit_kit::lab::Comparison| {
@@ -107,7 +106,7 @@ fn comparisons(lab: &Lab, dispatch: &Callback<Msg>) -> Html {
     }
 }
 
-/// The way to the experiments, where there are any.
+/// Renders the button that opens the experiments, if the lab has any.
 fn experiments(lab: &Lab, dispatch: &Callback<Msg>) -> Html {
     let open = dispatch.reform(|_: MouseEvent| Msg::Dialog(Some(Dialog::Experiments)));
     html! {
@@ -135,7 +134,7 @@ fn scene_item(scene: &'static Scene, player: &Player, dispatch: &Callback<Msg>) 
     }
 }
 
-/// The seed: changing it starts another run.
+/// Renders the seed field. Changing the seed restarts the run.
 fn seed_control(seed: u64, dispatch: &Callback<Msg>) -> Html {
     let change = dispatch.reform(move |event: Event| {
         let text = read_and_reset_input(&event, &seed.to_string());
@@ -154,7 +153,8 @@ fn seed_control(seed: u64, dispatch: &Callback<Msg>) -> Html {
     }
 }
 
-/// What changing a parameter asks for: a live one is an input of the run, another one restarts it.
+/// Returns the message for a parameter change. A live parameter becomes an input to the run; any other
+/// parameter restarts the run.
 fn change(param: &'static Param, text: &str) -> Msg {
     match param.parse(text) {
         Ok(value) if param.live => Msg::Act(Input::Set { key: param.key.to_owned(), value }),

@@ -1,4 +1,4 @@
-//! A lesson and its reader.
+//! The state of a lesson that the reader is working through.
 
 use super::card::{LessonCardProps, lesson_card_view};
 use super::progress::save_progress;
@@ -17,48 +17,48 @@ use netsplit_text::t;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// What the page of a lab knows of a lesson that is given on it. What does it is loaded with the lessons.
+/// The lab page's interface to the active lesson. The implementation is loaded lazily with the lessons.
 pub trait ActiveLesson {
-    /// Its title.
     fn title(&self) -> &str;
-    /// Its address, at the step where it stands.
     fn current_step_url(&self) -> String;
-    /// What the stage shows of the nodes.
+    /// Returns the nodes and labels that the stage should emphasise or hide.
     fn stage_highlights(&self) -> Rc<Highlights>;
-    /// The classes of the page: which parts of it are shown.
+    /// Returns the CSS classes that determine which parts of the page are shown.
     fn css_classes(&self) -> String;
-    /// Whether there are tools on the stage, and all other controls.
+    /// Returns whether the stage tools and all other controls are shown.
     fn has_tools(&self) -> bool;
-    /// Whether there is the space-time diagram.
+    /// Returns whether the space-time diagram is shown.
     fn has_diagram(&self) -> bool;
-    /// Does what the reader asks of it.
+    /// Handles the reader's action, such as continuing or choosing an answer.
     fn handle_msg(&mut self, turn: LessonAction, player: &mut Player);
-    /// Answers the open question with a node, or one of its events, if it asks for a node.
+    /// Uses the clicked node, or the node of the clicked event, to answer an open question that asks for a
+    /// node. Returns whether the click was used.
     fn try_answer_question_with_node(&mut self, clicked: Selection, player: &mut Player) -> bool;
-    /// Sees what has become of the run.
+    /// Updates the lesson after the run has changed.
     fn sync_with_run(&mut self, player: &mut Player);
-    /// How it stands, for whoever teaches.
+    /// Returns the lesson's status for the presenter's notes window.
     fn status_for_notes_window(&self, player: &Player) -> LessonStatus;
-    /// Its card.
+    /// Renders the lesson card.
     fn card_view(&self, player: &PlayerHandle, dispatch: &Callback<Msg>) -> Html;
 }
 
-/// Opens a lesson at one of its steps, with its run.
+/// A function that opens a lesson at the given step and returns it with its player.
 type Open = fn(&LessonSource, usize) -> Result<(Box<dyn ActiveLesson>, Player), String>;
 
-/// What opens a lesson.
+/// The lazily loaded function that opens a lesson.
 pub static OPEN_LESSON: Lazy<Open> = lazy!(lessons: Open = open);
 
 struct GuidedLesson {
-    /// Shared with the card, which is asked for in every frame.
+    /// Shared with the card's view, which is requested on every frame.
     guide: Rc<Guide>,
     which: LessonSource,
-    /// Why it could not go on from where the reader was.
+    /// The reason the lesson couldn't continue from the reader's position, if any.
     refused: Option<String>,
     light: Rc<Highlights>,
-    /// Whether the reader wants all controls, or only what the lesson needs; none as long as the lesson decides.
+    /// The reader's choice between all controls (`true`) and only those that the lesson needs. `None` leaves
+    /// the choice to the lesson.
     controls: Option<bool>,
-    /// Changes with everything that the card shows.
+    /// Incremented whenever the card's content might have changed.
     version: u64,
 }
 
@@ -70,7 +70,7 @@ fn open(which: &LessonSource, step: usize) -> Result<(Box<dyn ActiveLesson>, Pla
     while guide.step() < step.min(last) && !matches!(guide.state(), State::Stuck(_)) {
         guide.press(&mut player);
     }
-    // The summary is the step after the last.
+    // A step index past the last step opens the summary.
     if step > last && guide.next_section().is_some() {
         while guide.summary().is_empty() && !matches!(guide.state(), State::Stuck(_)) {
             guide.press(&mut player);
@@ -89,7 +89,8 @@ fn open(which: &LessonSource, step: usize) -> Result<(Box<dyn ActiveLesson>, Pla
     Ok((Box::new(active_lesson), player))
 }
 
-/// The stage as a guide wants it, with cells beside the nodes or without.
+/// Returns the stage highlights for the guide's current step. `cells` sets whether cells are drawn beside the
+/// nodes.
 pub(super) fn stage_highlights_for_guide(guide: &Guide, cells: bool) -> Highlights {
     let words = if cells { Words::Told } else { Words::NoCells };
     Highlights {
@@ -106,7 +107,7 @@ impl GuidedLesson {
         Rc::make_mut(&mut self.guide)
     }
 
-    /// Its id, or the path of its file.
+    /// Returns the lesson's id, or its path if it was loaded from a file.
     fn id(&self) -> &str {
         match &self.which {
             LessonSource::Ours(id) => id,
@@ -114,7 +115,7 @@ impl GuidedLesson {
         }
     }
 
-    /// Sees what the guide shows now.
+    /// Refreshes the stage highlights from the guide and invalidates the card.
     fn look(&mut self) {
         let light = stage_highlights_for_guide(&self.guide, self.shows("cells"));
         if *self.light != light {
@@ -123,29 +124,30 @@ impl GuidedLesson {
         self.version += 1;
     }
 
-    /// Whether the summary has the page to itself.
+    /// Returns whether the summary is shown, in which case it fills the page.
     fn is_summing_up(&self) -> bool {
         !self.guide.summary().is_empty()
     }
 
-    /// Whether a part of the page is there.
+    /// Returns whether the named part of the page is shown.
     fn shows(&self, part: &str) -> bool {
         match self.controls {
             _ if self.is_summing_up() => false,
             Some(true) => true,
-            // What the lesson shows to begin with: its picture may be the diagram.
+            // Keep the parts that the lesson shows without its tools, since its main picture might be the
+            // diagram.
             Some(false) => self.guide.shows(part) && !self.guide.shows("tools"),
             None => self.guide.shows(part),
         }
     }
 
-    /// Whether the next click on a node is an answer.
+    /// Returns whether the open question is answered by clicking a node.
     fn asks_for_a_node(&self) -> bool {
         let asked = self.guide.question().map(|question| &question.answers);
         *self.guide.state() == State::Asking && matches!(asked, Some(Answers::Node { .. }))
     }
 
-    /// Goes on from where the reader is, if the rest of the lesson can be given there.
+    /// Resumes the lesson from the reader's position if the remaining steps can run from there.
     fn continue_from_here(&mut self, player: &mut Player) {
         match self.guide.can_continue_from_here(player) {
             Ok(()) => self.guide().continue_from_here(player),
@@ -209,7 +211,7 @@ impl ActiveLesson for GuidedLesson {
     fn try_answer_question_with_node(&mut self, clicked: Selection, player: &mut Player) -> bool {
         let node = match clicked {
             Selection::Node(node) => Some(node),
-            // With all controls, a click on an event goes to its instant, as in a lab.
+            // With all controls shown, clicking an event seeks to it instead, as in a lab.
             Selection::Event(n) if !self.has_tools() => player.trace().event(n).map(|event| event.node),
             _ => None,
         };
@@ -220,7 +222,7 @@ impl ActiveLesson for GuidedLesson {
 
     fn sync_with_run(&mut self, player: &mut Player) {
         self.guide().follow(player);
-        // With all controls, the speed is the reader's to choose.
+        // With all controls shown, the reader sets the speed.
         if self.has_tools() {
             player.set_haste(1.0);
         } else {
@@ -257,7 +259,7 @@ impl ActiveLesson for GuidedLesson {
     }
 }
 
-/// The lesson after one: its id and title.
+/// Returns the id and title of the lesson that follows `id`.
 fn next(id: &str) -> Option<(&'static str, String)> {
     let next = lesson::ids().skip_while(|known| *known != id).nth(1)?;
     Some((next, lesson::find(next)?.title))

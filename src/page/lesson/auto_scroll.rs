@@ -1,26 +1,27 @@
-//! The newest words of a lesson are scrolled to: on a phone they would appear below the edge, and in a room nobody scrolls.
+//! Scrolls a lesson's newest text into view. On a phone it would otherwise be off screen, and an audience
+//! can't scroll.
 
 use crate::platform::SizeObserver;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// What stays free between the edge and the words that are scrolled to, CSS pixels.
+/// The gap between the edge of the viewport and the text scrolled into view, in CSS pixels.
 const MARGIN: f64 = 8.0;
 
-/// What says that something was said.
+/// Properties whose change signals that new text has appeared.
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// The step, how many texts it shows, and its state.
+    /// The step's index, the number of texts shown and the lesson's state.
     pub shown: (usize, usize, &'static str),
 }
 
-/// Stands after the newest words, and brings them into sight.
+/// An invisible marker that follows the newest text and scrolls it into view.
 #[component]
 pub fn ScrollToNewestText(props: &Props) -> Html {
     let place = use_node_ref();
     use_effect_with((place.clone(), props.shown), |(place, _)| {
         let place = place.cast::<Element>();
-        // Where presenter mode begins or ends, or a phone is turned, the words get another place.
+        // The text reflows when presenter mode is toggled or a phone is rotated.
         let observer = place.and_then(|place| {
             scroll(&place);
             SizeObserver::new(&place.parent_element()?, move |_, _| _ = scroll(&place))
@@ -30,8 +31,8 @@ pub fn ScrollToNewestText(props: &Props) -> Html {
     html! { <span class="unseen" ref={place} /> }
 }
 
-/// Shows the words from their top, or from the feedback on, but far enough for the newest ones. Of those, the beginning
-/// matters most.
+/// Scrolls to the top of the text, or to the feedback, and further if needed to reveal the newest text. If
+/// the newest text doesn't fit, its beginning is shown.
 fn scroll(place: &Element) -> Option<()> {
     let (text, newest) = (place.parent_element()?, place.previous_element_sibling()?);
     let origin = text.get_bounding_client_rect().top() - f64::from(text.scroll_top());

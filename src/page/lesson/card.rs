@@ -1,4 +1,4 @@
-//! The words of a lesson: what it says, asks and offers.
+//! The lesson card, with the lesson's text, questions and buttons.
 
 use super::auto_scroll::ScrollToNewestText;
 use super::rich_text::{inline_text_view, text_block_view};
@@ -13,19 +13,17 @@ use netsplit_lesson_format::{Answers, Choice, Question, Section};
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 
-/// How a lesson stands with its reader.
+/// The lesson state needed to render the card.
 pub struct LessonCardProps<'a> {
-    /// Its id.
     pub id: &'a str,
-    /// The guide through it.
+    /// Tracks the reader's progress through the lesson.
     pub guide: &'a Guide,
-    /// The run.
     pub player: &'a Player,
-    /// The address of its hand-out.
+    /// The URL of the lesson's handout.
     pub print: String,
-    /// Why it could not go on from where the reader was.
+    /// The reason the lesson couldn't continue from the reader's position, if any.
     pub refused: Option<&'a str>,
-    /// The lesson after it: its id and title.
+    /// The id and title of the next lesson, if any.
     pub next: Option<(&'a str, &'a str)>,
 }
 
@@ -38,7 +36,7 @@ impl LessonCardProps<'_> {
         self.guide.off_script(self.player)
     }
 
-    /// How it stands, in a word for tests and style sheets.
+    /// Returns the lesson's state as a single word, for tests and style sheets.
     fn word(&self) -> &'static str {
         match (self.stray(), self.guide.state()) {
             (Some(_), _) => "stray",
@@ -51,7 +49,7 @@ impl LessonCardProps<'_> {
     }
 }
 
-/// The words, and below them the ways on.
+/// Renders the lesson's text with the navigation buttons below it.
 pub fn lesson_card_view(lesson: &LessonCardProps, dispatch: &Callback<Msg>) -> Html {
     let guide = lesson.guide;
     let steps = guide.lesson().steps.len();
@@ -73,7 +71,7 @@ pub fn lesson_card_view(lesson: &LessonCardProps, dispatch: &Callback<Msg>) -> H
     }
 }
 
-/// What the step has said and asked so far.
+/// Renders the text and question that the current step has revealed so far.
 fn step(lesson: &LessonCardProps, dispatch: &Callback<Msg>) -> Html {
     let (guide, glossary) = (lesson.guide, lesson.glossary());
     let (before, after) = guide.around_question();
@@ -85,7 +83,7 @@ fn step(lesson: &LessonCardProps, dispatch: &Callback<Msg>) -> Html {
         ),
         None => (None, guide.question().map(|question| ask(question, lesson, dispatch))),
     };
-    // What was said last stays in sight for as long as there is little to read.
+    // Keep the previous step's last text visible while there is little else to read.
     let earlier =
         guide.earlier().filter(|_| question.is_none() && guide.step() + 1 < guide.lesson().steps.len());
     html! {
@@ -102,7 +100,8 @@ fn step(lesson: &LessonCardProps, dispatch: &Callback<Msg>) -> Html {
     }
 }
 
-/// The parts of the summary that the reader has asked for. It defines its terms itself.
+/// Renders the summary sections revealed so far. They get no glossary tooltips because the summary defines
+/// its own terms.
 fn summary(lesson: &LessonCardProps) -> Html {
     let part = |(i, section): (usize, &Section)| {
         html! {
@@ -120,7 +119,7 @@ fn dots(step: usize, steps: usize) -> Html {
     html! { <span class="dots" aria-hidden="true">{ for (0..steps).map(dot) }</span> }
 }
 
-/// A question; once it is answered, the answer stays marked, and so does the right one.
+/// Renders a question. Once it is answered, both the reader's answer and the correct answer stay marked.
 fn ask(question: &Question, lesson: &LessonCardProps, dispatch: &Callback<Msg>) -> Html {
     let (guide, player) = (lesson.guide, lesson.player);
     let open = *guide.state() == State::Asking && lesson.stray().is_none();
@@ -147,12 +146,13 @@ fn mark_of(right: bool) -> &'static str {
     if right { "right" } else { "wrong" }
 }
 
-/// The letter of an answer, by which a room votes.
+/// Returns the letter that labels an answer, so that an audience can vote for it.
 pub fn answer_letter(place: usize) -> char {
     char::from(b'a' + place.min(25) as u8)
 }
 
-/// An answer to choose; once one was chosen, that and the right one say which they are, in words and shape.
+/// Renders one answer button. After the reader answers, the chosen and correct options are marked with both a
+/// symbol and text.
 fn option(i: usize, choice: &Choice, open: bool, lesson: &LessonCardProps, dispatch: &Callback<Msg>) -> Html {
     let (guide, player) = (lesson.guide, lesson.player);
     let chosen = guide.answer() == Some(&Answer::Choice(i));
@@ -160,7 +160,7 @@ fn option(i: usize, choice: &Choice, open: bool, lesson: &LessonCardProps, dispa
     let onclick = dispatch.reform(move |_: MouseEvent| Msg::Lesson(LessonAction::Choose(i)));
     html! {
         <button key={i} class="btn" data-letter={answer_letter(i).to_string()} aria-pressed={chosen.to_string()} data-answer={mark.map(mark_of)} disabled={!open} {onclick}>
-            // Without definitions: a press on any of its words is this answer.
+            // No glossary tooltips here, so that a click anywhere on the text chooses this answer.
             <span>{ inline_text_view(&guide.asked(&choice.text, player), &[]) }</span>
             if let Some(right) = mark {
                 <span class="mark" aria-hidden="true">{ if right { "✓" } else { "✕" } }</span>
@@ -170,7 +170,7 @@ fn option(i: usize, choice: &Choice, open: bool, lesson: &LessonCardProps, dispa
     }
 }
 
-/// What is said to the answer.
+/// Renders the feedback on the reader's answer.
 fn feedback(lesson: &LessonCardProps) -> Html {
     let Some((right, words)) = lesson.guide.feedback(lesson.player) else { return Html::default() };
     let asked = lesson.guide.answer() == Some(&Answer::Shown);
@@ -181,7 +181,7 @@ fn feedback(lesson: &LessonCardProps) -> Html {
                 if !asked { <strong>{ if right { t!("Right.") } else { t!("Not quite.") } }{ " " }</strong> }
                 { inline_text_view(&words, lesson.glossary()) }
             </p>
-            // Whoever was wrong is told also why the right one is.
+            // After a wrong answer, also explain why the correct answer is right.
             { for lesson.guide.correction(lesson.player).map(|words| html! { <p class="feedback right">{ inline_text_view(&words, lesson.glossary()) }</p> }) }
         </>
     }
@@ -196,7 +196,8 @@ fn stray_words(lesson: &LessonCardProps) -> Html {
     html! { <p class="stray">{ lesson.refused.unwrap_or(words).to_owned() }</p> }
 }
 
-/// The end: the rule that the lesson is about, and the lab to go on in; below the summary, what there is to print.
+/// Renders the end of a lesson: the rule that it teaches and a link to the lab. Below the summary, renders
+/// links for practice and printing instead.
 fn end(lesson: &LessonCardProps) -> Html {
     if !lesson.guide.summary().is_empty() {
         return html! {
@@ -227,7 +228,7 @@ fn end(lesson: &LessonCardProps) -> Html {
     }
 }
 
-/// The way to the next lesson, or to all of them after the last.
+/// Renders a link to the next lesson, or to the list of lessons after the last one.
 fn onwards(lesson: &LessonCardProps) -> Html {
     match lesson.next {
         Some((id, title)) => {
@@ -237,7 +238,7 @@ fn onwards(lesson: &LessonCardProps) -> Html {
     }
 }
 
-/// What the one button says, and whether nothing is to be pressed.
+/// Returns the label of the continue button and whether the button is disabled.
 pub fn continue_button_label_and_disabled(guide: &Guide) -> (&str, bool) {
     match (guide.state(), guide.next_section()) {
         (State::Over, Some(section)) => (&section.heading, false),
@@ -267,7 +268,7 @@ fn buttons(lesson: &LessonCardProps, dispatch: &Callback<Msg>) -> Html {
     html! {
         <>
             { button(t!("Back"), "ghost", LessonAction::Back, lesson.guide.step() == 0 && lesson.guide.summary().is_empty()) }
-            // One element whatever it says: it keeps the focus of whoever goes through a lesson by keyboard.
+            // Keep the same element when the label changes, so that keyboard users don't lose focus.
             if !finished { <button key="on" class="btn primary" disabled={off} {onclick}>{ label.to_owned() }</button> }
             if finished { { onwards(lesson) } }
         </>

@@ -7,10 +7,10 @@ use netsplit_core::{labs, lesson};
 use netsplit_lesson_format::{Lesson, SourcePos};
 use netsplit_text::t;
 
-/// Loads a lesson and its lab; says why it cannot be given, if it can't.
+/// A function that loads a lesson and its lab. The future yields an error message if the lesson can't be run.
 type LoadLesson = fn(LessonSource) -> LoadFuture<Option<String>>;
 
-/// What brings a lesson: loaded with the lessons.
+/// The lesson loader, itself loaded lazily with the lessons.
 pub static LOAD_LESSON: Lazy<LoadLesson> =
     lazy!(lessons: LoadLesson = |which| -> LoadFuture<Option<String>> { Box::pin(load_lesson(which)) });
 
@@ -38,12 +38,12 @@ fn unknown(id: &str) -> String {
     t!("there's no lesson called `{id}`. Use one of these: {known}", id, known)
 }
 
-/// What is wrong, with its place in the lesson's text.
+/// Prefixes an error message with its line and column in the lesson's source.
 fn in_place(place: SourcePos, why: &str) -> String {
     t!("line {line}, column {column}: {why}", line = place.line, column = place.column, why)
 }
 
-/// Reads an author's own lesson.
+/// Fetches and parses an author's own lesson file.
 async fn read(path: &str) -> Result<Result<Lesson, String>, LoadError> {
     let text = match platform::fetch_text(path).await {
         Ok(text) => text,

@@ -1,5 +1,5 @@
-//! A lesson as a hand-out: every step on paper, with a figure of the stage; then the summary and the words; the answers on pages of their own,
-//! which can be kept back.
+//! A lesson as a printable handout: each step with a figure of the stage, then the summary and the glossary.
+//! The answers are on separate pages so that they can be withheld.
 
 use super::active_lesson::stage_highlights_for_guide;
 use super::card::answer_letter;
@@ -23,17 +23,17 @@ use netsplit_text::{t, tr};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Draws the hand-out of the lesson that an address names.
+/// A function that renders the handout for the lesson in a route.
 type Draw = fn(u32, &Rc<Route>) -> Html;
 
-/// The hand-out, loaded with the lessons.
+/// The handout page, loaded lazily with the lessons.
 pub static PRINT: Lazy<Draw> = lazy!(lessons: Draw = |key, route| {
     let Route::Print(which) = &**route else { return Html::default() };
     html! { <Handout {key} which={Which(which.clone())} /> }
 });
 
-/// The size of a figure, CSS pixels. It stands beside its text, a little smaller: so three steps are on a page, also on the
-/// first one, and also on American paper.
+/// The size of a figure, in CSS pixels. Figures are printed slightly smaller, beside their text, so that
+/// three steps fit on every page, including the first, even on US Letter paper.
 const SIZE: (f64, f64) = (400.0, 262.0);
 
 #[derive(Clone, PartialEq)]
@@ -44,7 +44,7 @@ struct Props {
     which: Which,
 }
 
-/// Paper is white, so a page to print is shown in the light theme whatever the reader has chosen.
+/// Forces the light theme while a printable page is shown, because paper is white.
 #[hook]
 pub(super) fn use_paper() {
     use_effect_with((), |()| {
@@ -53,14 +53,14 @@ pub(super) fn use_paper() {
     });
 }
 
-/// The header of a page to print, with a link to where it comes from.
+/// Renders the header of a printable page, with a link back to its source.
 pub(super) fn paper_header(address: String, label: &'static str) -> Html {
     let print = Callback::from(|_: MouseEvent| platform::print());
     html! {
         <header class="top">
             <a class="brand" href="#/">{ logo() }{ "Netsplit" }</a>
             <span class="grow"></span>
-            // A style sheet heeds it (static/print.css).
+            // This checkbox is handled entirely in `static/print.css`.
             <label class="check"><input type="checkbox" class="with-answers" checked=true />{ " " }{ t!("Include answers") }</label>
             <a class="btn" href={address}>{ label }</a>
             <button type="button" class="btn primary" onclick={print}>{ t!("Print") }</button>
@@ -104,14 +104,14 @@ fn page(which: &LessonSource) -> Html {
     }
 }
 
-/// A moment of a lesson: the larger of the pictures that the page shows there.
+/// A snapshot of a lesson: the stage or the diagram, whichever is the main picture at that step.
 struct Figure {
     drawing: Html,
     is_diagram: bool,
     time: String,
 }
 
-/// The picture, and what it shows in words.
+/// Draws the figure for the current step, including its text alternative.
 fn figure(guide: &Guide, player: &Player) -> Figure {
     let is_diagram = guide.shows("diagram") && !guide.shows("tools");
     let drawing = if is_diagram { lanes(player) } else { stage(guide, player) };
@@ -128,7 +128,7 @@ fn stage(guide: &Guide, player: &Player) -> Html {
     }
 }
 
-/// The space-time diagram. Those of one instant are the same, so they may share their patterns.
+/// Draws the space-time diagram. Diagrams of the same instant are identical, so they can share pattern ids.
 fn lanes(player: &Player) -> Html {
     let id = format!("st{}", player.current_instant().events);
     let (drawing, height) = diagram::drawing(player, SIZE, None, &id);
@@ -141,7 +141,7 @@ fn shown(figure: &Figure, caption: String) -> Html {
     html! { <figure>{ figure.drawing.clone() }<figcaption>{ caption }</figcaption></figure> }
 }
 
-/// What stands below the figure of a step.
+/// Returns the caption for a step's figure.
 fn caption(number: impl std::fmt::Display, Figure { is_diagram, time, .. }: &Figure) -> String {
     if *is_diagram {
         t!("Figure {number}: run up to {time}", number, time)
@@ -180,17 +180,18 @@ fn question(asked: &Asked<Figure>) -> Html {
     }
 }
 
-/// A part of the summary.
+/// Renders a section of the summary.
 fn section(section: &Section) -> Html {
     html! { <section class="recap"><h2>{ &section.heading }</h2>{ section_prose(section) }</section> }
 }
 
-/// The text of a part of the summary.
+/// Renders the body of a summary section, without its heading.
 pub(super) fn section_prose(section: &Section) -> Html {
     section_text(section).iter().map(said).collect()
 }
 
-/// The answers to all questions, each with what came of it, and the model answer to the exam question.
+/// Renders the answer to each question with the outcome that follows it, and the model answer to the exam
+/// question.
 fn answers(sheets: &[Sheet<Figure>], model: Option<&Section>) -> Html {
     let answers =
         sheets.iter().enumerate().filter_map(|(i, sheet)| Some(answer(i + 1, sheet, sheet.asked.as_ref()?)));
@@ -225,9 +226,9 @@ fn answer(number: usize, sheet: &Sheet<Figure>, asked: &Asked<Figure>) -> Html {
     }
 }
 
-/// The words of the field that the lesson uses, by the alphabet, each with its definition.
+/// Renders the technical terms that the lesson uses, in alphabetical order, with their definitions.
 fn words(sheets: &[Sheet<Figure>], glossary: Glossary) -> Html {
-    // Two words of ours may be one in another language.
+    // Two English terms can have the same translation, so the key includes the term's index.
     let mut used: SortedSet<(String, usize)> = SortedSet::default();
     for place in sheets.iter().flat_map(texts).flat_map(|text| places(&text, glossary)) {
         used.insert((head(glossary[place].0).to_lowercase(), place), ());
@@ -244,7 +245,7 @@ fn places(text: &str, glossary: Glossary) -> Vec<usize> {
     split_at_terms(text, glossary).into_iter().filter_map(place).collect()
 }
 
-/// What a step says, as plain texts.
+/// Returns all of a step's prose as plain strings.
 fn texts(sheet: &Sheet<Figure>) -> Vec<String> {
     let said = |said: &Said| match said {
         Said::Paragraph(words) => vec![lesson::plain(words)],
@@ -270,7 +271,7 @@ fn said(said: &Said) -> Html {
     }
 }
 
-/// A line without anything to press: paper has no tips.
+/// Renders a line of text for printing, without glossary tooltips.
 fn line(said: &[Speech]) -> Html {
     let piece = |(i, piece): (usize, &Speech)| match piece {
         Speech::Words(text) => html! { <span key={i}>{ text }</span> },

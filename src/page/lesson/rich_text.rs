@@ -1,11 +1,11 @@
-//! What a lesson says, as the page shows it: always text, never markup from outside.
+//! Renders lesson text. Content is always inserted as text, never as raw markup.
 
 use crate::page::prose::text_with_glossary_tooltips_view;
 use netsplit_core::lesson::{Said, Speech};
 use netsplit_draw::words::Glossary;
 use yew::prelude::*;
 
-/// What is said at once.
+/// Renders a paragraph, list or code block.
 pub fn text_block_view(said: &Said, glossary: Glossary) -> Html {
     match said {
         Said::Paragraph(words) => html! { <p>{ inline_text_view(words, glossary) }</p> },
@@ -16,7 +16,7 @@ pub fn text_block_view(said: &Said, glossary: Glossary) -> Html {
     }
 }
 
-/// A line, its words of the field explained.
+/// Renders a line of text, with glossary tooltips on technical terms.
 pub fn inline_text_view(said: &[Speech], glossary: Glossary) -> Html {
     let piece = |(i, piece): (usize, &Speech)| {
         let set = match piece {

@@ -1,4 +1,4 @@
-//! A lesson as whoever teaches it has it before them: what it says, what it does not say, and what comes next.
+//! The presenter's view of a lesson: the visible text, the speaker notes and the next step.
 
 use super::card::continue_button_label_and_disabled;
 use netsplit_core::controls::presentation_messages::{LessonStatus, QuizAnswerOption};
@@ -7,7 +7,7 @@ use netsplit_core::player::Player;
 use netsplit_lesson_format::{Action, Answers, Block, Choice, Inline, Section, Step};
 use netsplit_sim::NodeId;
 
-/// How a lesson stands.
+/// Collects the lesson's current status for the notes window.
 pub fn lesson_status_for_notes_window(guide: &Guide, player: &Player) -> LessonStatus {
     let (lesson, step) = (guide.lesson(), guide.step());
     let question = guide.question().map(|question| &question.text);
@@ -42,7 +42,7 @@ fn lines(section: &Section) -> Vec<String> {
     section_text(section).iter().flat_map(Said::lines).collect()
 }
 
-/// The answers to choose from; of a question for a node only the right one.
+/// Returns the answer options. For a question that asks for a node, returns only the correct answer.
 fn answers(guide: &Guide, player: &Player) -> Vec<QuizAnswerOption> {
     let words = |words: &Vec<Inline>| plain(&guide.asked(words, player));
     match guide.question().map(|question| &question.answers) {
@@ -63,7 +63,7 @@ fn answers(guide: &Guide, player: &Player) -> Vec<QuizAnswerOption> {
     }
 }
 
-/// The heading of a step, and the first words it says or asks.
+/// Returns a step's heading and its first paragraph or question.
 fn following(step: &Step, guide: &Guide, player: &Player) -> (String, String) {
     let words = |words: &Vec<Inline>| plain(&guide.line(words, player));
     let first = step.moves.iter().find_map(|one| match &one.what {

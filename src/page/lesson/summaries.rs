@@ -1,4 +1,5 @@
-//! The summaries of all lessons on one sheet, or of those on the topics of an exam.
+//! A printable sheet of lesson summaries, covering either all topics or a selection, such as the topics of an
+//! exam.
 
 use super::print::{paper_header, section_prose, use_paper};
 use crate::platform;
@@ -10,29 +11,29 @@ use netsplit_text::t;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Draws the sheet that an address asks for.
+/// A function that renders the summary sheet for a route.
 type Draw = fn(u32, &Rc<Route>) -> Html;
 
-/// The sheet, loaded with the lessons.
+/// The summary sheet, loaded lazily with the lessons.
 pub static SUMMARIES: Lazy<Draw> = lazy!(lessons: Draw = |key, route| {
     let Route::Summaries(topics) = &**route else { return Html::default() };
     html! { <Summaries {key} topics={topics.clone()} /> }
 });
 
-/// The lessons on a topic.
+/// A topic and its lessons.
 struct Topic {
-    /// Its name in links, which is the same in every language.
+    /// The topic's name in URLs, which is the same in every language.
     id: String,
     title: String,
     lessons: Vec<(&'static str, Lesson)>,
 }
 
-/// Each lesson's id, and that of its topic.
+/// Returns each lesson's id paired with its topic's id.
 fn topic_ids() -> impl Iterator<Item = (&'static str, String)> {
     lesson::ids().zip(lesson::topics().into_iter().map(|topic| topic.to_ascii_lowercase().replace(' ', "-")))
 }
 
-/// The address of the sheet on a lesson's topic; for an author's own lesson, on all topics.
+/// Returns the URL of the summary sheet for a lesson's topic, or for all topics if the lesson isn't built in.
 pub(super) fn address_for(lesson: &str) -> String {
     let topic = topic_ids().find(|(id, _)| *id == lesson).map(|(_, topic)| topic);
     route::summaries_address(topic.as_slice())

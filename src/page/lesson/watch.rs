@@ -1,13 +1,13 @@
-//! Looking again and again at a lesson that its author is writing.
+//! Polls a lesson file for changes while its author is editing it.
 
 use crate::platform;
 use gloo_timers::future::TimeoutFuture;
 use yew::platform::spawn_local;
 
-/// How often it is looked at, ms.
+/// The polling interval, in milliseconds.
 const EVERY: u32 = 1_000;
 
-/// Calls `changed` once the file is another than it was, while `wanted`.
+/// Polls the file for as long as `wanted` returns true, and calls `changed` when its contents first change.
 pub fn poll_lesson_file_for_change(
     path: String,
     wanted: impl Fn() -> bool + 'static,

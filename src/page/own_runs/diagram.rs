@@ -15,9 +15,9 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, WheelEvent};
 use yew::prelude::*;
 
-/// A pointer that moves less than this before it's released has clicked, px.
+/// A press counts as a click if the pointer moves less than this many pixels before release.
 const CLICK_SLACK: f64 = 4.0;
-/// How near a click must be to an event, px.
+/// The maximum distance between a click and the event that it selects, in pixels.
 const REACH: f64 = 24.0;
 
 #[derive(Properties, PartialEq)]
@@ -26,7 +26,7 @@ pub struct Props {
     pub stretch: Stretch,
 }
 
-/// The diagram as it's on the page.
+/// The diagram's data, along with its size and element on the page.
 #[derive(Clone, PartialEq)]
 struct Surface {
     part: PartProps,
@@ -34,7 +34,8 @@ struct Surface {
     svg: NodeRef,
 }
 
-/// A pointer that is down: where it was pressed, what was shown then, and whether it has moved since.
+/// The current press, if any: its x coordinate, the time range shown when it began, and whether the pointer
+/// has moved since.
 type Press = Rc<Cell<Option<(f64, Stretch, bool)>>>;
 
 #[component]
@@ -42,7 +43,7 @@ pub fn DiagramPanel(props: &Props) -> Html {
     let (place, press) = (use_node_ref(), use_memo((), |()| Cell::new(None)));
     let surface = Surface { part: props.part.clone(), size: use_size(&place), svg: use_node_ref() };
     use_effect_with((place.clone(), surface.clone()), |(place, surface)| {
-        // Yew's own wheel listeners are passive, and couldn't keep the browser from zooming too.
+        // Yew's wheel listeners are passive, so they can't stop the browser from zooming too.
         let (surface, options) = (surface.clone(), EventListenerOptions::enable_prevent_default());
         let listener = place.cast::<Element>().map(|element| {
             EventListener::new_with_options(&element, "wheel", options, move |event| {
@@ -109,7 +110,7 @@ impl Surface {
         self.part.act.emit(Action::Show(stretch.touching(self.part.opened.run())));
     }
 
-    /// Where the pointer is, px from the gutter and from the top.
+    /// Returns the pointer's position in pixels, relative to the gutter and the top of the diagram.
     fn point(&self, event: &MouseEvent) -> (f64, f64) {
         let corner = self.svg.cast::<Element>().map(|svg| svg.get_bounding_client_rect());
         let (left, top) = corner.map_or((0.0, 0.0), |rect| (rect.left(), rect.top()));
@@ -132,7 +133,7 @@ impl Surface {
         }
     }
 
-    /// Makes the text of the event under the pointer the diagram's tooltip.
+    /// Sets the diagram's tooltip to the text of the event under the pointer.
     fn hover(&self, event: &PointerEvent) {
         let (point, run) = (self.point(event), self.part.opened.run());
         let text = self
@@ -153,7 +154,7 @@ impl Surface {
         }
     }
 
-    /// A plain wheel zooms only where it has nothing to scroll.
+    /// Pans or zooms with the wheel. Without Ctrl, the wheel zooms only if there is nothing to scroll.
     fn wheel(&self, event: &WheelEvent) {
         let Geometry { window, lanes, .. } = self.geometry();
         let unit = if event.delta_mode() == 0 { 1.0 } else { 30.0 };

@@ -1,4 +1,4 @@
-//! What was checked and found, and where to go from there.
+//! The checks and findings for an imported run, with links to related pages.
 
 use super::state::Action;
 use super::viewer::PartProps;
@@ -8,7 +8,7 @@ use netsplit_sim::PropertyStatus;
 use netsplit_text::t;
 use yew::prelude::*;
 
-/// How many of a finding's lines have a button.
+/// The maximum number of a finding's lines that get a button.
 const LINES_MAX: usize = 16;
 
 pub fn findings_view(part: &PartProps) -> Html {
@@ -27,7 +27,7 @@ pub fn findings_view(part: &PartProps) -> Html {
     }
 }
 
-/// The ways to other pages.
+/// Renders links to related pages, such as the lab and the consistency board.
 pub fn links_view(part: &PartProps) -> Html {
     let (log, run, view) = (&part.opened.log, part.opened.run(), part.opened.view.borrow());
     let ours = (log.format == Format::Course)

@@ -1,4 +1,5 @@
-//! The lines of an open run. Only those in view are on the page; two empty pictures stand in for the rest.
+//! The list of an open run's lines. Only the visible rows are rendered, and two empty images act as spacers
+//! for the rest.
 
 use super::state::Action;
 use super::viewer::{PartProps, on_key, use_size};
@@ -9,12 +10,12 @@ use netsplit_text::t;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The height of a row, px, as in `own_runs.css`.
+/// The height of a row, in pixels. Must match `own_runs.css`.
 const ROW: usize = 22;
-/// Rows drawn beyond both edges, so that scrolling shows no gap.
+/// The number of extra rows rendered beyond each edge, so that scrolling shows no gap.
 const SPARE: usize = 15;
 
-/// What a key does in the list and on the diagram.
+/// Maps a navigation key to an action, for both the list and the diagram.
 pub fn step_of_key(event: &KeyboardEvent) -> Option<Action> {
     let by = match event.key().as_str() {
         "ArrowDown" | "j" => 1,
@@ -76,7 +77,7 @@ fn row(part: &PartProps, place: usize) -> Html {
             aria-posinset={(place + 1).to_string()} aria-setsize={view.listed.len().to_string()} data-line={event.line.to_string()}
             title={event.is_unread.then(|| t!("Netsplit couldn't parse this line."))} onclick={part.act.reform(move |_| Action::Select(index))}>
             <span class="own-number">{ event.line }</span>{ " " }
-            // The lines of a course log begin with both.
+            // The lines of a course log already begin with the time and the node.
             if part.opened.log.format != Format::Course {
                 <span class="own-time">{ run.axis.label(event.at) }</span>{ " " }
                 <span class="own-node">{ run.lane(event.lane) }</span>{ " " }

@@ -1,5 +1,5 @@
-//! The page `#/open`: a log, a trace or a history from another program. Only this file is loaded with other pages, so that a
-//! file can be dropped on any of them.
+//! The `#/open` page, which shows a log, trace or history from another program. Only this module is loaded
+//! eagerly, so that a file can be dropped on any page.
 
 mod diagram;
 mod findings;
@@ -27,19 +27,20 @@ static PREPARE: Lazy<fn() -> LoadFuture<Draw>> =
     lazy!(own_runs: fn() -> LoadFuture<Draw> = || Box::pin(page::prepare()));
 
 thread_local! {
-    /// A file that has been dropped, until the page takes it.
+    /// Holds a dropped file until the page picks it up.
     static DROPPED: Cell<Option<File>> = const { Cell::new(None) };
 }
 
 /// Loads the page with its styles and texts.
 ///
 /// # Errors
-/// When one of them doesn't arrive.
+/// Fails if the code, the styles or the texts can't be fetched.
 pub async fn load() -> Result<Draw, LoadError> {
     PREPARE.load().await?().await
 }
 
-/// Opens any file that is dropped on the window. `reopen` must draw the page afresh; it's called if this page is open already.
+/// Opens any file that is dropped on the window. If the page is already open, calls `reopen`, which must
+/// recreate it.
 pub fn listen_for_files(reopen: impl Fn() + 'static) -> [Listener; 2] {
     let over = platform::listen("dragover", |event| {
         claim_files(event);
@@ -52,7 +53,8 @@ pub fn listen_for_files(reopen: impl Fn() + 'static) -> [Listener; 2] {
     [over, dropped]
 }
 
-/// What is being dragged, if it includes files and nothing else on the page wants them. The browser then leaves them to us.
+/// Returns the dragged data if it includes files and no other handler has claimed the event, and prevents the
+/// browser from opening them.
 fn claim_files(event: &web_sys::Event) -> Option<DataTransfer> {
     let data = event.dyn_ref::<DragEvent>()?.data_transfer()?;
     (data.types().includes(&"Files".into(), 0) && !event.default_prevented()).then(|| {

@@ -1,4 +1,4 @@
-//! Getting a file, reading it, and showing either the run or what went wrong.
+//! Loads and parses a file, then shows either the run or an error.
 
 use super::pattern_form::PatternForm;
 use super::start::start_view;
@@ -32,15 +32,15 @@ pub async fn prepare() -> Result<Draw, LoadError> {
     })
 }
 
-/// A text to be read.
+/// The text of a log before parsing.
 pub struct Source {
     pub name: String,
     pub text: Rc<str>,
-    /// Its path, if it's a file of this site.
+    /// The file's path, if it was fetched from this site.
     pub from: Option<String>,
 }
 
-/// A source, and what came of reading it with an expression.
+/// A source and the result of parsing it with a regular expression.
 struct Reading {
     source: Rc<Source>,
     pattern: String,
@@ -48,7 +48,7 @@ struct Reading {
 }
 
 thread_local! {
-    /// The last file, so that it's still there when the reader comes back from a lab or the board.
+    /// The most recently opened file, kept so that the reader can return to it from a lab or the board.
     static KEPT: RefCell<Option<Rc<Reading>>> = const { RefCell::new(None) };
 }
 
@@ -60,9 +60,9 @@ pub struct Props {
 pub enum Event {
     /// A file was chosen or dropped.
     Chosen(File),
-    /// Its text has come, or why it hasn't.
+    /// The file's text finished loading, or failed to load.
     Loaded(Result<Source, String>),
-    /// The file is to be read with this expression; with none if it's empty.
+    /// Parses the file with this regular expression, or without one if the string is empty.
     Pattern(String),
     TogglePatternForm,
     Close,
@@ -71,11 +71,11 @@ pub enum Event {
 pub struct OwnRunsPage {
     pattern: String,
     reading: Option<Rc<Reading>>,
-    /// Why the last file didn't come.
+    /// The error from loading the last file, if any.
     error: Option<String>,
     is_loading: bool,
     shows_pattern_form: bool,
-    /// Counts readings, so that each has a viewer of its own.
+    /// Incremented on every parse, so that each result gets a new viewer.
     version: u32,
 }
 
@@ -189,7 +189,8 @@ impl OwnRunsPage {
     }
 }
 
-/// The address of this page with an expression, and with a file of this site. The log itself is never in it.
+/// Returns this page's URL for a regular expression and, optionally, a file on this site. The URL never
+/// contains the log itself.
 pub fn address(pattern: &str, from: Option<&str>) -> String {
     let regex =
         (!pattern.is_empty()).then(|| format!("regex={}", utf8_percent_encode(pattern, NON_ALPHANUMERIC)));
@@ -211,7 +212,7 @@ async fn read_file(file: &File) -> Result<Source, String> {
             name
         )
     })?;
-    // Lets the browser show that it's reading.
+    // Yield so that the browser can paint the loading indicator.
     TimeoutFuture::new(20).await;
     Ok(Source {
         name,

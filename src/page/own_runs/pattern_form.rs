@@ -1,4 +1,4 @@
-//! A field for a regular expression, which is tried on the first lines of the file as it's typed.
+//! A field for a regular expression, with a live preview on the first lines of the file.
 
 use super::page::address;
 use crate::platform;
@@ -8,7 +8,7 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// How many entries the expression is tried on, and how many of those are shown.
+/// The number of entries that the expression is tested on, and the number shown in the preview.
 const TRIED: usize = 200;
 const SHOWN: usize = 8;
 
@@ -16,9 +16,9 @@ const EXAMPLE: &str = r"(?<time>\S+) \[(?<node>\w+)\] (?<event>.*)";
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// The expression in use.
+    /// The regular expression currently applied.
     pub pattern: String,
-    /// The file, if there is one.
+    /// The text of the open file, if any.
     pub text: Option<Rc<str>>,
     pub apply: Callback<String>,
 }

@@ -1,4 +1,4 @@
-//! The run at the selected event: its nodes on a stage, or the waterfall of its trace.
+//! Shows the run at the selected event, either as nodes on a stage or as a trace waterfall.
 
 use super::state::Action;
 use super::viewer::{PartProps, use_size};

@@ -1,4 +1,4 @@
-//! What the page shows until a run is open: the ways to give it a file, and the formats.
+//! The start screen shown until a run is open, with the ways to load a file and the supported formats.
 
 use super::page::{Event, Source, address};
 use netsplit_own_runs::{EXAMPLES, Format};
@@ -6,7 +6,8 @@ use netsplit_text::t;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-/// With `is_form_needed`, the form for a regular expression comes before the formats.
+/// Renders the start screen. If `is_form_needed` is set, the regular expression form comes before the list of
+/// formats.
 pub fn start_view(send: &Callback<Event>, status: Html, pattern_form: &Html, is_form_needed: bool) -> Html {
     let form = || html! { <><h2>{ t!("Describe your own format") }</h2>{ pattern_form.clone() }</> };
     html! {
@@ -32,7 +33,7 @@ pub fn start_view(send: &Callback<Event>, status: Html, pattern_form: &Html, is_
     }
 }
 
-/// A button that opens the browser's file chooser.
+/// Renders a button that opens the browser's file chooser.
 pub fn file_button(send: &Callback<Event>, label: &'static str, class: &'static str) -> Html {
     let send = send.clone();
     let onchange = move |event: web_sys::Event| {
@@ -40,7 +41,7 @@ pub fn file_button(send: &Callback<Event>, label: &'static str, class: &'static 
         if let Some(file) = field.files().and_then(|files| files.get(0)) {
             send.emit(Event::Chosen(file));
         }
-        // The same file can be opened again after the next test run.
+        // Clear the input so that the same file can be opened again after the next test run.
         field.set_value("");
     };
     html! { <label {class}>{ label }<input class="unseen" type="file" {onchange} /></label> }

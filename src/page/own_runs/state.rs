@@ -1,13 +1,13 @@
-//! What the reader has chosen in an open file, and what follows from it.
+//! The view state of an open file: the reader's selection and filters, and the data derived from them.
 
 use netsplit_draw::own_runs::diagram::{Stretch, Visibility};
 use netsplit_own_runs::{Cone, Finding, Format, Log, Query, Run, TextFilter};
 use std::cell::RefCell;
 
-/// How many events before and after a moment are shown with it at first.
+/// The number of events initially shown before and after a moment of interest.
 const CONTEXT: u32 = 60;
 
-/// An open file. The view is kept with it, so that both survive a visit to another page.
+/// An open file and its view state, kept together so that both survive a visit to another page.
 pub struct Opened {
     pub name: String,
     pub log: Log,
@@ -27,20 +27,20 @@ impl Opened {
         Opened { name, unread_lines: log.unread_lines(), log, view }
     }
 
-    /// The run that is shown.
+    /// Returns the run that is currently shown.
     pub fn run(&self) -> &Run {
         &self.log.runs[self.view.borrow().run]
     }
 }
 
-/// What the reader does.
+/// An action that the reader takes in the viewer.
 #[derive(Clone)]
 pub enum Action {
     ShowRun(usize),
     Select(u32),
-    /// Selects an event even if the filters hide it, by clearing them.
+    /// Selects an event, clearing the filters if they hide it.
     Reveal(u32),
-    /// Moves the selection by so many of the listed lines.
+    /// Moves the selection by this many listed lines.
     Step(isize),
     ShowFinding(usize),
     Search(String),
@@ -55,7 +55,7 @@ pub enum Action {
 pub struct View {
     pub run: usize,
     pub selected: u32,
-    /// Whether the reader has chosen it. Until then nothing is dimmed.
+    /// Whether the reader has selected an event. Until then, nothing is dimmed.
     has_chosen: bool,
     pub finding: Option<usize>,
     pub search: String,
@@ -65,12 +65,12 @@ pub struct View {
     pub listed: Vec<u32>,
     pub visibility: Vec<Visibility>,
     pub cone: Option<Cone>,
-    /// Changes whenever anything but the stretch does.
+    /// Incremented whenever any field other than `stretch` changes.
     pub version: u64,
 }
 
 impl View {
-    /// A run at its first finding, or else at its start.
+    /// Creates a view of a run, positioned at its first finding, or at its start if it has none.
     fn new(log: &Log, index: usize) -> Self {
         let run = &log.runs[index];
         let stretch = match log.format {
@@ -130,12 +130,13 @@ impl View {
         run.findings.get(self.finding?)
     }
 
-    /// The events of the finding that is shown.
+    /// Returns the events of the current finding.
     pub fn marked<'a>(&self, run: &'a Run) -> &'a [u32] {
         self.finding(run).map_or(&[], |finding| &finding.events)
     }
 
-    /// The place of the selected event in the list, or of the next one if it isn't listed.
+    /// Returns the list index of the selected event, or of the next listed event if the selected one is
+    /// filtered out.
     pub fn place(&self) -> usize {
         self.listed.partition_point(|event| *event < self.selected)
     }
@@ -184,7 +185,7 @@ impl View {
     }
 }
 
-/// The stretch with all spans of the trace that an event belongs to.
+/// Returns the time range covering every span of the trace that `event` belongs to.
 fn whole_trace(run: &Run, event: u32) -> Stretch {
     let trace = run.spans.iter().find(|span| span.event == event).map(|span| span.trace);
     let events: Vec<u32> =

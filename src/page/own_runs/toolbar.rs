@@ -1,4 +1,4 @@
-//! The controls of an open run: the file, the switches for nodes and topics, and searching and stepping through its lines.
+//! The controls for an open run: the file bar, the node and topic filters, search and stepping.
 
 use super::page::Event;
 use super::start::file_button;
@@ -14,9 +14,9 @@ use netsplit_text::{t, tn};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-/// How long *Play* stays on each line, ms.
+/// How long *Play* stays on each line, in milliseconds.
 const PLAY_STEP: u32 = 250;
-/// With more lanes than this there are no switches for them; the search finds a node by name.
+/// Runs with more lanes than this get no lane switches. The reader can still search for a node by name.
 const LANE_SWITCHES_MAX: usize = 24;
 
 pub fn file_bar((part, send, shows_form): &(PartProps, Callback<Event>, bool)) -> Html {
@@ -129,7 +129,7 @@ pub fn LineControls(part: &PartProps) -> Html {
     }
 }
 
-/// A field that selects the event that `find` makes of its text, when Enter is pressed.
+/// Renders a field that, on Enter, passes its text to `find` and selects the resulting event.
 fn go_to(part: &PartProps, label: &'static str, find: fn(&Run, &str) -> Result<u32, String>) -> Html {
     let opened = part.opened.clone();
     let onkeydown = on_key(&part.act, move |event| {

@@ -1,4 +1,5 @@
-//! An open run: findings and stage on the left, the diagram and the lines on the right.
+//! The viewer for an open run, with the findings and stage on the left, and the diagram and lines on the
+//! right.
 
 use super::diagram::DiagramPanel;
 use super::findings::{findings_view, links_view};
@@ -16,11 +17,11 @@ use yew::prelude::*;
 pub struct Props {
     pub opened: Rc<Opened>,
     pub send: Callback<Event>,
-    /// The form for a regular expression, while it's open.
+    /// The regular expression form, if it is open.
     pub form: Option<Html>,
 }
 
-/// What each part of the viewer is drawn from.
+/// The properties shared by every part of the viewer.
 #[derive(Clone, Properties, PartialEq)]
 pub struct PartProps {
     pub opened: Rc<Opened>,
@@ -59,7 +60,7 @@ pub fn Viewer(props: &Props) -> Html {
     }
 }
 
-/// The width and height of an element, px; zero until it's on the page.
+/// Tracks an element's width and height in pixels. Both are zero until the element is mounted.
 #[hook]
 pub fn use_size(place: &NodeRef) -> (f64, f64) {
     let size = use_state_eq(|| (0.0, 0.0));
@@ -73,7 +74,7 @@ pub fn use_size(place: &NodeRef) -> (f64, f64) {
     *size
 }
 
-/// A key handler that does what `action` says, if anything.
+/// Creates a key handler that emits the result of `action`, if there is one.
 pub fn on_key(
     act: &Callback<Action>,
     action: impl Fn(&KeyboardEvent) -> Option<Action> + 'static,

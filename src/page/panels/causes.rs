@@ -1,4 +1,4 @@
-//! The causes that *Why?* plays, as a list that stays until it is put away.
+//! The list of causes that *Why?* replays. It stays visible until the reader dismisses it.
 
 use netsplit_core::controls::{Msg, Selection};
 use netsplit_core::player::Player;
@@ -10,7 +10,7 @@ use netsplit_text::t;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The events, first cause first; nothing if there are none.
+/// Renders the causes in order, earliest first, or nothing if there are none.
 pub fn causes(player: &Player, events: &SortedSet<u64>, dispatch: &Callback<Msg>) -> Html {
     let events: Vec<u64> = events.iter().map(|(event, ())| *event).collect();
     let rows = describe::causes(player, &events);

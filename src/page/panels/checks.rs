@@ -1,4 +1,4 @@
-//! The checks: each property with its statement and how it stands.
+//! The checks panel, which lists each property with its statement and status.
 
 use crate::page::prose::{sentence_view, text_with_glossary_tooltips_view};
 use crate::page::search::search_card_view;
@@ -14,7 +14,6 @@ use netsplit_text::{t, tr};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The sign and the class of a standing.
 pub fn status_symbol_and_css_class(standing: PropertyStatus) -> (&'static str, &'static str) {
     match standing {
         PropertyStatus::Holds => ("✔", "ok"),
@@ -24,18 +23,17 @@ pub fn status_symbol_and_css_class(standing: PropertyStatus) -> (&'static str, &
     }
 }
 
-/// What the panel is drawn from.
+/// Properties of the checks panel.
 #[derive(PartialEq)]
 pub struct ChecksProps {
-    /// The player.
     pub player: PlayerHandle,
-    /// The search for a violation.
+    /// The state of the violation search.
     pub search: Rc<SearchState>,
-    /// To the page.
+    /// Sends a message to the page.
     pub dispatch: Callback<Msg>,
 }
 
-/// The search, and all properties.
+/// Renders the search card and the list of properties.
 pub fn property_checks_view(props: &ChecksProps) -> Html {
     let player = props.player.get();
     let verdicts = player.world().verdicts();
@@ -56,7 +54,8 @@ pub fn property_checks_view(props: &ChecksProps) -> Html {
 
 fn check(verdict: &Verdict, player: &Player, dispatch: &Callback<Msg>) -> Html {
     let (names, glossary) = (player.node_names(), player.lab().words());
-    // Only a running program always says what it's waiting for.
+    // Only a running playground program always reports what it is waiting for, so only there does `None` mean
+    // that the property holds now.
     let is_true_now =
         player.lab().program().is_some() && !player.world().is_stuck() && verdict.awaited.is_none();
     let (mark, class) = status_symbol_and_css_class(verdict.standing);

@@ -1,4 +1,5 @@
-//! The clients: each operation as a bar over time with its result, and whether one order explains all of them.
+//! The *Clients* panel: draws each operation as a bar on a timeline with its result, and shows whether the
+//! history is linearizable.
 
 use super::PanelProps;
 use super::checks::status_symbol_and_css_class;
@@ -18,18 +19,18 @@ use netsplit_text::{t, tn, tr};
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The least width of the chart, px: a panel of 348 px without its margins and the names.
+/// The minimum width of the chart, in pixels: a 348 px panel minus its margins and the client names.
 const WIDTH: f64 = 284.0;
-/// The room of the clients' names, px.
+/// The width of the column of client names, in pixels.
 const NAMES: f64 = 28.0;
-/// A letter's width in a bar, px.
+/// The width of one character in a bar's label, in pixels.
 const LETTER: f64 = 7.2;
-/// The property by which labs promise what is judged here.
+/// The name of the property that a lab declares if it guarantees linearizability.
 const LINEARIZABILITY: &str = "Linearizability";
-/// Room right of now for the texts of the last bars, px.
+/// Space to the right of the current time for the labels of the last bars, in pixels.
 const TAIL: f64 = 90.0;
 
-/// The operations of all clients.
+/// Shows the operations of all clients as a chart and as a table.
 #[component]
 pub fn ClientOperationsPanel(props: &PanelProps) -> Html {
     let player = props.player.get();
@@ -78,7 +79,8 @@ pub fn ClientOperationsPanel(props: &PanelProps) -> Html {
     }
 }
 
-/// The way to the board, where one can change what happened and see which models would allow it.
+/// Renders a button that opens the history on the consistency board, where the reader can edit it and see
+/// which models allow it.
 fn on_the_board(player: &PlayerHandle) -> Html {
     let player = player.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
@@ -91,11 +93,12 @@ fn on_the_board(player: &PlayerHandle) -> Html {
     html! { <button class="btn" {onclick}>{ t!("Open the board") }</button> }
 }
 
-/// What the judgement says of each operation.
+/// The linearizability checker's results for each operation.
 struct Marks {
-    /// When it took effect, µs, and as the how-manyth of its key.
+    /// Each operation's linearization point: its time in µs, and its 1-based rank among the operations on the
+    /// same key.
     points: Vec<Option<(f64, usize)>>,
-    /// Those that cannot be placed.
+    /// The indices of the operations that fit nowhere in the linearization.
     unplaced: Vec<u32>,
 }
 
@@ -117,7 +120,7 @@ impl Marks {
     }
 }
 
-/// The verdict in words: the breach of a promise, or where nobody promised it, a measurement.
+/// Renders the verdict as a sentence. For a violation, adds a note if the lab never promised linearizability.
 fn headline(words: Option<(PropertyStatus, String)>, all: usize, promised: bool) -> Html {
     let (standing, words) = words.unwrap_or_else(|| {
         let most = JUDGED_MAX;
@@ -143,7 +146,7 @@ fn headline(words: Option<(PropertyStatus, String)>, all: usize, promised: bool)
     }
 }
 
-/// Weaker promises and how they stand.
+/// Lists the weaker consistency guarantees and the status of each.
 fn weaker(judged: &Judgement) -> Html {
     let item = |(name, about, standing, why): &(
         &'static str,
@@ -168,13 +171,13 @@ fn weaker(judged: &Judgement) -> Html {
     }
 }
 
-/// Asks for the instant at which an operation was invoked.
+/// Returns a click handler that seeks to the instant at which `operation` was invoked.
 fn seek(operation: &Operation, dispatch: &Callback<Msg>) -> Callback<MouseEvent> {
     let when = When { at: operation.invoked, events: operation.events.0 };
     dispatch.reform(move |_: MouseEvent| Msg::Seek(when))
 }
 
-/// The clients' names, which stay where they are when the bars are scrolled.
+/// Draws the client names, which stay in place while the bars scroll.
 fn lane_names(chart: &Chart, names: &[String]) -> Html {
     html! {
         <svg width={px(NAMES)} height={px(chart.size.1 + 18.0)} aria-hidden="true">
@@ -208,7 +211,7 @@ fn picture(chart: &Chart, history: &SharedVec<Operation>, marks: &Marks, dispatc
     }
 }
 
-/// The points of one key, joined in their order.
+/// Draws the linearization points of one key, joined in order by a line.
 fn order_line(order: &[Point], marks: &Marks) -> Html {
     let corner =
         |(i, (_, x, y)): (usize, &Point)| format!("{}{} {}", if i == 0 { "M" } else { "L" }, px(*x), px(*y));
@@ -240,7 +243,7 @@ fn ticks(chart: &Chart, height: f64) -> Html {
     html! { <g>{ for ticks }</g> }
 }
 
-/// The class of an operation's end.
+/// Returns the CSS class for an operation's outcome.
 fn outcome_class(operation: &Operation) -> &'static str {
     match &operation.ended {
         None => "open",
@@ -250,7 +253,7 @@ fn outcome_class(operation: &Operation) -> &'static str {
     }
 }
 
-/// What stands in a bar or beside it: all that was asked and answered, or less where there is less room.
+/// Returns two labels for a bar: the full request and reply, and a short form for when space is tight.
 fn texts(operation: &Operation, unplaced: bool) -> [String; 2] {
     let (before, after) = match &operation.ended {
         _ if unplaced => ("✖ ", String::new()),
@@ -293,7 +296,7 @@ fn draw(
     }
 }
 
-/// What the judgement says of an operation, in words.
+/// Formats an operation's linearization point for the table.
 fn effect(number: usize, marks: &Marks) -> String {
     match marks.point(number) {
         _ if marks.is_unplaced(number) => t!("fits nowhere").to_owned(),

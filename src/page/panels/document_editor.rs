@@ -1,4 +1,5 @@
-//! A document as each node has it, where people write: a field for the text, and buttons for what else stands in it.
+//! An editor for each node's replica of a document: a text area, plus buttons for the document's other
+//! fields.
 
 use super::protocol_panels::epoch_colour_css_class;
 use gloo_events::EventListener;
@@ -18,32 +19,32 @@ use std::rc::Rc;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-/// A text of up to so many letters is also shown as it is stored.
+/// The maximum number of characters for which the stored form, including tombstones, is also shown.
 const STORED_MAX: usize = 200;
 
 /// Properties of [`DocumentEditor`].
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// The player.
     pub player: PlayerHandle,
-    /// The document.
+    /// The replica to edit.
     pub sheet: DocumentReplica,
-    /// To the page.
+    /// Sends messages to the page.
     pub dispatch: Callback<Msg>,
 }
 
-/// What the field shows, and what is happening to it.
+/// The state of the text area, including any edit in progress.
 #[derive(Default)]
 struct Field {
-    /// The letters in it.
+    /// The document characters that the text area currently shows.
     letters: Rc<[DocumentCharacter]>,
-    /// What the field said when something was typed that is on its way to the document, and which letters were deleted.
+    /// An edit that has been sent to the document but not yet synced back: the text after the edit, and the
+    /// ids of the deleted characters.
     typed: Option<(String, SortedSet<u64>)>,
-    /// Whether a letter is being put together, as in Chinese: then the field is left alone.
+    /// Whether an input method (IME) is composing a character. The text area must not be modified meanwhile.
     composing: bool,
 }
 
-/// A node's copy, where one can write.
+/// An editor for one node's replica of the document.
 #[component]
 pub fn DocumentEditor(props: &Props) -> Html {
     let area = use_node_ref();
@@ -57,7 +58,8 @@ pub fn DocumentEditor(props: &Props) -> Html {
             dispatch.emit(Msg::ActAll(first.clone().into_iter().chain(inputs).collect()));
         })
     };
-    // What was typed is taken when all that was asked for before has been done and drawn: see `Field::meet`.
+    // Typed text is picked up only after earlier commands have been applied and rendered; see
+    // `Field::sync_with_document`.
     let redraw = use_force_update();
     let oninput = {
         let (field, redraw) = (field.clone(), redraw.clone());
@@ -86,7 +88,7 @@ pub fn DocumentEditor(props: &Props) -> Html {
             let commands = field.borrow_mut().sync_with_document(&area, &letters, node);
             if !commands.is_empty() {
                 act.emit(commands);
-                // What is refused changes nothing: the field has to hear of that, too.
+                // A rejected edit leaves the document unchanged, so force a render to resync the text area.
                 redraw.force_update();
             }
         });
@@ -106,7 +108,7 @@ pub fn DocumentEditor(props: &Props) -> Html {
         }
     };
     let colour = epoch_colour_css_class(u64::from(node.0) + 1);
-    // The page has an *Undo* of its own, which takes back whatever was done to the run.
+    // These buttons undo and redo document edits. The page has a separate *Undo* for actions on the run.
     let step = |command: &'static str, label: &'static str, path: &'static str, possible: bool| {
         let onclick = act.reform(move |_: MouseEvent| vec![CommandCall::new(command, &[])]);
         html! { <button type="button" class="btn small square" disabled={!possible} {onclick} aria-label={label} title={label}>{ icon(path) }</button> }
@@ -128,8 +130,9 @@ pub fn DocumentEditor(props: &Props) -> Html {
 }
 
 impl Field {
-    /// Syncs the text field with the document. Returns the commands for anything typed; otherwise copies the
-    /// document's text into the field and keeps the caret and selection on their letters.
+    /// Syncs the text area with the document. If the reader has typed something, returns the commands for
+    /// that edit. Otherwise, copies the document's text into the text area, keeping the caret and selection
+    /// on the same characters.
     fn sync_with_document(
         &mut self,
         area: &HtmlTextAreaElement,
@@ -143,7 +146,7 @@ impl Field {
         let mut is_new = true;
         if let Some((said, deleted)) = self.typed.take() {
             self.letters = text_field_letters_after_edit(&self.letters, &deleted, letters, node).into();
-            // What the document has refused is not asked for again.
+            // Don't resend an edit that the document has rejected.
             is_new = said != text;
         }
         let (start, end) = selected(area, &text);
@@ -157,7 +160,7 @@ impl Field {
             let [start, end] = [start, end]
                 .map(|place| units(&now, caret_position_after_change(&self.letters, letters, place)));
             area.set_value(&now);
-            // Fails only for fields that have no selection.
+            // Fails only for input types that don't support selection.
             let _ = area.set_selection_range(start, end);
         }
         self.letters = letters.clone();
@@ -165,7 +168,7 @@ impl Field {
     }
 }
 
-/// What is selected, in letters. Browsers count UTF-16 units.
+/// Returns the selection's start and end as character offsets. The browser reports them in UTF-16 code units.
 fn selected(area: &HtmlTextAreaElement, text: &str) -> (usize, usize) {
     let letters = |place: Option<u32>| {
         let mut left = place.map_or(usize::MAX, |place| place as usize);
@@ -179,16 +182,17 @@ fn selected(area: &HtmlTextAreaElement, text: &str) -> (usize, usize) {
     (letters(area.selection_start().ok().flatten()), letters(area.selection_end().ok().flatten()))
 }
 
-/// So many letters in UTF-16 units.
+/// Returns the length of the first `letters` characters of `text` in UTF-16 code units.
 fn units(text: &str, letters: usize) -> u32 {
     text.chars().take(letters).map(|letter| letter.len_utf16() as u32).sum()
 }
 
-/// The keys of undo and redo: the browser's own know only what was typed in this field.
+/// Handles the undo and redo shortcuts. The browser's built-in undo only covers text typed into this text
+/// area.
 fn keys(act: &Callback<Vec<CommandCall>>) -> Callback<KeyboardEvent> {
     let act = act.clone();
     Callback::from(move |event: KeyboardEvent| {
-        // Other keys of the page do not work while one writes.
+        // Suppress the page's keyboard shortcuts while the reader is typing.
         event.stop_propagation();
         if !(event.ctrl_key() || event.meta_key()) {
             return;
@@ -203,7 +207,7 @@ fn keys(act: &Callback<Vec<CommandCall>>) -> Callback<KeyboardEvent> {
     })
 }
 
-/// Whether a node is cut off from all others, and the button that changes it.
+/// Shows whether a node is offline, with a button that disconnects or reconnects it.
 fn connection(player: &PlayerHandle, node: NodeId, dispatch: &Callback<Msg>) -> Html {
     let player = player.get();
     let frame = player.frame();
@@ -222,18 +226,18 @@ fn connection(player: &PlayerHandle, node: NodeId, dispatch: &Callback<Msg>) -> 
     </> }
 }
 
-/// The text once more, behind the field: who wrote what.
+/// Renders a copy of the text behind the text area, coloured by author.
 fn author_colours_view(letters: &[DocumentCharacter]) -> Html {
     let shown: Vec<&DocumentCharacter> = letters.iter().filter(|letter| letter.shown).collect();
     let part = |part: &[&DocumentCharacter]| {
         let text: String = part.iter().map(|letter| letter.letter).collect();
         html! { <span class={epoch_colour_css_class(u64::from(part[0].by.0) + 1)}>{ text }</span> }
     };
-    // A last line that is empty has its height, too.
+    // The zero-width space keeps an empty last line from collapsing.
     html! { <>{ for shown.chunk_by(|one, next| one.by == next.by).map(part) }{ "\u{200b}" }</> }
 }
 
-/// The text as it is stored, if letters in it are deleted.
+/// Renders the text with its tombstones. Renders nothing if there are no tombstones or the text is too long.
 fn stored(letters: &[DocumentCharacter]) -> Html {
     if letters.len() > STORED_MAX || letters.iter().all(|letter| letter.shown) {
         return Html::default();

@@ -1,4 +1,4 @@
-//! The panel that shows what a lab is about. It stands below the nodes, so nobody has to find its tab.
+//! A lab's featured panel. It appears below the nodes, so the reader doesn't have to look for its tab.
 
 use super::line_chart::{chart_view, legend_view, measures_view};
 use super::waterfall::{select_node, waterfall_view};
@@ -9,16 +9,14 @@ use netsplit_text::{t, tr};
 use web_sys::Element;
 use yew::prelude::*;
 
-/// What it is drawn from.
 #[derive(Clone, Properties, PartialEq)]
 pub struct FeaturedPanelProps {
-    /// The player.
     pub player: PlayerHandle,
-    /// To the page.
+    /// Sends messages to the page.
     pub dispatch: Callback<Msg>,
 }
 
-/// The lab's first panel, drawn for the room that it has.
+/// Draws the lab's first panel, sized to fit the available space.
 #[component]
 pub fn FeaturedPanel(props: &FeaturedPanelProps) -> Html {
     let (place, size) = (use_node_ref(), use_state_eq(|| None));

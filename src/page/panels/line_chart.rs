@@ -1,4 +1,4 @@
-//! A panel of curves that grow: the chart, its legend with the newest values, the measures beside it.
+//! The line chart panel: a live chart, a legend with the latest values, and related measurements.
 
 use netsplit_draw::chart::{Axis, Chart, Item, Shape, chart, swatch};
 use netsplit_draw::numbers::number;
@@ -6,12 +6,12 @@ use netsplit_sim::{Curve, LineChart, Tone, Value};
 use netsplit_text::{marked, t, tr};
 use yew::prelude::*;
 
-/// The size that the chart is drawn for, px; it is scaled to the panel.
+/// The chart's nominal size in pixels. The chart is then scaled to fit the panel.
 const SIZE: (f64, f64) = (380.0, 250.0);
-/// The look of what theory says.
+/// The index of the style used to mark theoretical values.
 const THEORY: usize = 5;
 
-/// The panel; values of nodes stand under their `names`.
+/// Renders the whole panel. `names` supplies the node names for values that refer to nodes.
 pub fn line_chart_view(series: &LineChart, names: &[String]) -> Html {
     html! {
         <section class="sect series" aria-label={tr(series.title)}>
@@ -22,17 +22,17 @@ pub fn line_chart_view(series: &LineChart, names: &[String]) -> Html {
     }
 }
 
-/// The chart alone, at this size in px.
+/// Renders just the chart, at `size` pixels.
 pub fn chart_view(series: &LineChart, size: (f64, f64)) -> Html {
     chart(&picture(series), size, &spoken(series))
 }
 
-/// The names of the curves, each with its newest value.
+/// Renders the legend: each curve's name and latest value.
 pub fn legend_view(series: &LineChart) -> Html {
     html! { <ul class="legend">{ for series.curves.iter().map(entry) }</ul> }
 }
 
-/// What is measured along with the curves.
+/// Renders the measurements that accompany the curves.
 pub fn measures_view(series: &LineChart, names: &[String]) -> Html {
     let measure = |(name, value): &(&'static str, Value)| {
         html! { <div key={*name}><dt>{ tr(name) }</dt><dd data-measure={*name}>{ value.display_text(names) }</dd></div> }
@@ -40,7 +40,7 @@ pub fn measures_view(series: &LineChart, names: &[String]) -> Html {
     html! { <dl class="kv">{ for series.measures.iter().map(measure) }</dl> }
 }
 
-/// The newest value of a curve.
+/// Formats the latest value of a curve.
 fn newest(curve: &Curve) -> String {
     curve.points.last().map_or_else(|| "–".to_owned(), |(_, y)| number(*y, 2))
 }
@@ -80,7 +80,7 @@ fn picture(series: &LineChart) -> Chart {
     }
 }
 
-/// The look that has the colours of this family.
+/// Returns the index of the chart style whose colours match `tone`.
 fn look(tone: Tone) -> usize {
     match tone {
         Tone::Follow => 0,

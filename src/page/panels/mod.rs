@@ -1,5 +1,5 @@
-//! The panels beside the stage, as tabs: what is selected, the story, the checks, the clients, and what else the
-//! lab shows.
+//! The tabbed panels beside the stage: the inspector, the story, the checks, the clients, and any
+//! lab-specific panels.
 
 mod causes;
 mod checks;
@@ -22,14 +22,12 @@ pub use tabs::{CHECKS, TabbedPanels, featured_panel_view, prefetch_panels};
 
 use netsplit_core::controls::{Msg, PlayerHandle, Selection};
 
-/// What every panel is given.
+/// The properties shared by the panels.
 #[derive(Clone, yew::Properties, PartialEq)]
 pub struct PanelProps {
-    /// The player.
     pub player: PlayerHandle,
-    /// What is selected.
     #[prop_or_default]
     pub selection: Option<Selection>,
-    /// To the page.
+    /// Sends messages to the page.
     pub dispatch: yew::Callback<Msg>,
 }

@@ -1,4 +1,4 @@
-//! The panels that a lab adds: logs aligned by index, tables, curves, graphs, trees, terminals.
+//! Lab-specific panels: logs aligned by index, tables, line charts, graphs, trees and terminals.
 
 use super::document_editor::DocumentEditor;
 use super::line_chart::line_chart_view;
@@ -15,29 +15,27 @@ use netsplit_text::{t, tr};
 use web_sys::Element;
 use yew::prelude::*;
 
-/// A column's width, px.
+/// The width of a log column, in pixels.
 const COLUMN: f64 = 30.0;
-/// A cell's height and that of a line of marks, px.
+/// The heights of a log cell and of a line of marks, in pixels.
 const LINES: (f64, f64) = (24.0, 15.0);
-/// The heads of the columns, px.
+/// The height of the column headers, in pixels.
 const HEAD: f64 = 20.0;
-/// Room between rows, px.
+/// The gap between rows, in pixels.
 const GAP: f64 = 10.0;
-/// A letter's width in a mark, px.
+/// The width of one character in a mark's label, in pixels.
 const LETTER: f64 = 6.4;
 
-/// What a lab's own panel is drawn from.
+/// The properties of a lab-specific panel.
 #[derive(PartialEq)]
 pub struct ProtocolPanelProps {
-    /// The player.
     pub player: PlayerHandle,
-    /// What it shows.
     pub panel: Panel,
-    /// To the page.
+    /// Sends messages to the page.
     pub dispatch: Callback<Msg>,
 }
 
-/// A panel that a lab adds.
+/// Renders a lab-specific panel.
 pub fn protocol_panel_view(props: &ProtocolPanelProps) -> Html {
     let player = props.player.get();
     let names = player.node_names();
@@ -96,8 +94,9 @@ struct GridProps {
     dispatch: Callback<Msg>,
 }
 
-/// A row's marks on lines below it, so that no name or tick runs into another: how many lines, and each mark's line,
-/// column and names. The rightmost come first, highest up; what stands left of them runs below.
+/// Arranges a row's marks in lines below the row so that no labels or ticks overlap. Returns the number of
+/// lines, and each mark's line, x position and label. Marks are placed from right to left, moving down when
+/// they would collide.
 fn mark_lines(row: &LogGridRow, first: u64) -> (usize, Vec<(usize, f64, String)>) {
     let mut at: SortedMap<u64, Vec<&str>> = SortedMap::default();
     for mark in row.marks.iter().filter(|mark| mark.index + 1 >= first) {
@@ -106,7 +105,7 @@ fn mark_lines(row: &LogGridRow, first: u64) -> (usize, Vec<(usize, f64, String)>
     let mut starts: Vec<f64> = Vec::new();
     let mut out = Vec::new();
     for (index, names) in at.into_iter().rev() {
-        // One at the index before the first column (nothing yet) stands at the edge.
+        // A mark just before the first column (no entries yet) is clamped to the left edge.
         let x = ((index as f64 - first as f64 + 0.5) * COLUMN).max(2.0);
         let text = names.join(" ");
         let end = mark_end(x, &text);
@@ -121,12 +120,12 @@ fn mark_lines(row: &LogGridRow, first: u64) -> (usize, Vec<(usize, f64, String)>
     (starts.len(), out)
 }
 
-/// Where a mark's name ends.
+/// Returns the x coordinate at which a mark's label ends.
 fn mark_end(x: f64, text: &str) -> f64 {
     x + 8.0 + text.chars().count() as f64 * LETTER
 }
 
-/// Logs: a row a node, a column an index.
+/// Draws the logs as a grid, with one row per node and one column per index.
 #[component]
 fn Grid(props: &GridProps) -> Html {
     let scroll = use_node_ref();
@@ -139,7 +138,7 @@ fn Grid(props: &GridProps) -> Html {
     let columns = (last - first + 1) as f64 * COLUMN;
     {
         let scroll = scroll.clone();
-        // The newest column comes into sight; the names of marks beyond it need not.
+        // Scroll the newest column into view. Mark labels that extend past it may stay hidden.
         use_effect_with(last, move |_| {
             if let Some(scroll) = scroll.cast::<Element>() {
                 scroll.set_scroll_left((columns as i32 + COLUMN as i32 - scroll.client_width()).max(0));
@@ -180,7 +179,7 @@ fn column_head(index: u64, first: u64) -> Html {
     html! { <text key={index.to_string()} class="logs-head" x={px(x)} y="13">{ index }</text> }
 }
 
-/// The class of a cell's hue.
+/// Returns the CSS class that gives an epoch its colour.
 pub fn epoch_colour_css_class(epoch: u64) -> String {
     format!("e{}", epoch.saturating_sub(1) % 6 + 1)
 }
@@ -221,7 +220,7 @@ fn grid_row(row: &LogGridRow, first: u64, marks: &[(usize, f64, String)], top: f
     }
 }
 
-/// The same as a table, for those who hear the page.
+/// Renders the logs as a visually hidden table for screen readers.
 fn in_words(rows: &[LogGridRow], names: &[String]) -> Html {
     let row = |row: &LogGridRow| {
         let cells = row.cells.iter().map(|cell| {

@@ -1,4 +1,4 @@
-//! The story: one sentence per event that matters, newest first.
+//! The story panel: one sentence per notable event, newest first.
 
 use super::PanelProps;
 use crate::page::memo::keyed_memo_view;
@@ -13,10 +13,10 @@ use netsplit_text::t;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-/// Lines shown at first, and how many more each press of the button brings.
+/// The number of lines shown initially, and added by each press of *Show earlier*.
 const LINES: usize = 120;
 
-/// The story up to the edge; what lies after the cursor is dim.
+/// Shows the story up to the end of the recording. Lines after the playhead are dimmed.
 #[component]
 pub fn StoryPanel(props: &PanelProps) -> Html {
     let more = use_state_eq(|| 0_usize);
@@ -32,7 +32,7 @@ pub fn StoryPanel(props: &PanelProps) -> Html {
             }
         });
     }
-    // Far back in a long run some lines are missing.
+    // Count the lines that actually exist, because old lines are pruned in a long run.
     let mut earlier = player.trace().story_lines(0..here.min(end)).rev().skip(LINES + *more);
     let start = earlier.next().map_or(0, |(place, _)| place + 1);
     let onclick = {
@@ -57,7 +57,7 @@ pub fn StoryPanel(props: &PanelProps) -> Html {
     }
 }
 
-/// The lines from `start` to `end`, newest first; those from `here` on are still to come.
+/// Renders the story lines in `start..end`, newest first. Lines from `here` onwards are after the playhead.
 pub fn story_line_views(
     player: &Player,
     start: usize,
@@ -84,7 +84,6 @@ pub fn story_line_views(
     player.trace().story_lines(start..end).rev().map(line).collect()
 }
 
-/// A line of the story.
 #[derive(PartialEq)]
 struct StoryLineProps {
     index: usize,
@@ -93,9 +92,9 @@ struct StoryLineProps {
     milestone: bool,
     spans: Vec<SentencePart>,
     glossary: Glossary,
-    /// Whether it lies after the cursor.
+    /// Whether the line is after the playhead.
     later: bool,
-    /// Whether it is the last before the cursor.
+    /// Whether this is the last line before the playhead.
     now: bool,
     dispatch: Callback<Msg>,
 }
@@ -124,7 +123,7 @@ fn story_line(props: &StoryLineProps) -> Html {
     }
 }
 
-/// Keeps a click from going to what lies around the button as well.
+/// Wraps a click handler so that the click doesn't propagate to enclosing elements.
 fn stop(then: Callback<MouseEvent>) -> Callback<MouseEvent> {
     Callback::from(move |event: MouseEvent| {
         event.stop_propagation();
@@ -132,14 +131,14 @@ fn stop(then: Callback<MouseEvent>) -> Callback<MouseEvent> {
     })
 }
 
-/// The button that asks for the causes of an event.
+/// Renders the *Why?* button, which replays the causes of an event.
 pub fn replay_causes_button(event: Option<u64>, time: &str, dispatch: &Callback<Msg>) -> Html {
     let Some(event) = event else { return Html::default() };
     let onclick = stop(dispatch.reform(move |_: MouseEvent| Msg::ReplayCauses(event)));
     html! { <button type="button" class="ask" aria-label={t!("Why? (at {time} s)", time)} {onclick}>{ t!("Why?") }</button> }
 }
 
-/// Scrolls the list so that the line of the cursor is in sight.
+/// Scrolls the panel so that the current story line is visible.
 fn reveal(list: &NodeRef) {
     let Some(list) = list.cast::<HtmlElement>() else { return };
     let line = list.query_selector(".tale.now").ok().flatten();

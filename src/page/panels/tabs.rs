@@ -1,4 +1,4 @@
-//! The row of tabs, and the panel that is open.
+//! The tab bar and the active panel.
 
 use super::causes::causes;
 use super::checks::{ChecksProps, property_checks_view};
@@ -20,31 +20,28 @@ use web_sys::HtmlElement;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-/// What the panels show.
 #[derive(Properties, PartialEq)]
 pub struct PanelsProps {
-    /// The player.
     pub player: PlayerHandle,
-    /// What is selected.
     pub selection: Option<Selection>,
-    /// The events that *Why?* has found.
+    /// The causal events found by *Why?*.
     pub causes: Rc<SortedSet<u64>>,
-    /// To the page.
+    /// Sends messages to the page.
     pub dispatch: Callback<Msg>,
-    /// The tab that somebody has opened; none = what the lab opens with.
+    /// The tab that the reader has opened, or `None` for the lab's default tab.
     pub tab: Option<usize>,
-    /// The panel of the lab's own to open with, if a link asks for one.
+    /// The index of the lab-specific panel to open initially, if the link specifies one.
     pub own_panel: Option<usize>,
-    /// The search for a violation.
+    /// The state of the search for a violation.
     pub search: Rc<SearchState>,
 }
 
-/// The tabs that labs have, the last only where there are clients; a lab's own follow.
+/// The standard tabs. *Clients* appears only in labs with clients, and lab-specific tabs come after these.
 const TABS: [&str; 4] = [msg!("Inspector"), msg!("Story"), msg!("Checks"), msg!("Clients")];
-/// The number of the tab *Checks*.
+/// The index of the *Checks* tab.
 pub const CHECKS: usize = 2;
 
-// The panels that are not open at first.
+// These panels are loaded lazily, because they are usually hidden at first.
 static CHECKS_PANEL: Lazy<fn(&ChecksProps) -> Html> =
     lazy!(panels: fn(&ChecksProps) -> Html = property_checks_view);
 static CLIENTS_PANEL: Lazy<fn(&PanelProps) -> Html> =
@@ -54,7 +51,7 @@ static EXTRA_PANEL: Lazy<fn(&ProtocolPanelProps) -> Html> =
 static FEATURED_PANEL: Lazy<fn(&FeaturedPanelProps) -> Html> =
     lazy!(panels: fn(&FeaturedPanelProps) -> Html = |props| html! { <FeaturedPanel ..props.clone() /> });
 
-/// The panel that stands below the nodes, in a lab that features one.
+/// Renders the featured panel below the nodes, if the lab has one.
 pub fn featured_panel_view(player: &PlayerHandle, dispatch: &Callback<Msg>) -> Html {
     if !player.get().lab().about.opening.features_panel || player.get().world().panels().is_empty() {
         return Html::default();
@@ -63,14 +60,15 @@ pub fn featured_panel_view(player: &PlayerHandle, dispatch: &Callback<Msg>) -> H
     html! { <div class="featured">{ lazy_view("featured", props, &FEATURED_PANEL) }</div> }
 }
 
-/// How long the page may draw itself before the panels behind tabs are fetched, ms.
+/// The delay before hidden panels are prefetched, in ms. It lets the page finish rendering first.
 const FETCHED_AFTER: u32 = 1_000;
 
-/// Fetches the panels behind tabs once the page has been drawn, so that they are there when a tab is opened.
+/// Prefetches the hidden panels after the page has rendered, so that they are ready when their tabs are
+/// opened.
 pub fn prefetch_panels() {
     spawn_local(async {
         TimeoutFuture::new(FETCHED_AFTER).await;
-        // One that does not come is asked for again when its tab is opened.
+        // A panel that fails to load is fetched again when its tab is opened.
         let _ = (CHECKS_PANEL.load().await, CLIENTS_PANEL.load().await, EXTRA_PANEL.load().await);
     });
 }
@@ -80,7 +78,7 @@ fn own_id() -> AttrValue {
     format!("panels{}", NEXT.with(|next| next.replace(next.get() + 1))).into()
 }
 
-/// The panels as tabs.
+/// Shows a tab for each panel, and the contents of the active panel.
 #[component]
 pub fn TabbedPanels(props: &PanelsProps) -> Html {
     let id = use_memo((), |()| own_id());
@@ -92,7 +90,7 @@ pub fn TabbedPanels(props: &PanelsProps) -> Html {
     let titles: Vec<&'static str> = usual.iter().copied().chain(panels.iter().map(Panel::title)).collect();
     let violated =
         player.world().verdicts().iter().any(|verdict| verdict.standing == PropertyStatus::Violated);
-    // Where people are to type, what they type at stands open.
+    // If the lab has a terminal or an editor to type in, open that panel by default.
     let screens = panels.iter().position(|panel| matches!(panel, Panel::Screens(_) | Panel::Sheets(_)));
     let first = props.own_panel.or(screens).map_or(0, |place| usual.len() + place);
     let shown = props.tab.unwrap_or(first).min(titles.len() - 1);
@@ -144,7 +142,7 @@ pub fn TabbedPanels(props: &PanelsProps) -> Html {
     }
 }
 
-/// Where a key takes the open tab.
+/// Returns the tab that `key` moves to from the tab `open`, or `None` if `key` doesn't navigate.
 fn moved(open: usize, count: usize, key: &str) -> Option<usize> {
     match key {
         "ArrowRight" => Some((open + 1) % count),
@@ -159,7 +157,7 @@ fn focus_tab(list: &NodeRef, tab: usize) {
     let buttons = list.cast::<web_sys::Element>().map(|list| list.children());
     let button = buttons.and_then(|buttons| buttons.item(tab as u32));
     if let Some(button) = button.as_ref().and_then(wasm_bindgen::JsCast::dyn_ref::<HtmlElement>) {
-        // Fails only for what cannot take the focus, which a button can.
+        // Fails only for elements that can't take focus, and a button always can.
         let _ = button.focus();
     }
 }

@@ -1,4 +1,4 @@
-//! Terminals: what was typed at nodes and answered, and a line to type the next command in.
+//! The terminal panel: each node's commands and responses, and a prompt for the next command.
 
 use netsplit_core::controls::{Msg, PlayerHandle};
 use netsplit_draw::describe::name;
@@ -10,15 +10,14 @@ use yew::prelude::*;
 /// Properties of [`Terminal`].
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// The player.
     pub player: PlayerHandle,
-    /// What stands on the screen.
+    /// The contents of the terminal.
     pub screen: TerminalScreen,
-    /// To the page.
+    /// Sends messages to the page.
     pub dispatch: Callback<Msg>,
 }
 
-/// What is typed at a node, as an input of the run.
+/// Parses a line typed at `node` into a message that either runs the command or shows the parse error.
 fn input(player: &PlayerHandle, node: NodeId, line: &str) -> Msg {
     let typed = CommandCall::parse(line, &player.get().world().commands());
     match typed {
@@ -27,7 +26,7 @@ fn input(player: &PlayerHandle, node: NodeId, line: &str) -> Msg {
     }
 }
 
-/// A node's screen, where the next line can be typed or chosen.
+/// A node's terminal, where the reader can type a command or pick an example.
 #[component]
 pub fn Terminal(props: &Props) -> Html {
     let field = use_node_ref();

@@ -1,4 +1,5 @@
-//! A tree that can be panned, enlarged and read: each thing's text, with its hash as one types.
+//! A block tree that can be panned and zoomed. A block's text can be edited, and its hash updates as the
+//! reader types.
 
 use netsplit_draw::class::class;
 use netsplit_draw::numbers::within;
@@ -10,19 +11,17 @@ use std::cell::Cell;
 use web_sys::{Element, HtmlTextAreaElement};
 use yew::prelude::*;
 
-/// How small and how large it can be made.
+/// The minimum and maximum zoom factors.
 const SCALES: (f64, f64) = (0.04, 1.6);
 
 /// Properties of [`BlockTreePanel`].
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// What it shows.
     pub tree: BlockTree,
-    /// The nodes' names.
     pub names: Vec<String>,
 }
 
-/// The panel.
+/// Shows the block tree, and the text and hash of the selected block.
 #[component]
 pub fn BlockTreePanel(props: &Props) -> Html {
     let scroll = use_node_ref();
@@ -37,17 +36,17 @@ pub fn BlockTreePanel(props: &Props) -> Html {
     let shown = place.or(newest);
     {
         let (scroll, reach) = (scroll.clone(), shown.map(|shown| span(&props.tree, shown, *scale)));
-        // The one whose text is shown comes into sight.
+        // Scroll the selected block into view.
         use_effect_with(reach, move |reach| {
             let (Some(scroll), Some((left, right))) = (scroll.cast::<Element>(), *reach) else { return };
             let seen = f64::from(scroll.scroll_left());
             if left < seen || right > seen + f64::from(scroll.client_width()) {
-                // With the one before it; what is beyond the end, the browser leaves out.
+                // Include the preceding block too. The browser clamps the scroll position to the valid range.
                 scroll.set_scroll_left((2.0 * left - right) as i32);
             }
         });
     }
-    // The newest one is shown as long as nobody picks another.
+    // Picking the newest block clears the selection, so that the panel follows new blocks again.
     let pick = {
         let newest = newest.map(|place| nodes[place].text.clone());
         let texts: Vec<String> = nodes.iter().map(|node| node.text.clone()).collect();
@@ -100,7 +99,7 @@ pub fn BlockTreePanel(props: &Props) -> Html {
     }
 }
 
-/// Drags what is scrolled with a mouse; fingers scroll by themselves.
+/// Returns pointer handlers for scrolling by mouse drag. Touch input already scrolls natively.
 #[hook]
 fn use_drag(scroll: &NodeRef) -> (Callback<PointerEvent>, Callback<PointerEvent>) {
     let held = use_memo((), |()| Cell::new(0_i32));
@@ -120,7 +119,7 @@ fn use_drag(scroll: &NodeRef) -> (Callback<PointerEvent>, Callback<PointerEvent>
     (down, drag)
 }
 
-/// What a thing says, to be changed, and the hash of that.
+/// Renders a block's text as an editable field, together with its hash.
 fn text(
     node: &BlockTreeNode,
     typed: &UseStateHandle<Option<String>>,

@@ -1,4 +1,4 @@
-//! A trace as a waterfall: a bar for each piece of work, under the one that it is part of.
+//! Draws a trace as a waterfall chart: one bar per span, nested under its parent span.
 
 use crate::platform::save_text;
 use netsplit_core::controls::{Msg, Selection};
@@ -9,38 +9,35 @@ use netsplit_sim::{FormattedMs, Micros, NodeId, SpanWaterfall, WaterfallBar};
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 
-/// The width that it is drawn for in its tab, px.
+/// The chart's nominal width inside its tab, in pixels.
 const WIDTH: f64 = 380.0;
-/// About the width of a letter of a name, px.
+/// The approximate width of one character in a node name, in pixels.
 const LETTER: f64 = 7.1;
-/// The least room for the names, px.
+/// The minimum width of the name column, in pixels.
 const NAMES: f64 = 108.0;
-/// A row's height where there is room for it, px.
+/// The preferred row height, in pixels. Rows shrink if space is tight.
 const ROW: f64 = 22.0;
-/// By so much a name is moved to the right for each level, px.
+/// The indentation per nesting level, in pixels.
 const INDENT: f64 = 9.0;
-/// Room that a time needs behind its bar, px.
+/// The space reserved for the duration label after a bar, in pixels.
 const TIME: f64 = 52.0;
 
-/// What it is drawn from.
 #[derive(Properties, PartialEq)]
 pub struct WaterfallProps {
-    /// What it shows.
     pub waterfall: SpanWaterfall,
-    /// The nodes' names.
     pub names: Vec<String>,
-    /// To the page.
+    /// Sends messages to the page.
     pub dispatch: Callback<Msg>,
 }
 
-/// The panel.
+/// Shows the waterfall chart, with a download button if the lab provides a file.
 #[component]
 pub fn WaterfallPanel(props: &WaterfallProps) -> Html {
     let title = tr(props.waterfall.title);
     let save = props.waterfall.file.clone().map(|file| {
         let words = tr(file.button);
         let onclick = Callback::from(move |_: MouseEvent| {
-            // A browser that refuses says so itself.
+            // If the browser blocks the download, it shows its own message.
             let _ = save_text(&file.name, file.kind, &file.text);
         });
         html! { <button class="btn" {onclick}>{ words }</button> }
@@ -53,12 +50,12 @@ pub fn WaterfallPanel(props: &WaterfallProps) -> Html {
     }
 }
 
-/// Selects the node of a bar that is pressed.
+/// Returns a callback that selects the node whose bar was clicked.
 pub fn select_node(dispatch: &Callback<Msg>) -> Callback<NodeId> {
     dispatch.reform(|node| Msg::Select(Some(Selection::Node(node))))
 }
 
-/// The bars alone: this wide and at most this high, px.
+/// Renders just the chart, `width` pixels wide and at most `room` pixels high.
 pub fn waterfall_view(
     waterfall: &SpanWaterfall,
     names: &[String],

@@ -1,29 +1,29 @@
-//! The reader's code, kept in the browser. Editing an example, a link or a file starts a draft of its own, so nothing
-//! that they open can overwrite earlier work.
+//! Stores the reader's code in the browser. Editing an example, a link or a file starts a new draft, so
+//! opening code never overwrites earlier work.
 
 use crate::platform;
 use netsplit_core::scenario::playground::code_parameter;
 use netsplit_playground::Program;
 
-/// The numbers of all drafts, the most recently edited first.
+/// The storage key for the list of draft numbers, most recently edited first.
 const INDEX: &str = "netsplit.playground";
-/// The number of the draft that this tab shows, so that reloading continues it.
+/// The session storage key for the number of this tab's open draft, so that a reload resumes the draft.
 const OPEN: &str = "netsplit.playground.open";
 
 #[derive(Clone, PartialEq)]
 pub struct Draft {
-    /// `None` until it has been edited.
+    /// `None` until the draft has been edited.
     pub number: Option<u32>,
     pub title: String,
-    /// The id of its exercise, or nothing.
+    /// The id of the exercise that this draft solves, or an empty string.
     pub exercise: String,
-    /// The last version that could be loaded.
+    /// The most recent version of the code that loaded successfully.
     pub running: String,
-    /// What is in the editor.
+    /// The editor's current contents.
     pub text: String,
-    /// When it was last saved, for the reader.
+    /// The time of the last save, formatted for display.
     pub date: String,
-    /// What this tab last read from the storage or wrote to it.
+    /// The serialised draft as this tab last read or wrote it. Used to detect changes by other tabs.
     stored: Option<String>,
 }
 
@@ -35,7 +35,7 @@ fn numbers() -> Vec<u32> {
     platform::stored(INDEX).unwrap_or_default().split(' ').filter_map(|number| number.parse().ok()).collect()
 }
 
-/// Writes the index without a draft, or with it in front.
+/// Moves a draft to the front of the index, or removes it if `is_kept` is false.
 fn reindex(number: u32, is_kept: bool) {
     let all =
         is_kept.then_some(number).into_iter().chain(numbers().into_iter().filter(|other| *other != number));
@@ -57,7 +57,7 @@ fn read(number: u32) -> Option<Draft> {
     })
 }
 
-/// All drafts, the most recently edited first.
+/// Returns all drafts, most recently edited first.
 pub fn all() -> Vec<Draft> {
     numbers().into_iter().filter_map(read).collect()
 }
@@ -68,7 +68,7 @@ pub fn delete(number: u32) {
 }
 
 impl Draft {
-    /// The draft that this tab has open if it runs this program, and otherwise a new one.
+    /// Returns this tab's open draft if it matches `program`, or a new draft otherwise.
     pub fn of(program: &Program) -> Self {
         let exercise = program.exercise.map_or("", |exercise| exercise.id).to_owned();
         let open = platform::kept(OPEN).and_then(|number| read(number.parse().ok()?));
@@ -88,9 +88,10 @@ impl Draft {
         )
     }
 
-    /// Stores it; false if the browser refuses.
+    /// Saves the draft. Returns `false` if the browser refuses to store it.
     pub fn save(&mut self) -> bool {
-        // If another tab has changed this draft meanwhile, both versions are kept.
+        // If another tab has changed this draft in the meantime, save under a new number to keep both
+        // versions.
         self.number.take_if(|number| platform::stored(&key(*number)) != self.stored);
         let number =
             *self.number.get_or_insert_with(|| numbers().into_iter().max().map_or(1, |last| last + 1));
@@ -106,14 +107,14 @@ impl Draft {
     }
 }
 
-/// The query that opens some code, as a solution to an exercise if `exercise` isn't empty.
+/// Returns the query string that opens `source`, as a solution to `exercise` unless `exercise` is empty.
 pub fn query_for(source: &str, exercise: &str) -> String {
     let code = code_parameter(source);
     if exercise.is_empty() { code } else { format!("exercise={exercise}&{code}") }
 }
 
-/// An empty query opens the latest draft, `draft=3` a particular one, and `exercise=…` the latest for that exercise.
-/// Any other query stays as it is.
+/// Resolves a query to a saved draft. An empty query opens the latest draft, `draft=3` a particular draft,
+/// and `exercise=…` the latest draft for that exercise. Any other query is returned unchanged.
 pub fn restore(query: &str) -> String {
     let is_wanted = |draft: &Draft| match query.split_once('=') {
         None => true,

@@ -1,4 +1,4 @@
-//! The element `<netsplit-editor>` (`static/playground/editor.js`).
+//! A wrapper for the `<netsplit-editor>` custom element (`static/playground/editor.js`).
 
 use super::reference::MEMBERS;
 use js_sys::{Function, Reflect};
@@ -7,11 +7,11 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{CustomEvent, Element};
 use yew::Callback;
 
-/// What is highlighted in the code. Lines count from 1, and 0 means none.
+/// The lines to highlight in the editor. Line numbers start at 1, and 0 means no line.
 #[derive(Clone, Copy, Default, PartialEq)]
 pub struct Marks {
     pub mistake: u32,
-    /// The first line of the handler that ran, and how many it has.
+    /// The first line and the line count of the handler that ran.
     pub handler: (u32, u32),
 }
 
@@ -22,7 +22,7 @@ pub struct Editor {
 }
 
 impl Editor {
-    /// Fills the element. `edited` gets the whole text after every change.
+    /// Opens an editor on `text` in `element`. `edited` is called with the full text after every change.
     pub fn open(element: Element, text: &str, edited: Callback<String>) -> Self {
         let edits = gloo_events::EventListener::new(&element, "edit", move |event| {
             edited.emit(event.unchecked_ref::<CustomEvent>().detail().as_string().unwrap_or_default());
@@ -34,14 +34,15 @@ impl Editor {
         editor
     }
 
-    /// Shows these marks. After an edit, pass `is_stale`: the old ones have moved with the text.
+    /// Highlights the lines in `marks`. Set `is_stale` after an edit, because the old highlights have moved
+    /// with the text.
     pub fn mark(&mut self, marks: Marks, is_stale: bool) {
         if std::mem::replace(&mut self.marks, marks) != marks || is_stale {
             self.call("mark", &[marks.mistake, marks.handler.0, marks.handler.1].map(JsValue::from));
         }
     }
 
-    /// Puts the cursor on a line, and the focus in the editor.
+    /// Moves the cursor to `line` and focuses the editor.
     pub fn go_to_line(&self, line: u32) {
         self.call("goToLine", &[line.into(), JsValue::NULL, JsValue::NULL]);
     }

@@ -1,4 +1,4 @@
-//! The event whose handler is highlighted, with its node's state before and after.
+//! Shows the event whose handler is highlighted, with the node's state before and after the event.
 
 use netsplit_core::controls::Selection;
 use netsplit_core::player::Player;
@@ -8,7 +8,8 @@ use netsplit_sim::{DeliveryStatus, EventKind, NodeId, Value};
 use netsplit_text::t;
 use yew::prelude::*;
 
-/// The selected event, or the one that received the selected message; otherwise the latest, while the run is paused.
+/// Returns the selected event, or the event that received the selected message. Falls back to the latest
+/// event while the run is paused.
 pub fn shown_event(player: &Player, selection: Option<Selection>) -> Option<u64> {
     let selected = match selection {
         Some(Selection::Event(event)) => Some(event),
@@ -22,7 +23,7 @@ pub fn shown_event(player: &Player, selection: Option<Selection>) -> Option<u64>
     selected.filter(|event| *event <= player.recording_end().events).or(latest)
 }
 
-/// A node's own fields after an event, without the clocks that the simulator adds.
+/// Returns a node's own fields after an event, excluding the clocks that the simulator adds.
 fn fields_after(player: &Player, event: u64, node: NodeId) -> Vec<(&'static str, String)> {
     let fields = player.world_after_event(event).map(|world| world.inspect_node(node).fields);
     let own = fields.into_iter().flatten().filter_map(|field| match field.value {

@@ -1,4 +1,4 @@
-//! The playground: the code beside a lab that runs it. No other page loads any of this.
+//! The playground: a code editor next to a lab that runs the code. Other pages don't load this module.
 
 mod drafts;
 mod editor;
@@ -18,18 +18,19 @@ use netsplit_text::t;
 use workbench::Workbench;
 use yew::prelude::*;
 
-/// The editor and what stands around it.
+/// The lazily loaded editor and its surrounding controls.
 pub static WORKBENCH: Lazy<fn(&WorkbenchProps) -> Html> =
     lazy!(playground_editor: fn(&WorkbenchProps) -> Html = |props| html! { <Workbench ..props.clone() /> });
 
-/// Turns the query of `#/playground` into one that opens the reader's saved code, if it asks for that.
+/// Rewrites a `#/playground` query that refers to a saved draft so that it contains the draft's code.
 pub static RESTORE_DRAFT: Lazy<fn(&str) -> String> =
     lazy!(playground_editor: fn(&str) -> String = drafts::restore);
 
-/// Turns a query that names a file or an example into one with that file's code, or says why it can't.
+/// Rewrites a query that names a file or an example so that it contains the code itself, or returns an error
+/// message.
 pub type FetchCode = fn(String) -> LoadFuture<Result<String, String>>;
 
-/// Embeds need this too, so it doesn't come with the editor.
+/// Loaded separately from the editor, because embeds need to fetch code too.
 pub static FETCH_CODE: Lazy<FetchCode> =
     lazy!(playground: FetchCode = |query| Box::pin(async { Ok(fetch_code(query).await) }));
 
@@ -66,7 +67,7 @@ async fn fetch_code(query: String) -> Result<String, String> {
 /// Loads the editor and the page's style sheet.
 ///
 /// # Errors
-/// When one of them doesn't arrive.
+/// Fails if either can't be downloaded.
 pub async fn load_editor() -> Result<(), LoadError> {
     let (styles, script) = (
         platform::load_style_sheet("playground/playground.css"),
@@ -76,7 +77,7 @@ pub async fn load_editor() -> Result<(), LoadError> {
     WORKBENCH.load().await.map(drop)
 }
 
-/// A text whose words in backticks are code.
+/// Renders `text`, formatting the spans between backticks as code.
 fn text_with_code_view(text: &str) -> Html {
     let piece = |(index, piece): (usize, &str)| {
         if index % 2 == 1 {

@@ -1,10 +1,10 @@
-//! The language in brief, for the page's help and the editor's completions.
+//! A short API reference for the playground, used by the help menu and the editor's completions.
 
 use super::text_with_code_view;
 use netsplit_text::{msg, t, tr};
 use yew::prelude::*;
 
-/// An example of each export, and what it's for.
+/// An example and a description of each export.
 const EXPORTS: [(&str, &str); 10] = [
     (
         "export const nodes = 3;",

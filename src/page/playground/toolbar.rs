@@ -25,7 +25,7 @@ pub enum Menu {
     Reference,
 }
 
-/// What the toolbar asks of the workbench.
+/// A request from the toolbar to the workbench.
 #[derive(Clone, Copy)]
 pub enum Action {
     /// Opens a menu, or closes it if it's open.
@@ -70,7 +70,8 @@ pub fn toolbar_view(
     }
 }
 
-/// On a phone this button stands below the code, because the toolbar is full.
+/// Renders the button that starts a search. On a phone it appears below the code, because the toolbar is
+/// full.
 pub fn search_button_view(class: &'static str, draft: &Draft, act: &Callback<Action>) -> Html {
     let onclick = act.reform(|_| Action::Search);
     html! { <button type="button" {class} {onclick} disabled={draft.text != draft.running}>{ t!("Try to break it") }</button> }
@@ -130,7 +131,7 @@ fn my_code_view(current: &Draft, act: &Callback<Action>, dispatch: &Callback<Msg
     }
 }
 
-/// Opens the file that was chosen. During an exercise, it counts as a solution.
+/// Opens the file that the reader chose. During an exercise, the file is treated as a solution.
 async fn open_file(event: Event, exercise: String, dispatch: Callback<Msg>) {
     let field = event.target_unchecked_into::<HtmlInputElement>();
     let Some(file) = field.files().and_then(|files| files.get(0)) else { return };

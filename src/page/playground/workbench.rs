@@ -1,4 +1,4 @@
-//! The code beside the stage. Every edit replays the run with the new code.
+//! The workbench: the code editor beside the stage. Every edit replays the run with the new code.
 
 use super::drafts::{self, Draft};
 use super::editor::{Editor, Marks};
@@ -19,7 +19,7 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The pause in typing after which the code is run, ms.
+/// How long typing must pause before the code is run, in ms.
 const TYPING_PAUSE_MS: u32 = 150;
 
 /// Properties of the workbench.
@@ -27,9 +27,8 @@ const TYPING_PAUSE_MS: u32 = 150;
 pub struct WorkbenchProps {
     /// The player of a lab that runs a program.
     pub player: PlayerHandle,
-    /// What is selected.
     pub selection: Option<Selection>,
-    /// To the page.
+    /// Sends messages to the page.
     pub dispatch: Callback<Msg>,
 }
 
@@ -45,7 +44,8 @@ pub struct Workbench {
     draft: Draft,
     /// `None` until there is something to save.
     is_saved: Option<bool>,
-    /// Why the text in the editor can't be loaded. The last version that could goes on running meanwhile.
+    /// The error that prevents the editor's text from loading. The last working version keeps running in the
+    /// meantime.
     load_mistake: Option<&'static Mistake>,
     replayer: EditReplayer,
     /// How many branches and actions the run had when the last edit was replayed.
@@ -58,7 +58,7 @@ pub struct Workbench {
     _closers: [Listener; 2],
 }
 
-/// It changes when the reader acts or starts another run.
+/// A run's number of branches and inputs. It changes when the reader acts or starts another run.
 type RunSize = (usize, usize);
 
 fn run_size(ctx: &Context<Workbench>) -> RunSize {
@@ -105,7 +105,7 @@ impl Component for Workbench {
     fn update(&mut self, ctx: &Context<Self>, event: Event) -> bool {
         match event {
             Event::Edited(text) => {
-                // Saved before it runs, whatever running it does to the page.
+                // Save before running, so that the edit survives even if the code breaks the page.
                 self.draft.text = text;
                 self.is_saved = Some(self.draft.save());
                 let link = ctx.link().clone();
@@ -151,7 +151,7 @@ impl Component for Workbench {
             mistake: self.mistake(ctx).map_or(0, |(line, _)| line),
             handler: handler.map_or((0, 0), |handler| (handler.line, handler.line_count)),
         };
-        // Until the edit has run, the lines are those of the old text.
+        // Until the edit has run, the line numbers still refer to the old text.
         if let (Some(editor), None) = (&mut self.editor, &self.pause) {
             editor.mark(marks, std::mem::take(&mut self.are_marks_stale));
         }
@@ -184,7 +184,8 @@ impl Component for Workbench {
                 }
                 <netsplit-editor ref={self.element.clone()}></netsplit-editor>
                 <div role="status">{ for remark.map(|(class, (line, text))| self.remark_view(ctx, class, line, &text)) }</div>
-                // Always one child here: otherwise Yew would match the siblings wrongly, and replace the editor.
+                // Always render exactly one child here. Otherwise Yew would mismatch the siblings and replace
+                // the editor.
                 { event.unwrap_or_default() }
                 { self.status_view(ctx) }
             </section>
@@ -192,7 +193,7 @@ impl Component for Workbench {
     }
 }
 
-/// Escape closes a menu, and so does pressing anywhere else.
+/// Returns whether `event` should close the open menu: Escape, or a press outside the menus.
 fn closes_menu(event: &web_sys::Event) -> bool {
     if let Some(key) = event.dyn_ref::<KeyboardEvent>() {
         return key.key() == "Escape";
@@ -202,7 +203,7 @@ fn closes_menu(event: &web_sys::Event) -> bool {
 }
 
 impl Workbench {
-    /// Replays the run with the text in the editor, if that can be loaded.
+    /// Replays the run with the editor's code, provided that the code loads.
     fn run_draft(&mut self, ctx: &Context<Self>) {
         (self.pause, self.are_marks_stale) = (None, true);
         let WorkbenchProps { player, dispatch, .. } = ctx.props();
@@ -221,7 +222,8 @@ impl Workbench {
         dispatch.emit(replayed.map_or_else(|why| Msg::ShowError(format!("{why}.")), |()| Msg::CodeChanged));
     }
 
-    /// The line and the explanation of what keeps the code from loading, or else of what has stopped the run.
+    /// Returns the line and explanation of the load error or, if there is none, of the error that halted the
+    /// run.
     fn mistake(&self, ctx: &Context<Self>) -> Option<(u32, String)> {
         let loading = self.load_mistake.map(|mistake| (mistake.line, mistake.explanation()));
         loading.or_else(|| Mistake::halting(ctx.props().player.get().world()))

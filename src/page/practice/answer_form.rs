@@ -1,4 +1,5 @@
-//! The controls with which a part is answered. Whatever can be done in a figure can also be done here, with keys or a screen reader.
+//! The controls for answering one part of an exercise. They offer keyboard and screen reader access to
+//! everything that can be done in a figure.
 
 use netsplit_draw::class::class;
 use netsplit_draw::practice::drag_label;
@@ -11,19 +12,20 @@ use yew::prelude::*;
 pub enum Edit {
     Toggle(u32),
     ToggleNone,
-    /// A click on the thing with this name in a figure.
+    /// A click on the figure element with this name.
     Click(String),
-    /// New text in the box with this index.
+    /// New text in the input field with this index.
     Type(usize, String),
     DragTo(i64),
 }
 
-/// The id of the control for the option or number with this index.
+/// Returns the element id of the control for the option or number at `index`.
 pub fn control_id(index: usize) -> String {
     format!("answer-{index}")
 }
 
-/// How to answer. `is_in_figure` says whether the options can be clicked in a figure.
+/// Returns instructions for answering, if any are needed. `is_in_figure` is true if the options can be
+/// clicked in a figure.
 pub fn hint(form: &Form, level: Level, is_in_figure: bool) -> Option<String> {
     Some(match form {
         Form::Numbers { .. } => return None,
@@ -46,7 +48,7 @@ pub fn hint(form: &Form, level: Level, is_in_figure: bool) -> Option<String> {
     })
 }
 
-/// `wrong` has, for each box, the number that was marked wrong there.
+/// Renders the answer controls. `wrong` holds, for each number field, the value that was marked wrong.
 pub fn controls_view(
     form: &Form,
     level: Level,
@@ -110,7 +112,7 @@ fn choices(form: &Form, level: Level, draft: &Draft, edit: &Callback<Edit>) -> H
     (0..).zip(options).map(option).chain(none).collect()
 }
 
-/// The items that have been placed, in their order, above those that haven't.
+/// Renders an ordering question: the placed items in order, followed by the remaining items.
 fn order(items: &[String], draft: &Draft, edit: &Callback<Edit>) -> Html {
     let waiting = (0..items.len() as u32).filter(|item| !draft.answer.contains(item));
     let item = |(place, item): (usize, u32)| {

@@ -1,4 +1,4 @@
-//! The page of one exercise.
+//! The page for a single exercise.
 
 use super::answer_form::{Edit, control_id};
 use super::figures::{InteractiveFigure, PHONE, figures_with_work};
@@ -15,15 +15,15 @@ use netsplit_practice::{Address, Attempt, Draft, Figure, Form, Level, Selection,
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 
-/// The id of what is shown once all parts are finished.
+/// The id of the element that appears once all parts are finished.
 const END: &str = "exercise-end";
 
-/// What decides which exercise comes next.
+/// Determines which exercise comes next.
 #[derive(Clone, PartialEq)]
 pub enum Sequence {
-    /// The reader's results do, among these kinds.
+    /// The next exercise is chosen from these kinds, based on the reader's results.
     Adaptive(Selection),
-    /// A teacher's worksheet does.
+    /// The exercises follow a teacher's worksheet.
     Worksheet { plan: Plan, tasks: Vec<Task>, index: usize },
 }
 
@@ -59,7 +59,7 @@ pub struct ExercisePage {
     draft: Draft,
     complaint: Option<String>,
     progress: Progress,
-    /// The id of what gets the focus once it's drawn.
+    /// The id of the element to focus after the next render.
     to_focus: Option<String>,
     _resize: Option<platform::Listener>,
 }
@@ -77,7 +77,7 @@ impl Component for ExercisePage {
         ExercisePage {
             task,
             draft: resumed_draft(&attempt),
-            // A reader who comes back from a run carries on where they were.
+            // When the reader returns from watching a run, put the focus back where they left off.
             to_focus: attempt.is_started().then(|| attempt.current().map_or(END, |_| CURRENT).to_owned()),
             attempt,
             complaint: None,
@@ -156,7 +156,7 @@ impl Component for ExercisePage {
     }
 }
 
-/// An empty draft for the current part, or the wrong answer last given to it.
+/// Returns a draft for the current part, prefilled with the last wrong answer if there is one.
 fn resumed_draft(attempt: &Attempt) -> Draft {
     let Some(part) = attempt.current() else { return Draft::default() };
     let mut draft = Draft::new(&part.form, &attempt.exercise().figures);
@@ -173,7 +173,7 @@ impl ExercisePage {
             Edit::Toggle(option) => {
                 self.draft.toggle(form, option);
                 if let Form::Order(items) = form {
-                    // The item has moved, and the next one to place is the first of those left.
+                    // The toggled item has moved, so focus the first item that hasn't been placed yet.
                     let left = (0..items.len()).find(|item| !self.draft.answer.contains(&(*item as u32)));
                     self.to_focus = Some(control_id(left.unwrap_or(option as usize)));
                 }
@@ -195,7 +195,8 @@ impl ExercisePage {
             self.draft = resumed_draft(&self.attempt);
             self.to_focus = Some(match self.attempt.current() {
                 None => END.to_owned(),
-                // On a touch screen, the keyboard would cover the verdict.
+                // Don't focus an input on a touch screen, because the on-screen keyboard would cover the
+                // verdict.
                 Some(_) if platform::media("(pointer: coarse)") => CURRENT.to_owned(),
                 Some(_) => control_id(0),
             });

@@ -1,4 +1,4 @@
-//! An exercise's figures, with the reader's work drawn in, and what pointing at them does.
+//! Draws an exercise's figures with the reader's answers, and handles clicks and drags on the figures.
 
 use super::answer_form::Edit;
 use crate::platform;
@@ -8,17 +8,17 @@ use netsplit_text::t;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// Screens on which figures are laid out for [`NARROW`] px.
+/// The media query for screens on which figures are laid out [`NARROW`] pixels wide.
 pub const PHONE: &str = "(max-width: 640px)";
 
-/// The figures as the answers so far leave them.
+/// Returns the exercise's figures and marks, updated with the answers given so far.
 pub fn figures_with_work(attempt: &Attempt, draft: &Draft) -> (Vec<Figure>, Marks) {
     let (mut figures, mut marks) = (attempt.exercise().figures.clone(), Marks::default());
     let count = attempt.reached().count();
     for (index, (part, state)) in attempt.reached().enumerate() {
         let answer = state.right_answer().unwrap_or(&draft.answer);
         let is_latest = index + 1 == count;
-        // Later parts are about the figure as it was printed.
+        // Later parts refer to the original figure, so don't apply drags from earlier parts.
         if is_latest || !matches!(part.form, Form::Drag(_)) {
             for figure in &mut figures {
                 figure.show_answer(&part.form, answer);
@@ -46,7 +46,8 @@ pub fn figures_with_work(attempt: &Attempt, draft: &Draft) -> (Vec<Figure>, Mark
     (figures, marks)
 }
 
-/// Numbers are written beside the things they belong to: each at the thing it's labelled with, or all as a vector at the one in focus.
+/// Returns the typed numbers as notes for a figure. Each number goes beside the element that its label names,
+/// or all the numbers form a vector beside the focused element.
 fn written_numbers(part: &Part, typed: &[String]) -> Vec<(String, String)> {
     let Form::Numbers { labels, .. } = &part.form else { return Vec::new() };
     let entry = |text: &String| {
@@ -59,7 +60,8 @@ fn written_numbers(part: &Part, typed: &[String]) -> Vec<(String, String)> {
     }
 }
 
-/// The words of a text that could be names in a figure. Names such as `n2` and `B3` have a letter and a digit, unlike any word or number.
+/// Returns the words in `text` that could name figure elements. Unlike ordinary words and numbers, names such
+/// as `n2` and `B3` contain both a letter and a digit.
 fn names_in(text: &str) -> impl Iterator<Item = String> {
     let is_name =
         |word: &&str| word.starts_with(char::is_alphabetic) && word.contains(|c: char| c.is_ascii_digit());
@@ -83,12 +85,12 @@ pub struct Props {
     pub edit: Callback<Edit>,
 }
 
-/// A figure in which things can be clicked and dragged.
+/// A figure whose elements can be clicked and dragged.
 #[component]
 pub fn InteractiveFigure(Props { figure, marks, edit }: &Props) -> Html {
     let width = if platform::media(PHONE) { NARROW } else { WIDE };
     let frame = use_node_ref();
-    // While something is dragged: how far its handle is from the pointer.
+    // During a drag, the offset from the pointer to the dragged element's handle.
     let grab = use_mut_ref(|| None::<f64>);
     let pointed_at = {
         let (frame, figure) = (frame.clone(), figure.clone());
@@ -126,7 +128,7 @@ pub fn InteractiveFigure(Props { figure, marks, edit }: &Props) -> Html {
     let is_table = matches!(figure, Figure::Table(_));
     html! {
         <figure>
-            // A wide table scrolls, which takes the focus for those who use keys.
+            // A wide table scrolls, so it must be focusable for keyboard users.
             <div ref={frame} class="figure-frame" tabindex={is_table.then_some("0")} onclick={move |event| _ = onclick.emit(event)}
                 {onpointerdown} {onpointermove} onpointerup={release.clone()} onpointercancel={release}>
                 { figure_view(figure, marks, width) }
@@ -141,7 +143,7 @@ pub fn InteractiveFigure(Props { figure, marks, edit }: &Props) -> Html {
     }
 }
 
-/// The name of the thing that an event happened on.
+/// Returns the name of the figure element that `event` targets.
 fn name_under(event: &MouseEvent) -> Option<String> {
     event.target_dyn_into::<Element>()?.closest("[data-name]").ok()??.get_attribute("data-name")
 }

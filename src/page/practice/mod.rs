@@ -1,4 +1,4 @@
-//! The practice pages: an overview of the kinds, and one exercise at a time.
+//! The practice pages: an overview of the kinds of exercise, and a page for each exercise.
 
 mod answer_form;
 mod exercise;
@@ -19,17 +19,17 @@ use overview::Overview;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Draws the page of a route.
+/// Renders the page for a route.
 type Draw = fn(u32, &Rc<Route>) -> Html;
 
-/// Loads what a practice address needs.
+/// Parses a practice address and loads the resources that it needs.
 pub static PREPARE_PRACTICE: Lazy<Prepare> = lazy!(practice: Prepare = |rest| Box::pin(async move {
     let address = Address::parse(&rest);
     load_resources(&address.as_ref().map(Address::labs).unwrap_or_default()).await?;
     Ok(address.err().map(|why| why.to_string()))
 }));
 
-/// The page of a practice address.
+/// The lazily loaded renderer for practice pages.
 pub static PRACTICE: Lazy<Draw> = lazy!(practice: Draw = |key, route| {
     let Route::Practice(rest) = &**route else { return Html::default() };
     Address::parse(rest).ok().and_then(|address| page(key, address)).unwrap_or_default()

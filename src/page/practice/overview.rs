@@ -1,4 +1,4 @@
-//! The kinds of exercise, with the reader's results and what to do next.
+//! The practice overview: the kinds of exercise, the reader's results and a suggested next exercise.
 
 use super::storage;
 use crate::page::header::page_header;
@@ -33,7 +33,8 @@ pub fn Overview(props: &Props) -> Html {
             </section>
         }
     };
-    // Those that a link has chosen come first, but cards don't move when they are ticked.
+    // Kinds selected by the link come first. The order uses the initial selection, so cards don't move when
+    // ticked.
     let others = kinds::ALL.iter().filter(|kind| !props.among.contains(kind));
     let start = if progress.is_empty() { t!("Start practising") } else { t!("Keep practising") };
     let reset = {
@@ -72,7 +73,7 @@ pub fn Overview(props: &Props) -> Html {
 }
 
 fn level_view(kind: &'static Kind, level: Level, progress: &Progress, among: &Selection) -> Html {
-    // A kind that isn't among those chosen is practised by itself.
+    // A kind outside the current selection is practised on its own.
     let among = if among.is_empty() || among.contains(&kind) { among.clone() } else { vec![kind] };
     let is_mastered = progress.is_mastered(kind, level);
     html! {
@@ -88,7 +89,7 @@ fn level_view(kind: &'static Kind, level: Level, progress: &Progress, among: &Se
     }
 }
 
-/// A tick or a cross for each result.
+/// Renders a tick or a cross for each result.
 pub fn results_view(results: &[bool]) -> Html {
     let result = |is_solved: &bool| {
         let (class, mark, word) =
@@ -98,7 +99,7 @@ pub fn results_view(results: &[bool]) -> Html {
     html! { if !results.is_empty() { <span class="results">{ for results.iter().map(result) }</span> } }
 }
 
-/// A button that leads to the exercise which should come next, and the reason for it.
+/// Renders a link to the suggested next exercise, and the reason for the suggestion.
 pub fn suggestion_view(progress: &Progress, among: &Selection, label: &'static str) -> Html {
     let Suggestion { kind, level, reason } = progress.suggestion(among);
     let address = Address::Exercise { kind, level, seed: None, among: among.clone() };
@@ -116,7 +117,7 @@ struct ResetProps {
     reset: Callback<()>,
 }
 
-/// Asks once more before the results are deleted.
+/// A button that deletes the reader's results after asking for confirmation.
 #[component]
 fn ResetButton(props: &ResetProps) -> Html {
     let is_asking = use_state(|| false);

@@ -1,4 +1,4 @@
-//! The parts of an exercise: the question, the controls or the answer given, and the verdict.
+//! Renders the parts of an exercise: the question, the controls or the submitted answer, and the verdict.
 
 use super::answer_form::{Edit, controls_view, hint};
 use netsplit_core::scenario::ExerciseVisit;
@@ -8,25 +8,25 @@ use netsplit_practice::{Draft, Level, Part, PartState};
 use netsplit_text::t;
 use yew::prelude::*;
 
-/// The id of the part that is being answered.
+/// The element id of the part being answered.
 pub const CURRENT: &str = "current-part";
 
-/// What the current part needs besides its question.
+/// The state and callbacks needed to answer the current part.
 pub struct Editor<'a> {
     pub level: Level,
     pub draft: &'a Draft,
-    /// What was missing when the reader last pressed *Check*.
+    /// The validation message shown if the answer was incomplete when the reader last pressed *Check*.
     pub complaint: Option<&'a str>,
-    /// Whether its options can be clicked in a figure.
+    /// Whether the part's options can be clicked in a figure.
     pub is_in_figure: bool,
-    /// What links to runs tell their pages.
+    /// The exercise details that are added to links to runs.
     pub visit: ExerciseVisit,
     pub edit: Callback<Edit>,
     pub check: Callback<SubmitEvent>,
     pub reveal: Callback<MouseEvent>,
 }
 
-/// A part that has been reached. `is_recent` says whether its verdict is still news.
+/// Renders a part that the reader has reached. Its verdict is shown only if `is_recent` is true.
 pub fn part_view(index: usize, part: &Part, state: &PartState, is_recent: bool, editor: &Editor) -> Html {
     let (answer, heading) = (state.right_answer(), format!("part-{index}"));
     let standing = match (answer, &state.latest) {

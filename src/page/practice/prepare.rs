@@ -1,17 +1,18 @@
-//! Loading what exercises need, which no other page downloads.
+//! Loads the resources that only exercises need.
 
 use crate::platform;
 use netsplit_core::lazy::{LoadError, LoadFuture};
 use netsplit_core::{labs, languages};
 use std::task::Poll;
 
-/// Loads what the rest of an address needs. If the address is wrong, says why.
+/// Loads the resources for the given remainder of an address. Resolves to an error message if the address is
+/// invalid.
 pub type Prepare = fn(String) -> LoadFuture<Option<String>>;
 
-/// Loads the style sheet, the texts and these labs, all at the same time.
+/// Loads the style sheet, the translations and the labs in `ids` concurrently.
 ///
 /// # Errors
-/// When one of them doesn't arrive.
+/// Fails if any of them can't be downloaded.
 pub async fn load_resources(ids: &[&'static str]) -> Result<(), LoadError> {
     let mut pending: Vec<LoadFuture<()>> = vec![
         Box::pin(async { platform::load_style_sheet("practice.css").await.ok_or(LoadError) }),

@@ -1,4 +1,5 @@
-//! What the browser remembers: results between visits, and answers while the tab is open, so that *Back* from a run finds them.
+//! Browser storage for practice. Results persist between visits. Answers last as long as the tab, so they
+//! survive going *Back* from a run.
 
 use crate::platform;
 use netsplit_practice::progress::Progress;
@@ -18,15 +19,15 @@ fn answers_key(task: Task) -> String {
     format!("{PROGRESS} {}", Address::from(task))
 }
 
-/// The exercise of a task, with the answers given to it in this tab.
+/// Returns the attempt at `task`, restoring any answers given in this tab.
 pub fn load_attempt(task: Task) -> Option<Attempt> {
     Some(Attempt::resume(task.exercise()?, &platform::kept(&answers_key(task)).unwrap_or_default()))
 }
 
-/// Saves an attempt, and returns the progress with its result.
+/// Saves an attempt and returns the updated progress.
 pub fn save_attempt(task: Task, attempt: &Attempt) -> Progress {
     platform::keep(&answers_key(task), Some(&attempt.saved()));
-    // Loaded again, because another tab may have added to it.
+    // Reload the progress, because another tab might have added results.
     let mut progress = load_progress();
     if let Some(is_solved) = attempt.is_solved() {
         progress.record(task, is_solved);

@@ -1,4 +1,5 @@
-//! The audience's side of a talk: tells the notes window how things stand, and hears what is to be done.
+//! The audience window's side of a talk: sends its status to the notes window and receives the speaker's
+//! actions.
 
 use crate::platform::{self, Channel, Listener};
 use netsplit_core::controls::presentation_messages::{
@@ -14,52 +15,54 @@ use netsplit_sim::{Frame, Health, Input, NodeId};
 use netsplit_text::{t, tr};
 use yew::Callback;
 
-/// Nodes told of by name; of more only how many.
+/// The maximum number of nodes listed in a status message. Any further nodes are only counted.
 const NODES_MAX: usize = 40;
 
-/// What comes from the notes window.
+/// An event received from the notes window.
 pub enum NotesEvent {
-    /// It is open.
+    /// The notes window is open.
     Open,
-    /// Something is to be done.
+    /// The speaker has requested an action.
     Do(SpeakerAction),
-    /// It was closed.
+    /// The notes window was closed.
     Closed,
 }
 
-/// What the audience's window says of itself, beside the run and the lesson.
+/// The state that the audience window reports in addition to the run and the lesson.
 pub struct AudienceWindowState<'a> {
-    /// The title over it.
+    /// The title shown above the run.
     pub title: &'a str,
-    /// Whether it is black.
+    /// Whether the screen is blacked out.
     pub black: bool,
     /// The node in the spotlight.
     pub spot: Option<NodeId>,
 }
 
-/// What the page of a lab knows of a talk. What does it is loaded when a talk begins.
+/// A lab page's connection to the notes window. The implementation is loaded lazily when a talk begins.
 pub trait NotesWindowConnection {
-    /// Tells how things stand, if that is not what was told last.
+    /// Sends the current status, unless it is unchanged since the last call.
     fn send_status(&mut self, player: &Player, lesson: Option<LessonStatus>, window: &AudienceWindowState);
-    /// Forgets what was told: whoever listens now has heard nothing.
+    /// Forgets the last status sent, so that a newly opened notes window receives it again.
     fn forget_last_status(&mut self);
-    /// Opens the notes window, or brings it to the front; says what to do where the browser does not let it.
+    /// Opens the notes window or brings it to the front. If the browser blocks the window, returns advice for
+    /// the speaker.
     fn open_notes_window(&self) -> Result<(), String>;
-    /// What an action asks of the page, if it can be done to this run.
+    /// Converts a speaker action into a page message, or returns `None` if the action doesn't apply to this
+    /// run.
     fn msg_for_speaker_action(&self, action: &SpeakerAction, player: &Player, lesson: bool) -> Option<Msg>;
 }
 
-/// Joins the talk of this name.
+/// Joins the talk with the given name.
 pub type ConnectToNotesWindow = fn(&str, Callback<NotesEvent>) -> Option<Box<dyn NotesWindowConnection>>;
 
-/// What joins a talk.
+/// The lazily loaded function that joins a talk.
 pub static TALK: Lazy<ConnectToNotesWindow> = lazy!(talk: ConnectToNotesWindow = join);
 
-/// Under this name this window keeps that of the talk that it is in: it goes on when the page shows something else, or is loaded
-/// anew.
+/// The session storage key for the name of this window's talk, so that the talk survives navigation and
+/// reloads.
 const KEPT: &str = "netsplit.talk";
 
-/// The name of the talk that this window is in.
+/// Returns the name of the talk that this window belongs to.
 pub fn current_presentation_id() -> Option<String> {
     platform::kept(KEPT)
 }
@@ -68,7 +71,7 @@ struct Audience {
     name: String,
     channel: Channel,
     told: Vec<u8>,
-    /// What the scene of this id says with this seed: it takes two runs to find out.
+    /// The cached scene id, seed and description. Computing the description takes two runs.
     scene: Option<(&'static str, u64, String)>,
     _leaving: Listener,
 }
@@ -94,7 +97,7 @@ fn join(name: &str, heard: Callback<NotesEvent>) -> Option<Box<dyn NotesWindowCo
 }
 
 impl Audience {
-    /// What to watch: the words beside the run, else what its scene says.
+    /// Returns the run's caption, or the scene's description if there is no caption.
     fn about(&mut self, player: &Player) -> String {
         let (own, Setup { lab, settings, seed, scene, .. }) =
             (caption_of_run(player), &player.current_branch().setup);
@@ -108,7 +111,7 @@ impl Audience {
     }
 }
 
-/// What a talk's channel is called.
+/// Returns the name of a talk's broadcast channel.
 pub(super) fn broadcast_channel_name(name: &str) -> String {
     format!("netsplit-talk-{name}")
 }
@@ -209,7 +212,7 @@ fn msg_for_action(action: &SpeakerAction, player: &Player, lesson: bool) -> Opti
     })
 }
 
-/// A cut between these nodes and all others, if there are any on both sides.
+/// Returns a message that partitions `apart` from the other nodes, or `None` if either side would be empty.
 fn cut(apart: &[NodeId], frame: &Frame) -> Option<Msg> {
     let others: Vec<NodeId> =
         frame.nodes.iter().map(|node| node.id).filter(|node| !apart.contains(node)).collect();

@@ -1,5 +1,5 @@
-//! A talk: the audience looks at one window, and the speaker at another on the same machine, with what to say, what comes
-//! next, and everything that is done with a talk in hand.
+//! Support for giving a talk. The audience sees one window, while a second window on the same machine shows
+//! the speaker their notes, the next step and the controls.
 
 mod audience;
 mod mode;

@@ -1,4 +1,4 @@
-//! A page that is shown to a room: large and without chrome, or black, with the notes window and the spotlight of a talk.
+//! Presenter mode: an enlarged page without chrome, with a blackout, a spotlight and a notes window.
 
 use super::{AudienceWindowState, ConnectToNotesWindow, NotesEvent, NotesWindowConnection, TALK};
 use crate::platform::{self, Listener};
@@ -13,22 +13,22 @@ use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-/// How a page is shown.
+/// The page's display mode.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Mode {
-    /// At a desk.
+    /// The normal view, for a single reader.
     Desk,
-    /// To a room: large, without chrome.
+    /// Presenter mode: enlarged and without chrome.
     Presenting,
-    /// To a room that is to look elsewhere.
+    /// Presenter mode with the screen blacked out.
     Black,
 }
 
-/// What a page knows of whom it is shown to.
+/// A page's presentation state.
 pub struct Presentation {
     mode: Mode,
     talk: Option<Box<dyn NotesWindowConnection>>,
-    /// Whether the notes window is there, as far as is known.
+    /// Whether the notes window was last known to be open.
     open: bool,
     /// The node in the spotlight.
     pub spot: Option<NodeId>,
@@ -37,10 +37,11 @@ pub struct Presentation {
     _hand: [Listener; 2],
 }
 
-/// Under this name this window keeps that it is shown to a room.
+/// The session storage key that records whether this window is in presenter mode.
 const KEPT: &str = "netsplit.shown";
 
-/// Marks the page while whoever speaks uses keys: a pointer that rests somewhere must not open what comes to lie under it.
+/// Sets `data-keyed` on the page while the speaker is using the keyboard, so that an idle pointer doesn't
+/// trigger hover effects on content that moves under it.
 fn track_keyboard_use() -> [Listener; 2] {
     let keyed = Rc::new(Cell::new(false));
     let mark = move |on: bool| {
@@ -64,8 +65,8 @@ fn track_keyboard_use() -> [Listener; 2] {
 }
 
 impl Presentation {
-    /// At a desk, or as the page before was shown when it was part of a talk. `heard` is told what the notes window says, `loaded` when
-    /// what a talk needs has come, or has not.
+    /// Starts in the normal view, unless the previous page was presenting a talk. `heard` receives events
+    /// from the notes window, and `loaded` receives the result of loading the code for talks.
     pub fn from_session_storage(
         heard: Callback<NotesEvent>,
         loaded: Callback<Result<ConnectToNotesWindow, LoadError>>,
@@ -87,23 +88,23 @@ impl Presentation {
         shown
     }
 
-    /// Loads what a talk needs.
+    /// Starts loading the code for talks.
     fn load(&self) {
         let loaded = self.loaded.clone();
         yew::platform::spawn_local(async move { loaded.emit(TALK.load().await) });
     }
 
-    /// Whether it is shown to a room.
+    /// Returns whether the page is in presenter mode.
     pub fn is_presenting(&self) -> bool {
         self.mode != Mode::Desk
     }
 
-    /// A number that changes with the notes button's text and with presenter mode.
+    /// Returns a key that changes whenever presenter mode or the notes button's label changes.
     pub fn memo_key(&self) -> u64 {
         u64::from(self.is_presenting()) << 2 | u64::from(self.talk.is_some()) << 1 | u64::from(self.open)
     }
 
-    /// What the button says that opens the notes window, while it is shown to a room.
+    /// Returns the label of the button that opens the notes window, or `None` outside presenter mode.
     pub fn notes_button_text(&self) -> Option<&'static str> {
         self.is_presenting().then(|| match (&self.talk, self.open) {
             (Some(_), true) => t!("Show notes"),
@@ -112,12 +113,12 @@ impl Presentation {
         })
     }
 
-    /// What covers the page while the room is to look elsewhere.
+    /// Renders the overlay that covers the page during a blackout.
     pub fn blackout_view(&self) -> Html {
         html! { <div class="blackout" hidden={self.mode != Mode::Black}></div> }
     }
 
-    /// Does what is asked of it, and gives back what is not, or not only.
+    /// Handles presentation messages. Returns the message if the caller still needs to handle it.
     pub fn handle_msg(&mut self, asked: Msg, playback: &mut Playback) -> Option<Msg> {
         match asked {
             Msg::Notes => self.open_notes(playback),
@@ -147,7 +148,8 @@ impl Presentation {
         None
     }
 
-    /// Opens the notes window. The first time what a talk needs is loaded; the window is opened when that is there.
+    /// Opens the notes window. On first use, loads the code for talks and opens the window once loading
+    /// finishes.
     fn open_notes(&self, playback: &mut Playback) {
         match self.talk {
             Some(_) => self.show_notes(playback),
@@ -155,7 +157,8 @@ impl Presentation {
         }
     }
 
-    /// Begins a talk, now that what it needs has come, or has not; or goes on with that in which this window was before.
+    /// Starts a talk, or rejoins this window's previous talk, once the code for talks has loaded. Shows an
+    /// error if loading or connecting failed.
     pub fn connect_to_notes_window(
         &mut self,
         loaded: Result<ConnectToNotesWindow, LoadError>,
@@ -185,7 +188,7 @@ impl Presentation {
         }
     }
 
-    /// Hears from the notes window; what is to be done to the run, if anything.
+    /// Handles an event from the notes window. Returns the message to apply to the run, if any.
     pub fn on_notes_window_event(
         &mut self,
         heard: &NotesEvent,
@@ -210,7 +213,7 @@ impl Presentation {
         None
     }
 
-    /// Tells the notes window how things stand, under a title.
+    /// Sends the current status and `title` to the notes window.
     pub fn send_status_to_notes_window(
         &mut self,
         title: &str,
@@ -223,7 +226,8 @@ impl Presentation {
         }
     }
 
-    /// Puts the spotlight on a node, or takes it away from it. The bar of a selected node would stand in its light.
+    /// Toggles the spotlight on a node. Turning it on clears the selection, because the action bar would
+    /// cover the spotlight.
     fn put_spotlight(&mut self, node: NodeId, playback: &mut Playback) {
         let there = playback.player().frame().nodes.len() > node.index();
         let on = self.is_presenting() && there && self.spot != Some(node);
@@ -232,8 +236,8 @@ impl Presentation {
     }
 }
 
-/// The header's presenter buttons: one toggles presenter mode, and one, labelled `notes`, opens the notes
-/// window.
+/// Renders the header's presenter buttons: a toggle for presenter mode, and a button labelled `notes` that
+/// opens the notes window.
 pub fn presenter_buttons_view(notes: Option<&'static str>, dispatch: &Callback<Msg>) -> Html {
     let ask = |msg: Msg| dispatch.reform(move |_: MouseEvent| msg.clone());
     html! {

@@ -1,4 +1,5 @@
-//! The notes window: what the speaker of a talk has before them. It runs nothing itself; all that it shows it was told.
+//! The speaker's notes window. It runs no simulation of its own, and only displays the status sent by the
+//! audience window.
 
 use super::audience::broadcast_channel_name;
 use crate::page::theme;
@@ -17,18 +18,18 @@ use netsplit_text::t;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Draws the notes window of the talk that an address names.
+/// Renders the notes window for the talk named in the route.
 type Draw = fn(u32, &Rc<Route>) -> Html;
 
-/// The notes window, loaded with what a talk needs.
+/// The notes window, loaded lazily with the rest of the code for talks.
 pub static NOTES: Lazy<Draw> = lazy!(talk: Draw = |key, route| {
     let Route::Notes(name) = &**route else { return Html::default() };
     html! { <SpeakerNotesWindow {key} name={name.clone()} /> }
 });
 
-/// After so many seconds in which nothing was heard the audience's window is asked whether it is there.
+/// Seconds of silence after which the audience window is pinged.
 const SILENT: u32 = 3;
-/// And after so many it is thought to be gone.
+/// Seconds of silence after which the audience window is presumed closed.
 const LOST: u32 = 8;
 
 /// Properties of [`SpeakerNotesWindow`].
@@ -38,28 +39,28 @@ pub struct Props {
     pub name: AttrValue,
 }
 
-/// What happens to the notes window.
+/// An event handled by the notes window.
 pub enum Event {
-    /// Something was heard.
+    /// A message arrived from the audience window.
     Heard(Vec<u8>),
     /// A second has passed.
     Second,
-    /// Something is to be done in the audience's window.
+    /// The speaker requested an action in the audience window.
     Ask(SpeakerAction),
     /// A key was pressed.
     Key(KeyboardEvent),
-    /// The speaker begins to speak now.
+    /// The speaker restarted the timer.
     Begin,
-    /// A node is ticked, or no longer.
+    /// A node's checkbox was toggled.
     Tick(u16),
-    /// The ticked nodes are to be cut off.
+    /// The speaker asked to partition the ticked nodes from the rest.
     Split,
 }
 
-/// Under this name it is remembered when the last talk began: its notes may be closed and opened again.
+/// The storage key for the latest talk's start time, so that the timer survives reopening the notes window.
 const BEGAN: &str = "netsplit.talk.began";
 
-/// When the talk of this name began, if it has.
+/// Returns the saved start time of the talk called `name`, if any.
 fn began(name: &str) -> Option<f64> {
     platform::stored(BEGAN)?.strip_prefix(name)?.trim().parse().ok()
 }
@@ -68,13 +69,12 @@ fn remember(name: &str, began: f64) {
     platform::store(BEGAN, &format!("{name} {began:.0}"));
 }
 
-/// The notes window.
 pub struct SpeakerNotesWindow {
     channel: Option<Channel>,
     status: Option<Box<PresentationStatus>>,
-    /// Seconds since something was heard.
+    /// Seconds since the last message from the audience window.
     silent: u32,
-    /// When the talk began and what time it is now, ms since 1970.
+    /// The talk's start time. Like `now`, it is in ms since the Unix epoch.
     began: f64,
     now: f64,
     ticked: Vec<u16>,
@@ -210,7 +210,8 @@ impl SpeakerNotesWindow {
         }
     }
 
-    /// What a key asks for: those of a clicker, and a few more that the audience's window has too.
+    /// Maps a key to a speaker action. Supports the keys of a presentation remote and some of the audience
+    /// window's shortcuts.
     fn pressed(&self, event: &KeyboardEvent) -> Option<SpeakerAction> {
         let key = event.key();
         if event.ctrl_key() || event.meta_key() || event.alt_key() {
@@ -247,7 +248,7 @@ impl SpeakerNotesWindow {
         }
     }
 
-    /// What the audience sees, in words, and what can be done there.
+    /// Renders a text summary of the audience's view, with controls for the nodes and the network.
     fn audience_summary_view(
         &self,
         stands: &PresentationStatus,
@@ -314,7 +315,7 @@ fn button(
     html! { <button type="button" class={class!("btn", class)} disabled={off} {onclick}>{ label.to_owned() }</button> }
 }
 
-/// What is said now, what to say to it, and what comes next.
+/// Renders the current lesson step, its speaker notes and a preview of the next step.
 fn lesson_notes_view(stands: &PresentationStatus, ask: &Callback<SpeakerAction>) -> Html {
     let Some(lesson) = &stands.lesson else {
         return html! {
@@ -346,7 +347,7 @@ fn lesson_notes_view(stands: &PresentationStatus, ask: &Callback<SpeakerAction>)
     }
 }
 
-/// The question with the right answers marked.
+/// Renders the quiz question with the correct answers marked.
 fn asked(lesson: &LessonStatus) -> Html {
     let answer = |QuizAnswerOption { right, text, feedback: told }: &QuizAnswerOption| {
         html! { <li class={class!(right.then_some("right"))}>{ if *right { "✔ " } else { "" } }{ text }<span class="told">{ " " }{ told }</span></li> }
@@ -354,13 +355,13 @@ fn asked(lesson: &LessonStatus) -> Html {
     html! {
         if let Some(question) = &lesson.question {
             <p><strong>{ question }</strong></p>
-            // By letter, as the room sees them.
+            // Label the answers with letters, as in the audience window.
             <ol class="answers letters">{ for lesson.answers.iter().map(answer) }</ol>
         }
     }
 }
 
-/// What goes for the whole window.
+/// Renders the playback, navigation and blackout controls for the audience window.
 fn controls(stands: &PresentationStatus, ask: &Callback<SpeakerAction>) -> Html {
     let (back, on) = match &stands.lesson {
         Some(lesson) => (t!("Back"), &*lesson.button),

@@ -1,4 +1,4 @@
-//! The card of a search: what is searched, how far it is, what came of it.
+//! The search card, which shows a search's parameters, progress and result.
 
 use crate::page::memo::memo_view;
 use netsplit_core::controls::Msg;
@@ -15,7 +15,7 @@ use netsplit_text::{msg, spoken, t, tn, tr};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// The button that begins a search.
+/// Renders the button that starts a search.
 pub fn search_button(dispatch: &Callback<Msg>) -> Html {
     html! {
         <button type="button" class="btn" onclick={ask(dispatch, SearchCardAction::OpenAndStart)}>{ t!("Try to break it") }</button>
@@ -26,7 +26,7 @@ fn ask(dispatch: &Callback<Msg>, ask: SearchCardAction) -> Callback<MouseEvent> 
     dispatch.reform(move |_: MouseEvent| Msg::Search(ask.clone()))
 }
 
-/// The button, and the card once it has been pressed.
+/// Renders the search button, followed by the card if it is open.
 pub fn search_card_view(search: &SearchState, player: &Player, dispatch: &Callback<Msg>) -> Html {
     html! {
         <section class="sect hunt" aria-label={t!("Search for a violation")} data-search={search.phase.as_str()} data-schedules={search.schedule_and_event_counts().0.to_string()}>
@@ -48,7 +48,7 @@ pub fn search_card_view(search: &SearchState, player: &Player, dispatch: &Callba
     }
 }
 
-/// How far it is, or what came of it.
+/// Renders the search's progress or its result.
 fn now(search: &SearchState, lab: &Lab, dispatch: &Callback<Msg>) -> Html {
     let run = search.searched_scenario();
     let subject =
@@ -88,7 +88,7 @@ fn now(search: &SearchState, lab: &Lab, dispatch: &Callback<Msg>) -> Html {
     }
 }
 
-/// What it means that a program has passed; after an exercise, also the way to the next one.
+/// Explains what passing the search means for a program. After an exercise, also links to the next exercise.
 fn passing_remark(program: &Program) -> Html {
     let exercises = labs::playground().map_or(&[][..], |playground| playground.exercises);
     let next = exercises.iter().skip_while(|one| program.exercise.is_none_or(|own| own.id != one.id)).nth(1);
@@ -111,7 +111,7 @@ fn progress(search: &SearchState) -> Html {
     }
 }
 
-/// What has been tried and how fast.
+/// Renders the number of schedules and events tried, and the rate of each.
 fn figures(search: &SearchState) -> Html {
     let (runs, events) = search.schedule_and_event_counts();
     let rate =
@@ -163,7 +163,7 @@ fn found(search: &SearchState, it: &FoundFailure, whole: bool, dispatch: &Callba
     }
 }
 
-/// What is done, one step a line.
+/// Lists the steps of a schedule, one per line.
 fn steps(steps: &[(Micros, String)]) -> Html {
     let step = |(i, (at, words)): (usize, &(Micros, String))| {
         html! { <li key={i}><span class="t mono">{ seconds(*at) }</span><span>{ words }</span></li> }
@@ -184,7 +184,7 @@ fn nothing(search: &SearchState, words: &str, dispatch: &Callback<Msg>) -> Html 
     }
 }
 
-/// What the form is drawn from: not from the run, which goes on while somebody types.
+/// The search form's inputs. They exclude the run itself, which keeps changing while the reader types.
 #[derive(PartialEq)]
 struct Form {
     wish: SearchRequest,
@@ -206,7 +206,7 @@ impl Form {
     }
 }
 
-/// What is to be searched.
+/// Renders the form for the search parameters.
 fn form(from: &Form) -> Html {
     let Form { wish, busy, found, faults, dispatch } = from;
     let (busy, found) = (*busy, *found);
@@ -252,10 +252,10 @@ fn form(from: &Form) -> Html {
     }
 }
 
-/// The most schedules of one search, and the longest that it may take, seconds.
+/// The maximum number of schedules in one search.
 const RUNS_MAX: u64 = 1_000_000_000;
 const SECONDS_MAX: u64 = 86_400;
-/// The field that may be 0.
+/// The label of the seed field, the only field that accepts 0.
 const SEED: &str = msg!("Seed");
 
 fn number(

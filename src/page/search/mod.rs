@@ -1,4 +1,4 @@
-//! *Try to break it* on the page: its card, and the workers that search.
+//! The UI for *Try to break it*: the search card, and the workers that run the search.
 
 mod card;
 mod workers;

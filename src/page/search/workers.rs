@@ -1,4 +1,5 @@
-//! Who does the work of a search: workers, or where there are none the page itself, a little between frames.
+//! Runs a search on web workers or, if workers are unavailable, on the main thread in short slices between
+//! frames.
 
 use crate::platform::{self, Worker};
 use netsplit_core::search::{BEGIN, Job, JobProgress, JobUpdate, RunningJob};
@@ -8,40 +9,41 @@ use std::rc::Rc;
 use yew::Callback;
 use yew::platform::spawn_local;
 
-/// How long the page works for a search between two frames, ms. A step more may follow; together they stay within 6.
+/// How long the main thread searches between two frames, in ms. The last step can overrun, but the total
+/// stays within 6 ms.
 const SLICE: f64 = 4.0;
 
-/// What somebody at work has told.
+/// A progress report from a worker.
 #[derive(Clone, Debug, PartialEq)]
 pub struct WorkerUpdate {
     round: u32,
-    /// For which part of the work.
+    /// The index of the job that this report is about.
     pub part: usize,
-    /// How far it has come; nothing when the worker broke.
+    /// The job's progress, or `None` if the worker failed.
     pub update: Option<JobUpdate>,
 }
 
-/// Everybody who is at work for a page. Dropping it stops them at once.
+/// The workers running a page's search. Dropping this value stops them immediately.
 pub struct SearchWorkers {
     workers: Vec<Worker>,
-    /// The job that the page does itself, once what does it is loaded.
+    /// The job running on the main thread, once the search code has loaded.
     here: Rc<RefCell<Option<RunningJob>>>,
-    /// Counts what was begun, so that nothing is heard of what was left.
+    /// A generation counter, used to ignore updates from abandoned jobs.
     round: u32,
     told: Callback<WorkerUpdate>,
 }
 
 impl SearchWorkers {
-    /// Nobody yet; `told` will get what they tell.
+    /// Creates an empty pool that will send its updates to `told`.
     pub fn new(told: Callback<WorkerUpdate>) -> Self {
         SearchWorkers { workers: Vec::new(), here: Rc::default(), round: 0, told }
     }
 
-    /// Gives each job to a worker; false when there are none to be had. Whatever was going on stops.
+    /// Stops any current work and starts a worker for each job. Returns `false` if workers are unavailable.
     pub fn start(&mut self, jobs: &[Job]) -> bool {
         self.stop();
         let worker = |(part, job): (usize, &Job)| {
-            // With the language, for what it says of it.
+            // Send the language too, so that the worker's messages are translated.
             let job = postcard::to_allocvec(&(spoken().code, job)).ok()?;
             let (told, round) = (self.told.clone(), self.round);
             Worker::start(&job, move |bytes| {
@@ -54,7 +56,7 @@ impl SearchWorkers {
         !self.workers.is_empty()
     }
 
-    /// Does a job here, a slice at a time. Whatever was going on stops.
+    /// Stops any current work and starts `job` on the main thread, where it runs one slice at a time.
     pub fn start_on_main_thread(&mut self, job: Job) {
         self.stop();
         let (here, told, round) = (self.here.clone(), self.told.clone(), self.round);
@@ -69,20 +71,21 @@ impl SearchWorkers {
         });
     }
 
-    /// Stops everybody at once.
+    /// Stops all work immediately.
     pub fn stop(&mut self) {
         self.workers.clear();
-        // What is still being loaded for the job before arrives where nobody looks.
+        // Replace the cell, so that a previous job that is still loading ends up in the old one and is
+        // dropped.
         self.here = Rc::default();
         self.round += 1;
     }
 
-    /// Whether this was told of what is going on now.
+    /// Returns whether an update belongs to the current search.
     pub fn is_from_current_search(&self, told: &WorkerUpdate) -> bool {
         told.round == self.round
     }
 
-    /// Works a slice, where the page does it itself.
+    /// Runs one slice of the main-thread job, if there is one.
     pub fn run_main_thread_slice(&mut self) -> Option<JobUpdate> {
         let mut here = self.here.borrow_mut();
         let session = here.as_mut()?;

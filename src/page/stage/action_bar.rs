@@ -1,4 +1,4 @@
-//! The bars beside what is selected: what can be done to a node or to a message.
+//! The action bars that appear beside the selected node or message.
 
 use netsplit_core::controls::{Dialog, Msg, PlayerHandle};
 use netsplit_core::player::links::isolate_node_input;
@@ -11,10 +11,11 @@ use netsplit_text::{msg, t, tr};
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-/// So many letters of a lab's commands are shown at once: a bar with more of them would cover too much of the stage.
+/// The maximum total length of the command labels shown together. A longer bar would cover too much of the
+/// stage.
 const LETTERS_MAX: usize = 44;
 
-/// Moves a bar beside its anchor, and says where it stands now.
+/// Positions a bar beside its anchor and reports its bounds to `placed`.
 #[hook]
 fn use_anchored(bar: NodeRef, anchor: Anchor, contents: String, placed: Callback<Rect>) {
     use_effect_with((anchor, contents), move |(anchor, _)| {
@@ -27,23 +28,21 @@ fn use_anchored(bar: NodeRef, anchor: Anchor, contents: String, placed: Callback
     });
 }
 
-/// What [`NodeActionBar`] is made from.
 #[derive(Properties, PartialEq)]
 pub struct NodeActionBarProps {
-    /// The player.
     pub player: PlayerHandle,
     /// The selected node.
     pub node: NodeId,
-    /// Where the bar belongs.
+    /// The anchor beside which the bar is placed.
     pub anchor: Anchor,
-    /// Hears where it stands.
+    /// Called with the bar's bounds once it has been positioned.
     #[prop_or_default]
     pub placed: Callback<Rect>,
-    /// What is asked for.
+    /// Sends messages to the page.
     pub dispatch: Callback<Msg>,
 }
 
-/// What can be done to the selected node.
+/// A toolbar of actions for the selected node.
 #[component]
 pub fn NodeActionBar(props: &NodeActionBarProps) -> Html {
     let bar = use_node_ref();
@@ -116,7 +115,7 @@ pub fn NodeActionBar(props: &NodeActionBarProps) -> Html {
     }
 }
 
-/// How many of these labels are shown at once.
+/// Returns how many of the leading `labels` fit in the bar.
 fn fitting(labels: impl Iterator<Item = String>) -> usize {
     let mut letters = 0;
     let fits = |label: &String| {
@@ -126,7 +125,7 @@ fn fitting(labels: impl Iterator<Item = String>) -> usize {
     labels.take_while(fits).count()
 }
 
-/// Whether a command has to be asked about first.
+/// Returns whether a command needs a dialog before it can run.
 fn asks(command: &CommandSpec) -> bool {
     command.issuer == CommandIssuer::Client || !command.arguments.is_empty()
 }
@@ -143,29 +142,27 @@ fn command_msg(command: &CommandSpec, node: NodeId) -> Msg {
     Msg::Act(Input::Command { node, command: CommandCall::new(command.name, &[]) })
 }
 
-/// What [`MessageActionBar`] is made from.
 #[derive(Properties, PartialEq)]
 pub struct MessageActionBarProps {
-    /// The message.
     pub name: MessageId,
-    /// What it says.
+    /// The message's label, shown as the bar's title.
     pub label: AttrValue,
-    /// Whether something can still be done to it.
+    /// Whether the message is still in flight and can be acted on.
     pub flying: bool,
-    /// Whether it is held until it is delivered by hand.
+    /// Whether the message is held until the reader delivers it manually.
     pub held: bool,
-    /// How long *Delay* delays it, µs.
+    /// The time by which *Delay* postpones the message, in µs.
     pub delay: Micros,
-    /// Where the bar belongs.
+    /// The anchor beside which the bar is placed.
     pub anchor: Anchor,
-    /// Hears where it stands.
+    /// Called with the bar's bounds once it has been positioned.
     #[prop_or_default]
     pub placed: Callback<Rect>,
-    /// What is asked for.
+    /// Sends messages to the page.
     pub dispatch: Callback<Msg>,
 }
 
-/// What can be done to the selected message.
+/// A toolbar of actions for the selected message.
 #[component]
 pub fn MessageActionBar(props: &MessageActionBarProps) -> Html {
     let bar = use_node_ref();

@@ -1,26 +1,27 @@
-//! The camera: when nodes join those on a lesson's stage, or leave it, it draws back or comes nearer.
+//! Animates the camera, which zooms out or in when a lesson adds nodes to the stage or removes them.
 
 use crate::platform::{self, FrameLoop};
 use netsplit_draw::stage::layout::Layout;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// How long it moves, ms.
+/// The duration of the animation, in ms.
 const MOVES: f64 = 600.0;
 
-/// Where the camera is.
+/// The state of the layout animation.
 #[derive(Default)]
 struct Camera {
-    /// Where it goes, and where it is.
+    /// The target layout.
     wanted: Option<Rc<Layout>>,
     shown: Option<Rc<Layout>>,
-    /// From which layout it comes, and since when.
+    /// The starting layout and start time of the animation in progress.
     moving: Option<(Rc<Layout>, f64)>,
-    /// Only while it moves.
+    /// The frame loop, which exists only during an animation.
     frames: Option<FrameLoop>,
 }
 
-/// The layout to draw on the way to `wanted`: smoothly, unless the stage itself has another size.
+/// Returns the layout to draw while animating towards `wanted`. Skips the animation if the stage was resized
+/// or `reduced` is set.
 #[hook]
 pub fn use_animated_layout(wanted: &Rc<Layout>, reduced: bool) -> Rc<Layout> {
     let camera = use_mut_ref(Camera::default);
@@ -35,7 +36,7 @@ pub fn use_animated_layout(wanted: &Rc<Layout>, reduced: bool) -> Rc<Layout> {
     let share = camera.moving.as_ref().map_or(1.0, |(_, since)| (now - since) / MOVES);
     let shown = match &camera.moving {
         Some((from, _)) if share < 1.0 && same_size => {
-            // Quick at first, then slower and slower.
+            // Cubic ease-out: start fast, then slow down.
             let eased = 1.0 - (1.0 - share) * (1.0 - share) * (1.0 - share);
             Rc::new(Layout::between(from, wanted, eased))
         }

@@ -1,4 +1,4 @@
-//! The stage, and what hands can do on it.
+//! The stage and its pointer and keyboard interactions.
 
 mod action_bar;
 mod layout_animation;

@@ -1,4 +1,4 @@
-//! A node on the stage, drawn again only when it has changed.
+//! A node on the stage, re-rendered only when it changes.
 
 use super::rate_limited_text::use_rate_limited_text;
 use netsplit_draw::class::class;
@@ -10,30 +10,28 @@ use netsplit_sim::NodeId;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// What a node is drawn from.
 #[derive(Properties, PartialEq)]
 pub struct NodeProps {
-    /// What it looks like.
+    /// The node's appearance.
     pub look: NodeLook,
-    /// Where everything stands.
+    /// The positions of all nodes on the stage.
     pub layout: Rc<Layout>,
-    /// Whether it is selected.
     pub selected: bool,
-    /// Whether Tab stops here.
+    /// Whether this node is the stage's tab stop.
     pub stop: bool,
-    /// On which side of the stroke it is, while one is drawn.
+    /// The side that the node is on while a cut is being drawn.
     pub side: Option<u8>,
-    /// What stands above or below it.
+    /// The caption shown above or below the node.
     pub caption: Option<Caption>,
-    /// It was clicked.
+    /// Called when the node is clicked.
     pub on_press: Callback<NodeId>,
-    /// A key was pressed on it.
+    /// Called when a key is pressed while the node has focus.
     pub on_key: Callback<(NodeId, KeyboardEvent)>,
-    /// It has the focus.
+    /// Called when the node gains focus.
     pub on_focus: Callback<NodeId>,
 }
 
-/// A node: its disc, which is the button, and beside it its cells and caption.
+/// Draws a node as a clickable disc, with its cells and caption beside it.
 #[component]
 pub fn NodeShape(props: &NodeProps) -> Html {
     let focused = use_state(|| false);

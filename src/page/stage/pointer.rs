@@ -1,4 +1,4 @@
-//! What hands do on the stage: clicks, drags, strokes, and the keys that move between nodes.
+//! Input handling for the stage: clicks, drags, drawing cuts, and keyboard navigation between nodes.
 
 use gloo_events::{EventListener, EventListenerOptions};
 use netsplit_core::controls::{Msg, PlayerHandle, Selection, Tool};
@@ -16,76 +16,74 @@ use web_sys::wasm_bindgen::JsCast;
 use web_sys::{Element, SvgElement};
 use yew::prelude::*;
 
-/// How far nodes were dragged aside.
+/// The offset by which each node has been dragged, keyed by node index.
 pub type NodeDragOffsets = netsplit_sim::SortedMap<usize, Point>;
 
-/// What a press can hit.
+/// The stage state needed to hit-test and handle pointer events.
 pub struct PointerContext {
-    /// The stage's element.
+    /// The stage's SVG element.
     pub svg: NodeRef,
-    /// Where everything stands.
+    /// The positions of all nodes on the stage.
     pub layout: Rc<Layout>,
-    /// What is on its way.
+    /// The messages in flight.
     pub flights: Rc<Vec<Flight>>,
     /// The nodes and cuts.
     pub frame: Rc<Frame>,
-    /// What a click or drag does.
+    /// The active tool, which determines the effect of a click or drag.
     pub tool: Tool,
-    /// The player.
     pub player: PlayerHandle,
-    /// What is asked for.
+    /// Sends messages to the page.
     pub dispatch: Callback<Msg>,
 }
 
-/// What the stage listens with, and what is going on.
+/// The stage's pointer event handlers, and the state of the current gesture.
 pub struct PointerHandlers {
-    /// A pointer was pressed.
+    /// Handles `pointerdown`.
     pub down: Callback<PointerEvent>,
-    /// It moved.
+    /// Handles `pointermove`.
     pub moved: Callback<PointerEvent>,
-    /// It was released.
+    /// Handles `pointerup`.
     pub up: Callback<PointerEvent>,
-    /// The browser took it away.
+    /// Handles `pointercancel`.
     pub cancel: Callback<PointerEvent>,
-    /// It left the stage.
+    /// Handles `pointerleave`.
     pub leave: Callback<PointerEvent>,
-    /// A click.
     pub click: Callback<MouseEvent>,
     /// The message under the pointer.
     pub hovered: Option<u64>,
     /// The link that a click would cut or restore.
     pub aimed: Option<(NodeId, NodeId)>,
-    /// The stroke that is being drawn.
+    /// The cut that is being drawn.
     pub division: Option<DrawnCut>,
-    /// A message that is being dragged from a node, to a point, and the node that would get it.
+    /// The message that is being dragged from a node, if any.
     pub sending: Option<MessageDrag>,
-    /// Whether something is being drawn or dragged.
+    /// Whether a drag or a stroke is in progress.
     pub busy: bool,
 }
 
-/// A message that is being dragged: from a node, to a point, and to which node, if it is on one.
+/// A message that the reader is dragging from one node towards another.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct MessageDrag {
-    /// Who sends it.
+    /// The index of the sending node.
     pub from: usize,
-    /// Where the pointer is.
+    /// The pointer's position.
     pub at: Point,
-    /// Who would get it.
+    /// The index of the node under the pointer, which would receive the message.
     pub to: Option<usize>,
 }
 
-/// What a pointer is doing.
+/// The pointer interaction in progress.
 #[derive(Default)]
 enum PointerAction {
     #[default]
     Nothing,
-    /// Pressed on a node; it becomes a drag when it moves.
+    /// Pressing a node. The press becomes a drag if the pointer moves.
     Pressing(Press),
-    /// Dragging a message from a node, in a lab where that sends one.
+    /// Dragging a message from a node, in a lab where dragging sends messages.
     Sending(MessageDrag),
-    /// Dragging a node, last seen at a point.
+    /// Dragging a node. Holds the node's index and the last pointer position.
     Dragging(usize, Point),
-    /// Drawing.
+    /// Drawing a cut.
     Drawing(Stroke),
 }
 
@@ -94,12 +92,13 @@ enum PointerAction {
 struct Press {
     node: usize,
     at: Point,
-    /// When it came, ms, if it is a finger's in somebody else's page: that may be about to scroll.
+    /// The time of the press in ms. Set only for a touch in an embed, which might be the start of a page
+    /// scroll.
     passing: Option<f64>,
 }
 
 impl Press {
-    /// Whether it has turned out to be a finger that scrolls the page: one that moves up or down without having rested.
+    /// Returns whether the touch is a page scroll: a mostly vertical movement without an initial pause.
     fn scrolls(&self, to: Point, now: f64) -> bool {
         let way = to - self.at;
         self.passing.is_some_and(|since| now - since < REST) && way.y.abs() > way.x.abs()
@@ -111,17 +110,18 @@ struct Gesture {
     action: PointerAction,
     hovered: Option<u64>,
     aimed: Option<(NodeId, NodeId)>,
-    /// The message on which a finger came down: picked if that becomes a tap, for it may as well scroll the page.
+    /// The message under a touch. It is selected only if the touch becomes a tap rather than a page scroll.
     touched: Option<u64>,
-    /// The click that follows means nothing: something was dragged, drawn or picked.
+    /// Whether to ignore the next click, because the gesture has already dragged, drawn or selected
+    /// something.
     spent: bool,
 }
 
-/// A press becomes a drag when it has moved so far.
+/// How far the pointer must move before a press becomes a drag, in pixels.
 const SLACK: f64 = 5.0;
-/// A finger that has rested for so long on a node takes hold of it, ms.
+/// How long a finger must rest on a node to grab it, in ms.
 const REST: f64 = 250.0;
-/// How near a press must be to a message: for a mouse, for a finger.
+/// The hit radius around a message, in pixels, for a mouse and for a finger.
 const REACH: (f64, f64) = (12.0, 22.0);
 
 impl PointerContext {
@@ -149,12 +149,12 @@ impl PointerContext {
         stroke.divide(self.layout.size, &nodes)
     }
 
-    /// Whether dragging from a node to another sends a message.
+    /// Returns whether dragging from one node to another sends a message.
     fn sends(&self) -> bool {
         self.player.get().world().command_gestures().drag.is_some()
     }
 
-    /// Stops time, and selects a message.
+    /// Pauses the run and selects a message.
     fn pick(&self, number: u64) {
         self.dispatch.emit(Msg::SetRunning(false));
         self.dispatch.emit(Msg::Select(Some(Selection::Message(number))));
@@ -164,7 +164,7 @@ impl PointerContext {
         matches!(self.tool, Tool::Select | Tool::Kill)
     }
 
-    /// A press: begins a stroke, picks a message, or may become a drag.
+    /// Handles a press, which starts a stroke, selects a message or begins a possible drag.
     fn down(&self, gesture: &mut Gesture, event: &PointerEvent) {
         if event.button() != 0 || !event.is_primary() {
             return;
@@ -191,13 +191,13 @@ impl PointerContext {
         } else if let Some(node) =
             self.layout.node_at(at, 2.0).filter(|_| self.tool == Tool::Select && (!touch || self.sends()))
         {
-            // A finger that moves scrolls the page, unless messages are sent by dragging.
+            // A moving finger scrolls the page, unless this lab sends messages by dragging.
             let passing = (touch && on(event, ".embed").is_some()).then(|| event.time_stamp());
             gesture.action = PointerAction::Pressing(Press { node, at, passing });
         }
     }
 
-    /// A movement; returns whether the stage has to be drawn again.
+    /// Handles a pointer movement. Returns whether the stage needs to be redrawn.
     fn moved(&self, gesture: &mut Gesture, offsets: &mut NodeDragOffsets, event: &PointerEvent) -> bool {
         let at = self.point(event);
         match &mut gesture.action {
@@ -244,7 +244,8 @@ impl PointerContext {
         free.then(|| nearest_link(&self.layout, at, reach)).flatten()
     }
 
-    /// A release: a stroke cuts, or says why it doesn't.
+    /// Handles a release: sends the dragged message, or applies the drawn cut. Shows an error if the cut is
+    /// invalid.
     fn up(&self, gesture: &mut Gesture, event: &PointerEvent) {
         let stroke = match std::mem::take(&mut gesture.action) {
             PointerAction::Drawing(stroke) => stroke,
@@ -271,7 +272,8 @@ impl PointerContext {
         });
     }
 
-    /// A click beside the nodes: cuts or restores a link, or clears the selection.
+    /// Handles a click outside the nodes, which selects a tapped message, toggles a link or clears the
+    /// selection.
     fn click(&self, gesture: &mut Gesture, event: &MouseEvent) {
         if let Some(number) = gesture.touched.take() {
             self.pick(number);
@@ -293,12 +295,12 @@ impl PointerContext {
     }
 }
 
-/// The element around what an event hit that matches a selector.
+/// Returns the closest element that matches `selector`, starting from the event's target.
 fn on(event: &MouseEvent, selector: &str) -> Option<Element> {
     event.target()?.dyn_into::<Element>().ok()?.closest(selector).ok().flatten()
 }
 
-/// A finger that drags must not scroll the page as well. CSS cannot say so of a part of a drawing, and Yew's own
+/// Prevents a touch drag from also scrolling the page. CSS can't do this for part of an SVG, and Yew's own
 /// listeners are passive.
 #[hook]
 fn use_hold(svg: &NodeRef, gesture: &Rc<RefCell<Gesture>>) {
@@ -321,7 +323,7 @@ fn use_hold(svg: &NodeRef, gesture: &Rc<RefCell<Gesture>>) {
     });
 }
 
-/// The listeners of the stage. Made anew with every frame, since what can be hit moves.
+/// Returns the stage's pointer handlers. They are rebuilt on every frame, because the hit targets move.
 #[hook]
 pub fn use_pointer_handlers(
     hit_test: PointerContext,
@@ -379,7 +381,8 @@ pub fn use_pointer_handlers(
     }
 }
 
-/// A click on a node: selects it, or kills or restarts it.
+/// Returns the click handler for nodes. A click selects the node or, with the kill tool, kills or restarts
+/// it.
 #[hook]
 pub fn use_node_click_handler(
     player: &PlayerHandle,
@@ -397,7 +400,8 @@ pub fn use_node_click_handler(
     })
 }
 
-/// Keys on a node: arrows move to the next, Enter and Space select.
+/// Returns the key handler for nodes. The arrow keys move the focus between nodes, and Enter or Space selects
+/// the focused node.
 #[hook]
 pub fn use_node_key_handler(
     svg: &NodeRef,

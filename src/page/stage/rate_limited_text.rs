@@ -1,15 +1,15 @@
-//! A text that changes at most once a second while somebody listens to it.
+//! Limits text updates to one per second while a screen reader might be announcing them.
 
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
-/// How long a text stays, ms.
+/// The minimum time between updates, in ms.
 const STAYS: f64 = 1_000.0;
 
-/// The text, which while `listening` is replaced at most once a second.
+/// Returns `text`, but updates the result at most once per second while `listening` is true.
 #[hook]
 pub fn use_rate_limited_text(text: String, listening: bool) -> String {
-    // What was said last, and when.
+    // The text that was last shown, and the time at which it changed.
     let said = use_mut_ref(|| (text.clone(), 0.0));
     let waiting = use_mut_ref(|| None::<Timeout>);
     let update = use_force_update();

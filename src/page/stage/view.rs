@@ -1,4 +1,4 @@
-//! The stage: nodes, links, cuts, messages, and what hands can do to them.
+//! The stage component, which draws nodes, links, cuts and messages and handles input on them.
 
 use super::action_bar::{MessageActionBar, NodeActionBar};
 use super::layout_animation::use_animated_layout;
@@ -29,34 +29,34 @@ use netsplit_text::t;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// What the stage is drawn from.
+/// The properties shared by the SVG and canvas stages.
 #[derive(Clone, Properties, PartialEq)]
 pub struct StageProps {
-    /// The player.
     pub player: PlayerHandle,
-    /// The time shown with its fraction, µs.
+    /// The time shown, in fractional µs.
     pub time: f64,
-    /// What is selected.
     pub selection: Option<Selection>,
-    /// What a click or drag does.
+    /// The active tool, which determines the effect of a click or drag.
     pub tool: Tool,
-    /// The stage, CSS pixels.
+    /// The size of the stage, in CSS pixels.
     pub size: (f64, f64),
-    /// Presenter mode: everything larger.
+    /// Whether to draw everything larger, for presenter mode.
     pub big: bool,
-    /// Messages step instead of gliding.
+    /// Whether motion is reduced, so that messages move in steps instead of gliding.
     pub reduced: bool,
-    /// What the page covers at the top and at the bottom; by default what its tools do at this size.
+    /// The top and bottom insets covered by the page, in pixels. Defaults to the toolbar's insets at this
+    /// window size.
     #[prop_or_default]
     pub insets: Option<(f64, f64)>,
-    /// What a lesson and a spotlight show of the nodes.
+    /// The nodes that a lesson or the spotlight highlights or hides.
     #[prop_or_default]
     pub light: Rc<Highlights>,
-    /// What is asked for.
+    /// Sends messages to the page.
     pub dispatch: Callback<Msg>,
 }
 
-/// Where there is little room, the page's tools lie over the bottom of the stage (`static/shell.css`).
+/// Returns the stage's top and bottom insets. On small screens, the toolbar overlaps the bottom of the stage
+/// (`static/shell.css`).
 pub(super) fn toolbar_insets_px() -> (f64, f64) {
     let query = "(max-width: 900px), (max-height: 560px)";
     let little = web_sys::window()
@@ -65,7 +65,7 @@ pub(super) fn toolbar_insets_px() -> (f64, f64) {
     (50.0, if little { 54.0 } else { 8.0 })
 }
 
-/// The stage: nodes and messages as shapes, or as dots where there are too many.
+/// Renders the stage, with nodes and messages as SVG shapes, or as canvas dots if there are too many nodes.
 pub fn stage_view(props: StageProps) -> Html {
     let swarm = props.player.get().frame().is_swarm();
     if swarm {
@@ -78,7 +78,7 @@ pub fn stage_view(props: StageProps) -> Html {
 static SWARM: Lazy<fn(&StageProps) -> Html> =
     lazy!(crowd: fn(&StageProps) -> Html = |props| html! { <SwarmCanvasStage ..props.clone() /> });
 
-/// The stage on which each node is drawn.
+/// The stage that draws each node as an SVG shape.
 #[component]
 pub fn SvgStage(props: &StageProps) -> Html {
     let svg = use_node_ref();
@@ -127,7 +127,7 @@ pub fn SvgStage(props: &StageProps) -> Html {
         flights
     };
     let flights = Rc::new(flights);
-    // Where the bar of what is selected stands: labels keep away from it.
+    // The bounds of the selection's action bar, which message labels must avoid.
     let bar_place = use_state_eq(|| None::<Rect>);
     let placed = {
         let bar_place = bar_place.setter();
@@ -166,8 +166,8 @@ pub fn SvgStage(props: &StageProps) -> Html {
         unit: layout.unit,
         on_heal: heal_cut_callback(&props.dispatch),
     };
-    // What is there only now and then stands in a group of its own, so that nothing beside it is made anew: a finger that
-    // drags is lost with the element on which it came down.
+    // Each optional element gets its own group so that its siblings aren't recreated. A touch drag is lost if
+    // the element it started on is replaced.
     html! {
         <div {class}>
             <svg ref={svg.clone()} class="drawing" role="group" aria-label={t!("Stage")} width={px(width)} height={px(height)}
@@ -195,14 +195,14 @@ pub fn SvgStage(props: &StageProps) -> Html {
     }
 }
 
-/// What is on the stage at this frame.
+/// The contents of the stage in the current frame.
 struct StageContents<'a> {
     names: &'a [String],
     layout: &'a Rc<Layout>,
     cut_lines: &'a Rc<Vec<CutLine>>,
     flights: &'a [Flight],
     light: &'a Highlights,
-    /// What the bar of what is selected covers.
+    /// The area covered by the selection's action bar.
     bar: Option<Rect>,
 }
 
@@ -255,7 +255,7 @@ pub(super) fn heal_cut_callback(dispatch: &Callback<Msg>) -> Callback<netsplit_s
     dispatch.reform(|id| Msg::Act(Input::Heal(id)))
 }
 
-/// The two sides of the stroke that is being drawn.
+/// Shades the two sides of the cut that is being drawn.
 pub(super) fn cut_side_shading_view(division: &DrawnCut, (width, height): (f64, f64)) -> Html {
     let region = path(&division.region, true);
     html! {
@@ -266,7 +266,7 @@ pub(super) fn cut_side_shading_view(division: &DrawnCut, (width, height): (f64, 
     }
 }
 
-/// The stroke and the names of its sides.
+/// Draws the stroke of a cut in progress, with a label that names the nodes on each side.
 pub(super) fn drawn_cut_view(division: &DrawnCut, names: &[String], layout: &Layout) -> Html {
     let words = division.words(names);
     let width = netsplit_draw::stage::labels::text_width(&words, layout.unit) * 1.18 + 24.0;
@@ -283,7 +283,7 @@ pub(super) fn drawn_cut_view(division: &DrawnCut, names: &[String], layout: &Lay
     }
 }
 
-/// The message that is being dragged.
+/// Draws the line for a message that is being dragged.
 fn drag_line(sending: MessageDrag, layout: &Layout) -> Html {
     let Some(from) = layout.spots.get(sending.from) else { return Html::default() };
     let target = sending.to.and_then(|to| layout.spots.get(to));
@@ -298,7 +298,7 @@ fn drag_line(sending: MessageDrag, layout: &Layout) -> Html {
     }
 }
 
-/// On which side of the stroke the nodes are.
+/// Returns the side of the drawn cut that each node is on.
 fn sides(division: Option<&DrawnCut>, looks: &[NodeLook]) -> Vec<u8> {
     let side = |division: &DrawnCut, look: &NodeLook| u8::from(!division.sides[0].contains(look.node));
     division.map(|division| looks.iter().map(|look| side(division, look)).collect()).unwrap_or_default()
@@ -318,7 +318,8 @@ struct NodesProps {
     dispatch: Callback<Msg>,
 }
 
-/// The nodes: drawn again when something has happened, not with every frame.
+/// Draws the nodes. A separate component, so that they re-render only when their state changes rather than on
+/// every frame.
 #[component]
 fn Nodes(props: &NodesProps) -> Html {
     let on_press = super::pointer::use_node_click_handler(&props.player, props.tool, &props.dispatch);
@@ -338,7 +339,7 @@ fn Nodes(props: &NodesProps) -> Html {
     html! { <g class="nodes">{ for props.looks.iter().enumerate().map(node) }</g> }
 }
 
-/// The bar beside what is selected; none while something is being drawn or dragged.
+/// Renders the action bar beside the selection, unless a stroke or a drag is in progress.
 fn bar(
     props: &StageProps,
     shown: &StageContents<'_>,
@@ -370,7 +371,7 @@ fn bar(
     }
 }
 
-/// Where bars may stand: below what floats over the stage.
+/// Returns the area available to action bars, clear of the stage's overlay.
 pub(super) fn action_bar_bounds(layout: &Layout) -> Rect {
     let (width, height) = layout.size;
     Rect::new(0.0, layout.ceiling - 6.0, width, height - layout.floor - layout.ceiling + 12.0)

@@ -1,4 +1,5 @@
-//! One database, many clients: what the scenes claim, Berenson's Table 4, and schedules at every isolation level.
+//! Tests for the single-database lab: its scenes, Berenson's Table 4, and random schedules at every isolation
+//! level.
 
 use crate::labs::leaders::scripted;
 use crate::labs::support::{Measured, Played, lab, measured, on_all_cores, plan, play_on, played, schedule};
@@ -19,7 +20,7 @@ fn scene(id: &str) -> Played {
     played(acid(), id)
 }
 
-/// With other seeds, too: whoever tries again finds the same.
+/// Uses several seeds to check that the result is reproducible.
 #[test]
 fn the_experiment_fills_table_4_as_it_was_published() {
     let id = "isolation-phenomena";
@@ -70,7 +71,8 @@ fn each_weakness_shows_where_it_is_told() {
     }
 }
 
-/// With these settings, whatever crashes and whoever types: only these properties may be violated.
+/// Asserts that, with these settings, random crashes and commands violate only the properties listed in
+/// `may`.
 fn holds_but(settings: &[(&str, i64)], may: &[&str]) {
     on_all_cores(schedules(), |seed| {
         let mut world = world(acid(), settings, seed);
@@ -121,7 +123,7 @@ fn a_one_way_cut_breaks_the_connection_in_both_directions() {
     assert_eq!((played.milestones("committed"), played.told("acid.cut-off").len()), (0, 1));
 }
 
-/// Table 4, A5B: the constraint check must not prevent what the level allows.
+/// Table 4, A5B: the constraint check must not prevent an anomaly that the isolation level allows.
 #[test]
 fn the_doctors_show_write_skew_at_every_level_that_allows_it() {
     let summing = [(10, "c1 sum"), (15, "c2 sum")];
@@ -156,7 +158,7 @@ fn a_read_waits_at_read_committed_but_not_with_snapshots() {
     assert_eq!(waits(include_str!("../../cases/acid-who-waits-snapshot.json")), 0);
 }
 
-/// The rows of a panel, as text.
+/// Returns the rows of the table panel called `name`, as text.
 fn table(world: &dyn Sim, name: &str) -> Vec<Vec<String>> {
     let rows = world.panels().into_iter().find_map(|panel| match panel {
         Panel::Table { title, rows, .. } if title == name => Some(rows),
@@ -230,8 +232,8 @@ fn with_snapshots_a_writer_waits_for_a_row_that_is_locked_for_update() {
     assert_eq!(played.facts("acid.too-late"), [["db", "T2", "alice", "T1"]]);
 }
 
-/// T2 has ended before T3 begins, but T3 reaches it through T1. Transactions that do nothing must not hide that,
-/// and neither must so many others that the graph is rebuilt.
+/// T2 ends before T3 begins, but T3 reaches it through T1. The cycle must be found despite idle transactions,
+/// and even if enough other transactions run to trigger a rebuild of the graph.
 #[test]
 fn a_cycle_is_found_through_a_transaction_that_ended_long_ago() {
     let cycle = [
@@ -257,7 +259,7 @@ fn a_cycle_is_found_through_a_transaction_that_ended_long_ago() {
     }
 }
 
-/// Berenson et al. 1995, 4.1. Each history needs a row to change under a cursor.
+/// Berenson et al. 1995, §4.1. Each of these histories is possible only if a row changes under a cursor.
 #[test]
 fn cursor_stability_is_violated_if_a_row_changes_under_a_cursor() {
     let other = [(100, "c2 fetch row=bob"), (100, "c2 add row=alice more=30"), (100, "c2 commit")];
@@ -278,7 +280,8 @@ fn cursor_stability_is_violated_if_a_row_changes_under_a_cursor() {
     }
 }
 
-/// Pages are written 100 ms after a change, so those before 100 ms reach the disk and those after 300 ms don't.
+/// Pages are flushed 100 ms after a change, so changes made before 100 ms reach the disk and changes made
+/// after 300 ms don't.
 #[test]
 fn a_damaged_database_violates_every_property_that_it_contradicts() {
     let check = |settings: &str, inputs: &[(u64, &str)], violated: &[&str]| {
@@ -290,11 +293,11 @@ fn a_damaged_database_violates_every_property_that_it_contradicts() {
     let half = ["Atomic", "Total Money", "Durable"];
     check("redo=off", &[(10, pay), (300, receive), (320, commit)], &half);
     check("redo=off", &[(10, pay), (300, pay), (320, commit)], &half);
-    // The transaction that is cut in half isn't the last one to have written the lost row.
+    // The partially applied transaction isn't the last one to have written the lost row.
     check("redo=off", &[(10, pay), (300, receive), (300, commit), (330, receive), (330, commit)], &half);
     check("redo=off", &[(300, pay), (300, receive), (320, commit)], &["Durable"]);
     check("redo=off", &[(300, receive), (320, commit)], &["Total Money", "Durable"]);
-    // A version that was rolled back returns in place of a committed one.
+    // A rolled-back version reappears in place of a committed one.
     check("redo=off", &[(10, pay), (300, "c1 abort"), (320, "c1 add row=alice more=1"), (320, commit)], &half);
     check("undo=off", &[(10, pay)], &["Atomic", "Total Money"]);
     check("undo=off", &[(10, "c1 add row=alice more=-150")], &["Atomic", "Consistent", "Total Money"]);

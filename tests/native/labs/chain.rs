@@ -1,4 +1,4 @@
-//! Chain replication: what its scenes claim.
+//! Tests for the scenes of the chain replication lab.
 
 use crate::labs::support::{Played, lab, play_on, played, told_in_file, world};
 use netsplit_kit::experiment::{Plan, Sample};
@@ -9,7 +9,7 @@ fn scene(id: &str) -> Played {
     played(lab("chain"), id)
 }
 
-/// §3.1: whatever a client asks, the tail answers.
+/// §3.1: the tail replies to every request.
 #[test]
 fn the_tail_answers_what_went_in_at_the_head() {
     let played = scene("down-the-chain");
@@ -18,7 +18,8 @@ fn the_tail_answers_what_went_in_at_the_head() {
     assert_eq!(played.reads(4), [(190, Some("1".to_owned()))]);
 }
 
-/// §4: without its head or its tail a chain is of no use for two message delays: to its neighbour and the clients, and from them.
+/// §4: once a head or tail failure is detected, the chain is unavailable for two message delays: one to
+/// notify the neighbour and the clients, and one for their next message.
 #[test]
 fn an_end_that_fails_is_missed_for_two_message_delays() {
     let delays = 2 * 20;
@@ -95,7 +96,8 @@ fn lowering_the_timeout_does_not_cut_a_lease_short() {
     assert!(world.client_operations().iter().all(|request| request.ended.is_some()));
 }
 
-/// Whether Strong Consistency holds in a scenario file in which every request is answered.
+/// Returns whether Strong Consistency holds in the scenario `case`, after asserting that every request was
+/// answered.
 fn is_consistent(case: &str) -> bool {
     let (world, _) = told_in_file(case, 1_500, "chain.answers");
     assert!(world.client_operations().iter().all(|request| request.ended.is_some()));

@@ -1,4 +1,4 @@
-//! Chord: what its scenes claim, and the published number of steps.
+//! Tests for the Chord lab: its scenes and the published hop count.
 
 use crate::labs::leaders;
 use crate::labs::support::{lab, measured, play_on, played, scripted, world};
@@ -6,7 +6,7 @@ use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{heal, kill, run_command, set};
 use netsplit_sim::{MS, NodeId, PropertyStatus, When};
 
-/// A partition leaves two rings unless nodes ask others that they knew before.
+/// A partition leaves two rings behind unless nodes contact peers that they knew before it.
 #[test]
 fn two_rings_become_one_only_by_old_acquaintances() {
     let closed = |id: &str| played(lab("chord"), id).violated().is_empty();
@@ -43,7 +43,7 @@ fn a_join_that_meets_a_crashed_successor_is_repeated() {
     assert_eq!(ring.successor, Some(NodeId(1)));
 }
 
-/// Nodes that give up on running nodes are outside what the paper assumes.
+/// Timing out on live nodes breaks the paper's assumptions, so it must not count as a violation.
 #[test]
 fn timeouts_that_are_too_short_refute_nothing() {
     for setting in [("patience", 25_000), ("period", 10_000)] {

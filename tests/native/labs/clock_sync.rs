@@ -1,4 +1,4 @@
-//! Clock synchronisation: what its scenes claim, and by how much asymmetric delays mislead a clock.
+//! Tests for the clock synchronisation lab: its scenes, and the error caused by asymmetric delays.
 
 use crate::labs::leaders::scripted;
 use crate::labs::support::{Played, lab, measured, play_until, played, told_in_file, world};
@@ -9,7 +9,7 @@ fn scene(id: &str) -> Played {
     played(lab("clock-sync"), id)
 }
 
-/// The trap: the clock is off by half the difference of the two delays, and the computer can't tell.
+/// The clock is off by half the difference between the two delays, and the computer can't detect the error.
 #[test]
 fn a_slower_way_back_is_never_noticed() {
     let slow = scene("slow-back");
@@ -25,7 +25,7 @@ fn a_slower_way_back_is_never_noticed() {
     }
 }
 
-/// A wrong server is outvoted by three others, but misleads every computer if it is the only one.
+/// A wrong time server is outvoted by three others, but misleads every computer if it is the only server.
 #[test]
 fn a_wrong_server_counts_only_where_it_is_the_only_one() {
     assert_eq!(scene("wrong-server").violated(), ["Within Its Bound"]);
@@ -33,7 +33,8 @@ fn a_wrong_server_counts_only_where_it_is_the_only_one() {
     assert!(four.violated().is_empty() && four.milestones("left out") > 0);
 }
 
-/// 120 ms is below NTP's threshold and 160 ms above it. The step disorders the log, but doesn't stretch the lease.
+/// 120 ms is below NTP's step threshold and 160 ms is above it. The step puts the log out of order but
+/// doesn't extend the lease.
 #[test]
 fn ntp_slews_a_small_offset_and_steps_a_large_one() {
     let step = scene("step");
@@ -51,7 +52,8 @@ fn a_step_stretches_a_lease_on_the_wall_clock() {
     assert_eq!(bug.violated(), ["Time Goes Forward", "No Work After Expiry"]);
 }
 
-/// The step of 20 ms is shorter than the round trip, so the clock still shows more than when it sent the request.
+/// The 20 ms step is shorter than the round trip, so the clock still reads later than when the request was
+/// sent.
 #[test]
 fn a_small_step_back_is_a_violation_too() {
     let settings = [
@@ -93,7 +95,8 @@ fn the_servers_that_are_left_set_the_clock_if_they_are_a_majority() {
     }
 }
 
-/// The error bounds of their last replies would grow until they agreed with the falseticker.
+/// If dead servers could vote, the error bounds of their last replies would grow until they agreed with the
+/// falseticker.
 #[test]
 fn dead_servers_have_no_vote() {
     let dead = [(500, "kill time2"), (500, "kill time3"), (500, "kill time4")];

@@ -1,4 +1,5 @@
-//! Lamport and vector clocks: the worked example, what the scenes claim, random faults, and what finds each rule.
+//! Tests for Lamport and vector clocks: the worked example, the scenes, random faults and the effect of each
+//! rule.
 
 use crate::labs::support::{self, Played, lab, plan, play_on, schedules_hold};
 use netsplit_sim::{Causality, EventRecord, LogicalClock, MS, Micros, NodeId, Panel, Sim, Value};
@@ -14,9 +15,9 @@ fn world(settings: &[(&str, i64)], seed: u64) -> Box<dyn Sim> {
     support::world(lab("clocks"), settings, seed)
 }
 
-/// What is asked of the scenes of clocks only.
+/// Helpers that only the clock tests need.
 impl Played {
-    /// The events that clocks count, by process and number there: `B2`.
+    /// Looks up an event by name. For example, `B2` is the second event at process B.
     fn clock_at(&self, name: &str) -> &EventRecord {
         let (process, number) = name.split_at(1);
         let process = NodeId(u16::from(process.as_bytes()[0] - b'A'));
@@ -29,7 +30,7 @@ impl Played {
         found.unwrap_or_else(|| panic!("no event {name}"))
     }
 
-    /// The clocks that the process keeps, at an event.
+    /// Returns the process's own Lamport and vector clocks at the named event.
     fn own(&self, name: &str) -> (u32, Vec<u32>) {
         let clock = self.clock_at(name).displayed_logical_clock();
         (clock.lamport, clock.vector.to_vec())
@@ -59,7 +60,8 @@ fn the_worked_example() {
     played.holds();
 }
 
-/// The world counts the same events, so that no two clocks on the screen contradict each other.
+/// The simulator counts the same events as the processes, so the clocks on screen never contradict each
+/// other.
 #[test]
 fn the_clocks_that_processes_keep_are_those_of_the_world() {
     for scene in lab("clocks").about.scenes.iter().filter(|scene| !scene.id.ends_with("-bug")) {
@@ -71,7 +73,7 @@ fn the_clocks_that_processes_keep_are_those_of_the_world() {
     }
 }
 
-/// [2,0,0] ∥ [0,2,0].
+/// The vectors [2,0,0] and [0,2,0] are concurrent.
 #[test]
 fn a_concurrent_pair() {
     let played = played("concurrent");
@@ -90,7 +92,7 @@ fn ordered_yet_concurrent() {
     assert_eq!(played.facts("clocks.ordered-yet-concurrent"), [["A1", "1", "B2", "2"]]);
 }
 
-/// The order by (C, process) agrees with what happened before what, and has every event once.
+/// Ordering by (C, process) is consistent with happened-before and lists every event exactly once.
 #[test]
 fn the_total_order() {
     let played = played("total-order");
@@ -127,7 +129,7 @@ fn siblings_that_merge() {
     assert_eq!(c, [["C", "bread eggs milk tea", "[2,1,1]", "no siblings"].map(str::to_owned)]);
 }
 
-/// The price of losing nothing.
+/// Merging siblings never loses a write, but it can bring back a deleted item.
 #[test]
 fn what_was_taken_out_is_back() {
     let played = played("cart-comes-back");
@@ -185,8 +187,8 @@ fn two_thousand_schedules_violate_nothing() {
     schedules_hold(length + SECOND, setup, |_| None);
 }
 
-/// In every pair of events of random runs, V(a) < V(b) if and only if a chain of recorded causes, of messages and of one
-/// event after the other in a process, leads from a to b.
+/// For every pair of events in random runs, V(a) < V(b) if and only if the trace has a causal chain from a to
+/// b, made of messages and of consecutive events in one process.
 #[test]
 fn vectors_tell_exactly_what_the_trace_recorded() {
     for seed in 0..20 {
@@ -240,7 +242,7 @@ fn every_property_can_be_violated() {
     assert_eq!(violated, all);
 }
 
-/// To start is no event: neither the processes' clocks nor the world's count it.
+/// Starting a process is not an event for either the processes' clocks or the simulator's.
 #[test]
 fn starting_does_not_tick() {
     let world = world(&[("rate", 0)], 1);
@@ -252,7 +254,8 @@ fn starting_does_not_tick() {
         && event.displayed_logical_clock() == &LogicalClock::new(3)));
 }
 
-/// What waits and is delivered while time stands still has arrived at the end of that instant, and can be taken back.
+/// A held message that is delivered while the run is paused arrives within the same instant, and the delivery
+/// can be undone.
 #[test]
 fn what_is_delivered_arrives_at_once() {
     let scenario = netsplit_core::scenario::route::from_scene(lab("clocks"), "by-hand").expect("the scene exists");
@@ -266,8 +269,8 @@ fn what_is_delivered_arrives_at_once() {
     assert!(player.undo() && waits(&player, first));
 }
 
-/// Pieces of the diagram are drawn from left to right, so a label that reached into the next one would be crossed by
-/// its lines.
+/// The diagram's chunks are drawn from left to right, so a label that extended into the next chunk would be
+/// crossed by that chunk's lines.
 #[test]
 fn no_label_in_the_diagram_reaches_into_the_next_piece() {
     use netsplit_draw::diagram::causal::Highlighter;

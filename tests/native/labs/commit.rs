@@ -19,12 +19,13 @@ fn three() -> &'static Lab {
     lab("three-phase-commit")
 }
 
-/// The balances of the two banks after so many coordinators, as the inspector shows them.
+/// Returns the two banks' balances as the inspector shows them. The banks' node IDs follow those of the
+/// coordinators.
 fn balances(played: &Played, coordinators: u16) -> [String; 2] {
     [0, 1].map(|bank| played.field(coordinators + bank, "balance"))
 }
 
-/// When sentences that begin so were told, ms.
+/// Returns the times of the story lines that match `id`, in ms.
 fn told_at(played: &Played, id: &str) -> Vec<u64> {
     played.told(id).into_iter().map(|(at, _)| at).collect()
 }
@@ -53,7 +54,7 @@ fn one_no_aborts_all() {
     }
 }
 
-/// What a run without faults costs, with so many banks that all take part.
+/// Counts the messages of a fault-free transfer in which all `banks` banks take part.
 fn messages(lab: &'static Lab, banks: i64, presumed: bool) -> usize {
     let mut settings = vec![("participants", banks), ("rate", 0)];
     settings.extend(presumed.then_some(("presumed_abort", 1)));
@@ -77,8 +78,8 @@ fn two_phases_cost_3n_messages_and_three_cost_5n() {
     }
 }
 
-/// The votes are on their way when the coordinator crashes: both banks are blocked until it is back at 2.2 s, and so is
-/// the other coordinator's transfer, which needs the account.
+/// The coordinator crashes while the votes are in flight. Both banks block until it restarts at 2.2 s, and so
+/// does the other coordinator's transfer, which needs a locked account.
 #[test]
 fn two_phase_commit_blocks() {
     let played = played(two(), "coordinator-crash");
@@ -90,7 +91,8 @@ fn two_phase_commit_blocks() {
     assert!(played.violated().is_empty());
 }
 
-/// While the coordinator is down nothing is violated: that everything is decided is pending. The lock's stopwatch runs.
+/// While the coordinator is down, Termination is pending rather than violated, and the lock's badge shows how
+/// long it has been held.
 #[test]
 fn blocked_is_pending_and_seen() {
     let lab = two();
@@ -108,7 +110,7 @@ fn blocked_is_pending_and_seen() {
     assert_says(&texts[1], &["T1", "lock"]);
 }
 
-/// When each transfer was asked for and answered, ms, and what was answered.
+/// Returns each transfer's request time (ms), reply time (ms) and outcome.
 fn answers(played: &Played) -> Vec<(u64, u64, String)> {
     let answer = |operation: &Operation| {
         let (at, outcome) = operation.ended.clone().expect("it was answered");
@@ -194,7 +196,7 @@ fn with_presumed_abort_a_bank_remembers_its_unilateral_abort() {
     assert_eq!(world.violation_count(), 0);
 }
 
-/// The crash that blocks plain two-phase commit until 2.2 s.
+/// Uses the same crash that blocks plain two-phase commit until 2.2 s.
 #[test]
 fn a_replicated_coordinator_commits_without_its_leader() {
     let played = played(two(), "replicated");
@@ -244,7 +246,7 @@ fn deciding_alone_loses_money() {
     assert_eq!(played(two(), "alone-bug").violated(), [AC1, "Money Conserved"]);
 }
 
-/// The same crash at the same moment as in two-phase commit.
+/// Uses the same crash, at the same time, as the two-phase commit scene.
 #[test]
 fn three_phase_commit_does_not_block() {
     let played = played(three(), "coordinator-crash");
@@ -277,7 +279,8 @@ fn a_total_failure_is_decided_when_all_are_back() {
     assert!(played.violated().is_empty());
 }
 
-/// Outside of crashes alone three-phase commit commits here and aborts there, and the checker says so.
+/// With faults other than crashes, three-phase commit can commit at one bank and abort at another, and the
+/// checker reports it.
 #[test]
 fn silence_that_is_no_crash_breaks_agreement() {
     for scene in ["split", "pause", "late", "late-pre-commit"] {
@@ -289,7 +292,7 @@ fn silence_that_is_no_crash_breaks_agreement() {
     }
 }
 
-/// In the scenes with a late message it alone does the harm: without it the crashes that are left do none.
+/// The late message is the only cause of the violation: without it, the scene's crashes are harmless.
 #[test]
 fn one_late_message_is_what_breaks_it() {
     for scene in ["late", "late-pre-commit"] {
@@ -305,9 +308,9 @@ fn one_late_message_is_what_breaks_it() {
     }
 }
 
-/// Two to five banks, one or two coordinators, each with a transfer a second by itself. A coordinator of three-phase
-/// commit may wait for votes for longer than the banks wait for it. Every third run uses Paxos Commit or quorums,
-/// and the latter then faces every kind of fault.
+/// Derives settings from `seed`: two to five banks and one or two coordinators, each starting one transfer
+/// per second. In three-phase commit, the coordinator's vote timeout can be longer than the banks' timeout.
+/// Every third run uses Paxos Commit or quorums; runs with quorums face every kind of fault.
 fn settings(lab: &Lab, seed: u64) -> Vec<(&'static str, i64)> {
     let bit = |place: u32| i64::from(seed >> place & 1 == 1);
     let mut settings =
@@ -360,7 +363,8 @@ fn a_transfer_that_can_t_be_says_why() {
     }
 }
 
-/// Short timeouts make banks ask often, but they neither wait long nor wait for a crashed process.
+/// Short timeouts make the banks ask for the decision often, but that must not count as blocking or as a long
+/// wait.
 #[test]
 fn asking_often_is_not_waiting_long() {
     for (lab, timeout, property) in [(two(), 10_000, "Termination"), (three(), 5_000, "Non-blocking")] {
@@ -389,7 +393,7 @@ fn termination_is_unknown_during_a_long_timeout() {
     }
 }
 
-/// When tm crashes, the PRE-COMMIT to p2 is still in its outbox, so it must not have committed.
+/// When tm crashes, the PRE-COMMIT for p2 is still in its outbox, so tm must not have committed yet.
 #[test]
 fn the_wait_for_acks_allows_for_unsent_pre_commits() {
     let inputs = [(50, "tm transfer from=p1 to=p2 amount=30"), (300, "kill tm"), (300, "kill p1")];

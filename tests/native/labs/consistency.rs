@@ -1,4 +1,4 @@
-//! The consistency models: what their scenes claim, what clients are guaranteed, and what each model costs.
+//! Tests for the consistency models: the scenes, the guarantees to clients and the cost of each model.
 
 use crate::labs::support::{Played, lab, measured, play_on, played, told_in_file, world};
 use netsplit_checkers::consistency_board::{self, Consistency};
@@ -19,7 +19,7 @@ fn scene(id: &str) -> Played {
     played(lab("consistency"), id)
 }
 
-/// Each scene shows what its promise allows, and the next stronger one would not.
+/// Each scene shows behaviour that its consistency model allows but the next stronger model forbids.
 #[test]
 fn the_board_says_of_each_scene_what_was_promised() {
     let standing = |id: &str, model: Consistency| {
@@ -60,8 +60,8 @@ fn ask(client: NodeId, server: &str, key: &str, value: Option<&str>) -> Input {
     run_command(client, name, &[("to", server), ("key", key), ("value", value.unwrap_or_default())])
 }
 
-/// What these requests violate, 100 ms apart, after c1 has written x at n1 and while that write is late at n3.
-/// With causal tokens they must violate nothing.
+/// Sends `requests` 100 ms apart, while c1's write of x at n1 has yet to reach n3, and returns the violated
+/// properties. Also asserts that nothing is violated with causal tokens.
 fn violated_without_tokens(model: (&str, i64), requests: &[Input]) -> Vec<&'static str> {
     let mut inputs: Vec<(Micros, Input)> =
         vec![(0, ask(C1, "n1", "x", Some("1"))), (25 * MS, delay(N1, N3, 1, 900 * MS))];
@@ -99,7 +99,8 @@ fn a_request_made_by_hand_comes_from_the_servers_own_client() {
     assert_eq!(requesting_client(&world.frame(), read, Some(N3)), Some(C1));
 }
 
-/// Attiya and Welch 1994: apart from the round trip to the server, an operation takes no time or that of a broadcast.
+/// Attiya and Welch 1994: apart from the round trip to the server, an operation either completes immediately
+/// or takes one broadcast.
 #[test]
 fn each_promise_costs_what_was_published() {
     let rows = measured(lab("consistency"), "response-times", &[("trials", "3")]);
@@ -114,7 +115,7 @@ fn each_promise_costs_what_was_published() {
     }
 }
 
-/// The update still arrives eventually, so a missed deadline refutes nothing.
+/// The update still arrives eventually, so a missed deadline is not a violation.
 #[test]
 fn slow_repair_on_a_lossy_network_violates_nothing() {
     let file = include_str!("../../cases/consistency-slow-repair.json");

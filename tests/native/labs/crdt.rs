@@ -1,4 +1,4 @@
-//! Replicated data types: what its scenes claim, and that replicas can be merged in any order.
+//! Tests for replicated data types: the scenes, and merging replicas in any order.
 
 use crate::labs::support::{Played, lab, played, run, scripted, world};
 use netsplit_kit::script::run_command;
@@ -10,7 +10,7 @@ fn scene(id: &str) -> Played {
     played(lab("crdt"), id)
 }
 
-/// The text of each device at the end of a scene.
+/// Returns each device's text at the end of a scene.
 fn texts(id: &str) -> Vec<String> {
     let frame = scene(id).world.frame();
     let text = |node: &netsplit_sim::NodeFrame| {
@@ -61,7 +61,7 @@ fn choosing_the_same_title_twice_loses_nothing() {
     assert_eq!((count("crdt.receives"), count("crdt.two-titles")), (4, 0));
 }
 
-/// The three replicas after these commands, which are concurrent edits of a shared initial text.
+/// Applies `commands` as concurrent edits to a shared initial text, and returns the three replicas.
 fn copies(commands: &[(u16, CommandCall)]) -> Vec<(Note, netsplit_kit::dotted_versions::VersionSet)> {
     let config = Config { rate: 0, ..Config::default() };
     let mut world: World<Replica> = World::new(config, NetworkConfig::default(), 1);

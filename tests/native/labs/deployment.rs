@@ -10,7 +10,7 @@ fn scene(id: &str) -> Played {
     played(lab("deployment"), id)
 }
 
-/// Users don't notice a good version, unless all servers restart at the same time.
+/// Rolling out a good version causes no failed requests, unless all servers restart at the same time.
 #[test]
 fn one_by_one_nobody_notices() {
     let failed = |id: &str| scene(id).field(0, "failed");
@@ -18,7 +18,8 @@ fn one_by_one_nobody_notices() {
     assert_ne!(failed("all-at-once"), "0");
 }
 
-/// Failed requests: the canary's share of the traffic, times its error rate, times how long it serves.
+/// The number of failed requests is the canary's share of the traffic, times its error rate, times how long
+/// it serves.
 #[test]
 fn a_canary_hurts_its_share() {
     for row in measured(lab("deployment"), "hurt", &[("servers", "2,5"), ("trials", "40")]) {
@@ -26,7 +27,8 @@ fn a_canary_hurts_its_share() {
             panic!("{}", row.label)
         };
         let mean = row.tallies[0].mean().expect("it was measured");
-        // It doesn't serve while it starts, and the balancer checks it only ten times a second.
+        // Allow some slack: the canary doesn't serve while it starts, and the balancer checks it only ten
+        // times a second.
         let allowed = 0.03 * published + 3.0 * row.tallies[0].error().unwrap_or(0.0);
         assert!((mean - published).abs() <= allowed, "{}: {mean}, not {published}", row.label);
     }
@@ -105,7 +107,8 @@ fn a_feature_that_was_switched_off_can_be_released_again() {
     assert!(played.violated().is_empty());
 }
 
-/// With 30% of requests failing anyway, a bug that hits 6% adds only 4.2 points, and 5 are tolerated.
+/// If 30% of requests fail anyway, a bug that affects 6% adds only 4.2 percentage points, which is within the
+/// tolerance of 5.
 #[test]
 fn only_added_errors_make_a_version_bad() {
     let is_bad = |noise| {

@@ -1,4 +1,4 @@
-//! Failure detectors: SWIM's published figures, and what the scenarios claim.
+//! Tests for the failure detector lab: SWIM's published figures and the scenes.
 
 use crate::labs::support::{Played, lab, measured, play_on, played, run, scripted, told_in_file, world};
 use netsplit_kit::experiment::PublishedFigure;
@@ -20,20 +20,22 @@ fn compare(id: &str, settings: &[(&str, &str)]) {
     }
 }
 
-/// Das, Gupta and Motivala 2002, §3.1: somebody notices after e / (e − 1) periods, however many there are.
+/// Das, Gupta and Motivala 2002, §3.1: a crash is first detected after e / (e − 1) periods on average,
+/// regardless of group size.
 #[test]
 fn the_first_one_notices_soon() {
     compare("detection", &[("members", "5,40"), ("trials", "300")]);
 }
 
-/// The same: two messages of each in a period. Heartbeats are as many as there are others.
+/// Das, Gupta and Motivala 2002: each member sends two messages per period, regardless of group size. With
+/// heartbeats, it sends one to every other member.
 #[test]
 fn watching_costs_each_the_same() {
     compare("load", &[("members", "5,40")]);
     compare("load", &[("members", "5,20"), ("swim", "off")]);
 }
 
-/// The trap: whoever is not heard by one may be heard by all others.
+/// A member that one peer can't hear may still be heard by all the others.
 #[test]
 fn a_slow_link_accuses_only_from_one_side() {
     let wrong = scene("slow-link").facts("detectors.wrongly");
@@ -46,7 +48,7 @@ fn chart(world: &dyn Sim) -> LineChart {
     chart
 }
 
-/// The chart and the applications compute φ separately: one from the formula, the others from a table.
+/// The chart computes φ from the formula while the applications use a lookup table, so check that they agree.
 #[test]
 fn each_application_reacts_when_phi_reaches_its_line() {
     let played = scene("thresholds");
@@ -86,7 +88,7 @@ fn the_chart_follows_a_crash_with_every_method() {
     }
 }
 
-/// The comparison `fixed-or-learned` opens where `uneven` does.
+/// The `fixed-or-learned` comparison opens at the same time as the `uneven` scene.
 #[test]
 fn once_its_windows_are_full_phi_accrual_makes_no_false_suspicions_but_a_fixed_timeout_does() {
     let uneven = lab("detectors").scene("uneven").expect("it exists");
@@ -112,7 +114,8 @@ fn shortening_the_timeout_after_a_crash_does_not_violate_completeness() {
 
 const LIFEGUARD: [(&str, i64); 2] = [("method", 2), ("lifeguard", 1)];
 
-/// A member that knows of only two accusers waits 1.7 times the suspicion timeout; with three, just once.
+/// A member that knows of only two accusers waits 1.7 times the suspicion timeout. With three, it waits
+/// exactly one timeout.
 #[test]
 fn lifeguard_spreads_confirmations() {
     for seed in 1..=5 {
@@ -130,7 +133,7 @@ fn a_dead_member_doesnt_make_the_others_doubt_themselves() {
     assert!(played.told("detectors.doubts-itself").iter().all(|(at, _)| *at < 10_000));
 }
 
-/// §4.3: round-robin probing adds only the deadline. Random probing is complete too.
+/// §4.3: round-robin probing only adds a time bound. Random probing is also complete.
 #[test]
 fn random_probing_is_late_but_complete() {
     let (world, _) = told_in_file(include_str!("../../cases/detectors-random-probing.json"), 60_000, "");

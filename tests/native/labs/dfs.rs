@@ -1,4 +1,4 @@
-//! Distributed files: what its scenes claim.
+//! Tests for the scenes of the distributed file system lab.
 
 use crate::labs::leaders::scripted;
 use crate::labs::support::{Played, lab, played, run, told_in_file, world};
@@ -9,12 +9,13 @@ fn scene(id: &str) -> Played {
     played(lab("dfs"), id)
 }
 
-/// What was read of the file, each time.
+/// Returns the story line for each read of the file in a scene.
 fn read(id: &str) -> Vec<String> {
     scene(id).told("dfs.reads").into_iter().map(|(_, line)| line).collect()
 }
 
-/// Ghemawat 2003, §3.3: a record can be in a file twice, and a file outlives most of its replicas.
+/// Ghemawat 2003, §3.3: a record can appear in a file twice, and a file survives the loss of most of its
+/// replicas.
 #[test]
 fn a_line_outlives_a_rack_and_can_be_in_the_file_twice() {
     assert_eq!(read("rack-burns"), ["ben reads: ann 1."]);
@@ -22,14 +23,14 @@ fn a_line_outlives_a_rack_and_can_be_in_the_file_twice() {
     assert_eq!((twice.milestones("twice"), twice.violated().len()), (1, 0));
 }
 
-/// RFC 1813: there is no append, and clients cache the file.
+/// RFC 1813: NFS has no append operation, and clients cache the file.
 #[test]
 fn one_server_loses_a_line_and_shows_an_old_file() {
     assert_eq!(scene("one-server").milestones("overwritten"), 1);
     assert_eq!(read("remembers"), ["ben reads: ann 1.", "ben reads: ann 1."]);
 }
 
-/// §3.3 and §2.7.2: a failed append leaves replicas that differ, and readers hide that.
+/// §3.3 and §2.7.2: a failed append leaves the replicas inconsistent, and readers hide the differences.
 #[test]
 fn replicas_differ_after_a_retry_but_reads_do_not() {
     let played = scene("reader-filters");
@@ -97,7 +98,7 @@ fn an_nfs_client_retransmits_its_write_at_the_same_offset() {
     assert_eq!(played.facts("dfs.reads"), [["ben", "ann 1"]]);
 }
 
-/// The first reply, which says that the file is empty, arrives while ann is appending her second line.
+/// The first reply, which reports an empty file, arrives while ann is appending her second line.
 #[test]
 fn an_nfs_client_ignores_a_late_reply_to_an_earlier_operation() {
     let inputs =
@@ -123,7 +124,7 @@ fn warns_if_an_append_takes_longer_than_the_client_waits() {
     assert_eq!([20_000, 50_000].map(warnings), [0, 1]);
 }
 
-/// §4.5. The master raises the version when u1, the only server that it tells, is already down.
+/// §4.5. The master increments the version when u1, the only server that it notifies, is already down.
 #[test]
 fn a_version_that_no_replica_has_confirmed_makes_none_stale() {
     let case = include_str!("../../cases/dfs-last-replicas.json");

@@ -1,6 +1,7 @@
-//! What holds of every lab: its scenes play as they were recorded.
+//! Tests that apply to every lab, such as comparing each scene with its recorded transcript.
 //!
-//! `UPDATE_GOLDEN=1 cargo test --test all labs::every` writes the transcripts anew; read the difference before you commit it.
+//! `UPDATE_GOLDEN=1 cargo test --test all labs::every` regenerates the transcripts. Review the diff before
+//! committing.
 
 use super::record::record;
 use super::support::{chosen_labs, play, world};
@@ -33,14 +34,15 @@ fn the_scenes_play_as_they_were_recorded() {
     golden_files::assert_unchanged(&differ, "labs::every");
 }
 
-/// Seconds after which something must happen in a lab that was opened.
+/// The maximum number of seconds before something happens in a newly opened lab.
 const ALIVE: f64 = 3.0;
 
-/// Watches a run as its page does until something has happened, or to the end of a time; for how many seconds.
+/// Plays a run frame by frame until `happened` returns true or simulated time reaches `until`. Returns the
+/// elapsed playback time in seconds.
 fn watch(player: &mut Player, until: Micros, happened: impl Fn(&Player) -> bool) -> f64 {
     let mut frames = 0;
     while !happened(player) && player.current_instant().at < until {
-        // A violation pauses it.
+        // A violation pauses playback, so resume it.
         player.set_playing(true);
         player.advance_by_real_seconds(1.0 / 30.0);
         frames += 1;
@@ -48,7 +50,7 @@ fn watch(player: &mut Player, until: Micros, happened: impl Fn(&Player) -> bool)
     f64::from(frames) / 30.0
 }
 
-/// A lab as its page opens it.
+/// Opens a lab the same way as the web page does.
 fn opened(lab: &Lab) -> Playback {
     let Ok(route::Route::Lab(opening)) = route::parse(&format!("#/{}", lab.about.id)) else {
         panic!("{} opens on a scene that it doesn't have", lab.about.id)
@@ -115,7 +117,7 @@ fn a_new_run_during_the_opening_has_clients_that_ask() {
     assert!(playback.player().world().setting("rate") > Some(0));
 }
 
-/// Seconds after which whoever opened a scene must have seen what it is named for.
+/// The maximum number of seconds before a newly opened scene shows its main point.
 const POINT: f64 = 10.0;
 
 #[test]
@@ -152,7 +154,8 @@ fn every_scene_comes_to_its_point_in_seconds() {
     assert!(late.is_empty(), "too late, or never; change `opens` or the script:\n{}", late.join("\n"));
 }
 
-/// Lets a page's frames pass until the run pauses for something else than a violation; for how many seconds.
+/// Plays frame by frame until the run pauses for any reason other than a violation. Returns the elapsed
+/// playback time in seconds.
 fn watch_to_a_pause(playback: &mut Playback, mut look: impl FnMut(&Player, f64)) -> f64 {
     let mut seconds = 0.0;
     while playback.is_playing() {
@@ -224,7 +227,7 @@ fn every_challenge_waits_while_it_can_be_won() {
             assert_eq!(playback.notice, Some(Notice::ReadersTurn), "{name}: it still says to press Play");
             playback.handle_msg(Side::Left, Msg::Pace(SpeedMode::Fixed(0.0)));
             for _ in 0..30 {
-                // The violation of another property pauses it.
+                // A violation of another property pauses playback, so resume it.
                 playback.set_playing(true);
                 playback.advance_by_real_seconds(0.1, || 0.0);
                 playback.refresh_after_change();
@@ -238,7 +241,7 @@ fn every_challenge_waits_while_it_can_be_won() {
 fn undoing_shows_the_run_as_it_was() {
     for lab in chosen_labs() {
         let mut player = Player::new(Setup::new(lab, Vec::new(), 1)).expect("a lab's own settings can be");
-        // The start, and the instant of the first snapshot, from which no event has to be run again.
+        // Test at the start and at the first snapshot, where no events need to be replayed.
         for events in [0, 1_000] {
             player.seek_time(20_000 * MS);
             player.seek(player.instant_after_event(events).unwrap_or_default());
@@ -251,7 +254,7 @@ fn undoing_shows_the_run_as_it_was() {
     }
 }
 
-/// The scenes of a lab that the stage draws node by node, each at its start.
+/// Returns the scenes of `lab` in which the stage draws individual nodes, each with a player at time zero.
 fn drawn_scenes(lab: &'static Lab) -> impl Iterator<Item = (&'static Scene, Player)> {
     let scenes = lab.about.scenes.iter().map(move |scene| {
         let scenario = route::from_scene(lab, scene.id).expect("it is the lab's");
@@ -334,7 +337,7 @@ fn a_run_without_a_trace_is_the_same_run() {
 fn trials_depend_on_nothing_but_their_number() {
     for experiment in chosen_labs().into_iter().flat_map(|lab| lab.about.experiments) {
         let plan = Plan::new(experiment);
-        // Thoroughly, one at each point and a second at the first.
+        // A thorough run does one trial at each point, plus a second trial at the first point.
         let trials = crate::effort::effort(2, plan.points().len() as u64 + 1);
         let forwards: Vec<_> = (0..trials).map(|number| plan.run(number)).collect();
         let backwards: Vec<_> = (0..trials).rev().map(|number| plan.run(number)).collect();

@@ -1,4 +1,4 @@
-//! The impossible consensus: what its scenes claim.
+//! Tests for the scenes of the lab on the impossibility of consensus.
 
 use crate::labs::support::{Played, lab, played, run, told_in_file, world};
 use netsplit_consensus::flp::{Config, Outcomes, Process, valence};
@@ -9,7 +9,7 @@ fn scene(id: &str) -> Played {
     played(lab("flp"), id)
 }
 
-/// What the panel says of 0 and of 1.
+/// Returns the status that the panel shows for each of the outcomes 0 and 1.
 fn can_come_out(world: &dyn Sim) -> Vec<String> {
     match &world.panels()[0] {
         Panel::Table { rows, .. } => rows.iter().map(|row| row[1].display_text(&[])).collect(),
@@ -17,14 +17,15 @@ fn can_come_out(world: &dyn Sim) -> Vec<String> {
     }
 }
 
-/// Every N, t and number of processes that start with 1.
+/// Returns the initial configurations to test, as (N, t, number of processes that start with 1).
 fn starts() -> impl Iterator<Item = (i64, i64, i64)> {
     let sizes = [(3, 0), (3, 1), (4, 0), (4, 1), (5, 0), (5, 1), (5, 2)];
     sizes.into_iter().flat_map(|(n, t)| (0..=n).map(move |ones| (n, t, ones)))
 }
 
-/// Fischer, Lynch and Paterson 1985, Theorem 1: a run in which every message arrives, no process crashes, and every configuration is
-/// bivalent. From a univalent start there is none, and the lab says so.
+/// Fischer, Lynch and Paterson 1985, Theorem 1: there is a run in which every message arrives, no process
+/// crashes and every configuration is bivalent. From a univalent start there is no such run, and the lab
+/// warns about it.
 #[test]
 fn the_adversary_keeps_every_bivalent_start_bivalent() {
     let mut bivalent = Vec::new();
@@ -71,7 +72,7 @@ fn a_message_that_came_early_counts_for_the_outcomes() {
     assert_eq!(told, [(400, vec!["0".to_owned()])]);
 }
 
-/// A world in which every process has started and messages wait.
+/// Creates a world in which every process has started and messages are held for manual delivery.
 fn by_hand(n: i64, t: i64, ones: i64) -> World<Process> {
     let config = Config {
         processes: n as u64,
@@ -85,7 +86,7 @@ fn by_hand(n: i64, t: i64, ones: i64) -> World<Process> {
     world
 }
 
-/// The configurations after one more message of these steps has reached one of these processes.
+/// Returns every configuration reachable by delivering one message from `steps` to one of `receivers`.
 fn successors(
     world: &World<Process>,
     receivers: &[usize],
@@ -109,7 +110,8 @@ fn configuration(world: &World<Process>) -> String {
     format!("{:?}", world.nodes())
 }
 
-/// What the real processes decide in any run of up to four rounds. Steps of different processes commute, so the slowest goes first.
+/// Returns the values that the real processes can decide in runs of up to four rounds. Steps of different
+/// processes commute, so it is enough to always advance the slowest process.
 fn decided_in_any_run(world: &World<Process>, known: &mut BTreeMap<String, Outcomes>) -> Outcomes {
     let disks = || world.nodes().iter().map(|node| &node.disk);
     let mut found = [false, true].map(|value| disks().any(|disk| disk.has_decided(value)));
@@ -152,7 +154,8 @@ fn the_outcomes_are_right_in_every_configuration_of_the_first_round() {
     }
 }
 
-/// With two of each value, nothing can be decided before round 2, and 1 not before round 3.
+/// If two processes start with each value, nothing can be decided before round 2, and 1 can't be decided
+/// before round 3.
 #[test]
 fn the_outcomes_are_right_along_random_runs_of_four_processes() {
     for (n, t, ones) in [(4, 1, 2), (4, 1, 3)] {
@@ -168,7 +171,7 @@ fn the_outcomes_are_right_along_random_runs_of_four_processes() {
     }
 }
 
-/// Without the rule, one decision doesn't rule out the other.
+/// With the rule off, deciding one value doesn't prevent a decision for the other.
 #[test]
 fn a_value_that_will_be_decided_is_never_called_impossible() {
     let scene = lab("flp").scene("too-early-bug").expect("the scene exists");
@@ -186,7 +189,7 @@ fn without_one_they_agree_at_once() {
     assert_eq!((played.milestones("decided"), played.milestones("outcome certain")), (3, 1));
 }
 
-/// Ben-Or 1983, Theorem: with probability 1 all decide.
+/// The theorem in Ben-Or 1983: all processes decide with probability 1.
 #[test]
 fn a_coin_ends_it_whatever_the_adversary_does() {
     for seed in 1..=200 {

@@ -1,4 +1,4 @@
-//! The Byzantine generals: what its scenes claim.
+//! Tests for the scenes of the Byzantine generals lab.
 
 use crate::labs::support::{Played, lab, measured, played, told_in_file};
 
@@ -6,7 +6,7 @@ fn scene(id: &str) -> Played {
     played(lab("generals"), id)
 }
 
-/// How many loyal and disloyal lieutenants attacked and retreated.
+/// Returns how many lieutenants, loyal or not, attacked and how many retreated.
 fn decisions(played: &Played) -> (usize, usize) {
     (played.told("generals.attacks").len(), played.told("generals.retreats").len())
 }
@@ -37,7 +37,7 @@ fn two_traitors_take_seven_generals() {
     assert_eq!(scene("seven").violated(), Vec::<&str>::new());
 }
 
-/// §4: even with signatures, m traitors take m + 1 rounds.
+/// §4: even with signatures, tolerating m traitors takes m + 1 rounds.
 #[test]
 fn two_traitors_who_sign_take_three_rounds() {
     let played = scene("one-round-short");

@@ -1,4 +1,4 @@
-//! Gossip.
+//! Tests for the gossip lab.
 
 mod faults;
 mod figures;
@@ -13,7 +13,8 @@ fn too_few_rounds_of_anti_entropy_refute_nothing() {
     assert!(scripted(lab("gossip"), &settings, 1, &[], 30_200).violated().is_empty());
 }
 
-/// Rumours leave a residue, and anti-entropy has no rumours that could end.
+/// Rumour mongering can leave a residue, so it doesn't promise to reach every node. Anti-entropy has no
+/// rumours, so it doesn't promise that they end.
 #[test]
 fn only_what_the_method_promises_is_judged() {
     let judged = |spread| {

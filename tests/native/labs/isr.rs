@@ -13,14 +13,14 @@ fn scene(id: &str) -> Played {
     played(lab("isr"), id)
 }
 
-/// What a node's log holds, as its cells say: `a1 b1`.
+/// Returns a node's log as text, such as `a1 b1`.
 fn log(played: &Played, node: u16) -> String {
     let view = played.world.inspect_node(NodeId(node));
     let cells = view.cells.iter().map(|cell| format!("{}{}", cell.mark, cell.epoch));
     cells.collect::<Vec<_>>().join(" ")
 }
 
-/// The logs of the first brokers.
+/// Returns the logs of the first `N` brokers.
 fn logs<const N: usize>(played: &Played) -> [String; N] {
     std::array::from_fn(|broker| log(played, broker as u16))
 }
@@ -176,7 +176,7 @@ fn lowering_min_insync_replicas_clears_the_eligible_replicas() {
     assert!(world.client_operations().last().is_some_and(|produce| produce.ended.is_some()));
 }
 
-/// KIP-903.
+/// Covers the race described in KIP-903.
 #[test]
 fn a_fetch_from_before_a_crash_gets_no_broker_into_the_isr() {
     let case = include_str!("../../cases/isr-fetch-from-before-a-crash.json");
@@ -207,7 +207,8 @@ fn min_insync_replicas_is_capped_at_the_replication_factor() {
     assert_eq!(acknowledged, [true, false]);
 }
 
-/// With acks=0 a producer does not wait, with 1 for the leader, with all for two more messages.
+/// With acks=0 the producer doesn't wait, with acks=1 it waits for the leader, and with acks=all it waits for
+/// two more message delays.
 #[test]
 fn acks_costs_what_the_protocol_says() {
     for Measured { label, published, tallies } in measured(lab("isr"), "acks-latency", &[]) {
@@ -219,7 +220,8 @@ fn acks_costs_what_the_protocol_says() {
     }
 }
 
-/// One to five brokers, every kind of acknowledgement, one or two that must be in sync.
+/// Derives settings from `seed`: two to five brokers, any `acks` mode, and a minimum of one or two in-sync
+/// replicas.
 fn settings(seed: u64) -> Vec<(&'static str, i64)> {
     let of = |by: u64, count: u64| (seed / by % count) as i64;
     vec![
@@ -232,7 +234,8 @@ fn settings(seed: u64) -> Vec<(&'static str, i64)> {
     ]
 }
 
-/// Random schedules violate nothing that their settings promise, and the partition recovers afterwards.
+/// Asserts that random schedules violate none of the guarantees that their settings provide, and that the
+/// partition recovers afterwards.
 fn hold(more: &[(&'static str, i64)]) {
     let lab = lab("isr");
     support::on_all_cores(support::schedules(), |seed| {
@@ -248,7 +251,7 @@ fn hold(more: &[(&'static str, i64)]) {
     });
 }
 
-/// Whether nobody reads anything new any more.
+/// Returns an error message if the slowest consumer has stopped making progress.
 fn stuck(world: &dyn Sim) -> Option<String> {
     let mut later = world.fork();
     support::run(&mut *later, 16 * SECOND, &mut Trace::default());
@@ -265,7 +268,7 @@ fn schedules_with_all_settings_hold() {
     hold(&[]);
 }
 
-/// Brokers that lose what is not yet on their disks may lose records, but their logs stay the same.
+/// Brokers that lose unflushed data can lose records, but their logs must not diverge.
 #[test]
 fn logs_stay_the_same_when_power_fails() {
     hold(&[("flush_interval", 300_000)]);

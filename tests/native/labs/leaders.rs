@@ -1,4 +1,4 @@
-//! Raft, Multi-Paxos and Zab in runs that once went wrong, and their common property, Liveness.
+//! Regression tests for Raft, Multi-Paxos and Zab, and tests of their shared Liveness property.
 
 use crate::golden_files;
 use crate::labs::support::{Played, lab};
@@ -7,13 +7,13 @@ use netsplit_core::scenario::{Scenario, file, route};
 use netsplit_sim::{MS, PropertyStatus, Trace, When};
 use serde_json::{Map, Value, json};
 
-/// Plays a scenario until a time (ms).
+/// Plays a scenario up to `until` ms.
 fn play(mut scenario: Scenario, until: u64) -> Played {
     let (lab, mut trace) = (lab(&scenario.lab), Trace::default());
     let mut world = lab.build(&scenario.settings, scenario.seed).expect("the settings can be");
     scenario.shown = When::after_all_events_at(until * MS);
     scenario.play(&mut *world, Some(&mut trace));
-    // No test here looks at the scene.
+    // The scene is a placeholder that these tests never read.
     Played { scene: &lab.about.scenes[0], world, trace }
 }
 
@@ -26,7 +26,8 @@ fn with(mut scenario: Scenario, key: &str, value: i64) -> Scenario {
     scenario
 }
 
-/// A scenario from settings as on the command line (`servers=3 rate=0`), and inputs at their times (ms).
+/// Builds and plays a scenario from command-line settings (`servers=3 rate=0`) and timed inputs. Times are in
+/// ms.
 pub fn scripted(lab: &str, settings: &str, seed: u64, inputs: &[(u64, &str)], until: u64) -> Played {
     let pairs = settings.split_whitespace().filter_map(|setting| setting.split_once('='));
     let config: Map<String, Value> = pairs.map(|(key, value)| (key.to_owned(), value.into())).collect();
@@ -89,7 +90,7 @@ fn a_raft_leader_that_steps_down_reports_its_unfinished_change() {
     assert_eq!(played.facts("raft.change-in-doubt"), [["n1", "n1 n2 n3 n5"]]);
 }
 
-/// Raft without elections of its own, so that the script decides who leads.
+/// Raft settings with timeouts so long that only the script starts elections.
 const BY_HAND: &str = "servers=3 timeout_min=30000 timeout_max=60000 delay_min=10 delay_max=10";
 
 /// n1 leads terms 1 and 2. n2 rejects a late heartbeat of term 1, which must not confirm a read in term 2.
@@ -180,7 +181,7 @@ fn a_deposed_zab_leader_answers_no_sync() {
     assert_eq!((values(&broken, 6), broken.violated()), (vec!["1".to_owned()], vec!["Linearizability"]));
 }
 
-/// c1's write is committed without n1, so c1 forwards it again through n1.
+/// The write from c1 commits without n1, so c1's retry is forwarded through n1 a second time.
 #[test]
 fn zab_proposes_a_retried_write_once() {
     let inputs = [

@@ -1,4 +1,4 @@
-//! Load balancing: what its scenes claim, and the published time in the system.
+//! Tests for the load balancing lab: its scenes and the published time in the system.
 
 use crate::labs::leaders;
 use crate::labs::support::{Played, lab, measured, played, scripted};
@@ -10,7 +10,7 @@ fn scene(id: &str) -> Played {
     played(lab("load-balancing"), id)
 }
 
-/// The trap: an equal share is too much for a slower server.
+/// An equal share of the load is too much for a slower server.
 #[test]
 fn equal_shares_overload_the_slower_server() {
     let long = scene("slow-server").told("balancing.long-queue");
@@ -36,7 +36,7 @@ fn two_choices_change_everything() {
     }
 }
 
-/// The percentage of requests that failed, of those sent after shop1 broke.
+/// Returns the percentage of failures among the requests sent after shop1 broke.
 fn percent_failed(played: &Played) -> usize {
     let later = played.world.client_operations().iter().filter(|operation| operation.invoked > 1_000_000);
     let failed: Vec<bool> =

@@ -1,4 +1,4 @@
-//! MapReduce: the words of the text, and what backup tasks save.
+//! Tests for the MapReduce lab: the word counts, and the time that backup tasks save.
 
 use crate::labs::support::{lab, measured, played, run, scripted, told_in_file, world};
 use netsplit_kit::script::{kill, set};

@@ -1,4 +1,4 @@
-//! Message queues: what its scenes claim.
+//! Tests for the scenes of the message queue lab.
 
 use crate::labs::support::{Played, lab, played, told_in_file};
 use netsplit_sim::PropertyStatus;
@@ -7,7 +7,7 @@ fn scene(id: &str) -> Played {
     played(lab("messaging"), id)
 }
 
-/// The trap: an order that is acknowledged after packing can be packed twice; one acknowledged before, never.
+/// Acknowledging after packing can pack an order twice. Acknowledging before packing can lose it.
 #[test]
 fn nothing_is_delivered_exactly_once() {
     let packed = |id: &str| scene(id).milestones("packed");
@@ -32,8 +32,8 @@ fn only_a_shared_list_of_ids_stops_a_redelivery_to_another_packer() {
     assert_eq!(scene("late-id-bug").violated(), ["Shipped Only Once"]);
 }
 
-/// Plays these inputs, with times in ms, and checks that no property is violated. Returns when the story
-/// told the sentence with this id.
+/// Plays `inputs` and asserts that no property is violated. Returns the times of the story lines that match
+/// `id`. All times are in ms.
 #[track_caller]
 fn told_without_violation(settings: &str, inputs: &[(u64, &str)], until_ms: u64, id: &str) -> Vec<u64> {
     let inputs: Vec<String> =

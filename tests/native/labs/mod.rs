@@ -1,3 +1,3 @@
-//! What labs show, promise and break: a file each, and in `every` and `rules` what holds of all of them.
+//! Tests for the labs, with one module per lab. `every` and `rules` hold the tests that apply to all labs.
 
 automod::dir!(pub "tests/native/labs");

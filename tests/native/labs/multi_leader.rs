@@ -1,4 +1,4 @@
-//! Multi-leader replication: what its scenes claim.
+//! Tests for the scenes of the multi-leader replication lab.
 
 use crate::labs::support::{Played, lab, plan, play_on, played, run, schedule, told_in_file, world};
 use netsplit_kit::lab::Faults;
@@ -13,7 +13,7 @@ fn scene(id: &str) -> Played {
     played(lab("multi-leader"), id)
 }
 
-/// The values that were lost to a later timestamp, one at each leader.
+/// Returns the value that each leader discarded in favour of a later timestamp.
 fn lost(id: &str) -> Vec<String> {
     scene(id).facts("conflicts.latest-wins").into_iter().map(|mut facts| facts.remove(4)).collect()
 }
@@ -41,7 +41,7 @@ fn leaders_that_resolve_by_arrival_diverge() {
     assert_eq!(scene("by-arrival-bug").violated(), ["Convergence"]);
 }
 
-/// The properties that don't hold, with their status.
+/// Returns the properties that don't hold, with their status.
 fn not_holding(world: &dyn Sim) -> Vec<(&'static str, PropertyStatus)> {
     let verdicts =
         world.verdicts().into_iter().map(|verdict| (verdict.property.label.id(), verdict.standing));

@@ -1,4 +1,4 @@
-//! Multi-Paxos: what its scenes claim.
+//! Tests for the scenes of the Multi-Paxos lab.
 
 use crate::labs::support::{Played, lab, play, played};
 
@@ -6,7 +6,7 @@ fn scene(id: &str) -> Played {
     played(lab("multi-paxos"), id)
 }
 
-/// What was chosen, in the order in which a leader heard of it: `1: x←5`.
+/// Returns the chosen commands, such as `1: x←5`, in the order that a leader learned of them.
 fn chosen(played: &Played) -> Vec<String> {
     let told = played.facts("multi-paxos.chosen");
     told.iter().map(|facts| format!("{}: {}", facts[0], facts[1])).collect()
@@ -39,7 +39,8 @@ fn new_members_are_in_force_as_many_slots_later_as_a_leader_may_be_ahead() {
     assert_eq!(chosen(&played), ["1: x←1", "2: new members", "3: no-op", "4: no-op", "5: no-op", "6: x←2"]);
 }
 
-/// Junqueira, Reed and Serafini 2011, Figure 1: Paxos keeps the later of two changes although the earlier one, on which it rests, is gone.
+/// Junqueira, Reed and Serafini 2011, Figure 1: Paxos can keep a change while losing the earlier change that
+/// it depends on.
 #[test]
 fn half_of_what_a_leader_did_can_stay_and_under_zab_it_cannot() {
     let paxos = scene("figure-1");

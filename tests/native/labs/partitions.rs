@@ -1,4 +1,4 @@
-//! The CAP theorem: what its scenes claim, and the table of strategies.
+//! Tests for the CAP theorem lab: its scenes and the table of strategies.
 
 use crate::labs::support::{Played, lab, measured, played, run, told_in_file, world};
 use netsplit_kit::experiment::PublishedFigure;

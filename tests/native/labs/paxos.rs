@@ -1,4 +1,4 @@
-//! Paxos: what its scenes claim.
+//! Tests for the scenes of the Paxos lab.
 
 use crate::labs::support::{Played, lab, measured, played, told_in_file};
 use netsplit_sim::PropertyStatus;
@@ -63,7 +63,7 @@ fn a_learner_that_was_cut_off_asks_until_a_proposer_answers() {
     assert!(matches!(&learned[..], [_, (4_000.., facts)] if *facts == ["l1", "debit 500"]), "{learned:?}");
 }
 
-/// Each acceptor is asked twice and answers twice, and tells both learners (§2.2, §2.3).
+/// Each acceptor receives two requests, sends two replies and notifies both learners (§2.2, §2.3).
 #[test]
 fn one_value_takes_as_many_messages_as_there_are_steps() {
     let points = measured(lab("paxos"), "paxos-messages", &[]);

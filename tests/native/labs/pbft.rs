@@ -1,4 +1,4 @@
-//! Practical Byzantine Fault Tolerance: agreement among replicas of which some lie.
+//! Tests for Practical Byzantine Fault Tolerance: agreement despite Byzantine replicas.
 
 use crate::labs::support::{
     self, Measured, Played, lab, measured, played, schedule, schedules_hold, told_in_file, world,
@@ -16,7 +16,7 @@ fn scene(id: &str) -> Played {
     played(lab("pbft"), id)
 }
 
-/// What each of the four replicas has executed, in order: `x←1 x←2`.
+/// Returns the requests that each of the four replicas has executed, in order, such as `x←1 x←2`.
 fn executed(played: &Played) -> [String; 4] {
     std::array::from_fn(|replica| {
         let cells = played.world.inspect_node(NodeId::from(replica)).cells;
@@ -103,7 +103,7 @@ fn of_two_requests_with_one_timestamp_every_replica_executes_the_same() {
     assert_eq!(played.reads(5).pop().map(|(_, found)| found), Some(Some("1".to_owned())));
 }
 
-/// The mean time until a client has its result, µs.
+/// Returns the mean latency of completed client requests, in µs.
 fn latency(world: &dyn Sim) -> u64 {
     let waits =
         world.client_operations().iter().filter_map(|done| Some(done.ended.as_ref()?.0 - done.invoked));
@@ -154,7 +154,8 @@ fn prepared_is_not_enough_to_execute() {
     assert_eq!(executed(&with_commits), ["", "x←2", "x←2", "x←2"]);
 }
 
-/// 1 REQUEST, n − 1 PRE-PREPAREs, (n − 1)² PREPAREs, n(n − 1) COMMITs, n REPLYs: Figure 1 of the paper.
+/// Figure 1 of the paper has 1 REQUEST, n − 1 PRE-PREPARE, (n − 1)² PREPARE, n(n − 1) COMMIT and n REPLY
+/// messages.
 #[test]
 fn a_request_costs_what_figure_1_shows() {
     let points = measured(lab("pbft"), "messages", &[]);
@@ -168,7 +169,8 @@ fn a_request_costs_what_figure_1_shows() {
     assert_eq!(counted.collect::<Vec<_>>(), [29, 92, 191]);
 }
 
-/// What goes wrong in a run, while f replicas lie in every way from its beginning to its end.
+/// Returns a random fault schedule in which `f` replicas are Byzantine for the whole run, with varying
+/// behaviour.
 fn lies_and_faults(world: &dyn Sim, f: i64, seed: u64) -> Vec<(Micros, Input)> {
     let plan = support::plan(lab("pbft"), world, 8 * SECOND, 150 * MS);
     let plan = Plan { faults: Faults { liars: 0, ..plan.faults }, ..plan };
@@ -189,7 +191,7 @@ fn lies_and_faults(world: &dyn Sim, f: i64, seed: u64) -> Vec<(Micros, Input)> {
     inputs
 }
 
-/// Also those who never stop lying keep nobody from an answer.
+/// Every client gets a reply even if the faulty replicas stay Byzantine for ever.
 #[test]
 fn f_liars_are_borne_for_ever() {
     let lab = lab("pbft");

@@ -1,4 +1,4 @@
-//! Placement: what its scenes claim, and the published shares.
+//! Tests for the placement lab: its scenes and the published key distributions.
 
 use crate::labs::support::{Measured, lab, measured, play_on, played, scripted, world};
 use netsplit_kit::experiment::PublishedFigure;
@@ -7,7 +7,7 @@ use netsplit_core::player::Player;
 use netsplit_core::scenario::route::{self, Route};
 use netsplit_sim::{MS, MessageRecord, Micros, NodeId, PropertyStatus, When};
 
-/// The nodes that keys were sent to in a scene.
+/// Returns the nodes that keys were transferred to in a scene.
 fn went_to(id: &str) -> Vec<NodeId> {
     let played = played(lab("placement"), id);
     let given = played.trace.messages.iter().filter(|message| message.style.kind.id() == "Give");
@@ -25,7 +25,7 @@ fn on_a_ring_keys_only_go_to_the_new_node() {
     assert!(went_to("modulo").len() > 4);
 }
 
-/// Weil et al. 2006, §3.2: replicas in separate failure domains survive the loss of one of them.
+/// Weil et al. 2006, §3.2: data with replicas in separate failure domains survives the loss of one domain.
 #[test]
 fn only_replicas_in_different_racks_survive_a_rack() {
     let [apart, together] = ["rack-fails", "same-rack"].map(|id| played(lab("placement"), id));
@@ -52,7 +52,7 @@ fn every_scheme_restores_all_replicas() {
     }
 }
 
-/// The picture must agree with the protocol: a key's dot has the colour of the arc that it lies on.
+/// The drawing must match the protocol: a key's dot has the colour of the arc that it lies on.
 #[test]
 fn every_key_is_drawn_on_an_arc_of_its_node() {
     let frame = played(lab("placement"), "ring").world.frame();
@@ -67,7 +67,7 @@ fn every_key_is_drawn_on_an_arc_of_its_node() {
     }
 }
 
-/// A link from when moves of keys were called `Give`, in which they take 600 ms.
+/// An old link that delays key transfers by 600 ms and refers to them by their former name, `Give`.
 const OLD_LINK: &str = "#/m/AQlwbGFjZW1lbnQBBHJhdGUAAQACAAAKAAABBEdpdmUAwM8kwM8k0IYDAAgAB3Rha2UtaW4BBG5vZGUCbjbgpxL___________8BAAA3Ag";
 
 #[test]
@@ -80,7 +80,8 @@ fn an_old_link_still_slows_a_kind_that_was_reworded() {
     assert!(!delays.is_empty() && delays.iter().all(|delay| *delay == 600 * MS), "{delays:?}");
 }
 
-/// Within half a unit of the last digit printed, and three standard errors.
+/// Asserts that `measured` matches the published figure, to within half a unit of the last digit plus three
+/// standard errors.
 fn agrees(row: &Measured, measured: f64, error: f64) {
     match row.published[0] {
         Some(PublishedFigure::Share(share) | PublishedFigure::Mean(share)) => {

@@ -1,4 +1,4 @@
-//! Primary and backups: what its scenes claim.
+//! Tests for the scenes of the primary-backup lab.
 
 use crate::labs::support::{Played, lab, play_on, played, run, told_in_file, world};
 use netsplit_kit::script::{cut, heal, kill, run_command};
@@ -17,7 +17,7 @@ fn one_copy_is_there_before_the_answer() {
     assert!(answers.iter().all(is_copied), "on how many servers, of how many: {answers:?}");
 }
 
-/// Alsberg and Day 1976: what only one host has heard of can be lost.
+/// Alsberg and Day 1976: a write that has reached only one host can be lost.
 #[test]
 fn what_is_answered_before_it_is_copied_can_be_lost() {
     assert_eq!(scene("lost-bug").violated(), ["No Acknowledged Write Lost"]);
@@ -26,8 +26,9 @@ fn what_is_answered_before_it_is_copied_can_be_lost() {
     assert_eq!(same_faults.milestones("taken over"), 1);
 }
 
-/// Two message delays: it asks the others how far they are, and hears it. Clients find it by asking around, where van Renesse and Schneider
-/// (2004, §4) have a master that counts five until all know of it.
+/// Failover takes one round trip, in which the backup asks the other servers how up to date they are. Clients
+/// then find the new primary by trying each server. Van Renesse and Schneider (2004, §4) use a master
+/// instead, and count five message delays until every client is informed.
 #[test]
 fn a_backup_takes_over_two_message_delays_after_it_misses_the_primary() {
     let played = scene("primary-dies");
@@ -44,7 +45,8 @@ fn when_all_must_have_a_copy_one_that_is_down_makes_all_wait() {
     assert!(times[0] < 120 && times[1] > 295, "{times:?}");
 }
 
-/// Oki and Liskov 1988: a new primary must hear a majority if one copy is waited for among three.
+/// Oki and Liskov 1988: if writes wait for one backup in a group of three, a new primary must hear from a
+/// majority.
 #[test]
 fn one_that_is_cut_off_does_not_take_over() {
     let healed = 1_400;

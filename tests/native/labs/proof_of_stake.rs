@@ -1,4 +1,4 @@
-//! Proof of stake: what its scenes claim.
+//! Tests for the scenes of the proof-of-stake lab.
 
 use crate::labs::support::{Played, lab, played, run, told_in_file};
 use netsplit_core::scenario::file;
@@ -25,7 +25,7 @@ fn nothing_is_final_without_two_thirds() {
     assert!(played.told("proof-of-stake.proposes").iter().any(|(at, _)| *at > 2_000), "the chain goes on");
 }
 
-/// Theorem 1 (Accountable Safety): two histories are final, and a third of all deposits is lost for it.
+/// Theorem 1 (Accountable Safety): finalising two conflicting histories costs a third of all deposits.
 #[test]
 fn two_final_histories_cost_a_third_of_all_deposits() {
     let played = scene("two-histories");
@@ -50,7 +50,8 @@ fn a_surround_vote_is_slashed_without_any_double_vote() {
     assert_eq!((played.field(0, "stake"), played.violated()), ("0".to_owned(), vec![]));
 }
 
-/// Of seven validators, two are slashed and two crash at 3 s. The other three hold three fifths of what is left.
+/// Of seven validators, two are slashed and two crash at 3 s. The other three hold only three fifths of the
+/// remaining stake.
 #[test]
 fn slashed_validators_neither_vote_nor_propose() {
     let case = include_str!("../../cases/pos-slashed-votes-still-count.json");
@@ -70,7 +71,8 @@ fn slashed_validators_neither_vote_nor_propose() {
     }
 }
 
-/// The same with only one crash: four of seven would be too few, but they hold four fifths of what is left.
+/// Two validators are slashed and one crashes. Four of seven would be too few, but they hold four fifths of
+/// the remaining stake.
 #[test]
 fn slashed_stake_is_not_part_of_the_total() {
     let case = include_str!("../../cases/pos-slashed-votes-still-count.json").replace("kill v7", "heal");
@@ -78,7 +80,8 @@ fn slashed_stake_is_not_part_of_the_total() {
     assert!(finalized.iter().any(|(at, _)| *at > 7_000));
 }
 
-/// §4.2: 70% of 70% is less than half, so after two leaks the two that are left hold two thirds.
+/// §4.2: 70% of 70% is less than half, so after two leaks the two active validators hold two thirds of the
+/// stake.
 #[test]
 fn the_leak_restores_finality() {
     let played = scene("leak");
@@ -102,7 +105,8 @@ fn the_leak_splits_the_chain_for_good_in_a_long_partition() {
     assert_eq!([played.field(0, "stake"), played.field(2, "stake")], ["1", "1"]);
 }
 
-/// A clock that ran 1 ppm fast rang a µs before each slot, and its validator waited for that µs again and again.
+/// Regression test: with a clock 1 ppm fast, the slot timer fired 1 µs early, and the validator kept waiting
+/// for that last microsecond.
 #[test]
 fn a_clock_that_is_a_little_fast_changes_nothing() {
     let scenario = file::read(include_str!("../../cases/pos-fast-clock.json")).expect("it fits");

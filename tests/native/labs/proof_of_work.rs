@@ -1,4 +1,4 @@
-//! Proof of work: what its scenes claim, and the papers' figures.
+//! Tests for the proof-of-work lab: its scenes and the published figures.
 
 use crate::labs::support::{Played, lab, measured, played, told_in_file};
 use netsplit_kit::experiment::PublishedFigure;
@@ -9,7 +9,7 @@ fn scene(id: &str) -> Played {
     played(lab("proof-of-work"), id)
 }
 
-/// The rows of the table with this title.
+/// Returns the rows of the table titled `wanted`.
 fn table(world: &dyn Sim, wanted: &str) -> Vec<Vec<String>> {
     let rows = world.panels().into_iter().find_map(|panel| match panel {
         Panel::Table { title, rows, .. } if title == wanted => Some(rows),
@@ -19,7 +19,7 @@ fn table(world: &dyn Sim, wanted: &str) -> Vec<Vec<String>> {
     rows.iter().map(|row| row.iter().map(|value| value.display_text(world.node_names())).collect()).collect()
 }
 
-/// A scenario file in which m1, with 30% of the hash rate, does something at the start.
+/// Returns a scenario file in which m1 has 30% of the hash rate and `action` happens at time zero.
 fn from_the_start(settings: &str, action: &str) -> String {
     format!(
         r#"{{"version":1,"lab":"proof-of-work","config":{{"share":"30",{settings}}},"seed":3,
@@ -32,7 +32,7 @@ fn whoever_hashes_a_shown_text_gets_the_shown_hash() {
     let played = scene("chain");
     let (text, hash) = (played.field(1, "block text"), played.field(1, "block hash"));
     assert_eq!(Hash::of(&text).to_string(), hash);
-    // By `printf '%s' '…' | sha256sum`, once and for all.
+    // The expected hash was computed with `printf '%s' '…' | sha256sum`.
     let known = "prev=0 nonce=7";
     assert_eq!(
         Hash::of(known).to_string(),
@@ -68,7 +68,8 @@ fn the_difficulty_follows_the_machines() {
     assert!(before == 320 && after > before, "{changes:?}");
 }
 
-/// A period of one block used to take no time at all, so the difficulty quadrupled with every block.
+/// Regression test: a one-block period was measured as taking no time, so the difficulty quadrupled with
+/// every block.
 #[test]
 fn the_difficulty_can_be_adjusted_after_every_block() {
     let (_, changes) =
@@ -149,7 +150,7 @@ fn the_calculator_has_the_papers_table() {
     assert_eq!([shown(1, 2), shown(2, 2)], ["0.2000000", "0.0560000"]);
 }
 
-/// Each point is within three standard errors of what was published.
+/// Asserts that each point of `experiment` is within three standard errors of the published figure.
 fn agrees(experiment: &str, settings: &[(&str, &str)]) {
     for point in measured(lab("proof-of-work"), experiment, settings) {
         let tally = &point.tallies[0];

@@ -1,4 +1,4 @@
-//! What the scenes of the quorum lab claim, what holds in random schedules, what the search finds, and the figures.
+//! Tests for the quorum lab: its scenes, random schedules, the fault search and the published figures.
 
 use crate::labs::leaders;
 use crate::labs::support::{
@@ -15,7 +15,7 @@ use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 const SECOND: Micros = 1_000 * MS;
-/// The first and second client beside five nodes.
+/// The first client in a cluster of five nodes. `C2` is the second.
 const C1: NodeId = NodeId(5);
 const C2: NodeId = NodeId(6);
 
@@ -28,7 +28,7 @@ fn played(id: &str) -> Played {
 }
 
 impl Played {
-    /// The rows of the table of keys, as texts.
+    /// Returns the rows of the Keys table, as text.
     fn key_rows(&self) -> Vec<Vec<String>> {
         let panels = self.world.panels();
         let Some(Panel::Table { title: "Keys", rows, .. }) = panels.first() else {
@@ -40,7 +40,7 @@ impl Played {
         rows.iter().map(text).collect()
     }
 
-    /// What is shown of x at the replicas.
+    /// Returns the value and status of key `x` at each replica, as shown in the Keys table.
     fn x_at_replicas(&self) -> Vec<String> {
         self.key_rows()
             .into_iter()
@@ -64,7 +64,7 @@ fn settled(value: &str) -> Vec<String> {
     ["n1", "n2", "n3"].map(|node| format!("{node}: {value}, up to date")).into()
 }
 
-/// Scenes that break something on purpose, and what they break.
+/// The scenes that violate properties on purpose, each with the properties that it violates.
 const BREAKING: [(&str, &[&str]); 4] = [
     ("last-write-wins", &["No Lost Write"]),
     ("resurrection", &["Fresh Reads", "No Resurrection"]),
@@ -144,7 +144,7 @@ fn concurrent_writes_become_siblings_and_merge_or_one_is_lost() {
     assert_eq!(played("slow-clock").answers_of(C2), ["1"], "c2 was told that 2 is stored");
 }
 
-/// The vectors that the paper's figure prints.
+/// The version vectors match those in Figure 3 of the paper.
 #[test]
 fn figure_3() {
     let played = played("figure-3");
@@ -251,11 +251,11 @@ fn a_write_survives_a_concurrent_delete() {
     );
 }
 
-/// How long things go wrong, and how long everything is well afterwards.
+/// The duration of the fault phase. `CALM` is the fault-free period that follows.
 const TROUBLE: Micros = 20 * SECOND;
 const CALM: Micros = 16 * SECOND;
 
-/// Rings of 3 to 7 nodes with any N, R and W; the seed decides the rest.
+/// Derives settings from `seed`: a ring of 3 to 7 nodes, with any N, R and W.
 fn settings(seed: u64) -> Vec<(&'static str, i64)> {
     let bit = |place: u32| i64::from(seed >> place & 1 == 1);
     let nodes = 3 + (seed % 5) as i64;
@@ -299,7 +299,8 @@ fn two_thousand_schedules_violate_nothing() {
     assert!(answered > 6 * runs && siblings > runs / 4, "{answered} answered, {siblings} with siblings");
 }
 
-/// With strict quorums that overlap, whatever one client does alone is linearizable.
+/// With strict, overlapping quorums, the history is linearizable as long as only one client is active at a
+/// time.
 #[test]
 fn one_client_at_a_time_is_linearizable_if_quorums_overlap() {
     on_all_cores(300, |seed| {
@@ -343,7 +344,7 @@ fn every_property_can_be_violated() {
     assert_eq!(all, seen, "the tests above see each of them violated");
 }
 
-/// N, R and W change while the run goes on; data moves to where it now belongs.
+/// When N changes during a run, the stored data moves to its new replicas.
 #[test]
 fn what_is_stored_moves_when_n_changes() {
     for (before, after) in [(3, 1), (1, 3), (2, 5), (5, 2)] {
@@ -382,7 +383,7 @@ fn measured(settings: &[(&str, &str)]) -> Vec<Measured> {
     support::measured(quorum(), "staleness", settings)
 }
 
-/// Bailis et al. 2012: within one point of what they print.
+/// Bailis et al. 2012: the share of fresh reads is within one percentage point of the published figure.
 #[test]
 fn reads_are_as_often_up_to_date_as_published() {
     for (point, figure) in measured(&[("trials", "40000")]).into_iter().zip([0.974, 0.439]) {
@@ -400,7 +401,7 @@ fn reads_are_as_often_up_to_date_as_published() {
     }
 }
 
-/// Quorums that overlap are never stale, and cost latency.
+/// Overlapping quorums never return stale data, at the cost of higher latency.
 #[test]
 fn overlap_costs_latency_instead() {
     let both = ["1", "2"].map(|size| {
@@ -413,8 +414,8 @@ fn overlap_costs_latency_instead() {
     assert!(fast[0] < slow[0] && fast[1] < slow[1], "{both:?}");
 }
 
-/// k-staleness: of writes that reach W random replicas and never the others, a read of R random ones misses the last k
-/// with probability (C(N−W, R) / C(N, R))ᵏ.
+/// k-staleness: if each write reaches only W random replicas, a read from R random replicas misses the last k
+/// writes with probability (C(N−W, R) / C(N, R))ᵏ.
 #[test]
 fn quorums_that_do_not_grow_are_as_stale_as_the_formula_says() {
     const TRIALS: u64 = 3_000;
@@ -437,7 +438,8 @@ fn quorums_that_do_not_grow_are_as_stale_as_the_formula_says() {
     }
 }
 
-/// Writes k times to W random replicas of N, reads from R random ones: whether it finds none of the writes.
+/// Writes `k` times, each time to `w` random replicas out of `n`, then reads from `r` random replicas.
+/// Returns whether the read misses every write.
 fn is_k_stale(n: u64, r: u64, w: u64, k: u64, seed: u64) -> bool {
     let mut dice = netsplit_sim::RandomStream::new(seed, NodeId(999));
     let off = |key| (key, 0);
@@ -485,7 +487,7 @@ fn a_client_whose_write_has_lost_by_timestamp_can_still_use_the_key() {
     assert_eq!(Vec::from_iter(support::play_on(&mut *world, &[])), ["No Lost Write"]);
 }
 
-/// The replicas of x and their first stand-ins are all on the other side.
+/// The replicas of x and their first fallback nodes are all unreachable.
 #[test]
 fn a_sloppy_quorum_walks_the_ring_until_enough_nodes_reply() {
     let cases = [

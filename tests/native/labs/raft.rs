@@ -1,4 +1,4 @@
-//! Raft.
+//! Tests for the Raft lab.
 
 mod faults;
 mod figures;

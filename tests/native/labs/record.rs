@@ -1,4 +1,4 @@
-//! A run as golden files keep it: what was done, and what came of it, with the ids of sentences in the place of their words.
+//! Formats a run for a golden file: the inputs and their effects. Story lines appear as IDs rather than text.
 
 use crate::wordless::WORDS;
 use netsplit_core::labs::Lab;
@@ -7,10 +7,11 @@ use netsplit_sim::{DeliveryStatus, EventKind, EventRecord, MessageRecord, Messag
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
-/// What has happened this often since the last input is routine, and only counted.
+/// Once a story line or message kind has occurred this many times since the last input, further occurrences
+/// are only counted.
 const OFTEN: usize = 8;
 
-/// Writes a run that was played [without words](crate::wordless).
+/// Returns the transcript of a run that was played [without words](crate::wordless).
 pub fn record(lab: &Lab, trace: &Trace, names: &[String], verdicts: &[Verdict]) -> String {
     let mut record = Record { trace, names, routine: 0, seen: BTreeMap::new(), out: "boot\n".to_owned() };
     let inputs = InputFormat { lab, nodes: names };
@@ -55,14 +56,14 @@ pub fn record(lab: &Lab, trace: &Trace, names: &[String], verdicts: &[Verdict]) 
 struct Record<'a> {
     trace: &'a Trace,
     names: &'a [String],
-    /// Events passed over since the last one written.
+    /// The number of routine events skipped since the last event that was written.
     routine: usize,
-    /// How often each sentence and each kind of message has come since the last input.
+    /// How often each story line and message kind has occurred since the last input.
     seen: BTreeMap<&'static str, usize>,
     out: String,
 }
 
-/// A time in ms, to a tenth, right-aligned.
+/// Formats a time as right-aligned milliseconds with one decimal place.
 fn ms(at: u64) -> String {
     format!("{:>7}.{}", at / 1_000, at % 1_000 / 100)
 }
@@ -79,7 +80,7 @@ impl Record<'_> {
         }
     }
 
-    /// Whether this has come rarely so far.
+    /// Counts an occurrence of `what` and returns whether it is still rare enough to write out.
     fn is_rare(&mut self, what: &'static str) -> bool {
         let seen = self.seen.entry(what).or_default();
         *seen += 1;
@@ -97,7 +98,7 @@ impl Record<'_> {
             received.iter().chain(sent.iter().filter(arrives)).filter(|message| !message.style.routine);
         let happens =
             story.iter().map(|told| told.line.id).chain(messages.map(|message| message.style.kind.id()));
-        // All are counted.
+        // Avoid short-circuiting, because `is_rare` must count every item.
         if happens.filter(|what| self.is_rare(what)).count() == 0 {
             self.routine += 1;
             return;
@@ -116,7 +117,7 @@ impl Record<'_> {
         self.sent(&sent);
     }
 
-    /// Messages, those that are alike on one line.
+    /// Writes the sent messages, grouping identical ones on one line.
     fn sent(&mut self, sent: &[&MessageRecord]) {
         let mut groups: Vec<(String, Vec<&str>)> = Vec::new();
         for message in sent {
@@ -135,7 +136,7 @@ impl Record<'_> {
         }
     }
 
-    /// A sentence: its id and what fills its holes, and the milestone that it marks.
+    /// Formats a story line as its ID, its arguments and its milestone, if any.
     fn line(&self, line: &StoryLine) -> String {
         let value = |value: &Value| match value.display_text(self.names) {
             text if matches!(value, Value::Time(_)) => text.replace(' ', ""),
@@ -149,7 +150,7 @@ impl Record<'_> {
     }
 }
 
-/// A message: its kind, and what its label has to say beside that. A refusal has a cross.
+/// Formats a message as its kind followed by the rest of its label. Rejections are marked with a cross.
 fn said(message: &MessageRecord) -> String {
     let (kind, label) = (message.style.kind.id(), message.label.replace(WORDS, ""));
     let label = label.trim_start_matches(kind).trim();

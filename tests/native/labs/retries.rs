@@ -1,4 +1,4 @@
-//! Retries: what its scenes claim, and Brooker's figure.
+//! Tests for the retries lab: its scenes and Brooker's figure.
 
 use crate::labs::support::{Played, lab, measured, played, scripted, told_in_file};
 use netsplit_kit::script::set;
@@ -10,7 +10,7 @@ fn scene(id: &str) -> Played {
     played(lab("retries"), id)
 }
 
-/// Four callers in a row that each try three times: 3 × 3 × 3 × 3.
+/// Four layers of callers that each try three times make 3 × 3 × 3 × 3 calls.
 #[test]
 fn retries_multiply() {
     let played = scene("layers-bug");
@@ -18,7 +18,7 @@ fn retries_multiply() {
     assert_eq!(played.trace.messages.iter().filter(is_to_ledger).count(), 81);
 }
 
-/// Bronson et al. 2021: the overload stays when its cause is gone; with a budget it goes.
+/// Bronson et al. 2021: the overload persists after its trigger is gone, unless there is a retry budget.
 #[test]
 fn a_slow_moment_ends_only_with_a_budget() {
     assert_eq!(scene("slow-moment-bug").milestones("in time again"), 0);
@@ -34,7 +34,7 @@ fn jitter_halves_the_calls() {
     assert!(calls(1) < calls(0) / 2.0, "{} and {}", calls(0), calls(1));
 }
 
-/// While the breaker is open, every call fails immediately. That isn't a fast service.
+/// While the breaker is open, calls fail immediately. Those failures must not make the service look fast.
 #[test]
 fn failures_have_their_own_latency_curve() {
     let latency = scene("breaker").world.panels().into_iter().find(|panel| panel.title() == "Latency");
@@ -47,7 +47,7 @@ fn failures_have_their_own_latency_curve() {
     assert!(fastest("median").is_some_and(|ms| ms > 10.0));
 }
 
-/// The values of a curve in the first panel, from this second on.
+/// Returns the values of a curve in the first panel, starting at `from` seconds.
 fn curve(played: &Played, name: &str, from: f64) -> Vec<f64> {
     let Some(Panel::Series(chart)) = played.world.panels().into_iter().next() else { panic!("it's a chart") };
     let curve = chart.curves.iter().find(|curve| curve.name == name).expect("the chart has this curve");
@@ -68,7 +68,8 @@ fn the_chart_shows_load_above_capacity_and_no_goodput() {
     assert!(curve(&scene("budget"), "goodput", 4.5).iter().all(|rate| *rate > 10.0));
 }
 
-/// Calls from before the breaker opened are still being answered or timing out. They must not move it.
+/// Calls made before the breaker opened can still complete or time out. They must not change the breaker's
+/// state.
 #[test]
 fn only_the_probe_moves_an_open_breaker() {
     let stall = [(400, Input::Pause(PAYMENT)), (2_400, Input::Resume(PAYMENT))];
@@ -84,7 +85,7 @@ fn only_the_probe_moves_an_open_breaker() {
         for pair in of_crowd1.windows(2) {
             let follows_probe = ["retries.closes", "retries.reopens"].contains(&pair[1].line.id);
             assert_eq!(pair[0].line.id == "retries.half-open", follows_probe, "at {}", pair[1].when);
-            // No reply and no timeout can come sooner than a round trip.
+            // The probe can't succeed or time out in less than a round trip.
             assert!(!follows_probe || pair[1].when.at - pair[0].when.at >= 40_000, "at {}", pair[1].when);
         }
     }
@@ -99,7 +100,8 @@ fn no_call_times_out_once_replies_are_said_to_be_in_time() {
     }
 }
 
-/// Brooker 2022: only successes fill the bucket. Each of the two crowds starts with ten retries.
+/// Brooker 2022: only successful calls refill the token bucket. Each of the two crowds starts with ten
+/// retries.
 #[test]
 fn the_budget_runs_out_in_an_outage() {
     assert_eq!(scripted(lab("retries"), &[("loss", 10_000)], 1, &[], 20_000).milestones("retry"), 20);
@@ -122,7 +124,7 @@ fn a_shrinking_backlog_is_no_metastable_failure() {
     assert_eq!([1, 0].map(verdict), [PropertyStatus::Holds, PropertyStatus::Violated]);
 }
 
-/// At 40% load, three attempts are only just too many, so the growing queue often dips.
+/// At 40% load, three attempts per call only just exceed capacity, so the queue often dips as it grows.
 #[test]
 fn a_dip_in_the_queue_is_no_recovery() {
     let storm = include_str!("../../cases/retries-slowly-growing-storm.json");

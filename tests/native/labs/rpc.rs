@@ -1,4 +1,4 @@
-//! Remote procedure calls: what its scenes claim.
+//! Tests for the scenes of the remote procedure call lab.
 
 use crate::labs::support::{Played, lab, played, told_in_file};
 
@@ -6,13 +6,13 @@ fn scene(id: &str) -> Played {
     played(lab("rpc"), id)
 }
 
-/// How often the server took money.
+/// Returns how many times the server took money in a scene.
 fn taken(id: &str) -> usize {
     scene(id).milestones("money taken")
 }
 
-/// Birrell and Nelson 1984, §3.1: a call that returns was executed exactly once; one that fails, once
-/// or not at all.
+/// Birrell and Nelson 1984, §3.1: a call that returns was executed exactly once, and a call that fails was
+/// executed at most once.
 #[test]
 fn a_lost_answer_is_paid_once_where_calls_are_known_again() {
     assert_eq!(["question-lost", "answer-lost", "pays-twice"].map(taken), [1, 1, 2]);
@@ -28,7 +28,7 @@ fn two_calls_are_two_payments_and_one_key_is_one() {
     assert!(scene("presses-again").violated().is_empty());
 }
 
-/// Birrell and Nelson, §3: a retransmission doesn't put off the result of a procedure that is running.
+/// Birrell and Nelson, §3: a retransmission doesn't delay the result of a procedure that is already running.
 #[test]
 fn a_server_slower_than_the_timeout_still_replies() {
     let file = include_str!("../../cases/rpc-money-taken-for-ever.json");
@@ -53,7 +53,8 @@ fn only_a_server_that_knows_the_deadline_drops_the_call() {
     assert_eq!(unknown.violated(), ["No Expired Call Runs"]);
 }
 
-/// The first copy of the call is lost. The second leaves 100 ms later, with that much less time.
+/// The first copy of the call is lost. The second is sent 100 ms later, so it has 100 ms less until the
+/// deadline.
 #[test]
 fn a_retransmission_carries_only_the_time_that_is_left() {
     let file = r#"{ "version": 1, "lab": "rpc", "seed": 1,
@@ -64,7 +65,8 @@ fn a_retransmission_carries_only_the_time_that_is_left() {
     assert_eq!(dropped.iter().map(|(at, facts)| (*at, &*facts[2])).collect::<Vec<_>>(), [(260, "50 ms")]);
 }
 
-/// The queue is shorter than the deadline, but longer than what the retransmission has left.
+/// The queueing delay is shorter than the deadline, but longer than the time that the retransmission has
+/// left.
 #[test]
 fn a_retransmission_expires_sooner_than_the_first_copy() {
     let violations = |propagate: &str| {

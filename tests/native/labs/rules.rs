@@ -1,8 +1,9 @@
-//! What each rule is for: with it off the search finds a violation, and shortens it. With all of them on it finds none.
+//! Checks that every rule is needed. With a rule off, the search finds a violation and shrinks it. With all
+//! rules on, it finds none.
 //!
-//! What was found is kept in `tests/golden/rules.txt`, with its link, and played on every run of the tests. `UPDATE_GOLDEN=1 cargo test --test
-//! all labs::rules` searches where nothing is kept, or not that run any more. A rule that nothing is found without is a rule that nobody needs,
-//! or a property that is missing.
+//! The counterexamples are stored as links in `tests/golden/rules.txt` and replayed on every test run.
+//! `UPDATE_GOLDEN=1 cargo test --test all labs::rules` searches again wherever one is missing or out of date.
+//! If the search finds nothing with a rule off, either the rule is unnecessary or a property is missing.
 
 use super::support::{chosen_labs, on_all_cores, schedules};
 use crate::golden_files;
@@ -14,10 +15,10 @@ use netsplit_sim::PropertyStatus;
 use std::collections::BTreeMap;
 use std::sync::Mutex;
 
-/// Schedules in which every rule's absence must show.
+/// The maximum number of schedules to try when looking for a violation with a rule off.
 const RUNS: u64 = 100_000;
 
-/// Where it is kept what the search finds.
+/// The golden file that stores the counterexamples.
 const FOUND: &str = "tests/golden/rules.txt";
 
 fn search(lab: &Lab, off: Option<&str>) -> Search {
@@ -28,7 +29,8 @@ fn search(lab: &Lab, off: Option<&str>) -> Search {
     Search::new(&question).expect("a question that can be asked")
 }
 
-/// What the search finds without a rule, in a line: how soon, how many inputs are left, and the link that shows it.
+/// Finds and shrinks a violation with `rule` off. Returns a line with the property, the schedule number, the
+/// input count and a link.
 fn without(lab: &Lab, rule: &str) -> String {
     let what = format!("{} without {rule}", lab.about.id);
     let search = search(lab, Some(rule));
@@ -41,7 +43,8 @@ fn without(lab: &Lab, rule: &str) -> String {
     format!("{what}: {property}, in schedule {run}, by {inputs} inputs: #/m/{link}\n")
 }
 
-/// What a run violates until its instant; nothing unless it is played bit for bit as it was found.
+/// Returns the properties that `run` violates, or an empty list if the replay doesn't exactly match the
+/// recording.
 fn violated(run: &Scenario) -> Vec<&'static str> {
     let (player, is_faithful) = Player::from_scenario(run).expect("a run of ours");
     let verdicts = player.world().verdicts();
@@ -50,7 +53,8 @@ fn violated(run: &Scenario) -> Vec<&'static str> {
     violated.map(|verdict| verdict.property.label.id()).collect()
 }
 
-/// Whether a line is still true: that run violates that property by so many inputs, and with the rule on it does not.
+/// Returns whether a stored line is still valid: its run has the stated number of inputs and violates the
+/// stated property only while `rule` is off.
 fn is_true(line: &str, rule: &str) -> bool {
     let link = line.split_once("#/m/").and_then(|(_, link)| link::decode(link).ok());
     let Some(run) = link else { return false };
@@ -84,7 +88,7 @@ fn the_absence_of_every_rule_shows() {
     golden_files::assert_unchanged(&Vec::from_iter(differ), "labs::rules");
 }
 
-/// Schedules that one core tries in a row.
+/// The number of schedules in each batch of work for a core.
 const ROW: u64 = 50;
 
 #[test]

@@ -1,4 +1,4 @@
-//! Sagas: what its scenes claim.
+//! Tests for the scenes of the saga lab.
 
 use crate::labs::leaders::scripted;
 use crate::labs::support::{Played, lab, played};
@@ -7,7 +7,7 @@ fn scene(id: &str) -> Played {
     played(lab("saga"), id)
 }
 
-/// Garcia-Molina and Salem 1987: T1, T2, C2, C1.
+/// Garcia-Molina and Salem 1987: the steps and their compensations run in the order T1, T2, C2, C1.
 #[test]
 fn steps_are_undone_in_reverse() {
     for id in ["parcel-fails", "nobody-directs"] {
@@ -22,7 +22,7 @@ fn steps_are_undone_in_reverse() {
 fn the_money_of_an_order_that_is_not_over_can_be_spent_only_with_the_rule_off() {
     let played = scene("spent-bug");
     assert_eq!(played.violated(), ["Undo Always Possible"]);
-    // She has it back once another customer has paid.
+    // The customer is refunded only after another customer has paid.
     let (paid, back) = (played.told("saga.paid"), played.told("saga.refunded"));
     assert_eq!((paid.len(), back.len()), (2, 1));
     assert!(paid[1].0 < back[0].0);

@@ -1,7 +1,7 @@
-//! Whatever people do with a run, in whatever order: what they undo, return to, share and open again is the same, and the
-//! settings in force are those they see.
+//! Applies random sequences of user actions to a run. Undoing, seeking back, sharing and reopening must
+//! reproduce the same state, and the displayed settings must be the ones in effect.
 //!
-//! `NETSPLIT_SEQUENCES` says how many random sequences each lab is tried with.
+//! `NETSPLIT_SEQUENCES` sets the number of sequences per lab.
 
 use super::support::{chosen_labs, on_all_cores};
 use netsplit_core::search::schedule::Plan;
@@ -21,22 +21,21 @@ use std::sync::Mutex;
 
 type Outcome = Result<(), TestCaseError>;
 
-/// Something that people do. Numbers choose among what there is at that moment.
+/// A user action. Numeric arguments select among the options available at that moment.
 #[derive(Clone, Debug)]
 enum Step {
-    /// Lets tens of milliseconds pass, on a machine that is quick or slow.
+    /// Plays this many 10 ms frames, simulating a slow machine if the flag is set.
     Play(u64, bool),
-    /// Goes to a part of the recording, in thousandths.
+    /// Seeks to a position, given in thousandths of the recording.
     Seek(u64),
-    /// Goes from event to event: on, or back.
+    /// Steps forwards or backwards by one event.
     Event(bool),
-    /// Goes to the very start.
     ToStart,
     /// Returns to an instant that was shown before.
     Return(u64),
-    /// A fault or a command.
+    /// Injects a fault or a command.
     Act(u64),
-    /// Changes a setting or a rule, whether that can be done at once or begins another run.
+    /// Changes a setting or a rule, which either takes effect immediately or starts a new run.
     Change(u64),
     Undo,
     Switch(u64),
@@ -44,11 +43,11 @@ enum Step {
     Seed(u64),
     StartOver,
     Scene(u64),
-    /// Goes on with what somebody else opens.
+    /// Shares the run and continues with the copy that the recipient opens.
     Reopen(Form),
 }
 
-/// How a run gets to somebody else.
+/// A way of sharing a run.
 #[derive(Clone, Copy, Debug)]
 enum Form {
     Link,
@@ -76,15 +75,16 @@ fn step() -> impl Strategy<Value = Step> {
     ]
 }
 
-/// An instant that was shown, and what was there.
+/// An instant that was shown, and the world's digest at that instant.
 type Seen = (When, u64);
 
-/// What somebody sees who does all that, and what should be there again.
+/// A simulated user's playback, with the states that it must be able to reproduce.
 struct Viewer {
     playback: Playback,
-    /// What was shown of each branch.
+    /// The instants shown so far on each branch.
     seen: Vec<Vec<Seen>>,
-    /// What each undo should lead back to: the branch, how many there are, the instant, the settings.
+    /// The expected state after each undo: the branch index, the number of branches, the instant and the
+    /// settings.
     before: Vec<(usize, usize, Seen, Settings)>,
 }
 
@@ -114,12 +114,12 @@ impl Viewer {
         self.playback.player().lab()
     }
 
-    /// The settings that the world goes by.
+    /// Returns the settings currently in effect.
     fn settings(&self) -> Settings {
         settings_of(&self.playback.player())
     }
 
-    /// Does something that can be undone, unless it is refused.
+    /// Performs an undoable action. Returns false if it was refused.
     fn change(&mut self, msg: Msg) -> bool {
         let player = self.playback.player();
         let (branch, branches) = (player.current_branch_index(), player.branches().len());
@@ -221,13 +221,13 @@ impl Viewer {
         self.look()
     }
 
-    /// Whether the run is what its scene or challenge says, and nothing was done in it.
+    /// Returns whether the run still has exactly the settings and inputs of the scene or challenge `id`.
     fn is_as_scripted(&self, id: &str) -> bool {
         let player = self.playback.player();
         let lab = player.lab();
         let scene =
             route::from_scene(lab, id).or_else(|_| route::from_challenge(lab, id)).expect("it is there");
-        // A file has settings in another order.
+        // Sort first, because a file stores the settings in a different order.
         let sorted = |settings: &Settings| settings.iter().cloned().collect::<BTreeMap<_, _>>();
         inputs(&scene) == inputs(&player.to_scenario())
             && sorted(&scene.settings) == sorted(&player.current_branch().setup.settings)
@@ -259,7 +259,7 @@ impl Viewer {
         Ok(())
     }
 
-    /// What somebody else sees.
+    /// Shares the run in the given form and returns the player that the recipient would get.
     fn opened(&self, form: Form) -> Result<Player, TestCaseError> {
         let failed = |why: &dyn std::fmt::Display| TestCaseError::fail(format!("{form:?}: {why}"));
         let player = self.playback.player();
@@ -280,7 +280,7 @@ impl Viewer {
         Ok(opened)
     }
 
-    /// What holds after everything that is done.
+    /// Checks the invariants that must hold after every step, and records the instant shown.
     fn look(&mut self) -> Outcome {
         let (player, seen) = (self.playback.player(), self.here());
         let applied = player.trace().inputs.iter().map(|mark| &mark.input);
@@ -293,7 +293,7 @@ impl Viewer {
         Ok(())
     }
 
-    /// What else begins with this run: its start, a comparison, a search.
+    /// Checks the features that build on the current run: its start address, a comparison and a search.
     fn use_it(&self) -> Outcome {
         let (player, (when, digest)) = (self.playback.player(), self.here());
         let (scenario, lab) = (player.to_scenario(), player.lab());
@@ -329,19 +329,19 @@ fn pick<T>(all: &[T], number: u64) -> Option<&T> {
     all.get(number.checked_rem(all.len() as u64)? as usize)
 }
 
-/// A value that a setting may have: mostly near its usual one, where others are too.
+/// Returns a valid value for `param`, close to its default.
 fn value(param: &Param, number: u64) -> i64 {
     let mut rng = RandomStream::new(number, NodeId(0));
     let (least, most) = match param.unit {
         Unit::Switch | Unit::Choice(_) => (param.min, param.max),
-        // Not a hundred nodes, which would be slow.
+        // Keep counts small, because a run with a hundred nodes would be slow.
         Unit::Count => (param.min.max(param.default / 2), param.max.min(2 * param.default + 2)),
         _ => (param.min.max(param.default / 4), param.max.min(4 * param.default + 1_000)),
     };
     least + rng.random_in_range(0, (most - least) as u64) as i64
 }
 
-/// Something that goes wrong, or that people do.
+/// Returns a fault or a user command, chosen by `number`.
 fn fault(player: &Player, number: u64) -> Input {
     let (world, attack) = (player.world(), &player.lab().about.fault_model);
     let mut rng = RandomStream::new(number, NodeId(0));
@@ -386,7 +386,7 @@ fn whatever_is_done_can_be_undone_and_shared() {
         let (failure_persistence, max_shrink_iters) = (None, 4_000);
         let config =
             ProptestConfig { cases, failure_persistence, max_shrink_iters, ..ProptestConfig::default() };
-        // The same sequences on every machine.
+        // A fixed seed gives the same sequences on every machine.
         let rng = TestRng::from_seed(RngAlgorithm::ChaCha, &[number as u8; 32]);
         let steps = prop::collection::vec(step(), 1..30);
         let tried = TestRunner::new_with_rng(config, rng).run(&steps, |steps| try_sequence(lab, &steps));

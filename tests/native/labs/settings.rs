@@ -1,7 +1,9 @@
-//! Verdicts under settings other than a lab's own: with all rules on, no legal settings may cause a panic, a stuck run or a violation that
-//! the lab doesn't announce. The search varies only faults, so it can't find a deadline that ignores a setting.
+//! Tests verdicts under non-default settings. With all rules on, no valid settings should cause a panic, a
+//! stuck run or a violation that the lab doesn't warn about. The search varies only faults, so it can't find
+//! a deadline that ignores a setting.
 //!
-//! `NETSPLIT_SETTINGS=2000 LABS=gossip cargo test --test all labs::settings` tries more runs. Each failure comes with a link.
+//! `NETSPLIT_SETTINGS=2000 LABS=gossip cargo test --test all labs::settings` tries more runs. Each failure
+//! includes a link.
 
 use super::support::{assert_says, chosen_labs, lab, on_all_cores, scripted, world};
 use crate::effort::effort;
@@ -21,13 +23,15 @@ use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Mutex;
 
-/// How often the verdicts are read after the last fault. A liveness property can be violated for a while and then hold.
+/// How many times the verdicts are sampled after the last fault. A liveness property can be violated for a
+/// while and then hold again.
 const LOOKS: u64 = 16;
-/// The longest history that the offline checkers get, and how many steps they can take.
+/// The longest history that is passed to the offline checkers. `STEPS_MAX` limits their search.
 const OPERATIONS_MAX: usize = 300;
 const STEPS_MAX: u64 = 5_000;
 
-/// Whether the lab says that these settings give up this property, in a warning or in the property's description.
+/// Returns whether the lab documents, in a warning or in the property's description, that the world's
+/// settings give up `property`.
 fn is_given_up(lab: &str, property: &str, world: &dyn Sim) -> bool {
     let warns = |words: &str| world.setting_warnings().iter().any(|warning| warning.contains(words));
     let is_set = |key| world.setting(key) > Some(0);
@@ -52,7 +56,8 @@ fn is_given_up(lab: &str, property: &str, world: &dyn Sim) -> bool {
     }
 }
 
-/// The minimum, the maximum, a value near the default, or one of any magnitude.
+/// Picks a random value for `param`: the minimum, the maximum, a value near the default, or a value of any
+/// magnitude.
 fn draw_value(param: &Param, rng: &mut RandomStream) -> i64 {
     let span = param.max.abs_diff(param.min);
     let most = match rng.random_in_range(0, 4) {
@@ -64,7 +69,8 @@ fn draw_value(param: &Param, rng: &mut RandomStream) -> i64 {
     param.min + rng.random_in_range(0, most) as i64
 }
 
-/// The first runs take each setting to its minimum and its maximum. Later ones draw several settings, often starting from a cluster of the search.
+/// Picks the settings for run `number`. The first runs try each setting's minimum and maximum. Later runs
+/// randomise several settings, often starting from one of the search's cluster configurations.
 fn draw_settings(lab: &Lab, number: u64, rng: &mut RandomStream) -> Settings {
     let tolerates_loss =
         lab.tolerated_faults(&*lab.build(&[], 0).expect("a lab's own settings are valid")).network;
@@ -83,7 +89,7 @@ fn draw_settings(lab: &Lab, number: u64, rng: &mut RandomStream) -> Settings {
             chosen.insert(param.key, draw_value(param, rng));
         }
     }
-    // Either delay alone would usually conflict with the other.
+    // Setting only one delay bound would usually conflict with the default of the other.
     let delays = ["delay_min", "delay_max"].map(|key| chosen.get(key).copied());
     match delays {
         [Some(least), None] => chosen.insert("delay_max", 2 * least.min(30_000_000)),
@@ -101,9 +107,9 @@ struct Trial<'a> {
     is_faulty: bool,
 }
 
-/// What went wrong in a trial.
+/// A failure found in a trial.
 struct Finding {
-    /// A property's name, or a word for another kind of failure.
+    /// The name of the violated property, or a label such as `panic` or `stuck`.
     what: String,
     details: String,
 }
@@ -125,7 +131,7 @@ impl Trial<'_> {
         let plan = Plan::of(world, model.targets, faults, model.length, model.gap);
         let mut inputs =
             Plan { command: model.command, ..plan }.draw(&mut RandomStream::new(self.seed, NodeId(u16::MAX)));
-        // A local read promises nothing, but in the history it looks like any other read.
+        // A local read has no guarantees, but in the history it looks like any other read.
         inputs.retain(
             |(_, input)| !matches!(input, Input::Command { command, .. } if command.name == "read-local"),
         );
@@ -152,7 +158,8 @@ impl Trial<'_> {
         })
     }
 
-    /// Plays for twice the longest deadline after the last fault. Returns what is wrong, why and when.
+    /// Plays until twice the longest deadline has passed since the last fault. Returns the name, explanation
+    /// and time of the first failure, if any.
     fn play_recording(&self, applied: &mut Vec<TimedInput>) -> Option<(String, String, When)> {
         let mut world = self.lab.build(&self.settings, self.seed).ok()?;
         let deadlines = world.verdicts().into_iter().filter_map(|verdict| match verdict.property.kind {
@@ -164,7 +171,7 @@ impl Trial<'_> {
         let inputs = self.schedule(&*world).into_iter().map(|(at, input)| (at, Some(input)));
         let looks = (0..=LOOKS).map(|look| (length + calm + calm * look / LOOKS, None));
         let events = match self.lab.about.id {
-            // Each event costs as much as the note or the chain is long.
+            // In these labs, the cost of an event grows with the length of the note or chain.
             "crdt" | "proof-of-work" | "proof-of-stake" => effort(2_000, 8_000),
             "flp" | "pbft" => effort(8_000, 200_000),
             _ => effort(30_000, 200_000),
@@ -177,7 +184,7 @@ impl Trial<'_> {
             if world.when().events >= events || world.is_stuck() {
                 break;
             }
-            // The schedule can ask for a delay beyond the maximum.
+            // Skip invalid inputs, since the schedule can ask for a delay beyond the maximum.
             let when = When::after_all_events_at(at);
             applied.extend(
                 input
@@ -191,7 +198,8 @@ impl Trial<'_> {
     }
 
     fn unannounced(&self, world: &dyn Sim) -> Option<(String, String)> {
-        // The simulator has two limits that it explains: endless exchanges without any delay, and too many messages in flight.
+        // Hitting either of the simulator's two documented limits is not a failure: an endless exchange with
+        // zero delay, or too many messages in flight.
         let is_at_limit = |why: &str| world.network_config().delay_max == 0 || why.contains("in flight");
         if let Some(why) = world.stuck_explanation().filter(|why| !is_at_limit(why)) {
             return Some(("stuck".to_owned(), why));
@@ -205,7 +213,7 @@ impl Trial<'_> {
         Some((verdict.property.label.id().to_owned(), text))
     }
 
-    /// Drops the settings that the finding doesn't need.
+    /// Removes the settings that aren't needed to reproduce the finding.
     fn simplify(&mut self, mut found: Finding) -> Finding {
         for place in (0..self.settings.len()).rev() {
             let setting = self.settings.remove(place);
@@ -218,9 +226,10 @@ impl Trial<'_> {
     }
 }
 
-/// A property on which the lab's monitor and the offline checker of the clients' history disagree.
+/// Returns a property on which the lab's monitor disagrees with the offline check of the client history, if
+/// any.
 fn disagreement(lab: &Lab, world: &dyn Sim) -> Option<(String, String)> {
-    // The history doesn't show the writes in the initial logs, as that setting's help says.
+    // Writes in preset logs don't appear in the history, as the setting's help text explains.
     if world.setting("preset") > Some(0) {
         return None;
     }
@@ -234,7 +243,8 @@ fn disagreement(lab: &Lab, world: &dyn Sim) -> Option<(String, String)> {
     let session = |guarantee| standing(sessions::judge_one(&history, guarantee, STEPS_MAX));
     world.verdicts().into_iter().find_map(|verdict| {
         let (name, online) = (verdict.property.label.id(), verdict.standing);
-        // A monitor knows the servers' order of writes, so it can see a violation that another order would explain.
+        // A monitor sees the servers' actual order of writes, so it can report a violation that the offline
+        // checker explains with a different order.
         let (offline, is_exact) = match (lab.about.id, name) {
             (_, "Linearizability" | "Strong Consistency") => {
                 (judge_operations(operations, model, STEPS_MAX).standing, true)

@@ -1,4 +1,4 @@
-//! Split brain: leases, fencing tokens, STONITH.
+//! Tests for the split-brain lab: leases, fencing tokens and STONITH.
 
 use crate::labs::leaders;
 use crate::labs::support::{self, Played, lab, play_until, played, schedule, schedules_hold, world};
@@ -18,12 +18,12 @@ fn scene(id: &str) -> Played {
     played(lab("split-brain"), id)
 }
 
-/// The balance, and what all acknowledged deposits add up to.
+/// Returns the balance and the sum of all acknowledged deposits.
 fn balance(played: &Played) -> [String; 2] {
     ["balance", "acknowledged"].map(|name| played.field(BANK, name))
 }
 
-/// The amounts that the stage shows at the storage: the balance and, where that is wrong, what it should be.
+/// Returns the amounts shown on the storage node: the balance and, if it is wrong, the expected balance.
 fn amounts(world: &dyn Sim) -> Vec<String> {
     let bank = &world.frame().nodes[usize::from(BANK)];
     let texts = bank.view.badges.iter().map(|badge| badge.text_at(world.when().at));
@@ -91,7 +91,7 @@ fn a_write_that_is_long_under_way_does_the_same_harm() {
     assert_eq!(scene("late-message").violated(), [ONE_WRITER, BALANCE]);
 }
 
-/// Clocks that differ by more than ε allows for break the lease itself.
+/// If clocks differ by more than ε, the lease no longer guarantees a single holder.
 #[test]
 fn a_slow_clock_makes_two_leaders() {
     assert_eq!(scene("slow-clock").violated(), [ONE_HOLDER, ONE_WRITER, BALANCE]);
@@ -104,7 +104,7 @@ fn a_conditional_write_fails_if_the_balance_has_changed() {
     assert_eq!(played.facts("split.conflict"), [["bank", "w1", "1", "10"]]);
 }
 
-/// The former leader's write takes effect, and the new leader's fails. The balance is right all the same.
+/// The former leader's write takes effect and the new leader's fails, but the balance is still correct.
 #[test]
 fn conditional_writes_protect_the_balance_but_do_not_fence() {
     let played = scene("conditional-race");
@@ -113,7 +113,8 @@ fn conditional_writes_protect_the_balance_but_do_not_fence() {
     assert_eq!(balance(&played), ["€30", "€30"]);
 }
 
-/// The replicas have granted 1 s when the setting changes, so w1 must not rely on 5 s.
+/// The replicas have already granted a 1 s lease when the setting changes to 5 s, so w1 must not rely on the
+/// new length.
 #[test]
 fn a_lease_keeps_the_length_that_was_requested() {
     let mut world =
@@ -123,12 +124,12 @@ fn a_lease_keeps_the_length_that_was_requested() {
     assert_eq!(play_until(&mut *world, &inputs, 2 * SECOND), None);
 }
 
-/// Three or five replicas, two to four workers.
+/// Derives settings from `seed`: three or five replicas, and two to four workers.
 fn settings(seed: u64) -> Vec<(&'static str, i64)> {
     vec![("replicas", 3 + 2 * (seed & 1) as i64), ("workers", 2 + (seed / 2 % 3) as i64)]
 }
 
-/// Schedules hold, and once everything is mended deposits go on.
+/// Asserts that random schedules violate no property, and that deposits resume once all faults have healed.
 fn hold(rules: &[(&'static str, i64)], faults: Option<Faults>) {
     let lab = lab("split-brain");
     let setup = |seed| {
@@ -163,7 +164,7 @@ fn majorities_with_fencing_or_with_stonith_are_enough() {
     hold(&[("fencing", 0)], None);
 }
 
-/// Without either, leases alone withstand what makes nobody late.
+/// Without fencing or STONITH, leases still tolerate the faults that don't delay a node or a message.
 #[test]
 fn leases_alone_withstand_crashes_cuts_and_drift() {
     let faults = Faults { pause: false, network: false, offset: 0, drift: 50_000, ..Faults::ALL };
@@ -177,8 +178,8 @@ fn a_lease_that_is_too_short_for_a_job_is_refused() {
     support::assert_says(&refused.to_string(), &["lease", "clock uncertainty", "work", "margin"]);
 }
 
-/// What a replica granted a worker before its crash, and has let go since, counted for the same worker afterwards: found once in
-/// a million random schedules.
+/// Regression test: a grant from before a worker's crash, which the replica had since released, still counted
+/// after the worker restarted. This showed up once in a million random schedules.
 #[test]
 fn a_grant_to_a_former_life_counts_for_nothing() {
     const FOUND: &str = "#/m/AQtzcGxpdC1icmFpbgEIcmVwbGljYXMKr7rN0BIACAAABAIFAAECBgcEAwQFCAAAAAIAAAAABeCnEgAG4NQDAAAGkE4AAQaw6gEAAQXAuAIAAwC8jSo8AY_U3LwJAPb8";
@@ -217,7 +218,7 @@ fn an_overlap_counts_even_if_the_first_event_after_a_resume_ends_it() {
     }
 }
 
-/// w1 is cut off from everything while w2 shoots it. Then w2 dies, so only w1 can carry on.
+/// While w2 tries to power off w1, w1 is cut off from every node. Then w2 dies, so only w1 can carry on.
 #[test]
 fn a_worker_that_missed_its_power_cut_reboots_and_the_service_recovers() {
     let start = [(0, "w1 ask"), (200, "cut w1 | r1 r2 r3 w2 bank power"), (2_000, "kill w2")];

@@ -1,4 +1,4 @@
-//! What tests of labs do: play a scene, run random schedules on all cores, let the search find what a rule prevents.
+//! Helpers for lab tests: playing scenes, running random schedules in parallel and running experiments.
 
 use netsplit_core::search::schedule::Plan as Schedule;
 use netsplit_kit::lab::Scene;
@@ -9,17 +9,18 @@ use std::collections::BTreeSet;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-/// The lab of this id.
+/// Looks up a lab by ID.
 pub fn lab(id: &str) -> &'static Lab {
     find(id).expect("the lab is registered")
 }
 
-/// All labs, or only those that the environment lists: `LABS=raft,zab`.
+/// Returns the labs listed in the `LABS` environment variable (such as `LABS=raft,zab`), or all labs if it is
+/// unset.
 pub fn chosen_labs() -> Vec<&'static Lab> {
     std::env::var("LABS").map_or_else(|_| netsplit_core::labs::all(), |ids| ids.split(',').map(lab).collect())
 }
 
-/// A world of this lab.
+/// Builds a world for `lab` with the given settings and seed.
 pub fn world(lab: &Lab, settings: &[(&str, i64)], seed: u64) -> Box<dyn Sim> {
     let settings: Settings = settings.iter().map(|(key, value)| ((*key).to_owned(), *value)).collect();
     lab.build(&settings, seed).expect("the settings can be")
@@ -44,24 +45,25 @@ pub fn play(lab: &'static Lab, scene: &'static Scene) -> Played {
     Played { scene, world, trace }
 }
 
-/// Runs on past violations.
+/// Runs `world` up to the time `until`, continuing past violations.
 pub fn run(world: &mut dyn Sim, until: u64, trace: &mut Trace) {
     while world.run(When::after_all_events_at(until), Some(trace)) == RunOutcome::Violated {}
 }
 
-/// Plays the scene of this id to its end.
+/// Looks up a scene by ID and plays it to its end.
 pub fn played(lab: &'static Lab, id: &str) -> Played {
     play(lab, lab.scene(id).expect("the scene exists"))
 }
 
 impl Played {
-    /// The sentences of the story that begin so, with their times in ms.
+    /// Returns the time (ms) and text of each story line with the given ID.
     pub fn told(&self, id: &str) -> Vec<(u64, String)> {
         let lines = self.trace.story.iter().filter(|told| told.line.id == id);
         lines.map(|told| (told.when.at / 1000, told.line.plain_text(self.world.node_names()))).collect()
     }
 
-    /// What fills the holes of the sentences with this id, by number: who, which term, how many. No rewording changes it.
+    /// Returns the arguments of each story line with the given ID, such as nodes, terms and counts. Unlike
+    /// the text, these don't change when a line is reworded.
     pub fn facts(&self, id: &str) -> Vec<Vec<String>> {
         let lines = self.trace.story.iter().filter(|told| told.line.id == id);
         lines
@@ -81,7 +83,7 @@ impl Played {
         violated.map(|verdict| verdict.property.label.id()).collect()
     }
 
-    /// What a read of `x` by the client of this number found, in order, with the time of its answer in ms.
+    /// Returns the completion time (ms) and value of each successful read by `client`, in order.
     pub fn reads(&self, client: u16) -> Vec<(u64, Option<String>)> {
         let own =
             self.world.client_operations().iter().filter(|done| done.client.0 == client && done.f == "read");
@@ -92,7 +94,7 @@ impl Played {
         .collect()
     }
 
-    /// A field of the inspector, as text.
+    /// Returns a node's inspector field as text.
     pub fn field(&self, node: u16, name: &str) -> String {
         let view = self.world.inspect_node(NodeId(node));
         let field = view.fields.into_iter().find(|field| field.name == name).expect("the field is shown");
@@ -104,10 +106,10 @@ impl Played {
     }
 }
 
-/// Sentences, each as its time in ms and its facts.
+/// The time (ms) and arguments of each of a series of story lines.
 type TimedFacts = Vec<(u64, Vec<String>)>;
 
-/// Plays a scenario file until this time, in ms. Returns the world and the sentences with this id.
+/// Plays a scenario file up to `until_ms`. Returns the world and the story lines with the given ID.
 pub fn told_in_file(written: &str, until_ms: u64, id: &str) -> (Box<dyn Sim>, TimedFacts) {
     let mut scenario = netsplit_core::scenario::file::read(written).expect("the file is a scenario");
     scenario.shown = When::after_all_events_at(until_ms * 1000);
@@ -125,14 +127,14 @@ pub fn told_in_file(written: &str, until_ms: u64, id: &str) -> (Box<dyn Sim>, Ti
     (world, facts)
 }
 
-/// A text must say all of this, in whatever words.
+/// Asserts that `text` contains every string in `facts`.
 #[track_caller]
 pub fn assert_says(text: &str, facts: &[&str]) {
     let missing: Vec<_> = facts.iter().filter(|fact| !text.contains(**fact)).collect();
     assert!(missing.is_empty(), "it doesn't say {missing:?}: {text}");
 }
 
-/// How many random schedules a lab is tried with: `NETSPLIT_SCHEDULES`, if it is set.
+/// Returns the number of random schedules to run per lab. `NETSPLIT_SCHEDULES` overrides the default.
 pub fn schedules() -> u64 {
     let set = std::env::var("NETSPLIT_SCHEDULES").ok();
     set.map_or(crate::effort::effort(150, 1_000), |text| {
@@ -140,7 +142,7 @@ pub fn schedules() -> u64 {
     })
 }
 
-/// Calls `work` with every number below `count`, on both cores.
+/// Calls `work` with every number below `count`, in parallel on all cores.
 pub fn on_all_cores(count: u64, work: impl Fn(u64) + Sync) {
     let next = AtomicU64::new(0);
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
@@ -159,7 +161,7 @@ pub fn on_all_cores(count: u64, work: impl Fn(u64) + Sync) {
     });
 }
 
-/// What schedules of this world are drawn from: the faults that its properties withstand and the lab's commands, one
+/// Returns a plan for random schedules made of the lab's tolerated faults and its commands, with one input
 /// every `gap` on average.
 pub fn plan(lab: &Lab, world: &dyn Sim, length: Micros, gap: Micros) -> Schedule {
     let attack = &lab.about.fault_model;
@@ -167,7 +169,7 @@ pub fn plan(lab: &Lab, world: &dyn Sim, length: Micros, gap: Micros) -> Schedule
     Schedule { command: attack.command, ..plan }
 }
 
-/// Plays a run that is no scene: these settings, this seed and these inputs. Times are in ms.
+/// Plays a custom run with the given settings, seed and inputs. Times are in ms.
 pub fn scripted(
     lab: &'static Lab,
     settings: &[(&str, i64)],
@@ -181,16 +183,16 @@ pub fn scripted(
         world.apply_input(input, Some(&mut trace)).expect("the input is valid");
     }
     run(&mut *world, until_ms * 1000, &mut trace);
-    // `Played` wants a scene; nothing but the world and the trace means anything here.
+    // `Played` requires a scene, so use the first as a placeholder.
     Played { scene: &lab.about.scenes[0], world, trace }
 }
 
-/// The schedule of a seed.
+/// Generates the random schedule for `seed`.
 pub fn schedule(plan: &Schedule, seed: u64) -> Vec<(Micros, Input)> {
     plan.draw(&mut RandomStream::new(seed, NodeId(u16::MAX)))
 }
 
-/// Plays a whole schedule, past violations; returns the names of what is violated.
+/// Plays a whole schedule, continuing past violations. Returns the IDs of the violated properties.
 pub fn play_on(world: &mut dyn Sim, inputs: &[(Micros, Input)]) -> BTreeSet<&'static str> {
     for (at, input) in inputs {
         while world.run(When::after_all_events_at(*at), None) == RunOutcome::Violated {}
@@ -203,7 +205,8 @@ pub fn play_on(world: &mut dyn Sim, inputs: &[(Micros, Input)]) -> BTreeSet<&'st
         .collect()
 }
 
-/// Plays a schedule up to the first violation; returns what is violated.
+/// Plays a schedule up to `until`, stopping at the first violation. Returns a description of that violation,
+/// if any.
 pub fn play_until(world: &mut dyn Sim, inputs: &[(Micros, Input)], until: Micros) -> Option<String> {
     for (at, input) in inputs {
         if world.run(When::after_all_events_at(*at), None) == RunOutcome::Violated {
@@ -218,8 +221,9 @@ pub fn play_until(world: &mut dyn Sim, inputs: &[(Micros, Input)], until: Micros
     Some(format!("{} · {}", violated.when, violated.line.plain_text(world.node_names())))
 }
 
-/// Plays the worlds and schedules of as many seeds as [`schedules`] says until `until`, on all cores: nothing may be violated, and
-/// at the end everything promised must hold. `stuck` says what else has not recovered by then, if anything.
+/// Runs [`schedules`] random schedules in parallel, each up to `until`, and asserts that no property is ever
+/// violated and that all hold at the end. `stuck` is an extra check that returns an error message if the
+/// final state hasn't recovered.
 pub fn schedules_hold(
     until: Micros,
     setup: impl Fn(u64) -> (Box<dyn Sim>, Vec<(Micros, Input)>) + Sync,
@@ -243,14 +247,14 @@ pub fn schedules_hold(
     assert!(events > 100 * runs, "the schedules must leave something to happen: {events} events");
 }
 
-/// A property that does not hold now.
+/// Describes the first property that doesn't currently hold, if any.
 fn unsettled(world: &dyn Sim) -> Option<String> {
     let verdicts = world.verdicts();
     let open = verdicts.iter().find(|verdict| verdict.standing != PropertyStatus::Holds)?;
     Some(format!("{} is {:?} at the end", open.property.label.id(), open.standing))
 }
 
-/// A point of an experiment, and what was published and tallied of each measure there.
+/// The results at one point of an experiment: the published figure and the tally for each measure.
 pub struct Measured {
     pub label: String,
     pub published: Vec<Option<PublishedFigure>>,

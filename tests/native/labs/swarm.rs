@@ -1,4 +1,5 @@
-//! A swarm: what it saves, and that nobody needs the seed once all pieces are out.
+//! Tests for the swarm lab: how much time a swarm saves, and that the seed isn't needed once peers have every
+//! piece.
 
 use crate::labs::support::{Played, lab, measured, played, scripted};
 use netsplit_kit::experiment::PublishedFigure;
@@ -9,7 +10,7 @@ fn scene(id: &str) -> Played {
     played(lab("swarm"), id)
 }
 
-/// The trap: the file outlives the seed, unless the seed had the only copy of a piece.
+/// The file outlives the seed, unless the seed had the only copy of a piece.
 #[test]
 fn the_file_outlives_the_seed() {
     let left = scene("seed-leaves");
@@ -18,7 +19,8 @@ fn the_file_outlives_the_seed() {
     assert_eq!((early.milestones("has it all"), early.milestones("piece gone")), (0, 1));
 }
 
-/// A server sends every piece to every peer. In a swarm, ten times as many peers don't take twice as long.
+/// A lone server must send every piece to every peer. In a swarm, ten times as many peers take less than
+/// twice as long.
 #[test]
 fn a_swarm_hardly_notices_how_many_come() {
     let alone = measured(lab("swarm"), "download", &[("peers", "2,8"), ("together", "off"), ("trials", "3")]);

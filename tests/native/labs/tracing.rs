@@ -1,4 +1,4 @@
-//! Distributed tracing: the waterfall, the collector, and the file that Jaeger opens.
+//! Tests for distributed tracing: the waterfall, the collector and the export for Jaeger.
 
 use crate::labs::support::{Played, lab, played, told_in_file};
 use netsplit_sim::{Panel, PropertyStatus, Sim, Tone};
@@ -8,7 +8,7 @@ fn scene(id: &str) -> Played {
     played(lab("tracing"), id)
 }
 
-/// The spans in the file that the scene's waterfall offers.
+/// Returns the spans in the file exported from a scene's waterfall.
 fn spans(id: &str) -> Vec<Value> {
     let panels = scene(id).world.panels();
     let file = panels.into_iter().find_map(|panel| match panel {
@@ -21,7 +21,7 @@ fn spans(id: &str) -> Vec<Value> {
     resources.iter().flat_map(|one| one["scopeSpans"][0]["spans"].as_array().unwrap().clone()).collect()
 }
 
-/// OTLP 1.x: ids in hexadecimal digits, times as strings of nanoseconds, one span without a parent.
+/// OTLP 1.x: IDs are hexadecimal, times are strings of nanoseconds, and exactly one span has no parent.
 #[test]
 fn a_trace_is_a_tree_in_otlp() {
     let spans = spans("order");
@@ -52,7 +52,7 @@ fn the_slow_one_is_kept_only_at_the_end() {
     assert!(tail.milestones("trace dropped") > 0 && slow(&tail) > 0);
 }
 
-/// One order at 60 ms, with messages that take 10 ms, played until this time.
+/// Plays a single order, placed at 60 ms, up to `until_ms`. Every message takes 10 ms.
 fn one_order(settings: &str, until_ms: u64) -> Box<dyn Sim> {
     let file = format!(
         r#"{{"version": 1, "lab": "tracing", "seed": 1, "inputs": [{{"at_ms": 60, "do": "ann order"}}],
@@ -61,7 +61,7 @@ fn one_order(settings: &str, until_ms: u64) -> Box<dyn Sim> {
     told_in_file(&file, until_ms, "").0
 }
 
-/// The bars of the panel at this place: service, start and end in ms, colour.
+/// Returns the service, start (ms), end (ms) and colour of each bar in the waterfall at index `panel`.
 fn bars(world: &dyn Sim, panel: usize) -> Vec<(String, i64, i64, Tone)> {
     let Panel::Waterfall(waterfall) = world.panels().remove(panel) else { panic!("it is no waterfall") };
     let name = |node: usize| world.node_names()[node].clone();
@@ -105,7 +105,7 @@ fn late_spans_join_their_trace() {
     }
 }
 
-/// The clocks are right, and `orders` outlives `web`, which doesn't wait for it.
+/// There is no clock skew here: `orders` really does outlive `web`, which doesn't wait for it.
 #[test]
 fn a_child_longer_than_its_parent_is_not_moved() {
     let orders = |times: &str| {

@@ -1,4 +1,4 @@
-//! Runs in which a property once gave the wrong verdict, or a rule went wrong, each with the right result.
+//! Regression tests for runs in which a property gave the wrong verdict or a rule misbehaved.
 
 use super::support::{lab, run, told_in_file, world};
 use netsplit_kit::script::{kill, restart, run_command};
@@ -21,7 +21,8 @@ fn violated_without_inputs(
     violated(&*world)
 }
 
-/// Plays a file of `tests/cases`. Returns what is violated at the end, and when the sentence with this id was told, in ms.
+/// Plays a file from `tests/cases`. Returns the properties violated at the end, and the times (ms) of the
+/// story lines whose ID is `sentence`.
 fn case(name: &str, until_ms: u64, sentence: &str) -> (Vec<&'static str>, Vec<u64>) {
     let (world, told) =
         told_in_file(&crate::golden_files::text(&format!("tests/cases/{name}.json")), until_ms, sentence);

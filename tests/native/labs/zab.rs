@@ -1,4 +1,4 @@
-//! Zab: what its scenes claim.
+//! Tests for the scenes of the Zab lab.
 
 use crate::labs::support::{Played, lab, played};
 
@@ -20,7 +20,7 @@ fn reads_show_the_past_unless_the_server_asks_first() {
 #[test]
 fn a_new_epoch_begins_with_the_newest_history() {
     let played = scene("leader-dies");
-    // The leader, its epoch, whose history, and how long that is.
+    // Each entry lists the leader, its epoch, the server whose history it adopts and that history's length.
     assert_eq!(
         played.facts("zab.begins-with"),
         [["n3", "1", "n3", "0 transactions"], ["n2", "2", "n2", "1 transaction"]]

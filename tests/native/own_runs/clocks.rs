@@ -1,4 +1,4 @@
-//! Logs with vector clocks.
+//! Tests for importing logs with vector clocks.
 
 use super::{file, findings, read, run};
 use netsplit_core::scenario::Scenario;

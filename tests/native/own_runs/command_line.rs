@@ -1,10 +1,10 @@
-//! `netsplit open`, `netsplit render` with a log, and the examples of `docs/own-runs.md`.
+//! Tests for `netsplit open`, for `netsplit render` with a log, and for the examples in `docs/own-runs.md`.
 
 use super::{path, read};
 use netsplit_own_runs::EXAMPLES;
 use std::process::Command;
 
-/// The exit code, the output and the errors.
+/// Runs `netsplit` and returns its exit code, stdout and stderr.
 fn netsplit(args: &[&str]) -> (Option<i32>, String, String) {
     let out = Command::new(env!("CARGO_BIN_EXE_netsplit")).args(args).output().unwrap();
     (out.status.code(), String::from_utf8(out.stdout).unwrap(), String::from_utf8(out.stderr).unwrap())
@@ -14,7 +14,7 @@ fn temporary(name: &str) -> String {
     format!("{}/{name}", env!("CARGO_TARGET_TMPDIR"))
 }
 
-/// In the document, each block marked `log` is followed by what `netsplit open` prints of it.
+/// In `docs/own-runs.md`, each `log` block is followed by the output of `netsplit open` for that log.
 #[test]
 fn the_documents_examples() {
     let examples: Vec<&str> = include_str!("../../../docs/own-runs.md").split("```log\n").skip(1).collect();

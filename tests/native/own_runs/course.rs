@@ -1,4 +1,4 @@
-//! Course logs.
+//! Tests for importing logs from course assignments.
 
 use super::{file, findings, read, run};
 use netsplit_core::player::Player;
@@ -6,12 +6,12 @@ use netsplit_core::scenario::route::{self, Route};
 use netsplit_own_runs::{Format, Pattern, Query, Run, TextFilter, counterpart};
 use netsplit_sim::{Health, PropertyStatus};
 
-/// A log of these lines, 1 ms apart.
+/// Builds a log from `lines`, with timestamps 1 ms apart.
 fn log(lines: &[&str]) -> String {
     (1..).zip(lines).map(|(number, line)| format!("{:06} {line}\n", number * 10)).collect::<Vec<_>>().concat()
 }
 
-/// What is known about S0 after it has printed these words.
+/// Summarises what the importer infers about S0 from a log line containing `words`.
 pub fn understood(words: &str) -> String {
     let run = run(&log(&[&format!("INFO S0 {words}")]));
     let state = run.state(0, 0);
@@ -262,7 +262,7 @@ fn a_lower_commit_index_is_doubtful_in_a_test_that_restarts_servers() {
     assert_eq!((run.findings.len(), run.checks[1].status), (0, PropertyStatus::Unknown));
 }
 
-/// The line of the first finding's likely cause.
+/// Returns the line number of the first finding's likely cause.
 fn cause(lines: &[&str]) -> Option<u32> {
     let run = run(&log(lines));
     run.findings[0].cause.as_ref().map(|cause| run.event(cause.event).line)

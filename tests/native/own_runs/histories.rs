@@ -1,4 +1,4 @@
-//! Client histories.
+//! Tests for importing client histories.
 
 use super::{file, findings, read, run};
 use crate::effort::effort;
@@ -31,7 +31,7 @@ fn a_stale_read_is_shown_with_the_write_that_it_missed_and_the_board_agrees() {
     ));
 }
 
-/// Writes a process, a type, a function and a value.
+/// Formats an event from its process, type, function and value.
 type Notation = fn(u32, &str, &str, &str) -> String;
 
 #[test]
@@ -119,7 +119,8 @@ fn an_unknown_model_gets_porcupines_own_result() {
     }
 }
 
-/// Three clients on a register with few values, of which one read in thirty is made up.
+/// Generates a history of three clients on a register with few values. About one read in thirty returns a
+/// random value.
 fn random_history(seed: u64) -> Vec<String> {
     let (mut random, mut register, mut lines) =
         (RandomStream::new(seed, NodeId(0)), "nil".to_owned(), Vec::new());

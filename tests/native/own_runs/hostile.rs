@@ -1,4 +1,5 @@
-//! Damaged, enormous and hostile files: each is either refused, or read into a run that can be searched and drawn.
+//! Tests with damaged, enormous and hostile files. Each must either be rejected or produce a run that can be
+//! searched and drawn.
 
 use super::{file, read};
 use crate::effort::effort;
@@ -8,7 +9,7 @@ use netsplit_draw::own_runs::waterfall::waterfall;
 use netsplit_own_runs::{Cone, EXAMPLES, ImportError, Pattern, counterpart};
 use netsplit_sim::{NodeId, RandomStream};
 
-/// Does with a text what the page might.
+/// Imports `text`, then queries and draws the result as the page would.
 fn exercise(text: &str) {
     let Ok(log) = netsplit_own_runs::read(text, None) else { return };
     assert!(!log.runs.is_empty());

@@ -1,4 +1,4 @@
-//! OpenTelemetry's traces and our own.
+//! Tests for importing OpenTelemetry traces and Netsplit's own traces.
 
 use super::{file, read, run};
 use netsplit_core::scenario::route::{self, Route};
@@ -46,7 +46,7 @@ fn a_late_end_is_skew_only_if_the_caller_waited_for_it() {
             .findings
             .len()
     };
-    // A client, a client that timed out, a producer.
+    // The calling span is a client, a client that timed out, and a producer, in that order.
     assert_eq!([findings(3, 0), findings(3, 2), findings(4, 0)], [1, 0, 0]);
 }
 

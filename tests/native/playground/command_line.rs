@@ -1,8 +1,8 @@
-//! `netsplit run`, `explore` and `render` with a `.js` file.
+//! Tests for `netsplit run`, `explore` and `render` with a `.js` file.
 
 use std::process::Command;
 
-/// The exit code, and everything that was printed.
+/// Runs `netsplit` and returns its exit code and its combined stdout and stderr.
 fn netsplit(args: &[&str]) -> (i32, String) {
     let output = Command::new(env!("CARGO_BIN_EXE_netsplit")).args(args).output().expect("it starts");
     (

@@ -1,4 +1,4 @@
-//! An edit replays the same run with the new code.
+//! Tests that editing the code replays the same run with the new version.
 
 use super::{lab, scenario};
 use netsplit_core::player::{EditReplayer, Player};
@@ -12,7 +12,7 @@ export const on = {
 };
 export const commands = { reset(node) { node.count = 0; } };";
 
-/// n3 crashes at 25 ms, and the run is paused at 55 ms.
+/// Returns a run that is paused at 55 ms, in which n3 crashed at 25 ms.
 pub fn paused_run() -> Player {
     let (mut player, _) = Player::from_scenario(&scenario(lab(COUNTER))).expect("it's a fresh run");
     player.seek_time(25 * MS);

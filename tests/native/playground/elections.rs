@@ -1,4 +1,4 @@
-//! The search finds the mistakes that students make in their first leader election, and the page explains them.
+//! Tests that the search finds common student mistakes in leader election, and that the page explains them.
 
 use super::{first_failure, search};
 use crate::effort::effort;

@@ -1,4 +1,4 @@
-//! What an author writes around their own protocol: attributes, and actions in the prose.
+//! Tests for embedding a custom protocol in a page: its attributes, and actions in the surrounding text.
 
 use super::{lab, scenario};
 use netsplit_core::controls::Msg;

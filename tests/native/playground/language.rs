@@ -1,11 +1,12 @@
-//! What the language does, and what it refuses.
+//! Tests for what the playground's JavaScript accepts and rejects.
 
 use super::{first_failure, lab, run, scenario, search};
 use netsplit_core::player::Player;
 use netsplit_playground::Mistake;
 use netsplit_sim::{CommandCall, Input, MS, NodeId, PropertyStatus, Sim, When};
 
-/// `tests/browser/support/playground.mjs` has the same frame.
+/// Wraps `code` in the `start` function of a minimal program. `tests/browser/support/playground.mjs` uses the
+/// same wrapper.
 fn in_start(code: &str) -> String {
     format!(
         "export const nodes = 2, on = {{ Ping() {{}}, tick() {{}} }};\nlet counter = 0; const SHARED = [], SEEN = new Set();\n\n\
@@ -27,7 +28,7 @@ fn every_mistake_and_attack_is_stopped_at_its_line() {
     let cases = include_str!("mistakes.txt").lines().filter(|line| !line.starts_with('#'));
     let wrong = cases.filter_map(|line| line.split_once(" | ")).filter_map(|(words, code)| {
         let world = run(&in_start(code), 100);
-        // Showing it must be harmless too.
+        // Drawing the world must be safe too.
         world.frame();
         let found = Mistake::halting(&*world);
         let is_right = match &found {

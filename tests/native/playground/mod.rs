@@ -1,4 +1,5 @@
-//! Protocols in JavaScript: the language, its limits, the examples and exercises, and replaying a run after an edit.
+//! Tests for protocols written in JavaScript: the language, its limits, the examples and exercises, and
+//! replaying a run after an edit.
 
 mod command_line;
 mod edits;
@@ -24,7 +25,7 @@ fn scenario(lab: &Lab) -> Scenario {
     Scenario { lab: lab.about.id.to_owned(), seed: 1, ..Scenario::default() }
 }
 
-/// The world at this time, or where it has halted.
+/// Runs a program for `ms` milliseconds, or until it halts, and returns the world.
 fn run(source: &str, ms: u64) -> Box<dyn Sim> {
     let mut world = lab(source).build(&[], 1).expect("the default settings are valid");
     Scenario { shown: When::after_all_events_at(ms * MS), ..Scenario::default() }.play(&mut *world, None);

@@ -16,7 +16,7 @@ fn set(key: &str) -> Input {
     Input::Set { key: key.to_owned(), value: 3_000 }
 }
 
-/// A run such as a search might find.
+/// Returns a run with message loss, like one that a search might find.
 fn lossy(lab: &Lab) -> Scenario {
     let inputs = vec![TimedInput { when: When::after_all_events_at(0), input: set("loss") }];
     Scenario { inputs, shown: When::after_all_events_at(50 * MS), ..scenario(lab) }

@@ -1,4 +1,4 @@
-//! The examples are right, and the search is a fair examiner of the exercises.
+//! Checks that the examples are correct and that the search marks the exercises fairly.
 
 use super::{first_failure, lab, run, search};
 use crate::effort::effort;
@@ -11,7 +11,7 @@ use netsplit_playground::{Mistake, Program};
 use netsplit_sim::When;
 use serde::Deserialize;
 
-/// A small change to right code, and the property that it violates.
+/// A small change that breaks correct code, and the property that the changed code violates.
 #[derive(Deserialize)]
 struct Mutation {
     #[serde(alias = "exercise")]

@@ -1,4 +1,4 @@
-//! A program's run is computed in slices of time, and comes out the same as in one go.
+//! Tests that computing a program's run in time slices gives the same result as computing it in one go.
 
 use super::edits::{COUNTER, paused_run};
 use super::{lab, scenario};
@@ -10,15 +10,16 @@ use netsplit_core::scenario::Scenario;
 use netsplit_playground::steps_so_far;
 use netsplit_sim::{CommandCall, Input, MS, NodeId, When};
 
-/// Every event takes about a million steps.
+/// A program in which every event takes about a million interpreter steps.
 const SLOW: &str = "const work = (node) => { for (let i = 0; i < 1e5; i++); node.count += 1; };
 export const nodes = 1, start = (node) => { node.count = 0; node.timer('tick', 1); };
 export const on = { tick(node) { work(node); node.timer('tick', 1); } }, commands = { work };
 export const properties = { Small: (all) => all[0].count < 25 };";
-/// A slice can overrun by a few events, and a seek replays some from a snapshot.
+/// The most steps allowed in one slice. A slice can overrun by a few events, and a seek replays some more
+/// from a snapshot.
 const STEPS_AT_A_TIME_MAX: u64 = 6_000_000;
 
-/// A machine on which a slice lasts 40,000 steps: a few ordinary events.
+/// A fake clock on which a slice lasts 40,000 steps, or a few ordinary events.
 fn clock() -> f64 {
     steps_so_far() as f64 / 1_000.0
 }
@@ -39,7 +40,7 @@ fn catch_up(playback: &mut Playback) {
     }
 }
 
-/// Twenty ticks, with twenty commands at one instant in the middle.
+/// Returns a run of twenty ticks, with twenty commands at a single instant halfway through.
 fn slow_link() -> Scenario {
     let (mut player, _) = Player::from_scenario(&scenario(lab(SLOW))).expect("it's a fresh run");
     player.seek_time(10 * MS);

@@ -1,11 +1,11 @@
-//! States and messages come back as they were stored (`crates/playground/vendor/state.h`).
+//! Round-trip tests for the serialisation of node state and messages (`crates/playground/vendor/state.h`).
 
 use super::run;
 use netsplit_playground::Mistake;
 use netsplit_sim::NodeId;
 
-/// Stores a value, sends it, and throws if either differs from a fresh one in a later event. `make` gets a function that
-/// draws from a fixed sequence of random numbers.
+/// A program that stores a value and sends it, then throws in a later event if either copy differs from a
+/// freshly made one. The `MAKE` function receives a deterministic random number generator.
 const ROUND_TRIP: &str = r#"
     export const nodes = 1;
     const fresh = (state = SEED) => (MAKE)((count) => (state = (state * 48271) % 2147483647) % count);

@@ -1,4 +1,5 @@
-//! What holds for every kind at every level. `KINDS=elections,ring` limits the kinds, and `SEEDS=10000` sets the number of seeds.
+//! Tests that apply to every kind of exercise at every level. `KINDS=elections,ring` limits the kinds, and
+//! `SEEDS=10000` sets the number of seeds.
 
 use super::transcript::{near_misses, question, transcript};
 use crate::effort::effort;
@@ -8,7 +9,8 @@ use netsplit_core::{languages, lesson};
 use netsplit_practice::{Answer, Exercise, Figure, Form, Kind, Level, Part, kinds};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// How many answers a part may accept. With more, some variants of an exam are much easier than others.
+/// The maximum number of answers that a part can accept. A higher limit would make some variants of an exam
+/// much easier than others.
 const ACCEPTED_MAX: u64 = 12;
 
 fn chosen_kinds() -> impl Iterator<Item = &'static Kind> {
@@ -70,7 +72,7 @@ fn check(exercise: &Exercise, seed: u64) -> Result<(), String> {
     Ok(())
 }
 
-/// The key is well-formed, and neither a guess nor the figure gives it away.
+/// Checks that the answer key is well formed, hard to guess and not given away by the figure.
 fn check_key(part: &Part, figures: &[Figure]) -> Result<(), String> {
     let (accepted, possible) = (part.accepted.len() as u64, part.form.answer_count());
     ensure((1..=ACCEPTED_MAX).contains(&accepted) && 2 * accepted <= possible, || {
@@ -97,8 +99,8 @@ fn check_key(part: &Part, figures: &[Figure]) -> Result<(), String> {
     ensure(untouched.is_none_or(|answer| !part.accepted.contains(&answer)), || "it starts solved".to_owned())
 }
 
-/// The run agrees with the key: on the model answer, and on further answers that change with the seed. On the first seeds, it
-/// agrees on every answer that is accepted or nearly right, and its links replay.
+/// Checks that the judge agrees with the key on the model answer and on a few answers chosen by `seed`. For
+/// the first seeds, also checks every accepted answer and near miss, and replays their links.
 fn check_judge(part: &Part, seed: u64) -> Result<(), String> {
     let near = near_misses(part);
     let nth = |answers: &[Answer]| answers.get(seed as usize % answers.len().max(1)).cloned();
@@ -138,7 +140,7 @@ fn replay(link: &str) -> Result<(), String> {
     }
 }
 
-/// Whether a figure keeps to the limits that its drawing relies on.
+/// Returns whether a figure stays within the limits that the drawing code relies on.
 fn is_legible(figure: &Figure) -> bool {
     let fits = |text: &str, most: usize| text.chars().count() <= most;
     let names = figure.names();
@@ -180,17 +182,17 @@ fn is_legible(figure: &Figure) -> bool {
     }
 }
 
-/// What the exercises of one kind and level have in common.
+/// Statistics about the exercises generated for one kind and level.
 #[derive(Default)]
 struct Tally {
     count: u64,
     questions: BTreeSet<String>,
     shapes: BTreeSet<Vec<(String, u32)>>,
-    /// How often an answer was right in a part, by the part's index and the answer in words.
+    /// How often each answer was correct, keyed by the part's index and the answer's text.
     right_in_part: BTreeMap<(usize, String), u64>,
-    /// The most answers that a part has accepted.
+    /// The largest number of answers that any part accepted.
     most_accepted: usize,
-    /// How often a whole list of model answers came up.
+    /// How often each complete list of model answers occurred.
     keys: BTreeMap<Vec<String>, u64>,
 }
 
@@ -213,7 +215,8 @@ impl Tally {
             .or_default() += 1;
     }
 
-    /// How many of 100 exercises a reader gets right by always giving the same answer: in the easiest part, and in all parts.
+    /// Returns the percentage of exercises that a reader gets right by always giving the same answer, first
+    /// for the easiest part and then for all parts together.
     fn guessing_percent(&self) -> (u64, u64) {
         let percent = |most: Option<&u64>| 100 * most.unwrap_or(&0) / self.count;
         (percent(self.right_in_part.values().max()), percent(self.keys.values().max()))
@@ -234,7 +237,7 @@ impl Tally {
         ensure(self.questions.len() as u64 >= (self.count * 3 / 4).min(500), || {
             "it repeats itself".to_owned()
         })?;
-        // A small sample strays from the true share, so it's allowed two standard deviations more.
+        // Allow two standard deviations for sampling error.
         let margin = 99 / self.count.isqrt();
         ensure(part <= 55 + margin && whole <= 25, || "it can be guessed".to_owned())
     }

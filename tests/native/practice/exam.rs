@@ -1,4 +1,4 @@
-//! `netsplit exam`, and the files that it writes.
+//! Tests for `netsplit exam` and the files that it writes.
 
 use base64::{Engine, engine::general_purpose::STANDARD};
 use netsplit_core::scenario::route::{self, Route};
@@ -8,7 +8,7 @@ use serde_json::Value;
 use std::collections::BTreeSet;
 use std::process::Command;
 
-/// What the command prints, or its complaint.
+/// Runs `netsplit exam`. Returns stdout on success and stderr on failure.
 fn exam(arguments: &str) -> Result<String, String> {
     let output =
         Command::new(env!("CARGO_BIN_EXE_netsplit")).arg("exam").args(arguments.split(' ')).output().unwrap();

@@ -1,4 +1,4 @@
-//! Exercises: what holds for every kind, and what is built on them.
+//! Tests for practice exercises and the features built on them.
 
 mod every;
 mod exam;

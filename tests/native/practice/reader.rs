@@ -1,4 +1,4 @@
-//! What a reader does: answering, coming back, and being told what is next.
+//! Tests for a reader's progress: answering, resuming and getting suggestions for the next exercise.
 
 use super::transcript::near_misses;
 use netsplit_core::scenario::route::{self, Route};
@@ -73,7 +73,8 @@ fn an_unfinished_answer_is_not_marked() {
     }
 }
 
-/// Follows the suggestions with these results, and notes each as its kind, level and reason.
+/// Follows one suggestion for each entry in `results` and records that outcome. Returns each suggestion's
+/// kind, level and reason.
 fn follow(
     progress: &mut Progress,
     among: &[&'static Kind],

@@ -1,9 +1,9 @@
-//! An exercise as plain text, with its key and with what its judges say.
+//! Formats an exercise as plain text, with its answer key and the judges' explanations.
 
 use netsplit_practice::{Answer, Exercise, Figure, Form, Kind, Level, Part};
 use std::fmt::Write;
 
-/// What the reader is shown.
+/// Formats the part of an exercise that the reader sees.
 pub fn question(exercise: &Exercise) -> String {
     let figures = exercise.figures.iter().flat_map(Figure::description).map(|line| format!("    {line}"));
     let parts = exercise.parts.iter().map(|part| format!("- {} {}", part.question, form(&part.form)));
@@ -21,7 +21,7 @@ fn form(form: &Form) -> String {
     }
 }
 
-/// The wrong answers that are closest to the model answer, as a reader's mistakes usually are.
+/// Returns the wrong answers closest to the model answer, which resemble a reader's typical mistakes.
 pub fn near_misses(part: &Part) -> Vec<Answer> {
     let right = part.model_answer();
     let changed = |change: &dyn Fn(&mut Answer)| {
@@ -46,7 +46,7 @@ pub fn near_misses(part: &Part) -> Vec<Answer> {
     near.into_iter().filter(|answer| part.form.fits(answer) && !part.accepted.contains(answer)).collect()
 }
 
-/// The exercises of a seed at every level.
+/// Formats the exercise for `seed` at every level.
 pub fn transcript(kind: &Kind, seed: u64) -> String {
     let mut out = format!("# {}\n{}\n", kind.title, kind.rules.join("\n"));
     for (level, about) in Level::ALL.into_iter().zip(kind.levels) {

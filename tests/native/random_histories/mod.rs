@@ -1,4 +1,4 @@
-//! Histories of a key–value store, made at random, for the tests and benchmarks of their judges.
+//! Generates random key–value histories for testing and benchmarking the checkers.
 
 pub mod transactions;
 
@@ -6,19 +6,21 @@ use netsplit_checkers::history::{History, Op};
 use netsplit_kit::model::{Answer, Call, Datum, Model, State};
 use netsplit_sim::{NodeId, RandomStream, sorted_indices};
 
-/// What a history is like.
+/// The parameters of a generated history.
 #[derive(Clone, Copy)]
 pub struct Shape {
     pub operations: u32,
     pub clients: u64,
     pub keys: u64,
-    /// One in so many is never answered; 0 = none.
+    /// On average, one in this many operations never gets a response. Zero means that all operations
+    /// complete.
     pub unknown: u64,
-    /// Whether every write writes another value; else there are five.
+    /// Whether every write uses a unique value. Otherwise, writes choose among five values.
     pub distinct: bool,
 }
 
-/// A history that is linearizable: each operation takes effect at a random instant between its call and its answer.
+/// Generates a linearizable history, in which each operation takes effect at a random instant between its
+/// invocation and its response.
 pub fn history(seed: u64, shape: Shape) -> History {
     let Shape { operations, clients, keys, unknown, distinct } = shape;
     let mut rng = RandomStream::new(seed, NodeId(0));
@@ -57,7 +59,7 @@ pub fn history(seed: u64, shape: Shape) -> History {
     history
 }
 
-/// The same, but one read, the n-th from the end, returns what was never written.
+/// Corrupts `history` so that the `nth` read from the end returns a value that was never written.
 pub fn spoilt(mut history: History, nth: usize) -> History {
     let reads = history.operations.iter_mut().rev().filter(|op| op.call == Call::Read && op.answer.is_some());
     let read = reads.take(nth).last().expect("there are reads");

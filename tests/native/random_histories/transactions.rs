@@ -1,24 +1,25 @@
-//! Histories of transactions over lists, made by a small database with many clients, for the tests and benchmarks of their
-//! judge. As in Jepsen's tests, a list is used for some time, then another takes its place.
+//! Generates list-append transaction histories for testing and benchmarking their checker, by simulating a
+//! small database with many clients. As in Jepsen's tests, each list is used for a while and then replaced.
 
 use netsplit_checkers::transactions::{End, History, Objects, Step, Transaction};
 use netsplit_sim::{NodeId, RandomStream, sorted_indices};
 
-/// How well the database isolates.
+/// The isolation level of the simulated database.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Isolation {
-    /// Everything happens at the instant of the commit.
+    /// The whole transaction takes effect at its commit time.
     Serial,
-    /// Reads are of the instant at which the transaction began; of two that write the same list, the first to commit wins.
+    /// Reads see a snapshot from the start of the transaction. If two transactions write the same list, the
+    /// first to commit wins.
     Snapshot,
-    /// Each read is of an instant of its own.
+    /// Each read sees the committed state at a different instant.
     Committed,
 }
 
-/// Lists in use at a time.
+/// The number of lists in use at any one time.
 const LISTS: u64 = 10;
 
-/// So many transactions of so many clients.
+/// Generates a history with the given numbers of transactions and clients.
 pub fn history(seed: u64, transactions: u32, clients: u64, isolation: Isolation) -> History {
     let mut rng = RandomStream::new(seed, NodeId(0));
     let mut free = vec![0; clients as usize];
@@ -47,7 +48,7 @@ pub fn history(seed: u64, transactions: u32, clients: u64, isolation: Isolation)
         all.push(Transaction { process: process as u32, end: End::Committed, invoked, completed, steps });
     }
     let keys = transactions / 50 + LISTS as u32 + 1;
-    // What was appended to each list, and when.
+    // The appends to each list, as (commit time, value).
     let mut lists: Vec<Vec<(u64, u32)>> = vec![Vec::new(); keys as usize];
     for place in sorted_indices(times.iter().map(|(_, commit)| *commit)) {
         let ((begun, commit), transaction) = (times[place], &mut all[place]);

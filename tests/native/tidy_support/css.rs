@@ -1,12 +1,13 @@
-//! The colour tokens of `static/style.css`, and their contrast.
+//! Parses the colour tokens in `static/style.css` and computes their contrast.
 
 use super::read;
 use std::collections::BTreeMap;
 
-/// Token name (without the dashes) to red, green, blue in 0..=1.
+/// Maps a token name, without the leading dashes, to its red, green and blue components in `0..=1`.
 pub type Tokens = BTreeMap<String, [f64; 3]>;
 
-/// The light and the dark theme; the dark one starts from the light one, as the cascade does.
+/// Returns the tokens of the light and dark themes. As in the CSS cascade, the dark theme overrides the light
+/// one.
 pub fn themes() -> [(&'static str, Tokens); 2] {
     let sheet = without_comments(&read("static/style.css"));
     let (mut light, mut dark) = (Tokens::new(), Tokens::new());
@@ -21,7 +22,7 @@ pub fn themes() -> [(&'static str, Tokens); 2] {
     [("light", light), ("dark", dark)]
 }
 
-/// What the system's preference sets, if the sheet repeats the dark tokens for it.
+/// Returns the tokens that the style sheet sets under `prefers-color-scheme: dark`, if any.
 pub fn system_dark() -> Tokens {
     let sheet = without_comments(&read("static/style.css"));
     let blocks = blocks(&sheet).into_iter();
@@ -33,7 +34,7 @@ pub fn system_dark() -> Tokens {
         .collect()
 }
 
-/// The contrast ratio of two tokens, by WCAG 2.2; `None` if one is missing.
+/// Returns the WCAG 2.2 contrast ratio of two tokens, or `None` if either is missing.
 pub fn contrast(tokens: &Tokens, front: &str, back: &str) -> Option<f64> {
     let (front, back) = (luminance(*tokens.get(front)?), luminance(*tokens.get(back)?));
     Some((front.max(back) + 0.05) / (front.min(back) + 0.05))
@@ -46,9 +47,9 @@ fn luminance([red, green, blue]: [f64; 3]) -> f64 {
 }
 
 struct Block {
-    /// The `@media` around it, or nothing.
+    /// The enclosing `@media` query, or an empty string.
     media: String,
-    /// Without quotes and surrounding space.
+    /// The selector, with quotes and surrounding whitespace removed.
     selector: String,
     body: String,
 }
@@ -63,7 +64,7 @@ fn without_comments(sheet: &str) -> String {
     out + rest
 }
 
-/// The rules of a sheet, one level of `@media` deep.
+/// Parses the rules of a style sheet, including those inside `@media`.
 fn blocks(sheet: &str) -> Vec<Block> {
     let mut blocks = Vec::new();
     let mut rest = sheet;
@@ -82,7 +83,7 @@ fn blocks(sheet: &str) -> Vec<Block> {
     blocks
 }
 
-/// Where the block ends whose opening brace was just passed.
+/// Returns the index of the closing brace, given the text that follows an opening brace.
 fn closing(text: &str) -> usize {
     let mut depth = 0;
     for (at, letter) in text.char_indices() {
@@ -96,7 +97,8 @@ fn closing(text: &str) -> usize {
     text.len()
 }
 
-/// The custom properties that are colours; of `light-dark(a, b)` the one asked for.
+/// Returns the custom properties in `body` that are colours. For `light-dark(a, b)`, `side` selects the
+/// argument.
 fn colours(body: &str, side: usize) -> Vec<(String, [f64; 3])> {
     let declarations = body.split(';').filter_map(|declaration| declaration.split_once(':'));
     let tokens =

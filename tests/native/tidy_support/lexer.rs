@@ -1,6 +1,6 @@
-//! Just enough of Rust's grammar to leave comments out and to read a `use`.
+//! A minimal Rust lexer that can strip comments and read `use` paths.
 
-/// The text with comments turned into spaces; lines keep their numbers, strings stay.
+/// Replaces comments with spaces, preserving line numbers and string literals.
 pub fn without_comments(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
@@ -17,10 +17,11 @@ pub fn without_comments(text: &str) -> String {
     out
 }
 
-/// The comments, each with the line in which it begins. Comments on successive lines are one; an empty one ends it.
+/// Returns each comment with its first line number. Consecutive comment lines are merged, up to an empty
+/// comment line.
 pub fn comments(text: &str) -> Vec<(usize, String)> {
     let mut comments: Vec<(usize, String)> = Vec::new();
-    // In which line the last one would go on.
+    // `next` is the line on which the previous comment would continue.
     let (mut rest, mut line, mut next) = (text, 1, 0);
     while let Some(first) = rest.chars().next() {
         let (length, is_comment) = token(rest, first);
@@ -45,7 +46,7 @@ pub fn comments(text: &str) -> Vec<(usize, String)> {
     comments
 }
 
-/// The length of the next piece, and whether it is a comment.
+/// Returns the length of the next token and whether it is a comment.
 fn token(rest: &str, first: char) -> (usize, bool) {
     if rest.starts_with("//") {
         return (rest.find('\n').unwrap_or(rest.len()), true);
@@ -58,7 +59,8 @@ fn token(rest: &str, first: char) -> (usize, bool) {
     }
     match first {
         '"' => (1 + string_end(&rest[1..]), false),
-        // A character that would look like the start of a string or comment; lifetimes fall through.
+        // Skip character literals that could be mistaken for the start of a string or comment. Lifetimes fall
+        // through.
         '\'' if rest.starts_with("'\"'") => (3, false),
         '\'' if rest.starts_with("'\\") => (rest[2..].find('\'').map_or(1, |at| at + 3), false),
         _ => (first.len_utf8(), false),
@@ -78,7 +80,8 @@ fn string_end(inside: &str) -> usize {
     inside.len()
 }
 
-/// What follows `crate::`: one name, or the first names of each branch of `{a::b, c::{d, e}}`.
+/// Returns the first path segments in the text after `crate::`. For example, `{a::b, c::{d, e}}` gives `a`
+/// and `c`.
 pub fn first_segments(rest: &str) -> Vec<String> {
     let Some(group) = rest.strip_prefix('{') else {
         return vec![name(rest)];

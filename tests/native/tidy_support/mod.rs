@@ -1,4 +1,4 @@
-//! Reading sources and style sheets, as far as `tidy.rs` needs it.
+//! Helpers that read source files and style sheets for `tidy.rs`.
 
 mod css;
 mod lexer;
@@ -14,14 +14,14 @@ use std::sync::LazyLock;
 
 /// A Rust source file.
 pub struct Source {
-    /// As printed: `crates/sim/src/rng.rs`.
+    /// The path relative to the project root, such as `crates/sim/src/rng.rs`.
     pub path: String,
     /// The crate (`sim`), or the module within `core` or the page (`player`). Empty for the files that only tie layers together.
     pub layer: String,
     /// The path within the layer.
     within: String,
     pub text: String,
-    /// The text with its comments blanked.
+    /// The text with its comments replaced by spaces.
     code: String,
 }
 
@@ -29,7 +29,7 @@ fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))
 }
 
-/// The text of a file of the project, empty if it is missing.
+/// Reads a project file. Returns an empty string if the file is missing.
 pub fn read(path: &str) -> String {
     fs::read_to_string(root().join(path)).unwrap_or_default()
 }
@@ -50,7 +50,7 @@ pub fn sources() -> Vec<Source> {
     sources_in(&["crates", "src"])
 }
 
-/// Every Rust file in these folders, in order.
+/// Returns every Rust file in `folders`, sorted by path.
 pub fn sources_in(folders: &[&str]) -> Vec<Source> {
     let mut files = Vec::new();
     for folder in folders {
@@ -60,9 +60,9 @@ pub fn sources_in(folders: &[&str]) -> Vec<Source> {
     files.iter().map(|file| Source::read(file)).collect()
 }
 
-/// The protocols: a folder each, in the folder of its group under `crates/protocols/`.
+/// Returns the protocol names, taken from the directories `crates/protocols/<group>/<protocol>`.
 pub fn protocol_names() -> Vec<String> {
-    // Everyday words: what counts for these is that nobody imports them.
+    // These names are also everyday words, so only imports of them are checked.
     const WORDS: &[&str] = &["chain", "clocks", "consistency", "partitions", "swarm"];
     let folders = |path: PathBuf| {
         let entries = fs::read_dir(path).into_iter().flatten().flatten();
@@ -73,7 +73,7 @@ pub fn protocol_names() -> Vec<String> {
     names.filter(|name| !WORDS.contains(&name.as_str())).collect()
 }
 
-/// The crates in `crates/protocols`, without `netsplit_`.
+/// Returns the names of the crates in `crates/protocols`, without the `netsplit_` prefix.
 fn protocol_groups() -> &'static [String] {
     static GROUPS: LazyLock<Vec<String>> = LazyLock::new(|| {
         let entries = fs::read_dir(root().join("crates/protocols")).into_iter().flatten().flatten();
@@ -85,7 +85,7 @@ fn protocol_groups() -> &'static [String] {
     &GROUPS
 }
 
-/// Files that their parent module does not name.
+/// Returns the files that have no `mod` declaration in their parent module.
 pub fn orphans() -> Vec<String> {
     let mut orphans = Vec::new();
     for source in
@@ -125,7 +125,7 @@ impl Source {
         Source::new(&path, fs::read_to_string(file).expect("it was listed a moment ago"))
     }
 
-    /// The file at `path`, from the project's root, with this text.
+    /// Creates a source from its text and its path relative to the project root.
     pub fn new(path: &str, text: String) -> Source {
         let steps: Vec<&str> = path.split('/').collect();
         let (layer, within) = match steps[..] {
@@ -141,17 +141,17 @@ impl Source {
         Source { path: path.to_owned(), layer: layer.to_owned(), within, text, code }
     }
 
-    /// The lines without their comments, counted from 1.
+    /// Returns each line without comments, along with its 1-based line number.
     pub fn code_lines(&self) -> impl Iterator<Item = (usize, &str)> {
         self.code.lines().enumerate().map(|(index, line)| (index + 1, line))
     }
 
-    /// The comments, each with the line in which it begins.
+    /// Returns each comment with its first line number.
     pub fn comments(&self) -> Vec<(usize, String)> {
         lexer::comments(&self.text)
     }
 
-    /// Whether the line, or the one above it, says `tidy-ok: why`.
+    /// Returns whether line `number` or the line above it has a `tidy-ok: ` marker.
     pub fn excused(&self, number: usize) -> bool {
         self.text
             .lines()
@@ -179,15 +179,15 @@ impl Source {
 }
 
 impl Source {
-    /// The module right under its layer that this file belongs to, and which names right under the layer it uses; none
-    /// for the layer's own `mod.rs`.
+    /// Returns the layer's direct submodule that contains this file, and the sibling modules that the file
+    /// uses. Returns `None` for the layer's own `mod.rs`.
     pub fn siblings(&self) -> Option<(String, BTreeSet<String>)> {
         let below = &self.within;
         let module = below.split('/').next()?.trim_end_matches(".rs");
         if ["mod", "lib"].contains(&module) {
             return None;
         }
-        // From here the layer is so many times `super`.
+        // The number of `super::` steps from this file up to its layer.
         let depth = below.trim_end_matches("/mod.rs").split('/').count();
         let is_crate = self.path.starts_with(&format!("crates/{}/", self.layer));
         let absolute = if is_crate { "crate::".to_owned() } else { format!("crate::{}::", self.layer) };
@@ -207,7 +207,7 @@ impl Source {
     }
 }
 
-/// Names that use each other in a circle, the first of them again at its end.
+/// Finds a dependency cycle and returns its names, with the first repeated at the end.
 pub fn circle(uses: &BTreeMap<String, BTreeSet<String>>) -> Option<Vec<String>> {
     fn follow<'a>(
         uses: &'a BTreeMap<String, BTreeSet<String>>,
@@ -235,7 +235,7 @@ fn is_word(letter: char) -> bool {
     letter.is_alphanumeric() || letter == '_'
 }
 
-/// Whether `word` stands in the line as a word of its own.
+/// Returns whether `line` contains `word` as a whole word.
 pub fn has_word(line: &str, word: &str) -> bool {
     line.match_indices(word).any(|(at, _)| {
         !line[..at].chars().next_back().is_some_and(is_word)
@@ -243,7 +243,8 @@ pub fn has_word(line: &str, word: &str) -> bool {
     })
 }
 
-/// Whether the line names a protocol: `raft`, `Raft's`, `raft_lab`, `RaftNode`, `RAFT`, but not `draft` or `DRAFT`.
+/// Returns whether `line` mentions `protocol`. For example, `raft`, `Raft's`, `raft_lab`, `RaftNode` and
+/// `RAFT` match, but `draft` and `DRAFT` don't.
 pub fn names(line: &str, protocol: &str) -> bool {
     let lower = line.to_ascii_lowercase();
     lower.match_indices(protocol).any(|(at, _)| {
@@ -256,7 +257,7 @@ pub fn names(line: &str, protocol: &str) -> bool {
     })
 }
 
-/// A colour written out: `#fff`, `#12151c`, `rgb(…)`, `hsl(…)`.
+/// Finds a colour literal in `line`, such as `#fff`, `#12151c`, `rgb(…)` or `hsl(…)`.
 pub fn colour(line: &str) -> Option<String> {
     for function in ["rgb(", "rgba(", "hsl(", "hsla(", "oklch("] {
         if line.contains(function) {

@@ -1,12 +1,12 @@
-//! Finding what comments quote.
+//! Finds quotations in comments.
 
-/// A quotation of more words is a copied sentence.
+/// The maximum number of words in a quotation. Anything longer counts as a copied sentence.
 const WORDS_MAX: usize = 4;
 
-/// How quotations begin and end.
+/// Pairs of opening and closing quotation marks.
 const MARKS: [(char, char); 5] = [('“', '”'), ('„', '“'), ('"', '"'), ('‘', '’'), ('\'', '\'')];
 
-/// The first quotation in a comment that is too long. Code in backticks doesn't count.
+/// Returns the first overlong quotation in `comment`, ignoring code in backticks.
 pub fn quotation(comment: &str) -> Option<String> {
     let text = without_code(comment);
     let long = |quoted: &&str| {
@@ -15,7 +15,8 @@ pub fn quotation(comment: &str) -> Option<String> {
     MARKS.iter().find_map(|marks| between(&text, *marks).into_iter().find(long)).map(str::to_owned)
 }
 
-/// What stands between two marks. One inside a word, or at its end without a partner, is an apostrophe.
+/// Returns the pieces of text between matching marks. A mark inside a word, or an unmatched one at the end of
+/// a word, is treated as an apostrophe.
 fn between(text: &str, (open, close): (char, char)) -> Vec<&str> {
     let mut found = Vec::new();
     let mut rest = text;

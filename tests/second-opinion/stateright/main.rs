@@ -1,7 +1,7 @@
-//! What stateright says of our protocols, within bounds that it goes through exhaustively.
+//! Model-checks our protocols with stateright, exhaustively within fixed bounds.
 //!
-//! The numbers of states are exact: a change of any of them is a change of a protocol or of the adapter, to be
-//! understood before it is written down here and in `docs/published-figures.md`.
+//! The state counts are exact. If one changes, a protocol or the adapter has changed, so find out why before you
+//! update the count here and in `docs/published-figures.md`.
 
 mod model;
 
@@ -37,7 +37,7 @@ fn two_phase(managers: u64) -> Model<TwoPhase> {
             consistent(&model.whole(*key))
         })]
     };
-    // Commands are what happens inside: there are as many as there may be, and none is counted.
+    // Commands model internal actions, so they are unlimited and aren't counted in the state.
     Model {
         config: Parties { managers },
         crashes: 0,
@@ -60,17 +60,18 @@ fn consistent(whole: &Whole<TwoPhase>) -> bool {
     !(any(State::Committed) && any(State::Aborted))
 }
 
-/// TLC finds 25 distinct states of `MCPaxos` (one ballot, two values, three acceptors that it does not tell apart).
+/// TLC finds 25 distinct states of `MCPaxos` (one ballot, two values and three symmetric acceptors).
 #[test]
 fn paxos_tla_has_the_states_that_tlc_finds() {
     let states = paxos::reachable(&[(1, &["v1", "v2"])]);
     assert_eq!(states.iter().map(paxos::State::unnamed).collect::<BTreeSet<_>>().len(), 25);
 }
 
-/// What our acceptors and messages have been seen to be.
+/// The specification states that our implementation has reached.
 static SEEN: Mutex<BTreeSet<paxos::State>> = Mutex::new(BTreeSet::new());
 
-/// Two proposers, each with one ballot and a wish of its own: our Paxos can come into exactly the states of Lamport's specification.
+/// With two proposers, each with one ballot and its own value, our Paxos reaches exactly the states of
+/// Lamport's specification.
 #[test]
 fn our_paxos_has_the_states_of_lamports_specification() {
     let within = |whole: &Whole<Paxos>| {
@@ -88,7 +89,7 @@ fn our_paxos_has_the_states_of_lamports_specification() {
     checker.assert_properties();
     let specified = paxos::reachable(&[(1, &["debit 500"]), (2, &["credit 80"])]);
     let mut seen = SEEN.lock().expect("no thread panics").clone();
-    // The beginning is nobody's next state.
+    // The initial state isn't the successor of any state, so it hasn't been recorded.
     seen.insert(paxos::State::default());
     assert!(seen == specified, "{} states seen, {} specified", seen.len(), specified.len());
     assert_eq!((checker.unique_state_count(), seen.len()), (2_905, 1_777));
@@ -101,7 +102,8 @@ fn agreement() -> Vec<Property<Model<Paxos>>> {
     })]
 }
 
-/// Lamport, Shostak and Pease 1982: three generals cannot cope with a traitor, four can, whoever he is and whatever he says.
+/// Three generals can't tolerate a traitor, but four can, whichever general it is and whatever lies are told
+/// (Lamport, Shostak and Pease 1982).
 #[test]
 fn four_generals_cope_with_any_lies_of_one_and_three_do_not() {
     let war = |generals, traitor| War { generals, traitor: NodeId(traitor) }.checker().spawn_bfs().join();
@@ -113,7 +115,7 @@ fn four_generals_cope_with_any_lies_of_one_and_three_do_not() {
     assert!(war(3, 1).discovery("IC1 and IC2").is_some());
 }
 
-/// How far Raft is gone into.
+/// The limits within which Raft is explored.
 #[derive(Clone, Copy)]
 struct Bounds {
     servers: u64,
@@ -122,7 +124,7 @@ struct Bounds {
     within: fn(&Whole<Raft>) -> bool,
 }
 
-/// No term above `TERM`, no log longer than `LENGTH`.
+/// Returns whether no term exceeds `TERM` and no log is longer than `LENGTH`.
 fn small<const TERM: u64, const LENGTH: u64>(whole: &Whole<Raft>) -> bool {
     whole
         .nodes
@@ -140,8 +142,8 @@ fn raft(bounds: Bounds, rules: &Config) -> Model<Raft> {
     Model { config, crashes, commands, offers, within: bounds.within, promises: figure_3, counted: true }
 }
 
-/// Figure 3 as statements about one state. What leaders were there before is known by what they sent: the network
-/// forgets nothing.
+/// Returns the properties of Figure 3 as predicates on a single state. Past leaders are identified by their
+/// messages, which the network keeps for ever.
 fn figure_3() -> Vec<Property<Model<Raft>>> {
     vec![
         Property::always("Election Safety", |model: &Model<Raft>, key: &Key| {
@@ -162,7 +164,7 @@ fn figure_3() -> Vec<Property<Model<Raft>>> {
     ]
 }
 
-/// Id, term, memory and log of each server.
+/// Returns the id, term, volatile state and log of each server.
 fn servers(whole: &Whole<Raft>) -> impl Iterator<Item = (NodeId, u64, Option<&Server>, &Log)> + Clone {
     whole.nodes.iter().enumerate().map(|(id, node)| {
         let slot = &node.slot;
@@ -174,7 +176,7 @@ fn servers(whole: &Whole<Raft>) -> impl Iterator<Item = (NodeId, u64, Option<&Se
     })
 }
 
-/// Whoever leads now, with the term and the log.
+/// Returns the id, term and log of each current leader.
 fn leaders(whole: &Whole<Raft>) -> impl Iterator<Item = (NodeId, u64, &Log)> + Clone {
     let leads = |server: &Server| matches!(server.role, Role::Leader(_));
     servers(whole)
@@ -192,7 +194,7 @@ fn election_safety(whole: &Whole<Raft>) -> bool {
     all.iter().all(|(id, term)| all.iter().all(|(other, same)| term != same || id == other))
 }
 
-/// Logs that have the same term at one index are the same up to there.
+/// If two logs have the same term at an index, they are identical up to that index.
 fn log_matching(whole: &Whole<Raft>) -> bool {
     let logs: Vec<&Log> = servers(whole).map(|(_, _, _, log)| log).collect();
     let pairs = logs.iter().flat_map(|one| logs.iter().map(move |other| (*one, *other)));
@@ -206,7 +208,8 @@ fn same(one: &Log, other: &Log, up_to: u64) -> bool {
     (1..=up_to).all(|index| one.get(index) == other.get(index))
 }
 
-/// What anybody knows to be committed is in the log of every leader of that server's term or a later one.
+/// Every entry that a server knows to be committed is in the log of every leader of that server's term or a
+/// later one.
 fn leader_completeness(whole: &Whole<Raft>) -> bool {
     leaders(whole).all(|(_, led, leader)| {
         servers(whole).all(|(_, term, server, log)| {
@@ -221,7 +224,7 @@ fn state_machine_safety(whole: &Whole<Raft>) -> bool {
     applied().all(|(one, log)| applied().all(|(other, theirs)| same(log, theirs, one.min(other))))
 }
 
-/// Goes through everything; returns how many states there are.
+/// Explores the whole state space, asserts that no property is violated, and returns the number of states.
 fn exhaust(bounds: Bounds, rules: &Config) -> usize {
     let checker = raft(bounds, rules).checker().spawn_dfs().join();
     for property in checker.model().properties() {
@@ -232,7 +235,7 @@ fn exhaust(bounds: Bounds, rules: &Config) -> usize {
     checker.unique_state_count()
 }
 
-/// Which property a search finds violated first, and how.
+/// Returns the first property that the search finds violated, with the steps that violate it.
 fn violated(bounds: Bounds, rules: &Config) -> Option<(&'static str, String)> {
     let checker = raft(bounds, rules).checker().finish_when(HasDiscoveries::AnyFailures).spawn_bfs().join();
     let properties = checker.model().properties();
@@ -244,9 +247,9 @@ fn violated(bounds: Bounds, rules: &Config) -> Option<(&'static str, String)> {
 
 /// Elections, replication and commitment by two servers in two terms, one of which may crash.
 const TWO: Bounds = Bounds { servers: 2, crashes: 1, writes: 0, within: small::<2, 2> };
-/// A write in the first term of three servers, while others stand in it too.
+/// Three servers and one write in the first term, with competing candidates.
 const THREE: Bounds = Bounds { servers: 3, crashes: 0, writes: 1, within: small::<1, 1> };
-/// A crash in the first term of three servers.
+/// Three servers and one crash in the first term.
 const CRASH: Bounds = Bounds { servers: 3, crashes: 1, writes: 0, within: small::<1, 1> };
 
 #[test]
@@ -256,12 +259,12 @@ fn raft_of_two_servers_holds() {
 
 #[test]
 fn raft_of_three_servers_holds() {
-    // Without the no-op of a new leader there is room for the write.
+    // Disable the new leader's no-op entry to leave room in the log for the write.
     assert_eq!(exhaust(THREE, &Config { noop: false, ..Config::default() }), 25_754);
     assert_eq!(exhaust(CRASH, &Config::default()), 48_020);
 }
 
-/// Minutes of work and gigabytes of states: `cargo test --test second_opinion -- --ignored`.
+/// Takes minutes and gigabytes of memory. Run it with `cargo test --test second_opinion -- --ignored`.
 #[test]
 #[ignore = "takes minutes"]
 fn raft_holds_within_wider_bounds() {
@@ -269,7 +272,8 @@ fn raft_holds_within_wider_bounds() {
     assert_eq!(exhaust(two, &Config::default()), 269_470);
 }
 
-/// The same search finds what each rule is there for; by the shortest way, as breadth comes first.
+/// Switching off a rule makes the search find the violation that the rule prevents. The search is
+/// breadth-first, so the counterexample is a shortest one.
 #[test]
 fn without_a_rule_a_property_is_violated() {
     let three = Bounds { servers: 3, crashes: 1, writes: 0, within: small::<1, 1> };

@@ -1,4 +1,4 @@
-//! The catalogues in `languages`, kept in step with the source.
+//! Keeps the translation catalogues in `languages` in sync with the source.
 
 use crate::extract::Message;
 use polib::catalog::Catalog;
@@ -8,13 +8,13 @@ use polib::po_file;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::BufWriter;
 
-/// Marks a translation whose English has changed since, until somebody has reviewed it.
+/// The flag on a translation that needs review because its English text has changed.
 const REVIEW: &str = "fuzzy";
 
-/// Begins the comment with the English that such a translation was made from.
+/// The prefix of the comment that records which English text an outdated translation was made from.
 const PREVIOUS: &str = "The English was: ";
 
-/// What a catalogue knows a message by: its context and its English text.
+/// A message's key in a catalogue: its context and its English text.
 pub type Key = (Option<String>, String);
 
 /// The template for a new catalogue: every message, with no translation.
@@ -31,15 +31,15 @@ pub fn template(messages: &[Message]) -> String {
     print(&template)
 }
 
-/// A catalogue as a file.
+/// Serializes a catalogue as a PO file.
 pub fn print(catalogue: &Catalog) -> String {
     let mut file = BufWriter::new(Vec::new());
     po_file::write(catalogue, &mut file).expect("memory can be written");
     String::from_utf8(file.into_inner().expect("memory can be written")).expect("PO files are UTF-8")
 }
 
-/// A catalogue with exactly these messages. `reworded` says under which key the catalogue has a message whose English has changed:
-/// its translation is kept, and marked for review.
+/// Returns a copy of `known` that contains exactly `messages`. `reworded` maps the new key of each reworded
+/// message to its old key, so that the translation can be kept and marked for review.
 pub fn updated(known: &Catalog, messages: &[Message], reworded: &BTreeMap<Key, Key>) -> Catalog {
     let by_key: BTreeMap<Key, &dyn MessageView> = known
         .messages()
@@ -56,7 +56,7 @@ pub fn updated(known: &Catalog, messages: &[Message], reworded: &BTreeMap<Key, K
     updated
 }
 
-/// A message as a catalogue with so many plural forms has it, translated as in `known`.
+/// Builds the catalogue entry for a message, with `forms` plural forms and the translation from `known`.
 fn entry(message: &Message, known: Option<&dyn MessageView>, forms: usize) -> Entry {
     let mut entry = if message.plural.is_some() { Entry::build_plural() } else { Entry::build_singular() };
     entry.with_msgid(message.text.clone()).with_source(message.files.join("\n"));
@@ -81,8 +81,8 @@ fn entry(message: &Message, known: Option<&dyn MessageView>, forms: usize) -> En
     entry.done()
 }
 
-/// The flags and comments of a message that the catalogue has already. If its English has changed, its translation needs a review, for
-/// which the old English stands beside it.
+/// Returns the flags and comments for a message that is already in the catalogue. If the English text has
+/// changed, the translation is flagged for review and the old text is recorded in a comment.
 fn review(message: &Message, known: &dyn MessageView) -> (MessageFlags, String) {
     let english = |text: &str, plural: Option<&str>| {
         let texts: Vec<&str> = [text].into_iter().chain(plural).collect();
@@ -95,7 +95,7 @@ fn review(message: &Message, known: &dyn MessageView) -> (MessageFlags, String) 
     let mut flags = known.flags().clone();
     let mut comments: Vec<&str> = known.translator_comments().lines().collect();
     if comments.contains(&is.as_str()) {
-        // It says again what was translated.
+        // The English text is back to the version that was translated.
         flags.remove_flag(REVIEW);
     } else if was != is && known.is_translated() && !known.is_fuzzy() {
         flags.add_flag(REVIEW);
@@ -115,7 +115,7 @@ mod tests {
         Message { context: None, text: text.into(), plural: None, files: vec!["src/x.rs".into()] }
     }
 
-    /// What a catalogue says of its only message: English, translation, comment, and whether it is to be reviewed.
+    /// Returns the English text, translation, comment and review flag of a catalogue's only message.
     fn said(catalogue: &Catalog) -> (&str, &str, &str, bool) {
         let message = catalogue.messages().next().expect("there is one");
         (
@@ -140,7 +140,7 @@ mod tests {
         let second = reworded(&first, "A split.", "A partition.");
         let to_review = ("A partition.", "Eine Teilung.", "The English was: A split.", true);
         assert_eq!(said(&second), to_review);
-        // What was translated stands there until the review, whatever the English says in between.
+        // The comment keeps the text that was translated until the review, however often the English changes.
         let third = reworded(&second, "A partition.", "A network partition.");
         assert_eq!(said(&third), ("A network partition.", to_review.1, to_review.2, true));
         assert_eq!(

@@ -1,4 +1,4 @@
-//! Changing texts wherever they stand in the source.
+//! Rewords user-facing texts wherever they occur in the source.
 
 use crate::catalogue::Key;
 use crate::extract::{Occurrence, occurrences};
@@ -7,30 +7,31 @@ use crate::layout::escape;
 use crate::source::{Literal, Source};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A text that is to change.
+/// A request to replace one text with another.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Change {
-    /// The text as it stands in the source.
+    /// The text as it currently appears in the source.
     pub old: String,
-    /// What it should say.
+    /// The replacement text.
     pub new: String,
 }
 
-/// What came of changes.
+/// The result of applying a list of changes.
 #[derive(Debug, Default)]
 pub struct Reworded {
     /// The files that changed, with their new code.
     pub files: BTreeMap<String, String>,
-    /// The old key of each message whose text changed, by its new one.
+    /// Maps the new key of each reworded message to its old key.
     pub keys: BTreeMap<Key, Key>,
-    /// The old texts that stay as ids of labels.
+    /// The old texts that remain in the source as label ids.
     pub ids: BTreeSet<String>,
 }
 
-/// Reads a list of changes: a line `- ` with the old text, followed by a line `+ ` with the new one. Other lines are comments.
+/// Parses a list of changes. Each change is a line starting with `- ` for the old text, followed by a line
+/// starting with `+ ` for the new text. Other lines are comments.
 ///
 /// # Errors
-/// When a line has no partner.
+/// Fails if a `-` or `+` line is unpaired.
 pub fn read(list: &str) -> Result<Vec<Change>, String> {
     let mut changes = Vec::new();
     let lines = (1..).zip(list.lines()).filter(|(_, line)| line.starts_with("- ") || line.starts_with("+ "));
@@ -51,10 +52,10 @@ pub fn read(list: &str) -> Result<Vec<Change>, String> {
     Ok(changes)
 }
 
-/// Changes texts wherever they stand, or nothing if one of the changes can't be made.
+/// Applies the changes to every occurrence of each text. If any change fails, none is applied.
 ///
 /// # Errors
-/// When a text isn't there, or its new wording doesn't fit in its place: a sentence for each.
+/// Returns one message for each text that can't be found or whose replacement is invalid.
 pub fn reword(sources: &[Source], changes: &[Change]) -> Result<Reworded, Vec<String>> {
     let occurrences = occurrences(sources);
     let mut edits: BTreeMap<usize, BTreeMap<usize, (&Literal, &Change)>> = BTreeMap::new();
@@ -99,7 +100,7 @@ pub fn reword(sources: &[Source], changes: &[Change]) -> Result<Reworded, Vec<St
     Ok(reworded)
 }
 
-/// Whether a change makes sense by itself.
+/// Validates a change on its own, without looking at the source.
 fn check(Change { old, new }: &Change) -> Result<(), String> {
     let (had, has) = (holes(old), holes(new));
     if old == new {
@@ -117,7 +118,8 @@ fn check(Change { old, new }: &Change) -> Result<(), String> {
     }
 }
 
-/// Where a text stands: the file's position and the literal. `verb: Cut` finds what is marked `t!(verb: "Cut")`.
+/// Returns the file index and literal of each occurrence of a text. A context can be given as a prefix:
+/// `verb: Cut` finds `t!(verb: "Cut")`.
 fn places<'m>(occurrences: &'m [Occurrence], old: &str) -> Vec<(usize, &'m Literal)> {
     let find = |context: Option<&str>, text: &str| {
         let said = occurrences.iter().filter(|found| found.context.as_deref() == context);
@@ -133,7 +135,7 @@ fn places<'m>(occurrences: &'m [Occurrence], old: &str) -> Vec<(usize, &'m Liter
     }
 }
 
-/// Says that a text isn't there, and which ones are most like it.
+/// Returns the error message for a text that wasn't found, suggesting the most similar texts.
 fn unknown(occurrences: &[Occurrence], old: &str) -> String {
     let words = |text: &str| -> BTreeSet<String> {
         let words = text.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
@@ -143,7 +145,7 @@ fn unknown(occurrences: &[Occurrence], old: &str) -> String {
     let mut near: Vec<(usize, String)> = Vec::new();
     for found in occurrences {
         let known = words(&found.text.text);
-        // In tenths, how many of their words are in both.
+        // The share of words that the two texts have in common, in tenths.
         let alike = 10 * known.intersection(&wanted).count() / known.union(&wanted).count().max(1);
         let context = found.context.as_ref().map(|context| format!("{context}: ")).unwrap_or_default();
         near.push((alike, format!("{context}{}", found.text.text)));
@@ -163,13 +165,13 @@ fn unknown(occurrences: &[Occurrence], old: &str) -> String {
     }
 }
 
-/// The keys of the messages whose text differs between two versions of a file, the old one by the new one.
+/// Returns the new and old key of each message whose text differs between two versions of a file.
 fn new_keys(before: &Source, after: &Source) -> Vec<(Key, Key)> {
     let keys = |source: &Source| {
         let occurrences = occurrences(std::slice::from_ref(source));
         occurrences.into_iter().map(|found| (found.context, found.text.text)).collect::<Vec<Key>>()
     };
-    // Only what stands in the literals differs, so the messages are the same in number and order.
+    // Only the contents of literals differ, so both versions have the same messages in the same order.
     keys(after).into_iter().zip(keys(before)).filter(|(new, old)| new != old).collect()
 }
 

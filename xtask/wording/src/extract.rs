@@ -1,39 +1,39 @@
-//! The texts that are marked, by a macro or by the place where they stand.
+//! Extracts translatable texts, which are marked by a macro or by their position in the code.
 
 use crate::source::{Literal, Source, inside, is, name, text};
 use proc_macro2::TokenTree;
 use std::collections::BTreeMap;
 
-/// A text that people are told.
+/// A translatable, user-facing text.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Message {
-    /// What tells it from the same text elsewhere.
+    /// The context that distinguishes this message from others with the same text.
     pub context: Option<String>,
-    /// The English text; of two, that of one thing.
+    /// The English text, or its singular form if the message has a plural.
     pub text: String,
-    /// The English text of several things.
+    /// The English plural form, if any.
     pub plural: Option<String>,
-    /// The files where it stands.
+    /// The files in which the message occurs.
     pub files: Vec<String>,
 }
 
-/// A message where it stands in the source.
+/// One occurrence of a message in the source.
 #[derive(Clone, Debug)]
 pub struct Occurrence {
-    /// What tells it from the same text elsewhere.
+    /// The context that distinguishes this message from others with the same text.
     pub context: Option<String>,
-    /// The text; of two, that of one thing.
+    /// The text, or its singular form if the message has a plural.
     pub text: Literal,
-    /// The text of several things.
+    /// The plural form, if any.
     pub plural: Option<Literal>,
-    /// The file, by its position among the sources.
+    /// The file's index in the list of sources.
     pub file: usize,
 }
 
-/// Fields of tables whose texts people are told.
+/// The struct fields whose values are user-facing text.
 const TOLD: &[&str] = &["title", "about", "caption", "group", "goal", "hook", "also"];
 
-/// Every message, in the order of the files.
+/// Returns every distinct message, in order of first occurrence.
 pub fn messages(sources: &[Source]) -> Vec<Message> {
     let mut messages: Vec<Message> = Vec::new();
     let mut known: BTreeMap<_, usize> = BTreeMap::new();
@@ -53,7 +53,7 @@ pub fn messages(sources: &[Source]) -> Vec<Message> {
     messages
 }
 
-/// Every place where a message stands, in order.
+/// Returns every occurrence of every message, in source order.
 pub fn occurrences(sources: &[Source]) -> Vec<Occurrence> {
     let mut found = Found::default();
     for (file, source) in sources.iter().enumerate() {
@@ -103,7 +103,7 @@ impl Found {
         }
     }
 
-    /// What a macro is given.
+    /// Extracts the messages from a macro's arguments.
     fn called(&mut self, macro_name: &str, inside: &[TokenTree]) {
         match macro_name {
             "t" | "msg" if is(inside.get(1), ":") => {
@@ -113,7 +113,7 @@ impl Found {
             }
             "noun" => {
                 if let Some(noun) = text(inside.first()) {
-                    // Put together from the noun, so there is no literal to change.
+                    // These texts are generated from the noun, so they have no literal to change.
                     let counted =
                         |noun: &str| Literal { text: format!("{{count}} {noun}"), range: 0..0, is_id: false };
                     self.add(None, counted(&noun.text), Some(counted(&netsplit_text::plural(&noun.text))));
@@ -136,7 +136,7 @@ impl Found {
         }
     }
 
-    /// `Variant "id",`, or `Variant "id" => "text",`
+    /// Extracts messages from `choices!` entries of the form `Variant "id",` or `Variant "id" => "text",`.
     fn choices(&mut self, tokens: &[TokenTree]) {
         for i in 0..tokens.len() {
             if name(tokens.get(i)).is_some() && text(tokens.get(i + 1)).is_some() {
@@ -148,14 +148,15 @@ impl Found {
         }
     }
 
-    /// `NAME "Published Name": "about";` The names stay as they were published.
+    /// Extracts descriptions from `properties!` entries of the form `NAME "Published Name": "about";`. The
+    /// published names aren't translated.
     fn properties(&mut self, tokens: &[TokenTree]) {
         for pair in tokens.windows(2).filter(|pair| is(Some(&pair[0]), ":")) {
             self.plain(text(Some(&pair[1])));
         }
     }
 
-    /// `NAME "id" "text" => "milestone" => "its newer wording";`
+    /// Extracts messages from entries of the form `NAME "id" "text" => "milestone" => "its newer wording";`.
     fn templates(&mut self, tokens: &[TokenTree]) {
         for i in 0..tokens.len() {
             let at = |offset: usize| tokens.get(i + offset);
@@ -168,7 +169,7 @@ impl Found {
         }
     }
 
-    /// `…, "label", "about";`
+    /// Extracts messages from `config!` entries that end in `"label", "about";`.
     fn parameters(&mut self, tokens: &[TokenTree]) {
         for i in 0..tokens.len() {
             let at = |offset: usize| tokens.get(i + offset);
@@ -182,14 +183,15 @@ impl Found {
         }
     }
 
-    /// Every pair of texts, however deep.
+    /// Extracts glossary entries, which are pairs of strings at any nesting depth.
     fn pairs(&mut self, tokens: &[TokenTree]) {
         for token in tokens {
             let Some(inside) = inside(Some(token)) else { continue };
             if let [word, _, about] | [word, _, about, _] = inside.as_slice()
                 && let (Some(word), Some(about)) = (text(Some(word)), text(Some(about)))
             {
-                // All its forms are listed there, which are no role's or field's name (crates/draw/src/words.rs).
+                // A glossary term lists all its forms, so it gets its own context, separate from role and
+                // field names (crates/draw/src/words.rs).
                 self.add(Some("word".to_owned()), word, None);
                 self.plain(Some(about));
             }
@@ -198,7 +200,8 @@ impl Found {
     }
 }
 
-/// What people read of a label, of which the id is at this place: `"id"`, or `"id" => "text"`.
+/// Returns the displayed text of the label whose id is at `place`. A label is either `"id"` or
+/// `"id" => "text"`.
 fn wording(tokens: &[TokenTree], place: usize) -> Option<Literal> {
     let at = |offset: usize| tokens.get(place + offset);
     let newer = (is(at(1), "=") && is(at(2), ">")).then(|| text(at(3))).flatten();

@@ -1,23 +1,23 @@
-//! String literals as our source has them: within the line width, long ones on several lines.
+//! Formats string literals in the project's style, wrapping long ones to the line width.
 
 use crate::extract::occurrences;
 use crate::source::{Literal, Source};
 use std::collections::BTreeMap;
 
-/// The width of a line, as `.rustfmt.toml` has it.
+/// The maximum line width, as set in `.rustfmt.toml`.
 const WIDTH: usize = 110;
 
-/// Room for what follows a literal: `);`.
+/// The number of columns reserved for the `);` that follows a literal.
 const AFTER: usize = 2;
 
-/// A file's code with these texts on several lines where one line is too long. Call it after rustfmt, which moves a text to
-/// a line of its own if that is enough.
+/// Returns a file's code with the literals for `texts` wrapped wherever they exceed the line width. Call this
+/// after rustfmt, which moves a literal to its own line if that is enough to make it fit.
 pub fn wrap(source: &Source, texts: &[&str]) -> String {
     let mut code = source.code.clone();
     let occurrences = occurrences(std::slice::from_ref(source));
     let literals = occurrences.into_iter().flat_map(|found| [Some(found.text), found.plural]).flatten();
     let literals = literals.filter(|found| !found.range.is_empty() && texts.contains(&found.text.as_str()));
-    // From the back, so that the places of those before stay true. Some are found twice.
+    // Edit back to front, so that earlier offsets stay valid. The map removes literals that were found twice.
     let literals: BTreeMap<usize, Literal> = literals.map(|found| (found.range.start, found)).collect();
     for Literal { text, range, .. } in literals.into_values().rev() {
         let written = literal(&text, &code, range.start);
@@ -26,12 +26,12 @@ pub fn wrap(source: &Source, texts: &[&str]) -> String {
     code
 }
 
-/// A text as the literal that begins at this offset of the code.
+/// Formats `text` as a wrapped string literal that starts at `offset` in `code`.
 fn literal(text: &str, code: &str, offset: usize) -> String {
     let line = code[..offset].rsplit('\n').next().unwrap_or_default();
     let indent = line.len() - line.trim_start().len();
     let before = line.trim();
-    // A literal on a line of its own goes on below its first letter.
+    // If the literal starts its line, align continuation lines with its first letter.
     let margin = if before.is_empty() { indent + 1 } else { indent + 4 };
     // In `html!`, in tables such as `story!` and after a label's id, a line may be longer: rustfmt leaves them alone.
     let may_be_long = before.starts_with('<') || before.ends_with([',', '"']) || before.ends_with("\" =>");
@@ -40,7 +40,7 @@ fn literal(text: &str, code: &str, offset: usize) -> String {
     let escaped = escape(text);
     let mut rest = escaped.as_str();
     while !may_be_long && column + rest.chars().count() + 1 + AFTER > WIDTH {
-        // The backslash at the end needs a place, too.
+        // Leave room for the trailing backslash.
         let Some(end) = last_space(rest, WIDTH.saturating_sub(column + 1)) else { break };
         out += &rest[..end];
         out += "\\\n";
@@ -51,13 +51,13 @@ fn literal(text: &str, code: &str, offset: usize) -> String {
     out + rest + "\""
 }
 
-/// Where a line of at most so many letters ends: behind a space.
+/// Returns the offset just after the last space within the first `letters` characters.
 fn last_space(text: &str, letters: usize) -> Option<usize> {
     let end = text.char_indices().nth(letters).map_or(text.len(), |(end, _)| end);
     text[..end].rfind(' ').map(|space| space + 1)
 }
 
-/// A text as it stands between quotation marks.
+/// Escapes `text` for use in a string literal.
 pub fn escape(text: &str) -> String {
     text.replace('\\', "\\\\").replace('"', "\\\"").replace('\n', "\\n")
 }

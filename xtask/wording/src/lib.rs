@@ -1,5 +1,5 @@
-//! The words in the source: finds every text that people are told, keeps the catalogues of other languages in step, and changes
-//! texts (`cargo xtask reword`).
+//! Tools for the user-facing text in the source: extracting it, keeping the translation catalogues in sync,
+//! and rewording it (`cargo xtask reword`).
 
 pub mod catalogue;
 mod change;

@@ -1,17 +1,17 @@
-//! Texts where nothing marks them: in tests, in scripts, in the documentation.
+//! Finds unmarked copies of user-facing texts in tests, scripts and documentation.
 
 use crate::change::Change;
 use crate::holes::pieces;
 use crate::layout::escape;
 use std::collections::BTreeSet;
 
-/// Whether a text is so plainly one that people are told that it can't be a name in a program, as `leader` can.
+/// Returns whether a text is clearly prose and so, unlike `leader`, can't be an identifier.
 fn is_for_people(text: &str) -> bool {
     text.contains(' ') || text.starts_with(char::is_uppercase)
 }
 
-/// A test after these changes: it looks for things by what people are told, so a string that is one of the old texts
-/// becomes the new one. None if there is no such string.
+/// Replaces each string in a test that equals an old text with the new text, since tests find elements by
+/// their wording. Returns `None` if nothing changed.
 pub fn replace_quoted(code: &str, changes: &[Change]) -> Option<String> {
     let mut carried = code.to_owned();
     for Change { old, new } in changes.iter().filter(|change| is_for_people(&change.old)) {
@@ -26,9 +26,9 @@ pub fn replace_quoted(code: &str, changes: &[Change]) -> Option<String> {
     (carried != code).then_some(carried)
 }
 
-/// The lines of a file that still mention an old text, with their numbers: its longest piece between holes or, in quotation
-/// marks, a part of it that the new text lacks. Fewer than three words don't count, because they are everywhere, unless they
-/// are one of these `ids` in quotation marks.
+/// Returns the numbered lines of a file that still mention an old text. A mention is either the old text's
+/// longest piece between placeholders, or a quoted fragment of it that the new text lacks. Fragments of fewer
+/// than three words are too common to count, unless they are quoted and in `ids`.
 pub fn mentions<'t>(text: &'t str, changes: &[Change], ids: &BTreeSet<String>) -> Vec<(usize, &'t str)> {
     let is_telling = |piece: &&str| piece.split_whitespace().count() > 2;
     let longest = changes.iter().filter_map(|change| pieces(&change.old).max_by_key(|piece| piece.len()));

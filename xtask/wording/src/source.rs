@@ -1,15 +1,16 @@
-//! The source files as tokens, and the string literals in them.
+//! Tokenises source files and finds their string literals.
 
 use proc_macro2::{TokenStream, TokenTree};
 use std::fs;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 
-/// Where people are spoken to from. What only the command line says (`src/bin`) is English.
+/// The folders that contain translatable text. The command line (`src/bin`) is excluded because it is English
+/// only.
 const SPEAKING: &[&str] = &["crates", "src"];
 const SILENT: &[&str] = &["src/bin", "crates/text", "crates/core/build.rs"];
 
-/// The folder of the workspace.
+/// Returns the workspace's root folder.
 pub fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).expect("xtask/wording is inside the workspace")
 }
@@ -17,26 +18,27 @@ pub fn root() -> &'static Path {
 /// A source file.
 #[derive(Debug)]
 pub struct Source {
-    /// Its path in the workspace.
+    /// The file's path, relative to the workspace root.
     pub path: String,
-    /// All of it.
+    /// The file's contents.
     pub code: String,
-    /// Its tokens, without those of its tests.
+    /// The file's tokens, excluding test code.
     pub tokens: Vec<TokenTree>,
 }
 
 /// A string literal.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Literal {
-    /// Its value.
+    /// The unescaped value.
     pub text: String,
-    /// Where in the file it stands, quotation marks included.
+    /// The literal's byte range in the file, including the quotation marks.
     pub range: Range<usize>,
-    /// Whether it is a label's id too: then it stays, and a new wording follows it.
+    /// Whether the literal is also a label's id. If so, rewording keeps the literal and adds the new text
+    /// after it.
     pub is_id: bool,
 }
 
-/// Every Rust file that people are spoken to from, in order.
+/// Returns every Rust file that can contain translatable text, sorted by path.
 pub fn sources() -> Vec<Source> {
     let mut files = Vec::new();
     for folder in SPEAKING {
@@ -57,10 +59,10 @@ fn source(file: &Path) -> Source {
 }
 
 impl Source {
-    /// Reads a file's code.
+    /// Tokenises a file's code.
     ///
     /// # Panics
-    /// When it isn't Rust.
+    /// Panics if the code can't be tokenised as Rust.
     pub fn new(path: String, code: String) -> Self {
         let tokens: TokenStream = code.parse().unwrap_or_else(|why| panic!("{path}: {why}"));
         Source { path, tokens: without_tests(tokens.into_iter().collect()), code }
@@ -79,7 +81,7 @@ fn rust_files(folder: &Path, files: &mut Vec<PathBuf>) {
     }
 }
 
-/// Leaves out what stands after `#[cfg(test)]`.
+/// Removes the items marked `#[cfg(test)]`.
 fn without_tests(tokens: Vec<TokenTree>) -> Vec<TokenTree> {
     let mut kept = Vec::new();
     let mut rest = tokens.into_iter();
@@ -100,7 +102,7 @@ fn without_tests(tokens: Vec<TokenTree>) -> Vec<TokenTree> {
     kept
 }
 
-/// The tokens in a pair of brackets, if the token is one.
+/// Returns the tokens inside `token` if it is a bracketed group.
 pub fn inside(token: Option<&TokenTree>) -> Option<Vec<TokenTree>> {
     match token? {
         TokenTree::Group(group) => Some(group.stream().into_iter().collect()),
@@ -108,14 +110,14 @@ pub fn inside(token: Option<&TokenTree>) -> Option<Vec<TokenTree>> {
     }
 }
 
-/// The string literal that the token is.
+/// Returns the token as a string literal, if it is one.
 pub fn text(token: Option<&TokenTree>) -> Option<Literal> {
     let TokenTree::Literal(literal) = token? else { return None };
     let string = syn::parse_str::<syn::LitStr>(&literal.to_string()).ok()?;
     Some(Literal { text: string.value(), range: literal.span().byte_range(), is_id: false })
 }
 
-/// Whether the token is this name or mark.
+/// Returns whether the token is the identifier or punctuation character `word`.
 pub fn is(token: Option<&TokenTree>, word: &str) -> bool {
     match token {
         Some(TokenTree::Ident(name)) => name == word,
@@ -124,7 +126,7 @@ pub fn is(token: Option<&TokenTree>, word: &str) -> bool {
     }
 }
 
-/// The name that the token is.
+/// Returns the token's name if it is an identifier.
 pub fn name(token: Option<&TokenTree>) -> Option<String> {
     match token? {
         TokenTree::Ident(name) => Some(name.to_string()),

@@ -1,16 +1,16 @@
-//! Texts of the page that nobody marked.
+//! Finds texts on the page that aren't marked for translation.
 
 use crate::source::{Source, inside, is, name, text};
 use proc_macro2::{Delimiter, TokenTree};
 
-/// Attributes that people are told.
+/// The HTML attributes whose values are user-facing text.
 const TOLD: &[&str] =
     &["label", "title", "placeholder", "alt", "description", "valuetext", "roledescription"];
 
-/// Said in every language.
+/// The product's name, which is never translated.
 const OUR_NAME: &str = "Netsplit";
 
-/// A complaint about every text in `html!` that is not marked: `file:line: "text"`.
+/// Returns a warning of the form `file:line: "text"` for every unmarked text in `html!`.
 pub fn unmarked(sources: &[Source]) -> Vec<String> {
     let mut complaints = Vec::new();
     for source in sources {
@@ -31,7 +31,7 @@ fn look(path: &str, tokens: &[TokenTree], html: bool, complaints: &mut Vec<Strin
         };
         let inner: Vec<TokenTree> = group.stream().into_iter().collect();
         let begins = i >= 2 && is(tokens.get(i - 1), "!") && is(tokens.get(i - 2), "html");
-        // A text between tags stands alone in braces; after `=` it is an attribute's.
+        // Text between tags appears alone in braces. Braces after `=` hold an attribute's value.
         let attribute = i > 0 && is(tokens.get(i - 1), "=");
         let between = html && group.delimiter() == Delimiter::Brace && !attribute;
         let told = i >= 2
@@ -41,14 +41,14 @@ fn look(path: &str, tokens: &[TokenTree], html: bool, complaints: &mut Vec<Strin
             let said = inside(inner.get(2)).and_then(|inside| inside.into_iter().next());
             complain(path, said.as_ref().or(inner.first()), complaints);
         }
-        // What other attributes are given are names: of classes, of states.
+        // Skip the values of other attributes, which are identifiers such as class or state names.
         look(path, &inner, (html && (!attribute || told)) || begins, complaints);
     }
 }
 
 fn complain(path: &str, token: Option<&TokenTree>, complaints: &mut Vec<String>) {
     let Some(said) = text(token).map(|said| said.text).filter(|said| said != OUR_NAME) else { return };
-    // Letters outside of holes, and more than a unit or an abbreviation.
+    // Only report text with a word outside the placeholders that is longer than a unit or an abbreviation.
     let words = said.split('{').map(|piece| piece.rsplit('}').next().unwrap_or_default());
     if words.flat_map(|piece| piece.split(|letter: char| !letter.is_alphabetic())).any(|word| word.len() > 2)
     {

@@ -1,7 +1,8 @@
-//! A board as text, which people can write by hand: `c1:0-4:x=1;c2:5-8:x?1`.
+//! A text format for boards that can be written by hand: `c1:0-4:x=1;c2:5-8:x?1`.
 //!
-//! Bars are parted by `;`. Each has its client, from when to when it took (`3-` is never answered), and what it did, parted by `,`:
-//! `x=1` wrote 1 under x, `x?1` read 1 there, `x?` found nothing. Other characters than letters, digits and `-_.` are written as in addresses, `%20`.
+//! Bars are separated by `;`. Each bar has a client, a time span (`3-` means no reply) and a list of steps
+//! separated by `,`: `x=1` writes 1 to x, `x?1` reads 1 from x, and `x?` reads x and finds nothing.
+//! Characters other than letters, digits and `-_.` are percent-encoded as in URLs, for example `%20`.
 
 use super::{BARS_MAX, Board, BoardOperation, Step};
 use netsplit_sim::sorted_indices;
@@ -10,24 +11,24 @@ use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_perc
 use std::fmt::Write;
 use std::rc::Rc;
 
-/// What needs no disguise in names and values.
+/// The characters that are percent-encoded in names and values.
 const DISGUISED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.');
-/// The longest name or value, in characters.
+/// The maximum length of a name or value, in characters.
 const NAME_MAX: usize = 40;
-/// The last tick.
+/// The highest tick allowed.
 const TICK_MAX: u32 = 1_000_000;
 
-/// Why a text is no board.
+/// An error from parsing a board.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum AddressError {
-    /// Not a client, a time and what was done.
+    /// A bar doesn't consist of a client, a time span and steps.
     #[error(
         "{}",
         t!("can't read bar {number}, `{found}`. Write its client, time and operations, for example \
             `c1:0-4:x=1`", number = .0, found = .1)
     )]
     Bar(usize, String),
-    /// No time.
+    /// A bar's time span is invalid.
     #[error(
         "{}",
         t!(
@@ -39,7 +40,7 @@ pub enum AddressError {
         )
     )]
     Time(usize, String),
-    /// Nothing that can be done.
+    /// A step is neither a valid read nor a valid write.
     #[error(
         "{}",
         t!(
@@ -50,16 +51,16 @@ pub enum AddressError {
         )
     )]
     Step(usize, String),
-    /// Two things at a time.
+    /// Two bars of the same client overlap.
     #[error("{}", t!("bars {first} and {second} of {client} overlap, but a client can only do one thing at a \
         time. Move one of them", client = .0, first = .1, second = .2))]
     Overlap(String, usize, usize),
-    /// More than can be looked at.
+    /// The text has more bars than a board can hold.
     #[error("{}", t!("there are {count} bars, but the board has room for {most}. Remove some", count = .0, most = BARS_MAX))]
     TooMany(usize),
 }
 
-/// Writes a board, one client after the other.
+/// Formats a board as text, with the bars grouped by client.
 pub fn write(board: &Board) -> String {
     let mut text = String::new();
     let name = |name: &str| utf8_percent_encode(name, DISGUISED).to_string();
@@ -79,10 +80,10 @@ pub fn write(board: &Board) -> String {
     text
 }
 
-/// Reads a board.
+/// Parses a board from text.
 ///
 /// # Errors
-/// The first thing that cannot be, and what it should be.
+/// Returns the first problem found, along with the expected form.
 pub fn read(text: &str) -> Result<Board, AddressError> {
     let mut board = Board::default();
     let bars = text.split(';').filter(|bar| !bar.is_empty());
@@ -137,14 +138,14 @@ fn step(text: &str) -> Option<Step> {
     }
 }
 
-/// A name or value, without its disguise.
+/// Percent-decodes and validates a name or value.
 fn name(text: &str) -> Option<Rc<str>> {
     let name = percent_decode_str(text).decode_utf8().ok()?;
     let fine = !name.is_empty() && name.chars().count() <= NAME_MAX && !name.contains(char::is_control);
     fine.then(|| name.into())
 }
 
-/// Two bars of one client that overlap. One that is never answered holds up nobody.
+/// Finds two overlapping bars of the same client. A bar without a reply doesn't block later bars.
 fn overlap(board: &Board) -> Option<[usize; 2]> {
     let mut last: Vec<Option<usize>> = vec![None; board.clients.len()];
     for place in sorted_indices(board.bars.iter().map(|bar| bar.from.into())) {

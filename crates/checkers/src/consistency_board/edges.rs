@@ -1,7 +1,9 @@
-//! The map of models: which promises all that another one does, and a smallest history that tells the two apart.
+//! The hierarchy of consistency models: which model implies which, with a minimal history that distinguishes
+//! each pair.
 //!
-//! After Peter Bailis and others, *Highly Available Transactions: Virtues and Limitations*, 2014 (Figure 2), and Paolo Viotti and Marko Vukolić,
-//! *Consistency in Non-Transactional Distributed Storage Systems*, 2016 (Figure 1).
+//! Based on Peter Bailis et al., *Highly Available Transactions: Virtues and Limitations*, 2014 (Figure 2),
+//! and Paolo Viotti and Marko Vukolić, *Consistency in Non-Transactional Distributed Storage Systems*, 2016
+//! (Figure 1).
 
 use super::model::Consistency::{
     self, Causal, Eventual, Linearizable, ReadCommitted, Sequential, Serializable, Session,
@@ -10,20 +12,19 @@ use super::model::Consistency::{
 use crate::sessions::Guarantee::{MonotonicReads, MonotonicWrites, ReadYourWrites, WritesFollowReads};
 use netsplit_text::msg;
 
-/// Two models, one of which promises all that the other does and more.
+/// A pair of consistency models, one strictly stronger than the other.
 #[derive(Clone, Copy, Debug)]
 pub struct Edge {
-    /// The one that promises more.
     pub stronger: Consistency,
-    /// The one that promises less.
     pub weaker: Consistency,
-    /// What happens in the history that tells them apart, in words.
+    /// The name of the anomaly that distinguishes the two models.
     pub title: &'static str,
-    /// That history, as [`super::read`] reads it: the weaker allows it, the stronger doesn't.
+    /// A history that the weaker model allows and the stronger model forbids, in the format that
+    /// [`super::read`] parses.
     pub board: &'static str,
 }
 
-/// Every edge of the map, without those that follow.
+/// The edges of the model hierarchy, except those implied by transitivity.
 pub const EDGES: [Edge; 14] = [
     Edge {
         stronger: StrictSerializable,

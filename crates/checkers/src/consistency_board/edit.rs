@@ -1,22 +1,23 @@
-//! What people do to a board.
+//! Editing operations on a board.
 
 use super::{Board, BoardOperation, Step};
 use std::rc::Rc;
 
-/// How far from where it was dropped a bar looks for a free place, ticks.
+/// How far to search for a free slot around the point where a bar was dropped, in ticks.
 const REACH: u32 = 40;
-/// A bar takes so many ticks if nobody says how many.
+/// The default length of a bar, in ticks.
 pub const DEFAULT_TICKS: u32 = 4;
 
 impl BoardOperation {
-    /// Where it ends for those that come after it; one that is never answered holds up nobody.
+    /// Returns the tick from which the client's next bar can start. A bar without a reply occupies only one
+    /// tick.
     pub fn end(&self) -> u32 {
         self.to.unwrap_or(self.from + 1)
     }
 }
 
 impl Board {
-    /// Whether a client does nothing from one tick to another, but for the bar at `except`.
+    /// Returns whether `client` is idle between two ticks, ignoring the bar at index `except`.
     pub fn is_free(&self, client: usize, (from, to): (u32, u32), except: Option<usize>) -> bool {
         let others = self
             .bars
@@ -26,7 +27,7 @@ impl Board {
         from < to && others.into_iter().all(|(_, bar)| bar.end() <= from || to <= bar.from)
     }
 
-    /// Adds a bar where it is free, and says whether it is.
+    /// Adds a bar if its slot is free, and returns whether the bar was added.
     pub fn add(&mut self, bar: BoardOperation) -> bool {
         let free = self.is_free(bar.client, (bar.from, bar.end()), None);
         if free {
@@ -35,7 +36,8 @@ impl Board {
         free
     }
 
-    /// Puts a bar as near as can be to a tick of a client; false if there is no room.
+    /// Moves a bar to the free slot of `client` that is nearest to tick `from`. Returns `false` if there is
+    /// no room.
     pub fn shift(&mut self, place: usize, client: usize, from: u32) -> bool {
         let length = self.bars[place].end() - self.bars[place].from;
         let near = (0..REACH).flat_map(|far| [from.checked_sub(far), Some(from + far)]).flatten();
@@ -46,12 +48,12 @@ impl Board {
         true
     }
 
-    /// Lets a bar begin or end at a tick, or as near as it can.
+    /// Moves the start or end of a bar to `tick`, or as close to it as possible.
     pub fn stretch(&mut self, place: usize, end: bool, tick: u32) {
         let bar = &self.bars[place];
         let (client, mut from, mut to) = (bar.client, bar.from, bar.end());
         let goal = if end { tick.max(from + 1) } else { tick.min(to - 1) };
-        // One by one, so that it stops before what stands in its way.
+        // Move one tick at a time, so that the bar stops at the first obstacle.
         while (if end { to } else { from }) != goal {
             let step = |from: u32| if from < goal { from + 1 } else { from - 1 };
             let (next_from, next_to) = if end { (from, step(to)) } else { (step(from), to) };
@@ -64,7 +66,7 @@ impl Board {
         (bar.from, bar.to) = (from, Some(to));
     }
 
-    /// All that was written under a key, in the order of the bars, each once.
+    /// Returns the distinct values written to `key`, in bar order.
     pub fn written(&self, key: &str) -> Vec<Rc<str>> {
         let mut values: Vec<Rc<str>> = Vec::new();
         for step in self.bars.iter().flat_map(|bar| &bar.steps) {
@@ -76,7 +78,8 @@ impl Board {
         values
     }
 
-    /// Writes another value in a step, which whoever had found the old one finds now, if nobody else wrote that.
+    /// Changes the value of a write. Reads of the old value are updated to match, unless another write also
+    /// wrote that value.
     pub fn rewrite(&mut self, (bar, step): (usize, usize), value: &Rc<str>) {
         let Step::Write(key, old) = self.bars[bar].steps[step].clone() else { return };
         self.bars[bar].steps[step] = Step::Write(key.clone(), value.clone());
@@ -90,7 +93,8 @@ impl Board {
         }
     }
 
-    /// A bar was never answered after all, or it was: then soon, before its client did something else.
+    /// Removes a bar's reply, or restores it. A restored reply arrives within a few ticks, before the
+    /// client's next bar.
     pub fn forget_answer(&mut self, place: usize, forgotten: bool) {
         let BoardOperation { client, from, .. } = self.bars[place];
         let free = |length: &u32| self.is_free(client, (from, from + length), Some(place));
@@ -98,14 +102,14 @@ impl Board {
         self.bars[place].to = (!forgotten).then_some(from + length);
     }
 
-    /// A number above all that were written or read.
+    /// Returns a number greater than every number written or read so far.
     pub fn fresh_value(&self) -> Rc<str> {
         let values = self.bars.iter().flat_map(|bar| &bar.steps).filter_map(Step::value);
         let highest = values.filter_map(|value| value.parse::<u32>().ok()).max().unwrap_or(0);
         highest.saturating_add(1).to_string().into()
     }
 
-    /// Gives the board another client, with a name of its own.
+    /// Adds a client with an unused name.
     pub fn add_client(&mut self) {
         let known = |name: &String| self.clients.iter().any(|client| **client == **name);
         let fresh = (1..=self.clients.len() + 1).map(|number| format!("c{number}")).find(|name| !known(name));

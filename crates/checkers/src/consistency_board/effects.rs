@@ -1,4 +1,5 @@
-//! What takes effect at one instant: a step, a transaction, or half of one, as a model has it.
+//! Effects, the units that take place atomically. Depending on the model, an effect is a step, a transaction
+//! or half a transaction.
 
 use super::facts::{OrderReason, Reason};
 use super::model::{Atomicity, Rules, Tie};
@@ -9,18 +10,18 @@ use std::rc::Rc;
 /// A bar, or one of its steps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Spot {
-    /// The place of the bar on the board.
+    /// The index of the bar on the board.
     pub bar: usize,
-    /// The place of the step in the bar; none: the whole bar.
+    /// The index of the step in the bar, or `None` for the whole bar.
     pub step: Option<usize>,
 }
 
 impl Spot {
-    /// No bar at all, but the time before the first.
+    /// A placeholder for the initial state, before the first bar.
     pub const BEGINNING: Spot = Spot { bar: usize::MAX, step: None };
 }
 
-/// Something read: the key, and which effects may have written what was found.
+/// A read of a key, with the effects that might have written the value it returned.
 #[derive(Clone, Debug)]
 pub(super) struct ReadSources {
     pub reader: usize,
@@ -28,31 +29,32 @@ pub(super) struct ReadSources {
     pub from: Vec<usize>,
 }
 
-/// One effect.
+/// A step, transaction or half of a transaction that takes place atomically.
 #[derive(Clone, Debug)]
 pub(super) struct Effect {
     pub spot: Spot,
-    /// Of a snapshot, whether it is the half that writes.
+    /// Under snapshot isolation, whether this is the half of the transaction that writes.
     pub commits: bool,
 }
 
-/// The beginning: before everything, and what whoever finds nothing has read.
+/// The index of the initial state, which precedes every other effect and is the source of reads that find
+/// nothing.
 pub(super) const BEGINNING: usize = 0;
 
-/// What happens on a board.
+/// The effects of a board, with their reads and writes.
 #[derive(Clone, Debug)]
 pub(super) struct Effects {
-    /// All; the one at [`BEGINNING`] is none of the board's.
+    /// Every effect. The entry at [`BEGINNING`] is the initial state and has no bar on the board.
     pub all: Vec<Effect>,
     pub looks: Vec<ReadSources>,
-    /// Who writes each key, the beginning first and the others by when they were asked.
+    /// The effects that write each key: the initial state first, then the rest in order of invocation.
     pub writers: Vec<Vec<usize>>,
 }
 
-/// A value under a key; none: nothing.
+/// A key and its value, which is `None` if the key is unset.
 type Value = (usize, Option<Rc<str>>);
 
-/// Effects as they are being found.
+/// Collects the effects of a board.
 struct Finder<'a> {
     board: &'a Board,
     keys: SortedMap<Rc<str>, usize>,
@@ -60,15 +62,15 @@ struct Finder<'a> {
     reads: Vec<(usize, Value)>,
     writes: SortedMap<Value, Vec<usize>>,
     writers: Vec<Vec<usize>>,
-    /// What a transaction wrote and replaced itself, and which.
+    /// Values that a transaction wrote and then overwrote itself, mapped to that transaction.
     replaced: SortedMap<Value, usize>,
 }
 
 impl Effects {
-    /// What happens on a board by the rules of a model.
+    /// Splits a board into effects according to a model's rules.
     ///
     /// # Errors
-    /// Something was read that nobody can have written.
+    /// Fails if a read returned a value that no write can explain.
     pub fn of(board: &Board, rules: Rules) -> Result<Self, Reason> {
         let beginning = Effect { spot: Spot::BEGINNING, commits: true };
         let mut finder = Finder {
@@ -122,7 +124,7 @@ impl Finder<'_> {
         }
     }
 
-    /// All that a bar reads of others, and what it leaves behind.
+    /// Records a transaction's external reads and its final write to each key.
     fn transaction(&mut self, bar: usize, rules: Rules) -> Result<(), Reason> {
         let spot = Spot { bar, step: None };
         let reader = self.effect(spot, false);
@@ -150,7 +152,8 @@ impl Finder<'_> {
         Ok(())
     }
 
-    /// Those of the writers that had been asked when a read was answered: nobody reads what is still to come, whatever is promised.
+    /// Returns the writers that had been invoked by the time the read completed. No model allows reading from
+    /// the future.
     fn so_far(&self, writers: &[usize], reader: usize) -> Result<Vec<usize>, Reason> {
         let bar = |effect: usize| &self.board.bars[self.all[effect].spot.bar];
         let begun = |writer: &usize| !bar(reader).is_before(bar(*writer));
@@ -184,7 +187,8 @@ impl Finder<'_> {
 }
 
 impl Effects {
-    /// Why one effect comes before another, or is seen by it, whatever was read; none if it need not.
+    /// Returns how and why `earlier` must precede or be visible to `later`, regardless of the values read, or
+    /// `None` if there is no such constraint.
     pub fn tie(
         &self,
         board: &Board,

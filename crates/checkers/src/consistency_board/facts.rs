@@ -1,4 +1,4 @@
-//! What follows from what was read, until nothing new does.
+//! Infers ordering constraints from the values read, until a fixed point is reached.
 
 use super::Board;
 use super::effects::{Effects, Spot};
@@ -7,53 +7,54 @@ use super::model::{Atomicity, Infer, Rules, Tie};
 use super::order::Order;
 use netsplit_sim::sorted_indices;
 
-/// Why something comes before something else.
+/// The reason why one operation must precede another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum OrderReason {
-    /// Nothing was there at first.
+    /// The initial state precedes every operation.
     Beginning,
-    /// The same client did one after the other.
+    /// The same client issued the two operations in this order.
     Own,
-    /// It was over before the other began.
+    /// The earlier operation completed before the later one began.
     Time,
-    /// The later returned what the earlier wrote.
+    /// The later operation read the value that the earlier one wrote.
     Read,
-    /// A read saw the earlier, but returned what the later wrote: so that came later. A read that found nothing saw something all the same
-    /// if the later is the beginning.
+    /// The given read saw the earlier write but returned the value of the later one, which must therefore be
+    /// newer. If the later end is the initial state, the read found nothing despite having seen a write.
     Overwritten(Spot),
-    /// The earlier, a read, returned what is older than the later.
+    /// The earlier operation is a read that returned a value older than the later write.
     Missed,
-    /// Both write the same key, and the later read before the earlier had been committed.
+    /// Both transactions write the same key, so the earlier one must commit before the later one takes its
+    /// snapshot.
     FirstCommitter,
-    /// It cannot come before itself: it returned what nobody wrote.
+    /// A read returned a value that was never written. The read is at both ends of the constraint.
     NeverWritten,
-    /// It returned what was written only afterwards.
+    /// A read returned a value that was only written after the read completed.
     Afterwards,
-    /// It returned what the writer itself had replaced at once.
+    /// A read returned an intermediate value that the writing transaction itself overwrote.
     Replaced,
-    /// It did not return what it had written itself.
+    /// A transaction failed to read its own write.
     OwnWriteMissed,
 }
 
 impl OrderReason {
-    /// The read that a reason is about besides its two ends.
+    /// Returns the read that this reason involves in addition to the two ordered operations, if any.
     pub fn reader(self) -> Option<Spot> {
         if let OrderReason::Overwritten(reader) = self { Some(reader) } else { None }
     }
 }
 
-/// That something comes before something else, and why.
+/// An ordering constraint between two operations, with its justification.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Reason {
-    /// What comes first.
+    /// The operation that must come first.
     pub earlier: Spot,
-    /// What comes later.
+    /// The operation that must come second.
     pub later: Spot,
-    /// Why.
+    /// The justification for this order.
     pub why: OrderReason,
 }
 
-/// That one effect comes before another because of what was read.
+/// An ordering constraint between two effects, inferred from the values read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Link {
     earlier: usize,
@@ -64,39 +65,39 @@ pub(super) struct Link {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Because {
     Read,
-    /// This read saw the earlier one.
+    /// The given read saw the earlier effect.
     Overwritten(usize),
-    /// The earlier one read what this one wrote, which comes before the later.
+    /// The earlier effect read from the given write, which precedes the later effect.
     Missed(usize),
-    /// The snapshot of the first comes before the commit of the second of these.
+    /// The given snapshot (first field) precedes the given commit (second field).
     FirstCommitter(usize, usize),
-    /// It was tried.
+    /// The order is a guess made during the search.
     Tried,
 }
 
-/// Something that does not follow, and has to be tried.
+/// A choice that inference leaves open, so the search has to try both options.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum OpenQuestion {
-    /// Whose write a read returned.
+    /// Which write a read returned.
     From(usize, usize),
     /// Which of two writes came first.
     First(usize, usize),
 }
 
-/// What is known.
+/// The ordering constraints established so far.
 #[derive(Clone)]
 pub(super) struct Facts<'a> {
     board: &'a Board,
     pub rules: Rules,
     pub effects: Effects,
     pub order: Order,
-    /// What sees what, where that is not simply the order.
+    /// The visibility relation, for models in which it differs from `order`.
     sees: Option<Order>,
     links: Vec<Link>,
     tried: bool,
 }
 
-/// Two things that exclude each other: this link, and that its later end comes before its earlier one.
+/// A link that would close a cycle, because its later end already precedes its earlier end.
 pub(super) type Contradiction = Link;
 
 impl<'a> Facts<'a> {
@@ -110,7 +111,7 @@ impl<'a> Facts<'a> {
         Ok(Facts { board, rules, order, sees, effects, links: Vec::new(), tried: false })
     }
 
-    /// Draws every conclusion.
+    /// Applies the inference rules until they yield no new constraints.
     pub fn infer(&mut self) -> Result<(), Contradiction> {
         for look in 0..self.effects.looks.len() {
             if let [from] = self.effects.looks[look].from[..] {
@@ -134,7 +135,7 @@ impl<'a> Facts<'a> {
         }
     }
 
-    /// A read comes after what it returned.
+    /// Orders a read after the write whose value it returned.
     fn read(&mut self, from: usize, reader: usize) -> Result<(), Contradiction> {
         let link = Link { earlier: from, later: reader, because: Because::Read };
         if self.sees.as_mut().is_some_and(|sees| !sees.put(from, reader)) {
@@ -154,7 +155,7 @@ impl<'a> Facts<'a> {
         Ok(())
     }
 
-    /// What a read says about the other writes to its key.
+    /// Infers the constraints that a read places on the other writes to its key.
     fn look(&mut self, look: usize) -> Result<(), Contradiction> {
         let (reader, key) = (self.effects.looks[look].reader, self.effects.looks[look].key);
         let [from] = self.effects.looks[look].from[..] else { return Ok(()) };
@@ -172,8 +173,9 @@ impl<'a> Facts<'a> {
         Ok(())
     }
 
-    /// Of two transactions that write the same key, the second reads only when the first has committed. Each is told by its
-    /// commit; its snapshot stands before it.
+    /// Applies first-committer-wins: if two transactions write the same key, the second takes its snapshot
+    /// only after the first has committed. A transaction is identified by the index of its commit, and its
+    /// snapshot has the preceding index.
     fn first_committer(&mut self) -> Result<(), Contradiction> {
         for key in 0..self.effects.writers.len() {
             let writers = self.effects.writers[key].len();
@@ -188,7 +190,7 @@ impl<'a> Facts<'a> {
         Ok(())
     }
 
-    /// What is still open.
+    /// Returns a choice that inference has left open, if any.
     pub fn open(&self) -> Option<OpenQuestion> {
         if let Some(look) = self.effects.looks.iter().position(|look| look.from.len() > 1) {
             return Some(OpenQuestion::From(look, self.effects.looks[look].from[0]));
@@ -207,7 +209,7 @@ impl<'a> Facts<'a> {
         })
     }
 
-    /// Tries something that is open, one way or the other.
+    /// Guesses the answer to an open question; `way` selects one of the two options.
     pub fn attempt(&mut self, open: OpenQuestion, way: bool) -> Result<(), Contradiction> {
         self.tried = true;
         match open {
@@ -222,8 +224,8 @@ impl<'a> Facts<'a> {
         }
     }
 
-    /// An order in which everything can have taken effect, if simply going ahead finds one; where only writes have an order, that of the
-    /// writes.
+    /// Returns a valid order of all effects if a greedy search finds one. For models that only order writes,
+    /// returns just the writes.
     pub fn line(&self) -> Option<Vec<Spot>> {
         if self.rules.infer == Infer::OneOrder {
             return Some(self.told(&OrderSearch::of(self)?));
@@ -237,7 +239,7 @@ impl<'a> Facts<'a> {
         Some(self.told(&sorted_indices(counts).into_iter().map(|place| effects[place]).collect::<Vec<_>>()))
     }
 
-    /// Effects as spots on the board, each bar of a snapshot once: when it commits.
+    /// Maps effects to spots on the board. Under snapshot isolation, each bar appears once, at its commit.
     fn told(&self, line: &[usize]) -> Vec<Spot> {
         let all = line.iter().map(|effect| &self.effects.all[*effect]);
         all.filter(|effect| self.rules.grain != Atomicity::Snapshots || effect.commits)
@@ -245,7 +247,8 @@ impl<'a> Facts<'a> {
             .collect()
     }
 
-    /// Why two things exclude each other, what is needed for something before it; nothing if something had to be tried.
+    /// Explains a contradiction as a list of constraints, each preceded by those it depends on. The list is
+    /// empty if the search made any guesses.
     pub fn reasons(&self, circle: Contradiction) -> Vec<Reason> {
         let mut told = Vec::new();
         if !self.tried {
@@ -255,7 +258,8 @@ impl<'a> Facts<'a> {
         told
     }
 
-    /// Tells why a link holds, which was found when so many were known.
+    /// Appends the justification of `link` to `told`. `known` is the number of links that existed when `link`
+    /// was inferred.
     fn tell(&self, link: Link, known: usize, told: &mut Vec<Reason>) {
         let spot = |effect: usize| self.effects.all[effect].spot;
         let why = match link.because {
@@ -277,7 +281,8 @@ impl<'a> Facts<'a> {
         note(Reason { earlier: spot(link.earlier), later: spot(link.later), why }, told);
     }
 
-    /// Tells why one effect comes before another, by the shortest way through what is tied and the first so many links.
+    /// Appends the reasons why `from` precedes `to`, following the shortest path through the model's ties and
+    /// the first `known` links.
     fn tell_way(&self, from: usize, to: usize, known: usize, told: &mut Vec<Reason>) {
         let mut came: Vec<Option<(usize, Option<usize>)>> = vec![None; self.effects.all.len()];
         let mut queue = std::collections::VecDeque::from([from]);

@@ -1,4 +1,4 @@
-//! Histories of runs and files, put on a board.
+//! Converts histories from runs and files into boards.
 
 use super::{BARS_MAX, Board, BoardOperation, Step};
 use crate::history::{History, Op};
@@ -7,35 +7,36 @@ use netsplit_sim::{Operation, SharedVec, SortedMap, SortedSet};
 use netsplit_text::t;
 use std::rc::Rc;
 
-/// The most operations of a run that are put on a board: the newest. So many still fit an address.
+/// How many of a run's most recent operations are put on a board. A board of this size still fits in a URL.
 const RUN_MAX: usize = 100;
 
-/// Why something cannot be put on a board.
+/// An error from converting a history into a board.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum NotOnBoard {
-    /// It is no read or write.
+    /// An operation can't be shown as reads and writes.
     #[error(
         "{}",
         t!("the board can't show line {line} of the history. Use only reads, writes and compare-and-sets \
             that succeeded", line = .0)
     )]
     Call(u32),
-    /// Lists, not values.
+    /// The history operates on lists instead of single values.
     #[error("{}", t!("this history appends to lists, which the board can't show. Open one that only reads \
         and writes"))]
     Lists,
-    /// Longer than a board.
+    /// The history needs more bars than a board can hold.
     #[error("{}", t!("the history needs {count} bars, but the board has room for {most}. Open a shorter one", count = .0, most = BARS_MAX))]
     TooMany(usize),
-    /// The file cannot be read.
+    /// The file could not be parsed.
     #[error("{0}")]
     File(String),
 }
 
-/// The newest operations of a run, and whatever older write they have read. `names` are those of its nodes.
+/// Builds a board from a run's most recent operations, plus any older writes whose values they read. `names`
+/// lists the run's node names.
 ///
 /// # Errors
-/// Its clients do something else than read and write.
+/// Fails if a client does anything other than read and write.
 pub fn of_run(run: &SharedVec<Operation>, names: &[String]) -> Result<Board, NotOnBoard> {
     let mut history = History::of_run(run, Model::KeyValue).map_err(NotOnBoard::Call)?;
     let ops = &history.operations;
@@ -48,15 +49,16 @@ pub fn of_run(run: &SharedVec<Operation>, names: &[String]) -> Result<Board, Not
     of_history(&history, |client| names.get(client as usize).map_or("?", String::as_str))
 }
 
-/// What an operation found.
+/// Returns the value that a completed read returned.
 fn read_value(op: &Op) -> Option<&Datum> {
     if let (Call::Read, Some(Answer::Value(value))) = (&op.call, &op.answer) { Some(value) } else { None }
 }
 
-/// Puts a history on a board; `name` gives that of a process. Of time only the order is kept.
+/// Builds a board from a history, keeping the order of events but not their timing. `name` maps a process
+/// number to its name.
 ///
 /// # Errors
-/// It has something else than reads and writes, or too much.
+/// Fails if the history is too long or has operations that can't be shown as reads and writes.
 pub fn of_history<'a>(history: &History, name: impl Fn(u32) -> &'a str) -> Result<Board, NotOnBoard> {
     let mut lanes = Lanes::default();
     for op in &history.operations {
@@ -70,7 +72,7 @@ pub fn of_history<'a>(history: &History, name: impl Fn(u32) -> &'a str) -> Resul
     lanes.board()
 }
 
-/// What an operation does; nothing if it was a question that nobody answered.
+/// Converts an operation into steps. A read without a reply has no steps.
 fn steps(op: &Op, key: &Rc<str>) -> Result<Vec<Step>, NotOnBoard> {
     let value =
         |value: &Datum| -> Option<Rc<str>> { (*value != Datum::Null).then(|| value.to_string().into()) };
@@ -85,12 +87,12 @@ fn steps(op: &Op, key: &Rc<str>) -> Result<Vec<Step>, NotOnBoard> {
     }
 }
 
-/// A key as people say it: in files it is JSON.
+/// Strips the quotation marks from a key, since keys from files are JSON-encoded.
 fn plain(key: &str) -> &str {
     key.strip_prefix('"').and_then(|key| key.strip_suffix('"')).unwrap_or(key)
 }
 
-/// Bars as they are put on the board, each with when it began and ended in the order of the history.
+/// The bars collected for a board, each with its start and end positions in the history.
 #[derive(Default)]
 struct Lanes {
     clients: Vec<Rc<str>>,
@@ -107,7 +109,7 @@ impl Lanes {
         self.bars.push((lane, span, steps));
     }
 
-    /// Whatever happened has a tick of its own.
+    /// Builds the board, giving each distinct moment in the history its own tick.
     fn board(self) -> Result<Board, NotOnBoard> {
         if self.bars.len() > BARS_MAX {
             return Err(NotOnBoard::TooMany(self.bars.len()));
@@ -125,10 +127,11 @@ impl Lanes {
     }
 }
 
-/// Puts a file on a board that `netsplit judge` reads (docs/histories.md): single operations on registers, or transactions.
+/// Builds a board from a file in the format of `netsplit judge` (docs/histories.md), which holds either
+/// single register operations or transactions.
 ///
 /// # Errors
-/// What is wrong with which line.
+/// Fails if a line is invalid or the history can't be shown on a board.
 pub fn of_file(bytes: &[u8]) -> Result<Board, NotOnBoard> {
     use crate::events;
     use crate::transactions::{End, Objects, file};
@@ -157,7 +160,7 @@ pub fn of_file(bytes: &[u8]) -> Result<Board, NotOnBoard> {
     lanes.board()
 }
 
-/// A step as the file says it, which has been read before: `["w","x",1]`.
+/// Converts an already validated step from its JSON form, such as `["w","x",1]`.
 fn said_step(step: &serde_json::Value) -> Option<Step> {
     let text = |place: usize| {
         let value = step.get(place).filter(|value| !value.is_null())?.to_string();

@@ -1,4 +1,4 @@
-//! What a model says to a board.
+//! Checks a board against a consistency model.
 
 use super::edges::EDGES;
 use super::facts::{Contradiction, Facts, Reason};
@@ -7,28 +7,31 @@ use super::{Board, Spot};
 use crate::sessions::Guarantee;
 use netsplit_sim::PropertyStatus;
 
-/// What a model says to a board.
+/// A consistency model's verdict on a board.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Judged {
-    /// It can have happened: in this order everything explains everything. Of models that want one order of writes only, those.
+    /// The model allows the history, and this order explains every read. For models that only order writes,
+    /// it lists just the writes.
     Allowed(Vec<Spot>),
-    /// It cannot: these contradict each other, each with what it needs before it. Empty if there is no order whichever way one tries, which has no short
-    /// reason.
+    /// The model forbids the history because these constraints contradict each other. Each is preceded by
+    /// those it depends on. The list is empty if an exhaustive search was needed, since there is then no
+    /// short explanation.
     Forbidden(Vec<Reason>),
-    /// It cannot be told.
+    /// The checker could not decide.
     Unknown(UnknownReason),
 }
 
-/// Why something cannot be told.
+/// The reason why the checker could not reach a verdict.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum UnknownReason {
-    /// The guarantee in whose company it is judged is broken already.
+    /// The guarantee is checked together with this companion guarantee, which is already violated.
     Company(Guarantee),
-    /// There are too many ways to try.
+    /// The search exceeded its limit.
     Limit,
 }
 
-/// How every model stands to a board, in the order of [`Consistency::ALL`]. What a stronger one allows is not judged again.
+/// Returns each model's verdict on a board, in the order of [`Consistency::ALL`]. A model isn't checked if a
+/// stronger one already allows the board.
 pub fn judge_all(board: &Board, limit: u32) -> [PropertyStatus; Consistency::ALL.len()] {
     let mut all = [PropertyStatus::Unknown; Consistency::ALL.len()];
     for (place, model) in Consistency::ALL.into_iter().enumerate() {
@@ -43,7 +46,7 @@ pub fn judge_all(board: &Board, limit: u32) -> [PropertyStatus; Consistency::ALL
 }
 
 impl Judged {
-    /// In a word.
+    /// Returns the verdict without its details.
     pub fn standing(&self) -> PropertyStatus {
         match self {
             Judged::Allowed(_) => PropertyStatus::Holds,
@@ -53,10 +56,11 @@ impl Judged {
     }
 }
 
-/// Asks a model about a board; it is given up after so many bars have been looked at for something that had to be tried.
+/// Checks a board against a model. Each guess costs one unit per bar, and the search gives up once the total
+/// exceeds `limit`.
 pub fn judge(board: &Board, model: Consistency, limit: u32) -> Judged {
     let Consistency::Session(guarantee) = model else { return by(board, model.rules(), limit) };
-    // Whatever copies promise, nothing is seen before it is there.
+    // Under any guarantee, a value can't be read before it is written.
     let there = by(board, Consistency::Eventual.rules(), limit);
     if !matches!(there, Judged::Allowed(_)) {
         return there;
@@ -72,7 +76,8 @@ pub fn judge(board: &Board, model: Consistency, limit: u32) -> Judged {
     by(board, model.rules(), limit)
 }
 
-/// Whether some client has two steps that the guarantee ties. A read that found nothing restricts nothing after it.
+/// Returns whether some client has two steps that the guarantee constrains. A read that found nothing places
+/// no constraint on later steps.
 fn can_break(board: &Board, guarantee: Guarantee) -> bool {
     board.bars.iter().any(|bar| {
         let later = board.bars.iter().filter(|later| later.client == bar.client && bar.is_before(later));
@@ -88,7 +93,7 @@ fn by(board: &Board, rules: Rules, limit: u32) -> Judged {
         Ok(facts) => facts,
         Err(reason) => return Judged::Forbidden(vec![reason]),
     };
-    // What was tried one way, with all that was known then.
+    // The backtracking stack: each guess, with the facts that were known before it.
     let (mut tried, mut count) = (Vec::new(), 0);
     let mut outcome: Result<(), Contradiction> = Ok(());
     loop {

@@ -1,29 +1,29 @@
-//! One effect after the other.
+//! A greedy search for a total order of effects.
 
 use super::effects::{BEGINNING, Effects, ReadSources};
 use super::facts::Facts;
 use super::model::Atomicity;
 
-/// What has taken effect so far.
+/// The state of the greedy search: the effects that have been placed so far.
 pub(super) struct OrderSearch<'a> {
     effects: &'a Effects,
-    /// By effect, what it reads.
+    /// The reads of each effect.
     looks: Vec<Vec<&'a ReadSources>>,
-    /// By effect, which keys it writes.
+    /// The keys that each effect writes.
     keys: Vec<Vec<usize>>,
-    /// Of each key who wrote it last.
+    /// The most recent writer of each key.
     latest: Vec<usize>,
-    /// Of each key, by who wrote it: how many must still read that.
+    /// The number of reads still waiting for each write, indexed by key and then by writer.
     awaited: Vec<Vec<u32>>,
-    /// 64 a word.
+    /// A bitset of the effects placed so far.
     done: Vec<u64>,
     /// Whether transactions read from snapshots.
     snapshots: bool,
 }
 
 impl<'a> OrderSearch<'a> {
-    /// An order of all effects that explains what was read: whatever can come next does, the earliest on the board first. None if that leads
-    /// nowhere, though another order might.
+    /// Searches greedily for an order of all effects that explains every read, always taking the earliest
+    /// effect that can come next. Returns `None` at a dead end, even though a valid order might exist.
     pub fn of(facts: &'a Facts) -> Option<Vec<usize>> {
         let (effects, size) = (&facts.effects, facts.effects.all.len());
         let mut line = OrderSearch {
@@ -63,14 +63,14 @@ impl<'a> OrderSearch<'a> {
     fn fits(&self, effect: usize) -> bool {
         let looks = &self.looks[effect];
         let right = looks.iter().all(|look| look.from.contains(&self.latest[look.key]));
-        // Nobody overwrites what others must still read.
+        // Don't overwrite a value that other effects still have to read.
         let own =
             |key: usize| looks.iter().filter(|look| look.key == key && look.from.len() == 1).count() as u32;
         let free = |key: &usize| self.awaited[*key][self.latest[*key]] <= own(*key);
         right && self.keys[effect].iter().all(free) && !(self.snapshots && self.must_wait(effect))
     }
 
-    /// Whether a snapshot cannot be taken yet, because a transaction is open that writes the same.
+    /// Returns whether a snapshot must wait because an open transaction writes one of the same keys.
     fn must_wait(&self, snapshot: usize) -> bool {
         let all = &self.effects.all;
         let is_done = |effect: usize| self.done[effect / 64] >> (effect % 64) & 1 == 1;

@@ -1,11 +1,15 @@
-//! The board: what clients of a store asked and were told, drawn by hand, and what each consistency model says to it.
+//! The board: a hand-drawn history of client requests and replies, and each consistency model's verdict on
+//! it.
 //!
-//! A model allows a history if its operations can be put into an order that explains every answer, and forbids it if what must
-//! come before what runs in a circle. [`judge`] finds that order or that circle by inference, as Wojciech Golab and others (*Analyzing
-//! Consistency Properties for Fun and Profit*, 2011) and Constantin Enea with others (2017, 2019) do: whatever comes before a read and is not what
-//! it returned was overwritten by it, and so on until nothing new follows. Only what then is still open is tried out.
+//! A model allows a history if the operations can be put in an order that explains every reply, and forbids
+//! it if the ordering constraints form a cycle. [`judge`] finds that order or cycle by inference, following
+//! Wojciech Golab et al. (*Analyzing Consistency Properties for Fun and Profit*, 2011) and Constantin Enea et
+//! al. (2017, 2019). For example, any other write that precedes a read must have been overwritten by the
+//! write that the read returned. Such rules are applied until nothing new follows, and only the remaining
+//! choices are searched.
 //!
-//! The judges beside this module are made for long histories. This one is made for drawings: it says *why*.
+//! The other checkers in this crate are built for long histories. This one is built for small drawings, and
+//! it explains its verdicts.
 
 mod address;
 mod edges;
@@ -32,27 +36,27 @@ pub use part::{ForbiddenPart, smallest_forbidden_part};
 
 use std::rc::Rc;
 
-/// The most bars that a board takes.
+/// The maximum number of bars on a board.
 pub const BARS_MAX: usize = 1_000;
 
-/// One thing that a client does to the store, which holds a value under each key.
+/// A single read or write on the key-value store.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Step {
-    /// It reads a key, and finds this value, or nothing.
+    /// Reads a key and returns this value, or `None` if the key is unset.
     Read(Rc<str>, Option<Rc<str>>),
-    /// It writes a value under a key.
+    /// Writes a value to a key.
     Write(Rc<str>, Rc<str>),
 }
 
 impl Step {
-    /// On which key.
+    /// Returns the key that the step accesses.
     pub fn key(&self) -> &Rc<str> {
         match self {
             Step::Read(key, _) | Step::Write(key, _) => key,
         }
     }
 
-    /// The value that it wrote or found.
+    /// Returns the value written or read.
     pub fn value(&self) -> Option<&Rc<str>> {
         match self {
             Step::Read(_, value) => value.as_ref(),
@@ -60,43 +64,46 @@ impl Step {
         }
     }
 
-    /// Whether it writes.
+    /// Returns `true` if the step is a write.
     pub fn writes(&self) -> bool {
         matches!(self, Step::Write(..))
     }
 }
 
-/// An operation, or with several steps a transaction: from when its client asked until it was answered.
+/// A bar on the board, spanning the time from request to reply. It is a single operation, or a transaction if
+/// it has several steps.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BoardOperation {
-    /// Whose, as a place in [`Board::clients`].
+    /// The client that issued the operation, as an index into [`Board::clients`].
     pub client: usize,
-    /// When it was asked, in ticks. What ends at a tick is over before what begins there.
+    /// The time of the request, in ticks. A bar that ends at a tick precedes a bar that starts at the same
+    /// tick.
     pub from: u32,
-    /// When it was answered; none: never, and it may have taken effect at any time since, or not at all.
+    /// The time of the reply. `None` means there was no reply, so the operation might have taken effect at
+    /// any later time, or not at all.
     pub to: Option<u32>,
-    /// What it does, in its order; at least one thing.
+    /// The reads and writes, in order. Never empty.
     pub steps: Vec<Step>,
 }
 
 impl BoardOperation {
-    /// Whether it was over before another one began.
+    /// Returns whether this operation completed before `other` began.
     pub fn is_before(&self, other: &BoardOperation) -> bool {
         self.to.is_some_and(|to| to <= other.from)
     }
 }
 
-/// What clients did. A client does one thing at a time, so its bars do not overlap.
+/// A history of client operations. Each client runs one operation at a time, so its bars never overlap.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Board {
-    /// What the clients are called.
+    /// The names of the clients.
     pub clients: Vec<Rc<str>>,
-    /// What they did.
+    /// The operations of all clients.
     pub bars: Vec<BoardOperation>,
 }
 
 impl Board {
-    /// The same clients with only some of the bars.
+    /// Returns a board with the same clients but only the given bars.
     #[must_use]
     pub fn only(&self, bars: &[usize]) -> Board {
         Board {
@@ -105,7 +112,7 @@ impl Board {
         }
     }
 
-    /// The steps of a bar, or one of them.
+    /// Returns the steps that `spot` refers to: a whole bar or a single step.
     pub fn steps(&self, spot: Spot) -> &[Step] {
         let steps = &self.bars[spot.bar].steps;
         spot.step.map_or(steps, |step| &steps[step..=step])

@@ -1,29 +1,32 @@
-//! Consistency models as what they insist on.
+//! Consistency models, defined by the ordering rules they impose.
 
 use crate::sessions::Guarantee;
 use netsplit_kit::transactions::Level;
 use netsplit_text::msg;
 
-/// A promise about what the clients of a store are told. For single operations, or for transactions.
+/// A consistency model: a guarantee about the results that a store's clients can observe, for single
+/// operations or for transactions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Consistency {
-    /// Transactions in one order that time does not contradict (Papadimitriou 1979).
+    /// Transactions have a total order that respects real time (Papadimitriou 1979).
     StrictSerializable,
-    /// Transactions in one order (Papadimitriou 1979).
+    /// Transactions have a total order (Papadimitriou 1979).
     Serializable,
-    /// Each transaction reads from one moment, and no two that write the same overlap (Berenson 1995).
+    /// Each transaction reads from one snapshot, and transactions that write the same key never overlap
+    /// (Berenson 1995).
     SnapshotIsolation,
-    /// Nobody reads what was not committed (Adya 1999, PL-2).
+    /// Transactions read only committed data (Adya 1999, PL-2).
     ReadCommitted,
-    /// Every key as if there were one copy (Herlihy and Wing 1990).
+    /// Every key behaves as if there were a single copy (Herlihy and Wing 1990).
     Linearizable,
-    /// One order with each client's own (Lamport 1979).
+    /// Operations have a total order that respects each client's program order (Lamport 1979).
     Sequential,
-    /// What follows from something is seen with it, and all writes have one order: causal convergence (Bouajjani 2017).
+    /// Causal convergence: a write is only visible together with its causes, and all writes have a total
+    /// order (Bouajjani 2017).
     Causal,
     /// One of the session guarantees (Terry 1994).
     Session(Guarantee),
-    /// All copies agree some day (Terry 1995).
+    /// All replicas eventually converge (Terry 1995).
     Eventual,
 }
 
@@ -34,7 +37,7 @@ use Consistency::{
 use Guarantee::{MonotonicReads, MonotonicWrites, ReadYourWrites, WritesFollowReads};
 
 impl Consistency {
-    /// Every model, the stronger before the weaker.
+    /// All models, with stronger models before weaker ones.
     pub const ALL: [Consistency; 12] = [
         StrictSerializable,
         Serializable,
@@ -50,12 +53,12 @@ impl Consistency {
         Eventual,
     ];
 
-    /// Its place among [`Consistency::ALL`].
+    /// Returns the model's index in [`Consistency::ALL`].
     pub fn place(self) -> usize {
         Consistency::ALL.iter().position(|model| *model == self).unwrap_or(0)
     }
 
-    /// Its name in addresses and files.
+    /// Returns the identifier used for the model in URLs and files.
     pub fn id(self) -> &'static str {
         match self {
             StrictSerializable => "strict-serialisable",
@@ -73,7 +76,7 @@ impl Consistency {
         }
     }
 
-    /// Its name in words, marked for translation.
+    /// Returns the model's display name, marked for translation.
     pub fn name(self) -> &'static str {
         match self {
             StrictSerializable => Level::StrictSerializable.name(),
@@ -88,12 +91,13 @@ impl Consistency {
         }
     }
 
-    /// Its name above a verdict, which says what else the verdict depends on.
+    /// Returns the name shown above a verdict, which includes any other guarantee that the verdict depends
+    /// on.
     pub fn full_name(self) -> &'static str {
         if let Session(guarantee) = self { guarantee.full_name() } else { self.name() }
     }
 
-    /// What it promises, marked for translation.
+    /// Returns a description of the model's guarantee, marked for translation.
     pub fn about(self) -> &'static str {
         match self {
             StrictSerializable => {
@@ -135,7 +139,7 @@ impl Consistency {
         }
     }
 
-    /// Whether what was over before something began must come before it.
+    /// Returns whether an operation that completed before another began must be ordered first.
     pub fn respects_real_time(self) -> bool {
         self.rules().time
     }
@@ -164,7 +168,8 @@ impl Consistency {
     }
 }
 
-/// The rules of a guarantee without its company (see [`crate::sessions`]), for those that are another's company.
+/// Returns the rules of a companion guarantee on its own, without its own companion (see
+/// [`crate::sessions`]).
 pub(super) fn alone(company: Guarantee) -> Rules {
     match company {
         MonotonicWrites => Rules { own: Own { write_write: Before, ..FREE }, ..GUARANTEE },
@@ -172,41 +177,42 @@ pub(super) fn alone(company: Guarantee) -> Rules {
     }
 }
 
-/// What takes effect at one instant.
+/// The unit that takes effect atomically.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Atomicity {
-    /// Each step.
+    /// Each step takes effect separately.
     Steps,
-    /// A whole bar.
+    /// A whole bar takes effect in one instant.
     Transactions,
-    /// All that a bar reads, and later all that it writes.
+    /// A bar performs all its reads at one instant and all its writes at a later one.
     Snapshots,
 }
 
-/// What follows from what was read.
+/// The conclusions that a model draws from the value of a read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Infer {
-    /// There is one order of everything: a read returns the last write before it.
+    /// All operations have a total order, and a read returns the last write before it.
     OneOrder,
-    /// There is one order of writes: a read returns the last of those that it sees.
+    /// Writes have a total order, and a read returns the last write visible to it.
     Seen,
-    /// Only that it was written.
+    /// A read only implies that its value was written.
     Nothing,
 }
 
-/// How what a client does is tied to what it did before.
+/// The constraint between a client's operation and an earlier operation by the same client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Tie {
-    /// Not at all.
+    /// No constraint.
     Free,
-    /// It sees it.
+    /// The earlier operation is visible to the later one.
     Sees,
-    /// It sees it, and comes after it in the order of writes.
+    /// The earlier operation is visible to the later one, and also precedes it in the write order.
     Before,
 }
 use Tie::{Before, Free, Sees};
 
-/// The ties within what a client does, by what came first and what later.
+/// The constraints between a client's own operations, for each combination of an earlier and a later read or
+/// write.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Own {
     read_read: Tie,
@@ -216,7 +222,8 @@ pub(super) struct Own {
 }
 
 impl Own {
-    /// How a later step is tied to an earlier one; each is told by whether it writes.
+    /// Returns the constraint between an earlier and a later step. Each argument is `true` for a write and
+    /// `false` for a read.
     pub fn tie(self, earlier: bool, later: bool) -> Tie {
         match (earlier, later) {
             (false, false) => self.read_read,
@@ -227,12 +234,12 @@ impl Own {
     }
 }
 
-/// What a model insists on.
+/// The ordering rules that a model imposes.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Rules {
     pub grain: Atomicity,
     pub infer: Infer,
-    /// Whether what was over before something began comes before it.
+    /// Whether the order must respect real time.
     pub time: bool,
     pub own: Own,
 }

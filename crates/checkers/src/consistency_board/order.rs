@@ -1,15 +1,15 @@
-//! What comes before what.
+//! A strict partial order, stored as a bit matrix.
 
-/// A strict order of numbered things that grows: whatever follows from what is known is known, too.
+/// A strict partial order on indices that stays transitively closed as pairs are added.
 #[derive(Clone, Debug)]
 pub(super) struct Order {
     size: usize,
-    /// 64 a word: of each thing those that come before it.
+    /// One bitset of predecessors per element, packed into 64-bit words.
     before: Vec<u64>,
 }
 
 impl Order {
-    /// The order of a relation that is one already.
+    /// Builds an order from `comes_before`, which must already be a strict partial order.
     pub fn new(size: usize, comes_before: impl Fn(usize, usize) -> bool) -> Self {
         let words = size.div_ceil(64);
         let mut order = Order { size, before: vec![0; size * words] };
@@ -25,24 +25,24 @@ impl Order {
         self.size.div_ceil(64)
     }
 
-    /// Whether one comes before another.
+    /// Returns whether `earlier` precedes `later`.
     pub fn has(&self, earlier: usize, later: usize) -> bool {
         self.before[later * self.words() + earlier / 64] >> (earlier % 64) & 1 == 1
     }
 
-    /// Whether all that come before one are among these, 64 a word.
+    /// Returns whether every predecessor of `later` is in the bitset `done`.
     pub fn is_ready(&self, later: usize, done: &[u64]) -> bool {
         let words = self.words();
         self.before[later * words..][..words].iter().zip(done).all(|(before, done)| before & !done == 0)
     }
 
-    /// How many come before one.
+    /// Returns the number of predecessors of `later`.
     pub fn count(&self, later: usize) -> u32 {
         let words = self.words();
         self.before[later * words..][..words].iter().map(|word| word.count_ones()).sum()
     }
 
-    /// Puts one before another, and says whether that is possible: not if the other one comes first.
+    /// Orders `earlier` before `later`. Returns `false` if that would create a cycle.
     pub fn put(&mut self, earlier: usize, later: usize) -> bool {
         if earlier == later || self.has(later, earlier) {
             return false;

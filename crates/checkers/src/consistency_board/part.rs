@@ -1,4 +1,4 @@
-//! The smallest part of a board that is still forbidden.
+//! Shrinks a forbidden board to a minimal counterexample.
 
 use super::facts::{OrderReason, Reason};
 use super::judge::{Judged, judge};
@@ -6,16 +6,17 @@ use super::model::Consistency;
 use super::{Board, Spot, Step};
 use netsplit_sim::SortedSet;
 
-/// A part of a board that a model forbids by itself, though without any of its bars it would not.
+/// A minimal set of bars that a model forbids: removing any one of them makes the rest allowed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ForbiddenPart {
-    /// The places of its bars, in their order.
+    /// The indices of the bars, in ascending order.
     pub bars: Vec<usize>,
-    /// What contradicts each other; see [`Judged::Forbidden`].
+    /// The constraints that contradict each other; see [`Judged::Forbidden`].
     pub reasons: Vec<Reason>,
 }
 
-/// The smallest forbidden part that is found by leaving out what can be; none if the model does not forbid the board, or that cannot be told.
+/// Finds a minimal forbidden part by removing bars for as long as the rest stays forbidden. Returns `None` if
+/// the model allows the board or the verdict is unknown.
 pub fn smallest_forbidden_part(board: &Board, model: Consistency, limit: u32) -> Option<ForbiddenPart> {
     let forbidden = |bars: &[usize]| match judge(&board.only(bars), model, limit) {
         Judged::Forbidden(reasons) => Some(reasons),
@@ -51,7 +52,7 @@ pub fn smallest_forbidden_part(board: &Board, model: Consistency, limit: u32) ->
     Some(ForbiddenPart { bars: part, reasons })
 }
 
-/// The bars that the reasons speak of.
+/// Returns the indices of the bars that `reasons` refer to.
 fn mentioned(reasons: &[Reason]) -> Vec<usize> {
     let mut bars = SortedSet::default();
     for reason in reasons {
@@ -65,7 +66,7 @@ fn mentioned(reasons: &[Reason]) -> Vec<usize> {
     bars.into_iter().map(|(bar, ())| bar).collect()
 }
 
-/// Bars without some of them, nor those that have read what these wrote.
+/// Returns `part` without the bars in `gone`, and without any bars whose reads are then left unexplained.
 fn without(board: &Board, part: &[usize], gone: &[usize]) -> Vec<usize> {
     let mut left: Vec<usize> = part.iter().copied().filter(|bar| !gone.contains(bar)).collect();
     loop {

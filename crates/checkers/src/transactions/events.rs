@@ -1,66 +1,70 @@
-//! Transactions as events to be put in order: what each reads and writes, and which others it has to wait for.
+//! Converts transactions into events for the order search, each with its reads, writes and ordering
+//! constraints.
 //!
-//! In a serial order, a transaction is one event. Under snapshot isolation it is two, its snapshot and its commit. Two
-//! transactions that write the same key must not overlap there, so the snapshot writes a lock for each such key, and the commit
-//! reads it. That turns the question into one of serializability (Ranadeep Biswas and Constantin Enea, *On the Complexity of
-//! Checking Transactional Consistency*, 2019, §4).
+//! In a serial order, a transaction is one event. Under snapshot isolation it is two: a snapshot and a
+//! commit. Transactions that write the same key must not overlap, so the snapshot writes a lock for each key
+//! that the transaction writes, and the commit reads that lock. This reduces the problem to serializability
+//! (Ranadeep Biswas and Constantin Enea, *On the Complexity of Checking Transactional Consistency*, 2019,
+//! §4).
 
 use super::{End, Judged, Objects, Step, Transaction};
 use netsplit_kit::transactions::Dependency;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Which part of its transaction an event is.
+/// The part of a transaction that an event represents.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Part {
-    /// All of it.
+    /// The whole transaction.
     Whole,
-    /// Its reads.
+    /// The transaction's reads.
     Snapshot,
-    /// Its writes.
+    /// The transaction's writes.
     Commit,
 }
 
-/// Something that happens at one instant.
+/// A transaction, or half of one, that takes effect atomically.
 pub struct Event<'a> {
-    /// The number of its transaction.
+    /// The transaction's number.
     pub number: u32,
     pub transaction: &'a Transaction,
     pub part: Part,
-    /// The versions that it reads.
+    /// The versions that the event reads.
     pub reads: Vec<usize>,
     pub writes: Vec<Write>,
-    /// The events that must come before it, and those that must come after it.
+    /// The events that must precede this one; `after` lists those that must follow it.
     pub before: Vec<usize>,
     pub after: Vec<usize>,
 }
 
-/// A version that an event leaves behind.
+/// A version that an event installs.
 pub struct Write {
     pub key: usize,
     pub version: usize,
     /// Whether the same event reads the version that this one replaces.
     pub reads_first: bool,
-    /// Whether it is known which version this one follows, so that no other write can get in between.
+    /// Whether the preceding version is known, so that no other write can come between the two.
     pub has_its_place: bool,
 }
 
-/// The events of the transactions that took effect, in the order in which those began.
+/// The events of the transactions that took effect, in order of invocation.
 pub struct Events<'a> {
     pub all: Vec<Event<'a>>,
-    /// The number of keys: those of the history, then a lock for each. The initial version of a key has the key's number.
+    /// The number of keys, counting the history's keys followed by one lock per key. A key's initial version
+    /// has the same number as the key.
     pub keys: usize,
     /// The events that read each version.
     pub readers: Vec<Vec<usize>>,
 }
 
 impl<'a> Events<'a> {
-    /// The events of a history in which every read returns what some transaction left behind.
+    /// Builds the events of a history. Every read must return an initial version or some transaction's final
+    /// write.
     pub fn of(judged: &Judged<'a>, snapshots: bool) -> Self {
         let history = judged.history;
         let keys = 2 * history.keys.len();
         let readers = vec![Vec::new(); keys + judged.writers.by.len()];
         let mut events = Events { all: Vec::new(), keys, readers };
-        // A read of a list shows where each of its values belongs.
+        // Reading a list reveals the position of each of its values.
         let lists = history.reads().filter(|_| history.objects == Objects::Lists);
         let placed: BTreeSet<u32> = lists.flat_map(|(_, _, seen)| seen).copied().collect();
         let mut first = vec![0; history.transactions.len() + 1];
@@ -80,7 +84,7 @@ impl<'a> Events<'a> {
         events
     }
 
-    /// What a transaction reads of others, and what it leaves behind.
+    /// Builds a single event from a transaction's external reads and final writes.
     fn whole(&self, number: u32, transaction: &'a Transaction, placed: &BTreeSet<u32>) -> Event<'a> {
         let version = |value: &u32| self.keys + *value as usize;
         let (mut reads, mut writes) = (BTreeMap::new(), BTreeMap::<usize, Write>::new());

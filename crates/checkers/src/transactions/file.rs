@@ -1,4 +1,4 @@
-//! Histories of transactions in files: JSON lines as Jepsen's, described in `docs/histories.md`.
+//! Parses transaction histories from Jepsen-style JSON Lines files, as described in `docs/histories.md`.
 
 use super::{End, History, Objects, Step, Transaction};
 use crate::lines::{self, EventType, Line, Processes, Reason, Unreadable, datum, key, short, word, wrong};
@@ -6,26 +6,25 @@ use netsplit_kit::model::Datum;
 use serde_json::{Map, Value};
 use std::collections::BTreeMap;
 
-/// A history, and the words of its file.
+/// A parsed history, with the original values and names from its file.
 #[derive(Debug)]
 pub struct File {
-    /// The history.
     pub history: History,
-    /// What each transaction did, as it was last said, and the lines in which it began and ended.
+    /// For each transaction, its most recent `value` field and the lines on which it began and ended.
     pub said: Vec<(Value, u32, Option<u32>)>,
-    /// The processes, by their number in the history, as they are written.
+    /// The process names as written in the file, indexed by process number.
     pub processes: Vec<String>,
-    /// How many lines were skipped because their process is no client.
+    /// The number of lines skipped because their process isn't a client.
     pub skipped: usize,
 }
 
-/// What `value` should be.
+/// A description of a valid `value` field, for error messages.
 const WANTED: &str = r#"a list of what the transaction does, such as [["r","x",null],["append","y",1]] for lists or [["r","x",null],["w","y",1]] for registers"#;
 
-/// Reads a history of transactions.
+/// Parses a history of transactions.
 ///
 /// # Errors
-/// The first line that cannot be understood, and why.
+/// Returns the first invalid line and the reason it is invalid.
 pub fn read(bytes: &[u8]) -> Result<File, Unreadable> {
     let history = History { objects: Objects::Lists, keys: Vec::new(), transactions: Vec::new() };
     let file = File { history, said: Vec::new(), processes: Vec::new(), skipped: 0 };
@@ -47,9 +46,9 @@ struct Reader {
     processes: Processes,
     keys: BTreeMap<String, u32>,
     values: BTreeMap<(u32, Datum), u32>,
-    /// In which line each value was written.
+    /// The line on which each value was written.
     written: BTreeMap<u32, u32>,
-    /// What is used, and the line that shows it first.
+    /// The kind of object that the history uses, and the line that first used it.
     objects: Option<(Objects, u32)>,
 }
 
@@ -161,7 +160,7 @@ impl Reader {
         }
     }
 
-    /// Takes note of what is used.
+    /// Records the kind of object used on `line`. Fails if an earlier line used the other kind.
     fn uses(&mut self, objects: Objects, line: u32) -> Result<(), Reason> {
         let (known, first) = *self.objects.get_or_insert((objects, line));
         self.file.history.objects = known;
@@ -171,7 +170,7 @@ impl Reader {
         Err(Reason::Mixed { here: objects.one(), there: known.one(), line: first })
     }
 
-    /// The number of a key.
+    /// Interns a key and returns its number.
     fn key(&mut self, name: &Value) -> Result<u32, Reason> {
         let event = Map::from_iter([("key".to_owned(), name.clone())]);
         let written = key(&event)?.ok_or_else(|| wrong("value", WANTED, Some(name)))?;
@@ -183,7 +182,7 @@ impl Reader {
         Ok(number)
     }
 
-    /// The number of a value under a key.
+    /// Interns a value of the given key and returns its number.
     fn value(&mut self, key: u32, value: &Value) -> Result<u32, Reason> {
         let next = self.values.len() as u32;
         Ok(*self.values.entry((key, datum("value", Some(value))?)).or_insert(next))
@@ -191,7 +190,7 @@ impl Reader {
 }
 
 impl Objects {
-    /// One of them.
+    /// Returns the singular noun for this kind of object.
     pub fn one(self) -> &'static str {
         match self {
             Objects::Lists => "list",
@@ -200,7 +199,7 @@ impl Objects {
     }
 }
 
-/// Whether an answer is one to what was asked.
+/// Returns whether a completion has the same steps as its invocation, ignoring the values read.
 fn same(answer: &[Step], asked: &[Step]) -> bool {
     let fits = |(answer, asked): (&Step, &Step)| match (answer, asked) {
         (Step::Read(key, _), Step::Read(other, _)) => key == other,

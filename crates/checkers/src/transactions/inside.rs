@@ -1,14 +1,15 @@
-//! What shows within one transaction: it must read what it has read or written itself (the axiom INT of Cerone, Bernardi and
-//! Gotsman, *A Framework for Transactional Consistency Models with Atomic Visibility*, 2015).
+//! Checks internal consistency: a transaction's reads must agree with its own earlier reads and writes (the
+//! axiom INT of Cerone, Bernardi and Gotsman, *A Framework for Transactional Consistency Models with Atomic
+//! Visibility*, 2015).
 
 use super::{Cases, History, Objects, Step, Transaction};
 use netsplit_kit::transactions::Phenomenon;
 use std::collections::BTreeMap;
 
-/// What a transaction knows of an object.
+/// The contents of an object, as far as a transaction has observed or written them.
 #[derive(Default)]
 struct Known {
-    /// Whether it is all that is there; else it is the end of it.
+    /// Whether `values` is the object's entire contents rather than just a suffix.
     whole: bool,
     values: Vec<u32>,
 }
@@ -19,7 +20,7 @@ impl Known {
     }
 }
 
-/// Judges what a transaction read against what it did before.
+/// Checks a transaction's reads against its own other steps.
 pub fn judge(history: &History, number: u32, transaction: &Transaction, cases: &mut Cases) {
     let mut known: BTreeMap<u32, Known> = BTreeMap::new();
     for (place, step) in transaction.steps.iter().enumerate() {
@@ -35,8 +36,8 @@ pub fn judge(history: &History, number: u32, transaction: &Transaction, cases: &
                 let name = history.key(*key);
                 let later = |step: &Step| matches!(step, Step::Write(other, value) if other == key && seen.contains(value));
                 if transaction.steps[place..].iter().any(later) {
-                    // It reads its own write before making it: a cycle of one transaction, and so G1c, as Elle counts
-                    // it.
+                    // The transaction reads its own write before making it. This is a cycle of length one,
+                    // which Elle counts as G1c.
                     cases.between(Phenomenon::G1c, number, number, name);
                 } else if known.get(key).is_some_and(|known| !known.agrees(seen)) {
                     cases.between(Phenomenon::Internal, number, number, name);

@@ -1,13 +1,14 @@
-//! Isolation judged from what clients saw: how transactions depended on each other is inferred from what they read, and
-//! what that shows is held against the isolation levels.
+//! Checks isolation levels from client observations. Dependencies between transactions are inferred from the
+//! values they read, and the resulting anomalies are compared with what each level forbids.
 //!
-//! Source: Kyle Kingsbury and Peter Alvaro, *Elle: Inferring Isolation Anomalies from Experimental Observations*, VLDB
-//! 2020. Every write must write a value of its own, so that a read tells whose it saw (*recoverability*, §3). A list to which
-//! transactions append shows with each read in which order that was done (*traceability*, §4); of a register only so much of the
-//! order is known as `versions` says.
+//! Source: Kyle Kingsbury and Peter Alvaro, *Elle: Inferring Isolation Anomalies from Experimental
+//! Observations*, VLDB 2020. Every write must use a unique value, so that each read identifies its writer
+//! (*recoverability*, §3). Each read of an append-only list reveals the order of the appends (*traceability*,
+//! §4). For registers, only the partial order that `versions` infers is known.
 //!
-//! An anomaly proves that a history lacks a level, but finding none proves nothing. From repeatable read up, a history therefore
-//! passes only if `order` finds an order of its transactions and `replay` confirms it.
+//! An anomaly proves that a history violates a level, but finding none proves nothing. For repeatable read
+//! and above, a history therefore passes only if `order` finds an order of its transactions and `replay`
+//! confirms it.
 
 mod events;
 pub mod file;
@@ -23,7 +24,7 @@ use order::Outcome;
 use std::collections::{BTreeMap, BTreeSet};
 use versions::Versions;
 
-/// What transactions read and write.
+/// The kind of object that transactions read and write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Objects {
     /// Lists, which are appended to and read whole.
@@ -35,68 +36,72 @@ pub enum Objects {
 /// How a transaction ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum End {
-    /// It took effect.
+    /// The transaction took effect.
     Committed,
-    /// It had no effect.
+    /// The transaction had no effect.
     Aborted,
-    /// Nobody knows: it may have taken effect, at any time after it began.
+    /// The outcome is unknown: the transaction might have taken effect at any time after it began.
     Unknown,
 }
 
-/// One thing that a transaction did. Keys are numbers, and values: each has one of its own, another under every key.
+/// A read or write in a transaction. Keys and values are interned as numbers, and the same value gets a
+/// different number under each key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Step {
-    /// Wrote a value, or appended it.
+    /// Writes or appends a value to a key.
     Write(u32, u32),
-    /// Read a list; or the value of a register, as a list with nothing else. Empty: nothing was there.
+    /// Reads a key. A register's value is given as a one-element list, and an empty list means that the key
+    /// was unset.
     Read(u32, Vec<u32>),
 }
 
-/// A transaction as its client saw it. It is called by its place in the history, from 1: T1.
+/// A transaction as its client saw it. Transactions are named T1, T2 and so on, by their position in the
+/// history.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Transaction {
-    /// Whose it is.
+    /// The process that ran the transaction.
     pub process: u32,
-    /// How it ended.
+    /// The transaction's outcome.
     pub end: End,
-    /// When it began, in the order of the history.
+    /// The logical time at which the transaction began.
     pub invoked: u64,
-    /// When its client was told how it ended; `u64::MAX` if that was never.
+    /// The logical time at which the client learnt the outcome, or `u64::MAX` if it never did.
     pub completed: u64,
-    /// What it did, in its order; without the reads of one that did not commit.
+    /// The transaction's steps, in order. Reads are omitted unless the transaction committed.
     pub steps: Vec<Step>,
 }
 
-/// What the clients of a database did.
+/// The transactions that a database's clients ran.
 #[derive(Clone, Debug)]
 pub struct History {
-    /// What they used.
+    /// The kind of object that the transactions use.
     pub objects: Objects,
-    /// What keys are called.
+    /// The key names, indexed by key number.
     pub keys: Vec<String>,
     /// The transactions, in the order in which they began.
     pub transactions: Vec<Transaction>,
 }
 
-/// What a history shows.
+/// The result of analysing a history: its dependency graph and anomalies.
 #[derive(Debug)]
 pub struct Judged<'a> {
     history: &'a History,
     writers: Writers,
-    /// How its transactions depended on each other, as far as that can be told; without the order in time.
+    /// The dependencies that could be inferred between transactions, excluding real-time order.
     pub graph: Graph,
-    /// What went wrong: of each phenomenon one case with a shortest cycle, the most severe first.
+    /// One shortest example of each phenomenon found, most severe first.
     pub anomalies: Vec<Anomaly>,
 }
 
-/// Whether a history has an isolation level.
+/// Whether a history satisfies an isolation level.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// It has: its transactions can have committed in this order. Below repeatable read, no order is needed, and none is given.
+    /// The level holds, and the transactions could have committed in this order. The list is empty below
+    /// repeatable read, where no order is needed.
     Holds(Vec<u32>),
-    /// It shows an anomaly that the level forbids, or every order has been ruled out.
+    /// The history has an anomaly that the level forbids, or every order has been ruled out.
     Violated,
-    /// No such anomaly was found, but no order either.
+    /// The checker found neither a forbidden anomaly nor a valid order.
     Unknown,
 }
 
@@ -120,7 +125,7 @@ pub fn judge(history: &History) -> Judged<'_> {
 }
 
 impl Judged<'_> {
-    /// Whether the history has this level; each search for an order is given up after `limit` steps.
+    /// Checks whether the history satisfies `level`. Each search for an order gives up after `limit` steps.
     pub fn verdict(&self, level: Level, limit: u64) -> Verdict {
         if self.shows_anomaly(level) {
             return Verdict::Violated;
@@ -131,7 +136,8 @@ impl Judged<'_> {
             _ => self.search(snapshots, false, limit),
         };
         match level {
-            // These forbid only cycles of writes and reads, and the graph has all the edges that such a cycle needs.
+            // These levels only forbid cycles of write and read dependencies, and the graph has every edge
+            // that such a cycle needs.
             Level::ReadUncommitted | Level::ReadCommitted => Verdict::Holds(Vec::new()),
             Level::StrictSerializable => self.search(false, true, limit),
             Level::Serializable | Level::RepeatableRead => {
@@ -141,12 +147,13 @@ impl Judged<'_> {
         }
     }
 
-    /// The strongest level that hasn't been ruled out; none if even the weakest forbids what the history shows.
+    /// Returns the strongest level that hasn't been ruled out, or `None` if the history violates even the
+    /// weakest.
     pub fn strongest(&self, limit: u64) -> Option<Level> {
         Level::ALL.into_iter().rfind(|level| self.verdict(*level, limit) != Verdict::Violated)
     }
 
-    /// Whether one of its anomalies is forbidden at this level.
+    /// Returns whether the history has an anomaly that `level` forbids.
     pub fn shows_anomaly(&self, level: Level) -> bool {
         self.anomalies.iter().any(|anomaly| level.forbids(anomaly.phenomenon))
     }
@@ -167,12 +174,12 @@ impl Judged<'_> {
 }
 
 impl History {
-    /// Those that took effect for sure, with their numbers.
+    /// Returns the transactions that are known to have committed, with their numbers.
     fn committed(&self) -> impl Iterator<Item = (u32, &Transaction)> {
         (1..).zip(&self.transactions).filter(|(_, transaction)| transaction.end == End::Committed)
     }
 
-    /// What those read: which transaction, under which key, what.
+    /// Returns the reads of committed transactions as `(transaction, key, values)`.
     fn reads(&self) -> impl Iterator<Item = (u32, u32, &[u32])> {
         self.committed().flat_map(|(number, transaction)| {
             transaction.steps.iter().filter_map(move |step| match step {
@@ -187,7 +194,7 @@ impl History {
     }
 }
 
-/// One case of each phenomenon: a shortest one, and of those the first.
+/// One example of each phenomenon: the shortest, with ties going to the first found.
 #[derive(Default)]
 struct Cases(BTreeMap<Phenomenon, Anomaly>);
 
@@ -200,7 +207,8 @@ impl Cases {
         }
     }
 
-    /// Something that shows between two transactions, or in one.
+    /// Records an anomaly between two transactions, or within one, unless the phenomenon already has an
+    /// example.
     fn between(&mut self, phenomenon: Phenomenon, from: u32, to: u32, key: &str) {
         if !self.0.contains_key(&phenomenon) {
             self.add(Anomaly::between(phenomenon, from, to, key));
@@ -208,22 +216,23 @@ impl Cases {
     }
 }
 
-/// Who wrote a value.
+/// The transaction that wrote a value.
 #[derive(Clone, Copy, Debug)]
 struct Writer {
     number: u32,
-    /// Whether it is what the transaction left behind, and did not replace or append to itself.
+    /// Whether the value is the transaction's final write to the key.
     last: bool,
-    /// What the transaction had written to the same key just before.
+    /// The transaction's previous write to the same key, if any.
     follows: Option<u32>,
 }
 
-/// Who wrote what.
+/// An index from values to the transactions that wrote them.
 #[derive(Debug)]
 struct Writers {
-    /// By value.
+    /// The writer of each value, indexed by value number.
     by: Vec<Option<Writer>>,
-    /// Those that took effect: they committed, or somebody saw what they wrote.
+    /// The transactions that took effect: either they committed, or their outcome is unknown but one of their
+    /// writes was read.
     live: BTreeSet<u32>,
 }
 
@@ -256,14 +265,14 @@ impl Writers {
         *self.by.get(value as usize)?
     }
 
-    /// The transaction that wrote a value, if it took effect.
+    /// Returns the transaction that wrote a value, if that transaction took effect.
     fn live(&self, value: u32) -> Option<u32> {
         let number = self.get(value)?.number;
         self.live.contains(&number).then_some(number)
     }
 
-    /// What nobody may read: what was never written, is there twice, was taken back, or is not what its writer left behind.
-    /// A list must also have each transaction's appends in their order.
+    /// Reports reads of values that were never written, are duplicated, were aborted or are intermediate. It
+    /// also reports lists that have a transaction's appends out of order.
     fn judge(&self, history: &History, cases: &mut Cases) {
         let mut met = vec![0; self.by.len()];
         for (read, (reader, key, seen)) in (1_usize..).zip(history.reads()) {
@@ -285,7 +294,7 @@ impl Writers {
                     cases.between(Phenomenon::G1a, number, reader, name);
                 }
             }
-            // What a transaction added to its own is seen only where that is the newest.
+            // Seeing an intermediate write is only an anomaly if it is the last value in the read.
             let newest = seen.last().and_then(|value| self.get(*value));
             if let Some(writer) = newest.filter(|writer| !writer.last && writer.number != reader) {
                 cases.between(Phenomenon::G1b, writer.number, reader, name);
@@ -294,17 +303,18 @@ impl Writers {
     }
 }
 
-/// About how many anti-dependencies the graph can have. If a store loses its writes, every read misses every write, and there
-/// would be as many as the square of the history's length.
+/// The approximate maximum number of anti-dependencies in the graph. If a store loses its writes, every read
+/// misses every write, so the number would otherwise be quadratic in the history's length.
 const MISSED_MAX: usize = 200_000;
 
-/// The writers that began closest to a reader: so many before it and after it. The others are left to the search for an order.
+/// Returns up to `count` writers on each side of `reader`, by start order. The remaining writers are left to
+/// the order search.
 fn nearest(writers: &[u32], reader: u32, count: usize) -> &[u32] {
     let middle = writers.partition_point(|writer| *writer < reader);
     &writers[middle.saturating_sub(count)..writers.len().min(middle + count)]
 }
 
-/// How the transactions depended on each other (Elle, §4.1; Adya, §3.1).
+/// Builds the dependency graph of the transactions (Elle, §4.1; Adya, §3.1).
 fn depend(history: &History, writers: &Writers, versions: &Versions) -> Graph {
     let mut graph = Graph::default();
     let mut depend = |from, to, how, key| {

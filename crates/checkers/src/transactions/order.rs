@@ -1,29 +1,31 @@
-//! The search for an order of events that explains every read.
+//! Searches for an order of events that explains every read.
 //!
-//! An event can come next if it waits for no other, and overwrites nothing that is still to be read. So only the set of
-//! events that have happened matters, not their order, and a set that led nowhere is not tried again (Biswas and Enea 2019,
-//! §4.1). Most events can't spoil anything and are taken immediately. Only blind writes leave a choice.
+//! An event can come next if all its predecessors have happened and it overwrites no version that still has
+//! to be read. So only the set of events taken matters, not their order, and a set that led to a dead end
+//! isn't tried again (Biswas and Enea 2019, §4.1). Most events can't block any other and are taken
+//! immediately. Only blind writes require a choice.
 
 use super::events::{Event, Events, Write};
 use crate::seen::Bits;
 use std::collections::BTreeSet;
 
-/// What the search comes to.
+/// The result of the search.
 pub enum Outcome {
     /// The events in an order that explains every read.
     Found(Vec<usize>),
-    /// There is no such order.
+    /// No order explains every read.
     Impossible,
-    /// It ran out of steps.
+    /// The search ran out of steps.
     GivenUp,
 }
 
-/// Searches for at most about `limit` steps. With `real_time`, a transaction that ended before another began comes first.
+/// Searches for an order, giving up after roughly `limit` steps. With `real_time`, a transaction that ended
+/// before another began must come first.
 pub fn find(events: &Events, real_time: bool, limit: u64) -> Outcome {
     let mut search = Search::new(events, real_time, limit);
     let mut dead_ends: BTreeSet<Bits> = BTreeSet::new();
     search.settle();
-    // For each choice: how many events had been taken, and the first event that hasn't been tried there.
+    // For each choice point: the number of events taken before it, and the first event not yet tried there.
     let mut choices = vec![(search.taken.len(), 0)];
     while search.taken.len() < events.all.len() {
         if search.steps > limit {
@@ -51,7 +53,7 @@ pub fn find(events: &Events, real_time: bool, limit: u64) -> Outcome {
     Outcome::Found(search.taken)
 }
 
-/// How many events are looked at for a deadlock. One that is missed only makes the search longer.
+/// The maximum number of events examined for a deadlock. Missing a deadlock only makes the search slower.
 const DEADLOCK_REACH: usize = 300;
 
 struct Search<'a> {
@@ -59,17 +61,18 @@ struct Search<'a> {
     real_time: bool,
     steps: u64,
     limit: u64,
-    /// The events that have happened: in order, and as a set.
+    /// The events taken so far, in order. `done` holds the same events as a set.
     taken: Vec<usize>,
     done: Bits,
-    /// For how many others each event still waits, and those that wait for none.
+    /// The number of predecessors that each event still waits for. `ready` holds the events with none left.
     waits: Vec<usize>,
     ready: BTreeSet<usize>,
     /// The versions of each key so far, the current one last.
     versions: Vec<Vec<usize>>,
     /// How many events must still read each version.
     awaited: Vec<usize>,
-    /// The events that are left, by when their transactions ended: all of them, and those that write each key.
+    /// The remaining events, ordered by their transaction's end time. `writers_left` holds those that write
+    /// each key.
     left: BTreeSet<(u64, usize)>,
     writers_left: Vec<BTreeSet<(u64, usize)>>,
 }
@@ -94,7 +97,7 @@ impl<'a> Search<'a> {
         search
     }
 
-    /// Notes that an event has yet to happen.
+    /// Marks an event as pending.
     fn expect(&mut self, event: usize) {
         let Event { transaction, reads, writes, .. } = &self.events.all[event];
         if self.waits[event] == 0 {
@@ -131,7 +134,7 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Takes back all but the first so many events.
+    /// Undoes all but the first `taken` events.
     fn go_back_to(&mut self, taken: usize) {
         for event in self.taken.split_off(taken).into_iter().rev() {
             let Event { writes, after, .. } = &self.events.all[event];
@@ -151,13 +154,13 @@ impl<'a> Search<'a> {
         *self.versions[key].last().expect("the initial version stays")
     }
 
-    /// Whether one of these events has to come before `event` because of real time.
+    /// Returns whether real time forces any of `others` to precede `event`.
     fn any_ended_before(&self, others: &BTreeSet<(u64, usize)>, event: usize) -> bool {
         let began = self.events.all[event].transaction.invoked;
         self.real_time && others.first().is_some_and(|(ended, _)| *ended < began)
     }
 
-    /// The first event from this one on that can come next.
+    /// Returns the first event at index `from` or later that can come next.
     fn next(&mut self, from: usize) -> Option<usize> {
         for event in self.ready.range(from..) {
             self.steps += 1;
@@ -173,7 +176,7 @@ impl<'a> Search<'a> {
         None
     }
 
-    /// Takes every event that can come next and can't be in the way of another.
+    /// Takes every event that can come next and can't block any other event.
     fn settle(&mut self) {
         loop {
             let (taken, mut from) = (self.taken.len(), 0);
@@ -194,7 +197,8 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Whether a reader of this new version waits for another write to its key, which in turn has to wait for the reader.
+    /// Returns whether a reader of this new version waits for another write to the same key, which in turn
+    /// has to wait for that reader.
     fn deadlocks(&mut self, write: &Write) -> bool {
         let Events { all, readers, .. } = self.events;
         let rivals = &self.writers_left[write.key];

@@ -1,14 +1,16 @@
-//! Executes transactions in an order that was found, and compares every read with what its client was told. A history
-//! passes only after this, so no mistake in the inference or the search can let a wrong one through.
+//! Replays transactions in the order that the search found, and compares every read with the result its
+//! client received. A history passes only if the replay succeeds, so a bug in the inference or the search
+//! can't let an invalid history through.
 
 use super::events::{Event, Part};
 use super::{End, History, Objects, Step, Transaction};
 use std::collections::BTreeMap;
 
-/// Whether this order contains every committed transaction and explains all that they read.
+/// Returns whether `order` contains every committed transaction and explains all their reads.
 pub fn explains(history: &History, order: &[&Event], real_time: bool) -> bool {
     let mut store = vec![Vec::new(); history.keys.len()];
-    // At which place in the order, from 1, each key was last written and each transaction took its snapshot.
+    // The 1-based position in the order at which each key was last written, and at which each transaction
+    // took its snapshot.
     let (mut written, mut snapshots) = (vec![0; store.len()], vec![0; history.transactions.len() + 1]);
     let (mut committed, mut last_begun) = (0, 0);
     for (place, Event { number, transaction, part, .. }) in (1_usize..).zip(order) {
@@ -39,7 +41,7 @@ pub fn explains(history: &History, order: &[&Event], real_time: bool) -> bool {
     committed == history.committed().count()
 }
 
-/// Whether a transaction reads what has been written to the store, followed by its own writes.
+/// Returns whether a transaction's reads match the contents of the store plus its own earlier writes.
 fn reads_right(objects: Objects, transaction: &Transaction, store: &[Vec<u32>]) -> bool {
     let mut own: BTreeMap<u32, Vec<u32>> = BTreeMap::new();
     transaction.steps.iter().all(|step| match step {

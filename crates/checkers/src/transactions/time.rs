@@ -1,12 +1,14 @@
-//! Transactions in an order that time contradicts: one had ended before another began, yet must come after it.
+//! Finds real-time violations: a transaction that ended before another began, yet must be ordered after it.
 //!
-//! One order in time is enough for that. Where a cycle has two, of the intervals between them one always lies before the
-//! other (Peter Fishburn, *Intransitive Indifference with Unequal Indifference Intervals*, 1970), which makes a shorter one.
+//! Only cycles with a single real-time edge need to be considered. If a cycle has two, one's source always
+//! ends before the other's target begins, which gives a shorter cycle (Peter Fishburn, *Intransitive
+//! Indifference with Unequal Indifference Intervals*, 1970).
 
 use super::History;
 use netsplit_kit::transactions::{Anomaly, Dependency, Edge, Graph, Phenomenon};
 
-/// The shortest cycle that closes by the order in time; the client's own order, if both are the same client's.
+/// Returns the shortest cycle that is closed by a real-time edge. If both ends of that edge belong to the
+/// same client, it is reported as process order.
 pub fn time_cycle(history: &History, graph: &Graph) -> Option<Anomaly> {
     let count = history.transactions.len() + 1;
     let (mut after, mut before) = (vec![Vec::new(); count], vec![Vec::new(); count]);
@@ -39,7 +41,7 @@ pub fn time_cycle(history: &History, graph: &Graph) -> Option<Anomaly> {
     Some(Anomaly { phenomenon, cycle: way.into_iter().cloned().chain([closing]).collect() })
 }
 
-/// When the first of those had ended that depend on each transaction, or itself.
+/// Returns, for each transaction, the earliest end time among itself and the transactions that depend on it.
 fn earliest(history: &History, before: &[Vec<usize>]) -> Vec<u64> {
     let mut earliest = vec![u64::MAX; before.len()];
     let mut by_end: Vec<(u64, usize)> = history
@@ -61,21 +63,23 @@ fn earliest(history: &History, before: &[Vec<usize>]) -> Vec<u64> {
     earliest
 }
 
-/// The search for one that depends on the start, and had ended before that began.
+/// A search for a transaction that depends on `start` but ended before `start` began.
 struct Search<'a> {
     history: &'a History,
     after: &'a [Vec<&'a Edge>],
     earliest: &'a [u64],
     start: usize,
-    /// How many edges the way there may have.
+    /// The maximum number of edges in the path.
     most: usize,
 }
 
 impl<'a> Search<'a> {
-    /// The shortest way there. `met` says by which search each transaction was last come to.
+    /// Returns the shortest path from `start` to a dependent transaction that ended before `start` began.
+    /// `met` records which search last visited each transaction.
     fn find(&self, met: &mut [usize]) -> Option<Vec<&'a Edge>> {
         let began = self.history.transactions[self.start - 1].invoked;
-        // What has been come to: by how many edges, by which last, and from which entry of this list.
+        // The breadth-first queue. Each entry holds the path length, the last edge and the position of the
+        // parent entry.
         let mut reached: Vec<(usize, &Edge, usize)> = Vec::new();
         let (mut number, mut edges, mut next) = (self.start, 0, 0);
         while edges < self.most {
@@ -96,7 +100,8 @@ impl<'a> Search<'a> {
     }
 }
 
-/// The way to the last entry. An entry names the one that it was come from by its place, from 1; 0 = the start.
+/// Returns the path to the last entry of `reached`. Each entry refers to its parent by 1-based position, with
+/// 0 for the start.
 fn way<'a>(reached: &[(usize, &'a Edge, usize)]) -> Vec<&'a Edge> {
     let mut way = Vec::new();
     let mut at = reached.len();

@@ -1,35 +1,38 @@
-//! The order in which the versions of an object came, as far as reads tell.
+//! Infers the order of each object's versions from the values read.
 //!
-//! Of a list, the longest read shows the order of all that is in it; what nobody read came after that, in an order that
-//! nobody knows. Of a register it is known that every version came after the initial one, and that a write came after those of
-//! the transactions that its own had read from, directly or through others: the opposite order would be circular information
-//! flow (Adya, G1c). These orders only repeat paths that reads have made, so nothing further follows from them. What is **not**
-//! inferred here: the order of two writes that no reads connect, even if one had ended before the other began.
+//! For a list, the longest read gives the order of all the values it contains. Values that were never read
+//! come after those, in an unknown order.
+//!
+//! For a register, every version follows the initial one. A transaction's write also follows the writes of
+//! the transactions it read from, directly or transitively, because the opposite order would be circular
+//! information flow (Adya, G1c). These orders only duplicate paths formed by reads, so no further orders
+//! follow from them. The order of two writes that no reads connect is **not** inferred, even if one ended
+//! before the other began.
 
 use super::{Cases, History, Step, Writers};
 use netsplit_kit::transactions::{Dependency, Edge, Graph, Phenomenon};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A version of an object: its key, and the value written last; none = the initial one.
+/// A version of an object: its key and the last value written, or `None` for the initial version.
 type Version = (u32, Option<u32>);
 
-/// Which transactions wrote the next version after each, or one of several that may have been the next; in
-/// ascending order.
+/// Maps each version to the transactions that wrote, or might have written, the next version, in ascending
+/// order.
 #[derive(Default)]
 pub struct Versions(BTreeMap<Version, Vec<u32>>);
 
 impl Versions {
-    /// Every version that has a next one.
+    /// Returns every version along with the writers of its successors.
     pub fn all(&self) -> impl Iterator<Item = (Version, &[u32])> {
         self.0.iter().map(|(version, next)| (*version, next.as_slice()))
     }
 
-    /// Who wrote the next version after this one.
+    /// Returns the transactions that might have written the version after the given one.
     pub fn after(&self, key: u32, value: Option<u32>) -> &[u32] {
         self.0.get(&(key, value)).map_or(&[], Vec::as_slice)
     }
 
-    /// The orders that the reads of lists show.
+    /// Infers the version order of lists.
     pub fn of_lists(history: &History, writers: &Writers, cases: &mut Cases) -> Self {
         let mut longest: BTreeMap<u32, (u32, &[u32])> = BTreeMap::new();
         for (reader, key, seen) in history.reads() {
@@ -61,12 +64,13 @@ impl Versions {
         versions
     }
 
-    /// What can be told of registers.
+    /// Infers a partial version order for registers.
     pub fn of_registers(history: &History, writers: &Writers, cases: &mut Cases) -> Self {
         let mut versions = Versions::default();
         let sources = Sources::of(history, writers);
         for number in &writers.live {
-            // What it had read of each register before it wrote there, and what it left there.
+            // The value that the transaction read from each register before writing to it, and the registers
+            // that it wrote.
             let (mut read, mut wrote) = (BTreeMap::new(), BTreeSet::new());
             for step in &history.transactions[*number as usize - 1].steps {
                 match step {
@@ -99,14 +103,15 @@ impl Versions {
     }
 }
 
-/// How many transactions are looked at for the writes that come before a blind one. The rest is left to the search for an order.
+/// The maximum number of transactions examined to find the writes that precede a blind write. The rest are
+/// left to the order search.
 const SOURCES_MAX: usize = 100;
 
-/// Who read from whom.
+/// The reads-from relation between transactions.
 struct Sources {
-    /// By transaction, the others whose writes it read.
+    /// For each transaction, the transactions whose writes it read.
     read_from: BTreeMap<u32, BTreeSet<u32>>,
-    /// By transaction and key, the value that it left there.
+    /// The final value that each transaction wrote to each key.
     left: BTreeMap<(u32, u32), u32>,
 }
 
@@ -120,7 +125,7 @@ impl Sources {
                 flow.add_dependency(Edge { from, to, how: Dependency::WriteRead, key: String::new() });
             }
         }
-        // Where information does flow in a circle, reads say nothing about the order of writes.
+        // If the information flow is already circular, reads imply nothing about the order of writes.
         if !flow.phenomena().is_empty() {
             return sources;
         }
@@ -134,7 +139,8 @@ impl Sources {
         sources
     }
 
-    /// The values of a key that were left by the nearest transactions from which this one has read, directly or through others.
+    /// Returns the values written to `key` by the nearest transactions that transaction `number` read from,
+    /// directly or transitively.
     fn earlier_values(&self, number: u32, key: u32) -> Vec<u32> {
         let (mut met, mut next, mut values) = (vec![number], 0, Vec::new());
         while let Some(reader) = met.get(next).copied() {
@@ -153,7 +159,7 @@ impl Sources {
     }
 }
 
-/// Who appended to each list what nobody read.
+/// Returns, for each list, the transactions that appended values that were never read.
 fn unseen(
     history: &History,
     writers: &Writers,

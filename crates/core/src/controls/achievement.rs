@@ -1,11 +1,13 @@
-//! What was done, in a sentence to be shared: what was broken, without which rules, in how many actions.
+//! Shareable summaries of the user's achievement: the property broken, the rules turned off and the number of
+//! actions.
 
 use crate::labs::Lab;
 use crate::player::Player;
 use netsplit_kit::lab::Aim;
 use netsplit_text::{t, tn, tr};
 
-/// What was brought about by the instant shown and in how many actions: the goal, else the first violation.
+/// Describes what the user has achieved by the instant shown, and in how many actions. That is the goal if
+/// the run has one, and otherwise the first violation.
 pub fn describe_achievement(player: &Player) -> Option<String> {
     let Some(goal) = &player.current_branch().setup.goal else {
         let verdicts = player.world().verdicts();
@@ -40,7 +42,7 @@ fn describe_broken_property(player: &Player, property: &str, actions: usize) -> 
     }
 }
 
-/// What is to be brought about, in a few words.
+/// Describes a goal in a few words.
 pub fn describe_goal(lab: &Lab, aim: &Aim<String>) -> String {
     match aim {
         Aim::Violate(name) => t!("break {property}", property = name),
@@ -56,7 +58,7 @@ pub fn describe_action_count(actions: usize) -> String {
     tn!(actions as u64, "{n} action so far", "{n} actions so far")
 }
 
-/// How a goal was reached.
+/// Describes the score of a solved challenge: the number of actions, and the par.
 pub fn describe_challenge_result(actions: usize, par: u16) -> String {
     t!("Done in {actions} (par {par}).", actions = count(actions), par)
 }

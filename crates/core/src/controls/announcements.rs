@@ -1,4 +1,4 @@
-//! When a screen reader is told something. `screen_reader` has the words.
+//! Decides when to make screen reader announcements. The wording is in `screen_reader`.
 
 use super::{Playback, PlayerHandle, describe_current_moment, describe_events_since};
 use crate::player::Side;
@@ -7,20 +7,21 @@ use crate::player::Side;
 const ANNOUNCEMENT_INTERVAL_SECONDS: f64 = 1.0;
 
 impl Playback {
-    /// Says something to screen readers now.
+    /// Announces `words` to screen readers immediately.
     pub fn announce_to_screen_reader(&mut self, words: String) {
         self.announcement = words;
         self.mark_announced();
     }
 
-    /// Nothing that has happened so far is said any more.
+    /// Marks everything that has happened so far as announced.
     fn mark_announced(&mut self) {
         self.announced =
             self.current_players.iter().map(|run| run.get().story_line_count_at_playhead()).collect();
         self.speech_age = 0.0;
     }
 
-    /// Says where a step has led: whoever sees the page sees the newest line change.
+    /// Announces the playhead's position after a step. Sighted users see the latest story line change
+    /// instead.
     pub(super) fn announce_position(&mut self) {
         let words = self.sides().map(|(side, run)| self.on_side(side, describe_current_moment(&run.get())));
         let words = words.collect::<Vec<_>>().join(" ");
@@ -31,7 +32,7 @@ impl Playback {
         Side::BOTH.into_iter().zip(&self.current_players)
     }
 
-    /// Says what has happened, at most once a second; whether that is something else than was said before.
+    /// Announces new events, at most once a second. Returns whether the announcement changed.
     pub(super) fn announce_news(&mut self) -> bool {
         if self.speech_age < ANNOUNCEMENT_INTERVAL_SECONDS {
             return false;

@@ -1,14 +1,15 @@
-//! Getting to a moment over several frames, when a run is slow to compute (`crates/core/src/player/slices.rs`).
+//! Seeking over several frames, for runs that are slow to compute (see `crates/core/src/player/slices.rs`).
 
 use super::{AdvanceOutcome, Notice, PANEL_REFRESH_SECONDS, Playback};
 
 impl Playback {
-    /// Whether a run is still on its way to the moment that was asked for.
+    /// Returns whether any run has yet to reach the requested instant.
     pub fn is_catching_up(&self) -> bool {
         self.current_players.iter().any(|run| run.get().is_catching_up())
     }
 
-    /// Catches up for the rest of the slice, and says on arrival what there is to say. `seconds` have passed since the last call.
+    /// Catches up for the rest of the slice, and shows any resulting notice on arrival. `seconds` is the time
+    /// since the last call.
     pub fn catch_up(&mut self, seconds: f64) -> AdvanceOutcome {
         for run in self.runs.player_handles() {
             let Some(arrival) = run.get_mut().catch_up() else { continue };

@@ -1,22 +1,22 @@
-//! *Why?*: showing the causes of an event one after another.
+//! The *Why?* feature, which shows the causes of an event one after another.
 
 use super::{AdvanceOutcome, Playback, Selection};
 use crate::player::Side;
 use std::rc::Rc;
 
-/// A cause is shown for so many seconds.
+/// How long each cause is shown.
 const SECONDS_PER_CAUSE: f64 = 1.1;
-/// Causes that *Why?* goes back, at most.
+/// The maximum number of causes that *Why?* replays.
 const CAUSES_MAX: usize = 7;
 
-/// A causal past that is being played.
+/// The state of an ongoing replay of an event's causes.
 pub(super) struct CauseReplay {
     side: Side,
-    /// Its events, causes first.
+    /// The events to show, with causes before their effects.
     chain: Vec<u64>,
-    /// How many have been shown.
+    /// The number of events shown so far.
     shown: usize,
-    /// Seconds until the next.
+    /// Seconds until the next event is shown.
     wait: f64,
 }
 
@@ -28,7 +28,7 @@ impl Playback {
         self.cause_replay = Some(CauseReplay { side, chain, shown: 0, wait: 0.0 });
     }
 
-    /// Shows the next cause when it is time.
+    /// Shows the next cause once it is due.
     pub(super) fn advance_cause_replay(&mut self, seconds: f64) -> AdvanceOutcome {
         let Some(why) = &mut self.cause_replay else { return AdvanceOutcome::Unchanged };
         why.wait -= seconds;

@@ -1,24 +1,24 @@
-//! What a run is compared with, and the two runs that this makes.
+//! The targets that a run can be compared with, and the URL of each comparison.
 
 use crate::labs::Settings;
 use crate::player::Player;
 use crate::scenario::pair::{counterpart, from_start};
 use crate::scenario::{ScenarioError, find_lab, route};
 
-/// What a run is compared with.
+/// The other side of a comparison with the current run.
 #[derive(Clone, Debug, PartialEq)]
 pub enum ComparisonTarget {
-    /// The same in the lab of this id, with these changes to its settings.
+    /// The same run in the lab with this id, with these settings changed.
     Lab(&'static str, Settings),
     /// Another branch of the same player.
     Branch(usize),
 }
 
 impl ComparisonTarget {
-    /// The address of the comparison of a player's run with this.
+    /// Returns the URL that compares the player's run with this target.
     ///
     /// # Errors
-    /// When the other run cannot be.
+    /// Fails if the other run can't be set up.
     pub fn comparison_url(&self, player: &Player) -> Result<String, ScenarioError> {
         let runs = match self {
             ComparisonTarget::Lab(lab, changes) => {

@@ -9,16 +9,16 @@ use netsplit_lesson_format::Role;
 use netsplit_sim::{CommandCall, CommandSpec, Input, parse_fixed_point};
 use netsplit_text::t;
 
-/// Why a line cannot be understood.
+/// An error from parsing a command line.
 #[derive(Debug, thiserror::Error)]
 pub enum ParseError {
-    /// It is no input.
+    /// The line isn't a valid input.
     #[error(transparent)]
     Input(#[from] ActionError),
     /// The lab has no such scenario.
     #[error(transparent)]
     Scene(#[from] RouteError),
-    /// Not a time.
+    /// The argument of `seek` isn't a valid time.
     #[error(
         "{}",
         t!("`{line}` needs a simulated time in milliseconds, for example `seek 1200`", line = .0)
@@ -36,15 +36,15 @@ pub enum ParseError {
     Name(String, String),
 }
 
-/// What a line comes to at an instant.
+/// The result of interpreting a command line at the current instant.
 pub enum EmbedCommandAction {
-    /// This is to be done. What cannot be understood is said.
+    /// Handle this message. A parse error becomes a message that displays the error.
     Do(Msg),
     /// No node has the named role yet, but one might soon.
     WaitFor(RoleNotHeld),
 }
 
-/// What a line comes to now.
+/// Interprets a command line against the player's current state.
 pub fn interpret_embed_command(line: &str, player: &Player) -> EmbedCommandAction {
     match parse_embed_command(line, player) {
         Ok(msg) => EmbedCommandAction::Do(msg),
@@ -55,10 +55,10 @@ pub fn interpret_embed_command(line: &str, player: &Player) -> EmbedCommandActio
     }
 }
 
-/// Reads a line: an input (`kill leader`), or a word of the transport (`play`, `seek 1200`, `start over`).
+/// Parses a line as an input (`kill leader`) or a playback command (`play`, `seek 1200`, `start over`).
 ///
 /// # Errors
-/// When it is neither.
+/// Fails if the line is neither.
 pub fn parse_embed_command(line: &str, player: &Player) -> Result<Msg, ParseError> {
     let line = line.trim();
     Ok(match line.split_once(' ').map_or((line, ""), |(word, rest)| (word, rest.trim())) {
@@ -77,7 +77,8 @@ pub fn parse_embed_command(line: &str, player: &Player) -> Result<Msg, ParseErro
     })
 }
 
-/// Reads an input. An author's own protocol would run with a misspelt argument or role, so those are caught here.
+/// Parses an input. An author's own protocol would silently accept a misspelt argument or role, so those are
+/// caught here.
 fn read_input(line: &str, player: &Player) -> Result<Input, ParseError> {
     let read = line::read(line, player);
     let Some(program) = player.lab().program() else { return Ok(read?) };
@@ -113,7 +114,7 @@ fn accepts(spec: &CommandSpec, call: &CommandCall) -> bool {
         && call.args.iter().all(|(key, _)| spec.arguments.iter().any(|known| known.name == key))
 }
 
-/// A command with its default arguments: `write key=x value=1`.
+/// Formats a command with its default arguments, such as `write key=x value=1`.
 fn usage(spec: &CommandSpec) -> String {
     let text = spec
         .arguments
@@ -122,14 +123,14 @@ fn usage(spec: &CommandSpec) -> String {
     format!("`{text}`")
 }
 
-/// Milliseconds as µs. What a script has computed may have more decimals than that.
+/// Parses milliseconds into µs. Extra decimals, which a value computed by a script can have, are dropped.
 fn micros(text: &str) -> Option<u64> {
     let text = text.trim_end_matches("ms").trim();
     let end = text.find('.').map_or(text.len(), |point| text.len().min(point + 4));
     parse_fixed_point(text.get(..end)?, 3)?.try_into().ok()
 }
 
-/// The lab's own name of a scene or challenge.
+/// Looks up a scene or challenge, and returns the lab's static copy of its id.
 fn scene(player: &Player, id: &str) -> Result<&'static str, RouteError> {
     let lab = player.lab();
     let challenge = lab.challenge(id).map(|challenge| challenge.id);

@@ -1,11 +1,11 @@
-//! The player behind a handle that says whether there is anything new to be drawn.
+//! A shared handle to the player that lets components detect when to redraw.
 
 use crate::player::Player;
 use std::cell::{Ref, RefCell, RefMut};
 use std::rc::Rc;
 
-/// The player, shared by whoever shows it. Two handles are equal when they showed the same moment when they were
-/// made, so that a component whose properties hold one renders again only when something has changed.
+/// A shared reference to a player. Two handles are equal if they were created at the same revision of the
+/// same player, so a component with a handle in its props re-renders only when something has changed.
 #[derive(Clone)]
 pub struct PlayerHandle {
     player: Rc<RefCell<Player>>,
@@ -19,41 +19,40 @@ impl PartialEq for PlayerHandle {
 }
 
 impl PlayerHandle {
-    /// A handle on a new player.
     pub fn new(player: Player) -> Self {
         let revision = player.change_counter();
         PlayerHandle { player: Rc::new(RefCell::new(player)), revision }
     }
 
-    /// A handle on a player that somebody else owns too.
+    /// Creates a handle to a player that is already shared.
     pub fn from_shared(player: Rc<RefCell<Player>>) -> Self {
         let revision = player.borrow().change_counter();
         PlayerHandle { player, revision }
     }
 
-    /// What the player's revision was when this handle was made.
+    /// Returns the player's revision at the time this handle was created.
     pub fn revision(&self) -> u64 {
         self.revision
     }
 
-    /// The same player, as it stands now.
+    /// Returns a handle to the same player, at its current revision.
     #[must_use]
     pub fn with_current_revision(&self) -> Self {
         PlayerHandle { player: self.player.clone(), revision: self.player.borrow().change_counter() }
     }
 
-    /// A handle that is equal to every other one of its kind on the same player, whatever that shows.
+    /// Returns a handle with a fixed revision, so that all such handles to one player compare equal.
     #[must_use]
     pub fn ignoring_revision(&self) -> Self {
         PlayerHandle { player: self.player.clone(), revision: 0 }
     }
 
-    /// Looks at the player.
+    /// Borrows the player.
     pub fn get(&self) -> Ref<'_, Player> {
         self.player.borrow()
     }
 
-    /// Changes the player.
+    /// Borrows the player mutably.
     pub fn get_mut(&self) -> RefMut<'_, Player> {
         self.player.borrow_mut()
     }

@@ -1,34 +1,35 @@
-//! What the page around an embedded lab is told.
+//! Events that an embedded lab sends to its host page.
 
 use super::notice::describe_violation;
 use crate::player::Player;
 use netsplit_sim::{StoryRecord, When};
 
-/// The most sentences that are told at once: of more, the newest.
+/// The maximum number of story lines reported in one batch. If there are more, the oldest are skipped.
 const LINES_MAX: usize = 100;
 
-/// Something that the page around an embedded lab is told.
+/// An event that an embedded lab sends to its host page.
 pub enum EmbedHostEvent<'a> {
-    /// Another instant is shown.
+    /// The playhead has moved.
     Time(&'a Player),
-    /// A sentence of the story, and the player.
+    /// The playhead has passed a story line.
     Story(&'a StoryRecord, &'a Player),
-    /// A property is violated: its name, and how.
+    /// A property was violated. Holds the property's id and a description of the violation.
     Violation(&'a str, &'a str),
-    /// Something could not be done: what, and what would help.
+    /// An operation failed. The text explains the problem and how to fix it.
     Error(&'a str),
 }
 
-/// What has been told already.
+/// Tracks what has already been reported to the host page.
 #[derive(Default)]
 pub struct EmbedHostReporter {
-    /// The instant.
+    /// The last instant reported.
     when: When,
-    /// How much of the story: an action at that instant adds a sentence to it.
+    /// The number of story lines reported. `when` isn't enough, because an action can add a line at the same
+    /// instant.
     lines: usize,
-    /// Whether time passed.
+    /// Whether the run was playing at the last report.
     running: bool,
-    /// What could not be done.
+    /// The last error reported.
     error: Option<String>,
 }
 
@@ -43,8 +44,8 @@ impl From<&Player> for EmbedHostReporter {
 }
 
 impl EmbedHostReporter {
-    /// Tells what has happened since it was last asked; `error` is what could not be done, if something couldn't. Each
-    /// sentence is told when time first passes it, and again after it was gone back beyond.
+    /// Emits events for everything that has happened since the last call, including `error`, if any. A story
+    /// line is emitted when the playhead first passes it, and again if it is replayed after a rewind.
     pub fn emit_new_events(
         &mut self,
         player: &Player,

@@ -5,21 +5,19 @@ use crate::player::{Player, StepSize};
 use netsplit_sim::{CommandCall, Health, Input, NodeId};
 use netsplit_text::t;
 
-/// A key press, without the browser.
+/// A key press, independent of the browser's event types.
 pub struct KeyPress<'a> {
-    /// The key's value: `ArrowLeft`, `k`.
+    /// The key's value, such as `ArrowLeft` or `k`.
     pub key: &'a str,
-    /// The key's position: `Digit1`.
+    /// The physical key, such as `Digit1`.
     pub code: &'a str,
-    /// Alt.
     pub alt: bool,
-    /// Shift.
     pub shift: bool,
     /// Ctrl, or Cmd on a Mac.
     pub control: bool,
 }
 
-/// What a key asks for, given what is selected.
+/// Maps a key press to a message, given the current selection.
 pub fn msg_for_key(press: &KeyPress, player: &PlayerHandle, selection: Option<Selection>) -> Option<Msg> {
     if press.control {
         return (press.key.eq_ignore_ascii_case("z") && !press.shift).then_some(Msg::Undo);
@@ -93,7 +91,8 @@ fn letter(key: &str, player: &PlayerHandle, selection: Option<Selection>) -> Opt
     })
 }
 
-/// Delivers the selected message, or the one that has waited longest, where messages wait for that.
+/// In labs where messages are delivered by hand, delivers the selected message, or else the one that has
+/// waited longest.
 fn deliver(player: &Player, selection: Option<Selection>) -> Option<Msg> {
     let waiting = player
         .messages_in_flight(0)

@@ -40,7 +40,7 @@ use std::rc::Rc;
 
 /// Seconds between two refreshes of the panels during playback.
 const PANEL_REFRESH_SECONDS: f64 = 0.1;
-/// The address is written once in so many seconds while time passes: browsers limit how often it may be.
+/// Seconds between URL updates during playback. Browsers rate-limit these updates.
 const URL_UPDATE_SECONDS: f64 = 2.0;
 /// After this many events the URL is updated less often, because it includes a hash of the growing state.
 const URL_SLOWDOWN_EVENTS: u64 = 200_000;
@@ -48,19 +48,20 @@ const URL_SLOWDOWN_EVENTS: u64 = 200_000;
 /// What needs redrawing after time has advanced.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AdvanceOutcome {
-    /// Nothing: what was drawn still holds.
+    /// Nothing needs redrawing.
     Unchanged,
-    /// Something is to be drawn.
+    /// Time has passed, so the parts that update on every frame need redrawing.
     TimePassed,
-    /// The slower parts keep up too.
+    /// The throttled panels need redrawing too.
     PanelsDue,
-    /// More has changed than time alone does: whoever shows it is to [refresh](Playback::refresh_after_change) it.
+    /// More than the time has changed, so the caller must [refresh](Playback::refresh_after_change) the
+    /// playback.
     Jumped,
-    /// It has met this and paused: whoever shows it is to refresh it.
+    /// Playback paused for this reason, and the caller must refresh it.
     Stopped(StopReason),
 }
 
-/// How a goal stands: when it was reached and in how many actions, or whether it was missed.
+/// When the goal was reached and in how many actions, and whether it was missed.
 type GoalStatus = (Option<(When, usize)>, bool);
 
 fn goal_status(player: &Player) -> GoalStatus {
@@ -70,42 +71,42 @@ fn goal_status(player: &Player) -> GoalStatus {
 /// One run, or two in step, with the user's selection, tool and notices.
 pub struct Playback {
     runs: Box<dyn RunController>,
-    /// The players as they stand now.
+    /// Handles to the players at their current revisions.
     current_players: Vec<PlayerHandle>,
-    /// The players as the slower parts last saw them: while time passes they keep up ten times a second.
+    /// Handles to the players as of the last panel refresh, which happens ten times a second during playback.
     throttled: Vec<PlayerHandle>,
-    /// The time at which they saw them, µs.
+    /// The simulated time of the last panel refresh, in µs.
     throttled_at: Micros,
     throttled_age: f64,
     address_age: f64,
     /// The side on which something was last selected.
     pub side: Side,
-    /// What is selected there.
+    /// The current selection on `side`.
     pub selection: Option<Selection>,
-    /// The tool in hand.
+    /// The active tool.
     pub tool: Tool,
     /// The notice in the banner, if any.
     pub notice: Option<Notice>,
-    /// Whether the caption was put away.
+    /// Whether the user has dismissed the caption.
     pub is_caption_hidden: bool,
     highlight: Rc<SortedSet<u64>>,
     cause_replay: Option<CauseReplay>,
-    /// How the goal stood when it was last looked at.
+    /// The goal's status at the last check.
     goal: GoalStatus,
     announcement: String,
-    /// How much of each story has been said.
+    /// The number of story lines already announced, for each side.
     announced: Vec<usize>,
     speech_age: f64,
     /// Whether the run is catching up after an edit, so that a violation has yet to be shown.
     is_replaying_edit: bool,
-    /// The instant at which it was opened.
+    /// The instant at which the run was opened.
     opened_at: When,
-    /// How much simulated time passes before it is shown from there again, if it ever is.
+    /// If set, playback loops back to `opened_at` after this much simulated time.
     pub loop_after_us: Option<Micros>,
 }
 
 impl Playback {
-    /// What is played, as it stands.
+    /// Creates a playback of `runs` in their current state.
     pub fn new(runs: Box<dyn RunController>) -> Self {
         let now = runs.player_handles();
         let first = now[0].clone();
@@ -136,15 +137,15 @@ impl Playback {
         }
     }
 
-    /// A run alone.
+    /// Creates a playback of a single run.
     pub fn from_player(player: Player) -> Self {
         Playback::new(Box::new(SingleRun::new(player)))
     }
 
-    /// The run of an address, as its reader finds it: it plays, unless the address is that of a moment.
+    /// Opens the scenario from a URL. The run starts playing, unless the URL links to a specific moment.
     ///
     /// # Errors
-    /// When the scenario does not fit its lab.
+    /// Fails if the scenario is invalid for its lab.
     pub fn open(scenario: &Scenario) -> Result<Self, ScenarioError> {
         let mut scenario = scenario.clone();
         if scenario.shown == When::default() {
@@ -153,7 +154,8 @@ impl Playback {
         }
         let (mut player, faithful) = Player::from_scenario(&scenario)?;
         let fell_short = Notice::fell_short(&player, scenario.shown.at);
-        // A link doesn't say who changed the network. In the playground, it's usually a failure that a student has reloaded.
+        // A link doesn't record who changed the network. In the playground, such a link is usually a failing
+        // schedule that a student has reloaded.
         if player.lab().program().is_some() {
             player.mark_as_injected(&scenario.inputs);
         }
@@ -164,37 +166,38 @@ impl Playback {
         Ok(playback)
     }
 
-    /// The player of a run alone, or of the left one.
+    /// Returns the only player, or the left player of a pair.
     pub fn player(&self) -> Ref<'_, Player> {
         self.current_players[0].get()
     }
 
-    /// The same, to be changed; call [`Playback::refresh_after_change`] afterwards.
+    /// Mutably borrows the only (or left) player. Call [`Playback::refresh_after_change`] afterwards.
     pub fn player_mut(&self) -> RefMut<'_, Player> {
         self.current_players[0].get_mut()
     }
 
-    /// A side as it stands now.
+    /// Returns the up-to-date handle to a side's player.
     pub fn current_player(&self, side: Side) -> &PlayerHandle {
         &self.current_players[self.place(side)]
     }
 
-    /// A side as the slower parts see it.
+    /// Returns the handle to a side's player as of the last panel refresh.
     pub fn player_at_last_panel_refresh(&self, side: Side) -> &PlayerHandle {
         &self.throttled[self.place(side)]
     }
 
-    /// All sides as what changes slowly beside the time shows them: while time stands still, as they stand now.
+    /// Returns the player handles for the controls: throttled during playback, and up to date while paused.
     pub fn players_for_controls(&self) -> &[PlayerHandle] {
         if self.is_playing() { &self.throttled } else { &self.current_players }
     }
 
-    /// A number that changes with what the slower parts see.
+    /// Returns a combined revision number of the players, as of the last panel refresh.
     pub fn revision_at_last_panel_refresh(&self) -> u64 {
         self.throttled.iter().fold(0, |sum, run| sum.wrapping_add(run.revision()))
     }
 
-    /// The time at which the slower parts saw them, µs: it passes without events, too.
+    /// Returns the simulated time of the last panel refresh, in µs. It advances even when there are no
+    /// events.
     pub fn time_at_last_panel_refresh(&self) -> Micros {
         self.throttled_at
     }
@@ -203,17 +206,16 @@ impl Playback {
         (side as usize).min(self.current_players.len() - 1)
     }
 
-    /// The time shown with its fraction, µs.
+    /// Returns the playhead's time in fractional µs.
     pub fn playhead_time_us(&self) -> f64 {
         self.player().playhead_time_us()
     }
 
-    /// Whether time passes.
     pub fn is_playing(&self) -> bool {
         self.player().is_playing()
     }
 
-    /// Lets time pass, or stops it.
+    /// Starts or pauses playback.
     pub fn set_playing(&mut self, running: bool) {
         self.cause_replay = None;
         self.for_each_player(|player| player.set_playing(running));
@@ -223,27 +225,26 @@ impl Playback {
         self.current_players.iter().for_each(|run| act(&mut run.get_mut()));
     }
 
-    /// Whether causes are being played.
     pub fn is_replaying_causes(&self) -> bool {
         self.cause_replay.is_some()
     }
 
-    /// The events that are lit up: the causes that were asked for last.
+    /// Returns the highlighted events, which are the causes from the latest *Why?* request.
     pub fn highlighted_events(&self) -> &Rc<SortedSet<u64>> {
         &self.highlight
     }
 
-    /// What a screen reader is told.
+    /// Returns the current screen reader announcement.
     pub fn screen_reader_text(&self) -> &str {
         &self.announcement
     }
 
-    /// Where what is shown can be opened again.
+    /// Returns the URL fragment that reopens the current view.
     pub fn url_fragment(&self) -> String {
         self.runs.url_fragment()
     }
 
-    /// Whether the address is to be written now; it counts as written then.
+    /// Returns whether the URL is due for an update, and restarts the timer if so.
     pub fn take_url_update_due(&mut self) -> bool {
         let times = 1 + self.player().current_instant().events / URL_SLOWDOWN_EVENTS;
         let due = self.address_age >= URL_UPDATE_SECONDS * times as f64;
@@ -253,7 +254,8 @@ impl Playback {
         due
     }
 
-    /// Lets seconds of real time pass. `clock` tells the time in ms: a tick may take only so much of it.
+    /// Advances playback by `seconds` of real time. `clock` returns the time in ms, and is used to limit how
+    /// long a tick takes.
     pub fn advance_by_real_seconds(&mut self, seconds: f64, clock: fn() -> f64) -> AdvanceOutcome {
         self.speech_age += seconds;
         if self.cause_replay.is_some() {
@@ -293,13 +295,13 @@ impl Playback {
         }
     }
 
-    /// The slower parts see the players as the quicker ones do.
+    /// Brings the throttled panels' player handles up to date.
     fn update_throttled(&mut self) {
         self.throttled.clone_from(&self.current_players);
         (self.throttled_at, self.throttled_age) = (self.player().current_instant().at, 0.0);
     }
 
-    /// Says what a side has met.
+    /// Shows a notice that explains why a side has stopped.
     fn report_stop(&mut self, met: StopReason, side: Side) {
         match met {
             StopReason::NotStopped | StopReason::Goal | StopReason::WaitEnded => {}
@@ -319,14 +321,14 @@ impl Playback {
         }
     }
 
-    /// Says that time no longer passes, where that is so.
+    /// Shows a notice if any run is stuck.
     fn say_stuck(&mut self) {
         if let Some(notice) = self.current_players.iter().find_map(|run| Notice::for_stuck_run(&run.get())) {
             self.notice = Some(notice);
         }
     }
 
-    /// A sentence about a side, which is named where there are two.
+    /// Prefixes a sentence with the side's name if there are two sides.
     fn on_side(&self, side: Side, sentence: String) -> String {
         if self.current_players.len() == 1 {
             sentence
@@ -335,8 +337,8 @@ impl Playback {
         }
     }
 
-    /// Shows the run from its beginning when it has been shown for as long as it should; whether it did. What people
-    /// have done is theirs to watch.
+    /// Rewinds to the opening instant once the loop length has elapsed, and returns whether it did. A run in
+    /// which the user has acted never loops.
     fn repeat_if_due(&self) -> bool {
         let Some(length) = self.loop_after_us else { return false };
         let mut player = self.player_mut();
@@ -348,7 +350,8 @@ impl Playback {
         true
     }
 
-    /// Everything sees the runs as they stand now; whether the goal has just been reached.
+    /// Brings the handles, notices and announcements up to date with the runs. Returns whether the goal has
+    /// just been reached.
     pub fn refresh_after_change(&mut self) -> bool {
         let reached = self.update_goal();
         self.drop_past_cue();
@@ -359,7 +362,7 @@ impl Playback {
         reached
     }
 
-    /// Takes away what was said of a pause once that is over.
+    /// Clears the notice about a scripted pause once that pause is over.
     fn drop_past_cue(&mut self) {
         let is_past = match self.notice {
             Some(Notice::SceneEnd) => self.is_playing() || self.player().cue_here().is_none(),
@@ -369,7 +372,7 @@ impl Playback {
         self.notice.take_if(|_| is_past);
     }
 
-    /// Sees whether the goal has been reached or missed, or is no longer; whether it has just been reached.
+    /// Updates the goal's status and its notice. Returns whether the goal has just been reached.
     fn update_goal(&mut self) -> bool {
         let now = goal_status(&self.player());
         if now == self.goal {
@@ -390,7 +393,7 @@ impl Playback {
         reached
     }
 
-    /// Does what is asked for on a side. What does not concern the runs is given back.
+    /// Handles a message for one side. Returns the message if it doesn't concern the runs.
     pub fn handle_msg(&mut self, side: Side, asked: Msg) -> Option<Msg> {
         self.cause_replay = None;
         match asked {
@@ -459,7 +462,7 @@ impl Playback {
     }
 
     fn act(&mut self, side: Side, inputs: &[Input]) {
-        // The events that were lit up might not happen any more.
+        // The highlighted events might no longer happen.
         self.highlight = Rc::default();
         for input in inputs {
             match self.runs.act(side, input) {
@@ -475,13 +478,13 @@ impl Playback {
         self.say_stuck();
         self.speech_age = f64::INFINITY;
         if !self.is_playing() && matches!(inputs, [Input::Deliver(_)]) {
-            // What is delivered at once arrives at once, although time stands still.
+            // A message delivered by hand should arrive immediately, even while playback is paused.
             let at = self.player().current_instant().at;
             self.runs.seek_time(at);
         }
     }
 
-    /// Another run has begun, or could not.
+    /// Starts playing a new run, or shows why it couldn't be created.
     fn on_run_started(&mut self, begun: Result<(), String>) {
         self.clear_selection();
         match begun {
@@ -490,16 +493,17 @@ impl Playback {
         }
     }
 
-    /// Forgets what was said and selected: another run is shown.
+    /// Resets the selection, highlight and notice when switching to another run.
     fn clear_selection(&mut self) {
         (self.selection, self.highlight, self.notice, self.cause_replay) = (None, Rc::default(), None, None);
         self.is_caption_hidden = false;
     }
 
-    /// Plays a recorded run beside the one shown, under a name, from `earliest` or shortly before its end.
+    /// Plays a recorded run as a new branch called `name`, starting shortly before its end but not before
+    /// `earliest`.
     ///
     /// # Errors
-    /// When it does not fit its lab.
+    /// Fails if the scenario is invalid for its lab.
     pub fn play_scenario_as_new_branch(
         &mut self,
         run: &Scenario,

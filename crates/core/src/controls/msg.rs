@@ -1,27 +1,26 @@
-//! What is selected, and what can be asked for.
+//! The user's selection, and the messages that the UI sends to playback.
 
 use super::ComparisonTarget;
 use super::search::SearchCardAction;
 use crate::player::{SpeedMode, StepSize};
 use netsplit_sim::{CommandIssuer, CommandSpec, CutId, Input, Micros, NodeId, Sim, When};
 
-/// The one selection, shown by all panels.
+/// The selected item, shared by all panels.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Selection {
-    /// A node.
     Node(NodeId),
     /// A message, by its number in the trace.
     Message(u64),
     /// An event, counted from 1.
     Event(u64),
-    /// A cut.
+    /// A network cut.
     Cut(CutId),
-    /// Two events that are compared, counted from 1.
+    /// Two events being compared, numbered from 1.
     Pair(u64, u64),
 }
 
 impl Selection {
-    /// A number of its own for each selection.
+    /// Encodes a selection as a distinct number, for use as a memoisation key.
     pub fn to_memo_key(selection: Option<Self>) -> u64 {
         match selection {
             None => 0,
@@ -37,7 +36,7 @@ impl Selection {
 /// What a click or drag on the stage does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tool {
-    /// Selects.
+    /// Selects the clicked item.
     Select,
     /// Kills or restarts a node.
     Kill,
@@ -47,120 +46,122 @@ pub enum Tool {
     Links,
 }
 
-/// A dialog.
+/// The dialogs that the page can open.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Dialog {
     /// Assign nodes to groups and cut between them.
     Split,
-    /// Fill in a command's arguments; at a node, unless a client chooses.
+    /// Enter the arguments of a command. Holds the target node, unless a client chooses it.
     Command(&'static str, Option<NodeId>),
-    /// A node's clock.
+    /// Adjust a node's clock.
     Skew(NodeId),
-    /// Runs of the lab by the thousand, measured.
+    /// Measure thousands of runs of the lab.
     Experiments,
-    /// What to compare the run with.
+    /// Choose what to compare the run with.
     Compare,
-    /// The link of the moment.
+    /// Share a link to the current moment.
     Share,
-    /// The moment as a picture, the run as a log.
+    /// Export the current moment as a picture, or the run as a log.
     Export,
-    /// What to copy to have this lab in a page of one's own.
+    /// Copy the code that embeds this lab in another page.
     Embed,
     /// Keyboard help.
     Help,
 }
 
-/// What a reader asks of a lesson.
+/// An action that the reader can take in a lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LessonAction {
-    /// The one button: go on, show it, skip ahead.
+    /// The lesson's main button, which continues, demonstrates or skips ahead, depending on the step.
     Continue,
-    /// The same by a clicker, which has no other button: where the run is elsewhere, back to the lesson.
+    /// Continue with a presentation clicker. A clicker has no other button, so this also returns to the
+    /// lesson if the run has left the script.
     ContinueByClicker,
-    /// The step before.
+    /// Go back one step.
     Back,
-    /// The first step.
+    /// Go to the first step.
     Start,
-    /// The choice of this number, from 0, is my answer.
+    /// Pick the answer with this zero-based index.
     Choose(usize),
-    /// Take me back to where the lesson left off.
+    /// Return to where the lesson left off.
     ReturnToLesson,
-    /// Go on from where I am.
+    /// Continue the lesson from the run's current state.
     ContinueFromHere,
-    /// Show me all controls, or only what the lesson needs.
+    /// Switch between all controls and only those that the lesson needs.
     ToggleControls,
 }
 
-/// What a part of the page asks for.
+/// A request from a part of the page.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Msg {
-    /// Let time pass or stop it.
+    /// Play or pause.
     SetRunning(bool),
     /// Play when paused, pause when playing.
     TogglePlay,
     /// Show an instant and pause.
     Seek(When),
-    /// Show the end of a time and pause; what the scrubber asks for.
+    /// Seek to just after all events at this time, and pause. Sent by the scrubber.
     SeekTime(Micros),
-    /// Back to the edge.
+    /// Seek to the end of the recording.
     SeekToEnd,
     /// Step forward.
     Forward(StepSize),
     /// Step back.
     Back(StepSize),
-    /// Change the pace.
+    /// Change the playback speed.
     Pace(SpeedMode),
-    /// Do something to the run.
+    /// Apply an input to the run.
     Act(Input),
-    /// Several things at once, in this order.
+    /// Apply several inputs in order.
     ActAll(Vec<Input>),
-    /// Take back the last action.
+    /// Undo the last action.
     Undo,
-    /// The same run from its start, with the settings that it had there.
+    /// Restart the same run with its initial settings.
     StartOver,
-    /// The settings in force with the next seed.
+    /// Start a new run with the current settings and the next seed.
     NewRun,
-    /// The settings in force with this seed.
+    /// Start a new run with the current settings and this seed.
     RestartWithSeed(u64),
-    /// A scene of the lab, from its start.
+    /// Start one of the lab's scenes.
     Scene(&'static str),
-    /// A parameter that restarts the run (the page turns live ones into [`Msg::Act`]): name and stored value.
+    /// Restart the run with a parameter changed, given by its name and stored value. For live parameters, the
+    /// page sends [`Msg::Act`] instead.
     RestartWithSetting(&'static str, i64),
     /// Show another branch.
     Branch(usize),
-    /// Compare the run with something.
+    /// Compare the run with another run.
     Compare(ComparisonTarget),
-    /// Select something, or nothing.
+    /// Set or clear the selection.
     Select(Option<Selection>),
-    /// Take another tool.
+    /// Switch to another tool.
     Tool(Tool),
     /// Open or close a dialog.
     Dialog(Option<Dialog>),
     /// Show this panel.
     Tab(usize),
-    /// Open or close the settings, where they are a drawer.
+    /// Open or close the settings drawer, in layouts that have one.
     ToggleSettings,
     /// The player's run has been replayed with edited code.
     CodeChanged,
-    /// Something about the search for a violation.
+    /// An action on the card that searches for a violation.
     Search(SearchCardAction),
-    /// Something about the lesson.
+    /// An action in the lesson.
     Lesson(LessonAction),
-    /// Light up the causal past of an event and play it, cause by cause.
+    /// Highlight the causal past of an event and replay it, cause by cause.
     ReplayCauses(u64),
-    /// Presenter mode on or off.
+    /// Toggle presenter mode.
     Present,
-    /// Black screen on or off, in presenter mode.
+    /// Toggle the black screen in presenter mode.
     Blackout,
-    /// The spotlight on a node, or away from it, in presenter mode.
+    /// Toggle the spotlight on a node in presenter mode.
     Spotlight(NodeId),
-    /// A window for whoever presents, with notes and controls.
+    /// Open the speaker's window, which has notes and controls.
     Notes,
-    /// Say something to the reader: an error that concerns what they just did.
+    /// Show an error about the reader's last action.
     ShowError(String),
 }
 
-/// The command that a lab is mostly worked with: what clients ask for, or else what is given by dragging.
+/// Returns the lab's main command: the first that clients issue, or else the one bound to dragging.
 pub fn primary_protocol_command(world: &dyn Sim) -> Option<&'static CommandSpec> {
     let (commands, drag) = (world.commands(), world.command_gestures().drag);
     let dragged = || commands.iter().find(|command| Some(command.name) == drag);

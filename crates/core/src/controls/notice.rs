@@ -1,4 +1,4 @@
-//! What is said at once beside a run.
+//! Notices shown in the banner over a run.
 
 use super::achievement;
 use crate::player::Player;
@@ -6,54 +6,54 @@ use netsplit_kit::lab::{Aim, Challenge};
 use netsplit_sim::{Micros, Violation};
 use netsplit_text::{clock, msg, t, tr};
 
-/// What is said of a run that is as long as can be.
+/// The notice for a run that has reached the maximum length.
 pub const RECORDING_FULL: &str = msg!(
     "This run ends here: it has 50 million events, and rewinding a longer run would take too long. Start a \
      new run."
 );
-/// What is said when a step finds nothing to stop at.
+/// The notice shown when stepping forward finds nothing to stop at.
 pub const NO_NEXT_STEP: &str =
     msg!("Nothing is due to happen soon, so there's no next step. Press Play, or do something yourself.");
 
 /// A message for the banner over the stage.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Notice {
-    /// Something that could not be done, and what would help.
+    /// An error message that explains what failed and how to fix it.
     Error(String),
     /// A property was violated by this event.
     Violation {
-        /// Which.
+        /// The name of the violated property.
         property: &'static str,
-        /// Which, and how.
+        /// A sentence that names the property and explains the violation.
         text: String,
-        /// The event.
+        /// The number of the event that violated the property.
         event: u64,
     },
-    /// Acting in the past made a second future; the first is this branch.
+    /// Acting in the past created a new branch. Holds the index of the original branch.
     Branched(usize),
-    /// What an action has come to on two sides.
+    /// The effect of an action on the two sides of a comparison.
     ActionEffect(String),
-    /// The goal is reached.
+    /// The goal has been reached.
     GoalReached {
-        /// `Done in 6 (par 5).`
+        /// The score, such as `Done in 6 actions (par 5).`
         text: String,
-        /// The event that did it.
+        /// The number of the event that reached the goal.
         event: u64,
         /// The challenge that comes next, if any.
         next: Option<&'static str>,
     },
-    /// The run has gone on, and the goal was not met: what is missing.
+    /// The run went on without reaching the goal. The text explains what is missing.
     GoalMissed(String),
     /// The scene is over; the run can go on.
     SceneEnd,
-    /// A challenge waits for its reader.
+    /// A challenge is waiting for the reader to act.
     ReadersTurn,
     /// The link was recorded by another version.
     OtherVersion,
 }
 
 impl Notice {
-    /// Why the instant shown is before the time that was asked for, if it is.
+    /// Returns a notice that explains why the run stopped short of the requested time, if it did.
     pub fn fell_short(player: &Player, asked: Micros) -> Option<Notice> {
         let at = player.current_instant().at;
         let too_far = || {
@@ -67,12 +67,12 @@ impl Notice {
         Notice::for_stuck_run(player).or_else(|| (at < asked && !player.is_catching_up()).then(too_far))
     }
 
-    /// That time no longer passes at the instant shown, where that is so.
+    /// Returns a notice if the run is stuck at the instant shown.
     pub fn for_stuck_run(player: &Player) -> Option<Notice> {
         player.world().stuck_explanation().map(Notice::Error)
     }
 
-    /// What to say of a goal that has been reached by the instant shown.
+    /// Returns the notice for a goal that has been reached by the instant shown.
     pub fn for_reached_goal(player: &Player) -> Option<Notice> {
         let goal = player.current_branch().setup.goal.as_ref()?;
         let (when, actions) = player.goal_progress()?.reached?;
@@ -83,7 +83,7 @@ impl Notice {
         })
     }
 
-    /// The notice for a goal that has been missed by the instant shown.
+    /// Returns the notice for a goal that has been missed by the instant shown.
     pub fn for_missed_goal(player: &Player) -> Option<Notice> {
         let goal = player
             .current_branch()
@@ -108,9 +108,9 @@ impl Notice {
         }))
     }
 
-    /// The newest violation of a run.
+    /// Returns the notice for the run's most recent violation.
     pub fn for_latest_violation(player: &Player) -> Option<Notice> {
-        // A mistake in a program counts as a violation, but is better shown as the error that it is.
+        // An error in a user's program counts as a violation, but is clearer when shown as an error.
         if player.world().halt_reason().is_some() {
             return Notice::for_stuck_run(player);
         }
@@ -133,17 +133,17 @@ impl Notice {
         })
     }
 
-    /// Whether something is wrong.
+    /// Returns whether this notice reports an error or a violation.
     pub fn is_error(&self) -> bool {
         matches!(self, Notice::Error(_) | Notice::Violation { .. })
     }
 
-    /// Whether it says how a goal has turned out.
+    /// Returns whether this notice reports that a goal was reached or missed.
     pub fn is_result(&self) -> bool {
         matches!(self, Notice::GoalReached { .. } | Notice::GoalMissed(_))
     }
 
-    /// Whether it only tells something, and nothing is lost when it goes.
+    /// Returns whether this notice is only informational, so that it can safely disappear.
     pub fn is_transient(&self) -> bool {
         matches!(
             self,
@@ -151,7 +151,6 @@ impl Notice {
         )
     }
 
-    /// Its words.
     pub fn text(&self) -> &str {
         match self {
             Notice::Error(text)
@@ -172,28 +171,28 @@ impl Notice {
     }
 }
 
-/// That a property is violated, and how.
+/// Returns a sentence that names the violated property and explains the violation.
 pub fn describe_violation(property: &str, how: &Violation, player: &Player) -> String {
     let property = player.lab().property_in_sentence(property);
     t!("{property} is violated: {how}", property, how = how.line.plain_text(player.node_names()))
 }
 
-/// The challenge that the run began as, while it still has its goal.
+/// Returns the challenge that the run started from, as long as the run still has its goal.
 pub fn current_challenge(player: &Player) -> Option<&'static Challenge> {
     let setup = &player.current_branch().setup;
     setup.goal.as_ref()?;
     setup.lab.challenge(setup.scene?)
 }
 
-/// The challenge after the one that the run began as.
+/// Returns the id of the challenge that follows the current one.
 fn next(player: &Player) -> Option<&'static str> {
     let id = current_challenge(player)?.id;
     let mut after = player.lab().about.challenges.iter().skip_while(|challenge| challenge.id != id);
     after.nth(1).map(|challenge| challenge.id)
 }
 
-/// The words beside the run: its own, else those of the challenge it began as. Ours are said in the reader's language; somebody's own stay
-/// as they were written.
+/// Returns the run's caption, falling back to that of its challenge. Built-in captions are translated, while
+/// user-written captions are left unchanged.
 pub fn caption_of_run(player: &Player) -> String {
     let own = player.current_branch().setup.caption.clone();
     if own.is_empty() {

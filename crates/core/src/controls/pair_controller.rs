@@ -1,4 +1,4 @@
-//! Two runs in step under one hand.
+//! Controls two runs in lockstep.
 
 use super::{Msg, Notice, PlayerHandle, RunController};
 use crate::player::{ActOutcome, InputOutcome, PlayerPair, Side, StepSize, StopReason};
@@ -65,7 +65,8 @@ impl RunController for PlayerPair {
     }
 }
 
-/// What there is to say of an action, if anything: a second future, a side on which it was not done or changed nothing.
+/// Describes anything notable about an action: that it created new branches, or that it failed or had no
+/// effect on one side.
 fn describe_outcomes(branched: bool, effects: &[InputOutcome; 2]) -> Option<String> {
     let mut words: Vec<String> = Vec::new();
     if branched {

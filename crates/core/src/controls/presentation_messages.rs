@@ -1,14 +1,16 @@
-//! What the two windows of a talk tell each other: plain data, and nothing that is not one of these.
+//! The messages exchanged between the audience's window and the speaker's window. They are plain data, and
+//! anything else is ignored.
 
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-/// What the messages begin with. Raised when they change: two windows may show two versions of the page.
+/// The first byte of every message. Bump it when the format changes, because the two windows might run
+/// different versions of the page.
 const VERSION: u8 = 2;
 
-/// A kind of message.
+/// A message that one presentation window sends to the other.
 pub trait WindowMessage: Serialize + DeserializeOwned {
-    /// Who says it: a window does not hear its own side.
+    /// Identifies the sender, so that a window ignores messages from its own side.
     const BY: u8;
 }
 
@@ -20,34 +22,35 @@ impl WindowMessage for MessageFromSpeakerWindow {
     const BY: u8 = 1;
 }
 
-/// What the audience's window tells the speaker's.
+/// A message from the audience's window to the speaker's.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum MessageFromAudienceWindow {
-    /// How it stands.
+    /// The current state of the presentation.
     Status(Box<PresentationStatus>),
-    /// It is gone: closed, or at another page.
+    /// The audience's window has closed or navigated away.
     Gone,
 }
 
-/// What the speaker's window tells the audience's.
+/// A message from the speaker's window to the audience's.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum MessageFromSpeakerWindow {
-    /// It is there and wants to know how things stand.
+    /// The speaker's window has opened and requests the current status.
     Hello,
-    /// Something is to be done.
+    /// Asks the audience's window to perform an action.
     Do(SpeakerAction),
-    /// It is closed.
+    /// The speaker's window has closed.
     Gone,
 }
 
-/// What can be done from the speaker's window. Nodes are numbers: they are looked for before anything is done.
+/// An action triggered from the speaker's window. Nodes are raw indices, which the receiver validates before
+/// acting.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum SpeakerAction {
-    /// What a clicker's forward key does: on in the lesson, or the next milestone.
+    /// Advance the lesson, or go to the next milestone, like a clicker's forward key.
     Continue,
-    /// The same back.
+    /// Go back in the lesson, or to the previous milestone.
     Back,
-    /// Back to where the lesson was left.
+    /// Return to where the lesson left off.
     ReturnToLesson,
     /// Play or pause.
     Toggle,
@@ -57,7 +60,7 @@ pub enum SpeakerAction {
     PreviousMilestone,
     /// Black the screen out, or show it again.
     Black,
-    /// Put the spotlight on a node, or take it away from it.
+    /// Toggle the spotlight on a node.
     Spotlight(u16),
     /// Kill a node, or restart it.
     KillOrRestart(u16),
@@ -67,18 +70,18 @@ pub enum SpeakerAction {
     Heal,
 }
 
-/// What the audience sees, in words, and what the speaker should say.
+/// A text summary of the audience's screen, with notes for the speaker.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct PresentationStatus {
-    /// The title over it.
+    /// The title on the audience's screen.
     pub title: String,
-    /// What to watch, if anybody has said it.
+    /// A description of what to watch for, or empty if there is none.
     pub about: String,
-    /// The lesson, if one is given.
+    /// The lesson in progress, if any.
     pub lesson: Option<LessonStatus>,
-    /// The time shown, µs.
+    /// The time shown, in µs.
     pub at: u64,
-    /// Whether time passes.
+    /// Whether the run is playing.
     pub running: bool,
     /// Whether the screen is black.
     pub black: bool,
@@ -86,73 +89,72 @@ pub struct PresentationStatus {
     pub spot: Option<u16>,
     /// The newest line of the story.
     pub newest: Option<String>,
-    /// The nodes, the first few dozen of them.
+    /// The first few dozen nodes.
     pub nodes: Vec<NodeStatus>,
-    /// How many more there are.
+    /// The number of nodes left out of `nodes`.
     pub more: u32,
-    /// Whether anything is cut.
+    /// Whether the network has any cuts.
     pub cut: bool,
 }
 
-/// A node as it stands.
+/// The current state of a node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NodeStatus {
-    /// Its number.
+    /// The node's index.
     pub node: u16,
-    /// What people call it.
+    /// The node's display name.
     pub name: String,
-    /// It in words: `n3, leader, term 4, up`.
+    /// A description of the node, such as `n3, leader, term 4, up`.
     pub spoken: String,
-    /// Whether it is crashed.
     pub crashed: bool,
 }
 
-/// A lesson as it stands.
+/// The current state of a lesson.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LessonStatus {
-    /// The number of the step, from 1.
+    /// The number of the current step, starting at 1.
     pub step: u32,
-    /// How many there are.
+    /// The total number of steps.
     pub steps: u32,
-    /// The heading over it.
+    /// The current step's heading.
     pub heading: String,
-    /// What it has said so far, before its question if it asks one.
+    /// The step's text shown so far, up to its question if it has one.
     pub said: Vec<String>,
-    /// The question, once it was asked.
+    /// The step's question, once it has been asked.
     pub question: Option<String>,
-    /// Its answers.
+    /// The possible answers to the question.
     pub answers: Vec<QuizAnswerOption>,
-    /// What it has said after its question.
+    /// The step's text shown after the question.
     pub then: Vec<String>,
-    /// The author's notes for whoever teaches.
+    /// The author's notes for the teacher.
     pub notes: Vec<String>,
-    /// The heading of the next step and what it begins with.
+    /// The heading and opening text of the next step.
     pub next: Option<(String, String)>,
-    /// What the one button says.
+    /// The label of the lesson's main button.
     pub button: String,
-    /// Whether the audience's window is elsewhere than the lesson.
+    /// Whether the run in the audience's window has left the lesson's script.
     pub off_script: bool,
 }
 
-/// An answer to choose from.
+/// One option of a multiple-choice question.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct QuizAnswerOption {
-    /// Whether it is right.
+    /// Whether this answer is correct.
     pub right: bool,
-    /// The answer.
     pub text: String,
-    /// What is said to whoever gives it.
+    /// The feedback shown to a reader who picks this answer.
     pub feedback: String,
 }
 
-/// A message in bytes.
+/// Serialises a message, prefixed with the version and the sender.
 pub fn encode<M: WindowMessage>(message: &M) -> Vec<u8> {
     let mut bytes = vec![VERSION, M::BY];
     bytes.extend(postcard::to_allocvec(message).expect("a message is plain data, which postcard can write"));
     bytes
 }
 
-/// The message that these bytes are, if they are one, whole, of this version and from the other side.
+/// Deserialises a message. Returns `None` unless the bytes are exactly one message of this version from the
+/// other side.
 pub fn decode<M: WindowMessage>(bytes: &[u8]) -> Option<M> {
     let body = bytes.strip_prefix(&[VERSION, M::BY])?;
     let (message, rest) = postcard::take_from_bytes(body).ok()?;
@@ -181,7 +183,7 @@ mod tests {
         let good = encode(&MessageFromSpeakerWindow::Do(SpeakerAction::Spotlight(3)));
         let another_version = [&[VERSION + 1], &good[1..]].concat();
         let too_long = [&good[..], &[0]].concat();
-        // A length that would be more than there is.
+        // The length prefix claims more data than there is.
         let endless = [VERSION, 1, 1, 11, 0xff, 0xff, 0xff, 0xff, 0x0f];
         let short = &good[..good.len() - 1];
         for bytes in [&[][..], &[VERSION], b"hello", short, &another_version, &too_long, &endless] {

@@ -7,42 +7,42 @@ use crate::player::{ActOutcome, Player, Setup, Side, StepSize, StopReason};
 use crate::scenario::route;
 use netsplit_sim::{Input, Micros, TimedInput, When};
 
-/// A run, or two in step. A run alone is the left one, whatever side is named.
+/// Controls a single run, or two runs in lockstep. A single run counts as the left side and ignores `side`
+/// arguments.
 pub trait RunController {
-    /// The players as they stand now.
+    /// Returns handles to the players at their current revisions.
     fn player_handles(&self) -> Vec<PlayerHandle>;
-    /// Lets seconds of real time pass; what each has met.
+    /// Advances by `seconds` of real time, and returns each side's stop reason.
     fn tick(&self, seconds: f64) -> [StopReason; 2];
-    /// Shows an instant of one side.
+    /// Seeks to an instant in one side's run.
     fn seek(&self, side: Side, when: When);
-    /// Shows the end of a time.
+    /// Seeks to just after all events at time `at`.
     fn seek_time(&self, at: Micros);
-    /// Shows the end of what was recorded.
+    /// Seeks to the end of the recording.
     fn seek_to_end(&self);
-    /// Goes to the next stop of this kind; false when there is none in reach.
+    /// Moves forward by one step of this size. Returns `false` if there is no next step within reach.
     fn step_to_next(&self, step: StepSize) -> bool;
-    /// Goes to the last stop of this kind.
+    /// Moves back by one step of this size.
     fn step_to_previous(&self, step: StepSize);
-    /// Does something in the names of one side, and says what there is to say of it.
+    /// Applies an input that refers to nodes as `side` names them, and returns the notice to show, if any.
     ///
     /// # Errors
-    /// When it cannot be done: why.
+    /// Returns an explanation if the input can't be applied.
     fn act(&self, side: Side, input: &Input) -> Result<Option<Notice>, String>;
-    /// Takes back the last action.
+    /// Undoes the last action.
     fn undo(&self);
-    /// Shows another branch.
     fn switch_branch(&self, branch: usize);
-    /// Starts another run if that is what is asked for, or says why it cannot be; none if something else is.
+    /// Starts the new run that `asked` requests, or explains why it can't. Returns `None` if the message
+    /// doesn't request a new run.
     fn start_requested_run(&self, asked: &Msg) -> Option<Result<(), String>>;
-    /// Where what is shown can be opened again.
+    /// Returns the URL fragment that reopens the current view.
     fn url_fragment(&self) -> String;
 }
 
-/// A run alone.
+/// The controller for a single run.
 pub struct SingleRun(PlayerHandle);
 
 impl SingleRun {
-    /// The run of a player.
     pub fn new(player: Player) -> Self {
         SingleRun(PlayerHandle::new(player))
     }
@@ -102,10 +102,10 @@ impl RunController for SingleRun {
     }
 }
 
-/// The run that is asked for beside a player's, if one is.
+/// Returns the setup and inputs of the new run that `asked` requests, if any.
 fn requested_run(player: &Player, asked: &Msg) -> Option<(Setup, Vec<TimedInput>)> {
     let (lab, setup) = (player.lab(), &player.current_branch().setup);
-    // The script of a scene would not fit another seed or other settings.
+    // A scene's script wouldn't work with a different seed or settings.
     let another = |settings, seed| Some((Setup::new(lab, settings, seed), Vec::new()));
     match asked {
         Msg::StartOver => Some((setup.clone(), scripted_inputs(player))),
@@ -124,8 +124,8 @@ fn requested_run(player: &Player, asked: &Msg) -> Option<(Setup, Vec<TimedInput>
     }
 }
 
-/// The reader's settings. An opening scene can keep clients quiet until it ends; the reader didn't ask for that, so a
-/// new run also gets the changes that the opening has yet to make.
+/// Returns the reader's settings. An opening scene can keep clients quiet until it ends; the reader didn't
+/// ask for that, so a new run also gets the changes that the opening has yet to make.
 fn settings_for_new_run(player: &Player) -> Settings {
     let branch = player.current_branch();
     let mut settings = player.scenario_without_injected_faults().settings_at(player.current_instant());
@@ -138,7 +138,7 @@ fn settings_for_new_run(player: &Player) -> Settings {
     settings
 }
 
-/// What is done in a run by itself: before a goal counts, else by its scene.
+/// Returns the run's scripted inputs: those that set up its goal, or else its scene's script.
 fn scripted_inputs(player: &Player) -> Vec<TimedInput> {
     let branch = player.current_branch();
     if let Some(goal) = &branch.setup.goal {

@@ -1,11 +1,11 @@
-//! What a screen reader is told while the run goes on.
+//! The wording of screen reader announcements during a run.
 
 use crate::player::Player;
 use netsplit_sim::When;
 use netsplit_text::{clock, shown, t};
 
-/// What has happened since story line number `since`, in one sentence: a violation, else the latest milestone and
-/// how many lines there were beside it. Nothing when there was neither.
+/// Summarises the events since story line `since` in one sentence. Reports a violation if there was one, or
+/// else the latest milestone and the number of other lines. Returns `None` if there was neither.
 pub fn describe_events_since(player: &Player, since: usize) -> Option<String> {
     let (story, names) = (&player.trace().story, player.node_names());
     let end = player.trace().story_index_after(player.current_instant());
@@ -23,7 +23,7 @@ pub fn describe_events_since(player: &Player, since: usize) -> Option<String> {
     })
 }
 
-/// The instant shown, and what was last to happen by then.
+/// Describes the current time and the latest story line.
 pub fn describe_current_moment(player: &Player) -> String {
     let time = clock(player.current_instant().at as f64);
     match player.latest_story_line() {
@@ -34,7 +34,8 @@ pub fn describe_current_moment(player: &Player) -> String {
     }
 }
 
-/// That the beginning of a long run is kept in outline alone, where that is so.
+/// Explains that only milestones remain from the start of a long run. Returns `None` if nothing has been
+/// pruned.
 pub fn describe_pruned_history(player: &Player) -> Option<String> {
     let time = shown(player.current_branch().whole_run_trace().details_start_time()? as f64 / 1e6, 0);
     Some(t!(
@@ -43,7 +44,7 @@ pub fn describe_pruned_history(player: &Player) -> Option<String> {
     ))
 }
 
-/// A sentence and how many were left out beside it.
+/// Appends the number of omitted events to a sentence.
 fn and_more(sentence: String, more: usize) -> String {
     match more {
         0 => sentence,

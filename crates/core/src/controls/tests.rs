@@ -5,7 +5,7 @@ use crate::scenario::route;
 use netsplit_kit::script::run_command;
 use netsplit_sim::{MS, NodeId};
 
-/// A clock that stands still: nothing takes long.
+/// A frozen clock, so that no work appears to take any time.
 fn still() -> f64 {
     0.0
 }
@@ -19,7 +19,7 @@ fn challenge() -> Playback {
     Playback::from_player(Player::from_scenario(&scenario).expect("it fits").0)
 }
 
-/// Lets time pass in frames until something else than that comes of it.
+/// Advances frame by frame until the outcome is something other than time passing.
 fn watch(playback: &mut Playback) -> AdvanceOutcome {
     loop {
         match playback.advance_by_real_seconds(0.02, still) {

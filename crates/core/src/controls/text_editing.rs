@@ -1,19 +1,20 @@
-//! What somebody types in a field, as commands to a node. The field has the text as it was a moment ago, and the text changes under it:
-//! so places are told by letters, which keep their names.
+//! Converts edits in a text field into commands for a node. The document can change while the field still
+//! shows older text, so positions are tracked by character ids, which are stable.
 
 use netsplit_sim::{CommandCall, DocumentCharacter, NodeId, SortedMap, SortedSet};
 
-/// The letters that people see, with their places among all.
+/// Iterates over the visible characters.
 fn shown(letters: &[DocumentCharacter]) -> impl Iterator<Item = &DocumentCharacter> {
     letters.iter().filter(|letter| letter.shown)
 }
 
-/// What people read.
+/// Returns the document's text without deleted characters.
 pub fn visible_text(letters: &[DocumentCharacter]) -> String {
     shown(letters).map(|letter| letter.letter).collect()
 }
 
-/// A place between the letters of `old`, in `new`: behind the same letter, or where that one was.
+/// Maps a caret position in `old` to `new`. The caret stays after the same character, or where that character
+/// used to be.
 pub fn caret_position_after_change(
     old: &[DocumentCharacter],
     new: &[DocumentCharacter],
@@ -22,13 +23,13 @@ pub fn caret_position_after_change(
     let Some(left) = place.checked_sub(1).and_then(|left| shown(old).nth(left)) else { return 0 };
     match new.iter().position(|letter| letter.name == left.name) {
         Some(at) => shown(&new[..=at]).count(),
-        // Deleted letters can be gone altogether.
+        // A deleted character might have been removed from the document entirely.
         None => place.min(shown(new).count()),
     }
 }
 
-/// Turns the edit from `old` to `text` into commands for the document, which is now `now`. `caret` counts
-/// letters. Also returns the ids of the deleted letters.
+/// Converts the edit from `old` to `text` into commands for the document, whose current state is `now`.
+/// `caret` is in characters. Also returns the ids of the deleted characters.
 pub fn diff_to_edit_commands(
     old: &[DocumentCharacter],
     now: &[DocumentCharacter],
@@ -37,7 +38,7 @@ pub fn diff_to_edit_commands(
 ) -> (Vec<CommandCall>, SortedSet<u64>) {
     let before: Vec<&DocumentCharacter> = shown(old).collect();
     let after: Vec<char> = text.chars().collect();
-    // Of letters that are equal those at the caret are meant.
+    // When repeated characters make the edit ambiguous, assume that it happened at the caret.
     let same = |(one, other): &(&&DocumentCharacter, &char)| one.letter == **other;
     let right = before.iter().rev().zip(after.iter().rev()).take_while(same).count();
     let right = right.min(after.len().saturating_sub(caret));
@@ -49,7 +50,8 @@ pub fn diff_to_edit_commands(
 
     let places =
         shown(now).enumerate().filter(|(_, letter)| deleted.contains(&letter.name)).map(|(place, _)| place);
-    // Where others have typed between them, they go in parts: the last one first, so that places stay true.
+    // Other users' insertions can split the deleted range. Delete the last piece first, so that earlier
+    // positions stay valid.
     let parts = together(places).into_iter().rev();
     let mut commands: Vec<CommandCall> =
         parts.map(|(from, count)| command("delete", from, ("letters", count.to_string()))).collect();
@@ -59,8 +61,9 @@ pub fn diff_to_edit_commands(
     (commands, deleted)
 }
 
-/// What stands in the field once the document has what was typed there, and `deleted`: letters of this node that `old` had not are those that
-/// were typed. What others have done meanwhile is not in the field yet.
+/// Returns the field's characters after the document has applied the local edit. Characters by `node` that
+/// aren't in `old` are the newly typed ones, and those in `deleted` are hidden. Concurrent edits by other
+/// nodes aren't visible in the field yet.
 pub fn text_field_letters_after_edit(
     old: &[DocumentCharacter],
     deleted: &SortedSet<u64>,
@@ -79,7 +82,7 @@ fn command(name: &str, at: usize, (key, value): (&str, String)) -> CommandCall {
     CommandCall::new(name, &[("at", &at.to_string()), (key, &value)])
 }
 
-/// Ascending places as stretches: where each begins, and how long it is.
+/// Groups ascending positions into contiguous ranges, as (start, length) pairs.
 fn together(places: impl Iterator<Item = usize>) -> Vec<(usize, usize)> {
     let mut stretches: Vec<(usize, usize)> = Vec::new();
     for place in places {
@@ -96,7 +99,8 @@ mod tests {
     use super::*;
     use netsplit_sim::NodeId;
 
-    /// Each letter's name is its place in the alphabet; capitals are deleted.
+    /// Builds a document in which each character's id is its lowercase code point. Capitals stand for deleted
+    /// characters.
     fn letters(text: &str) -> Vec<DocumentCharacter> {
         let name = |letter: char| u64::from(letter.to_ascii_lowercase());
         let letter = |letter: char| DocumentCharacter {
@@ -133,12 +137,12 @@ mod tests {
         assert_eq!(said("abc", "aBc", "abxc", 3), ["insert 1 x"], "behind a letter that is gone");
     }
 
-    /// The page may draw itself less often than somebody types.
+    /// The user can type faster than the page re-renders.
     #[test]
     fn whoever_types_on_does_not_type_twice() {
         let (old, node) = (letters("abc"), NodeId(0));
         let (_, deleted) = diff_to_edit_commands(&old, &old, "axc", 2);
-        // Now the document has x, and y of somebody else, and the field another letter, e.
+        // The document now has x and another user's y, and the user goes on to type e in the field.
         let mut now = letters("yaBxc");
         now[0].by = NodeId(1);
         let field = text_field_letters_after_edit(&old, &deleted, &now, node);

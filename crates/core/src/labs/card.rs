@@ -1,15 +1,16 @@
-//! What is known of a lab before it is loaded: a card from the start, its summary once the first page is drawn, and its contents
-//! once somebody looks for something. All are made from the lab while the program is compiled.
+//! Lab metadata that is available before the lab itself is loaded. The card is always available, the summary
+//! is loaded for the home page, and the contents are loaded when the user searches. All three are derived
+//! from the lab at compile time.
 
 use netsplit_kit::lab::About;
 
-/// A lab by its name.
+/// The basic metadata that identifies a lab.
 pub struct Card {
-    /// Its name in links: `raft`.
+    /// The lab's id in links, such as `raft`.
     pub id: &'static str,
-    /// Its name on the page.
+    /// The lab's display name.
     pub title: &'static str,
-    /// The labs with which it can be compared side by side: those of the same family.
+    /// The lab's family. Labs in the same family can be compared side by side.
     pub family: Option<&'static str>,
 }
 
@@ -18,45 +19,46 @@ impl Card {
         Card { id: about.id, title: about.title, family: about.family }
     }
 
-    /// Whether two labs can be compared: one with itself, or two of a family.
+    /// Returns whether two cards belong to the same lab or the same family, so that their labs can be
+    /// compared.
     pub fn is_comparable(&self, other: &Card) -> bool {
         self.id == other.id || (self.family.is_some() && self.family == other.family)
     }
 }
 
-/// What the first page says of a lab.
+/// The description of a lab on the home page.
 pub struct Summary {
-    /// The heading over it.
+    /// The heading that the lab is listed under.
     pub group: &'static str,
-    /// What makes somebody curious.
+    /// A teaser to make the reader curious.
     pub hook: &'static str,
 }
 
-/// What can be opened in a lab.
+/// The searchable contents of a lab.
 pub struct Contents {
-    /// Other words by which people look for it.
+    /// Alternative search terms for the lab.
     pub also: &'static str,
-    /// Its one-click scenarios, comparisons and challenges.
+    /// The titles of the lab's one-click scenarios, comparisons and challenges, in that order.
     pub titles: [Vec<Title>; 3],
 }
 
-/// Something of a lab that can be opened.
+/// The id and title of a scene, comparison or challenge.
 pub struct Title {
-    /// Its name in links: `leader-dies`.
+    /// The id used in links, such as `leader-dies`.
     pub id: &'static str,
-    /// Its name on the page: `The leader dies`.
+    /// The display title, such as `The leader dies`.
     pub title: &'static str,
 }
 
-/// Texts of a lab as one, each with a line of its own. (As texts of their own, those that the lab has too would be one with them,
-/// and be loaded with the page.)
+/// Several of a lab's strings, joined with newlines. Separate strings would be merged with the lab's own
+/// copies, and so would be loaded with the main page.
 pub(super) struct Lines<const N: usize> {
     pub bytes: [u8; N],
     pub length: usize,
 }
 
 impl<const N: usize> Lines<N> {
-    /// Those of its summary; with `N` = 0 they are only measured.
+    /// Joins the strings of a lab's summary. With `N` = 0, only the length is computed.
     pub const fn summary(about: &About) -> Self {
         let mut lines = Lines { bytes: [0; N], length: 0 };
         lines.add(about.group);
@@ -64,7 +66,7 @@ impl<const N: usize> Lines<N> {
         lines
     }
 
-    /// Those of its contents, with an empty one after the scenes, and after the comparisons.
+    /// Joins the strings of a lab's contents. Empty lines separate the scenes, comparisons and challenges.
     pub const fn contents(about: &About) -> Self {
         let mut lines = Lines { bytes: [0; N], length: 0 };
         lines.add(about.also);

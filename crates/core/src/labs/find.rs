@@ -1,15 +1,17 @@
-//! Finding something by what people call it: a lab by a system that has it in it, a word of the field by its beginning.
+//! Keyword search. Matches word prefixes in titles and in alternative terms, such as the names of real
+//! systems that use a lab's protocol.
 
-/// Something that can be looked for.
+/// An item in the search index.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct SearchEntry {
-    /// What it is called, in all languages that count.
+    /// The item's title in every language being searched.
     pub title: String,
-    /// Other words for it.
+    /// Alternative search terms for the item.
     pub also: String,
 }
 
-/// A text as it is compared: without capitals, umlauts as their letters, anything else than letters and digits as a space.
+/// Normalises text for matching: converts it to lower case, strips umlauts and replaces non-alphanumeric
+/// characters with spaces.
 pub fn plain(text: &str) -> String {
     let letter = |letter: char| match letter {
         'ä' => 'a',
@@ -21,8 +23,9 @@ pub fn plain(text: &str) -> String {
     text.to_lowercase().chars().map(letter).collect()
 }
 
-/// The places of what is meant by a query, the best first: all of its words begin words of a title, or of the other words. A
-/// title that begins with the query comes first, then the order of the list.
+/// Returns the indices of the entries that match `query`, best match first. Every query word must be a prefix
+/// of a word in the entry's title or alternative terms. Titles that start with the query rank highest, and
+/// ties keep their original order.
 pub fn find(query: &str, all: &[SearchEntry]) -> Vec<usize> {
     let query = plain(query);
     let query = query.split_whitespace().collect::<Vec<_>>();

@@ -1,7 +1,8 @@
-//! The registry: everything that can be opened. A lab is one line here.
+//! The registry of labs, with one line per lab.
 //!
-//! In the page each lab is a file of its own, which is loaded when it is opened; its card is there from the start, its words
-//! and what the first page says of it are loaded without it. Everywhere else all is there at once.
+//! In the browser, each lab is a separate file that is loaded on demand. Cards are always available, while
+//! glossaries and summaries are loaded independently of their labs. In other builds, everything is available
+//! immediately.
 
 mod card;
 pub mod find;
@@ -31,35 +32,35 @@ use netsplit_text::t;
 use netsplit_time::{clock_sync, clocks};
 use netsplit_transactions::{acid, atomic_commit, saga};
 
-/// Settings by name, as stored values; a name that is not there has the lab's own value.
+/// Settings as pairs of key and raw value. A missing key takes the lab's default.
 pub type Settings = Vec<(String, i64)>;
 
-/// Settings that a lab gives its protocol for good.
+/// Settings that a lab fixes for its protocol and that the user cannot change.
 type Fixed = &'static [(&'static str, i64)];
 
-/// A lab: a protocol with its scenarios and words.
+/// A protocol together with its scenarios and glossary.
 pub struct Lab {
-    /// What it says of itself.
+    /// The lab's description and teaching material.
     pub about: &'static About,
     protocol: Protocol,
 }
 
-/// What runs in a lab.
+/// The protocol that a lab runs.
 #[derive(Clone, Copy)]
 enum Protocol {
     BuiltIn(&'static Factory, Fixed),
-    /// Somebody's own, from the playground.
+    /// A user's own protocol, written in the playground.
     Program(&'static Program),
 }
 
-/// A lab as the registry has it.
+/// A lab's entry in the registry.
 struct Entry {
     card: Card,
     lab: Lazy<&'static Lab>,
     texts: Texts,
 }
 
-/// Texts that a lab says of itself, as [`Lines`] that are loaded without it.
+/// Packs some of a lab's strings into [`Lines`], which can be loaded without the lab.
 macro_rules! lines {
     ($which:ident of $about:expr) => {{
         static LINES: [u8; Lines::<0>::$which($about).length] = Lines::$which($about).bytes;
@@ -67,8 +68,8 @@ macro_rules! lines {
     }};
 }
 
-/// Declares the registry. A line has the lab's id with `_` for `-`, its protocol's folder, and the [`About`] in that folder's `lab`.
-/// Labs that share a protocol add `with` and their fixed settings.
+/// Declares the registry. Each line gives the lab's id (with `_` for `-`), its protocol's folder, and the
+/// [`About`] in that folder's `lab` module. Labs that share a protocol add `with` and their fixed settings.
 macro_rules! labs {
     ($($file:ident, $folder:ident: $about:ident $(with $fixed:ident)?;)+) => {
         static LABS: [Entry; [$(stringify!($file)),+].len()] = [$(Entry {
@@ -80,18 +81,18 @@ macro_rules! labs {
             texts: texts!($folder),
         }),+];
 
-        /// What the first page says of every lab, in the order of their cards. In the page it is loaded with whatever asks
-        /// for it, as are their contents.
+        /// Returns every lab's home page summary, in card order. In the browser, summaries and contents are
+        /// loaded with the code that uses them.
         pub fn summaries() -> impl Iterator<Item = Summary> {
             [$(lines!(summary of &$folder::lab::$about)),+].into_iter().map(Summary::read)
         }
 
-        /// What can be opened in every lab, in the order of their cards.
+        /// Returns every lab's searchable contents, in card order.
         pub fn contents() -> impl Iterator<Item = Contents> {
             [$(lines!(contents of &$folder::lab::$about)),+].into_iter().map(Contents::read)
         }
 
-        /// The words of every lab, in the order of their cards.
+        /// Every lab's glossary, in card order.
         static WORDS: Lazy<&'static [&'static [Word]]> =
             lazy!(words: &'static [&'static [Word]] = const { &[$($folder::lab::GLOSSARY),+] });
 
@@ -100,7 +101,7 @@ macro_rules! labs {
     };
 }
 
-// Every lab, in the order of the first page.
+// All labs, in the order they appear on the home page.
 labs! {
     raft, raft: ABOUT;
     paxos, paxos: ABOUT;
@@ -141,12 +142,12 @@ labs! {
     clock_sync, clock_sync: ABOUT;
 }
 
-/// The cards of all labs.
+/// Returns the cards of all labs.
 pub fn cards() -> impl Iterator<Item = &'static Card> {
     LABS.iter().map(|entry| &entry.card)
 }
 
-/// Every lab that is loaded.
+/// Returns all labs that are currently loaded.
 pub fn all() -> Vec<&'static Lab> {
     LABS.iter().filter_map(|entry| entry.lab.get()).collect()
 }
@@ -155,37 +156,37 @@ fn entry(id: &str) -> Option<&'static Entry> {
     LABS.iter().find(|entry| entry.card.id == id)
 }
 
-/// The lab of this id, if it is loaded.
+/// Returns the lab with the given id, if it is loaded.
 pub fn find(id: &str) -> Option<&'static Lab> {
     entry(id).map_or_else(|| programs::find(id), |entry| entry.lab.get())
 }
 
-/// Loads the lab of this id, if there is one, with its texts in the language that is spoken.
+/// Loads the lab with the given id, if it exists, along with its translations for the current language.
 ///
 /// # Errors
-/// When it does not come; asking again tries again.
+/// Fails if the download fails. Calling this function again retries it.
 pub async fn load(id: &str) -> Result<(), LoadError> {
     if programs::is_needed_for(id) {
         return programs::load().await;
     }
     let Some(entry) = entry(id) else { return Ok(()) };
     entry.lab.load().await?;
-    // Without them it speaks English.
+    // If the translations fail to load, the lab falls back to English.
     let _ = learn_texts(&entry.texts).await;
     Ok(())
 }
 
-/// Loads the words of all labs.
+/// Loads the glossaries of all labs.
 ///
 /// # Errors
-/// When they do not come; asking again tries again.
+/// Fails if the download fails. Calling this function again retries it.
 pub async fn load_words() -> Result<(), LoadError> {
     learn_texts(&crate::languages::WORDS).await?;
     WORDS.load().await.map(drop)
 }
 
 impl Card {
-    /// The words of the field that the lab uses, each with its definition; none until they are loaded.
+    /// Returns the lab's glossary, which is empty until the glossaries are loaded.
     pub fn words(&self) -> &'static [Word] {
         let place = cards().position(|card| card.id == self.id);
         place.zip(WORDS.get()).map_or(&[], |(place, words)| words[place])
@@ -193,12 +194,13 @@ impl Card {
 }
 
 impl Lab {
-    /// What is known of it from the start.
+    /// Returns the lab's card. All playground labs share one card.
     pub fn card(&self) -> &'static Card {
         cards().find(|card| card.id == self.about.id).unwrap_or(&PLAYGROUND)
     }
 
-    /// Its code, if it's a lab of the playground. The id of such a lab contains the code; [`Lab::card`] has a short one.
+    /// Returns the program if this is a playground lab. Such a lab's id contains its source code, so use
+    /// [`Lab::card`] for a short id.
     pub fn program(&self) -> Option<&'static Program> {
         match self.protocol {
             Protocol::BuiltIn(..) => None,
@@ -206,22 +208,23 @@ impl Lab {
         }
     }
 
-    /// A property's name as it stands in a sentence. Ours are names, but a program's can be sentences themselves.
+    /// Formats a property name for use in a sentence. A program's property names are quoted, because they can
+    /// be sentences themselves.
     pub fn property_in_sentence(&self, name: &str) -> String {
         if self.program().is_some() { t!("“{rule}”", rule = name) } else { name.to_owned() }
     }
 
-    /// The faults under which its properties are promised, with the settings of this world.
+    /// Returns the faults under which the lab's properties are guaranteed, given the settings of `world`.
     pub fn tolerated_faults(&self, world: &dyn Sim) -> Faults {
         self.program().map_or_else(|| (self.about.fault_model.tolerated)(world), |program| program.faults)
     }
 
-    /// The words of the field that it uses, each with its definition; none until they are loaded.
+    /// Returns the lab's glossary, which is empty until the glossaries are loaded.
     pub fn words(&self) -> &'static [Word] {
         self.card().words()
     }
 
-    /// The ways in which its nodes can lie.
+    /// Returns the Byzantine faults that the lab's nodes support.
     pub fn byzantine_faults(&self) -> &'static [ByzantineFault] {
         match self.protocol {
             Protocol::BuiltIn(factory, _) => factory.byzantine_faults,
@@ -229,7 +232,7 @@ impl Lab {
         }
     }
 
-    /// Its parameters: the protocol's, then the network's.
+    /// Returns the protocol's adjustable parameters, followed by the network's.
     pub fn params(&self) -> impl Iterator<Item = &'static Param> {
         let own = match self.protocol {
             Protocol::BuiltIn(factory, _) => (factory.params)(),
@@ -238,36 +241,36 @@ impl Lab {
         own.iter().filter(|param| !self.is_fixed(param.key)).chain(NetworkConfig::params())
     }
 
-    /// Whether this lab gives its protocol this setting for good.
+    /// Returns whether the lab fixes the value of this setting.
     fn is_fixed(&self, key: &str) -> bool {
         matches!(self.protocol, Protocol::BuiltIn(_, fixed) if fixed.iter().any(|(fixed, _)| *fixed == key))
     }
 
-    /// The parameter of this name.
+    /// Looks up a parameter by key.
     ///
     /// # Errors
-    /// When there is none.
+    /// Fails if the lab has no such parameter.
     pub fn param(&self, key: &str) -> Result<&'static Param, SettingError> {
         self.params().find(|param| param.key == key).ok_or_else(|| SettingError::unknown(key, self.params()))
     }
 
-    /// The scene of this id.
+    /// Looks up a scene by id.
     pub fn scene(&self, id: &str) -> Option<&'static Scene> {
         self.about.scenes.iter().find(|scene| scene.id == id)
     }
 
-    /// The challenge of this id.
+    /// Looks up a challenge by id.
     pub fn challenge(&self, id: &str) -> Option<&'static Challenge> {
         self.about.challenges.iter().find(|challenge| challenge.id == id)
     }
 
-    /// The scene or challenge of this id: its own id, and its title.
+    /// Returns the static id and title of the scene or challenge with the given id.
     pub fn titled(&self, id: &str) -> Option<(&'static str, &'static str)> {
         let scene = self.scene(id).map(|scene| (scene.id, scene.title));
         scene.or_else(|| self.challenge(id).map(|challenge| (challenge.id, challenge.title)))
     }
 
-    /// The milestones that its story can mark, in the story's order.
+    /// Returns the ids of the milestones that the lab's story can mark, in story order.
     pub fn milestones(&self) -> Vec<&'static str> {
         let mut names = Vec::new();
         for name in self.about.sentences().filter_map(|template| template.milestone).map(Label::id) {
@@ -278,16 +281,16 @@ impl Lab {
         names
     }
 
-    /// What people read instead of a milestone's id.
+    /// Returns the display name of a milestone, or `id` itself if the milestone is unknown.
     pub fn milestone_name<'a>(&self, id: &'a str) -> &'a str {
         let mut labels = self.about.sentences().filter_map(|template| template.milestone);
         labels.find(|label| label.id() == id).map_or(id, |label| label.text())
     }
 
-    /// Whether an input can be done in a world of this lab as it stands.
+    /// Checks that `input` is valid in the current state of `world`.
     ///
     /// # Errors
-    /// When it can't, and why.
+    /// Fails if the input changes a fixed setting or the world rejects it.
     pub fn check(&self, world: &dyn Sim, input: &Input) -> Result<(), InputError> {
         match input {
             Input::Set { key, .. } if self.is_fixed(key) => {
@@ -297,10 +300,10 @@ impl Lab {
         }
     }
 
-    /// A world at time 0.
+    /// Builds a new world at time 0.
     ///
     /// # Errors
-    /// When the settings cannot be.
+    /// Fails if the settings are invalid.
     pub fn build(&self, settings: &[(String, i64)], seed: u64) -> Result<Box<dyn Sim>, SettingError> {
         for (key, _) in settings {
             self.param(key)?;

@@ -1,4 +1,5 @@
-//! Labs that run somebody's own protocol. In the page, the interpreter is loaded only when such a lab is opened.
+//! Labs that run a user's own protocol. In the browser, the interpreter is loaded only when such a lab is
+//! opened.
 
 use super::{Card, Lab, Protocol};
 use crate::languages::{self, learn_texts};
@@ -8,14 +9,12 @@ use netsplit_playground::{ID_PREFIX, Program};
 use netsplit_text::msg;
 use std::sync::{Mutex, PoisonError};
 
-/// The card that all these labs share.
+/// The card shared by all playground labs.
 pub static PLAYGROUND: Card = Card { id: "playground", title: msg!("Playground"), family: None };
 
-/// The way into the playground's code.
+/// The entry point to the playground's lazily loaded code.
 pub struct Playground {
-    /// Its examples.
     pub examples: &'static [Example],
-    /// Its exercises.
     pub exercises: &'static [Exercise],
     prepare: fn() -> LoadFuture<()>,
     open: fn(&str) -> Option<&'static Lab>,
@@ -23,12 +22,12 @@ pub struct Playground {
 
 static LOADED: Lazy<&'static Playground> = lazy!(playground: &'static Playground = const { &Playground { examples: &EXAMPLES, exercises: &EXERCISES, prepare, open } });
 
-/// The playground, if it's loaded.
+/// Returns the playground, if it is loaded.
 pub fn playground() -> Option<&'static Playground> {
     LOADED.get()
 }
 
-/// Whether the lab or page of this id needs the playground.
+/// Returns whether the lab or page with the given id needs the playground.
 pub(super) fn is_needed_for(id: &str) -> bool {
     id == PLAYGROUND.id || id.starts_with(ID_PREFIX)
 }
@@ -43,7 +42,7 @@ pub(super) fn find(id: &str) -> Option<&'static Lab> {
 
 fn prepare() -> LoadFuture<()> {
     Box::pin(async {
-        // Without its texts it speaks English.
+        // If the translations fail to load, the playground falls back to English.
         let _ = learn_texts(&languages::PLAYGROUND).await;
         if netsplit_playground::prepare().await { Ok(()) } else { Err(LoadError) }
     })

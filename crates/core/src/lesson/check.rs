@@ -1,4 +1,4 @@
-//! Everything that is wrong in a lesson, each with its place: what its author wants to know.
+//! Diagnostics for lesson authors: every error and warning, with its source position.
 
 use super::guide::{Guide, State};
 use super::moves::aim;
@@ -10,22 +10,21 @@ use netsplit_kit::lab::Aim;
 use netsplit_lesson_format::{Action, Lesson, Move, Phrase, Piece, SourcePos, Step, read};
 use std::rc::Rc;
 
-/// Words a step may have before a reader is thought to be reading rather than watching.
+/// The maximum number of words in a step. With more, the reader reads instead of watching the run.
 const WORDS_MAX: usize = 25;
 
-/// Something to mend.
+/// An error or warning in a lesson.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Finding {
-    /// Where.
     pub place: SourcePos,
-    /// What, and what would do.
+    /// A description of the problem and how to fix it.
     pub why: String,
-    /// Whether the lesson can be given all the same.
+    /// Whether the lesson can still be played despite the problem.
     pub warning: bool,
 }
 
-/// All that is wrong in the text of a lesson, in the order in which it stands there. A lesson that can be read is given
-/// once from its beginning to its end.
+/// Returns all problems in a lesson's source, in source order. A lesson without errors is also played once
+/// from start to finish.
 pub fn findings(text: &str) -> Vec<Finding> {
     let (lesson, problems) = read(text);
     let wrong = |place, why| Finding { place, why, warning: false };
@@ -49,14 +48,14 @@ pub fn findings(text: &str) -> Vec<Finding> {
         Err(OpenError { place, why }) if place != SourcePos::default() => {
             found.push(wrong(place, why.to_string()));
         }
-        // The table at the beginning is missing, and it was said already.
+        // The lesson's header table is missing, which has already been reported.
         Err(_) => {}
     }
     found.sort_by_key(|finding| finding.place);
     found
 }
 
-/// Where a lesson gets stuck when nobody disturbs it, and why.
+/// Plays a lesson without interference. If it gets stuck, returns the position and the reason.
 fn given(lesson: Lesson, mut player: Player) -> Option<(SourcePos, String)> {
     let mut guide = Guide::begin(Rc::new(lesson), &mut player);
     loop {
@@ -72,13 +71,13 @@ fn given(lesson: Lesson, mut player: Player) -> Option<(SourcePos, String)> {
 }
 
 impl Guide {
-    /// Where the last move stands.
+    /// Returns the source position of the most recent move.
     fn place(&self) -> SourcePos {
         self.lesson().steps[self.current.step].moves[self.current.made - 1].place
     }
 }
 
-/// Why the rule that a lesson names cannot be switched off, if it can't.
+/// Returns an error message if the lesson names a rule that can't be switched off in its lab.
 fn no_rule(lesson: &Lesson, player: &Player) -> Option<String> {
     let named = lesson.rule.as_deref()?;
     let rules: Vec<&str> =
@@ -133,7 +132,7 @@ fn in_move(one: &Move, player: &Player) -> Vec<Finding> {
     }
 }
 
-/// An input with some node in the place of each role.
+/// Substitutes an arbitrary node for each role in `phrase`, so that the input can be parsed.
 fn example(phrase: &Phrase, names: &[String]) -> String {
     let mut next = names.iter().map(String::as_str).cycle();
     let piece = |piece: &Piece| match piece {
@@ -143,7 +142,7 @@ fn example(phrase: &Phrase, names: &[String]) -> String {
     phrase.iter().map(piece).collect()
 }
 
-/// A warning about a node that is called by its name.
+/// Returns a warning if `phrase` refers to a node by name instead of by role.
 fn named(phrase: &Phrase, names: &[String]) -> Option<String> {
     let words = phrase.iter().filter_map(|piece| match piece {
         Piece::Text(words) => Some(words),

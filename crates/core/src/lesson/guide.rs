@@ -1,4 +1,4 @@
-//! The guide: takes a player through a lesson.
+//! The guide, which drives a player through a lesson.
 
 use super::pacing::Preview;
 use super::question::Outcome;
@@ -9,90 +9,90 @@ use netsplit_sim::{NodeId, When};
 use netsplit_text::t;
 use std::rc::Rc;
 
-/// Where a lesson stands.
+/// The playback state of a lesson.
 #[derive(Clone, Debug, PartialEq)]
 pub enum State {
-    /// The run goes on to something.
+    /// The run is playing until the condition is met.
     Moving(WaitCondition),
-    /// A question is open.
+    /// A question is waiting for an answer.
     Asking,
-    /// The step has come to rest, and there is another one.
+    /// The step has finished, and another step follows.
     Resting,
-    /// The step cannot go on: why, in words.
+    /// The step cannot continue, for the given reason.
     Stuck(Vec<Speech>),
-    /// The lesson has come to its end.
+    /// The lesson has finished.
     Over,
 }
 
-/// An answer to a question.
+/// The reader's answer to a question.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Answer {
-    /// The choice of this number, from 0.
+    /// The choice with this zero-based index.
     Choice(usize),
-    /// A node.
+    /// The node that the reader picked.
     Node(NodeId),
-    /// None: the reader wants to see it.
+    /// The reader asked to see the answer instead of guessing.
     Shown,
 }
 
-/// The reader is elsewhere than the lesson.
+/// The way in which the reader has left the lesson's script.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum OffScript {
-    /// In a future of their own.
+    /// The reader is on a branch of their own.
     Branch,
-    /// At another instant of the lesson's run, which has come to rest.
+    /// The reader has moved to another instant of the lesson's run while the lesson is paused.
     Instant,
 }
 
-/// What the lesson has come to.
+/// The current progress of a lesson.
 #[derive(Clone)]
 pub(super) struct LessonState {
     pub state: State,
-    /// The number of the step, from 0.
+    /// The zero-based index of the current step.
     pub step: usize,
-    /// How many moves of the step are made.
+    /// The number of moves made so far in this step.
     pub made: usize,
-    /// The instant of the last one.
+    /// The instant of the most recent move.
     pub at: When,
     /// The branch on which the lesson runs.
     pub branch: usize,
-    /// How many sentences the story had before the first of the last moves that took no time.
+    /// The number of story lines before the latest sequence of instantaneous moves began.
     pub told: usize,
     pub said: Vec<Said>,
-    /// What the step before said last.
+    /// The last block of text from the previous step.
     pub earlier: Option<Said>,
-    /// The question, and how much was said before it.
+    /// The step's question, and the number of text blocks that precede it.
     pub question: Option<(Question, usize)>,
     pub answer: Option<Answer>,
-    /// How the question will come out.
+    /// The precomputed outcome of the question.
     pub outcome: Option<Rc<Outcome>>,
     pub called: Vec<(String, NodeId)>,
-    /// What stands at nodes: plain names.
+    /// The plain names shown as labels on nodes.
     pub named: Vec<(NodeId, String)>,
     pub focus: Vec<NodeId>,
-    /// Groups of nodes with a ring round them, each with a word.
+    /// Groups of nodes that are circled, each with its label.
     pub rings: Vec<(Vec<NodeId>, String)>,
     pub hidden: Vec<NodeId>,
     pub shown: Vec<String>,
-    /// The first words of a step that moves before it says them.
+    /// A preview of the step's first text, shown while the run is still playing towards it.
     pub preview: Option<Preview>,
-    /// How much the step had said when its pace was last fitted.
+    /// The number of texts shown when the pace was last adjusted.
     pub paced: Option<usize>,
-    /// How many parts of the summary are shown.
+    /// The number of summary sections shown.
     pub summed_up: usize,
 }
 
-/// A lesson on its way.
+/// A lesson in progress.
 #[derive(Clone)]
 pub struct Guide {
     lesson: Rc<Lesson>,
     pub(super) current: LessonState,
-    /// How it and the run stood at the beginning of each step so far.
+    /// The lesson state and the run's checkpoint at the start of each step so far.
     begun: Vec<(LessonState, Checkpoint)>,
 }
 
 impl Guide {
-    /// Begins a lesson on a player that shows the start of its run.
+    /// Starts a lesson. `player` must be at the start of the lesson's run.
     pub fn begin(lesson: Rc<Lesson>, player: &mut Player) -> Self {
         let current = LessonState {
             state: State::Resting,
@@ -122,86 +122,86 @@ impl Guide {
         guide
     }
 
-    /// The lesson.
     pub fn lesson(&self) -> &Lesson {
         &self.lesson
     }
 
-    /// Where it stands.
+    /// Returns the lesson's playback state.
     pub fn state(&self) -> &State {
         &self.current.state
     }
 
-    /// The number of the step, from 0.
+    /// Returns the zero-based index of the current step.
     pub fn step(&self) -> usize {
         self.current.step
     }
 
-    /// The heading over the step: its own, or the last one before it.
+    /// Returns the current step's heading, or the most recent heading before it.
     pub fn heading(&self) -> Option<&str> {
         self.lesson.steps[..=self.current.step].iter().rev().find_map(|step| step.heading.as_deref())
     }
 
-    /// What the author notes for whoever teaches the step.
+    /// Returns the author's teaching notes for the current step.
     pub fn notes(&self) -> impl Iterator<Item = &Vec<Inline>> {
         let moves = &self.lesson.steps[self.current.step].moves;
         moves.iter().filter_map(|one| if let Action::Note(words) = &one.what { Some(words) } else { None })
     }
 
-    /// What the step has said so far.
+    /// Returns the text that the current step has shown so far.
     pub fn said(&self) -> &[Said] {
         &self.current.said
     }
 
-    /// What the step before said last.
+    /// Returns the last block of text from the previous step.
     pub fn earlier(&self) -> Option<&Said> {
         self.current.earlier.as_ref()
     }
 
-    /// What it has said before and after its question.
+    /// Splits the step's text into the blocks before and after its question.
     pub fn around_question(&self) -> (&[Said], &[Said]) {
         let before = self.current.question.as_ref().map_or(self.current.said.len(), |(_, before)| *before);
         self.current.said.split_at(before)
     }
 
-    /// The parts of the summary that are shown: none until the reader goes on from the last step.
+    /// Returns the summary sections shown so far. The slice is empty until the reader continues past the last
+    /// step.
     pub fn summary(&self) -> &[Section] {
         self.lesson.summary.as_ref().map_or(&[], |all| &all[..self.current.summed_up])
     }
 
-    /// The first part of the summary that isn't shown yet.
+    /// Returns the next summary section to reveal.
     pub fn next_section(&self) -> Option<&Section> {
         self.lesson.summary.as_ref()?.get(self.current.summed_up)
     }
 
-    /// The nodes that are pointed at.
+    /// Returns the highlighted nodes.
     pub fn focus(&self) -> &[NodeId] {
         &self.current.focus
     }
 
-    /// The groups of nodes with a ring round them, each with a word.
+    /// Returns the groups of circled nodes, each with its label.
     pub fn rings(&self) -> &[(Vec<NodeId>, String)] {
         &self.current.rings
     }
 
-    /// The nodes that are hidden.
+    /// Returns the hidden nodes.
     pub fn hidden(&self) -> &[NodeId] {
         &self.current.hidden
     }
 
-    /// Whether a part of the page is shown.
+    /// Returns whether the named part of the page is visible.
     pub fn shows(&self, part: &str) -> bool {
         self.current.shown.iter().any(|shown| shown == part)
     }
 
-    /// Words with the nodes in their roles of the moment.
+    /// Renders a line, replacing each role with the nodes that currently hold it.
     pub fn line(&self, words: &[Inline], player: &Player) -> Vec<Speech> {
         said::line_of(words, &player.frame(), player.node_names(), &self.current.called)
     }
 
-    /// Whether the reader has left the lesson, and how.
+    /// Returns how the reader has left the lesson's script, or `None` if they haven't.
     pub fn off_script(&self, player: &Player) -> Option<OffScript> {
-        // After its end the run is the reader's.
+        // Once the lesson is over, the reader is free to explore the run.
         if self.current.state == State::Over {
             return None;
         }
@@ -215,9 +215,9 @@ impl Guide {
         }
     }
 
-    /// Shows the run as the lesson left it, and goes on.
+    /// Restores the run to where the lesson left it, and resumes the lesson.
     pub fn return_to_lesson(&mut self, player: &mut Player) {
-        // Where the reader has carried on, and it could not go on, the step is given again.
+        // If the lesson got stuck after continuing from the reader's own run, restart the step.
         if matches!(self.current.state, State::Stuck(_)) {
             return self.go_to_step(self.current.step, player);
         }
@@ -228,7 +228,7 @@ impl Guide {
         self.go_on(player);
     }
 
-    /// Goes on with the lesson in the run and at the instant that the reader chose.
+    /// Continues the lesson from the branch and instant that the reader has chosen.
     pub fn continue_from_here(&mut self, player: &mut Player) {
         player.keep_future_as_branch(t!("lesson continued"));
         let left_at = std::mem::replace(&mut self.current.at, player.current_instant()).at;
@@ -245,10 +245,10 @@ impl Guide {
         self.go_on(player);
     }
 
-    /// Whether the rest of the lesson can be given from where the reader is.
+    /// Checks whether the rest of the lesson can be played from the reader's current position.
     ///
     /// # Errors
-    /// With what would not happen there, in words.
+    /// Returns a description of what would fail to happen.
     pub fn can_continue_from_here(&self, player: &Player) -> Result<(), Vec<Speech>> {
         let mut trial = player.clone_with_current_branch_only();
         let mut guide = self.clone();
@@ -262,7 +262,7 @@ impl Guide {
         }
     }
 
-    /// Hears that the player has moved.
+    /// Updates the lesson after the player has advanced.
     pub fn follow(&mut self, player: &mut Player) {
         let State::Moving(wait) = &self.current.state else { return };
         if player.current_branch_index() != self.current.branch {
@@ -271,7 +271,7 @@ impl Guide {
         if player.is_wait_condition_met(wait) {
             self.advance(player);
         } else if player.current_branch().violations.contains(&player.current_instant()) {
-            // A violated property pauses a run; a lesson speaks of it in its own time.
+            // A violation normally pauses the run, but a lesson decides for itself when to discuss it.
             player.set_playing(true);
         } else if player.current_instant().at >= wait.until || player.world().is_stuck() {
             let why = match &self.lesson.steps[self.current.step].moves[self.current.made - 1].what {
@@ -282,7 +282,8 @@ impl Guide {
         }
     }
 
-    /// The one button: shows the answer, skips what moves, goes on to the next step or part of the summary.
+    /// Handles the main button. Depending on the state, this reveals the answer, skips the current wait, or
+    /// moves to the next step or summary section.
     pub fn press(&mut self, player: &mut Player) {
         match &self.current.state {
             State::Asking => self.reply(Answer::Shown, player),
@@ -307,7 +308,7 @@ impl Guide {
         }
     }
 
-    /// Goes back to the beginning of the step before, or hides the last part of the summary.
+    /// Goes back to the start of the previous step, or hides the last summary section.
     pub fn back(&mut self, player: &mut Player) {
         match self.current.summed_up {
             0 => self.go_to_step(self.current.step.saturating_sub(1), player),
@@ -316,14 +317,14 @@ impl Guide {
         }
     }
 
-    /// Shows the end of the last step again, if the summary has taken its place.
+    /// Closes the summary, if it is open, and returns to the end of the last step.
     pub fn close_summary(&mut self, player: &mut Player) {
         if std::mem::take(&mut self.current.summed_up) > 0 {
             self.rest(player);
         }
     }
 
-    /// Goes back to the beginning of a step so far.
+    /// Restarts a step that the reader has already reached.
     pub fn go_to_step(&mut self, step: usize, player: &mut Player) {
         let Some((current, moment)) = self.begun.get(step).cloned() else { return };
         self.begun.truncate(step + 1);
@@ -338,7 +339,7 @@ impl Guide {
         self.current.preview = self.first_words(player);
     }
 
-    /// A copy of the lesson and its run, in which to try out what comes next.
+    /// Clones the guide and the player, so that the next moves can be tried without affecting the originals.
     pub(super) fn trial(&self, player: &Player) -> (Guide, Player) {
         let (mut guide, mut trial) = (self.clone(), player.clone_with_current_branch_only());
         guide.current.branch = trial.current_branch_index();
@@ -352,7 +353,7 @@ impl Guide {
         self.rest(player);
     }
 
-    /// Makes moves until something is to be waited for.
+    /// Executes moves until the step has to wait, gets stuck or ends.
     pub(super) fn advance(&mut self, player: &mut Player) {
         let lesson = self.lesson.clone();
         (self.current.at, self.current.told) =
@@ -376,7 +377,7 @@ impl Guide {
         self.rest(player);
     }
 
-    /// Lets the run go on to what is waited for, or rest.
+    /// Plays the run if the lesson is waiting for a condition, and pauses it otherwise.
     fn go_on(&mut self, player: &mut Player) {
         let State::Moving(wait) = self.current.state.clone() else { return self.rest(player) };
         player.set_pause_condition(Some(wait));
@@ -387,7 +388,8 @@ impl Guide {
         self.current.at = player.current_instant();
         player.set_pause_condition(None);
         player.set_haste(1.0);
-        // A lesson that ends by handing over controls asks its reader to act, and nothing comes of that unless time passes.
+        // A lesson that ends by revealing the controls invites the reader to act, and actions have no effect
+        // unless the run is playing.
         let handed_over = self.current.state == State::Over && (self.shows("panels") || self.shows("tools"));
         player.set_playing(handed_over);
     }

@@ -1,4 +1,4 @@
-//! A lesson given to a reader who only presses the one button, step by step: what a hand-out shows of it.
+//! Builds a lesson's handout by playing through it as if the reader only pressed the main button.
 
 use super::guide::{Guide, State};
 use super::said::{Said, Speech};
@@ -6,41 +6,41 @@ use crate::player::Player;
 use netsplit_lesson_format::{Answers, Lesson, Question};
 use std::rc::Rc;
 
-/// A step of a lesson on paper.
+/// One step of a lesson in a handout.
 pub struct Sheet<F> {
-    /// The heading over it, if it has one of its own.
+    /// The step's own heading, if it has one.
     pub heading: Option<String>,
-    /// What it says: before its question, or all if it asks nothing.
+    /// The text before the step's question, or all of its text if there is no question.
     pub said: Vec<Said>,
-    /// The stage as the step leaves it; where it asks, as whoever is asked sees it.
+    /// The stage at the moment the question is asked, or at the end of the step if there is no question.
     pub figure: F,
-    /// Its question.
+    /// The step's question, if any.
     pub asked: Option<Asked<F>>,
 }
 
-/// A question on paper.
+/// A question in a handout.
 pub struct Asked<F> {
-    /// What is asked.
+    /// The text of the question.
     pub text: Vec<Speech>,
-    /// The answers to choose from; none where a node is asked for.
+    /// The answers to choose from. Empty if the answer is a node.
     pub choices: Vec<Vec<Speech>>,
-    /// What gives the answer away.
+    /// Everything that would give the answer away.
     pub answer: Answer<F>,
 }
 
-/// The answer to a question: to be printed elsewhere.
+/// The answer to a question, printed separately from it.
 pub struct Answer<F> {
-    /// The right choice, from 0.
+    /// The zero-based index of the correct choice.
     pub right: Option<usize>,
-    /// What is said to it.
+    /// The feedback for the correct answer.
     pub told: Vec<Speech>,
-    /// What the step says then.
+    /// The step's text after the question.
     pub said: Vec<Said>,
-    /// The stage as the step leaves it.
+    /// The stage at the end of the step.
     pub figure: F,
 }
 
-/// The steps of a lesson, each with the figures that `draw` makes. A lesson that gets stuck ends there.
+/// Returns one sheet per step, with figures rendered by `draw`. Stops early if the lesson gets stuck.
 pub fn sheets<F>(lesson: Lesson, player: &mut Player, draw: impl Fn(&Guide, &Player) -> F) -> Vec<Sheet<F>> {
     let mut guide = Guide::begin(Rc::new(lesson), player);
     let mut sheets = Vec::new();
@@ -67,7 +67,8 @@ pub fn sheets<F>(lesson: Lesson, player: &mut Player, draw: impl Fn(&Guide, &Pla
     }
 }
 
-/// A step that has come to its end: with the stage when it asked, if it did, and why it got stuck, if it did.
+/// Builds the sheet for a finished step. `asking` is the figure at its question, if any, and `stuck` is the
+/// reason it got stuck, if it did.
 fn sheet<F>(guide: &Guide, player: &Player, asking: Option<F>, end: F, stuck: Option<Said>) -> Sheet<F> {
     let heading = guide.lesson().steps[guide.step()].heading.clone();
     let (before, after) = guide.around_question();

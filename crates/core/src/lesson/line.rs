@@ -1,4 +1,5 @@
-//! A line of somebody's page: an input, in which a role may stand for the nodes that have it at this moment.
+//! Parses an input line from an embedding page. A role in the line stands for the nodes that currently hold
+//! it.
 
 use super::moves::ActionError;
 use super::roles;
@@ -7,18 +8,18 @@ use crate::scenario::text::InputFormat;
 use netsplit_lesson_format::{Phrase, Piece, Role, phrase};
 use netsplit_sim::Input;
 
-/// The inputs that are said of nodes.
+/// The actions that take nodes as arguments.
 const SAID_OF_NODES: [&str; 9] =
     ["kill", "restart", "pause", "resume", "byzantine", "honest", "skew", "cut", "cut-one-way"];
 
-/// Reads a line: `kill leader`, `cut {leader} {follower} | others`, `n3 write key=x value=5`.
+/// Parses a line such as `kill leader`, `cut {leader} {follower} | others` or `n3 write key=x value=5`.
 ///
 /// # Errors
-/// When nobody has a role, or the line is no input.
+/// Fails if no node holds a named role, or if the line isn't a valid input.
 pub fn read(line: &str, player: &Player) -> Result<Input, ActionError> {
     let names = player.node_names();
     let of_nodes = line.split_whitespace().next().is_some_and(|verb| SAID_OF_NODES.contains(&verb));
-    // Whoever is cut off is cut off from all others.
+    // A cut with only one side separates those nodes from all the others.
     let alone = line.trim().starts_with("cut") && !line.contains('|');
     let line = if alone { format!("{line} | others") } else { line.to_owned() };
     let mut whole = Phrase::new();
@@ -32,7 +33,8 @@ pub fn read(line: &str, player: &Player) -> Result<Input, ActionError> {
     Ok(InputFormat { lab: player.lab(), nodes: names }.parse(&text)?)
 }
 
-/// The roles among words without braces: what is no verb and no node's name is a role's.
+/// Finds roles written without braces. Any alphabetic word that isn't an action or a node's name is treated
+/// as a role.
 fn bare(words: &str, names: &[String]) -> Phrase {
     let piece = |word: &str| match word {
         "others" => Piece::Role(Role::Others),
@@ -51,7 +53,8 @@ fn bare(words: &str, names: &[String]) -> Phrase {
     phrase
 }
 
-/// Whether a word may be a role's: letters alone, while the names of nodes have digits.
+/// Returns whether `word` could be a role. Roles contain only letters and hyphens, whereas node names contain
+/// digits.
 fn may_be_role(word: &str) -> bool {
     let letters = !word.is_empty() && word.chars().all(|letter| letter.is_alphabetic() || letter == '-');
     letters && !SAID_OF_NODES.contains(&word)

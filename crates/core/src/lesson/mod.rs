@@ -1,5 +1,5 @@
-//! Lessons: given on a live run that the reader may disturb at any time. Their format is `netsplit-lesson`'s; here
-//! their roles, milestones and inputs get their meaning.
+//! Lessons, which play on a live run that the reader can interfere with at any time. The `netsplit-lesson`
+//! crate defines the format, and this module interprets its roles, milestones and inputs.
 
 pub mod check;
 mod guide;
@@ -28,16 +28,16 @@ use netsplit_lesson_format::{Heading, Lesson, Problem};
 use netsplit_sim::SortedMap;
 use std::cell::RefCell;
 
-/// The lessons that come with the program, in the order of the table of contents. In the page they are loaded with
-/// whatever asks for them, so nothing may that every visitor downloads.
+/// The built-in lessons, in table of contents order. In the browser, they are bundled with any code that
+/// references them, so the code that every visitor downloads must not do so.
 static COMPILED: &[Compiled] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
 
-/// The ids of the lessons that come with the program, in the order of the table of contents.
+/// Returns the ids of the built-in lessons, in table of contents order.
 pub fn ids() -> impl Iterator<Item = &'static str> {
     listed().map(|(id, _)| id)
 }
 
-/// The same, and whether each is on the way of somebody who has ninety minutes before an exam.
+/// Returns each built-in lesson's id and whether the lesson is part of the ninety-minute exam revision path.
 pub fn listed() -> impl Iterator<Item = (&'static str, bool)> {
     let lines = include_str!("../../../../static/lessons/contents.txt").lines();
     lines.map(|line| line.split_once(' ').map_or((line, false), |(id, _)| (id, true)))
@@ -46,40 +46,41 @@ pub fn listed() -> impl Iterator<Item = (&'static str, bool)> {
 /// The table of contents in English.
 static CONTENTS: &[u8] = include_bytes!(concat!(env!("OUT_DIR"), "/contents"));
 
-/// The table of contents, in the language that is spoken.
+/// Returns the table of contents in the current language.
 pub fn contents() -> Vec<Heading> {
     postcard::from_bytes(languages::contents().unwrap_or(CONTENTS)).unwrap_or_default()
 }
 
-/// The English topic of each lesson in the table of contents: a lab's group, or one of its own.
+/// Returns the English topic of each lesson in the table of contents. A topic is either a lab group or
+/// specific to the lessons.
 pub fn topics() -> Vec<String> {
     let contents: Vec<Heading> = postcard::from_bytes(CONTENTS).unwrap_or_default();
     contents.into_iter().map(|heading| heading.topic).collect()
 }
 
-/// The lesson of this id, in the language that is spoken if there is one.
+/// Returns the built-in lesson with the given id, in the current language if a translation exists.
 pub fn find(id: &str) -> Option<Lesson> {
     let (_, bytes) = languages::lessons().iter().chain(COMPILED).find(|(known, _)| *known == id)?;
     postcard::from_bytes(bytes).ok()
 }
 
-/// Reads the text of a lesson.
+/// A function that parses a lesson's source.
 type Read = fn(&str) -> (Lesson, Vec<Problem>);
 
-/// What reads the text of a lesson: loaded when an author's own lesson is opened.
+/// The lesson parser, loaded only when a user-written lesson is opened.
 pub static READ: Lazy<Read> = lazy!(markdown: Read = netsplit_lesson_format::read);
 
 thread_local! {
-    /// Lessons of authors' own that were read, by their paths.
+    /// The user-written lessons parsed so far, keyed by path.
     static READ_SO_FAR: RefCell<SortedMap<String, Lesson>> = RefCell::default();
 }
 
-/// Keeps a lesson of an author's own, instead of what was kept under its path before.
+/// Caches a user-written lesson, replacing any previous lesson with the same path.
 pub fn keep(path: &str, lesson: Lesson) {
     READ_SO_FAR.with_borrow_mut(|lessons| lessons.insert(path.to_owned(), lesson));
 }
 
-/// The lesson that an address asks for, if it is loaded or was read.
+/// Returns the lesson for a route's source, if it has been loaded.
 pub fn of(which: &LessonSource) -> Option<Lesson> {
     match which {
         LessonSource::Ours(id) => find(id),

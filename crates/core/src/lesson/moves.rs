@@ -1,4 +1,4 @@
-//! What the moves of a lesson do.
+//! Executes the moves of a lesson.
 
 use super::guide::{Guide, State};
 use super::roles::{self, RoleNotHeld};
@@ -10,31 +10,32 @@ use netsplit_kit::lab::Aim;
 use netsplit_lesson_format::{Action, EVERYTHING, PARTS, Pace as Written, Part, Role};
 use netsplit_sim::{InputError, NodeId, SettingError, When};
 
-/// What is written before the name of a property whose violation is waited for.
+/// The prefix that marks a wait for a property violation rather than for a milestone.
 const VIOLATION: &str = "violation of ";
 
-/// Why a move can't be made.
+/// An error from executing a move.
 #[derive(Debug, thiserror::Error)]
 pub enum ActionError {
-    /// Nobody has the role.
+    /// No node holds the role.
     #[error(transparent)]
     Nobody(#[from] RoleNotHeld),
-    /// What stands in braces is no role.
+    /// The text in braces isn't a valid role.
     #[error(transparent)]
     Role(#[from] netsplit_lesson_format::ProblemKind),
-    /// What is to be done can't be read.
+    /// The input could not be parsed.
     #[error(transparent)]
     Text(#[from] TextError),
-    /// It can't be done.
+    /// The run rejected the input.
     #[error(transparent)]
     Input(#[from] InputError),
-    /// A run cannot begin with these settings.
+    /// The settings for a new run are invalid.
     #[error(transparent)]
     Setting(#[from] SettingError),
 }
 
 impl Guide {
-    /// Makes a move; returns where the lesson stands then, if it does not go on at once.
+    /// Executes a move. Returns the new state if the lesson has to wait, or `None` if the next move can
+    /// follow immediately.
     pub(super) fn make(&mut self, what: &Action, player: &mut Player) -> Result<Option<State>, ActionError> {
         let (now, since) = (player.current_instant().at, self.current.told);
         match what {
@@ -57,7 +58,7 @@ impl Guide {
                     return Ok(Some(State::Moving(wait)));
                 }
             }
-            // Nobody but whoever teaches sees it.
+            // Notes are shown only to the teacher.
             Action::Note(_) => {}
             Action::Ask(question) => {
                 self.current.question = Some((question.clone(), self.current.said.len()));
@@ -89,7 +90,7 @@ impl Guide {
         Ok(None)
     }
 
-    /// Puts a fresh run in the place of the lesson's: nobody is pointed at, hidden or called by a name there.
+    /// Replaces the lesson's run with a fresh run, clearing all highlights, hidden nodes and assigned names.
     fn begin_anew(&mut self, settings: &[(String, String)], player: &mut Player) -> Result<(), SettingError> {
         let before = player.current_branch().setup.clone();
         let mut setup = Setup::new(before.lab, before.settings, before.seed);
@@ -97,7 +98,7 @@ impl Guide {
             route::set(&mut setup.settings, key, setup.lab.param(key)?.parse(value)?);
         }
         player.add_run(setup, Vec::new())?;
-        // Like any run that is opened: everybody has started.
+        // As in any newly opened run, all nodes should already have booted.
         player.seek(When::after_all_events_at(0));
         player.make_branch_read_only();
         let current = &mut self.current;
@@ -109,7 +110,7 @@ impl Guide {
         Ok(())
     }
 
-    /// Who is meant; *others* are all but those in focus.
+    /// Resolves a role to its nodes. Here, *others* means all nodes that aren't in focus.
     pub(super) fn nodes(&self, role: &Role, player: &Player) -> Result<Vec<NodeId>, RoleNotHeld> {
         roles::find(role, &player.frame(), &self.current.called, &self.current.focus)
     }
@@ -146,7 +147,7 @@ fn speed(pace: Written) -> SpeedMode {
     }
 }
 
-/// What is waited for: a milestone, or a violation.
+/// Parses the target of a wait, which is either a milestone or a property violation.
 pub fn aim(name: &str) -> Aim<String> {
     match name.strip_prefix(VIOLATION) {
         Some(property) => Aim::Violate(property.to_owned()),

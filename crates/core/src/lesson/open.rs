@@ -1,4 +1,4 @@
-//! The run that a lesson begins with.
+//! Sets up the run that a lesson starts with.
 
 use crate::player::{Player, Setup};
 use crate::scenario::route;
@@ -7,35 +7,34 @@ use netsplit_lesson_format::{Lesson, SourcePos};
 use netsplit_sim::{SettingError, When};
 use netsplit_text::t;
 
-/// Why a lesson has no run to begin with.
+/// An error from setting up a lesson's initial run.
 #[derive(Debug, thiserror::Error)]
 #[error("{why}")]
 pub struct OpenError {
-    /// Where in the lesson that stands.
+    /// The position of the error in the lesson's source.
     pub place: SourcePos,
-    /// What is wrong.
     #[source]
     pub why: Why,
 }
 
-/// What is wrong with the beginning of a lesson.
+/// The reason why a lesson's initial run could not be set up.
 #[derive(Debug, thiserror::Error)]
 pub enum Why {
-    /// Its lab, or what it makes of it.
+    /// The lab doesn't exist, or the scenario is not valid for it.
     #[error(transparent)]
     Scenario(#[from] ScenarioError),
-    /// A setting.
+    /// A setting is invalid.
     #[error(transparent)]
     Setting(#[from] SettingError),
-    /// No such scenario: its id, and those there are.
+    /// The lab has no such scenario. Holds the requested id and a list of the valid ids.
     #[error("{}", t!("this lab has no scenario `{id}`. Available scenarios: {known}", id = .0, known = .1))]
     Scene(String, String),
 }
 
-/// A player at the start of a lesson's run.
+/// Creates a player at the start of a lesson's run.
 ///
 /// # Errors
-/// When its lab, its scenario or its settings cannot be.
+/// Fails if the lesson's lab, scenario or settings are invalid.
 pub fn player(lesson: &Lesson) -> Result<Player, OpenError> {
     let [lab, scenario, settings, ..] = lesson.places;
     in_lab(lesson).map_err(|why| {

@@ -1,33 +1,35 @@
-//! The sentence comes first, and nothing moves for long without a new one. How long a wait takes on the screen depends on
-//! the protocol, the seed and what the reader has done, so both are worked out on a copy of the run.
+//! Paces a lesson so that text appears before the action it describes, and the run never plays for long
+//! without new text. The length of a wait depends on the protocol, the seed and the reader's actions, so both
+//! the preview and the pace are computed on a copy of the run.
 
 use super::guide::{Guide, State};
 use super::said::{Said, Speech};
 use crate::player::Player;
 
-/// How long the run may move without new words, seconds. It is under five because real frames differ from those of a trial.
+/// The longest the run may play without new text, in seconds. It is just under five to allow for real frames
+/// differing from a trial's.
 const SILENCE: f64 = 4.7;
-/// The frames in a second of a trial.
+/// The frame rate of a trial, in frames per second.
 const FRAMES: u32 = 30;
-/// Seconds after which a trial is abandoned.
+/// The number of seconds after which a trial is abandoned.
 const TRIAL_MAX: u32 = 60;
 
-/// The first words of a step, shown while the run is still on its way to them.
+/// The first text of a step, shown while the run is still playing towards it.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Preview {
-    /// Prose.
+    /// A block of prose.
     Said(Said),
-    /// A question, which can't be answered yet.
+    /// A question that can't be answered yet.
     Question(Vec<Speech>),
 }
 
 impl Guide {
-    /// What the step is about to say, while it has said nothing.
+    /// Returns the step's upcoming text, as long as the step hasn't shown any text yet.
     pub fn preview(&self) -> Option<&Preview> {
         self.current.preview.as_ref().filter(|_| self.moves_in_silence())
     }
 
-    /// How many texts the step shows: prose, the question and the feedback.
+    /// Returns the number of texts that the step shows, counting prose, the question and the feedback.
     pub fn texts_shown(&self) -> usize {
         let more = [self.preview().is_some(), self.question().is_some(), self.answer().is_some()];
         self.said().len() + more.into_iter().filter(|shown| *shown).count()
@@ -41,7 +43,7 @@ impl Guide {
         self.is_moving() && self.said().is_empty() && self.question().is_none()
     }
 
-    /// Finds out what a step that begins with a wait will say first.
+    /// Looks ahead to find the first text of a step that begins with a wait.
     pub(super) fn first_words(&self, player: &Player) -> Option<Preview> {
         // Playing a swarm twice would freeze the page.
         if !self.moves_in_silence() || player.frame().is_swarm() {
@@ -55,8 +57,8 @@ impl Guide {
         said.or_else(|| Some(Preview::Question(guide.asked(&guide.question()?.text, &trial))))
     }
 
-    /// Speeds the run up evenly if it would take too long to reach the next words. Only somebody who watches needs this:
-    /// call it after everything that may have moved the lesson on.
+    /// Speeds the run up uniformly if it would take too long to reach the next text. This is only needed for
+    /// live playback. Call it after anything that may have advanced the lesson.
     pub fn fit_pace(&mut self, player: &mut Player) {
         if self.off_script(player).is_some() {
             self.current.paced = None;

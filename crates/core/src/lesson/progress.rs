@@ -1,17 +1,18 @@
-//! How far somebody has come in each lesson, as it is remembered: in words like `leader-election:3`, and `:done`.
+//! The reader's progress in each lesson, stored as space-separated entries such as `leader-election:3` or
+//! `leader-election:done`.
 
-/// How far a reader has come.
+/// The reader's progress in a lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Progress {
-    /// Never opened.
+    /// The lesson has never been opened.
     New,
-    /// So many steps begun.
+    /// The reader has started this many steps.
     Begun(usize),
-    /// To its end.
+    /// The reader has finished the lesson.
     Done,
 }
 
-/// How far somebody has come in a lesson, by what is remembered.
+/// Looks up the progress for lesson `id` in the stored string.
 pub fn of(stored: &str, id: &str) -> Progress {
     let known = stored.split(' ').filter_map(|word| word.split_once(':')).find(|(known, _)| *known == id);
     match known {
@@ -21,7 +22,7 @@ pub fn of(stored: &str, id: &str) -> Progress {
     }
 }
 
-/// The lesson that was begun last and has not been finished, and how many of its steps were begun.
+/// Returns the most recent unfinished lesson and the number of steps started in it.
 pub fn latest(stored: &str) -> Option<(&str, usize)> {
     stored.split(' ').rev().find_map(|word| {
         let (id, steps) = word.split_once(':')?;
@@ -29,7 +30,8 @@ pub fn latest(stored: &str) -> Option<(&str, usize)> {
     })
 }
 
-/// What is remembered with this progress; none when it says nothing new, for nobody falls back.
+/// Returns the stored string updated with the new progress, or `None` if the reader had already got this far.
+/// Progress never goes backwards.
 pub fn with(stored: &str, id: &str, now: Progress) -> Option<String> {
     let further = match (of(stored, id), now) {
         (Progress::Done, _) | (_, Progress::New) => false,

@@ -1,4 +1,4 @@
-//! Questions: predict, then see.
+//! Questions that ask the reader to predict what the run will do next.
 
 use super::guide::{Answer, Guide, State};
 use super::said::{self, Speech};
@@ -7,36 +7,36 @@ use netsplit_lesson_format::{Answers, Inline, Question};
 use netsplit_sim::{Frame, NodeId};
 use std::rc::Rc;
 
-/// How a question comes out, known before it is answered: its step was tried out to the end. Answers speak of what will
-/// have happened then: which node has become the leader.
+/// The outcome of a question, computed in advance by playing a copy of its step to the end. The feedback
+/// needs it to refer to future events, such as which node becomes the leader.
 pub(super) struct Outcome {
-    /// What was to be seen when it was asked.
+    /// The frame at the moment the question was asked.
     asked: Rc<Frame>,
     frame: Rc<Frame>,
     called: Vec<(String, NodeId)>,
-    /// The nodes that are the right answer, if it is answered with a node.
+    /// The correct nodes, if the answer is a node.
     right: Vec<NodeId>,
 }
 
 impl Guide {
-    /// The question of the step, once it was asked.
+    /// Returns the current step's question, once it has been asked.
     pub fn question(&self) -> Option<&Question> {
         self.current.question.as_ref().map(|(question, _)| question)
     }
 
-    /// Words of the question or of an answer, with the nodes in the roles that they had when it was asked.
+    /// Renders the text of a question or choice, resolving roles as they were when the question was asked.
     pub fn asked(&self, words: &[Inline], player: &Player) -> Vec<Speech> {
         let frame =
             self.current.outcome.as_ref().map_or_else(|| player.frame(), |outcome| outcome.asked.clone());
         said::line_of(words, &frame, player.node_names(), &self.current.called)
     }
 
-    /// How it was answered.
+    /// Returns the reader's answer, if they have given one.
     pub fn answer(&self) -> Option<&Answer> {
         self.current.answer.as_ref()
     }
 
-    /// Answers the open question; then the run shows what happens.
+    /// Answers the open question and resumes the run to show what happens.
     pub fn reply(&mut self, answer: Answer, player: &mut Player) {
         if self.current.state == State::Asking {
             self.current.answer = Some(answer);
@@ -44,7 +44,7 @@ impl Guide {
         }
     }
 
-    /// Tries out what comes of the question that is open.
+    /// Computes the outcome of the open question on a copy of the run.
     pub(super) fn try_out_question(&self, player: &Player) -> Outcome {
         let (mut guide, mut trial) = self.trial(player);
         guide.reply(Answer::Shown, &mut trial);
@@ -58,13 +58,13 @@ impl Guide {
         Outcome { asked: player.frame(), frame: trial.frame(), called: guide.current.called, right }
     }
 
-    /// The nodes that are the right answer to the question, if it is answered with a node.
+    /// Returns the correct nodes, if the answer to the question is a node.
     pub fn right_nodes(&self) -> &[NodeId] {
         self.current.outcome.as_ref().map_or(&[], |outcome| &outcome.right)
     }
 
-    /// Whether the answer was right, and what is said to it. Who only wanted to see it is told what is right, as is who
-    /// pressed another node.
+    /// Returns whether the answer was correct, along with its feedback. A reader who skipped the question or
+    /// picked the wrong node is shown the correct answer.
     pub fn feedback(&self, player: &Player) -> Option<(bool, Vec<Speech>)> {
         let (question, answer) = (self.question()?, self.answer()?);
         let outcome = self.current.outcome.as_ref()?;
@@ -83,7 +83,7 @@ impl Guide {
         Some((right, said::line_of(words, &outcome.frame, player.node_names(), &outcome.called)))
     }
 
-    /// What is said to the right one of the answers to choose from, if another was chosen.
+    /// Returns the feedback for the correct choice if the reader picked a wrong choice.
     pub fn correction(&self, player: &Player) -> Option<Vec<Speech>> {
         let (question, Answer::Choice(place)) = (self.question()?, self.answer()?) else { return None };
         let outcome = self.current.outcome.as_ref()?;

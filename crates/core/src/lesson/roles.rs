@@ -1,4 +1,4 @@
-//! Who is meant by a role at the instant shown.
+//! Resolves roles to the nodes that hold them at the instant shown.
 
 use netsplit_lesson_format::{Phrase, Piece, Role};
 use netsplit_sim::{Frame, Health, NodeFrame, NodeId, sorted_indices};
@@ -7,19 +7,21 @@ use netsplit_text::{t, tr};
 /// Names that a lesson has given to nodes.
 pub type NamedNodes = [(String, NodeId)];
 
-/// Nobody has a role.
+/// The error returned when no node holds a role.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
 #[error("{}", t!("there is no {role} right now", role = word(.0)))]
 pub struct RoleNotHeld(pub Role);
 
 impl RoleNotHeld {
-    /// Whether somebody may soon have the role by himself; nobody crashes or pauses so.
+    /// Returns whether a node might take on the role without outside help. Nodes never crash or pause by
+    /// themselves.
     pub fn may_come(&self) -> bool {
         !matches!(&self.0, Role::One(name, _) if [Health::Crashed, Health::Paused].iter().any(|health| health.as_str() == name))
     }
 }
 
-/// The nodes that a role means. `named` are those that the same line names otherwise.
+/// Resolves a role to its nodes. `named` lists the nodes mentioned elsewhere in the line, which *others*
+/// excludes.
 pub fn find(
     role: &Role,
     frame: &Frame,
@@ -39,12 +41,13 @@ fn one(name: &str, nth: u32, frame: &Frame, called: &NamedNodes) -> Option<NodeI
     called.or_else(|| in_role(frame, |role| role == name).get(nth as usize - 1).copied())
 }
 
-/// Whether a word is the plural of a role's: `followers`, `processes`.
+/// Returns whether `plural` is the plural of `role`, as in `followers` or `processes`.
 fn is_plural(plural: &str, role: &str) -> bool {
     plural.strip_prefix(role).is_some_and(|ending| matches!(ending, "s" | "es"))
 }
 
-/// The nodes that are up and have a role, or are what it says (`crashed`), those of the highest epoch first, by id.
+/// Returns the nodes whose role matches, ordered by highest epoch and then by id. A node that isn't up
+/// matches on its health instead, such as `crashed`.
 fn in_role(frame: &Frame, fits: impl Fn(&str) -> bool) -> Vec<NodeId> {
     let has = |node: &&NodeFrame| {
         fits(if node.health == Health::Up { node.glyph.role.id() } else { node.health.as_str() })
@@ -54,7 +57,7 @@ fn in_role(frame: &Frame, fits: impl Fn(&str) -> bool) -> Vec<NodeId> {
     sorted_indices(nodes.iter().map(age)).into_iter().map(|place| nodes[place].id).collect()
 }
 
-/// A role in words, for people.
+/// Returns the display name of a role.
 pub fn word(role: &Role) -> String {
     match role {
         Role::One(name, _) if name == Health::Crashed.as_str() => t!("crashed node").to_owned(),
@@ -68,7 +71,7 @@ fn by_name(word: &str, names: &[String]) -> Option<NodeId> {
     names.iter().position(|name| name == word).map(|place| NodeId(place as u16))
 }
 
-/// An input with the names of the nodes in the place of their roles.
+/// Returns the text of an input with each role replaced by the names of its nodes.
 pub fn fill(
     phrase: &Phrase,
     frame: &Frame,

@@ -1,39 +1,37 @@
-//! What a lesson says: its prose with the nodes in their roles.
+//! The rendered text of a lesson, with roles resolved to node names.
 
 use super::roles::{self, NamedNodes};
 use netsplit_lesson_format::{Block, Inline, Section};
 use netsplit_sim::Frame;
 
-/// A piece of what is said.
+/// An inline span of lesson text.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Speech {
-    /// Plain words, in which words of the field may be explained.
+    /// Plain text, in which glossary terms may be explained.
     Words(String),
-    /// In italics.
+    /// Italic text.
     Emphasis(String),
-    /// In bold.
+    /// Bold text.
     Strong(String),
-    /// As it is typed.
+    /// Inline code.
     Code(String),
-    /// Leads to an address.
+    /// A link's URL and its text.
     Link(String, String),
     /// The name of a node.
     Node(String),
 }
 
-/// What is said at once.
+/// A block of lesson text.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Said {
-    /// A paragraph.
     Paragraph(Vec<Speech>),
-    /// A list.
     List(Vec<Vec<Speech>>),
     /// Preformatted text.
     Code(String),
 }
 
 impl Said {
-    /// As plain text, with a line for each item of a list.
+    /// Converts the block to plain text, with one line per list item.
     pub fn lines(&self) -> Vec<String> {
         match self {
             Said::Paragraph(words) => vec![plain(words)],
@@ -43,7 +41,7 @@ impl Said {
     }
 }
 
-/// A block with the nodes in their roles of the moment.
+/// Renders a block, replacing each role with the nodes that currently hold it.
 pub fn block(block: &Block, frame: &Frame, names: &[String], called: &NamedNodes) -> Said {
     let line = |line: &Vec<Inline>| line_of(line, frame, names, called);
     match block {
@@ -53,12 +51,13 @@ pub fn block(block: &Block, frame: &Frame, names: &[String], called: &NamedNodes
     }
 }
 
-/// The text of a part of the summary, which needs no run.
+/// Renders a summary section, which doesn't depend on a run.
 pub fn section_text(section: &Section) -> Vec<Said> {
     section.blocks.iter().map(|one| block(one, &Frame::default(), &[], &[])).collect()
 }
 
-/// A line with the nodes in their roles of the moment. A role that nobody has is called by its word.
+/// Renders a line, replacing each role with the nodes that currently hold it. A role that no node holds is
+/// shown by its name.
 pub fn line_of(line: &[Inline], frame: &Frame, names: &[String], called: &NamedNodes) -> Vec<Speech> {
     let piece = |piece: &Inline| match piece {
         Inline::Text(words) => Speech::Words(words.clone()),
@@ -77,7 +76,7 @@ pub fn line_of(line: &[Inline], frame: &Frame, names: &[String], called: &NamedN
     line.iter().map(piece).collect()
 }
 
-/// What is said as plain text.
+/// Concatenates spans as plain text.
 pub fn plain(said: &[Speech]) -> String {
     let word = |piece: &Speech| match piece {
         Speech::Words(words)

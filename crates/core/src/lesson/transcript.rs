@@ -1,4 +1,4 @@
-//! A lesson given to a reader who only presses the one button, as a text.
+//! Produces a lesson's transcript by playing through it as if the reader only pressed the main button.
 
 use super::guide::{Guide, State};
 use super::said::{Said, plain, section_text};
@@ -9,7 +9,8 @@ use netsplit_sim::{Micros, format_decimal};
 use std::fmt::Write;
 use std::rc::Rc;
 
-/// Gives a lesson; what was said and done, with the times (ms), and the digest of the world at the end.
+/// Plays a lesson and returns its text and inputs with their times in ms, followed by the digest of the final
+/// world.
 pub fn print(lesson: Lesson, mut player: Player) -> String {
     let mut guide = Guide::begin(Rc::new(lesson), &mut player);
     let mut out = format!("{}\n", guide.lesson().title);
@@ -68,7 +69,7 @@ fn summary(lesson: &Lesson, out: &mut String) {
     }
 }
 
-/// What the lesson did.
+/// Appends the inputs that the lesson applied.
 fn actions(player: &Player, out: &mut String) {
     let names = InputFormat { lab: player.lab(), nodes: player.node_names() };
     out.push('\n');

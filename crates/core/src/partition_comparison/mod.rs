@@ -1,8 +1,9 @@
-//! One split, many ways to bear it: the same two clients write the same in every lab of copies while the network is cut
-//! between them. Who gets an answer, after how long, and what of it is left once the network is whole again?
+//! Compares how the replication labs handle the same network partition. In each lab, two clients on opposite
+//! sides make the same writes. The results show which client gets a reply, how long it waits, and which
+//! values survive once the network heals.
 //!
-//! What can be had at once is Gilbert and Lynch's theorem (*Perspectives on the CAP Theorem*, 2012): answers on both sides, or
-//! answers as if there were one copy.
+//! Gilbert and Lynch's theorem (*Perspectives on the CAP Theorem*, 2012) sets the limit: a system can stay
+//! available on both sides or behave like a single copy, but not both.
 
 mod script;
 
@@ -15,14 +16,13 @@ use netsplit_text::{msg, shown, t};
 use script::{BEFORE, Clients, HEALED, SPLIT, Script};
 use serde::Serialize;
 
-/// A lab, and in which of its ways it bears the split.
+/// A way of handling a partition: a lab and the settings to run it with.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Strategy {
-    /// The lab's id.
     pub lab: &'static str,
-    /// The way, in a few words.
+    /// A short display name.
     pub name: &'static str,
-    /// The settings that make it so.
+    /// The lab settings that select this strategy.
     settings: &'static [(&'static str, i64)],
     clients: Clients,
 }
@@ -31,7 +31,7 @@ const fn way(lab: &'static str, name: &'static str, settings: &'static [(&'stati
     Strategy { lab, name, settings, clients: Clients::KeyValue }
 }
 
-/// Every way, those first that promise most. Three servers and two clients each.
+/// All strategies, strongest guarantees first. Each has three servers and two clients.
 pub const STRATEGIES: [Strategy; 11] = [
     way("partitions", msg!("Wait for all servers"), &[("strategy", 0)]),
     way("primary-backup", msg!("Wait for one backup"), &[]),
@@ -49,25 +49,25 @@ pub const STRATEGIES: [Strategy; 11] = [
     way("multi-leader", msg!("Merge both values"), &[("conflicts", 2)]),
 ];
 
-/// What is tried before the judge gives up: a history has at most ten operations.
+/// The search budget of the linearizability checker. A history here has at most ten operations.
 const LIMIT: u64 = 100_000;
 
-/// What became of a write.
+/// The outcome of a write, as seen by its client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Answer {
-    /// It was done after so long, µs.
+    /// The write was acknowledged after this many µs.
     Done(Micros),
-    /// It was done after so long, µs, once the split had ended.
+    /// The write was acknowledged after this many µs, but only once the partition had healed.
     DoneAfterwards(Micros),
-    /// It was refused after so long, µs.
+    /// The write was refused after this many µs.
     Refused(Micros),
-    /// Its client does not know.
+    /// The client never learned the outcome.
     Never,
 }
 
 impl Answer {
-    /// What its client would say.
+    /// Describes the outcome in a few words.
     pub fn words(self) -> String {
         match self {
             Answer::Done(time) => t!("done in {time}", time = short(time)),
@@ -78,7 +78,7 @@ impl Answer {
     }
 }
 
-/// A time to be compared at a glance: `56 ms`, `3.1 s`; the unit stays with its number.
+/// Formats a duration compactly, as in `56 ms` or `3.1 s`, with a non-breaking space before the unit.
 fn short(time: Micros) -> String {
     match time / MS {
         ms @ 0..1_000 => format!("{ms}\u{a0}ms"),
@@ -86,22 +86,24 @@ fn short(time: Micros) -> String {
     }
 }
 
-/// What became of the two writes in the end.
+/// The final outcome of the two concurrent writes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum WritesOutcome {
-    /// Both were answered during the split, and one of them is gone: nobody who wrote later had seen it.
+    /// Both writes were acknowledged during the partition, but this value was overwritten by a writer that
+    /// had never seen it.
     Lost(&'static str),
-    /// Both were answered during the split, and both are kept: somebody has to choose.
+    /// Both writes were acknowledged during the partition and are kept as siblings, so a client has to choose
+    /// between them.
     Versions,
-    /// Both were answered during the split, and were put together.
+    /// Both writes were acknowledged during the partition, and their values were merged.
     Merged,
-    /// Everything that was answered is there, or was replaced by what was written later.
+    /// Every acknowledged write is either still stored or was overwritten by a later write.
     InOrder,
 }
 
 impl PartitionResult {
-    /// What is there afterwards, and what became of both writes where that is odd.
+    /// Describes the final value, adding a note if the two writes conflicted.
     pub fn afterwards(&self) -> String {
         match self.left {
             WritesOutcome::InOrder => self.value.clone(),
@@ -111,7 +113,7 @@ impl PartitionResult {
 }
 
 impl WritesOutcome {
-    /// What a bystander would say; nothing, if nothing is odd.
+    /// Describes how the conflict was resolved. Returns an empty string if there was no conflict.
     fn words(self) -> String {
         match self {
             WritesOutcome::Lost(value) => t!("{value} is lost", value),
@@ -122,39 +124,42 @@ impl WritesOutcome {
     }
 }
 
-/// How a split was borne.
+/// The result of running a strategy through the partition.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PartitionResult {
-    /// A write before the split.
+    /// The outcome of the write made before the partition.
     pub calm: Answer,
-    /// [`ONE`], written where one server is alone.
+    /// The outcome of writing [`ONE`] to the isolated server.
     pub alone: Answer,
-    /// [`TWO`], written at the same time on the side of the others.
+    /// The outcome of writing [`TWO`] on the majority side at the same time.
     pub others: Answer,
-    /// What is stored when the network is whole again.
+    /// The value stored after the network has healed.
     pub value: String,
-    /// What became of both.
+    /// The final outcome of the two concurrent writes.
     pub left: WritesOutcome,
-    /// The address of a run whose answers aren't linearizable, if one was found: this run, or one with another partition.
+    /// The URL of a run that isn't linearizable, if any was found. It may be this run or a run with a
+    /// different partition.
     pub counterexample: Option<String>,
 }
 
-/// What is written where one server is alone.
+/// The value written to the isolated server.
 pub const ONE: &str = "tea";
-/// What is written where the others are.
+/// The value written on the majority side.
 pub const TWO: &str = "coffee";
 
 impl Strategy {
-    /// Its run with a seed, shown as the split begins; none if its lab is not loaded.
+    /// Returns the strategy's scenario, positioned at the start of the partition, or `None` if the lab isn't
+    /// loaded.
     pub fn scenario(&self, seed: u64) -> Option<Scenario> {
         self.scripted(&Script::shown(), seed)
     }
 
-    /// How it bears the split; none if its lab is not loaded.
+    /// Runs the strategy through the partition. Returns `None` if the lab isn't loaded.
     pub fn run(&self, seed: u64) -> Option<PartitionResult> {
         let shown = self.play(&Script::shown(), seed)?;
         let result = borne(&shown.1);
-        // One run refutes linearizability for good, so the probes don't change with the seed.
+        // A single counterexample is enough to refute linearizability, so the probes always use the default
+        // seed.
         let probes = Script::probes().filter_map(|script| self.play(&script, route::DEFAULT_SEED));
         let violated = std::iter::once(shown).chain(probes).find(|(_, history)| {
             judge_operations(history, Model::KeyValue, LIMIT).standing == PropertyStatus::Violated
@@ -183,7 +188,7 @@ impl Strategy {
         })
     }
 
-    /// A run, and what its clients were told.
+    /// Plays a script and returns its scenario along with the history of client operations.
     fn play(&self, script: &Script, seed: u64) -> Option<(Scenario, SharedVec<Operation>)> {
         let scenario = self.scripted(script, seed)?;
         let mut world = labs::find(self.lab)?.build(&scenario.settings, seed).ok()?;

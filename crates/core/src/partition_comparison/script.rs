@@ -1,4 +1,5 @@
-//! What two clients and the network do in the runs of the table, and how that is put to a lab.
+//! Scripts of client requests and network faults for the partition table, and their translation into lab
+//! inputs.
 
 use super::{ONE, TWO};
 use crate::scenario::Scenario;
@@ -8,20 +9,22 @@ use netsplit_sim::{
     Trace, When, sorted_indices,
 };
 
-/// What is written before the partition.
+/// The value written before the partition.
 pub const BEFORE: &str = "water";
 
-/// When the first write is sent; when the partition begins and ends; when the run is over, µs.
+/// The time of the first write, in µs. The next three constants mark the start and end of the partition and
+/// the end of the run.
 const CALM: Micros = 1_500 * MS;
 pub const SPLIT: Micros = 2_000 * MS;
 pub const HEALED: Micros = 5_000 * MS;
 const OVER: Micros = 10_000 * MS;
 
-/// The client that is cut off, and the other one. The first three nodes are servers in all these labs.
+/// The client that gets cut off; `OTHER` is the second client. In all these labs, the first three nodes are
+/// servers.
 const ALONE: NodeId = NodeId(3);
 const OTHER: NodeId = NodeId(4);
 
-/// Something that happens. Servers are counted from 0.
+/// A step in a script. Servers are numbered from 0.
 #[derive(Clone, Copy)]
 enum Step {
     /// A client writes a value through a server.
@@ -34,7 +37,7 @@ enum Step {
 }
 use Step::{Cut, Heal, Read, Write};
 
-/// The steps of a run, and when it is over.
+/// The timed steps of a run, and its end time.
 pub struct Script {
     steps: Vec<(Micros, Step)>,
     pub over: Micros,
@@ -48,7 +51,8 @@ impl Script {
             (SPLIT, Cut(&[0])),
             (SPLIT + 100 * MS, Write(ALONE, 0, ONE)),
             (SPLIT + 100 * MS, Write(OTHER, 1, TWO)),
-            // In turns: one copy would not go back and forth between two values.
+            // Alternate between the two sides: a single copy could never flip back and forth between two
+            // values.
             (SPLIT + 1_500 * MS, Read(ALONE, 0)),
             (SPLIT + 1_700 * MS, Read(OTHER, 1)),
             (SPLIT + 1_900 * MS, Read(ALONE, 0)),
@@ -59,13 +63,14 @@ impl Script {
         Script { steps, over: OVER }
     }
 
-    /// Further runs that look for a violation of linearizability, which has to hold in every run.
+    /// Returns extra scripts that probe for linearizability violations, since the property must hold in every
+    /// run.
     pub fn probes() -> impl Iterator<Item = Self> {
         let stale = [&[0], &[1], &[2]].into_iter().map(|alone| Script::stale_read(alone));
         stale.chain([20, 40, 60].into_iter().map(|ms| Script::partial_write(ms * MS)))
     }
 
-    /// Only the majority writes. Does the server that is cut off still answer with the old value?
+    /// Writes only on the majority side, then checks whether the isolated server still returns the old value.
     fn stale_read(alone: &'static [u16]) -> Self {
         let steps = vec![
             (CALM, Write(ALONE, 0, BEFORE)),
@@ -76,8 +81,9 @@ impl Script {
         Script { steps, over: SPLIT + 2_000 * MS }
     }
 
-    /// The partition interrupts a write that began so long before it. For a moment, that write's server can reach a second one,
-    /// and its client reads. If it sees the new value, does the other client see it afterwards?
+    /// Starts a write `head_start` before the partition interrupts it. The write's server then briefly
+    /// reaches a second server while its client reads. If that read returns the new value, the other client's
+    /// later read must return it too.
     fn partial_write(head_start: Micros) -> Self {
         let glimpse = SPLIT + 700 * MS;
         let steps = vec![
@@ -94,7 +100,7 @@ impl Script {
         Script { steps, over: SPLIT + 2_000 * MS }
     }
 
-    /// The inputs for a lab with this number of nodes.
+    /// Converts the steps into timed inputs for a lab with `nodes` nodes.
     pub fn inputs(&self, clients: Clients, nodes: u16) -> impl Iterator<Item = (Micros, Input)> {
         self.steps.iter().map(move |(at, step)| (*at, clients.input(*step, nodes)))
     }
@@ -103,14 +109,14 @@ impl Script {
 /// How the clients of a lab write and read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Clients {
-    /// They write and read the key x.
+    /// The clients write and read the key `x`.
     KeyValue,
-    /// Each is a producer together with a consumer. The last record of the log counts as the value of x: to read it, the
-    /// consumer fetches the log from its beginning.
+    /// Each client is a producer paired with a consumer. The last record in the log counts as the value of
+    /// `x`, which the consumer reads by fetching the log from the beginning.
     Log,
 }
 
-/// The consumer beside a producer.
+/// Returns the consumer paired with `producer`.
 fn consumer(producer: NodeId) -> NodeId {
     NodeId(producer.0 + 2)
 }
@@ -141,7 +147,7 @@ impl Clients {
         }
     }
 
-    /// Plays a scenario until `over`, and returns what the clients were told, as writes and reads of x.
+    /// Plays a scenario until `over` and returns the clients' history as writes and reads of `x`.
     pub fn play(self, scenario: &Scenario, over: Micros, world: &mut dyn Sim) -> SharedVec<Operation> {
         let mut trace = Trace::milestones_only();
         let mut run =
@@ -167,7 +173,8 @@ impl Clients {
     }
 }
 
-/// The first thing that a consumer fetched after it was told to. Consumers record no operations, so this comes from the story.
+/// Returns a consumer's first fetch after `asked` as a read operation. Consumers don't record operations, so
+/// the fetch is looked up in the trace's story.
 fn fetch(consumer: NodeId, asked: When, trace: &Trace, names: &[String]) -> Option<Operation> {
     let mut fetches =
         trace.story.iter().filter(|told| told.node == Some(consumer) && told.line.id == "isr.reads");

@@ -1,4 +1,4 @@
-//! A branch: one future, with its inputs, its trace and snapshots to return to.
+//! A branch: one possible timeline of a run, with its inputs, its trace and snapshots for rewinding.
 
 use super::retention::{DETAILED_EVENTS_MAX, RerecordedTraceSection};
 use super::slices::is_slice_over;
@@ -8,39 +8,41 @@ use netsplit_sim::{RunOutcome, SettingError, Sim, TimedInput, Trace, When};
 use netsplit_text::{t, tr};
 use std::rc::Rc;
 
-/// Events between snapshots at first; doubles whenever there are too many of them.
+/// The initial number of events between snapshots. The spacing doubles whenever there are too many snapshots.
 const SNAPSHOT_EVENTS: u64 = 1_000;
-/// The same in [steps](Sim::steps_taken), if the protocol counts them: about a hundred ordinary events, or a single slow one.
+/// The initial snapshot spacing in [steps](Sim::steps_taken), for protocols that count them. This is about a
+/// hundred ordinary events, or a single slow one.
 const SNAPSHOT_STEPS: u64 = 1_500_000;
-/// The minimum spacing per node: in a swarm, a snapshot costs as much as thousands of events.
+/// The minimum number of events between snapshots, per node. In a swarm, a snapshot costs as much as
+/// thousands of events.
 const SNAPSHOT_EVENTS_A_NODE: u64 = 2;
-/// Snapshots kept of one branch, if they are small beside the trace: at a few hundred bytes a node they are.
+/// The maximum number of snapshots per branch. At a few hundred bytes per node, they are small compared with
+/// the trace.
 const SNAPSHOTS_MAX: usize = 128;
-/// Nodes in all snapshots together, at most: of a swarm of 10,000 that is 16 of some 5 MB each.
+/// The maximum total number of nodes across all snapshots. For a swarm of 10,000, this allows 16 snapshots of
+/// about 5 MB each.
 const SNAPSHOT_NODES_MAX: usize = 160_000;
 /// This many messages in flight take about as much memory as a node.
 const MESSAGES_A_NODE: usize = 2;
 
-/// How many copies of a world can be kept.
+/// Returns how many copies of `world` fit in the memory budget.
 pub(super) fn copies_max(world: &dyn Sim) -> usize {
     let size = world.node_names().len() + world.flight_count() / MESSAGES_A_NODE;
     (SNAPSHOT_NODES_MAX / size.max(1)).max(4)
 }
 
-/// What a run starts from.
+/// The initial conditions of a run.
 #[derive(Clone)]
 pub struct Setup {
-    /// The lab.
     pub lab: &'static Lab,
-    /// Settings that differ from the lab's own.
+    /// The settings that differ from the lab's defaults.
     pub settings: Settings,
-    /// The seed.
     pub seed: u64,
-    /// The scene or challenge it began as, if any.
+    /// The scene or challenge that the run started as, if any.
     pub scene: Option<&'static str>,
-    /// Words beside it.
+    /// The text shown beside the run.
     pub caption: String,
-    /// What is to be brought about in it.
+    /// The goal that the reader is trying to reach, if any.
     pub goal: Option<Goal>,
     /// See [`Scenario::is_opening`].
     pub is_opening: bool,
@@ -52,7 +54,7 @@ impl Setup {
         Setup { lab, settings, seed, scene: None, caption: String::new(), goal: None, is_opening: false }
     }
 
-    /// What a scenario starts from.
+    /// Extracts the setup from a scenario.
     pub fn from_scenario(lab: &'static Lab, scenario: &Scenario) -> Self {
         Setup {
             lab,
@@ -65,7 +67,8 @@ impl Setup {
         }
     }
 
-    /// The instant at which a run with these inputs is opened: where its goal begins to count, or its scene opens.
+    /// Returns the instant at which to open a run with these inputs: where its goal starts to count, or else
+    /// where its scene opens.
     pub fn initial_playhead_position(&self, inputs: &[TimedInput]) -> When {
         let scene = || self.scene.and_then(|id| self.lab.scene(id));
         let opens = || When::after_all_events_at(scene().map_or(0, |scene| scene.opens));
@@ -73,36 +76,35 @@ impl Setup {
     }
 }
 
-/// A world on the way, to replay from.
+/// A saved world state to replay from.
 #[derive(Clone)]
 pub(super) struct Snapshot {
     pub world: Rc<dyn Sim>,
-    /// How many inputs it has seen.
+    /// The number of inputs applied to `world`.
     pub inputs: usize,
-    /// The first instant from which a seek ends here or later. Inputs that follow each other immediately are replayed together, so
-    /// this is where they began.
+    /// The earliest seek target for which this snapshot can be used. Back-to-back inputs are replayed
+    /// together, so this is the instant at which they began.
     pub reached_from: When,
-    /// What goes on from here when the run is recorded again.
+    /// An empty continuation trace, used to re-record the run from this snapshot.
     pub trace: Trace,
 }
 
-/// One future.
+/// One possible timeline of a run.
 pub struct Branch {
-    /// What it started from.
     pub setup: Setup,
-    /// The action that made it: `n1 killed at 3.14 s`.
+    /// The display name, usually the action that created the branch, e.g. `n1 killed at 3.14 s`.
     pub name: String,
-    /// Which branch it left, and when.
+    /// The index of the parent branch and the instant of the fork.
     pub parent: Option<(usize, When)>,
-    /// Everything done, and what a scene will still do. An input that has not been reached yet is stamped with a
-    /// time only; its count of events is filled in when it is applied.
+    /// All inputs, including a scene's future ones. An input that has not been reached yet is stamped with a
+    /// time only, and its event count is filled in when it is applied.
     pub inputs: Vec<TimedInput>,
     /// Violations found so far, in order.
     pub violations: Vec<When>,
     pub(super) recorded: Trace,
-    /// The part that is shown, where its details had been forgotten.
+    /// The re-recorded trace around the playhead, if that part of the run had been pruned.
     pub(super) replayed: Option<RerecordedTraceSection>,
-    /// How many events are recorded in full.
+    /// The maximum number of events to keep in full detail.
     pub(super) detailed_events_max: u64,
     pub(super) head: Box<dyn Sim>,
     pub(super) head_inputs: usize,
@@ -111,16 +113,16 @@ pub struct Branch {
     pub(super) snapshots: Vec<Snapshot>,
     events_between_snapshots: u64,
     steps_between_snapshots: u64,
-    /// The instants before and after the latest inputs that followed each other immediately.
+    /// The instants before and after the most recent group of back-to-back inputs.
     latest_inputs: Option<(When, When)>,
-    /// Whether the head last stopped because the slice of time was over.
+    /// Whether the head last stopped because its time slice ran out.
     pub(super) is_interrupted: bool,
-    /// The share of its usual speed at which its scene is played, once that is known.
+    /// The scene's playback speed as a fraction of the usual speed, once computed.
     pub(super) tempo: Option<f64>,
 }
 
 impl Branch {
-    /// A run from its start.
+    /// Creates a branch at the start of a run.
     pub(super) fn new(setup: Setup, inputs: Vec<TimedInput>) -> Result<Self, SettingError> {
         let head = setup.lab.build(&setup.settings, setup.seed)?;
         let start = Snapshot {
@@ -129,7 +131,7 @@ impl Branch {
             reached_from: When::default(),
             trace: Trace::default(),
         };
-        // Their budget of steps keeps slow runs short, and recording them again would take long.
+        // Never prune a slow run: its step budget keeps it short, and re-recording it would be expensive.
         let detailed_events_max = head.steps_taken().map_or(DETAILED_EVENTS_MAX, |_| u64::MAX);
         let nodes = head.node_names().len();
         let titled = setup.scene.and_then(|id| setup.lab.titled(id));
@@ -159,12 +161,13 @@ impl Branch {
         })
     }
 
-    /// The world before anything has happened.
+    /// Returns a copy of the world at the start of the run.
     pub(super) fn initial_world(&self) -> Box<dyn Sim> {
         self.snapshots[0].world.fork()
     }
 
-    /// A second future that leaves this one at `world`, which has seen `inputs` of the inputs.
+    /// Forks a new branch at `world`, to which the first `inputs` inputs have been applied. `number` is this
+    /// branch's index.
     pub(super) fn fork_at(&self, world: &dyn Sim, inputs: usize, name: String, number: usize) -> Self {
         let when = world.when();
         let mut branch = Branch {
@@ -193,8 +196,8 @@ impl Branch {
         branch
     }
 
-    /// Forgets what came after `world`, which has seen `seen` of the inputs, and goes on from there; `later` are the
-    /// inputs still to come, by their time alone.
+    /// Rewinds the branch to `world`, to which `seen` inputs have been applied, and discards everything after
+    /// it. The `later` inputs are rescheduled by time alone.
     pub(super) fn truncate(&mut self, world: Box<dyn Sim>, seen: usize, later: Vec<TimedInput>) {
         let when = world.when();
         self.inputs.truncate(seen);
@@ -212,8 +215,8 @@ impl Branch {
         self.inputs.extend(later.into_iter().map(by_time));
     }
 
-    /// Adds an input at the head. What was still to come but can't be done after it is left out: a scene may set a
-    /// timeout that no longer goes with the others.
+    /// Inserts an input at the head and drops any later inputs that it makes invalid. For example, a scene
+    /// might set a timeout that now conflicts with the other settings.
     pub(super) fn insert_input(&mut self, place: usize, stamped: TimedInput) {
         let later = self.inputs.split_off(place);
         self.inputs.push(stamped);
@@ -226,8 +229,8 @@ impl Branch {
         self.inputs.extend(inputs.filter(possible));
     }
 
-    /// Runs the head until `until`, writing the trace, applying inputs as they come. A run with slow events stops earlier if the slice
-    /// of time is over, but not before it has run one event.
+    /// Runs the head until `until`, recording the trace and applying inputs as they fall due. A run with slow
+    /// events stops early when the time slice ends, but only after processing at least one event.
     pub(super) fn simulate_until(&mut self, until: When) {
         let (is_slow, mut events) = (self.has_slow_events(), self.head.when().events);
         self.is_interrupted = false;
@@ -246,7 +249,8 @@ impl Branch {
             }
             let next = self.inputs.get(self.head_inputs).map(|stamped| stamped.when);
             let goal = next.map_or(until, |next| next.min(until));
-            // An input that says a time alone, which may never come, must not lead beyond the count of `until`.
+            // An input stamped only with a time might never be reached, so cap the goal at the event count of
+            // `until`.
             let goal = When { events: goal.events.min(until.events), ..goal };
             let piece = When { at: goal.at, events: goal.events.min(pause) };
             let stop = self.head.run(piece, Some(&mut self.recorded));
@@ -277,7 +281,7 @@ impl Branch {
         let violated = self.head.violation_count();
         let stamped = &mut self.inputs[self.head_inputs];
         stamped.when = here;
-        // It was checked when it was done, or when the run was opened.
+        // The input was already validated, either when it was made or when the run was opened.
         let _ = self.head.apply_input(&stamped.input, Some(&mut self.recorded));
         self.head_inputs += 1;
         self.latest_inputs = Some((self.start_of_inputs_ending_at(here), self.head.when()));
@@ -286,7 +290,8 @@ impl Branch {
         }
     }
 
-    /// Where the inputs that have led straight to this instant began; the instant itself if there are none.
+    /// Returns the instant at which the back-to-back inputs ending at `when` began, or `when` itself if there
+    /// are none.
     fn start_of_inputs_ending_at(&self, when: When) -> When {
         self.latest_inputs.filter(|(_, after)| *after == when).map_or(when, |(before, _)| before)
     }
@@ -328,7 +333,7 @@ impl Branch {
         }
     }
 
-    /// The last of the snapshots that are early enough, or else the start of the run.
+    /// Returns the last snapshot that satisfies `is_early_enough`, falling back to the start of the run.
     pub(super) fn last_snapshot(&self, is_early_enough: impl Fn(&Snapshot) -> bool) -> &Snapshot {
         &self.snapshots[self.snapshots.partition_point(is_early_enough).saturating_sub(1)]
     }

@@ -1,16 +1,16 @@
-//! The events that led to another one.
+//! Finds the events that led to a given event.
 
 use super::Player;
 use netsplit_sim::{EventRecord, NodeId};
 
-/// The causes of a violation are followed on this many nodes besides the one where it happened.
+/// The maximum number of other nodes on which the causes of a violation are traced.
 const OTHER_NODES_MAX: usize = 2;
-/// How many of the messages that led a node to its role are replayed.
+/// The maximum number of received messages that are replayed to explain a node's role.
 const RECEIPTS_MAX: usize = 3;
 
 impl Player {
-    /// The causes of an event, first cause first, the event itself last: at most `most` events, back to the last
-    /// thing done from outside or to a start.
+    /// Returns the chain of causes that ends in `event`, oldest first. The chain has at most `most` events,
+    /// and reaches back to an input or a boot.
     pub fn causal_chain(&self, event: u64, most: usize) -> Vec<u64> {
         let mut chain = vec![event];
         while chain.len() < most
@@ -23,8 +23,9 @@ impl Player {
         chain
     }
 
-    /// The same, but if the event violates a program's property, also how the other nodes involved got their roles. Two
-    /// leaders usually know nothing of each other, so neither is among the other's causes.
+    /// Returns the events to replay to explain `event`. This is its causal chain plus, if it violates a
+    /// program's property, the events that gave the other nodes involved their roles. Two leaders are usually
+    /// unaware of each other, so neither appears in the other's chain.
     pub fn causes_to_replay(&self, event: u64, most: usize) -> Vec<u64> {
         if self.is_last_before_missed_deadline(event) {
             return self.latest_story_events(event, most);
@@ -51,7 +52,8 @@ impl Player {
         chain
     }
 
-    /// Where no safety property is violated, each of a branch's violations is a missed deadline.
+    /// Whether `event` is the last one before a missed deadline. If no safety property is violated, all of a
+    /// branch's violations are missed deadlines.
     fn is_last_before_missed_deadline(&self, event: u64) -> bool {
         let here = self.missed_deadline().map(|_| self.current_instant());
         let is_safe = self.current_branch().head.violation_count() == 0;
@@ -59,7 +61,8 @@ impl Player {
         deadlines.any(|when| when.events == event)
     }
 
-    /// An event, after the latest ones before it that the story mentions. No chain of messages leads to a lack of progress.
+    /// Returns the latest events that the story mentions before `event`, followed by `event` itself. Used for
+    /// a lack of progress, which has no causal chain.
     fn latest_story_events(&self, event: u64, most: usize) -> Vec<u64> {
         let told = self.trace().story_lines(0..usize::MAX).rev().filter_map(|(_, line)| line.event);
         let mut events: Vec<u64> =
@@ -69,9 +72,12 @@ impl Player {
         events
     }
 
-    /// How the node of an event got the role and term that it had until then, and the latest messages that it has received
-    /// since, each with the event that sent it. If the event is itself a receipt, only messages of its type count. For a new
-    /// leader, these are the start of its election and its votes. A chain of messages leads through only one of them.
+    /// Returns the event that gave `event`'s node its previous role and term, plus the send and receive
+    /// events of the node's latest messages since then. If `event` is itself a delivery, only messages of the
+    /// same type count.
+    ///
+    /// For a new leader, this yields the start of its election and its votes, whereas a causal chain includes
+    /// only one vote.
     fn steps_towards(&self, event: u64) -> Vec<u64> {
         let trace = self.trace();
         let Some(node) = trace.event(event).map(|record| record.node) else { return Vec::new() };
@@ -83,13 +89,13 @@ impl Player {
         alike.take(RECEIPTS_MAX).flat_map(|(n, message)| [message.sent_by, n]).chain(since).collect()
     }
 
-    /// A node's events before this one, the latest first.
+    /// Iterates over a node's events before event `before`, latest first.
     fn earlier_events(&self, node: NodeId, before: u64) -> impl Iterator<Item = (u64, &EventRecord)> {
         let earlier = (1..before).rev().map_while(|n| Some((n, self.trace().event(n)?)));
         earlier.filter(move |(_, record)| record.node == node)
     }
 
-    /// The event before `before` that gave a node its role and term, if they have ever changed.
+    /// Returns the last event before `before` that changed the node's role or term, if any.
     fn last_role_change(&self, node: NodeId, before: u64) -> Option<u64> {
         let mut own = self.earlier_events(node, before);
         let (mut since, last) = own.next()?;

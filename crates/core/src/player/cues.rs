@@ -1,5 +1,6 @@
-//! Playing a scene or a challenge to a reader. A scene opens before its first fault, passes slowly enough to be read and
-//! pauses at its end; a challenge pauses while it can still be won. This holds until the reader acts: then the run is theirs.
+//! Paces scenes and challenges for the reader. A scene opens before its first fault, plays slowly enough to
+//! follow and pauses at its end. A challenge pauses while it can still be won. These cues stop applying once
+//! the reader acts.
 
 use super::{Branch, Player, Setup, StopReason, pace};
 use netsplit_kit::lab::Scene;
@@ -7,34 +8,36 @@ use netsplit_sim::{Input, MS, Micros, TimedInput, When};
 
 /// A scene takes at least this many seconds to watch.
 pub const SCENE_SECONDS: f64 = 8.0;
-/// How many events are recorded in advance to learn how long a scene takes. One that has more isn't over too quickly.
+/// The maximum number of events recorded in advance to measure a scene's length. A scene with more events is
+/// assumed to be long enough.
 const SCENE_EVENTS: u64 = 20_000;
-/// The system is seen for at least this many seconds before its first fault.
+/// The minimum screen time before the first fault, in seconds.
 const CALM_SECONDS: f64 = 1.2;
-/// That much of the run is shown before a fault that lies before a scene's `opens`, µs.
+/// The simulated time, in µs, that is shown before a fault that precedes the scene's `opens` time.
 const CALM: Micros = 5 * MS;
-/// From such a fault to `opens`, time passes ever faster, and takes about this many seconds.
+/// The approximate screen time, in seconds, for fast-forwarding from an early fault to the scene's `opens`
+/// time.
 const RUSH_SECONDS: f64 = 2.0;
 
-/// What is done for the reader of a scene or a challenge.
+/// How much the player guides the reader through a scene or a challenge.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Cues {
-    /// Nothing: a lesson or a comparison decides what is shown.
+    /// No guidance. A lesson or a comparison controls playback.
     None,
-    /// Scenes are paced, but nothing pauses.
+    /// Scenes are paced, but playback doesn't pause.
     Pace,
-    /// Scenes are paced and pause at their ends, and challenges wait.
+    /// Scenes are paced and pause at the end, and challenges pause for the reader's move.
     PaceAndPause,
 }
 
-/// The time of the first crash, pause or cut. What is done at the very start is only the setting.
+/// Returns the time of the first crash, pause or cut. Inputs at time 0 count as setup and are ignored.
 fn first_fault(inputs: &[TimedInput]) -> Option<Micros> {
     let is_fault = |input: &Input| matches!(input, Input::Crash(_) | Input::Pause(_) | Input::Cut { .. });
     inputs.iter().find(|done| done.when.at > 0 && is_fault(&done.input)).map(|done| done.when.at)
 }
 
 impl Setup {
-    /// The instant at which a run with these inputs is opened for a reader: a scene before its first fault.
+    /// Returns the instant at which to open a run for a reader. A scene opens before its first fault.
     pub fn opening_for_reader(&self, inputs: &[TimedInput]) -> When {
         let opens = self.initial_playhead_position(inputs);
         let fault = first_fault(inputs).filter(|fault| self.goal.is_none() && *fault <= opens.at);
@@ -43,17 +46,16 @@ impl Setup {
 }
 
 impl Player {
-    /// Says what is done for the reader from now on.
     pub fn set_cues(&mut self, cues: Cues) {
         self.cues = cues;
     }
 
-    /// Why the run pauses by itself at the instant shown, if it does.
+    /// Returns the reason if a cue pauses playback at the current instant.
     pub fn cue_here(&self) -> Option<StopReason> {
         self.cue().filter(|(at, _)| *at == self.current_instant().at).map(|(_, why)| why)
     }
 
-    /// The time at which the run pauses by itself, and why.
+    /// Returns the time at which a cue pauses playback, and the reason.
     pub(super) fn cue(&self) -> Option<(Micros, StopReason)> {
         if self.cues != Cues::PaceAndPause {
             return None;
@@ -63,14 +65,15 @@ impl Player {
         end.or_else(|| Some((self.first_move()?, StopReason::ReadersTurn)))
     }
 
-    /// The scene that is played, unless the reader has done something in it.
+    /// Returns the current scene, unless the reader has acted in it.
     fn untouched_scene(&self) -> Option<&'static Scene> {
         let branch = self.current_branch();
         let scene = self.lab().scene(branch.setup.scene?)?;
         (branch.parent.is_none() && branch.inputs.len() == (scene.script)().len()).then_some(scene)
     }
 
-    /// When the known solution of the challenge begins, unless the reader has done something already.
+    /// Returns the time of the first move in the challenge's known solution, unless the reader has already
+    /// acted.
     fn first_move(&self) -> Option<Micros> {
         let branch = self.current_branch();
         let challenge = self.lab().challenge(branch.setup.scene?)?;
@@ -78,7 +81,7 @@ impl Player {
         (challenge.solution)().first().map(|(at, _)| *at).filter(|_| untouched)
     }
 
-    /// The factor that follows what happens, and the time at which it must be asked for again, µs.
+    /// Returns the automatic playback speed, and the simulated time (µs) at which it must be recomputed.
     pub(super) fn following_speed(&mut self) -> (f64, f64) {
         let (at, time) = (self.current_instant().at, self.playhead_time_us());
         let (usual, limit) = pace::automatic_speed_at(self.trace(), self.world(), time);
@@ -92,7 +95,8 @@ impl Player {
                 (speed.min((fault - start) as f64 / 1e6 / CALM_SECONDS), limit)
             }
             Some(fault) if (fault..scene.opens).contains(&at) => {
-                // Growing by e⁴, about fiftyfold, it covers the stretch if it starts with a fiftieth of it.
+                // The speed grows by a factor of e⁴, about 50, so a head start of 1/50 of the distance covers
+                // the stretch in time.
                 let covered = time - fault as f64 + (scene.opens - fault) as f64 / 50.0;
                 (usual.max(covered / 1e6 * 4.0 / RUSH_SECONDS), scene.opens as f64)
             }
@@ -100,7 +104,8 @@ impl Player {
         }
     }
 
-    /// The share of its usual speed at which a scene is played: less than 1 if it would be over too quickly.
+    /// Returns a scene's playback speed as a fraction of the usual speed. The result is less than 1 if the
+    /// scene would otherwise end too quickly.
     fn tempo(&mut self, scene: &Scene) -> f64 {
         if let Some(tempo) = self.current_branch().tempo {
             return tempo;

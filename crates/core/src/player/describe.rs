@@ -1,9 +1,9 @@
-//! Actions in words: what a branch is named after, and what *Undo* says.
+//! Short descriptions of actions, used for branch names and the *Undo* label.
 
 use netsplit_sim::{Config, Input, MessageId, NetworkConfig, NodeId, format_decimal};
 use netsplit_text::{marked, t, tr};
 
-/// An input in a few words: `n1 killed`, `n1 n2 | n3 n4 n5 split`.
+/// Describes an input in a few words, e.g. `n1 killed` or `split n1 n2 | n3 n4 n5`.
 pub fn describe_input(input: &Input, names: &[String]) -> String {
     let name = |node: &NodeId| names.get(node.index()).cloned().unwrap_or_default();
     let ends = |message: &MessageId| (name(&message.from), name(&message.to));

@@ -1,4 +1,4 @@
-//! Replaying a run after its code has been edited, and looking at single events of it.
+//! Replays a run after its code has been edited, and reconstructs the world at individual events.
 
 use super::Player;
 use super::retention::replay_inputs_until;
@@ -8,39 +8,40 @@ use netsplit_sim::{Micros, PropertyStatus, Sim, When};
 use std::cell::Cell;
 use std::rc::Rc;
 
-/// Remembers the run as it was before a series of edits. Half-finished code might stop early or lack a node, and that
-/// must not cost the reader their faults or their moment.
+/// Remembers the run as it was before a series of edits. Half-finished code might stop early or lack a node,
+/// and the reader must not lose their faults or their playhead position as a result.
 #[derive(Default)]
 pub struct EditReplayer {
     last: Option<Replay>,
 }
 
 struct Replay {
-    /// What was to be replayed.
+    /// The scenario that was meant to be replayed.
     wanted: Scenario,
     was_playing: bool,
-    /// How far the run had been recorded, µs.
+    /// The time up to which the run had been recorded, in µs.
     until: Micros,
-    /// What came of it, to tell whether the reader has done anything since.
+    /// The resulting scenario, used to detect whether the reader has acted since.
     result: Scenario,
-    /// The moment shown in the end and the outcome, once the player has caught up.
+    /// The final playhead position and the outcome, set once the player has caught up.
     finished: Rc<Cell<Option<(When, ReplayOutcome)>>>,
 }
 
-/// How new code fares in the whole recorded run, which can reach beyond the moment shown.
+/// The result of running the new code over the whole recording, which can extend beyond the playhead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ReplayOutcome {
-    /// How far it was replayed, µs.
+    /// The time up to which the run was replayed, in µs.
     pub until: Micros,
-    /// A property that is violated by then.
+    /// The name of a property that was violated during the replay, if any.
     pub violated: Option<&'static str>,
 }
 
 impl EditReplayer {
-    /// Replaces the player's run with the same run in another lab. Other branches and the undo history belong to the old code, and go.
+    /// Replaces the player's run with the same run in `lab`. Other branches and the undo history belong to
+    /// the old code and are discarded.
     ///
     /// # Errors
-    /// When the run's settings contradict each other there; then nothing has changed.
+    /// Fails if the run's settings conflict in the new lab. The player is then left unchanged.
     pub fn replay(&mut self, player: &mut Player, lab: &'static Lab) -> Result<(), ScenarioError> {
         let current = player.to_scenario();
         let last = self.last.take().filter(|last| is_same_run(&last.result, &current));
@@ -76,7 +77,8 @@ impl EditReplayer {
         Ok(())
     }
 
-    /// What came of the last replay, unless the player is still catching up or the reader has interrupted it.
+    /// Returns the outcome of the last replay, or `None` if the player is still catching up or the reader
+    /// interrupted it.
     pub fn outcome(&self) -> Option<ReplayOutcome> {
         self.last.as_ref()?.finished.get().map(|(_, outcome)| outcome)
     }
@@ -91,7 +93,7 @@ fn outcome_so_far(player: &Player) -> ReplayOutcome {
     }
 }
 
-/// Whether two scenarios do the same things, whatever moment they show.
+/// Whether two scenarios have the same seed, settings and inputs, regardless of playhead position.
 fn is_same_run(a: &Scenario, b: &Scenario) -> bool {
     let mut pairs = a.inputs.iter().zip(&b.inputs);
     (a.seed, &a.settings, a.inputs.len()) == (b.seed, &b.settings, b.inputs.len())

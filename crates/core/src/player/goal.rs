@@ -1,22 +1,23 @@
-//! How the goal of the branch on the screen stands.
+//! Tracks progress towards the current branch's goal.
 
 use super::Player;
 use netsplit_kit::lab::{Aim, GOAL_TIMEOUT};
 use netsplit_sim::{StoryRecord, When};
 
-/// How a goal stands at the instant shown.
+/// Progress towards a goal, as of the playhead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct GoalProgress {
-    /// Actions done by now.
+    /// The number of actions that the reader has taken.
     pub actions: usize,
-    /// The instant at which it was reached, and the actions that it took, if it was by now.
+    /// If the goal has been reached, the instant and the number of actions it took.
     pub reached: Option<(When, usize)>,
-    /// Whether something was done and nothing has come of it for so long that nothing will.
+    /// Whether the attempt has timed out: the reader has acted, but the goal was not reached soon enough
+    /// afterwards.
     pub missed: bool,
 }
 
 impl Player {
-    /// How the goal stands at the instant shown; none where there is no goal.
+    /// Returns the progress as of the playhead, or `None` if the run has no goal.
     pub fn goal_progress(&self) -> Option<GoalProgress> {
         let goal = self.current_branch().setup.goal.as_ref()?;
         let given = goal.given as usize;
@@ -44,26 +45,26 @@ impl Player {
         goal.is_some_and(|goal| self.inputs_at_playhead < goal.given as usize)
     }
 
-    /// When the property of this name was violated, if it was by the instant shown.
+    /// Returns the instant at which the named property was violated, if that is at or before the playhead.
     pub(super) fn violation_instant(&self, name: &str) -> Option<When> {
         let verdicts = self.world().verdicts();
         let verdict = verdicts.into_iter().find(|verdict| verdict.property.label.id() == name)?;
         verdict.violation.map(|violation| violation.when)
     }
 
-    /// How many inputs were applied before an instant's last event.
+    /// Returns the number of inputs applied strictly before `when`.
     pub fn input_count_before(&self, when: When) -> usize {
         self.current_branch().inputs.iter().take_while(|stamped| stamped.when < when).count()
     }
 
-    /// From which line on the goal of the branch on the screen counts.
+    /// Returns the index of the first story line that counts towards the current branch's goal.
     fn goal_first_line(&self) -> usize {
         let branch = self.current_branch();
         let begins = branch.setup.goal.as_ref().map(|goal| goal.begins(&branch.inputs));
         self.trace().story_index_after(begins.unwrap_or_default())
     }
 
-    /// The first line from a place on and by the instant shown that marks this milestone or has this id.
+    /// Returns the first story line between index `first` and the playhead whose milestone or id is `name`.
     pub(super) fn first_story_line_with_milestone<'a>(
         &'a self,
         first: usize,
@@ -73,7 +74,7 @@ impl Player {
         self.story_lines_with_milestone(first, name).find(|(place, _)| *place < end).map(|(_, line)| line)
     }
 
-    /// The lines from a place on that mark this milestone or have this id, with their places.
+    /// Iterates over the story lines from index `first` whose milestone or id is `name`, with their indices.
     pub(super) fn story_lines_with_milestone<'a>(
         &'a self,
         first: usize,
@@ -83,8 +84,8 @@ impl Player {
         lines.filter(move |(_, line)| line.line.has_id_or_milestone(name))
     }
 
-    /// The first instant after `here` at which a goal to reach a milestone will be reached for the first time, as far
-    /// as the branch has been run.
+    /// Returns the recorded instant after `here` at which a milestone goal is first reached. Returns `None`
+    /// if the goal has already been reached.
     pub(super) fn next_goal_instant(&self, here: When) -> Option<When> {
         let goal = self.current_branch().setup.goal.as_ref()?;
         let Aim::Reach(name) = &goal.aim else { return None };

@@ -1,11 +1,12 @@
-//! Tells the network faults that a search has injected from the settings that the reader has chosen. Both are inputs of
-//! the run, but only the reader's belong in the next run or search.
+//! Distinguishes network faults injected by a search from settings chosen by the reader. Both are inputs to
+//! the run, but only the reader's settings carry over to the next run or search.
 
 use super::Player;
 use crate::scenario::Scenario;
 use netsplit_sim::{Config, Input, NetworkConfig, TimedInput};
 
-/// Only the latest are kept, because every input is compared with each of them, and a link can have thousands.
+/// The maximum number of injected faults to remember. Every input is compared with each of them, and a link
+/// can contain thousands.
 const FAULTS_MAX: usize = 100;
 
 fn changed_setting(timed: &TimedInput) -> Option<&str> {
@@ -13,7 +14,7 @@ fn changed_setting(timed: &TimedInput) -> Option<&str> {
 }
 
 impl Player {
-    /// Records that the reader didn't choose the changes to the network among these inputs.
+    /// Marks the network setting changes among `inputs` as injected rather than chosen by the reader.
     pub(crate) fn mark_as_injected(&mut self, inputs: &[TimedInput]) {
         let faults =
             inputs.iter().filter(|timed| changed_setting(timed).is_some_and(NetworkConfig::has_setting));
@@ -21,12 +22,13 @@ impl Player {
         self.injected_faults.drain(..self.injected_faults.len().saturating_sub(FAULTS_MAX));
     }
 
-    /// An edit changes the number of events before an input, so only times are compared.
+    /// Whether an input was injected. Compares times but not event counts, which change when the code is
+    /// edited.
     fn is_injected(&self, timed: &TimedInput) -> bool {
         self.injected_faults.iter().any(|fault| fault.when.at == timed.when.at && fault.input == timed.input)
     }
 
-    /// The inputs that end every partition and every injected network fault at the instant shown.
+    /// Returns the inputs that heal every partition and revert every injected network fault at the playhead.
     pub fn inputs_that_heal(&self) -> Vec<Input> {
         let mut inputs = if self.frame().cuts.is_empty() { Vec::new() } else { vec![Input::HealAll] };
         if self.injected_faults.is_empty() {
@@ -45,10 +47,11 @@ impl Player {
         inputs
     }
 
-    /// The run on the screen without injected network faults. A new run or search takes its settings from this.
+    /// Returns the current run without injected network faults. A new run or search takes its settings from
+    /// this scenario.
     pub fn scenario_without_injected_faults(&self) -> Scenario {
         let mut scenario = Scenario { shown: self.destination(), ..self.current_branch().scenario() };
-        // The minimum and the maximum delay must fit each other, so both stay if the reader has set either.
+        // The minimum and maximum delay must stay consistent, so keep both if the reader has set either.
         let is_delay = |timed: &TimedInput| matches!(changed_setting(timed), Some("delay_min" | "delay_max"));
         let keeps_delays = scenario.inputs.iter().any(|timed| is_delay(timed) && !self.is_injected(timed));
         scenario.inputs.retain(|timed| !self.is_injected(timed) || keeps_delays && is_delay(timed));

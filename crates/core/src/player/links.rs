@@ -1,39 +1,40 @@
-//! Cutting and restoring single links, and sending over them, as inputs: for whoever clicks or drags, and for the table
-//! of links.
+//! Builds the inputs that cut, restore or send over individual links. Used by click and drag gestures and by
+//! the link table.
 
 use super::Player;
 use netsplit_sim::{CommandCall, Cut, Input, NodeId, NodeSet};
 
-/// The command that dragging from a node to another gives, in a lab that has one.
+/// Returns the command for a drag from one node to another, if the lab defines one.
 pub fn command_for_drag(player: &Player, from: NodeId, to: NodeId) -> Option<Input> {
     let command = player.world().command_gestures().drag?;
     let command = CommandCall::new(command, &[("to", player.node_names().get(to.index())?)]);
     Some(Input::Command { node: from, command })
 }
 
-/// Stops what `from` sends to `to`; with `both`, answers too.
+/// Returns an input that blocks messages from `from` to `to`, and also in the reverse direction if `both` is
+/// set.
 pub fn cut_link_input(from: NodeId, to: NodeId, both: bool) -> Input {
     Input::Cut { sides: vec![vec![from].into(), vec![to].into()], one_way: !both }
 }
 
-/// Cuts a node off from all the others, if there are any.
+/// Returns an input that cuts `node` off from all other nodes, or `None` if there are no others.
 pub fn isolate_node_input(node: NodeId, nodes: usize) -> Option<Input> {
     let others: NodeSet = (0..nodes).map(NodeId::from).filter(|other| *other != node).collect();
     (!others.is_empty()).then(|| Input::Cut { sides: vec![vec![node].into(), others], one_way: false })
 }
 
-/// Whether messages between two nodes are stopped, in either direction.
+/// Whether messages between two nodes are blocked in either direction.
 pub fn is_link_cut(cuts: &[Cut], a: NodeId, b: NodeId) -> bool {
     cuts.iter().any(|cut| cut.blocks(a, b) || cut.blocks(b, a))
 }
 
-/// What cuts the link between two nodes, or restores it and nothing else.
+/// Returns the inputs that cut or restore the link between two nodes, leaving other links unchanged.
 pub fn toggle_link_inputs(cuts: &[Cut], a: NodeId, b: NodeId) -> Vec<Input> {
     if is_link_cut(cuts, a, b) { restore_link_inputs(cuts, a, b) } else { vec![cut_link_input(a, b, true)] }
 }
 
-/// Lets messages pass between `a` and `b` again, in both directions, and between nobody else: each cut that stops
-/// them is healed, and what it also separated is cut again.
+/// Returns the inputs that restore only the link between `a` and `b`, in both directions. Each cut that
+/// blocks the link is healed, and the other pairs that it separated are cut again.
 pub fn restore_link_inputs(cuts: &[Cut], a: NodeId, b: NodeId) -> Vec<Input> {
     let stops = |cut: &&Cut| cut.blocks(a, b) || cut.blocks(b, a);
     let mut inputs = Vec::new();
@@ -44,7 +45,7 @@ pub fn restore_link_inputs(cuts: &[Cut], a: NodeId, b: NodeId) -> Vec<Input> {
     inputs
 }
 
-/// The cuts that separate whom `cut` does, but for `a` and `b`.
+/// Returns cuts that separate the same pairs as `cut`, except for `a` and `b`.
 fn without(cut: &Cut, a: NodeId, b: NodeId) -> Vec<Input> {
     let (a, b) = if cut.one_way && !cut.sides[0].contains(a) { (b, a) } else { (a, b) };
     let side = |node: NodeId| cut.sides.iter().position(|side| side.contains(node));
@@ -73,7 +74,7 @@ mod tests {
         ids.iter().map(|id| NodeId(*id)).collect()
     }
 
-    /// The ordered pairs that cuts stop, after carrying out the inputs.
+    /// Returns the ordered pairs of nodes that are blocked after applying `inputs` to `cuts`.
     fn stopped(cuts: &[Cut], inputs: &[Input]) -> Vec<(u16, u16)> {
         let mut cuts = cuts.to_vec();
         for input in inputs {

@@ -1,8 +1,9 @@
-//! The player: a recording that can be played, rewound, branched, undone. *Inputs and seed are the truth; traces
-//! and snapshots are a cache.*
+//! The player, which plays, rewinds, branches and undoes runs. *The inputs and the seed are the source of
+//! truth; traces and snapshots are a cache.*
 //!
-//! The world of a branch always runs a little ahead of what is shown (the *head*), so that the pace can follow what
-//! is coming; what lies beyond the *edge* (the latest instant ever shown) is thrown away when somebody acts.
+//! Each branch simulates a world (the *head*) slightly ahead of the playhead, so that the playback speed can
+//! anticipate upcoming events. When the user acts, everything beyond the *edge* (the latest instant ever
+//! shown) is discarded.
 
 mod branch;
 mod causes;
@@ -42,22 +43,22 @@ use netsplit_text::{marked, t};
 use std::cell::Cell;
 use std::rc::Rc;
 
-/// Undo steps kept.
+/// The maximum number of undo steps.
 const UNDO_MAX: usize = 100;
 
-/// A state that *Undo* goes back to.
+/// An entry in the undo history.
 struct Undo {
     branch: usize,
-    /// The run just before the action, when the action changed this branch itself.
+    /// The run just before the action, if the action modified this branch instead of forking it.
     before: Option<Checkpoint>,
     cursor: When,
-    /// How many branches there were.
+    /// The number of branches before the action.
     branches: usize,
-    /// What was done, in words.
+    /// A description of the action.
     action: String,
 }
 
-/// A run as it stood at an instant, to return to.
+/// A saved state of a run that can be restored later.
 #[derive(Clone)]
 pub struct Checkpoint {
     branch: usize,
@@ -69,54 +70,52 @@ pub struct Checkpoint {
 pub struct Player {
     branches: Vec<Branch>,
     active: usize,
-    /// The world at the cursor.
     world_at_playhead: Box<dyn Sim>,
-    /// How many of the branch's inputs it has seen.
+    /// The number of the branch's inputs that have been applied at the playhead.
     inputs_at_playhead: usize,
-    /// The part of a µs that the cursor is ahead of the shown world.
+    /// The fraction of a µs by which the playhead is ahead of the displayed world.
     fraction: f64,
     running: bool,
     pace: SpeedMode,
-    /// The factor of the last tick: simulated seconds per second.
+    /// The speed of the last tick, in simulated seconds per real second.
     speed: f64,
-    /// How many times as fast as at its pace the run is played.
+    /// A multiplier applied on top of the pace.
     haste: f64,
-    /// How many events the next tick may have.
+    /// The maximum number of events in the next tick.
     event_budget: u64,
-    /// Whether the last tick had to stop for that before it was where the pace would have it.
+    /// Whether the last tick ran out of budget before reaching its target time.
     throttled: bool,
-    /// What the run is played on to.
+    /// The condition that playback is running until, if any.
     wait: Option<WaitCondition>,
-    /// The seek that is still under way.
+    /// The seek in progress, if any.
     catch_up: Option<slices::CatchUp>,
-    /// What is done for the reader of a scene or a challenge.
     cues: Cues,
-    /// The branch that actions leave as it is.
+    /// The read-only branch, if any. Acting on it forks a new branch.
     protected: Option<usize>,
-    /// Changes to the network that came from a search.
+    /// The network setting changes that were injected by a search.
     injected_faults: Vec<TimedInput>,
     undo: Vec<Undo>,
     frame: Rc<Frame>,
-    /// Plain names that a lesson has given to nodes.
+    /// Friendly names that a lesson has given to nodes.
     labels: Vec<(NodeId, String)>,
     revision: u64,
-    /// The last digest, and of which revision and instant it is.
+    /// The cached digest, keyed by revision and instant.
     digest: Cell<Option<(u64, When, u64)>>,
 }
 
 impl Player {
-    /// A player of a fresh run.
+    /// Creates a player for a fresh run.
     ///
     /// # Errors
-    /// When the settings cannot be.
+    /// Fails if the settings are invalid.
     pub fn new(setup: Setup) -> Result<Self, SettingError> {
         Player::from_recording(setup, Vec::new(), When::after_all_events_at(0))
     }
 
-    /// A player of a recorded run, at an instant of it: every input is given, the trace is made by running.
+    /// Creates a player by replaying `inputs` up to `when`, which regenerates the trace.
     ///
     /// # Errors
-    /// When the settings cannot be.
+    /// Fails if the settings are invalid.
     pub fn from_recording(setup: Setup, inputs: Vec<TimedInput>, when: When) -> Result<Self, SettingError> {
         let branch = Branch::new(setup, inputs)?;
         let shown = branch.initial_world();
@@ -147,7 +146,7 @@ impl Player {
         Ok(player)
     }
 
-    /// A player of the branch on the screen alone, at the instant shown.
+    /// Creates a player with only the current branch, at the same instant.
     #[must_use]
     pub fn clone_with_current_branch_only(&self) -> Self {
         let branch = self.current_branch();
@@ -155,37 +154,36 @@ impl Player {
             .expect("settings that made one branch make another")
     }
 
-    /// The lab that is played.
     pub fn lab(&self) -> &'static Lab {
         self.current_branch().setup.lab
     }
 
-    /// The branch on the screen.
+    /// The branch being displayed.
     pub fn current_branch(&self) -> &Branch {
         &self.branches[self.active]
     }
 
-    /// All branches; the one on the screen is number [`Player::current_branch_index`].
+    /// Returns all branches. The displayed branch is at [`Player::current_branch_index`].
     pub fn branches(&self) -> &[Branch] {
         &self.branches
     }
 
-    /// The number of the branch on the screen.
     pub fn current_branch_index(&self) -> usize {
         self.active
     }
 
-    /// A number that changes with everything but the passing of time between events.
+    /// Returns a counter that increases on every change, except when time merely passes between events.
     pub fn change_counter(&self) -> u64 {
         self.revision
     }
 
-    /// The world at the cursor.
+    /// Returns the world at the playhead.
     pub fn world(&self) -> &dyn Sim {
         &*self.world_at_playhead
     }
 
-    /// The digest of the world at the cursor, computed once for an instant: of a swarm it takes longer than a frame.
+    /// Returns the digest of the world at the playhead. The result is cached, because hashing a swarm takes
+    /// longer than a frame.
     pub fn digest(&self) -> u64 {
         let (revision, when) = (self.revision, self.current_instant());
         let known = self.digest.get().filter(|(at, then, _)| (*at, *then) == (revision, when));
@@ -194,66 +192,67 @@ impl Player {
         digest
     }
 
-    /// What the stage shows, at the cursor.
+    /// Returns the frame for the stage to draw at the playhead.
     pub fn frame(&self) -> Rc<Frame> {
         self.frame.clone()
     }
 
-    /// The names of the nodes, by id.
+    /// Returns the node names, indexed by id.
     pub fn node_names(&self) -> &[String] {
         self.world_at_playhead.node_names()
     }
 
-    /// The plain name of a node, if a lesson has given it one: `your bank`.
+    /// Returns the friendly name that a lesson has given a node, e.g. `your bank`.
     pub fn node_label(&self, node: NodeId) -> Option<&str> {
         self.labels.iter().rev().find(|(named, _)| *named == node).map(|(_, label)| &**label)
     }
 
-    /// The plain names of all nodes, by id, where they have one.
+    /// Returns each node's friendly name, if any, indexed by id.
     pub fn node_labels(&self) -> Vec<Option<String>> {
         (0..self.node_names().len())
             .map(|node| self.node_label(NodeId::from(node)).map(str::to_owned))
             .collect()
     }
 
-    /// Gives nodes plain names, which stand beside their own.
+    /// Sets the friendly names that are shown beside the nodes' own names.
     pub fn set_node_labels(&mut self, labels: &[(NodeId, String)]) {
         labels.clone_into(&mut self.labels);
         self.revision += 1;
     }
 
-    /// The instant shown.
+    /// Returns the instant at the playhead.
     pub fn current_instant(&self) -> When {
         self.world_at_playhead.when()
     }
 
-    /// The time shown with its fraction, µs: what glides between events.
+    /// Returns the playhead's time in fractional µs, for smooth animation between events.
     pub fn playhead_time_us(&self) -> f64 {
         self.current_instant().at as f64 + self.fraction
     }
 
-    /// The latest instant of this branch that was ever shown: where the recording ends for its readers.
+    /// Returns the latest instant ever shown on this branch, which the user sees as the end of the recording.
     pub fn recording_end(&self) -> When {
         self.current_branch().recording_end
     }
 
-    /// Whether the instant shown lies before the edge.
+    /// Whether the playhead is before the end of the recording.
     pub fn is_rewound(&self) -> bool {
         self.current_instant() < self.recording_end()
     }
 
-    /// The trace of this branch around the instant shown. It may reach beyond the edge: readers stop there. Of what is far
-    /// away in a long run it has milestones alone.
+    /// Returns this branch's trace around the playhead. The trace can extend past the end of the recording,
+    /// so callers must stop there. In a long run, distant parts contain only milestones.
     pub fn trace(&self) -> &Trace {
         self.current_branch().trace_around_playhead()
     }
 
-    /// The newest line of the story at the instant shown.
+    /// Returns the latest story line as of the playhead.
     pub fn latest_story_line(&self) -> Option<&StoryRecord> {
         self.trace().story_lines(0..self.story_line_count_at_playhead()).next_back().map(|(_, line)| line)
     }
 
-    /// The messages in the air at the cursor, or that ended at most `linger` µs before it, with their numbers.
+    /// Returns the messages in flight at the playhead, with their numbers. Includes messages that arrived or
+    /// were lost up to `linger` µs earlier.
     pub fn messages_in_flight(&self, linger: Micros) -> Vec<(u64, &MessageRecord)> {
         let events = self.current_instant().events;
         let mut flights = self.trace().messages_in_flight(self.current_instant().at, linger);
@@ -261,44 +260,43 @@ impl Player {
         flights
     }
 
-    /// Whether time passes.
     pub fn is_playing(&self) -> bool {
         self.running
     }
 
-    /// Lets time pass, or stops it.
+    /// Starts or pauses playback.
     pub fn set_playing(&mut self, running: bool) {
         self.running = running;
         self.revision += 1;
     }
 
-    /// How time passes.
+    /// Returns how the playback speed is chosen.
     pub fn pace(&self) -> SpeedMode {
         self.pace
     }
 
-    /// Changes how time passes.
+    /// Sets how the playback speed is chosen.
     pub fn set_pace(&mut self, pace: SpeedMode) {
         self.pace = pace;
         self.revision += 1;
     }
 
-    /// Plays the run so many times as fast as its pace would, which keeps the slow parts slower than the rest.
+    /// Multiplies the playback speed by `haste`. Slow passages stay slow relative to the rest.
     pub fn set_haste(&mut self, haste: f64) {
         self.haste = haste;
     }
 
-    /// The factor of the moment: simulated seconds per second.
+    /// Returns the current speed, in simulated seconds per real second.
     pub fn speed(&self) -> f64 {
         self.speed * self.haste
     }
 
-    /// Whether time passes more slowly than the pace would have it, because so much happens.
+    /// Whether playback is slower than intended because there are too many events to process.
     pub fn is_throttled(&self) -> bool {
         self.running && self.throttled
     }
 
-    /// What *Undo* would undo, in words.
+    /// Describes the action that *Undo* would revert.
     pub fn undo_description(&self) -> Option<&str> {
         self.undo.last().map(|undo| undo.action.as_str())
     }
@@ -310,11 +308,11 @@ impl Player {
         self.undo.clear();
     }
 
-    /// Does something at the instant shown. At the edge it becomes part of this branch; before the edge, before the goal
-    /// counts, or if the branch is to be kept, it makes a new branch and keeps this one.
+    /// Applies an input at the playhead. Forks a new branch if the player is rewound, the branch is read-only
+    /// or the challenge hasn't begun yet. Otherwise, the input joins the current branch.
     ///
     /// # Errors
-    /// When the input does not fit; then nothing has changed.
+    /// Fails if the input is invalid. The player is then left unchanged.
     pub fn act(&mut self, input: &Input) -> Result<ActOutcome, InputError> {
         self.lab().check(&*self.world_at_playhead, input)?;
         let branching = self.is_rewound() || self.is_branch_read_only() || self.is_in_challenge_prologue();
@@ -322,22 +320,24 @@ impl Player {
         Ok(if branching { ActOutcome::Branched } else { ActOutcome::AppliedToCurrentBranch })
     }
 
-    /// Leaves what was recorded after the instant shown in a branch of its own, if there is anything.
+    /// If the player is rewound, forks at the playhead so that the rest of the recording survives in the old
+    /// branch.
     pub fn keep_future_as_branch(&mut self, name: &str) {
         if self.is_rewound() {
             self.apply_change(name, None, true);
         }
     }
 
-    /// Whether the branch on the screen is kept: somebody else's, such as a lesson's.
+    /// Whether the current branch is read-only, for example because it belongs to a lesson.
     pub fn is_branch_read_only(&self) -> bool {
         self.protected == Some(self.active)
     }
 
-    /// Does something at the instant shown as part of this branch, kept or not, which nobody can undo.
+    /// Applies an input to the current branch at the playhead, even if the branch is read-only. The action
+    /// can't be undone.
     ///
     /// # Errors
-    /// When the input does not fit; then nothing has changed.
+    /// Fails if the input is invalid. The player is then left unchanged.
     pub fn act_without_undo(&mut self, input: &Input) -> Result<(), InputError> {
         self.lab().check(&*self.world_at_playhead, input)?;
         let (when, place) = (self.current_instant(), self.inputs_at_playhead);
@@ -355,8 +355,8 @@ impl Player {
         branch.truncate(shown, place, later);
     }
 
-    /// Applies an input at the playhead and records anew from there, in a new branch or in this one. Returns
-    /// whether the input changed anything.
+    /// Applies an input at the playhead and re-records from there, in a new branch if `branching` is set.
+    /// Returns whether the input had any effect.
     fn apply_change(&mut self, action: &str, input: Option<&Input>, branching: bool) -> bool {
         self.catch_up = None;
         let (cursor, place) = (self.current_instant(), self.inputs_at_playhead);
@@ -387,7 +387,8 @@ impl Player {
         mark.is_some_and(|mark| mark.applied)
     }
 
-    /// Takes back the last action: its branch goes, or the run stands again where it was before it.
+    /// Undoes the last action by removing the branch it created or restoring the earlier state. Returns
+    /// `false` if there is nothing to undo.
     pub fn undo(&mut self) -> bool {
         let Some(undo) = self.undo.pop() else { return false };
         self.branches.truncate(undo.branches);
@@ -399,7 +400,7 @@ impl Player {
         true
     }
 
-    /// The run as it stands at the instant shown.
+    /// Saves the state of the run at the playhead.
     pub fn checkpoint(&self) -> Checkpoint {
         let inputs = self.current_branch().inputs.clone();
         Checkpoint { branch: self.active, world: Rc::from(self.world_at_playhead.fork()), inputs }
@@ -417,10 +418,10 @@ impl Player {
         self.replay_to(world.when());
     }
 
-    /// Starts another run beside those there are, and shows it.
+    /// Starts a new run alongside the existing ones and switches to it.
     ///
     /// # Errors
-    /// When the settings cannot be; then nothing has changed.
+    /// Fails if the settings are invalid. The player is then left unchanged.
     pub fn add_run(&mut self, setup: Setup, inputs: Vec<TimedInput>) -> Result<(), SettingError> {
         let branch = Branch::new(setup, inputs)?;
         let action = t!("new run started").to_owned();
@@ -436,7 +437,7 @@ impl Player {
         Ok(())
     }
 
-    /// Shows another branch, where it was left.
+    /// Switches to another branch, restoring its last playhead position.
     pub fn switch_branch(&mut self, branch: usize) {
         if branch >= self.branches.len() {
             return;
@@ -449,40 +450,40 @@ impl Player {
     }
 
     fn push_undo(&mut self, undo: Undo) {
-        // Most hold a world, which in a swarm is large.
+        // Most undo entries hold a world, which is large in a swarm.
         let most = branch::copies_max(self.world()).min(UNDO_MAX);
         self.undo.drain(..(self.undo.len() + 1).saturating_sub(most));
         self.undo.push(undo);
     }
 
-    /// Shows an instant of the active branch, from scratch.
+    /// Moves the playhead to `when` by replaying the active branch from a snapshot.
     fn replay_to(&mut self, when: When) {
         self.return_to_snapshot(when, |_| true);
         self.move_playhead_to(when);
     }
 
-    /// Shows the last snapshot on the way to `when`, if its instant is `worth` going to.
+    /// Restores the last snapshot on the way to `when`, if `worth` accepts the snapshot's instant.
     fn return_to_snapshot(&mut self, when: When, worth: impl Fn(When) -> bool) {
         let snapshot = self.current_branch().last_snapshot(|snapshot| snapshot.reached_from <= when);
         if worth(snapshot.world.when()) {
             let (world, inputs) = (snapshot.world.fork(), snapshot.inputs);
-            // The frame was of another world, even if no event has to be run from here.
+            // Reset the frame too: it belongs to the old world, even if no events need to be run from here.
             (self.world_at_playhead, self.inputs_at_playhead, self.frame) = (world, inputs, Rc::default());
         }
     }
 
-    /// Rebuilds what is derived from the shown world.
+    /// Rebuilds the frame from the world at the playhead.
     fn rebuild_frame(&mut self) {
         self.frame = Rc::new(self.world_at_playhead.frame());
         self.revision += 1;
     }
 }
 
-/// What became of an action.
+/// How an action affected the branches.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ActOutcome {
-    /// It is part of the branch on the screen.
+    /// The action was added to the current branch.
     AppliedToCurrentBranch,
-    /// It made a second future; the first is kept.
+    /// The action forked a new branch, and the original was kept.
     Branched,
 }

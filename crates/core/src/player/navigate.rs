@@ -1,60 +1,63 @@
-//! Getting to an instant: by playing, seeking, stepping.
+//! Moves the playhead by playing, seeking and stepping.
 
 use super::slices::{CatchUp, is_slice_over};
 use super::{Player, SpeedMode, pace, retention};
 use netsplit_sim::{Micros, StoryRecord, Trace, When};
 
-/// How far ahead a step looks for something to stop at, simulated µs and events.
+/// How far ahead a step searches for a stopping point, in simulated µs and in events.
 const STEP_LOOKAHEAD_US_AND_EVENTS: (Micros, u64) = (120_000_000, 400_000);
-/// The maximum length of a run, because rewinding replays from one of only about a hundred snapshots.
+/// The maximum number of events in a run. The limit exists because rewinding replays from one of only about a
+/// hundred snapshots.
 const EVENTS_MAX: u64 = 50_000_000;
-/// A tick longer than this (the tab was hidden) passes as if it were this long, seconds.
+/// The maximum length of a tick, in seconds. Longer ticks, such as after the tab was hidden, are clamped to
+/// this.
 const TICK_MAX_SECONDS: f64 = 0.1;
-/// Events in one tick at most: at 100× a big cluster must not freeze the page.
+/// The maximum number of events per tick, so that a big cluster at 100× doesn't freeze the page.
 pub(super) const TICK_EVENTS: u64 = 40_000;
-/// Events that a tick may always have, however slow the machine is.
+/// The minimum event budget per tick, however slow the machine is.
 const TICK_EVENTS_MIN: u64 = 20;
-/// The part of a frame that a tick may take: the rest is for drawing it.
+/// The fraction of a frame that a tick can use. The rest is left for drawing.
 const TICK_SHARE: f64 = 0.36;
-/// The shortest frame, seconds: a quicker screen leaves a tick no less.
+/// The minimum frame time assumed, in seconds, so that a faster display doesn't shrink a tick's budget.
 const FRAME_MIN: f64 = 1.0 / 60.0;
 
 /// Why playback paused during a tick.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StopReason {
-    /// Nothing that stops.
+    /// Playback did not pause.
     NotStopped,
-    /// A property is violated at the instant shown; the player has paused.
+    /// A property was violated.
     Violation,
-    /// The goal is reached at the instant shown; the player has paused.
+    /// The goal was reached.
     Goal,
-    /// A wait is over at the instant shown; the player has paused.
+    /// The wait condition was met.
     WaitEnded,
-    /// The scene is over at the instant shown; the player has paused.
+    /// The scene ended.
     SceneEnd,
-    /// A challenge waits for its reader at the instant shown; the player has paused.
+    /// A challenge is waiting for the reader's move.
     ReadersTurn,
-    /// The run has as many events as it may have; the player has paused.
+    /// The run reached the maximum number of events.
     RecordingFull,
-    /// Time no longer passes at the instant shown; the player has paused.
+    /// Simulated time can no longer advance.
     Stuck,
 }
 
-/// Where a step goes.
+/// The kind of stopping point that a step moves to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StepSize {
-    /// To the next or last event.
+    /// The next or previous event.
     Event,
-    /// To the next or last line of the story.
+    /// The next or previous story line.
     Story,
-    /// To the next or last milestone.
+    /// The next or previous milestone.
     Milestone,
-    /// To the next or last of what is marked on the scrubber, as a clicker goes: a milestone, or what was done from outside.
+    /// The next or previous mark on the scrubber, which is a milestone or an input. Used by presentation
+    /// clickers.
     Mark,
 }
 
 impl Player {
-    /// Lets `seconds` of real time pass.
+    /// Advances playback by `seconds` of real time.
     pub fn advance_by_real_seconds(&mut self, seconds: f64) -> StopReason {
         if !self.running {
             return StopReason::NotStopped;
@@ -74,24 +77,24 @@ impl Player {
         self.stop_reason(stop)
     }
 
-    /// What a tick that was to end at `stop` has met.
+    /// Returns why playback should pause, if at all, after a tick that was due to end at `stop`.
     pub(super) fn stop_reason(&self, stop: Option<(When, StopReason)>) -> StopReason {
         let met = if self.world_at_playhead.is_stuck() { StopReason::Stuck } else { StopReason::NotStopped };
         stop.filter(|(when, _)| self.is_at(*when)).map_or(met, |(_, met)| met)
     }
 
-    /// Whether an instant, or the end of a time, is the one shown.
+    /// Whether the playhead is at `when`. An event count of `u64::MAX` matches any instant at that time.
     fn is_at(&self, when: When) -> bool {
         let here = self.current_instant();
         here.at == when.at && (when.events == u64::MAX || here.events == when.events)
     }
 
-    /// Whether the run is as long as it may get.
+    /// Whether the run has reached its maximum length.
     pub(super) fn is_recording_full(&self) -> bool {
         self.current_instant().events >= EVENTS_MAX
     }
 
-    /// The factor that the pace wants now, and the time at which it must be asked for again, µs.
+    /// Returns the desired playback speed, and the simulated time (µs) at which it must be recomputed.
     pub(super) fn target_speed(&mut self) -> (f64, f64) {
         self.record_ahead();
         match self.pace {
@@ -100,25 +103,26 @@ impl Player {
         }
     }
 
-    /// The simulated time, µs, that `seconds` of real time reach at the given speed.
+    /// Returns the simulated time (µs) reached after `seconds` of real time, easing towards the given speed.
     pub(super) fn tick_target_time_us(&mut self, seconds: f64, (factor, limit): (f64, f64)) -> f64 {
         let seconds = seconds.clamp(0.0, TICK_MAX_SECONDS) * self.haste;
         self.speed = pace::ease_speed(self.speed, factor, seconds);
         (self.playhead_time_us() + seconds * self.speed * 1e6).min(limit.max(self.playhead_time_us() + 1.0))
     }
 
-    /// How far a tick towards a time may go.
+    /// Returns the furthest instant that a tick towards `target` can reach within the event budget.
     fn tick_limit(&self, target: f64) -> When {
         When { at: target as Micros, events: self.current_instant().events + self.event_budget }
     }
 
-    /// An instant, or the head if the slice ended before that: beyond it, nobody has looked for reasons to pause.
+    /// Clamps `when` to the head if the time slice ran out, because later events haven't been checked for
+    /// reasons to pause.
     fn within_recorded_slice(&self, when: When) -> When {
         let branch = self.current_branch();
         if branch.is_interrupted { when.min(branch.head.when()) } else { when }
     }
 
-    /// The first instant until a time at which the player has to pause, and why.
+    /// Returns the first instant up to `target` at which playback must pause, and the reason.
     pub(super) fn next_auto_pause(&mut self, target: f64) -> Option<(When, StopReason)> {
         let (here, budget) = (self.current_instant(), self.tick_limit(target));
         self.branches[self.active].record_until(budget);
@@ -132,15 +136,16 @@ impl Player {
         stops.into_iter().flatten().min_by_key(|(when, _)| *when).filter(|(when, _)| when.at <= budget.at)
     }
 
-    /// The time to which a tick towards `target` gets, µs, once [`Player::next_auto_pause`] has looked there.
+    /// Returns the time (µs) that a tick towards `target` can reach within the event budget. Call
+    /// [`Player::next_auto_pause`] first.
     pub(super) fn time_within_event_budget_us(&self, target: f64) -> f64 {
         let budget = self.within_recorded_slice(self.tick_limit(target));
         let last = self.trace().event(budget.events).filter(|event| event.at < target as Micros);
         last.map_or(target, |event| event.at as f64)
     }
 
-    /// Shows the time that a tick leads to, as far as it may go, or an instant before it; `wished` is where the pace
-    /// would have it.
+    /// Moves the playhead to `stop` if given, or else towards `target` as far as the budget allows. Falling
+    /// short of `wished` marks playback as throttled.
     pub(super) fn advance_playhead_to(&mut self, target: f64, wished: f64, stop: Option<When>) {
         let from = self.playhead_time_us();
         self.run_to(self.within_recorded_slice(stop.unwrap_or_else(|| self.tick_limit(target))));
@@ -161,34 +166,38 @@ impl Player {
         self.event_budget = next.clamp(TICK_EVENTS_MIN, TICK_EVENTS);
     }
 
-    /// Shows an instant of this branch: back by replaying from a snapshot, forward by running on.
+    /// Moves the playhead to `when`. Seeking backwards replays from a snapshot, and seeking forwards
+    /// continues the run.
     pub fn seek(&mut self, when: When) {
         self.move_playhead_to(when);
     }
 
-    /// Shows the end of a time of this branch. Beyond what is recorded it goes no further at once than a step looks.
+    /// Moves the playhead to just after the last event at time `at`. One call goes no further beyond the
+    /// recording than a step's lookahead.
     pub fn seek_time(&mut self, at: Micros) {
         let events = self.current_branch().head.when().events + STEP_LOOKAHEAD_US_AND_EVENTS.1;
         let events = events.min(EVENTS_MAX);
         self.move_playhead_to(When { at, events });
     }
 
-    /// Shows the edge.
+    /// Moves the playhead to the end of the recording.
     pub fn seek_to_end(&mut self) {
         self.move_playhead_to(self.recording_end());
     }
 
-    /// Goes to the next stop of this kind and pauses there; false when there is none in reach.
+    /// Pauses and moves to the next stopping point of this kind. Returns `false` if there is none within the
+    /// lookahead.
     pub fn step_forward(&mut self, step: StepSize) -> bool {
         self.set_playing(false);
-        // A slow run goes as far as there was time to look.
+        // If a slow run uses up its time slice, go as far as it has been recorded.
         let furthest = (!self.look_for_step(step)).then(|| self.current_branch().head.when());
         let Some(when) = self.next_step_target(step).or(furthest) else { return false };
         self.move_playhead_to(when);
         true
     }
 
-    /// Records until it's known where a step forward goes. Returns false if the slice of time ends first.
+    /// Records ahead until the target of a forward step is known. Returns `false` if the time slice ends
+    /// first.
     pub fn look_for_step(&mut self, step: StepSize) -> bool {
         while self.next_step_target(step).is_none() {
             if !self.extend_recording_for_step() {
@@ -205,7 +214,8 @@ impl Player {
             || self.current_branch().is_stuck()
     }
 
-    /// Runs the head a little further in search of a stop; false when it is as far as one is looked for.
+    /// Runs the head a little further in search of a stopping point. Returns `false` if the lookahead or the
+    /// time slice is exhausted.
     pub(super) fn extend_recording_for_step(&mut self) -> bool {
         let (here, head) = (self.current_instant(), self.current_branch().last_recorded_instant());
         let is_out_of_time = self.current_branch().is_interrupted && head > here && is_slice_over();
@@ -217,12 +227,12 @@ impl Player {
         true
     }
 
-    /// Runs the head at least to the end of a time.
+    /// Records at least up to and including time `at`.
     pub(super) fn record_until_time(&mut self, at: Micros) {
         self.branches[self.active].record_until(When::after_all_events_at(at));
     }
 
-    /// Goes to the last stop of this kind before the instant shown and pauses there; the start at the latest.
+    /// Pauses and moves to the previous stopping point of this kind, or to the start if there is none.
     pub fn step_back(&mut self, step: StepSize) {
         self.set_playing(false);
         self.move_playhead_to(self.previous_step_target(step).unwrap_or_default());
@@ -260,7 +270,8 @@ impl Player {
                     let mut later = trace.story_lines(trace.story_index_after(here)..usize::MAX);
                     later.find(|(_, line)| is_stop(step, line)).map(|(_, line)| line.when)
                 };
-                // What is far away in a long run is not around the instant shown, but its milestones are known.
+                // In a long run, the trace around the playhead omits distant parts, but the whole-run trace
+                // has their milestones.
                 let far =
                     || stop(self.current_branch().whole_run_trace()).filter(|_| step != StepSize::Story);
                 stop(self.trace()).or_else(far)
@@ -268,7 +279,7 @@ impl Player {
         }
     }
 
-    /// Runs the head far enough ahead of the cursor for the pace to see what is coming.
+    /// Records far enough ahead of the playhead for the automatic speed to anticipate upcoming messages.
     fn record_ahead(&mut self) {
         let here = self.current_instant();
         let ahead = pace::lookahead_us(self.world());
@@ -280,9 +291,11 @@ impl Player {
         }
     }
 
-    /// Shows `when`, from a snapshot when it lies behind; the head is run there first when it is not far enough.
+    /// Moves the playhead to `when`, restoring a snapshot to go backwards. Runs the head there first if
+    /// necessary.
     pub(super) fn move_playhead_to(&mut self, when: When) {
-        // Before the first event there is nothing to see, and a link that says no instant says this one.
+        // A link without an instant defaults to the very start, where there is nothing to see, so always run
+        // the first event.
         let when = When { events: when.events.max(1), ..when };
         self.fraction = 0.0;
         self.speed = 0.0;
@@ -294,7 +307,7 @@ impl Player {
         self.revision += 1;
     }
 
-    /// Runs the shown world forward to `when`.
+    /// Runs the displayed world forward to `when`.
     pub(super) fn run_to(&mut self, when: When) {
         let before = (self.world_at_playhead.when().events, self.inputs_at_playhead);
         let branch = &mut self.branches[self.active];
@@ -303,7 +316,7 @@ impl Player {
             branch.cursor = when;
             branch.simulate_until(when);
         }
-        // Slow events aren't run twice if that can be avoided.
+        // Avoid running slow events twice where possible.
         if !branch.has_slow_events() {
             self.replay(when);
         } else if goes_to_head {
@@ -326,7 +339,7 @@ impl Player {
         }
     }
 
-    /// Applies the inputs at the instant shown.
+    /// Applies the inputs that are due at the playhead.
     pub(super) fn apply_due_inputs(&mut self) {
         let when = self.current_instant();
         self.branches[self.active].simulate_until(when);
@@ -336,7 +349,7 @@ impl Player {
         (branch.recording_end, branch.cursor) = (edge, edge);
     }
 
-    /// Runs the shown world along the recording to `when`, without writing anything.
+    /// Replays the displayed world up to `when` without recording a trace.
     fn replay(&mut self, when: When) {
         let branch = &self.branches[self.active];
         let inputs = &branch.inputs[..branch.head_inputs];
@@ -353,7 +366,7 @@ impl Player {
 
 fn is_stop(step: StepSize, line: &StoryRecord) -> bool {
     let line = &line.line;
-    // Sentences about what is done to the world begin so (crates/sim/src/world/inputs.rs).
+    // Story lines about inputs have ids that start with `world.` (see `crates/sim/src/world/inputs.rs`).
     step == StepSize::Story
         || line.milestone.is_some()
         || step == StepSize::Mark && line.id.starts_with("world.")

@@ -1,34 +1,34 @@
-//! The pace that follows what happens: a flight that changes state is slow enough to watch, and what is routine
+//! Automatic playback speed: messages that change state are slow enough to watch, while routine traffic
 //! passes quickly.
 
 use netsplit_sim::{DeliveryStatus, MessageRecord, Micros, Sim, Trace};
 
-/// How time passes.
+/// How the playback speed is chosen.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum SpeedMode {
-    /// By what happens.
+    /// The speed adapts to the messages in flight.
     Automatic,
-    /// Ten to this power simulated seconds per second: -3 = 1/1000×, 2 = 100×.
+    /// A fixed speed, given as a power of ten: -3 is 1/1000× and 2 is 100×.
     Fixed(f64),
 }
 
-/// How long a flight that changes state takes on screen, seconds.
+/// The screen time of a message that changes state, in seconds.
 const FLIGHT_SCREEN_SECONDS: f64 = 1.5;
-/// The minimum screen time of a flight when many messages are in flight, seconds.
+/// The minimum screen time of a message when many are in flight, in seconds.
 const FLIGHT_SCREEN_SECONDS_MIN: f64 = 0.6;
 /// With more messages in flight than this, each gets less screen time.
 const FLIGHTS_BEFORE_SPEEDUP: f64 = 8.0;
 /// While nothing notable is in flight, the rest of the gap would take this many seconds at the current
 /// speed, so playback slows down as the next message nears.
 const IDLE_GAP_SCREEN_SECONDS: f64 = 0.7;
-/// In the absence of anything else, this many mean delays pass in a second.
+/// The baseline speed while nothing notable is in flight, in mean delays per second.
 const IDLE_MEAN_DELAYS_PER_SECOND: f64 = 8.0;
 /// Mean delays per second when messages are delivered by hand, so that the user's actions stay close
 /// together.
 const MANUAL_MEAN_DELAYS_PER_SECOND: f64 = 1.0;
-/// How many mean delays the player reads ahead.
+/// How far the player records ahead, in mean delays.
 const LOOKAHEAD_MEAN_DELAYS: f64 = 100.0;
-/// The frame by which the time to watch something is estimated, seconds.
+/// The frame duration used to estimate viewing time, in seconds.
 pub(super) const FRAME: f64 = 1.0 / 30.0;
 /// How many messages to look back for an earlier loss on the same link.
 const REPEATED_LOSS_LOOKBACK_MESSAGES: u64 = 64;
@@ -39,12 +39,13 @@ fn mean_delay(world: &dyn Sim) -> f64 {
     (network.delay_min as f64 + network.delay_max as f64).max(2_000.0) / 2.0
 }
 
-/// How far ahead of the cursor the recording must reach, µs.
+/// Returns how far ahead of the playhead the recording must extend, in µs.
 pub(super) fn lookahead_us(world: &dyn Sim) -> Micros {
     (mean_delay(world) * LOOKAHEAD_MEAN_DELAYS) as Micros
 }
 
-/// The factor at `time` (simulated seconds per second), and the time at which it must be asked for again.
+/// Returns the speed at `time`, in simulated seconds per real second, and the time at which it must be
+/// recomputed.
 pub(super) fn automatic_speed_at(trace: &Trace, world: &dyn Sim, time: f64) -> (f64, f64) {
     let cruise = mean_delay(world)
         * if world.holds_messages() { MANUAL_MEAN_DELAYS_PER_SECOND } else { IDLE_MEAN_DELAYS_PER_SECOND }
@@ -71,7 +72,7 @@ pub(super) fn automatic_speed_at(trace: &Trace, world: &dyn Sim, time: f64) -> (
     }
 }
 
-/// The times, µs, that somebody sees who watches a recorded stretch: one for each [`FRAME`].
+/// Iterates over the simulated times (µs) that playback from `from` to `to` would show, one per [`FRAME`].
 pub(super) fn frames(trace: &Trace, world: &dyn Sim, from: Micros, to: Micros) -> impl Iterator<Item = f64> {
     let mut speed = 0.0;
     let next = move |time: &f64| {
@@ -82,7 +83,7 @@ pub(super) fn frames(trace: &Trace, world: &dyn Sim, from: Micros, to: Micros) -
     std::iter::successors(Some(from as f64), next).take_while(move |time| *time < to as f64)
 }
 
-/// When the next message that matters is sent, as far as the recording reaches.
+/// Returns the send time of the next notable message in the recording after `at`.
 fn next_notable(trace: &Trace, at: Micros) -> Option<Micros> {
     let first = netsplit_sim::first_index_where(trace.messages.len(), |i| {
         trace.messages.get(i).is_some_and(|message| message.sent > at)
@@ -91,7 +92,8 @@ fn next_notable(trace: &Trace, at: Micros) -> Option<Micros> {
     later.find(|(n, message)| is_notable(trace, *n, message)).map(|(_, message)| message.sent)
 }
 
-/// Whether message `n` is worth a reader's time: it is not routine, and not one more that is lost where the last one was.
+/// Whether message `n` is worth slowing down for. Routine messages aren't, and neither are repeated losses on
+/// the same link.
 fn is_notable(trace: &Trace, n: u64, message: &MessageRecord) -> bool {
     let lost = |message: &MessageRecord| matches!(message.fate, DeliveryStatus::Lost(_));
     if message.style.routine || !lost(message) {
@@ -104,7 +106,8 @@ fn is_notable(trace: &Trace, n: u64, message: &MessageRecord) -> bool {
     !same_way.next().is_some_and(lost)
 }
 
-/// Speeds up smoothly, slows down at once: what matters must not be half over before it is slow.
+/// Eases the speed towards `new`. Speeding up is gradual, but slowing down is immediate, so that the start of
+/// an important message isn't rushed.
 pub(super) fn ease_speed(old: f64, new: f64, seconds: f64) -> f64 {
     if old <= 0.0 || new <= old {
         return new;

@@ -1,7 +1,7 @@
-//! Two runs side by side, always at the same simulated time, to which the same is done.
+//! Two runs shown side by side, kept at the same simulated time and given the same inputs.
 //!
-//! Whatever is done is done to both, so their branches and what can be undone stay in step: where an input cannot be,
-//! the run goes on without it, in a branch of its own where the other side gets one.
+//! Every action applies to both runs, so their branches and undo histories stay in step. If an input is
+//! invalid on one side, that run continues without it, but still forks whenever the other side does.
 
 use super::{ActOutcome, Player, Setup, StepSize, StopReason, describe_input};
 use crate::scenario::pair::{TranslateError, Translation};
@@ -12,55 +12,54 @@ use netsplit_text::msg;
 use std::cell::{Ref, RefCell, RefMut};
 use std::rc::Rc;
 
-/// One of the two.
+/// Identifies one run of a pair.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Side {
-    /// The first.
     Left,
-    /// The second.
     Right,
 }
 
 impl Side {
-    /// Both, in order.
+    /// Both sides, left first.
     pub const BOTH: [Side; 2] = [Side::Left, Side::Right];
 
-    /// The other one.
+    /// Returns the opposite side.
     #[must_use]
     pub fn other(self) -> Self {
         if self == Side::Left { Side::Right } else { Side::Left }
     }
 
-    /// Its word: `left`.
+    /// Returns `left` or `right`.
     pub fn as_str(self) -> &'static str {
         if self == Side::Left { msg!("left") } else { msg!("right") }
     }
 }
 
-/// What became of an input on one side.
+/// The result of applying an input to one side.
 #[derive(Clone, Debug, PartialEq)]
 pub enum InputOutcome {
-    /// It was done.
+    /// The input took effect.
     Applied,
-    /// It was recorded but changed nothing: a node that is down cannot be killed.
+    /// The input was recorded but changed nothing, such as killing a node that is already down.
     NoEffect,
-    /// It isn't valid on this side and was skipped.
+    /// The input is invalid on this side and was skipped.
     Refused(TranslateError),
 }
 
-/// A player shared with whoever shows it.
+/// A player that is shared with the views that display it.
 pub type SharedPlayer = Rc<RefCell<Player>>;
 
-/// Two players in step.
+/// Two players that are kept in lockstep.
 pub struct PlayerPair {
     sides: [SharedPlayer; 2],
 }
 
 impl PlayerPair {
-    /// Two runs, at the later of their instants; and whether both are played here as they were recorded.
+    /// Opens two runs at the later of their playhead times. Also returns whether both replay exactly as
+    /// recorded.
     ///
     /// # Errors
-    /// When a scenario does not fit its lab.
+    /// Fails if a scenario is invalid for its lab.
     pub fn from_scenarios([left, right]: &[Scenario; 2]) -> Result<(Self, bool), ScenarioError> {
         let (left, right) = (Player::from_scenario(left)?, Player::from_scenario(right)?);
         let faithful = left.1 && right.1;
@@ -72,12 +71,12 @@ impl PlayerPair {
         Ok((pair, faithful))
     }
 
-    /// The player of a side, to be shown.
+    /// Returns a shared handle to one side's player, for display.
     pub fn shared_player(&self, side: Side) -> SharedPlayer {
         self.sides[side as usize].clone()
     }
 
-    /// Looks at a side.
+    /// Borrows one side's player.
     pub fn player(&self, side: Side) -> Ref<'_, Player> {
         self.sides[side as usize].borrow()
     }
@@ -86,19 +85,18 @@ impl PlayerPair {
         self.sides[side as usize].borrow_mut()
     }
 
-    /// Does the same to both.
+    /// Calls `act` on each player.
     pub fn for_both(&self, act: impl Fn(&mut Player)) {
         for side in Side::BOTH {
             act(&mut self.player_mut(side));
         }
     }
 
-    /// Whether time passes.
     pub fn is_playing(&self) -> bool {
         self.player(Side::Left).is_playing()
     }
 
-    /// The scenarios of both, at the time shown.
+    /// Returns both sides' scenarios at the current time.
     pub fn scenarios(&self) -> [Scenario; 2] {
         Side::BOTH.map(|side| self.player(side).to_scenario())
     }
@@ -127,7 +125,7 @@ impl PlayerPair {
         let target = targets[0].min(targets[1]);
         let stops = Side::BOTH.map(|side| self.player_mut(side).next_auto_pause(target));
         let first = stops.iter().flatten().map(|(when, _)| when.at).min();
-        // A side may do only so much in one tick: the other one waits for it.
+        // Each side has an event budget per tick, so advance only as far as both can get.
         let reached = Side::BOTH.map(|side| self.player(side).time_within_event_budget_us(target));
         let reached = reached[0].min(reached[1]);
         for side in Side::BOTH {
@@ -138,30 +136,31 @@ impl PlayerPair {
         Side::BOTH.map(|side| self.player(side).stop_reason(stops[side as usize]))
     }
 
-    /// Shows the end of a time on both sides.
+    /// Moves both playheads to just after the last event at time `at`.
     pub fn seek_both_to_time(&self, at: Micros) {
         self.for_both(|player| player.seek_time(at));
     }
 
-    /// Shows an instant of one side, and the end of its time on the other.
+    /// Moves one side to `when`, and the other side to just after its last event at that time.
     pub fn seek_both_to_instant_of_side(&self, side: Side, when: When) {
         self.player_mut(side).seek(when);
         let at = self.player(side).destination().at;
         self.player_mut(side.other()).seek_time(at);
     }
 
-    /// Where the recordings end.
+    /// Returns the end time of the longer recording.
     pub fn recording_end(&self) -> Micros {
         self.player(Side::Left).recording_end().at.max(self.player(Side::Right).recording_end().at)
     }
 
-    /// Goes to the next stop of this kind on either side and pauses there; false when there is none in reach.
+    /// Pauses and moves to the next stopping point of this kind on either side. Returns `false` if there is
+    /// none within the lookahead.
     pub fn step_forward(&self, step: StepSize) -> bool {
         self.for_both(|player| player.set_playing(false));
         loop {
             let stops = Side::BOTH.map(|side| self.player(side).next_step_target(step));
             if let Some(at) = stops.iter().flatten().map(|stop| stop.at).min() {
-                // The other side may have a stop before it, where it has not been run yet.
+                // The other side might have an earlier stopping point that hasn't been recorded yet.
                 self.for_both(|player| player.record_until_time(at));
                 let stops = Side::BOTH.map(|side| self.player(side).next_step_target(step));
                 let first = stops.iter().flatten().map(|stop| stop.at).min().unwrap_or(at);
@@ -175,7 +174,8 @@ impl PlayerPair {
         }
     }
 
-    /// Goes to the last stop of this kind on either side and pauses there; the start at the latest.
+    /// Pauses and moves to the previous stopping point of this kind on either side, or to the start if there
+    /// is none.
     pub fn step_back(&self, step: StepSize) {
         self.for_both(|player| player.set_playing(false));
         let stops = Side::BOTH.map(|side| self.player(side).previous_step_target(step));
@@ -185,7 +185,8 @@ impl PlayerPair {
         }
     }
 
-    /// Shows a time: a side that stops at it at its stop, another at the end of the time, as `bound` has it.
+    /// Moves both sides to time `at`. A side with a stopping point at that time goes there. Otherwise,
+    /// `bound` chooses between the end of that time and the side's current instant.
     fn show_stops(&self, stops: &[Option<When>; 2], at: Micros, bound: fn(When, When) -> When) {
         for side in Side::BOTH {
             let here = self.player(side).current_instant();
@@ -195,11 +196,11 @@ impl PlayerPair {
         }
     }
 
-    /// Does something to both; `from` is the side whose names and numbers it uses. Before the edge it makes a second
-    /// future of each.
+    /// Applies an input to both runs, translating it from the names and numbers of side `from`. If either run
+    /// is rewound, both fork.
     ///
     /// # Errors
-    /// When it cannot be on either side; then nothing has changed.
+    /// Fails if the input is invalid on both sides. Both runs are then left unchanged.
     pub fn act(&self, from: Side, input: &Input) -> Result<(ActOutcome, [InputOutcome; 2]), TranslateError> {
         let inputs = Side::BOTH.map(|side| self.translate_input(from, side, input));
         if let [Err(left), Err(right)] = &inputs {
@@ -221,7 +222,7 @@ impl PlayerPair {
         ))
     }
 
-    /// An input of one side in the names of another, if it can be there.
+    /// Translates an input from side `from` to `side` and validates it there.
     fn translate_input(&self, from: Side, side: Side, input: &Input) -> Result<Input, TranslateError> {
         let (there, here) = (self.player(from), self.player(side));
         let input = Translation::new(names(&there), names(&here)).translate(input)?;
@@ -229,23 +230,23 @@ impl PlayerPair {
         Ok(input)
     }
 
-    /// Takes back the last action on both sides.
+    /// Undoes the last action on both sides.
     pub fn undo(&self) -> bool {
         let undone = Side::BOTH.map(|side| self.player_mut(side).undo());
         undone != [false; 2]
     }
 
-    /// Shows another pair of branches, at the time at which the left one was left.
+    /// Switches both sides to another branch, at the left side's last playhead position in that branch.
     pub fn switch_branch(&self, branch: usize) {
         self.for_both(|player| player.switch_branch(branch));
         let when = self.player(Side::Left).current_instant();
         self.seek_both_to_instant_of_side(Side::Left, when);
     }
 
-    /// Starts other runs beside those there are.
+    /// Starts a new run on each side, alongside the existing ones.
     ///
     /// # Errors
-    /// When one of them cannot be; then nothing has changed.
+    /// Fails if either scenario is invalid. Both players are then left unchanged.
     pub fn add_runs(&self, runs: &[Scenario; 2]) -> Result<(), ScenarioError> {
         let labs = [runs[0].check()?, runs[1].check()?];
         for (side, (run, lab)) in Side::BOTH.into_iter().zip(runs.iter().zip(labs)) {
@@ -255,7 +256,7 @@ impl PlayerPair {
     }
 }
 
-/// How inputs are written in a player's run.
+/// Returns the lab and node names that a player's inputs refer to.
 fn names(player: &Player) -> InputFormat<'_> {
     InputFormat { lab: player.lab(), nodes: player.node_names() }
 }

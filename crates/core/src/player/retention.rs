@@ -1,21 +1,22 @@
-//! How much of a run is kept in full, and how what was forgotten comes back: by running it again from a snapshot.
+//! Limits how much of a run is kept in full detail, and restores pruned details by replaying from a snapshot.
 
 use super::Player;
 use super::branch::Branch;
 use netsplit_sim::{RunOutcome, Sim, TimedInput, Trace, When};
 
-/// Events whose details are kept. With their messages and their part of the story they take some 60 MB.
+/// The maximum number of events whose details are kept. With their messages and story lines, they take about
+/// 60 MB.
 pub(super) const DETAILED_EVENTS_MAX: u64 = 100_000;
 /// The number of events before the playhead whose details are needed for drawing.
 const DETAILED_EVENTS_BEFORE_PLAYHEAD: u64 = 10_000;
 /// The number of events after the playhead whose details are kept.
 const DETAILED_EVENTS_AFTER_PLAYHEAD: u64 = 5_000;
 
-/// A part of a run that is recorded for the second time.
+/// A section of a run that is being recorded again to restore its pruned details.
 pub(super) struct RerecordedTraceSection {
     pub(super) trace: Trace,
     world: Box<dyn Sim>,
-    /// How many inputs it has seen.
+    /// The number of inputs that `world` has already received.
     inputs: usize,
 }
 
@@ -25,7 +26,7 @@ impl RerecordedTraceSection {
     }
 }
 
-/// Replays the recorded inputs up to an instant. `seen` counts those that the world has already had.
+/// Replays the recorded inputs up to `until`. `seen` counts the inputs that the world has already received.
 pub(super) fn replay_inputs_until(
     world: &mut dyn Sim,
     seen: &mut usize,
@@ -34,7 +35,7 @@ pub(super) fn replay_inputs_until(
     mut trace: Option<&mut Trace>,
 ) {
     loop {
-        // What is done may itself be an event; what was done right after that belongs to the same instant.
+        // An input can itself count as an event, and any input right after it belongs to the same instant.
         let until = until.max(world.when());
         let next = inputs.get(*seen).filter(|next| next.when <= until && next.when.events <= until.events);
         let goal = next.map_or(until, |next| next.when);
@@ -45,12 +46,13 @@ pub(super) fn replay_inputs_until(
     }
 }
 
-/// Whether a trace has all details that are drawn when this many events are done.
+/// Returns whether the trace has all the details needed for drawing when the playhead is at event number
+/// `events`.
 fn has_details_around(trace: &Trace, events: u64) -> bool {
     trace.events.first_kept_index() as u64 <= events.saturating_sub(DETAILED_EVENTS_BEFORE_PLAYHEAD)
 }
 
-/// Forgets the oldest details when there are too many, but none that are drawn beside the instant shown.
+/// Prunes the oldest details when there are too many, but keeps those needed to draw the instant shown.
 fn prune_trace(trace: &mut Trace, kept: u64, shown: When) {
     let (first, len) = (trace.events.first_kept_index() as u64, trace.events.len() as u64);
     if len - first > kept.saturating_add(kept / 4) {
@@ -61,27 +63,27 @@ fn prune_trace(trace: &mut Trace, kept: u64, shown: When) {
 }
 
 impl Branch {
-    /// The recording around the instant shown.
+    /// Returns the trace that has full details around the playhead.
     pub(super) fn trace_around_playhead(&self) -> &Trace {
         self.replayed.as_ref().map_or(&self.recorded, |replayed| &replayed.trace)
     }
 
-    /// The recording of the whole run, in which the details of its beginning may be forgotten.
+    /// Returns the trace of the whole run. The details of its earliest events might have been pruned.
     pub fn whole_run_trace(&self) -> &Trace {
         &self.recorded
     }
 
-    /// Whether time does not pass beyond what is recorded.
+    /// Returns whether the run is stuck, so that time can't advance past the end of the recording.
     pub(super) fn is_stuck(&self) -> bool {
         self.replayed.is_none() && self.head.is_stuck()
     }
 
-    /// How far that reaches.
+    /// Returns the last instant in the trace around the playhead.
     pub(super) fn last_recorded_instant(&self) -> When {
         self.replayed.as_ref().map_or(self.head.when(), |replayed| replayed.world.when())
     }
 
-    /// Records at least to `until` around the instant shown, as far as that may go.
+    /// Extends the trace around the playhead to at least `until`, or as far as the run can go.
     pub(super) fn record_until(&mut self, until: When) {
         if self.replayed.is_none() || until > self.head.when() {
             self.simulate_until(until);
@@ -103,12 +105,12 @@ impl Branch {
         self.detailed_events_max / 4 + 1
     }
 
-    /// How many operations of clients a world keeps.
+    /// The maximum number of client operations that a world keeps.
     pub(super) fn client_operations_max(&self) -> usize {
         usize::try_from(self.detailed_events_max / 20).unwrap_or(usize::MAX)
     }
 
-    /// Forgets the oldest details when there are too many. Returns when to look again, in events.
+    /// Prunes the oldest details when there are too many. Returns the event count at which to check again.
     pub(super) fn prune_old_details(&mut self) -> u64 {
         prune_trace(&mut self.recorded, self.detailed_events_max, self.cursor);
         self.head.prune_operations(self.client_operations_max());
@@ -139,8 +141,8 @@ impl Branch {
         self.record_until(When { events: head.events.min(shown + DETAILED_EVENTS_AFTER_PLAYHEAD), ..head });
     }
 
-    /// Makes a branch that is not on the screen small: its details come back when somebody returns to it. If all
-    /// its details fit into `room`, in events, it keeps them. Returns how much room is left.
+    /// Frees the details of an inactive branch, unless they fit into `room` (measured in events). They are
+    /// restored when the user returns to the branch. Returns the remaining room.
     fn shrink(&mut self, room: u64) -> u64 {
         self.replayed = None;
         let events = (self.recorded.events.len() - self.recorded.events.first_kept_index()) as u64;
@@ -154,12 +156,14 @@ impl Branch {
 }
 
 impl Player {
-    /// Sets how many events of the current branch keep their details. A long run forgets those of its oldest events.
+    /// Sets how many events of the current branch keep their details. In a long run, the oldest details are
+    /// pruned.
     pub fn set_detailed_events_max(&mut self, events: u64) {
         self.branches[self.active].detailed_events_max = events;
     }
 
-    /// Lets the branches that are not on the screen keep no more together than the one that is.
+    /// Shrinks the inactive branches so that together they keep no more details than the active branch is
+    /// allowed.
     pub(super) fn shrink_inactive_branches(&mut self) {
         let others = self.branches.iter_mut().enumerate().rev().filter(|(number, _)| *number != self.active);
         others.fold(DETAILED_EVENTS_MAX, |room, (_, branch)| branch.shrink(room));

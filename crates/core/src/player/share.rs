@@ -1,15 +1,15 @@
-//! From a player to a scenario and back: what links and files carry.
+//! Converts between a player and a scenario, the form in which links and files store a run.
 
 use super::{Branch, Player, Setup, pace};
 use crate::labs::Settings;
 use crate::scenario::{EVENTS_MAX, Scenario, ScenarioError};
 use netsplit_sim::{Input, Micros, PropertyStatus, Verdict, When};
 
-/// A recording is played from this many seconds of watching before the instant that it is about.
+/// How long before its key moment a recording starts to play, in seconds of playback.
 const LEAD_IN: f64 = 8.0;
 
 impl Branch {
-    /// What it is made of, from its start.
+    /// Returns the scenario that reproduces this branch from the start.
     pub(super) fn scenario(&self) -> Scenario {
         Scenario {
             lab: self.setup.lab.about.id.to_owned(),
@@ -25,20 +25,21 @@ impl Branch {
 }
 
 impl Player {
-    /// The scenario of the branch on the screen, at the instant shown or about to be shown.
+    /// Returns the scenario of the current branch, at the instant shown (or the target instant, while
+    /// catching up).
     pub fn to_scenario(&self) -> Scenario {
         let digest =
             self.catch_up.as_ref().map_or_else(|| Some(self.digest() as u32), |catch_up| catch_up.digest);
         Scenario { shown: self.destination(), digest, ..self.current_branch().scenario() }
     }
 
-    /// The settings in force at the instant shown.
+    /// Returns the settings in effect at the instant shown.
     pub fn settings(&self) -> Settings {
         self.current_branch().scenario().settings_at(self.current_instant())
     }
 
-    /// The branch on the screen and another one, both at the instant at which they part: from the start, if they have
-    /// nothing in common.
+    /// Returns the scenarios of the current branch and of `other`, both positioned where the branches
+    /// diverge, or at the start if they share no history.
     pub fn branch_comparison_scenarios(&self, other: usize) -> [Scenario; 2] {
         let part = self.fork_point(self.active, other).unwrap_or_default();
         [self.active, other].map(|branch| Scenario {
@@ -54,16 +55,17 @@ impl Player {
         if early == late {
             return Some(When { at: u64::MAX, events: u64::MAX });
         }
-        // A branch leaves one that was there before it.
+        // A branch's parent always has a lower index.
         let (parent, when) = self.branches[late].parent?;
         self.fork_point(early, parent).map(|before| before.min(when))
     }
 
-    /// Plays a recorded run beside those there are, under a name. It opens shortly before the instant that the scenario
-    /// shows, but not before `earliest`. It is recorded up to that instant, so that what is coming stands on the scrubber.
+    /// Adds a recorded run as a new branch called `name`, and plays it. Playback starts shortly before the
+    /// scenario's instant, but not before `earliest`. The run is recorded up to that instant, so that
+    /// upcoming events appear on the scrubber.
     ///
     /// # Errors
-    /// When the scenario does not fit its lab; then nothing has changed.
+    /// Fails if the scenario is invalid for its lab. The player is then left unchanged.
     pub fn play_scenario_as_new_branch(
         &mut self,
         scenario: &Scenario,
@@ -72,7 +74,7 @@ impl Player {
     ) -> Result<(), ScenarioError> {
         let setup = Setup { scene: None, ..Setup::from_scenario(scenario.check()?, scenario) };
         self.add_run(setup, scenario.inputs.clone())?;
-        // A search from a moment begins with a new seed, and the inputs before that were already there.
+        // A search that starts mid-run begins with a reseed. Earlier inputs belong to the original run.
         let first = scenario.inputs.iter().rposition(|timed| matches!(timed.input, Input::Reseed(_)));
         self.mark_as_injected(&scenario.inputs[first.unwrap_or(0)..]);
         self.branches[self.active].name = name;
@@ -82,7 +84,8 @@ impl Player {
         Ok(())
     }
 
-    /// A program's liveness property that is overdue at the instant shown, unless a safety property has been violated.
+    /// Returns a liveness property of a program that is overdue at the instant shown, unless a safety
+    /// property has been violated.
     pub fn missed_deadline(&self) -> Option<Verdict> {
         self.lab().program().filter(|_| self.world().violation_count() == 0)?;
         self.world().verdicts().into_iter().find(|verdict| verdict.standing == PropertyStatus::Violated)
@@ -101,17 +104,18 @@ impl Player {
         self.seek(opens.map_or(earliest, |time| When::after_all_events_at(time as Micros)));
     }
 
-    /// A player of a scenario, at its instant; and whether it is played here as it was recorded. If it has to catch up
-    /// first, its arrival tells that.
+    /// Creates a player positioned at the scenario's instant. Also returns whether the replay matches the
+    /// recording; if the player has to catch up first, that is reported on arrival instead.
     ///
     /// # Errors
-    /// When the scenario does not fit its lab.
+    /// Fails if the scenario is invalid for its lab.
     pub fn from_scenario(scenario: &Scenario) -> Result<(Self, bool), ScenarioError> {
         let lab = scenario.check()?;
         let setup = Setup::from_scenario(lab, scenario);
         let begins = || setup.initial_playhead_position(&scenario.inputs);
         let shown = if scenario.shown == When::default() { begins() } else { scenario.shown };
-        // One that says a time alone could be made to say a time that is never reached.
+        // Cap the event count, because a link that gives only a time could name one that the run never
+        // reaches.
         let shown = When { events: shown.events.min(EVENTS_MAX), ..shown };
         let mut player = Player::from_recording(setup, scenario.inputs.clone(), shown)?;
         if let Some(catch_up) = &mut player.catch_up {

@@ -8,14 +8,16 @@ use super::Player;
 use netsplit_sim::{Micros, When};
 use std::cell::Cell;
 
-/// How long a slice lasts, ms. Drawing takes time too, so shorter slices would make catching up much slower.
+/// The length of a slice, in ms. Drawing takes time too, so shorter slices would make catching up much
+/// slower.
 const SLICE_MS: f64 = 40.0;
 
-/// Tells the time in ms.
+/// Returns the current time in ms.
 type Clock = fn() -> f64;
 
 thread_local! {
-    /// When the slice is over, and by which clock. All players share the page's one thread, so they share this too.
+    /// The deadline of the current slice, and the clock that measures it. All players share the page's single
+    /// thread, so they share one slice.
     static SLICE: Cell<Option<(f64, Clock)>> = const { Cell::new(None) };
 }
 
@@ -33,15 +35,16 @@ pub(super) fn is_slice_over() -> bool {
     SLICE.get().is_some_and(|(end, clock)| clock() >= end)
 }
 
-/// What is done once the playhead has got to its target.
+/// A callback that runs once the playhead reaches its target.
 type Sequel = Box<dyn FnOnce(&mut Player)>;
 
 /// A seek that didn't fit into its slice.
 pub(super) struct CatchUp {
     target: When,
-    /// The moment that will be shown in the end. The sequel can go back from the target.
+    /// The instant that will finally be shown. It can be earlier than `target`, because the sequel might
+    /// rewind.
     pub(super) moment: When,
-    /// The digest that a link expects there.
+    /// The digest that the link expects at the target.
     pub(super) digest: Option<u32>,
     sequel: Option<Sequel>,
 }
@@ -52,17 +55,17 @@ impl CatchUp {
     }
 }
 
-/// How catching up has ended.
+/// The result of catching up.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Arrival {
-    /// The time that was asked for, µs. The run might have stopped earlier.
+    /// The requested time, in µs. The run might have stopped earlier.
     pub asked: Micros,
-    /// Whether the run is the one that its link recorded.
+    /// Whether the run matches the digest recorded in its link.
     pub is_faithful: bool,
 }
 
 impl Player {
-    /// Whether the playhead is still on its way. Another seek or an action ends that.
+    /// Returns whether a seek is still in progress. Another seek or an action cancels it.
     pub fn is_catching_up(&self) -> bool {
         self.catch_up.is_some()
     }
@@ -72,10 +75,10 @@ impl Player {
         self.catch_up.as_ref().map_or(self.current_instant(), |catch_up| catch_up.moment)
     }
 
-    /// Catches up for the rest of the slice. Returns something if it has just arrived.
+    /// Catches up for the rest of the slice. Returns `Some` if the playhead has just reached its target.
     pub fn catch_up(&mut self) -> Option<Arrival> {
         let mut catch_up = self.catch_up.take()?;
-        // Commands that follow each other immediately can take the head beyond the target.
+        // Back-to-back commands can take the head past the target.
         catch_up.target = catch_up.target.max(self.current_branch().head.when());
         self.branches[self.active].simulate_until(catch_up.target);
         let is_interrupted = self.current_branch().is_interrupted;
@@ -92,7 +95,8 @@ impl Player {
         Some(Arrival { asked: catch_up.moment.at, is_faithful })
     }
 
-    /// Does something as soon as the last seek has arrived. `moment` is about where that will leave the playhead.
+    /// Runs `sequel` as soon as the latest seek completes. `moment` is roughly where `sequel` will leave the
+    /// playhead.
     pub(super) fn after_catching_up(&mut self, moment: When, sequel: impl FnOnce(&mut Player) + 'static) {
         match &mut self.catch_up {
             Some(catch_up) => {

@@ -1,29 +1,29 @@
-//! What a run has cost by the instant shown: what two runs are compared by.
+//! Traffic and latency statistics up to the instant shown, used to compare two runs.
 
 use super::Player;
 use netsplit_sim::{Micros, Traffic};
 
-/// What a run has cost.
+/// The traffic and latency statistics of a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct RunStats {
-    /// What went over the network.
+    /// Network traffic totals.
     pub traffic: Traffic,
-    /// Operations of clients that were answered, whether the answer was yes or no.
+    /// The number of client operations that got a reply, whether success or failure.
     pub answered: u64,
-    /// The mean time from asking to the answer, µs.
+    /// The mean time from request to reply, in µs.
     pub mean_latency_us: Option<Micros>,
-    /// The longest, µs.
+    /// The longest time from request to reply, in µs.
     pub max_latency_us: Option<Micros>,
-    /// Operations that their clients gave up.
+    /// The number of operations that clients gave up on.
     pub given_up: u64,
-    /// Operations without an answer yet.
+    /// The number of operations still waiting for a reply.
     pub open: u64,
-    /// How long the oldest of these has been waiting, µs.
+    /// How long the oldest pending operation has been waiting, in µs.
     pub oldest_pending_age_us: Option<Micros>,
 }
 
 impl Player {
-    /// What the run shown has cost by the instant shown.
+    /// Returns the statistics of the current run up to the instant shown.
     pub fn run_stats(&self) -> RunStats {
         let (world, now) = (self.world(), self.current_instant().at);
         let (mut ended, mut counts) = (world.pruned_operations().ended_stats(), RunStats::default());

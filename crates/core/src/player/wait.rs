@@ -1,33 +1,33 @@
-//! Waiting for something: a run is played on to exactly there.
+//! Plays a run until a condition is met, and pauses at exactly that instant.
 
 use super::Player;
 use netsplit_kit::lab::Aim;
 use netsplit_sim::{Micros, When};
 
-/// What a run is played on to.
+/// A condition at which playback pauses.
 #[derive(Clone, Debug, PartialEq)]
 pub struct WaitCondition {
-    /// What is to come; without it, only time is to pass.
+    /// The milestone or violation to wait for. With `None`, the wait lasts until `until`.
     pub aim: Option<Aim<String>>,
-    /// After how many sentences of the story.
+    /// The index of the first story line that counts.
     pub since: usize,
-    /// When the waiting ends in any case, µs.
+    /// The time at which the wait ends regardless, in µs.
     pub until: Micros,
 }
 
 impl Player {
-    /// Lets the run pause where a wait ends; without one it plays on.
+    /// Sets the condition at which playback pauses. `None` clears it.
     pub fn set_pause_condition(&mut self, wait: Option<WaitCondition>) {
         self.wait = wait;
         self.revision += 1;
     }
 
-    /// How many sentences the story has by the instant shown.
+    /// Returns the number of story lines up to the instant shown.
     pub fn story_line_count_at_playhead(&self) -> usize {
         self.trace().story_index_after(self.current_instant())
     }
 
-    /// Whether what is waited for has come by the instant shown.
+    /// Returns whether the condition has been met by the instant shown.
     pub fn is_wait_condition_met(&self, wait: &WaitCondition) -> bool {
         match &wait.aim {
             None => self.current_instant().at >= wait.until,
@@ -36,7 +36,8 @@ impl Player {
         }
     }
 
-    /// The first instant after `here` at which a wait ends, as far as the branch has been run.
+    /// Returns the first instant after `here` at which the wait ends, judging by the part of the branch
+    /// recorded so far.
     pub(super) fn next_wait_end(&self, here: When) -> Option<When> {
         let wait = self.wait.as_ref()?;
         let in_vain = (wait.until > here.at).then(|| When::after_all_events_at(wait.until));
@@ -45,13 +46,13 @@ impl Player {
                 let since = self.trace().story_index_after(here).max(wait.since);
                 self.story_lines_with_milestone(since, name).next().map(|(_, line)| line.when)
             }
-            // Every violation stops a run.
+            // A violation pauses the run anyway.
             Some(Aim::Violate(_)) | None => None,
         };
         mark.into_iter().chain(in_vain).min()
     }
 
-    /// Goes at once to where the wait ends, or to a violation before that.
+    /// Jumps to the end of the wait, or to an earlier violation.
     pub fn skip_to_wait_end(&mut self) {
         let Some(until) = self.wait.as_ref().map(|wait| wait.until) else { return };
         self.record_until_time(until);

@@ -1,40 +1,41 @@
-//! Checking what is done in a run without running it.
+//! Validates a run's inputs without simulating the run.
 
 use crate::labs::{Lab, Settings};
 use netsplit_sim::{Input, InputError, SettingError, Sim};
 
-/// A run in which no time passes: it refuses the inputs that the run itself would refuse, in the same order.
+/// A run in which no time passes. It rejects the same inputs as the real run, in the same order.
 ///
-/// Whether an input can be done depends on the nodes that there are, which never change, and on the settings in force. So
-/// settings are all that a dry run changes, and each input costs the same, however many came before it.
+/// An input's validity depends only on the set of nodes, which never changes, and on the current settings. A
+/// dry run therefore applies only changes to settings, and the cost of an input doesn't depend on how many
+/// came before it.
 pub struct DryRun {
     lab: &'static Lab,
     world: Box<dyn Sim>,
 }
 
 impl DryRun {
-    /// A dry run from its start.
+    /// Starts a dry run from time 0.
     ///
     /// # Errors
-    /// When the settings exclude each other, or one can't be.
+    /// Fails if a setting is invalid or conflicts with another.
     pub fn new(lab: &'static Lab, settings: &Settings, seed: u64) -> Result<Self, SettingError> {
         Ok(DryRun { lab, world: lab.build(settings, seed)? })
     }
 
-    /// A dry run that goes on from a world as it stands.
+    /// Starts a dry run from the current state of `world`.
     pub fn from(lab: &'static Lab, world: Box<dyn Sim>) -> Self {
         DryRun { lab, world }
     }
 
-    /// The world, which has the settings in force.
+    /// Returns the world, which holds the current settings.
     pub fn world(&self) -> &dyn Sim {
         &*self.world
     }
 
-    /// Does the next thing. What is refused is left out.
+    /// Checks the next input and applies it if it changes a setting. A rejected input has no effect.
     ///
     /// # Errors
-    /// When it can't be done after what came before it, and why.
+    /// Fails if the input is invalid after the preceding inputs.
     pub fn input(&mut self, input: &Input) -> Result<(), InputError> {
         self.lab.check(&*self.world, input)?;
         if matches!(input, Input::Set { .. }) {

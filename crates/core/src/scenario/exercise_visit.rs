@@ -1,29 +1,29 @@
-//! What an exercise adds to the link that explains an answer: the way back, and where to look.
+//! The parameters that an exercise adds to the link explaining its answer: a return URL and the view to open.
 
 use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
-/// The part of a lab's page that shows what an exercise is about.
+/// The part of a lab's page that illustrates an exercise.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Evidence {
-    /// The nodes themselves.
+    /// The stage, which shows the nodes.
     Stage,
     /// The space-time diagram.
     Diagram,
-    /// One of the lab's own panels, counted from 0.
+    /// One of the lab's own panels, by zero-based index.
     Panel(u8),
 }
 
 /// A visit to a lab or to the board from an exercise.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ExerciseVisit {
-    /// The address of the exercise.
+    /// The URL of the exercise to return to.
     pub exercise: String,
-    /// What to open.
+    /// The part of the page to open.
     pub evidence: Evidence,
 }
 
 impl ExerciseVisit {
-    /// The address with this visit added to it.
+    /// Returns `address` with this visit appended as query parameters.
     pub fn added_to(&self, address: &str) -> String {
         let separator = if address.contains('?') { '&' } else { '?' };
         let show = match self.evidence {
@@ -37,7 +37,8 @@ impl ExerciseVisit {
         )
     }
 
-    /// The visit that an address has, if any. The way back can only lead to an exercise.
+    /// Parses the visit from `address`, if there is one. A return URL that doesn't point to an exercise is
+    /// rejected.
     pub fn of(address: &str) -> Option<Self> {
         let value = |name: &str| address.split(['?', '&']).find_map(|pair| pair.strip_prefix(name));
         let exercise = percent_decode_str(value("exercise=")?).decode_utf8().ok()?.into_owned();

@@ -1,16 +1,18 @@
-//! Scenario files: JSON that a person can write.
+//! Scenario files: a JSON format that can be written by hand.
 //!
 //! ```json
 //! { "version": 1, "lab": "raft", "config": { "servers": "5" }, "seed": 7,
 //!   "inputs": [ { "at_ms": 1200, "do": "kill n1" }, { "at_ms": 1900.5, "after": 412, "do": "restart n1" } ],
 //!   "show": { "at_ms": 3000 } }
 //! ```
-//! `after` is the number of events already done at that instant; without it an input is applied at the end of its
-//! time. Values in `config` are written in the parameter's own unit.
+//! `after` is the number of events processed before the input. Without it, the input is applied after all
+//! events due at its time. Values in `config` use the parameter's own unit.
 //!
-//! `"caption": "Lose an acknowledged write."` is shown beside it, and `"goal": {"violate": "Election Safety", "par": 2}`
-//! or `{"reach": "leader elected", "par": 1}` makes it a challenge: a property to violate, or a milestone to reach. The
-//! inputs are given then; `"given": 3` says that only the first three are, and the others actions.
+//! An optional caption, such as `"caption": "Lose an acknowledged write."`, is shown beside the run. A goal
+//! turns the scenario into a challenge: `"goal": {"violate": "Election Safety", "par": 2}` names a property
+//! to violate, and `{"reach": "leader elected", "par": 1}` names a milestone to reach. By default, all inputs
+//! are part of the challenge's setup. With `"given": 3`, only the first three are, and the rest count as the
+//! user's actions.
 
 use super::Goal;
 use super::print::VERSION;
@@ -24,31 +26,31 @@ use std::collections::BTreeMap;
 
 pub use super::print::write;
 
-/// Why a file cannot be read.
+/// An error from reading a scenario file.
 #[derive(Debug, thiserror::Error)]
 pub enum FileError {
-    /// Not JSON of this shape.
+    /// The file isn't valid JSON or doesn't match the schema.
     #[error("{0}")]
     Json(#[from] serde_json::Error),
-    /// Another version.
+    /// The file has an unsupported format version.
     #[error("it says version {0}; this program reads version {VERSION}")]
     Version(u32),
-    /// A setting that can't be.
+    /// A setting is invalid.
     #[error("in `config`: {0}")]
     Setting(#[from] SettingError),
-    /// An input that can't be read.
+    /// An input could not be parsed.
     #[error("input number {0}: {1}")]
     Input(usize, TextError),
-    /// A time that can't be.
+    /// An input's time is out of range.
     #[error("input number {0}: `at_ms` is {1}, but should be a number of milliseconds from 0")]
     Time(usize, f64),
-    /// A goal of both kinds, or of none.
+    /// The goal has both `violate` and `reach`, or neither.
     #[error("`goal` should have either `violate` with a property's name or `reach` with a milestone's")]
     Aim,
-    /// An instant that can't be.
+    /// The time in `show` is out of range.
     #[error("in `show`: `at_ms` is {0}, but should be a number of milliseconds from 0")]
     Show(f64),
-    /// It does not fit its lab.
+    /// The scenario is not valid for its lab.
     #[error(transparent)]
     Scenario(#[from] ScenarioError),
 }
@@ -87,7 +89,7 @@ struct FileGoal {
 }
 
 impl FileGoal {
-    /// The goal of a run with so many inputs.
+    /// Converts to a `Goal`. If `given` is absent, it defaults to `inputs`, the number of inputs in the run.
     fn goal(self, inputs: usize) -> Result<Goal, FileError> {
         let aim = match (self.violate, self.reach) {
             (Some(name), None) => Aim::Violate(name),
@@ -116,10 +118,10 @@ pub(super) struct Instant {
     after: Option<u64>,
 }
 
-/// Reads a scenario file.
+/// Parses and validates a scenario file.
 ///
 /// # Errors
-/// When it is not one, or does not fit its lab; the error says where and what would do.
+/// Fails if the file is malformed or not valid for its lab. The error gives the location and suggests a fix.
 pub fn read(text: &str) -> Result<Scenario, FileError> {
     let file = parse(text)?;
     let lab = find_lab(&file.lab)?;
@@ -151,25 +153,25 @@ pub fn read(text: &str) -> Result<Scenario, FileError> {
     };
     match scenario.check() {
         Ok(_) => Ok(scenario),
-        // As they are counted in the file.
+        // Report the input's position in the file, not its position after sorting.
         Err(ScenarioError::Input(place, why)) => Err(ScenarioError::Input(numbers[place - 1], why).into()),
         Err(why) => Err(why.into()),
     }
 }
 
-/// What a file says, of which nothing but the shape and the version is known to be right.
+/// Parses a file, checking only its structure and version.
 pub(super) fn parse(text: &str) -> Result<File, FileError> {
     let file: File = serde_json::from_str(text)?;
     if file.version == VERSION { Ok(file) } else { Err(FileError::Version(file.version)) }
 }
 
-/// The stored value of a setting.
+/// Parses a setting's text into its raw value.
 pub(super) fn setting(lab: &Lab, key: &str, value: &str) -> Result<i64, FileError> {
     Ok(lab.param(key)?.parse(value)?)
 }
 
 impl FileInput {
-    /// The input, which is number `number` in its file.
+    /// Parses the input. `number` is its position in the file, for error messages.
     pub(super) fn read(&self, number: usize, names: &InputFormat<'_>) -> Result<TimedInput, FileError> {
         let input = names.parse(&self.what).map_err(|why| FileError::Input(number, why))?;
         let when = instant(self.at_ms, self.after).ok_or(FileError::Time(number, self.at_ms))?;
@@ -178,7 +180,7 @@ impl FileInput {
 }
 
 impl Instant {
-    /// The instant to show.
+    /// Converts to the instant that the scenario should show.
     pub(super) fn read(&self) -> Result<When, FileError> {
         instant(self.at_ms, self.after).ok_or(FileError::Show(self.at_ms))
     }

@@ -1,4 +1,4 @@
-//! A goal: what whoever opens a run is to bring about, and in how many actions it can be done.
+//! Goals: what the user has to achieve in a run, and in how many actions.
 
 use super::scenario::{Scenario, ScenarioError};
 use crate::labs::Lab;
@@ -6,24 +6,25 @@ use netsplit_kit::lab::Aim;
 use netsplit_sim::{Sim, When};
 use serde::{Deserialize, Serialize};
 
-/// The longest caption, characters: a few lines over the stage.
+/// The maximum length of a caption in characters, enough for a few lines above the stage.
 pub const CAPTION_MAX: usize = 280;
-/// The most actions that can be a par.
+/// The maximum par, in actions.
 pub const PAR_MAX: u16 = 999;
 
-/// What is to be brought about.
+/// The objective of a challenge.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Goal {
-    /// What.
+    /// The property to violate or the milestone to reach.
     pub aim: Aim<String>,
-    /// The fewest actions that are known to do.
+    /// The number of actions in the shortest known solution.
     pub par: u16,
-    /// How many of the run's inputs, the first ones, are given; all others are actions.
+    /// The number of leading inputs that belong to the setup. The remaining inputs count as the user's
+    /// actions.
     pub given: u32,
 }
 
 impl Scenario {
-    /// Whether caption and goal can be.
+    /// Validates the caption and the goal.
     pub(super) fn check_goal(&self, lab: &Lab, world: &dyn Sim) -> Result<(), ScenarioError> {
         let length = self.caption.chars().count();
         if length > CAPTION_MAX {
@@ -52,7 +53,7 @@ impl Scenario {
 }
 
 impl Goal {
-    /// When it begins to count, in a run with these inputs: when all that is given is done.
+    /// Returns the instant at which the challenge starts, which is when the last setup input is applied.
     pub fn begins(&self, inputs: &[netsplit_sim::TimedInput]) -> When {
         let last = (self.given as usize).checked_sub(1).and_then(|last| inputs.get(last));
         last.map_or(When::after_all_events_at(0), |last| last.when)

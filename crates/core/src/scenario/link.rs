@@ -1,4 +1,5 @@
-//! Links: a scenario in a few dozen characters. Version byte, postcard, checksum; base64url.
+//! Encodes a scenario as a link of a few dozen characters. The payload is a version byte, a postcard body and
+//! a checksum, in base64url.
 
 use super::Goal;
 use super::scenario::Scenario;
@@ -9,23 +10,23 @@ use netsplit_text::t;
 use serde::{Deserialize, Serialize};
 use std::hash::Hasher;
 
-/// The newest version of the format: the first byte of a link with a goal.
+/// The latest format version, written as the first byte of a link that has a goal.
 const VERSION: u8 = 2;
-/// The version of a link without one, which is the shorter.
+/// The format version for links without a goal, which are shorter.
 const PLAIN: u8 = 1;
-/// The longest link that is looked at, characters.
+/// The maximum length of a link, in characters.
 const LENGTH_MAX: usize = 200_000;
 
-/// Why a link cannot be read.
+/// An error from decoding a link.
 #[derive(Debug, PartialEq, thiserror::Error)]
 pub enum LinkError {
-    /// There is nothing.
+    /// The payload is empty.
     #[error("{}", t!("the link contains no run. Copy the whole link again"))]
     Empty,
-    /// Longer than anything this program writes.
+    /// The payload is longer than any link that Netsplit writes.
     #[error("{}", t!("the link is too long ({count} characters). Copy only the link itself", count = .0))]
     TooLong(usize),
-    /// A character that links don't have.
+    /// The payload contains a character that isn't valid base64url.
     #[error(
         "{}",
         t!(
@@ -36,10 +37,10 @@ pub enum LinkError {
         )
     )]
     Character(char, usize),
-    /// Something is missing or was changed.
+    /// The payload is truncated or corrupt.
     #[error("{}", t!("the link is damaged or incomplete. Copy the whole link again"))]
     Damaged,
-    /// Made by a later version.
+    /// The link was made by a newer version of Netsplit.
     #[error(
         "{}",
         t!(
@@ -52,22 +53,23 @@ pub enum LinkError {
     Newer(u8),
 }
 
-/// What stands in a link of version 1; in one of version 2 a [`Goal`] follows. Neither may ever change: what is new
-/// makes a new version.
+/// The body of a version 1 link. In version 2, a [`Goal`] follows it. Neither layout may ever change, so any
+/// addition needs a new version.
 #[derive(Serialize, Deserialize)]
 struct Body {
     lab: String,
     settings: Vec<(String, i64)>,
     seed: u64,
     scene: Option<String>,
-    /// Time and event count since the input before; the count is one more than it is, 0 = by time alone.
+    /// Each input with its time and event count, both relative to the previous input. The count is stored
+    /// plus one, and 0 means that the input is scheduled by time alone.
     inputs: Vec<(Micros, u64, Input)>,
     shown: When,
     digest: Option<u32>,
     caption: String,
 }
 
-/// Writes a scenario as the payload of a link.
+/// Encodes a scenario as a link payload.
 pub fn encode(scenario: &Scenario) -> String {
     let mut last = When::default();
     let inputs = scenario.inputs.iter().map(|stamped| {
@@ -97,16 +99,16 @@ fn written(data: &impl Serialize) -> Vec<u8> {
     postcard::to_allocvec(data).expect("a scenario is plain data, which postcard can always write")
 }
 
-/// Puts the checksum on the content of a link.
+/// Appends a checksum to `content` and encodes the result as base64url.
 pub fn encode_with_checksum(mut content: Vec<u8>) -> String {
     content.extend(checksum(&content));
     URL_SAFE_NO_PAD.encode(content)
 }
 
-/// The content of a link, whose checksum and version are right.
+/// Decodes a payload to bytes, verifying its checksum and version.
 ///
 /// # Errors
-/// When it is empty, damaged, foreign or from a newer version.
+/// Fails if the payload is empty, too long, corrupt or from a newer version.
 pub fn decode_checked(payload: &str) -> Result<Vec<u8>, LinkError> {
     if payload.is_empty() {
         return Err(LinkError::Empty);
@@ -130,10 +132,10 @@ pub fn decode_checked(payload: &str) -> Result<Vec<u8>, LinkError> {
     Ok(content.to_vec())
 }
 
-/// Reads the payload of a link. Whether the scenario fits this program is for [`Scenario::check`] to say.
+/// Decodes a link payload. Use [`Scenario::check`] to validate the resulting scenario.
 ///
 /// # Errors
-/// When it is empty, damaged, foreign or from a newer version.
+/// Fails if the payload is empty, too long, corrupt or from a newer version.
 pub fn decode(payload: &str) -> Result<Scenario, LinkError> {
     let content = decode_checked(payload)?;
     let (body, rest) = postcard::take_from_bytes::<Body>(&content[1..]).map_err(|_| LinkError::Damaged)?;
@@ -163,7 +165,7 @@ pub fn decode(payload: &str) -> Result<Scenario, LinkError> {
     })
 }
 
-/// Tells a mistyped or shortened link from a whole one.
+/// Computes a 16-bit checksum to detect mistyped or truncated links.
 fn checksum(bytes: &[u8]) -> [u8; 2] {
     let mut hash = twox_hash::XxHash64::with_seed(0);
     hash.write(bytes);

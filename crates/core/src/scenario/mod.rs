@@ -1,4 +1,4 @@
-//! Formats: scenarios as links, as files, as routes; inputs as text; runs as transcripts.
+//! Text formats for scenarios (links, files and routes), for inputs, and for transcripts of runs.
 
 mod dry_run;
 mod exercise_visit;

@@ -1,6 +1,6 @@
-//! What somebody meant who mistyped a name.
+//! Spelling suggestions for mistyped names.
 
-/// The known name that is most like `name`, if one is like it at all: a third of its letters may be others.
+/// Returns the known name closest to `name`, provided that at most about a third of the letters differ.
 pub fn nearest<'n>(name: &str, known: impl IntoIterator<Item = &'n str>) -> Option<&'n str> {
     let most = name.chars().count().max(3) / 3;
     let near = known.into_iter().map(|other| (distance(name, other), other));
@@ -9,10 +9,11 @@ pub fn nearest<'n>(name: &str, known: impl IntoIterator<Item = &'n str>) -> Opti
         .map(|(_, other)| other)
 }
 
-/// How many letters must be put in, taken out or exchanged to make one name of the other (Levenshtein 1965).
+/// Returns the edit distance between two names, counting insertions, deletions and substitutions (Levenshtein
+/// 1965).
 fn distance(one: &str, other: &str) -> usize {
     let other: Vec<char> = other.chars().collect();
-    // How far the part of `one` that was read is from each beginning of `other`.
+    // `row[i]` is the distance between the part of `one` read so far and the first `i` letters of `other`.
     let mut row: Vec<usize> = (0..=other.len()).collect();
     for (read, letter) in (1..).zip(one.chars()) {
         let mut before = std::mem::replace(&mut row[0], read);

@@ -1,4 +1,4 @@
-//! Two runs that are compared: which can be, and how the second is made from the first.
+//! Side-by-side comparisons: deriving the second run of a pair from the first.
 
 use super::dry_run::DryRun;
 use super::route::{self, RouteError};
@@ -8,49 +8,48 @@ use crate::labs::{Lab, Settings};
 use netsplit_kit::lab::Comparison;
 use netsplit_sim::{Input, InputError, TimedInput, When};
 
-/// Why an input of one run cannot be in another.
+/// An error from translating an input from one run to another.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
 pub enum TranslateError {
-    /// It names what there is not.
+    /// The input names something that the other run doesn't have.
     #[error(transparent)]
     Text(#[from] TextError),
-    /// The run does not take it.
+    /// The other run rejects the input.
     #[error(transparent)]
     Input(#[from] InputError),
 }
 
-/// Those of the settings that a lab knows.
+/// Filters `settings` down to the keys that `lab` recognises.
 fn known(settings: &Settings, lab: &Lab) -> Settings {
     settings.iter().filter(|(key, _)| lab.param(key).is_ok()).cloned().collect()
 }
 
-/// A run's nodes under the names that they have in another: who is in both keeps his, the others go by their places. So `n1` is `r0`
-/// where there is no `n1`.
+/// Maps each node name in `from` to its counterpart in `to`. A name that appears in both maps to itself, and
+/// the rest are paired in order. For example, `n1` maps to `r0` if `to` has no `n1`.
 fn counterparts(from: &[String], to: &[String]) -> Vec<String> {
     let mut others = to.iter().filter(|name| !from.contains(name));
     let counterpart = |name| if to.contains(name) { name } else { others.next().unwrap_or(name) };
     from.iter().map(counterpart).cloned().collect()
 }
 
-/// Says what is done in one run as it is done in another.
+/// Translates the inputs of one run into inputs for another.
 pub struct Translation<'a> {
     from: InputFormat<'a>,
     to: InputFormat<'a>,
-    /// The nodes of the one, by the names of their counterparts in the other; none where both have the same.
+    /// The target run's name for each source node, or `None` if both runs use the same names.
     nodes: Option<Vec<String>>,
 }
 
 impl<'a> Translation<'a> {
-    /// From one run to another.
     pub fn new(from: InputFormat<'a>, to: InputFormat<'a>) -> Self {
         let nodes = (from.nodes != to.nodes).then(|| counterparts(from.nodes, to.nodes));
         Translation { from, to, nodes }
     }
 
-    /// An input of the one as it is in the other, if that has what it names.
+    /// Translates an input of the source run for the target run.
     ///
     /// # Errors
-    /// When it does not.
+    /// Fails if the input names something that the target run doesn't have.
     pub fn translate(&self, input: &Input) -> Result<Input, TextError> {
         let mut input = input.clone();
         let Some(nodes) = &self.nodes else { return Ok(input) };
@@ -66,11 +65,12 @@ impl<'a> Translation<'a> {
     }
 }
 
-/// The same run in a lab, with changes to its settings, from its start: the same seed, the same done at the same times;
-/// and how many inputs were left out because they cannot be there.
+/// Derives a matching run in `lab`, with `changes` applied to the settings. The new run starts from time 0
+/// with the same seed and the same inputs at the same times. Also returns the number of inputs that were
+/// dropped because they don't apply to it.
 ///
 /// # Errors
-/// When one of the two cannot be at all.
+/// Fails if either run cannot be built.
 pub fn counterpart(
     run: &Scenario,
     lab: &'static Lab,
@@ -83,11 +83,11 @@ pub fn counterpart(
         }
         settings
     };
-    // What is to differ was chosen among the settings in force, and may not go with those of the start.
+    // The changes were chosen against the current settings, so they might conflict with the initial settings.
     let at_start = changed(&run.settings);
     let go_together = lab.build(&at_start, run.seed).is_ok();
     let settings = if go_together { at_start } else { changed(&run.settings_at(run.shown)) };
-    // What sets a setting that is to differ would make it the same again.
+    // Drop inputs that overwrite a changed setting, because they would make the two runs identical again.
     let undoes =
         |input: &Input| matches!(input, Input::Set { key, .. } if changes.iter().any(|(k, _)| k == key));
     let inputs: Vec<TimedInput> =
@@ -100,7 +100,8 @@ pub fn counterpart(
     Ok((Scenario { lab: lab_id, settings, seed, scene, inputs, ..Scenario::default() }, left_out))
 }
 
-/// The inputs of a run that can be in a run of a lab with these settings, by their times.
+/// Returns the inputs of `run` that are valid in `lab` with the given settings, translated and scheduled by
+/// time alone.
 fn fitting(run: &Scenario, lab: &'static Lab, settings: &Settings) -> Result<Vec<TimedInput>, ScenarioError> {
     let here = find_lab(&run.lab)?;
     let (world, mut other) = (here.build(&run.settings, run.seed)?, DryRun::new(lab, settings, run.seed)?);
@@ -115,16 +116,16 @@ fn fitting(run: &Scenario, lab: &'static Lab, settings: &Settings) -> Result<Vec
     Ok(run.inputs.iter().filter_map(fit).collect())
 }
 
-/// A run from its start, to be compared: without the instant shown, and without a goal.
+/// Returns a copy of `run` for a comparison, rewound to the start and without its goal.
 pub fn from_start(run: &Scenario) -> Scenario {
     Scenario { shown: When::default(), digest: None, goal: None, ..run.clone() }
 }
 
-/// Two runs from their starts, with what is done in the left one by itself and nothing else; or with another seed, the
-/// settings in force, and nothing done.
+/// Restarts both runs with only the left run's scripted inputs. If `seed` is given, the runs instead use that
+/// seed, their current settings and no inputs.
 ///
 /// # Errors
-/// When one of them cannot be.
+/// Fails if either run cannot be built.
 pub fn restart_both(
     [left, right]: &[Scenario; 2],
     seed: Option<u64>,
@@ -143,10 +144,11 @@ pub fn restart_both(
     Ok([left, right])
 }
 
-/// The two runs of a one-click comparison; what to watch is the caption of the left one.
+/// Builds the two runs of a one-click comparison. The comparison's description becomes the left run's
+/// caption.
 ///
 /// # Errors
-/// When the lab's scene, or the other lab, is not there.
+/// Fails if the scene or the second lab doesn't exist.
 pub fn of_comparison(lab: &'static Lab, comparison: &Comparison) -> Result<[Scenario; 2], RouteError> {
     let left = route::from_scene(lab, comparison.scene)?;
     let other = comparison.with.map_or(Ok(lab), find_lab)?;

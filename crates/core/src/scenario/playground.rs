@@ -1,15 +1,15 @@
-//! Addresses of the playground: `#/playground?example=ring-election`, `?exercise=vote-once` or `?code=…`, with settings
-//! as for any lab.
+//! Playground URLs: `#/playground?example=ring-election`, `?exercise=vote-once` or `?code=…`, followed by
+//! settings as for any lab.
 
 use crate::labs;
 use netsplit_playground::program_id;
 use netsplit_text::t;
 use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
-/// The parameters that choose the code.
+/// The query parameters that select the source code.
 const SOURCE_KEYS: [&str; 3] = ["example", "exercise", "code"];
 
-/// An example or an exercise that doesn't exist.
+/// The error returned for an unknown example or exercise.
 #[derive(Debug, PartialEq, thiserror::Error)]
 #[error("{}", t!("the playground has no example or exercise called `{id}`. Choose one of these: {known}", id, known))]
 pub struct UnknownSample {
@@ -17,7 +17,8 @@ pub struct UnknownSample {
     known: String,
 }
 
-/// The id of the lab that these parameters ask for. Leaves only those that are about its run.
+/// Removes the parameters that select the source code from `pairs`, and returns the id of the corresponding
+/// lab.
 pub(super) fn take_lab_id(pairs: &mut Vec<(&str, &str)>) -> Result<String, UnknownSample> {
     let [example, exercise, code] =
         SOURCE_KEYS.map(|wanted| pairs.iter().find(|(key, _)| *key == wanted).map(|(_, value)| *value));
@@ -37,14 +38,14 @@ pub(super) fn take_lab_id(pairs: &mut Vec<(&str, &str)>) -> Result<String, Unkno
     Ok(program_id(code.as_deref().unwrap_or(source), exercise))
 }
 
-/// The query of an address, if it's the playground's.
+/// Returns the query string of a playground URL, or `None` for any other URL.
 pub fn query_of(hash: &str) -> Option<&str> {
     let path = hash.trim_start_matches('#').trim_start_matches('/');
     let (path, query) = path.split_once('?').unwrap_or((path, ""));
     (path.trim_end_matches('/') == labs::PLAYGROUND.id).then_some(query)
 }
 
-/// The parameter that opens this code.
+/// Returns the query parameter that opens `source` in the playground.
 pub fn code_parameter(source: &str) -> String {
     format!("code={}", utf8_percent_encode(source, NON_ALPHANUMERIC))
 }

@@ -1,18 +1,18 @@
-//! Scenario files, written: JSON as a person would write it, an input a line. Reading them is the command line's (see
-//! `scenario::file` for the format); writing is the page's too, which has no JSON library.
+//! Writes scenario files as readable JSON, with one input per line (see `scenario::file` for the format).
+//! Only the command line reads these files, but the web page writes them too, and it has no JSON library.
 
 use super::scenario::{Scenario, ScenarioError};
 use super::text::InputFormat;
 use netsplit_kit::lab::Aim;
 use netsplit_sim::{When, format_decimal};
 
-/// The newest version of the format.
+/// The latest version of the file format.
 pub(super) const VERSION: u32 = 1;
 
-/// Writes a scenario file.
+/// Serialises a scenario in the file format.
 ///
 /// # Errors
-/// When the scenario does not fit its lab.
+/// Fails if the scenario is not valid for its lab.
 pub fn write(scenario: &Scenario) -> Result<String, ScenarioError> {
     let lab = scenario.check()?;
     let world = lab.build(&scenario.settings, scenario.seed)?;
@@ -49,14 +49,14 @@ pub fn write(scenario: &Scenario) -> Result<String, ScenarioError> {
     Ok(format!("{{\n  {}\n}}\n", parts.join(",\n  ")))
 }
 
-/// `"at_ms": 1900.5, "after": 412`; by its time alone without `after`.
+/// Formats an instant as `"at_ms": 1900.5, "after": 412`, omitting `after` if the instant has only a time.
 fn instant(when: When) -> String {
     let at = format_decimal(when.at as i64, 3);
     let after = if when.events == u64::MAX { String::new() } else { format!(", \"after\": {}", when.events) };
     format!("\"at_ms\": {at}{after}")
 }
 
-/// A text as JSON writes it.
+/// Quotes and escapes `text` as a JSON string.
 fn quoted(text: &str) -> String {
     let mut out = "\"".to_owned();
     for letter in text.chars() {

@@ -1,4 +1,4 @@
-//! Everything that is wrong in a scenario file, each with its place: what an editor or a build would want to know.
+//! Diagnostics for scenario files: every error with its source position, for use by editors and builds.
 
 use super::dry_run::DryRun;
 use super::file::{self, File, FileError};
@@ -9,16 +9,15 @@ use serde::Deserialize;
 use serde_json::value::RawValue;
 use std::collections::BTreeMap;
 
-/// Something wrong.
+/// An error at a position in a scenario file.
 #[derive(Debug)]
 pub struct Problem {
-    /// Where.
     pub place: SourcePos,
-    /// What, and what would do.
+    /// The error, whose message suggests a fix.
     pub why: FileError,
 }
 
-/// The parts of a file as they stand there, to know their places.
+/// The fields of a scenario file as raw slices of the source, used to find their positions.
 #[derive(Deserialize)]
 struct Parts<'t> {
     #[serde(borrow)]
@@ -37,7 +36,7 @@ struct Parts<'t> {
     goal: Option<&'t RawValue>,
 }
 
-/// All that is wrong in a scenario file, in the order in which it stands there; nothing when it can be opened.
+/// Returns all errors in a scenario file, in source order. The result is empty if the file is valid.
 pub fn problems(text: &str) -> Vec<Problem> {
     let Err(first) = file::read(text) else { return Vec::new() };
     let mut found = match file::parse(text) {
@@ -51,7 +50,7 @@ pub fn problems(text: &str) -> Vec<Problem> {
     found
 }
 
-/// What is wrong in the parts of a file of the right shape. What depends on a part that is wrong itself is left out.
+/// Checks each field of a well-formed file, skipping checks that depend on an invalid field.
 fn in_parts(text: &str, file: &File) -> Vec<Problem> {
     let (Ok(parts), Ok(lab)) = (serde_json::from_str::<Parts>(text), find_lab(&file.lab)) else {
         return Vec::new();
@@ -86,7 +85,7 @@ fn in_parts(text: &str, file: &File) -> Vec<Problem> {
     found
 }
 
-/// Where an error is that was the first to be found.
+/// Returns the source position of an error reported by `file::read`.
 fn place_of(text: &str, why: &FileError) -> SourcePos {
     if let FileError::Json(why) = why {
         return SourcePos { line: why.line().max(1) as u32, column: why.column().max(1) as u32 };
@@ -108,7 +107,7 @@ fn place_of(text: &str, why: &FileError) -> SourcePos {
     part.map_or(SourcePos { line: 1, column: 1 }, |part| place(text, part))
 }
 
-/// Where a part stands that was borrowed from `text`.
+/// Returns the position of `part`, which must be borrowed from `text`.
 fn place(text: &str, part: &RawValue) -> SourcePos {
     let offset = part.get().as_ptr().addr().saturating_sub(text.as_ptr().addr());
     let before = text.get(..offset).unwrap_or_default();

@@ -1,29 +1,31 @@
-//! A scene with another seed. Its script names nodes, but means the parts that they play in its own run: with another seed
-//! somebody else leads, and what the script does to the leader is done to him.
+//! Adapts a scene's script to a different seed. A script refers to nodes by name, but what matters is their
+//! roles. With another seed, a different node may be the leader, so inputs aimed at the leader are redirected
+//! to that node.
 
 use super::text::InputFormat;
 use crate::labs::{Lab, Settings};
 use netsplit_kit::lab::Scene;
 use netsplit_sim::{Health, Input, MS, Micros, RunOutcome, Sim, TimedInput, When};
 
-/// For how long a part is waited for: an election may take several rounds.
+/// How long to wait for a node to take on a role. An election can take several rounds.
 const PATIENCE: Micros = 5_000 * MS;
-/// How often is looked for it meanwhile.
+/// The polling interval while waiting for a role.
 const LOOK: Micros = 10 * MS;
 
-/// What a node is at an instant: its role, and whether it is up.
+/// A node's role and health at a given instant.
 type Part = (&'static str, Health);
 
-/// A scene's script as another run plays it.
+/// A scene's script, adapted to another run.
 pub struct RoleBinding {
-    /// What is done, by the nodes that have the parts there.
+    /// The script's inputs, redirected to the nodes that hold the matching roles.
     pub inputs: Vec<TimedInput>,
-    /// The names of the script's nodes, and of those that stand for them.
+    /// Pairs of a node's name in the script and the name of its replacement.
     names: Vec<(String, String)>,
 }
 
 impl RoleBinding {
-    /// Finds out who has which part in the run of a seed. A scene whose nodes are others there is done as it is written.
+    /// Works out which node holds each role under the given seed. If the run has different nodes from the
+    /// scene, the script is used unchanged.
     pub fn new(lab: &Lab, scene: &Scene, settings: &Settings, seed: u64) -> Self {
         let script = || (scene.script)().into_iter();
         let as_written = || RoleBinding {
@@ -53,26 +55,26 @@ impl RoleBinding {
         }
     }
 
-    /// What is said of the scene, with the names that its nodes have here.
+    /// Rewrites a scene's description to use this run's node names.
     pub fn describe(&self, about: &str) -> String {
         renamed(about, |word| self.names.iter().find(|(name, _)| name == word).map(|(_, other)| &**other))
     }
 }
 
-/// The scene's own run and the other one, on their way through the script.
+/// Steps the scene's original run and the new run through the script together.
 struct RoleFinder<'a> {
     lab: &'a Lab,
     own: Box<dyn Sim>,
     other: Box<dyn Sim>,
-    /// By the id of a node, the place of the one that has its part.
+    /// For each node in the original run, the index of the node that takes its role in the new run.
     cast: Vec<usize>,
     nodes: Vec<String>,
-    /// How much later than in its own run things are done.
+    /// The delay of the new run's inputs relative to the original script.
     late: Micros,
 }
 
 impl RoleFinder<'_> {
-    /// Does the next thing in both runs. Returns it as the other one has it.
+    /// Applies the next input to both runs, and returns the version adapted to the new run.
     fn play(&mut self, at: Micros, input: &Input) -> TimedInput {
         run(&mut *self.own, at);
         run(&mut *self.other, at + self.late);
@@ -86,13 +88,13 @@ impl RoleFinder<'_> {
         let of = |word: &str| Some(&*self.nodes[self.cast[self.nodes.iter().position(|name| name == word)?]]);
         let there = InputFormat { lab: self.lab, nodes: &self.nodes }.parse(&renamed(&text, of));
         let there = there.unwrap_or_else(|_| input.clone());
-        // What cannot be done in a run is said when the scenario is checked.
+        // Invalid inputs are reported later, when the scenario is checked.
         let _ = (self.own.apply_input(input, None), self.other.apply_input(&there, None));
         TimedInput { when: When::after_all_events_at(at + self.late), input: there }
     }
 
-    /// Gives the parts of the nodes that are meant to whoever plays them, and waits for somebody who does. Who does not come at all
-    /// is not waited for.
+    /// Advances the new run until every node in `meant` has a counterpart with the same role, and records the
+    /// mapping. On timeout, the run is rolled back, so no time is lost.
     fn find(&mut self, at: Micros, meant: &[usize]) {
         let wanted = parts(&*self.own);
         let (before, late) = (self.other.fork(), self.late);
@@ -108,7 +110,8 @@ impl RoleFinder<'_> {
     }
 }
 
-/// The cast in which all who are meant play their parts, if there is one. Nobody is taken from a part that he plays.
+/// Returns a mapping in which every node in `meant` has a counterpart with the wanted role, if possible. A
+/// counterpart that already matches is never reassigned.
 fn recast(cast: &[usize], meant: &[usize], wanted: &[Part], now: &[Part]) -> Option<Vec<usize>> {
     let mut cast = cast.to_vec();
     for node in meant.iter().copied() {
@@ -130,7 +133,7 @@ fn run(world: &mut dyn Sim, at: Micros) {
     while world.run(When::after_all_events_at(at), None) == RunOutcome::Violated {}
 }
 
-/// A text with some of its words replaced.
+/// Replaces each word of `text` for which `by` returns a replacement.
 fn renamed<'a>(text: &str, mut by: impl FnMut(&str) -> Option<&'a str>) -> String {
     let mut new = String::new();
     for piece in text.split_inclusive(|c: char| !c.is_alphanumeric()) {
@@ -182,7 +185,7 @@ mod tests {
         let wanted = [leads, follows, follows];
         assert_eq!(recast(&[0, 1, 2], &[0], &wanted, &[follows, follows, leads]), Some(vec![2, 1, 0]));
         assert_eq!(recast(&[0, 1, 2], &[0], &wanted, &[down, follows, follows]), None);
-        // The second leader of the script is not the first one once more.
+        // The node that plays the script's first leader must not be reused as its second leader.
         assert_eq!(recast(&[2, 1, 0], &[1], &[leads, leads, follows], &[follows, follows, leads]), None);
     }
 

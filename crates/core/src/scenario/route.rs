@@ -1,4 +1,4 @@
-//! Routes: what the part of the address after `#` asks for.
+//! Parses and builds routes, the part of a URL after `#`.
 
 use super::link::{self, LinkError};
 use super::pair;
@@ -10,78 +10,82 @@ use netsplit_kit::lab::Comparison;
 use netsplit_sim::{Input, Micros, SettingError, TimedInput, When, parse_fixed_point};
 use netsplit_text::t;
 
-/// What an address asks for.
+/// The page that a URL refers to.
 #[derive(Debug, PartialEq)]
 pub enum Route {
     /// `#/`: the catalogue.
     Catalogue,
-    /// `#/bench`: the page that measures itself.
+    /// `#/bench`: the benchmark page.
     Bench,
-    /// `#/glossary`: the words of all labs.
+    /// `#/glossary`: the combined glossary of all labs.
     Glossary,
-    /// `#/board?bars=c1:0-4:x=1`: the board, with what is on it and which model is asked, by their names.
+    /// `#/board?bars=c1:0-4:x=1`: the history board, with its operations and selected model as name–value
+    /// pairs.
     Board(Vec<(String, String)>),
-    /// `#/split?seed=2`: one split, borne by every lab of copies, with this seed.
+    /// `#/split?seed=2`: the table that compares how the replication labs handle a partition, with the given
+    /// seed.
     Split(u64),
-    /// `#/lessons`: all lessons in order.
+    /// `#/lessons`: the list of all lessons.
     Lessons,
-    /// `#/summaries?topics=consensus,time`: the summaries of the lessons on these topics, or of all.
+    /// `#/summaries?topics=consensus,time`: the lesson summaries for the given topics, or for all topics if
+    /// the list is empty.
     Summaries(Vec<String>),
-    /// `#/systems`, `#/systems/kafka`: what is inside systems that people have heard of, or inside one.
+    /// `#/systems`, `#/systems/kafka`: descriptions of well-known systems, or of a single system.
     Systems(Option<String>),
-    /// `#/practice…`: exercises. The rest of the address is read by `practice::Address`, which is loaded only for them.
+    /// `#/practice…`: exercises. The rest of the URL is parsed by `practice::Address`, which is loaded on
+    /// demand.
     Practice(String),
-    /// `#/exam?…`: the page that makes exams, with its query.
+    /// `#/exam?…`: the exam generator, with its query string.
     Exam(String),
-    /// `#/open?…`: the page that opens a log, with its query.
+    /// `#/open?…`: the page for opening a log, with its query string.
     Open(String),
-    /// A lab from its start, or at a moment.
+    /// A lab, either at its start or at a given moment.
     Lab(Box<Scenario>),
-    /// Two runs side by side, from their starts or at a moment.
+    /// Two runs side by side, either at their start or at a given moment.
     Compare(Box<[Scenario; 2]>),
-    /// A lesson as a hand-out, to be printed.
+    /// A printable handout of a lesson.
     Print(LessonSource),
-    /// `#/notes/<talk>`: the speaker's window of a talk.
+    /// `#/notes/<talk>`: the speaker notes window for a talk.
     Notes(String),
-    /// A lesson, from a step of it; whether there is such a lesson is not known here.
+    /// A lesson at a given step. The router doesn't check that the lesson exists.
     Lesson {
-        /// Which.
+        /// The lesson to open.
         which: LessonSource,
-        /// The number of the step, from 0.
+        /// The zero-based index of the step.
         step: usize,
     },
 }
 
-/// Which lesson.
+/// Where a lesson comes from.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LessonSource {
-    /// The one of this id that comes with the program.
+    /// A built-in lesson, by id.
     Ours(String),
-    /// Its author's own file, by its path from where the page is.
+    /// A lesson file written by the user.
     From {
-        /// The path.
+        /// The file's path, relative to the page.
         path: String,
-        /// Whether it is to be looked at again and again, because its author is writing it.
+        /// Whether to poll the file for changes while its author edits it.
         watch: bool,
     },
 }
 
-/// Why an address cannot be followed.
+/// An error from parsing a route.
 #[derive(Debug, PartialEq, thiserror::Error)]
 pub enum RouteError {
-    /// The link of a moment cannot be read.
+    /// The link payload could not be decoded.
     #[error(transparent)]
     Link(#[from] LinkError),
-    /// What it describes cannot be.
+    /// The scenario that the URL describes is invalid.
     #[error(transparent)]
     Scenario(#[from] ScenarioError),
-    /// A parameter in the address.
+    /// A setting in the URL is invalid.
     #[error("{}", t!("a setting is wrong: {why}", why = .0))]
     Setting(#[from] SettingError),
-    /// No such example or exercise.
+    /// The playground has no such example or exercise.
     #[error(transparent)]
     Sample(#[from] UnknownSample),
-    /// The seed is no whole number.
+    /// The seed isn't an unsigned 64-bit integer.
     #[error(
         "{}",
         t!(
@@ -90,34 +94,34 @@ pub enum RouteError {
         )
     )]
     Seed(String),
-    /// The time is no number.
+    /// The time isn't a valid number of milliseconds.
     #[error("{}", t!("`{found}` isn't a valid time. Use milliseconds, for example `at=1500`", found = .0))]
     Time(String),
-    /// No such scene.
+    /// The lab has no such scene.
     #[error("{}", t!("this lab has no scenario `{id}`. Available scenarios: {known}", id = .0, known = .1))]
     Scene(String, String),
-    /// No such challenge.
+    /// The lab has no such challenge.
     #[error(
         "{}",
         t!("this lab has no challenge `{id}`. Available challenges: {known}", id = .0, known = .1)
     )]
     Challenge(String, String),
-    /// Both a scenario and a challenge.
+    /// The URL names both a scenario and a challenge.
     #[error("{}", t!("the link names both a scenario and a challenge. Remove one of them"))]
     Both,
-    /// No such comparison.
+    /// The lab has no such comparison.
     #[error(
         "{}",
         t!("this lab has no comparison `{id}`. Available comparisons: {known}", id = .0, known = .1)
     )]
     Comparison(String, String),
-    /// A comparison of nothing.
+    /// A comparison URL has no `left` parameter.
     #[error(
         "{}",
         t!("the link doesn't say which lab to compare. Add one, for example `left={id}`", id = .0)
     )]
     Left(&'static str),
-    /// Two labs that have nothing in common.
+    /// The two labs belong to different families and cannot be compared.
     #[error(
         "{}",
         t!(
@@ -128,7 +132,7 @@ pub enum RouteError {
         )
     )]
     Family(String, String),
-    /// No file of the site that the page is on.
+    /// The lesson's path doesn't point to a file on this site.
     #[error(
         "{}",
         t!(
@@ -138,7 +142,7 @@ pub enum RouteError {
         )
     )]
     From(String),
-    /// No name of a talk.
+    /// The talk's name is invalid.
     #[error(
         "{}",
         t!(
@@ -148,18 +152,18 @@ pub enum RouteError {
         )
     )]
     Talk(String),
-    /// No step.
+    /// The step isn't a positive integer.
     #[error("{}", t!("`{found}` isn't a valid step. Use a whole number from 1, for example `step=3`", found = .0))]
     Step(String),
-    /// Something that is no `name=value`.
+    /// A query parameter isn't of the form `name=value`.
     #[error("{}", t!("can't read `{found}` in the link. Expected: `name=value`", found = .0))]
     Pair(String),
 }
 
-/// Reads the part of the address after `#`.
+/// Parses the part of a URL after `#`.
 ///
 /// # Errors
-/// When it asks for something that there is not.
+/// Fails if the URL is malformed or refers to something that doesn't exist.
 pub fn parse(hash: &str) -> Result<Route, RouteError> {
     let path = hash.trim_start_matches('#').trim_start_matches('/');
     let (path, query) = path.split_once('?').unwrap_or((path, ""));
@@ -211,9 +215,9 @@ pub fn parse(hash: &str) -> Result<Route, RouteError> {
     }
 }
 
-/// The ids of the labs that an address is about, so that they can be loaded before [`parse`] looks at it. Some may not
-/// exist; an address that cannot be read is about none. The second lab of a one-click comparison is known once the first is
-/// loaded.
+/// Returns the ids of the labs that a URL refers to, so that they can be loaded before calling [`parse`]. The
+/// ids aren't validated, and an unreadable URL yields none. The second lab of a one-click comparison is
+/// included only once the first is loaded.
 pub fn lab_ids(hash: &str) -> Vec<String> {
     let path = hash.trim_start_matches('#').trim_start_matches('/');
     let (path, query) = path.split_once('?').unwrap_or((path, ""));
@@ -235,7 +239,7 @@ pub fn lab_ids(hash: &str) -> Vec<String> {
     }
 }
 
-/// A lesson: `leader-election?step=3`, `?from=mine.md&step=3`.
+/// Parses a lesson route, such as `leader-election?step=3` or `?from=mine.md&step=3`.
 fn lesson_route(id: Option<&str>, query: &str) -> Result<Route, RouteError> {
     let pairs = pairs(query)?;
     let named = |wanted: &str| pairs.iter().find(|(key, _)| *key == wanted).map(|(_, value)| *value);
@@ -249,7 +253,7 @@ fn lesson_route(id: Option<&str>, query: &str) -> Result<Route, RouteError> {
     Ok(Route::Lesson { which, step: number - 1 })
 }
 
-/// The hand-out of a lesson: `leader-election`, `?from=mine.md`.
+/// Parses a handout route, such as `leader-election` or `?from=mine.md`.
 fn print_route(id: Option<&str>, query: &str) -> Result<Route, RouteError> {
     match lesson_route(id, query)? {
         Route::Lesson { which, .. } => Ok(Route::Print(which)),
@@ -257,13 +261,13 @@ fn print_route(id: Option<&str>, query: &str) -> Result<Route, RouteError> {
     }
 }
 
-/// The name of a talk.
+/// Validates the name of a talk.
 fn talk(name: &str) -> Result<String, RouteError> {
     let fine = !name.is_empty() && name.len() <= 40 && name.chars().all(|c| c.is_ascii_alphanumeric());
     if fine { Ok(name.to_owned()) } else { Err(RouteError::Talk(short(name))) }
 }
 
-/// A file of the site that the page is on: nothing that an address says is fetched from elsewhere.
+/// Accepts only paths on this site, so that a URL can never make the page fetch from another origin.
 fn from_file(path: &str, watch: bool) -> Result<LessonSource, RouteError> {
     if is_on_this_site(path) {
         Ok(LessonSource::From { path: path.to_owned(), watch })
@@ -272,19 +276,19 @@ fn from_file(path: &str, watch: bool) -> Result<LessonSource, RouteError> {
     }
 }
 
-/// Whether a path leads to a file of the site that the page is on.
+/// Returns whether `path` refers to a file on the same site as the page.
 pub fn is_on_this_site(path: &str) -> bool {
     !(path.is_empty() || path.contains("//") || path.contains(['\\', ':']))
 }
 
-/// The scenario of a moment.
+/// Decodes and validates the scenario in a link payload.
 fn shown_in(payload: &str) -> Result<Scenario, RouteError> {
     let scenario = link::decode(payload)?;
     scenario.check()?;
     Ok(scenario)
 }
 
-/// Two scenarios, if they can be compared.
+/// Checks that both scenarios are valid and that their labs can be compared.
 fn compared(sides: [Scenario; 2]) -> Result<[Scenario; 2], RouteError> {
     let [left, right] = [sides[0].check()?, sides[1].check()?];
     if !left.card().is_comparable(right.card()) {
@@ -293,8 +297,9 @@ fn compared(sides: [Scenario; 2]) -> Result<[Scenario; 2], RouteError> {
     Ok(sides)
 }
 
-/// Two runs from their starts: `left=raft&comparison=prevote`, or `left=raft&scenario=rejoin&right.prevote=on`. What
-/// is not said of one side alone holds on both.
+/// Parses a comparison route, such as `left=raft&comparison=prevote` or
+/// `left=raft&scenario=rejoin&right.prevote=on`. A setting without a `left.` or `right.` prefix applies to
+/// both sides.
 fn compare_route(query: &str) -> Result<[Scenario; 2], RouteError> {
     let pairs = pairs(query)?;
     let named = |wanted: &str| pairs.iter().find(|(key, _)| *key == wanted).map(|(_, value)| *value);
@@ -347,7 +352,8 @@ fn adjust(scenario: &mut Scenario, key: &str, value: &str) -> Result<(), RouteEr
     Ok(())
 }
 
-/// A setting's name without case and separators. As an HTML attribute, `retryMs` arrives as `retryms` or `retry_ms`.
+/// Normalises a setting's name by ignoring case and separators. As an HTML attribute, `retryMs` arrives as
+/// `retryms` or `retry_ms`.
 fn letters(key: &str) -> impl Iterator<Item = u8> {
     key.bytes().filter(|byte| !b"-_".contains(byte)).map(|byte| byte.to_ascii_lowercase())
 }
@@ -360,18 +366,19 @@ fn comparison(lab: &Lab, id: &str) -> Result<&'static Comparison, RouteError> {
     })
 }
 
-/// A run of a lab that is nothing in particular.
+/// Returns a scenario with the lab's default settings, the default seed and no inputs.
 fn fresh(lab: &Lab) -> Scenario {
     Scenario { lab: lab.about.id.to_owned(), seed: DEFAULT_SEED, ..Scenario::default() }
 }
 
-/// The `name=value` pairs of a query.
+/// Splits a query string into `name=value` pairs.
 fn pairs(query: &str) -> Result<Vec<(&str, &str)>, RouteError> {
     let pairs = query.split('&').filter(|pair| !pair.is_empty());
     pairs.map(|pair| pair.split_once('=').ok_or_else(|| RouteError::Pair(short(pair)))).collect()
 }
 
-/// A lab from its start, or paused `at` so many ms: `raft?seed=7&servers=5&scenario=leader-dies&at=716`.
+/// Parses a lab route, such as `raft?seed=7&servers=5&scenario=leader-dies&at=716`. The optional `at` pauses
+/// the run at that time, in ms.
 fn lab_route(id: &str, pairs: Vec<(&str, &str)>) -> Result<Scenario, RouteError> {
     let lab = find_lab(id)?;
     let named = |wanted: &str| pairs.iter().find(|(key, _)| *key == wanted).map(|(_, id)| *id);
@@ -395,13 +402,13 @@ fn lab_route(id: &str, pairs: Vec<(&str, &str)>) -> Result<Scenario, RouteError>
     Ok(scenario)
 }
 
-/// The seed of a run that names none: one whose first minute is a good first lesson.
+/// The seed used when a URL doesn't give one, chosen because its first minute makes a good introduction.
 pub const DEFAULT_SEED: u64 = 1;
 
-/// The scenario that a scene of a lab starts.
+/// Builds the scenario for one of a lab's scenes.
 ///
 /// # Errors
-/// When the lab has no such scene.
+/// Fails if the lab has no such scene.
 pub fn from_scene(lab: &Lab, id: &str) -> Result<Scenario, RouteError> {
     let scene = lab.scene(id).ok_or_else(|| {
         let known = lab.about.scenes.iter().map(|scene| scene.id).collect::<Vec<_>>().join(", ");
@@ -411,23 +418,23 @@ pub fn from_scene(lab: &Lab, id: &str) -> Result<Scenario, RouteError> {
     Ok(scripted(lab, scene.id, run))
 }
 
-/// The run of a lab whose address has no parameters.
+/// Builds the scenario that a lab opens with when its URL has no parameters.
 ///
 /// # Errors
-/// When the lab opens on a scene that it doesn't have.
+/// Fails if the lab's opening scene doesn't exist.
 pub fn from_opening(lab: &Lab) -> Result<Scenario, RouteError> {
     let Some(id) = lab.about.opening.scene else { return Ok(fresh(lab)) };
     Ok(Scenario { is_opening: true, ..from_scene(lab, id)? })
 }
 
-/// Has a scene that was given another seed go by the parts of its nodes (see [`RoleBinding`]).
+/// Adapts a scene's inputs to the scenario's seed by matching the nodes' roles (see [`RoleBinding`]).
 pub fn rebind_roles(lab: &Lab, scenario: &mut Scenario) {
     if let Some(scene) = scenario.scene.as_deref().and_then(|id| lab.scene(id)) {
         scenario.inputs = RoleBinding::new(lab, scene, &scenario.settings, scenario.seed).inputs;
     }
 }
 
-/// What is done by itself in a run that begins as this scene or challenge, with these settings and this seed.
+/// Returns the scripted inputs of the scene or challenge `id` for the given settings and seed.
 pub fn script(lab: &Lab, id: Option<&str>, settings: &Settings, seed: u64) -> Vec<TimedInput> {
     match id.map(|id| (lab.scene(id), lab.challenge(id))) {
         Some((Some(scene), _)) => RoleBinding::new(lab, scene, settings, seed).inputs,
@@ -436,15 +443,16 @@ pub fn script(lab: &Lab, id: Option<&str>, settings: &Settings, seed: u64) -> Ve
     }
 }
 
-/// Inputs by their times alone.
+/// Converts a script into inputs that are scheduled by time alone.
 fn timed(script: Vec<(Micros, Input)>) -> Vec<TimedInput> {
     script.into_iter().map(|(at, input)| TimedInput { when: When::after_all_events_at(at), input }).collect()
 }
 
-/// The scenario that a challenge of a lab starts. Its caption stays with the lab, which makes links shorter.
+/// Builds the scenario for one of a lab's challenges. The caption isn't copied into the scenario, which keeps
+/// links short.
 ///
 /// # Errors
-/// When the lab has no such challenge.
+/// Fails if the lab has no such challenge.
 pub fn from_challenge(lab: &Lab, id: &str) -> Result<Scenario, RouteError> {
     let challenge = lab.challenge(id).ok_or_else(|| {
         let known = lab.about.challenges.iter().map(|challenge| challenge.id).collect::<Vec<_>>().join(", ");
@@ -458,10 +466,10 @@ pub fn from_challenge(lab: &Lab, id: &str) -> Result<Scenario, RouteError> {
     Ok(scenario)
 }
 
-/// Settings, a seed, and what is done when.
+/// The settings, seed and script of a scene or challenge.
 type Run = (&'static [(&'static str, i64)], u64, fn() -> Vec<(Micros, Input)>);
 
-/// A run of a lab that begins as something of this id.
+/// Builds the scenario for the scene or challenge `id` from its settings, seed and script.
 fn scripted(lab: &Lab, id: &str, (settings, seed, script): Run) -> Scenario {
     Scenario {
         lab: lab.about.id.to_owned(),
@@ -473,7 +481,7 @@ fn scripted(lab: &Lab, id: &str, (settings, seed, script): Run) -> Scenario {
     }
 }
 
-/// Sets a setting, replacing what it was.
+/// Sets `key` to `value`, replacing any existing value.
 pub fn set(settings: &mut Vec<(String, i64)>, key: &str, value: i64) {
     match settings.iter_mut().find(|(name, _)| name == key) {
         Some((_, old)) => *old = value,
@@ -481,12 +489,13 @@ pub fn set(settings: &mut Vec<(String, i64)>, key: &str, value: i64) {
     }
 }
 
-/// The address of a scenario from its start, when nothing has been done in it; otherwise of the moment.
+/// Returns the URL of the moment that a scenario shows.
 pub fn address(scenario: &Scenario) -> String {
     moment_address(&opening(scenario))
 }
 
-/// The payload of a link to a moment; to the latest that can be opened, if the moment comes after too many events.
+/// Encodes a scenario as a link payload. If its moment comes after too many events, the link points to the
+/// latest moment that can still be opened.
 fn opening(scenario: &Scenario) -> String {
     if !scenario.is_too_long() {
         return link::encode(scenario);
@@ -495,11 +504,11 @@ fn opening(scenario: &Scenario) -> String {
     link::encode(&Scenario { shown, digest: None, ..scenario.clone() })
 }
 
-/// The address of a scenario's start, with nothing done in it but what its scene does by itself: short enough to be
-/// typed.
+/// Returns a URL for the start of a scenario that is short enough to type. The run it opens has only the
+/// scene's scripted inputs.
 ///
 /// # Errors
-/// When there is no such lab, or it has no such setting.
+/// Fails if the scenario's lab, scene or challenge doesn't exist.
 pub fn start_address(scenario: &Scenario) -> Result<String, RouteError> {
     let lab = find_lab(&scenario.lab)?;
     if lab.program().is_some() {
@@ -528,27 +537,27 @@ pub fn start_address(scenario: &Scenario) -> Result<String, RouteError> {
     Ok(format!("#/{}?{}", scenario.lab, query.join("&")))
 }
 
-/// The address of the moment with this payload.
+/// Returns the URL for a link payload.
 pub fn moment_address(payload: &str) -> String {
     format!("#/m/{payload}")
 }
 
-/// The address of a step, from 0, of a lesson that comes with the program.
+/// Returns the URL of a step in a built-in lesson. `step` is zero-based.
 pub fn lesson_address(id: &str, step: usize) -> String {
     lesson_source_address(&LessonSource::Ours(id.to_owned()), step)
 }
 
-/// The address of a step, from 0, of a lesson.
+/// Returns the URL of a step in a lesson. `step` is zero-based.
 pub fn lesson_source_address(which: &LessonSource, step: usize) -> String {
     given("lesson", which, step)
 }
 
-/// The address of the hand-out of a lesson.
+/// Returns the URL of a lesson's handout.
 pub fn handout_address(which: &LessonSource) -> String {
     given("print", which, 0)
 }
 
-/// The address of the summaries of the lessons on these topics; without any, of all lessons.
+/// Returns the URL of the lesson summaries for `topics`, or for all lessons if `topics` is empty.
 pub fn summaries_address(topics: &[String]) -> String {
     if topics.is_empty() {
         "#/summaries".to_owned()
@@ -572,12 +581,12 @@ fn given(page: &str, which: &LessonSource, step: usize) -> String {
     format!("#/{page}{path}{query}")
 }
 
-/// The address of the notes of a talk.
+/// Returns the URL of a talk's speaker notes.
 pub fn notes_address(talk: &str) -> String {
     format!("#/notes/{talk}")
 }
 
-/// The address of two scenarios side by side.
+/// Returns the URL that shows two scenarios side by side.
 pub fn comparison_address([left, right]: &[Scenario; 2]) -> String {
     format!("#/compare/{}/{}", opening(left), opening(right))
 }

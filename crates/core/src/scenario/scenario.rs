@@ -1,4 +1,4 @@
-//! A scenario: everything that makes a run what it is, and the instant to show.
+//! Scenarios: everything needed to reproduce a run, plus the instant to show.
 
 use super::dry_run::DryRun;
 use super::goal::{CAPTION_MAX, Goal, PAR_MAX};
@@ -6,50 +6,54 @@ use crate::labs::{self, Lab, Settings};
 use netsplit_sim::{Input, InputError, RunOutcome, SettingError, Sim, TimedInput, Trace, When};
 use netsplit_text::{t, tn};
 
-/// Inputs that a scenario may have: beyond this nobody made it by hand, and opening it could hang a page.
+/// The maximum number of inputs in a scenario. A longer scenario can't have been made by hand, and opening it
+/// could hang the page.
 pub const INPUTS_MAX: usize = 20_000;
-/// Events up to which a scenario may reach when it is opened: the page runs through them before it shows anything, and a
-/// million take it about a second. They are an hour and a half of an idle five-node cluster.
+/// The maximum number of events before the instant that a scenario shows. The page replays them all before
+/// drawing anything, which takes about a second per million. An idle five-node cluster reaches this limit
+/// after an hour and a half.
 pub const EVENTS_MAX: u64 = 1_000_000;
 
-/// A run and an instant of it.
+/// A reproducible run and the instant to show.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Scenario {
     /// The lab's id.
     pub lab: String,
-    /// Settings that differ from the lab's own, as stored values.
+    /// The settings that differ from the lab's defaults, as raw values.
     pub settings: Settings,
-    /// The seed.
     pub seed: u64,
-    /// The scene it began as.
+    /// The id of the scene or challenge that the run started from.
     pub scene: Option<String>,
-    /// What was, and is still to be, done. One that was not reached yet is stamped [`When::after_all_events_at`] its time.
+    /// All inputs, past and future. An input that hasn't been reached yet is stamped with
+    /// [`When::after_all_events_at`].
     pub inputs: Vec<TimedInput>,
     /// The instant to show.
     pub shown: When,
-    /// The low half of the digest at that instant, to know whether this program plays it as it was recorded.
+    /// The low half of the world's digest at the instant shown, used to detect a replay that differs from the
+    /// recording.
     pub digest: Option<u32>,
-    /// Words to show beside it, plain text; at most [`CAPTION_MAX`] characters.
+    /// A plain-text caption to show beside the run, at most [`CAPTION_MAX`] characters long.
     pub caption: String,
-    /// What is to be brought about.
+    /// The goal, if the scenario is a challenge.
     pub goal: Option<Goal>,
-    /// Whether its scene is only how the lab opens, so that the run doesn't pause at its end. Links and files omit this.
+    /// Whether the scene is only the lab's default opening, in which case the run doesn't pause when the
+    /// scene ends. Not stored in links or files.
     pub is_opening: bool,
 }
 
-/// Why a scenario cannot be played.
+/// An error that prevents a scenario from being played.
 #[derive(Debug, PartialEq, thiserror::Error)]
 pub enum ScenarioError {
-    /// No such lab.
+    /// The lab doesn't exist.
     #[error("{}", t!("there is no lab called `{id}`. Available labs: {known}", id = .0, known = .1))]
     NoLab(String, String),
-    /// A setting that can't be.
+    /// A setting is invalid.
     #[error("{}", t!("a setting is wrong: {why}", why = .0))]
     Setting(#[from] SettingError),
-    /// An input that can't be.
+    /// The input with this one-based number is invalid.
     #[error("{}", t!("action {number} of this run can't be carried out: {why}", number = .0, why = .1))]
     Input(usize, InputError),
-    /// So many inputs, too many to open.
+    /// The scenario has too many inputs to open.
     #[error(
         "{}",
         tn!(
@@ -61,7 +65,7 @@ pub enum ScenarioError {
         )
     )]
     Inputs(usize),
-    /// So many events, too many to open.
+    /// The instant shown comes after too many events to open.
     #[error(
         "{}",
         tn!(
@@ -73,7 +77,7 @@ pub enum ScenarioError {
         )
     )]
     Events(u64),
-    /// Too many words.
+    /// The caption is too long.
     #[error(
         "{}",
         tn!(
@@ -85,7 +89,7 @@ pub enum ScenarioError {
         )
     )]
     Caption(usize),
-    /// A property to violate that there is not, and those there are.
+    /// The goal names an unknown property. The second field lists the valid names.
     #[error(
         "{}",
         t!(
@@ -95,7 +99,7 @@ pub enum ScenarioError {
         )
     )]
     Property(String, String),
-    /// A milestone to reach that there is not, and those there are.
+    /// The goal names an unknown milestone. The second field lists the valid names.
     #[error(
         "{}",
         t!(
@@ -105,10 +109,10 @@ pub enum ScenarioError {
         )
     )]
     Milestone(String, String),
-    /// A par that can't be.
+    /// The par is out of range.
     #[error("{}", t!("the par is {par}, but it must be from 1 to {most} actions", par = .0, most = PAR_MAX))]
     Par(u16),
-    /// More given than there is.
+    /// The goal's `given` count exceeds the number of inputs.
     #[error(
         "{}",
         t!("`given` is {given}, but it must not exceed the number of actions ({count})", given = .0, count = .1)
@@ -117,7 +121,7 @@ pub enum ScenarioError {
 }
 
 impl Scenario {
-    /// The settings in force at an instant: those of the start, with what was set by then.
+    /// Returns the settings in effect at `when`: the initial settings plus any changes made by then.
     pub fn settings_at(&self, when: When) -> Settings {
         let mut settings = self.settings.clone();
         for stamped in self.inputs.iter().take_while(|stamped| stamped.when <= when) {
@@ -128,8 +132,8 @@ impl Scenario {
         settings
     }
 
-    /// Plays a run that was checked up to the instant shown, in a world that stands at its start. Returns how many inputs
-    /// there were until then.
+    /// Plays a validated scenario up to the instant shown, starting from a fresh `world`. Returns the number
+    /// of inputs applied.
     pub fn play(&self, world: &mut dyn Sim, mut trace: Option<&mut Trace>) -> usize {
         let mut seen = 0;
         for TimedInput { when, input } in &self.inputs {
@@ -146,8 +150,9 @@ impl Scenario {
         seen
     }
 
-    /// The same run in another lab, which is usually an edit of this one's code. Actions and the moment shown keep their
-    /// times, because the count of events might differ there. Settings and actions that no longer fit are left out.
+    /// Returns the same run in another lab, usually an edited version of the same program. Inputs and the
+    /// instant shown are matched by time alone, because event counts might differ. Settings and inputs that
+    /// no longer apply are dropped.
     #[must_use]
     pub fn replayed_in(&self, lab: &'static Lab) -> Scenario {
         let fits = |(key, value): &&(String, i64)| {
@@ -175,15 +180,16 @@ impl Scenario {
         }
     }
 
-    /// Whether the moment shown comes after more events than can be opened. One that says a time alone may not.
+    /// Returns whether the instant shown comes after too many events to open. An instant given by time alone
+    /// never counts as too long.
     pub fn is_too_long(&self) -> bool {
         self.shown.events > EVENTS_MAX && self.shown.events != u64::MAX
     }
 
-    /// The lab, after checking that everything in the scenario fits it.
+    /// Validates the scenario and returns its lab.
     ///
     /// # Errors
-    /// When something does not.
+    /// Fails if the lab doesn't exist, a limit is exceeded, or a setting, an input or the goal is invalid.
     pub fn check(&self) -> Result<&'static Lab, ScenarioError> {
         let lab = find_lab(&self.lab)?;
         if self.inputs.len() > INPUTS_MAX {
@@ -201,18 +207,18 @@ impl Scenario {
     }
 }
 
-/// Whether a world that has been run towards an instant is there: all that is due by its time may be fewer events than it
-/// says, and what is done at a time is done after everything that is due then.
+/// Returns whether `world` has reached `when`. The event count may fall short of `when.events` as long as no
+/// more events are due by that time, because an input scheduled by time comes after all such events.
 pub fn has_reached(world: &mut dyn Sim, when: When) -> bool {
     let here = world.when();
     here.at >= when.at
         && (here.events >= when.events || world.next_event_time().is_none_or(|due| due > when.at))
 }
 
-/// The lab of this id.
+/// Looks up a lab by id.
 ///
 /// # Errors
-/// When there is none; the error lists those there are.
+/// Fails if there is no such lab. The error lists the available labs.
 pub fn find_lab(id: &str) -> Result<&'static Lab, ScenarioError> {
     labs::find(id).ok_or_else(|| {
         let known = labs::cards().map(|card| card.id).collect::<Vec<_>>().join(", ");

@@ -1,10 +1,12 @@
-//! Inputs as text: one line a person can write and read, in scenario files, transcripts and lessons.
+//! A readable one-line text format for inputs, used in scenario files, transcripts and lessons.
 //!
-//! `kill n1` · `restart n1` · `pause n1` · `resume n1` · `cut n1 n2 | n3 n4 n5` · `cut-one-way n1 | n2` · `heal` ·
+//! `kill n1` · `restart n1` · `pause n1` · `resume n1` · `cut n1 n2 | n3 n4 n5` · `cut-one-way n1 | n2` ·
+//! `heal` ·
 //! `heal 2` · `skew n1 offset=5 drift=200` (ms, ppm) · `c1 write to=n3 key=x value=5` · `set loss 2.5` ·
-//! `slow from=n1 to=n2,n3 kind=Ping min=10 max=20` (ms) · `usual-delays` · `drop n1>n2#5` · `duplicate n1>n2#5` ·
-//! `delay n1>n2#5 10` (ms) · `deliver n1>n2#5` · `hold` · `release` · `byzantine n1 silent` (one of the lab's lies) ·
-//! `honest n1` · `reseed 7`
+//! `slow from=n1 to=n2,n3 kind=Ping min=10 max=20` (ms) · `usual-delays` · `drop n1>n2#5` ·
+//! `duplicate n1>n2#5` ·
+//! `delay n1>n2#5 10` (ms) · `deliver n1>n2#5` · `hold` · `release` ·
+//! `byzantine n1 silent` (one of the lab's Byzantine faults) · `honest n1` · `reseed 7`
 
 use super::nearest::nearest;
 use crate::labs::Lab;
@@ -14,19 +16,19 @@ use netsplit_sim::{
 };
 use netsplit_text::{msg, t, tr};
 
-/// Why a line cannot be read.
+/// An error from parsing an input line.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
 pub enum TextError {
     /// The line is empty.
     #[error("{}", t!("this line is empty. Write an action, such as `kill n1`"))]
     Empty,
-    /// Not a node.
+    /// The line names an unknown node.
     #[error("{}", t!("there is no node called `{name}`. This run has {known}", name = .0, known = .1))]
     NoNode(String, String),
-    /// Not something that can be done, but like it.
+    /// The first word looks like a misspelt action. The second field is the suggested spelling.
     #[error("{}", t!("`{name}` isn't an action. Try `{meant}`", name = .0, meant = .1))]
     NotAnAction(String, &'static str),
-    /// A line that begins with neither an action nor a node.
+    /// The first word is neither an action nor a node.
     #[error("{}", t!(
         "`{name}` is neither an action nor a node. Actions: {actions}. Nodes: {nodes}",
         name = .0,
@@ -34,18 +36,18 @@ pub enum TextError {
         nodes = .1
     ))]
     Neither(String, String),
-    /// Something is missing or not readable.
+    /// An argument is missing or malformed.
     #[error("{}", t!("can't read `{line}`. Expected: {form}", line = .0, form = tr(.1)))]
     Form(String, &'static str),
-    /// Not a way in which nodes of this lab can lie.
+    /// The line names a Byzantine fault that this lab doesn't have.
     #[error("{}", t!("`{line}` doesn't name a Byzantine fault of this lab. Available faults: {ways}", line = .0, ways = .1))]
     Lie(String, String),
-    /// A setting that can't be.
+    /// A setting is invalid.
     #[error(transparent)]
     Setting(#[from] SettingError),
 }
 
-/// What a line can begin with, beside a node that is told something.
+/// The keywords that can start a line. A line can also start with a node's name, followed by a command.
 const ACTIONS: &[&str] = &[
     "kill",
     "restart",
@@ -69,11 +71,11 @@ const ACTIONS: &[&str] = &[
     "reseed",
 ];
 
-/// Reads and writes inputs with the names of one run.
+/// Parses and formats inputs using the node names of a particular run.
 pub struct InputFormat<'a> {
-    /// The lab, for its parameters.
+    /// The lab, used to look up parameters and Byzantine faults.
     pub lab: &'a Lab,
-    /// The nodes' names, by id.
+    /// The node names, indexed by id.
     pub nodes: &'a [String],
 }
 
@@ -116,7 +118,7 @@ impl InputFormat<'_> {
         })
     }
 
-    /// Writes an input as a line.
+    /// Formats an input as a line of text.
     pub fn print(&self, input: &Input) -> String {
         let node = |word: &str, node: &NodeId| format!("{word} {}", self.name(*node));
         match input {
@@ -187,10 +189,10 @@ impl InputFormat<'_> {
         }
     }
 
-    /// Reads a line.
+    /// Parses a line of text as an input.
     ///
     /// # Errors
-    /// When it says nothing that can be done; the error tells how it is written.
+    /// Fails if the line isn't a valid input. The error describes the expected syntax.
     pub fn parse(&self, line: &str) -> Result<Input, TextError> {
         let line = line.trim();
         let (word, rest) = line.split_once(' ').unwrap_or((line, ""));
@@ -231,7 +233,8 @@ impl InputFormat<'_> {
         })
     }
 
-    /// What else is wrong with the first word of a line than that there is no such node.
+    /// Returns a more helpful error for an unrecognised first word, or `None` if the word looks like a
+    /// misspelt node name.
     fn meant(&self, word: &str) -> Option<TextError> {
         let nodes = self.nodes.iter().map(String::as_str);
         match nearest(word, nodes.chain(ACTIONS.iter().copied())) {
@@ -287,7 +290,7 @@ impl InputFormat<'_> {
         let get = |key| pairs.iter().find(|(name, _)| name == key).map(|(_, value)| value.as_str());
         let time = |key| get(key).map(|value| ms(line, value, form)).transpose();
         let set = |key| get(key).map_or_else(|| Ok(NodeSet::default()), |names| self.set(names));
-        // A shape and a share have three decimals, as times have.
+        // `shape` and `share` have three decimal places, so they can be parsed like times.
         let (shape, share) = (time("shape")?, time("share")?);
         let delay = match (time("mean")?, time("min")?, time("max")?, shape, share) {
             (Some(mean), None, None, None, None) => DelayDistribution::Exponential { mean },
@@ -315,7 +318,8 @@ impl InputFormat<'_> {
     }
 }
 
-/// An argument as a line has it: `5`, or in quotes where that would be misread, `"two words"`, with `\"`, `\\` and `\n` in them.
+/// Formats an argument's value, quoting it if it would otherwise be misread, as in `"two words"`. Inside
+/// quotes, backslashes, quotes and newlines are escaped.
 fn spelled(value: &str) -> String {
     if !value.is_empty() && !value.starts_with('"') && !value.contains(char::is_whitespace) {
         return value.to_owned();
@@ -323,7 +327,7 @@ fn spelled(value: &str) -> String {
     format!("\"{}\"", value.replace('\\', "\\\\").replace('"', "\\\"").replace('\n', "\\n"))
 }
 
-/// The `name=value` pairs of a line, with values as they are [`spelled`].
+/// Parses the `name=value` pairs of a line, with values in the format written by [`spelled`].
 fn words(line: &str, mut rest: &str, form: &'static str) -> Result<Vec<(String, String)>, TextError> {
     let wrong = || TextError::Form(line.to_owned(), form);
     let mut pairs = Vec::new();
@@ -345,7 +349,7 @@ fn words(line: &str, mut rest: &str, form: &'static str) -> Result<Vec<(String, 
     Ok(pairs)
 }
 
-/// What stands before the closing quote, and what comes behind it.
+/// Unescapes `text` up to its closing quote. Returns the value and the text after the quote.
 fn unquoted(text: &str) -> Option<(String, &str)> {
     let mut value = String::new();
     let mut letters = text.char_indices();
@@ -366,7 +370,7 @@ fn number<T: std::str::FromStr>(line: &str, text: &str, form: &'static str) -> R
     text.parse().map_err(|_| TextError::Form(line.to_owned(), form))
 }
 
-/// Milliseconds with up to three decimals, as µs; at most a day.
+/// Parses milliseconds with up to three decimal places into µs. The maximum is one day.
 fn ms(line: &str, text: &str, form: &'static str) -> Result<Micros, TextError> {
     let (whole, rest) = text.split_once('.').unwrap_or((text, ""));
     let wrong = || TextError::Form(line.to_owned(), form);

@@ -1,4 +1,4 @@
-//! A run as a transcript that a person can read as a story: what was done, a rule, and what came of it.
+//! Formats a run as a readable transcript: each input, then a horizontal rule, then the events that followed.
 
 use super::text::InputFormat;
 use crate::labs::Lab;
@@ -9,7 +9,7 @@ use netsplit_sim::{
 use netsplit_text::{decimal_mark, t, tn, tr};
 use std::fmt::Write;
 
-/// Writes a run: its inputs, its events but for routine ones, and how the properties stand.
+/// Returns the transcript of a run: its inputs, its non-routine events and the final status of each property.
 pub fn print(lab: &Lab, trace: &Trace, names: &[String], verdicts: &[Verdict]) -> String {
     let mut writer =
         Writer { inputs: InputFormat { lab, nodes: names }, trace, names, routine: 0, out: String::new() };
@@ -44,17 +44,17 @@ struct Writer<'a> {
     inputs: InputFormat<'a>,
     trace: &'a Trace,
     names: &'a [String],
-    /// Events passed over since the last one written.
+    /// The number of routine events skipped since the last event was written.
     routine: usize,
     out: String,
 }
 
-/// A time in ms to a tenth, right-aligned.
+/// Formats a time in ms with one decimal place, right-aligned.
 fn clock(at: Micros) -> String {
     format!("{:>7}{}{}", at / 1_000, decimal_mark(), at % 1_000 / 100)
 }
 
-/// As wide as [`clock`].
+/// Padding of the same width as the output of [`clock`].
 const MARGIN: &str = "         ";
 
 impl Writer<'_> {
@@ -119,7 +119,7 @@ impl Writer<'_> {
         self.sent(&sent);
     }
 
-    /// Messages, those with one label and fate on one line.
+    /// Writes the sent messages, grouping those with the same label and outcome on one line.
     fn sent(&mut self, sent: &[&MessageRecord]) {
         let mut groups: Vec<(&MessageRecord, Vec<&str>)> = Vec::new();
         for message in sent {
@@ -157,7 +157,7 @@ impl Writer<'_> {
     }
 }
 
-/// What became of a message that did not arrive; nothing of others.
+/// Returns the reason why a message was lost, or an empty string if it wasn't.
 fn lost(message: &MessageRecord) -> &'static str {
     match message.fate {
         DeliveryStatus::Lost(LossReason::Cut) => t!("(network partition)"),

@@ -1,4 +1,4 @@
-//! A run on trial: where it begins, what is done when, and what it violates.
+//! A candidate run for the search: its starting point, its timed inputs and any violation it causes.
 
 use crate::labs::{Lab, Settings};
 use crate::scenario::{Scenario, link};
@@ -8,68 +8,68 @@ use netsplit_sim::{
 use netsplit_text::{t, tr};
 use std::rc::Rc;
 
-/// What all trials of a search have in common.
+/// The state shared by all trials in a search.
 #[derive(Clone)]
 pub struct SearchBase {
-    /// The lab.
     pub lab: &'static Lab,
-    /// The moment that they begin at, unless they begin at the start.
+    /// The moment at which trials begin, or `None` if they begin at the start of a run.
     pub moment: Option<Moment>,
-    /// How long they are judged after everything is mended, µs.
+    /// How long a trial keeps running after all faults have healed, in µs.
     pub calm: Micros,
 }
 
-/// A moment of a run that trials begin at.
+/// A snapshot of a run from which trials begin.
 #[derive(Clone)]
 pub struct Moment {
-    /// The world as it stands there.
+    /// The state of the simulation at this moment.
     pub world: Rc<dyn Sim>,
-    /// What was done until then.
+    /// The inputs applied before this moment.
     pub inputs: Vec<TimedInput>,
-    /// The seed of that run.
+    /// The seed of the original run.
     pub seed: u64,
-    /// The scene that it began as.
+    /// The scene that the original run started from.
     pub scene: Option<String>,
 }
 
-/// A run to be tried.
+/// A run for the search to try.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Candidate {
-    /// Settings that differ from the lab's own.
+    /// The settings that differ from the lab's defaults.
     pub settings: Settings,
-    /// The seed of the run; from a moment on, the seed of what follows.
+    /// The run's seed. If the trial begins at a snapshot, the simulation is reseeded with this value.
     pub seed: u64,
-    /// What is done, each at a time (µs) since the beginning of the trial.
+    /// The inputs to apply, each with its time in µs since the start of the trial.
     pub inputs: Vec<(Micros, Input)>,
 }
 
-/// How a trial ended.
+/// The result of a trial.
 pub struct Outcome {
-    /// Its world, at the violation if there is one.
+    /// The final state of the simulation, which stops at the violation if there is one.
     pub world: Box<dyn Sim>,
-    /// What it violates, if it does.
+    /// The violation found, if any.
     pub broken: Option<Broken>,
-    /// How many events there were.
+    /// The number of events processed during the trial.
     pub events: u64,
-    /// The instants at which inputs were applied: as many of them as were.
+    /// The instant at which each input was applied. Inputs that the trial never reached have no entry.
     pub applied: Vec<When>,
-    /// Whether time no longer passed in it: then it says nothing of the rest of its schedule.
+    /// Whether simulated time stopped advancing. If so, the trial reveals nothing about the rest of its
+    /// schedule.
     pub stuck: bool,
 }
 
-/// A violation.
+/// A property violation found by a trial.
 #[derive(Clone, Debug)]
 pub struct Broken {
     /// The property's name.
     pub property: &'static str,
-    /// What is wrong, in a sentence.
+    /// A one-sentence description of the violation.
     pub text: String,
-    /// Whether it's a safety property; otherwise something good has failed to happen in time.
+    /// Whether a safety property was violated. If false, a liveness property missed its deadline.
     pub is_safety: bool,
 }
 
 impl SearchBase {
-    /// The ground of trials in this lab, from a moment or from the start.
+    /// Creates the base for trials in `lab`, beginning at `moment` or at the start of a run.
     pub fn new(lab: &'static Lab, world: &dyn Sim, moment: Option<Moment>) -> Self {
         let wait = |kind: PropertyKind| match kind {
             PropertyKind::Eventually(within) => within + 1,
@@ -79,12 +79,12 @@ impl SearchBase {
         SearchBase { lab, moment, calm: waits.max().unwrap_or(0) }
     }
 
-    /// When trials begin, µs.
+    /// Returns the simulated time at which trials begin, in µs.
     pub fn start_time(&self) -> Micros {
         self.moment.as_ref().map_or(0, |moment| moment.world.when().at)
     }
 
-    /// The world of a trial before anything is done; none when its settings cannot be.
+    /// Returns a trial's initial world, or `None` if its settings are invalid.
     pub fn world(&self, trial: &Candidate) -> Option<Box<dyn Sim>> {
         let Some(moment) = &self.moment else {
             return self.lab.build(&trial.settings, trial.seed).ok();
@@ -94,8 +94,8 @@ impl SearchBase {
         Some(world)
     }
 
-    /// Plays a trial for so long (µs, and the calm after it), up to its first violation.
-    /// None when it cannot be played: its settings or inputs do not fit.
+    /// Runs a trial for `length` µs plus the calm period, stopping at the first violation. Returns `None` if
+    /// the trial's settings or inputs are invalid.
     pub fn play(&self, trial: &Candidate, length: Micros) -> Option<Outcome> {
         let mut world = self.world(trial)?;
         let (begin, known, before) = (self.start_time(), world.violation_count(), world.when().events);
@@ -117,7 +117,8 @@ impl SearchBase {
         Some(Outcome { world, broken, events, applied, stuck })
     }
 
-    /// What is violated beyond what was `known`.
+    /// Returns the newest safety violation if there are more than `known`, or else any overdue liveness
+    /// property.
     fn broken(&self, world: &dyn Sim, known: usize) -> Option<Broken> {
         if world.violation_count() > known {
             let of = |verdict: Verdict| Some((verdict.property.label.id(), verdict.violation?));
@@ -150,11 +151,12 @@ impl SearchBase {
         Some(Broken { property: property.label.id(), text, is_safety: false })
     }
 
-    /// The scenario that plays a trial and shows its end; as a link's payload.
+    /// Returns the link payload for a scenario that replays a trial and opens at its end.
     pub fn link(&self, trial: &Candidate, outcome: &Outcome) -> String {
         let (begin, shown) = (self.start_time(), outcome.world.when());
         let timed = |((at, input), applied): (&(Micros, Input), &When)| {
-            // An input at the time of the violation came before its event: the time alone would not say so.
+            // An input at the same time as the violation must precede the violating event, so keep its exact
+            // instant rather than just its time.
             let when = if applied.at == shown.at { *applied } else { When::after_all_events_at(begin + at) };
             TimedInput { when, input: input.clone() }
         };

@@ -1,7 +1,8 @@
-//! The search for a violation: one random schedule after another, each on a run of its own.
+//! Searches for a property violation by playing random schedules, each in a fresh run.
 //!
-//! Run number `n` of a question is a pure function of both, so a search can be spread over any number of workers:
-//! the answer is the failing run with the lowest number. If that one only stalls, the [shrinker](super::shrink) looks a little further.
+//! Each run is a pure function of the query and the run number, so a search can be spread over any number of
+//! workers. The result is the failing run with the lowest number. If that run only stalls, the
+//! [shrinker](super::shrink) searches a little further.
 
 use super::candidate::{Candidate, Moment, Outcome, SearchBase};
 use super::schedule::Plan;
@@ -15,46 +16,48 @@ use serde::{Deserialize, Serialize};
 use std::ops::Range;
 use std::rc::Rc;
 
-/// The seeds of the runs of two searches are so far apart.
+/// The distance between the run seeds of consecutive searches.
 const SEARCHES_APART: u64 = 1_000_000_000;
 
-/// The same for a program, whose searches are much shorter.
+/// The distance between the run seeds of consecutive searches of a playground program, which are much
+/// shorter.
 const PROGRAM_SEARCHES_APART: u64 = 10_000;
 
-/// How many runs after a liveness violation are tried for a safety violation.
+/// The number of extra runs to try after a liveness violation, in search of a safety violation.
 const RUNS_FOR_SAFETY: u64 = 300;
 
-/// What is to be searched. Plain data, which workers are sent.
+/// A search query. It is plain data, so it can be sent to workers.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SearchQuestion {
-    /// The run, as the payload of a link: lab, settings, what was done, the instant shown.
+    /// The run, encoded as a link payload: its lab, settings, inputs and displayed time.
     pub run: String,
-    /// Whether to go on from the moment shown; otherwise from the start, with the run's settings alone.
+    /// Whether to continue from the displayed moment. If false, the search starts from time 0 and uses only
+    /// the run's settings.
     pub from_shown: bool,
-    /// Whether to draw faults of all kinds; otherwise those that the lab's properties tolerate.
+    /// Whether to inject every kind of fault, rather than only the faults that the lab's properties tolerate.
     pub any_fault: bool,
-    /// The seed of the search: the same one finds the same thing.
+    /// The seed of the search. The same seed always gives the same result.
     pub seed: u64,
 }
 
-/// Why a question cannot be searched.
+/// An error that prevents a search from starting.
 #[derive(Debug, PartialEq, thiserror::Error)]
 pub enum SearchError {
-    /// Its run cannot be read.
+    /// The run's link could not be decoded.
     #[error(transparent)]
     Link(#[from] LinkError),
-    /// Its run cannot be.
+    /// The run's scenario is invalid.
     #[error(transparent)]
     Scenario(#[from] ScenarioError),
 }
 
-/// A search.
+/// A randomised search for a run that violates a property.
 #[derive(Clone)]
 pub struct Search {
     ground: SearchBase,
-    /// What runs are drawn from, and the settings they begin with: they take these in turn.
+    /// The plans that runs are generated from, each with its initial settings. Runs cycle through this list.
     casts: Vec<(Plan, Settings)>,
-    /// The settings that the question came with.
+    /// The settings supplied with the query.
     given: Settings,
     assumed: Settings,
     openings: Vec<Prologue>,
@@ -62,46 +65,46 @@ pub struct Search {
     seed: u64,
 }
 
-/// What came of one run.
+/// The result of a single run.
 #[derive(Debug)]
 pub struct Attempt {
-    /// How many events it had.
+    /// The number of events in the run.
     pub events: u64,
-    /// What it violates, if it does.
+    /// The violation that the run found, if any.
     pub failure: Option<Failure>,
-    /// Whether it got stuck: see [`netsplit_sim::RunOutcome::Stuck`].
+    /// Whether the run got stuck. See [`netsplit_sim::RunOutcome::Stuck`].
     pub stuck: bool,
 }
 
 /// A schedule that violates a property.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Failure {
-    /// The number of the run in the search.
+    /// The run's number within the search.
     pub run: u64,
-    /// The property's name.
+    /// The name of the violated property.
     pub property: String,
-    /// Whether it's a safety property rather than a liveness property.
+    /// Whether the violated property is a safety property rather than a liveness property.
     pub is_safety: bool,
-    /// What is wrong, in a sentence.
+    /// A one-sentence description of the violation.
     pub text: String,
-    /// The run as the payload of a link that shows the violation.
+    /// The run, encoded as the payload of a link that shows the violation.
     pub link: String,
-    /// How many inputs it takes, from the beginning of the search.
+    /// The number of inputs applied between the search's starting point and the violation.
     pub inputs: u32,
-    /// When the property is violated, µs.
+    /// The time of the violation, in µs.
     pub at: Micros,
 }
 
 impl Search {
-    /// A search that answers this question.
+    /// Creates a search for the given query.
     ///
     /// # Errors
-    /// When the question's run cannot be read or played.
+    /// Fails if the query's run cannot be decoded or played.
     pub fn new(question: &SearchQuestion) -> Result<Self, SearchError> {
         let mut scenario = link::decode(&question.run)?;
         let lab = scenario.check()?;
         if !question.from_shown {
-            // A rule that was turned off on the way is off.
+            // Treat a rule that was turned off mid-run as off from the start.
             scenario.settings = scenario.settings_at(scenario.shown);
         }
         let shown = scenario.settings_at(scenario.shown);
@@ -137,7 +140,7 @@ impl Search {
         for cast in if attack.clusters.is_empty() { own } else { attack.clusters } {
             let mut settings = settings.clone();
             settings.extend(unset(&settings, cast));
-            // They may not go with what was set.
+            // The cluster's settings might conflict with the user's.
             if let Ok(world) = build(&settings) {
                 casts.push((plan(&*world), settings));
             }
@@ -159,27 +162,26 @@ impl Search {
         })
     }
 
-    /// Settings that the search adds because without them a rule's absence cannot show.
+    /// Returns the settings that the search adds so that a disabled rule can cause a visible failure.
     pub fn assumed(&self) -> &Settings {
         &self.assumed
     }
 
-    /// Whether the question came with this setting, rather than the search having chosen it.
+    /// Returns whether this setting came with the query rather than being chosen by the search.
     pub(super) fn is_given(&self, key: &str) -> bool {
         self.given.iter().any(|(given, _)| given == key)
     }
 
-    /// The lab that is searched.
     pub fn lab(&self) -> &'static Lab {
         self.ground.lab
     }
 
-    /// The faults that it draws.
+    /// Returns the kinds of fault that the search injects.
     pub fn faults(&self) -> Faults {
         self.casts[0].0.faults
     }
 
-    /// Tries a run.
+    /// Plays the run with the given number.
     pub fn attempt(&self, run: u64) -> Attempt {
         let trial = self.trial(run);
         let Some(outcome) = self.ground.play(&trial, self.casts[0].0.length) else {
@@ -189,15 +191,16 @@ impl Search {
         Attempt { events: outcome.events, failure, stuck: outcome.stuck }
     }
 
-    /// The runs in which to look for something worse than this failure. A protocol that lacks a rule often stalls sooner than it goes
-    /// wrong, but if it can go wrong, that is what the rule is for.
+    /// Returns the range of further runs to search for a safety violation. A protocol with a rule disabled
+    /// often stalls before it does anything unsafe, but a safety violation shows better why the rule exists.
     pub(super) fn runs_for_safety(&self, found: &Failure) -> Range<u64> {
         let count = if self.lacks_a_rule && !found.is_safety { RUNS_FOR_SAFETY } else { 0 };
         found.run + 1..found.run + 1 + count
     }
 
-    /// The run of this number. Each draws from some kinds of fault only, at a pace of its own: what breaks a
-    /// protocol is rarely a bit of everything (Groce et al., *Swarm Testing*, 2012).
+    /// Generates the candidate for the given run number. Each run uses a random subset of the fault kinds at
+    /// its own pace, because a little of everything rarely breaks a protocol (Groce et al., *Swarm Testing*,
+    /// 2012).
     pub(super) fn trial(&self, run: u64) -> Candidate {
         let (plan, settings) = &self.casts[run as usize % self.casts.len()];
         let seed = self.seed.wrapping_mul(SEARCHES_APART).wrapping_add(run);
@@ -212,7 +215,7 @@ impl Search {
             network: all.network && some(),
             offset: if some() { all.offset } else { 0 },
             drift: if some() { all.drift } else { 0 },
-            // Whoever promises to bear lies is always lied to.
+            // A protocol that claims to tolerate Byzantine nodes faces them in every run.
             liars: all.liars,
         };
         let gap = (plan.gap / 2) << rng.random_in_range(0, 3);
@@ -234,13 +237,13 @@ impl Search {
         Candidate { settings: settings.clone(), seed: if plan.is_harsh { short } else { seed }, inputs }
     }
 
-    /// What trials have in common, and how long they are.
+    /// Returns the base shared by all trials, and the length of a trial.
     pub(super) fn ground(&self) -> (&SearchBase, Micros) {
         (&self.ground, self.casts[0].0.length)
     }
 }
 
-/// What a trial that ended like this violates.
+/// Returns the failure in a trial's outcome, if a property was violated.
 pub(super) fn failure(
     ground: &SearchBase,
     run: u64,
@@ -259,15 +262,15 @@ pub(super) fn failure(
     })
 }
 
-/// The moment that a scenario shows, in a world that stands at its start.
+/// Plays `scenario` in a fresh `world` and returns the displayed moment.
 fn moment_of(scenario: &Scenario, mut world: Box<dyn Sim>) -> Moment {
     let seen = scenario.play(&mut *world, None);
     let inputs = scenario.inputs[..seen].to_vec();
     Moment { world: Rc::from(world), inputs, seed: scenario.seed, scene: scenario.scene.clone() }
 }
 
-/// Settings that make the absence of rules show, for the rules that are off, unless they were set already or don't go with
-/// what was.
+/// Returns the settings needed to expose the effect of each disabled rule, skipping any that are already set
+/// or that conflict with the scenario's settings.
 fn assumed(scenario: &Scenario, lab: &Lab) -> Settings {
     let mut assumed = Settings::new();
     let required = lab.about.fault_model.required_settings.iter();
@@ -288,7 +291,7 @@ fn is_off(settings: &Settings, lab: &Lab, rule: &str) -> bool {
     set.or_else(|| Some(lab.param(rule).ok()?.default)) == Some(0)
 }
 
-/// Those of `wanted` that are not `set`.
+/// Returns the entries of `wanted` whose keys are not in `set`.
 fn unset(set: &Settings, wanted: &[(&str, i64)]) -> Settings {
     let new = wanted.iter().filter(|(key, _)| set.iter().all(|(known, _)| known != key));
     new.map(|(key, value)| ((*key).to_owned(), *value)).collect()

@@ -1,5 +1,5 @@
-//! Work that takes long, in steps that are short: what a worker carries out, or where there is none the page itself
-//! between two frames. Jobs and what is told of them are plain data, which goes to workers and back as postcard.
+//! Long-running jobs split into short steps, run by a worker or, if workers are unavailable, by the page
+//! between frames. Jobs and their updates are plain data, serialised with postcard for workers.
 
 use super::explorer::{Failure, Search, SearchError, SearchQuestion};
 use super::shrink::Shrinker;
@@ -7,91 +7,90 @@ use crate::lazy::{Lazy, lazy};
 use crate::scenario::link;
 use serde::{Deserialize, Serialize};
 
-/// Something to be done.
+/// A search or shrinking task that can be sent to a worker.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Job {
-    /// Try the schedules `shard`, `shard + of`, `shard + 2 of`… below `runs`, until one violates something.
+    /// Tries the schedules `shard`, `shard + of`, `shard + 2 * of`, … below `runs`, until one violates a
+    /// property.
     Search {
-        /// What is searched.
+        /// The run to search and the search's parameters.
         question: SearchQuestion,
-        /// Which part of it this is, from 0.
+        /// The zero-based index of this shard.
         shard: u64,
-        /// How many parts there are.
+        /// The total number of shards.
         of: u64,
-        /// How many schedules are tried in all parts together.
+        /// The total number of schedules across all shards.
         runs: u64,
     },
-    /// Take away from a failing schedule whatever it can do without.
+    /// Minimises a failing schedule by removing everything that the failure doesn't need.
     Shrink {
-        /// What was searched.
+        /// The search that found the failure.
         question: SearchQuestion,
-        /// What was found.
+        /// The failure to shrink.
         failure: Failure,
     },
 }
 
 impl Job {
-    /// The id of the lab that it is about, which must be loaded before it begins; none when its run cannot be read.
+    /// Returns the id of the lab that must be loaded before the job starts, or `None` if the job's run can't
+    /// be decoded.
     pub fn lab(&self) -> Option<String> {
         let (Job::Search { question, .. } | Job::Shrink { question, .. }) = self;
         Some(link::decode(&question.run).ok()?.lab)
     }
 }
 
-/// How far a job has come.
+/// The progress of a job.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum JobProgress {
-    /// What a search has tried so far.
     SearchProgress(SearchProgress),
-    /// How short a failing schedule has become.
+    /// The progress of shrinking a failing schedule.
     Shrunk {
-        /// The shortest so far.
+        /// The shortest failing schedule found so far.
         best: Failure,
-        /// How many inputs it had when it was found.
+        /// The number of inputs in the original failing schedule.
         first: u32,
-        /// How many shorter ones were tried.
+        /// The number of shorter schedules tried.
         tried: u64,
     },
-    /// The job cannot be done, and why.
+    /// The job can't be run, for the given reason.
     Refused(String),
 }
 
-/// What one part of a search has tried.
+/// The progress of one shard of a search.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct SearchProgress {
-    /// How many schedules.
+    /// The number of schedules tried.
     pub runs: u64,
-    /// Their events.
+    /// The total number of events in the schedules tried.
     pub events: u64,
-    /// Every schedule of this part with a lower number has been tried.
+    /// The number of the next schedule to try. All lower-numbered schedules in this shard have been tried.
     pub next: u64,
-    /// The first that violated something.
+    /// The first schedule that violated a property.
     pub failure: Option<Failure>,
-    /// Settings that the search adds, because without them nothing could show.
+    /// Settings that the search adds because a disabled rule would have no visible effect without them.
     pub assumed: Vec<(String, i64)>,
 }
 
-/// What is told of a job after each stretch of work.
+/// The report that a job sends after each slice of work.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct JobUpdate {
-    /// How far it has come.
     pub reply: JobProgress,
-    /// Whether that is all.
+    /// Whether the job has finished.
     pub over: bool,
 }
 
-/// A kind of job at work.
+/// A job that runs in small steps.
 trait Task {
-    /// Does a little of it, in the order of a millisecond; false when nothing is left to do.
+    /// Does about a millisecond of work. Returns `false` when no work remains.
     fn step(&mut self) -> bool;
-    /// How far it has come.
+    /// Returns the progress so far.
     fn reply(&self) -> JobProgress;
 }
 
-/// Begins a job.
+/// The lazily loaded function that starts a job.
 pub static BEGIN: Lazy<fn(Job) -> RunningJob> = lazy!(search: fn(Job) -> RunningJob = RunningJob::new);
 
-/// A job at work.
 pub struct RunningJob {
     task: Box<dyn Task>,
     over: bool,
@@ -103,7 +102,7 @@ impl RunningJob {
         RunningJob { task, over: false }
     }
 
-    /// Works on until `enough` says so, which is asked after every step, or until the job is over.
+    /// Runs steps until the job finishes or `enough` returns `true`. `enough` is called after every step.
     pub fn work(&mut self, mut enough: impl FnMut() -> bool) -> JobUpdate {
         while !self.over {
             self.over = !self.task.step();
@@ -130,7 +129,7 @@ fn begin(job: Job) -> Result<Box<dyn Task>, SearchError> {
     })
 }
 
-/// A part of a search.
+/// One shard of a search.
 struct Part {
     search: Search,
     of: u64,
@@ -167,7 +166,7 @@ impl Task for Shrinker {
     }
 }
 
-/// A job that cannot be done.
+/// A task that only reports why its job can't be run.
 struct Refusal(String);
 
 impl Task for Refusal {

@@ -1,48 +1,48 @@
-//! Random fault schedules: what goes wrong and what people do, drawn from a seed.
+//! Generates random schedules of faults and user commands from a seed.
 //!
-//! A schedule is a list of inputs with their times, so a run that violates something can be replayed, shortened and
-//! shared like any other.
+//! A schedule is a list of timed inputs, so a run that violates a property can be replayed, shrunk and shared
+//! like any other run.
 
 use netsplit_kit::lab::{Faults, Participants};
 use netsplit_sim::{Input, MS, Micros, NodeId, NodeSet, Probability, RandomStream, Sim};
 use std::rc::Rc;
 
-/// Dials of the network that a schedule turns, and turns back.
+/// The network settings that a schedule changes and later restores.
 const DIALS: [&str; 3] = ["loss", "duplicate", "delay_max"];
 
 /// The share of messages that is duplicated during a lasting fault, in hundredths of a per cent.
 const LASTING_DUPLICATION: i64 = 3_000;
 
-/// How much even a good clock drifts, ppm.
+/// The maximum drift of a good clock, in ppm.
 const SLIGHT_DRIFT: u64 = 20;
 
-/// What schedules are drawn from.
+/// The parameters for generating random schedules.
 #[derive(Clone, Debug)]
 pub struct Plan {
-    /// Who takes part.
+    /// The nodes that take part in the run.
     pub cast: Rc<Participants>,
-    /// Whom faults strike.
+    /// The nodes that faults may target.
     pub struck: Rc<[NodeId]>,
-    /// The nodes whose clocks are exactly right.
+    /// The nodes whose clocks have no offset or drift.
     pub exact_clocks: Rc<[NodeId]>,
-    /// What may happen.
+    /// The kinds of fault that may be injected.
     pub faults: Faults,
-    /// What people do in between, or nothing.
+    /// Optionally generates a user command to issue between faults.
     pub command: fn(&Participants, &mut RandomStream) -> Option<Input>,
-    /// How often something is a command rather than a fault.
+    /// The probability that an input is a command rather than a fault.
     pub chatter: Probability,
-    /// How long things go wrong, µs.
+    /// How long faults are injected for, in µs.
     pub length: Micros,
-    /// How long, on average, until the next thing happens, µs.
+    /// The mean time between inputs, in µs.
     pub gap: Micros,
-    /// What the dials stand at otherwise.
+    /// The normal values of the network settings in `DIALS`.
     pub usual: [i64; 3],
-    /// Whether to aim at the mistakes of a first attempt: nodes often restart immediately, delays outlast usual timeouts, and
-    /// some schedules have a single fault that lasts.
+    /// Whether to target typical beginners' mistakes: nodes often restart immediately, delays exceed common
+    /// timeouts, and some schedules have a single long-lasting fault.
     pub is_harsh: bool,
 }
 
-/// What is wrong at the moment, so that a schedule does mostly what has an effect.
+/// Tracks the currently active faults, so that most generated inputs have an effect.
 struct Wrong<'a> {
     plan: &'a Plan,
     rng: &'a mut RandomStream,
@@ -50,12 +50,13 @@ struct Wrong<'a> {
     paused: Vec<NodeId>,
     skewed: Vec<NodeId>,
     cut: bool,
-    /// Those that lie now and then: always the same, for who has lied is not to be trusted afterwards.
+    /// The nodes that may turn Byzantine. The set never changes, because a node that has lied once counts as
+    /// faulty for the whole run.
     liars: Vec<NodeId>,
 }
 
 impl Plan {
-    /// A plan for runs that begin as this world stands.
+    /// Creates a plan for runs that start from the current state of `world`.
     pub fn of(world: &dyn Sim, strikes: &[&str], faults: Faults, length: Micros, gap: Micros) -> Self {
         let cast = Participants::of(world);
         let exact = world.frame().nodes.into_iter().filter(|node| node.skew == (0, 0));
@@ -73,19 +74,19 @@ impl Plan {
         }
     }
 
-    /// Those who will lie.
+    /// Randomly picks the nodes that will be Byzantine.
     fn draw_liars(&self, rng: &mut RandomStream) -> Vec<NodeId> {
         let mut able: Vec<NodeId> = self.struck.iter().copied().filter(|node| self.lies(*node) > 0).collect();
         (0..self.faults.liars).filter_map(|_| Wrong::take(rng, &mut able)).collect()
     }
 
-    /// In how many ways a node can lie.
+    /// Returns the number of Byzantine faults available to `node`.
     fn lies(&self, node: NodeId) -> usize {
         self.cast.byzantine_faults(node).count()
     }
 
-    /// No real clock is exact. So where a protocol tolerates no drift to speak of, one clock still drifts slightly in half of the runs: that
-    /// finds timers that count on firing at the very µs.
+    /// Makes one clock drift slightly in half of the runs if the plan otherwise allows no drift. No real
+    /// clock is exact, and this catches code that relies on a timer firing at a precise microsecond.
     pub(super) fn slight_drift(&self, rng: &mut RandomStream) -> Option<Input> {
         if self.faults.drift > 0 || rng.random_in_range(0, 1) == 0 {
             return None;
@@ -95,7 +96,7 @@ impl Plan {
         Some(Input::Skew { node, offset: 0, drift })
     }
 
-    /// A schedule; at its end everything is mended.
+    /// Generates a random schedule that ends by healing its faults.
     pub fn draw(&self, rng: &mut RandomStream) -> Vec<(Micros, Input)> {
         let none = Vec::new;
         let liars = self.draw_liars(rng);
@@ -127,8 +128,9 @@ impl Plan {
 }
 
 impl Plan {
-    /// A schedule with one fault that lasts until the end, and commands as usual. A first attempt at a protocol often fails
-    /// only if it's left alone for long enough to elect a second leader, which a stream of random faults rarely allows.
+    /// Generates a schedule with the usual commands and a single fault that lasts until the end. A first
+    /// attempt at a protocol often fails only when left alone long enough to elect a second leader, which a
+    /// stream of random faults rarely allows.
     pub(super) fn draw_lasting_fault(&self, rng: &mut RandomStream) -> Vec<(Micros, Input)> {
         let quiet = Faults {
             crash: false,
@@ -157,7 +159,7 @@ impl Plan {
         if self.faults.network && wrong.rng.random_in_range(0, 3) == 0 {
             inputs.push((0, wrong.slow_down()));
         }
-        // A third of them strike before anything has happened, so that every side holds its own first election.
+        // A third of these faults start at time 0, so that each side holds its own first election.
         let at = wrong.rng.random_in_range(0, 3 * self.length / 4).saturating_sub(self.length / 4);
         inputs.extend(wrong.separate_and_reboot(at > 0).into_iter().map(|input| (at, input)));
         inputs.extend(wrong.mend().into_iter().map(|input| (self.length, input)));
@@ -187,7 +189,7 @@ impl Wrong<'_> {
         inputs
     }
 
-    /// The next thing to go wrong, or to be mended.
+    /// Randomly picks the next fault or recovery.
     fn next(&mut self) -> Option<Input> {
         let Faults { crash, pause, cut, network, offset, drift, .. } = self.plan.faults;
         if !self.liars.is_empty() && self.rng.random_in_range(0, 2) == 0 {
@@ -208,13 +210,13 @@ impl Wrong<'_> {
         self.plan.struck.get(self.rng.random_in_range(0, last as u64) as usize).copied()
     }
 
-    /// Takes one of the nodes out.
+    /// Removes and returns a random node from `nodes`.
     fn take(rng: &mut RandomStream, nodes: &mut Vec<NodeId>) -> Option<NodeId> {
         let last = nodes.len().checked_sub(1)?;
         Some(nodes.swap_remove(rng.random_in_range(0, last as u64) as usize))
     }
 
-    /// One of the liars lies in another way, or is honest for a while.
+    /// Switches a random Byzantine node to a random fault, or makes it honest for a while.
     fn lie(&mut self) -> Option<Input> {
         let last = self.liars.len().checked_sub(1)?;
         let liar = self.liars[self.rng.random_in_range(0, last as u64) as usize];
@@ -283,7 +285,7 @@ impl Wrong<'_> {
         vec![side(true), side(false)]
     }
 
-    /// Messages get lost, doubled or slow, or less so.
+    /// Sets the network's loss rate, duplication rate or maximum delay to a random value.
     fn disturb(&mut self) -> Input {
         let dial = self.rng.random_in_range(0, 2) as usize;
         if DIALS[dial] == "delay_max" {
@@ -300,7 +302,8 @@ impl Wrong<'_> {
         }
     }
 
-    /// In a harsh plan, half of all crashes only erase the node's memory, while its messages are still on their way.
+    /// In a harsh plan, follows half of all crashes with an immediate restart, so the node loses its memory
+    /// while its messages are still in flight.
     fn immediate_restart(&mut self, input: &Input) -> Option<Input> {
         let Input::Crash(node) = *input else { return None };
         (self.plan.is_harsh && self.plan.faults.restart && self.rng.random_in_range(0, 1) == 0).then(|| {
@@ -312,22 +315,22 @@ impl Wrong<'_> {
     fn skew(&mut self, offset: i64, drift: i64) -> Option<Input> {
         let node = self.any_struck()?;
         let mut within = |most: i64| self.rng.random_in_range(0, 2 * most as u64) as i64 - most;
-        // Whole milliseconds and thousandths.
+        // Use whole milliseconds for the offset and multiples of 1,000 ppm for the drift.
         let offset = within(offset / MS as i64) * MS as i64;
         let drift = within(drift / 1_000) * 1_000;
         self.skewed.push(node);
         Some(Input::Skew { node, offset, drift: drift as i32 })
     }
 
-    /// To set a clock makes it jump. Where clocks may drift but not jump, they do so from the beginning and for good,
-    /// as far as they may.
+    /// Returns the initial clock drifts for a plan that allows drift but no offset. Changing a clock's skew
+    /// mid-run would make it jump, so clocks drift from the start, permanently and at the maximum rate.
     fn drifts(&mut self) -> Vec<(Micros, Input)> {
         let Faults { offset, drift, .. } = self.plan.faults;
         if offset > 0 || drift == 0 {
             return Vec::new();
         }
         let drift = drift as i32;
-        // The worst for a bound is one clock against all others.
+        // The worst case for a drift bound is one clock drifting in the opposite direction to all the others.
         let odd = self.any_struck().filter(|_| self.rng.random_in_range(0, 1) == 0);
         let mut of = |node: NodeId| match odd {
             Some(odd) => {
@@ -343,7 +346,7 @@ impl Wrong<'_> {
         self.plan.struck.iter().map(skew).collect()
     }
 
-    /// Whatever is wrong, mended.
+    /// Returns the inputs that heal the active faults.
     fn mend(self) -> Vec<Input> {
         let set = |(key, value): (&str, i64)| Input::Set { key: key.to_owned(), value };
         let mut inputs = vec![Input::HealAll];

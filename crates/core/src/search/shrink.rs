@@ -1,10 +1,11 @@
-//! Making a failing schedule short: fewer inputs, fewer nodes, fewer settings, rounder and earlier times, until
-//! nothing more can be taken away (after Zeller and Hildebrandt's delta debugging, 2002).
+//! Shrinks a failing schedule to fewer inputs, nodes and settings, and to rounder and earlier times, until
+//! nothing more can be removed (based on Zeller and Hildebrandt's delta debugging, 2002).
 //!
-//! Every candidate is played from its beginning and must violate the same property, so what is left still is a run.
+//! Every candidate is replayed from the start and must violate the same property, so the result is always a
+//! real run.
 //!
-//! Safety comes before liveness: if a rule is off and the schedule only stalls the protocol, the search first goes on for a while, and
-//! a safety violation that it finds is shortened instead.
+//! Safety takes priority over liveness. If a rule is off and the schedule only stalls the protocol, the
+//! search first continues for a while, and any safety violation it finds is shrunk instead.
 
 use super::candidate::{Candidate, Outcome, SearchBase};
 use super::explorer::{Failure, Search, failure};
@@ -13,28 +14,28 @@ use crate::scenario::text::InputFormat;
 use netsplit_sim::{Input, MS, Micros, NodeSet, Unit};
 use std::ops::Range;
 
-/// Candidates tried at most: beyond this a schedule is short enough.
+/// The maximum number of candidates to try. By then, the schedule is short enough.
 const TRIED_MAX: u64 = 60_000;
-/// Other seeds with which an input is tried to be left out.
+/// The number of alternative seeds to try when removing an input.
 const SEEDS: u64 = 60;
 /// Once shrinking a program's schedule has taken this many events, no other seeds are tried. Each one costs a whole
 /// run in the interpreter while a student waits.
 const PROGRAM_EVENTS_FOR_SEEDS: u64 = 70_000;
-/// Inputs of which all pairs are tried to be left out, at most.
+/// The maximum number of inputs for which the shrinker tries removing every pair.
 const PAIRS_MAX: usize = 24;
-/// Units that times are rounded to, µs, coarsest first.
+/// The units that times are rounded to, in µs, coarsest first.
 const GRAINS: [Micros; 4] = [1_000 * MS, 100 * MS, 10 * MS, MS];
 
-/// A way to make a trial shorter: gives its candidate of a number.
+/// A shrinking pass, which returns the candidate with the given index.
 type Pass = fn(&Shrinker, usize) -> Next;
 
-/// A candidate of a pass.
+/// The result of asking a pass for a candidate.
 enum Next {
-    /// To be tried.
+    /// A candidate to try.
     Try(Candidate),
-    /// This number has none.
+    /// The pass has no candidate at this index.
     Skip,
-    /// There are no more.
+    /// The pass has no more candidates.
     End,
 }
 
@@ -44,7 +45,7 @@ impl From<Option<Candidate>> for Next {
     }
 }
 
-/// The ways, cheapest gain first.
+/// The shrinking passes, most cost-effective first.
 const PASSES: [Pass; 8] = [
     Shrinker::without_a_chunk,
     Shrinker::smaller_setting,
@@ -56,16 +57,16 @@ const PASSES: [Pass; 8] = [
     Shrinker::plainer,
 ];
 
-/// What makes one trial better than another, most important first: fewer inputs, nodes, settings, digits, and an
-/// earlier end.
+/// A trial's size, compared lexicographically: the numbers of inputs, nodes, settings and significant digits,
+/// then the end time. Smaller is better.
 type Size = (usize, usize, usize, u32, Micros);
 
-/// Makes a failure short.
+/// Shrinks a failing schedule, one candidate at a time.
 pub struct Shrinker {
     search: Search,
     /// The runs that are still to be tried for a safety violation.
     runs_for_safety: Range<u64>,
-    /// How many inputs the schedule had when it was found.
+    /// The number of inputs in the schedule before shrinking.
     first: u32,
     ground: SearchBase,
     length: Micros,
@@ -75,19 +76,20 @@ pub struct Shrinker {
     size: Size,
     names: Vec<String>,
     found: Failure,
-    /// Whether rules that are off are to blame: what is left must not happen with them, either.
+    /// Whether the failure is caused by disabled rules. If so, the shrunk schedule must also stop failing
+    /// when those rules are on.
     is_their_absence: bool,
     pass: usize,
-    /// The number of the next candidate of this pass.
+    /// The index of the next candidate in the current pass.
     next: usize,
     improved: bool,
     tried: u64,
-    /// The events of all candidates so far.
+    /// The total number of events simulated for all candidates so far.
     events: u64,
 }
 
 impl Shrinker {
-    /// Begins with a failure that this search has found.
+    /// Creates a shrinker for a failure found by `search`.
     pub fn new(search: &Search, found: &Failure) -> Self {
         let (ground, length) = search.ground();
         let mut shrinker = Shrinker {
@@ -115,22 +117,22 @@ impl Shrinker {
         shrinker
     }
 
-    /// The shortest so far.
+    /// Returns the smallest failure found so far.
     pub fn best(&self) -> &Failure {
         &self.found
     }
 
-    /// How many inputs it had when it was found.
+    /// Returns the number of inputs in the schedule before shrinking.
     pub fn first(&self) -> u32 {
         self.first
     }
 
-    /// How many candidates were tried.
+    /// Returns the number of candidates tried so far.
     pub fn tried(&self) -> u64 {
         self.tried
     }
 
-    /// Tries one candidate; false when nothing more can be taken away.
+    /// Tries one candidate. Returns `false` once shrinking has finished.
     pub fn step(&mut self) -> bool {
         if let Some(run) = self.runs_for_safety.next() {
             if let Some(worse) = self.search.attempt(run).failure.filter(|found| found.is_safety) {
@@ -162,7 +164,7 @@ impl Shrinker {
         true
     }
 
-    /// Takes a candidate if it violates the same property and is better.
+    /// Accepts a candidate if it violates the same property and is smaller than the best so far.
     fn consider(&mut self, mut candidate: Candidate) -> bool {
         self.tried += 1;
         let Some(outcome) = self.ground.play(&candidate, self.length) else { return false };
@@ -173,7 +175,8 @@ impl Shrinker {
         if !same || size >= self.size {
             return false;
         }
-        // Without the setting that says how far clocks drift, for example, they would drift further than any rule can cope with.
+        // Reject candidates that fail even with all rules on. For example, dropping the setting that bounds
+        // clock drift lets clocks drift further than any rule can handle.
         if self.is_their_absence && self.happens_anyway(&candidate) {
             return false;
         }
@@ -183,7 +186,7 @@ impl Shrinker {
         true
     }
 
-    /// Whether the same property is violated with all rules on, too.
+    /// Returns whether the trial violates the same property even with all rules on.
     fn happens_anyway(&self, trial: &Candidate) -> bool {
         let is_rule = |key: &str| self.ground.lab.param(key).is_ok_and(|param| param.rule);
         let mut trial = trial.clone();
@@ -192,7 +195,7 @@ impl Shrinker {
         outcome.and_then(|outcome| outcome.broken).is_some_and(|broken| broken.property == self.property)
     }
 
-    /// Leaves out half of the inputs, a quarter, … down to one.
+    /// Removes a chunk of inputs: first halves, then quarters, and so on down to single inputs.
     fn without_a_chunk(&self, number: usize) -> Next {
         let count = self.best.inputs.len();
         let (mut length, mut number) = (count.div_ceil(2), number);
@@ -207,7 +210,7 @@ impl Shrinker {
         Next::End
     }
 
-    /// What is done and undone again goes together.
+    /// Removes a pair of inputs, since a fault and its recovery often have to be removed together.
     fn without_two(&self, number: usize) -> Next {
         let count = self.best.inputs.len();
         let (first, second) = (number / count.max(1), number % count.max(1));
@@ -244,7 +247,7 @@ impl Shrinker {
         Candidate { inputs: kept.collect(), ..self.best.clone() }
     }
 
-    /// Another seed makes other chances: with one of them an input may be dispensable.
+    /// Removes one input and changes the seed. With different random choices, the input may not be needed.
     fn without_one_by_another_seed(&self, number: usize) -> Next {
         let (place, seed) = (number / SEEDS as usize, number as u64 % SEEDS + 1);
         if place >= self.best.inputs.len() || self.best.inputs.len() > 40 || !self.can_afford_other_seeds() {
@@ -253,10 +256,10 @@ impl Shrinker {
         Next::Try(Candidate { seed, ..self.without(place..place + 1) })
     }
 
-    /// Drops a setting, or takes fewer of something that the run is built of. Settings that the user gave
-    /// stay: without them, the run would answer another question.
+    /// Drops a setting or lowers a count, such as the number of nodes. Settings supplied by the user are
+    /// kept, because changing them would answer a different question.
     fn smaller_setting(&self, number: usize) -> Next {
-        // Nothing says what a count means in somebody's own protocol: it might be the size of a quorum.
+        // The meaning of a count in a user's own protocol is unknown: it might be the size of a quorum.
         if self.ground.moment.is_some() || self.ground.lab.program().is_some() {
             return Next::End;
         }
@@ -279,7 +282,8 @@ impl Shrinker {
         self.recast(trial).into()
     }
 
-    /// Writes the inputs for the nodes that there are with other settings; what concerns others is left out.
+    /// Rewrites the inputs for the nodes that exist under the trial's new settings, dropping any input that
+    /// no longer applies.
     fn recast(&self, mut trial: Candidate) -> Option<Candidate> {
         let lab = self.ground.lab;
         let mut run = DryRun::new(lab, &trial.settings, trial.seed).ok()?;
@@ -311,7 +315,7 @@ impl Shrinker {
         self.moved(place, round).into()
     }
 
-    /// Moves an input and all after it nearer to the one before.
+    /// Moves an input and all later inputs closer to the preceding input.
     fn earlier(&self, number: usize) -> Next {
         let (place, way) = (number / GRAINS.len(), number % GRAINS.len());
         let Some((at, _)) = self.best.inputs.get(place) else { return Next::End };
@@ -322,7 +326,8 @@ impl Shrinker {
         (by > 0).then_some(trial).into()
     }
 
-    /// The best trial with an input at another time, which keeps the order.
+    /// Returns the best trial with one input moved to time `to`, or `None` if that would reorder the inputs
+    /// or change nothing.
     fn moved(&self, place: usize, to: Micros) -> Option<Candidate> {
         let inputs = &self.best.inputs;
         let after = place.checked_sub(1).map_or(0, |before| inputs[before].0);
@@ -335,7 +340,7 @@ impl Shrinker {
         Some(trial)
     }
 
-    /// Makes what an input says plainer: a clock that only drifts, a cut both ways.
+    /// Simplifies an input, for example by removing a clock's offset or making a one-way cut symmetric.
     fn plainer(&self, number: usize) -> Next {
         let (place, way) = (number / 3, number % 3);
         let Some((_, input)) = self.best.inputs.get(place) else { return Next::End };
@@ -370,7 +375,7 @@ fn size(trial: &Candidate, outcome: &Outcome) -> Size {
     )
 }
 
-/// How many digits a number has before the zeros at its end.
+/// Returns the number of digits in `number`, not counting trailing zeros.
 fn digits(number: u64) -> u32 {
     let mut rest = number;
     while rest > 0 && rest.is_multiple_of(10) {
@@ -379,7 +384,7 @@ fn digits(number: u64) -> u32 {
     rest.checked_ilog10().map_or(0, |log| log + 1)
 }
 
-/// How much there is to say of an input, in digits.
+/// Returns the complexity of an input, measured in significant digits.
 fn intricacy(input: &Input) -> u32 {
     match input {
         Input::Skew { offset, drift, .. } => {

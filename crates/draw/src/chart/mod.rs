@@ -1,15 +1,15 @@
-//! Charts of measured numbers: distributions as steps, shares as points with their intervals, and what was published
-//! beside them, dashed. What is drawn is data; nothing here knows what it means.
+//! Charts of measurements: distributions as step curves, proportions as points with confidence intervals, and
+//! published results as dashed lines. This module only draws the data and doesn't interpret it.
 
 mod scale;
 mod view;
 
 pub use view::{chart, swatch};
 
-/// An axis from its lowest to its highest value.
+/// The title and range of an axis.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Axis {
-    /// What it counts, with the unit: `Time without a leader, ms`.
+    /// The axis title, including the unit, such as `Time without a leader, ms`.
     pub title: String,
     /// The lowest value that is drawn.
     pub low: f64,
@@ -20,9 +20,8 @@ pub struct Axis {
 /// A measured point and its confidence interval.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Point {
-    /// Where.
     pub x: f64,
-    /// What was measured.
+    /// The measured value.
     pub y: f64,
     /// The interval's lower end.
     pub low: f64,
@@ -30,45 +29,45 @@ pub struct Point {
     pub high: f64,
 }
 
-/// How something is drawn.
+/// The geometry of a chart item.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Shape {
-    /// A distribution: (x, the share up to there), ascending. Its mark stands where it crosses one half.
+    /// A cumulative distribution, as ascending (x, percentage) pairs. Its marker is drawn at the median.
     Steps(Vec<(f64, f64)>),
-    /// A point with its interval.
+    /// A point with its confidence interval.
     Point(Point),
-    /// A curve; its mark stands at its end.
+    /// A curve with a marker at its end.
     Curve(Vec<(f64, f64)>),
-    /// A place on the x axis, with its name beside it.
+    /// A labelled position on the x axis.
     Place(f64),
-    /// A published line.
+    /// A line from published results.
     Line(Vec<(f64, f64)>),
-    /// A published point: a hollow mark.
+    /// A published point, drawn as a hollow marker.
     Known(f64, f64),
-    /// A published median: a hollow mark at one half; `true` when it lies beyond.
+    /// A published median, drawn as a hollow marker at 50%. The flag is set if the real median lies beyond
+    /// this value.
     Median(f64, bool),
-    /// A published mean: a line over the whole height.
+    /// A published mean, drawn as a full-height vertical line.
     Mean(f64),
 }
 
-/// Something that is drawn.
+/// A series or annotation in a chart.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Item {
-    /// Which colour and mark it has: things of one number belong together.
+    /// The index of the item's colour and marker. Related items share an index.
     pub look: usize,
-    /// What it is, for whoever points at it.
+    /// The item's name, shown as a tooltip.
     pub name: String,
-    /// How it is drawn.
     pub shape: Shape,
 }
 
-/// A chart.
+/// A chart's axes and the items to plot.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Chart {
-    /// To the right.
+    /// The horizontal axis.
     pub x: Axis,
-    /// Upwards.
+    /// The vertical axis.
     pub y: Axis,
-    /// From the back to the front.
+    /// The items, in back-to-front order.
     pub items: Vec<Item>,
 }

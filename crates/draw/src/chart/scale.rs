@@ -1,12 +1,13 @@
-//! Where values stand on an axis, and which of them are written beside it.
+//! Maps values to positions on an axis, and chooses the ticks.
 
 use super::Axis;
 use crate::numbers::within;
 
-/// An axis whose ends are this many times apart or more is logarithmic: nothing at its lower end could be seen else.
+/// An axis is logarithmic if the ratio of its ends is at least this large. Otherwise, small values would be
+/// indistinguishable.
 const LOG_FROM: f64 = 20.0;
 
-/// An axis as it is drawn: from one pixel to another, which may be the smaller.
+/// Maps an axis onto a pixel range, which can be descending.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Scale {
     low: f64,
@@ -14,12 +15,13 @@ pub struct Scale {
     log: bool,
     from: f64,
     to: f64,
-    /// The values with ticks, ascending.
+    /// The tick values, in ascending order.
     pub ticks: Vec<f64>,
 }
 
 impl Scale {
-    /// An axis between two pixels, with ticks at least `gap` px apart. The ends move out to the next ticks.
+    /// Creates a scale between two pixel positions, with ticks at least `gap` px apart. The range is extended
+    /// to the nearest ticks.
     pub fn new(axis: &Axis, (from, to): (f64, f64), gap: f64) -> Self {
         let room = libm::floor((to - from).abs() / gap).max(1.0);
         let log = axis.low > 0.0 && axis.high / axis.low >= LOG_FROM;
@@ -29,7 +31,7 @@ impl Scale {
         Scale { low, high, log, from, to, ticks }
     }
 
-    /// Where a value stands, px; what lies outside stands at the end.
+    /// Returns the position of `value` in px, clamped to the axis.
     pub fn at(&self, value: f64) -> f64 {
         let value = within(value, self.low, self.high);
         let part = if self.log {
@@ -41,14 +43,14 @@ impl Scale {
     }
 }
 
-/// A step of 1, 2 or 5 times a power of ten, at least as large as `least`.
+/// Returns the smallest step of 1, 2 or 5 times a power of ten that is at least `least`.
 fn round_step(least: f64) -> f64 {
     let power = libm::pow(10.0, libm::floor(libm::log10(least)));
     let factor = [1.0, 2.0, 5.0, 10.0].into_iter().find(|factor| factor * power >= least * 0.999_999);
     factor.unwrap_or(10.0) * power
 }
 
-/// Ticks at equal distances around `low..=high`, in at most `room` steps as far as rounding allows.
+/// Returns evenly spaced ticks that cover `low..=high`, in at most `room` steps as far as rounding allows.
 fn even_ticks(low: f64, high: f64, room: f64) -> Vec<f64> {
     let span = if high > low { high - low } else { high.abs().max(1.0) };
     let step = round_step(span / room);
@@ -56,7 +58,8 @@ fn even_ticks(low: f64, high: f64, room: f64) -> Vec<f64> {
     (0..=(last - first) as u32).map(|i| (first + f64::from(i)) * step).collect()
 }
 
-/// Ticks at 1, 2 and 5 times the powers of ten around `low..=high`; at the powers alone where room is scarce.
+/// Returns ticks at 1, 2 and 5 times the powers of ten, covering `low..=high`. Uses only the powers of ten if
+/// space is tight.
 fn log_ticks(low: f64, high: f64, room: f64) -> Vec<f64> {
     let first = libm::floor(libm::log10(low)) as i32;
     let last = libm::ceil(libm::log10(high)) as i32;

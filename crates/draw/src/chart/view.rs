@@ -1,4 +1,4 @@
-//! A chart as SVG. Colours are classes (`look-0`…), so that both themes have their own.
+//! Renders a chart as SVG. Colours are set by CSS classes (`look-0`…), so that each theme can define its own.
 
 use super::scale::Scale;
 use super::{Chart, Item, Point, Shape};
@@ -7,11 +7,12 @@ use netsplit_text::marked;
 use std::fmt::Write;
 use yew::prelude::*;
 
-/// Room around the plot, px: top, right, bottom, left.
+/// The margins around the plot, in px: top, right, bottom, left.
 const MARGIN: (f64, f64, f64, f64) = (26.0, 26.0, 44.0, 40.0);
-/// Colours there are.
+/// The number of distinct colours.
 const LOOKS: usize = 6;
-/// The marks: a circle, a square, a diamond, triangles; each about 10 px wide around 0.
+/// SVG paths for the markers: a circle, a square, a diamond and two triangles. Each is about 10 px wide and
+/// centred on the origin.
 const MARKS: [&str; 5] = [
     "M-4.5 0a4.5 4.5 0 1 0 9 0a4.5 4.5 0 1 0-9 0z",
     "M-4-4h8v8h-8z",
@@ -20,14 +21,14 @@ const MARKS: [&str; 5] = [
     "M0 5L5-4H-5z",
 ];
 
-/// Where things stand.
+/// The scales and pixel size of a chart.
 struct Plot {
     x: Scale,
     y: Scale,
     size: (f64, f64),
 }
 
-/// The chart in so many pixels, with a sentence for those who do not see it.
+/// Renders a chart at `size` px, with `spoken` as its description for screen readers.
 pub fn chart(chart: &Chart, size: (f64, f64), spoken: &str) -> Html {
     let (top, right, bottom, left) = MARGIN;
     let x = Scale::new(&chart.x, (left, size.0 - right), 64.0);
@@ -42,7 +43,7 @@ pub fn chart(chart: &Chart, size: (f64, f64), spoken: &str) -> Html {
     }
 }
 
-/// The mark and colour of things of this number, for a legend.
+/// Renders a legend swatch with the colour and marker of `look`.
 pub fn swatch(look: usize) -> Html {
     html! {
         <svg class="swatch" aria-hidden="true" viewBox="-12 -7 24 14"><g class={class_of(look)}>
@@ -113,7 +114,7 @@ impl Plot {
         html! { <g key={number} class={class_of(item.look)} data-item={kind(&item.shape)}><title>{ &item.name }</title>{ drawn }</g> }
     }
 
-    /// A distribution from the left edge to the right one, with its mark where it crosses one half.
+    /// Draws a cumulative distribution across the full width, with a marker at the median.
     fn steps(&self, look: usize, steps: &[(f64, f64)]) -> Html {
         let mut path = format!("M{} {}", px(MARGIN.3), px(self.y.at(0.0)));
         for (x, y) in steps {
@@ -136,7 +137,7 @@ impl Plot {
         html! { <><path class="steps" d={bar} />{ mark(look, "mark", x, y) }</> }
     }
 
-    /// A dashed line over the whole height; its name stands on the side where there is more room.
+    /// Draws a full-height dashed line, labelled on the side that has more room.
     fn place(&self, x: f64, name: &str) -> Html {
         let x = self.x.at(x);
         let (dx, anchor) = if x > self.size.0 / 2.0 { (-5.0, "end") } else { (5.0, "start") };
@@ -157,7 +158,8 @@ impl Plot {
         path
     }
 
-    /// A hollow mark at one half, with a dashed line down to the axis; an arrow when it lies beyond.
+    /// Draws a hollow marker at 50%, with a dashed line down to the axis. Adds an arrow if the real median
+    /// lies beyond `x`.
     fn median(&self, look: usize, x: f64, beyond: bool) -> Html {
         let (x, y) = (self.x.at(x), self.y.at(50.0));
         let down = format!("M{} {}V{}", px(x), px(y), px(self.size.1 - MARGIN.2));
@@ -171,7 +173,7 @@ impl Plot {
     }
 }
 
-/// What an item is, for whoever looks for it.
+/// Returns the value of an item's `data-item` attribute.
 fn kind(shape: &Shape) -> &'static str {
     match shape {
         Shape::Steps(_) => "steps",

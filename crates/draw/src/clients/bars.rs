@@ -1,43 +1,42 @@
-//! Where the bars of client operations stand: pure numbers.
+//! Computes the layout of the bars that show client operations.
 
 use crate::numbers::within;
 use netsplit_sim::{Micros, NodeId, NodeSet, Operation, Outcome, SharedVec, float_sort_key, sorted_indices};
 use netsplit_text::{t, tr, tr_as};
 
-/// Operations drawn at most: the newest.
+/// The maximum number of operations drawn. Older operations are omitted.
 pub const SHOWN_MAX: usize = 60;
-/// The usual width of a bar, px.
+/// The target width of a typical bar, in px.
 const BAR: f64 = 24.0;
-/// The height of a bar with what stands around it, px.
+/// The height of a row, including the space around its bar, in px.
 pub const ROW: f64 = 26.0;
-/// The height of a client's heading, px.
+/// The height of a client's heading, in px.
 pub const HEAD: f64 = 6.0;
 
 /// One operation's bar.
 #[derive(Clone, Debug, PartialEq)]
 pub struct OperationBar {
-    /// Its number.
+    /// The operation's index in the history.
     pub number: usize,
-    /// Left, top and width, px.
+    /// Left, top and width, in px.
     pub place: (f64, f64, f64),
-    /// Room to the right until the next bar, px.
+    /// The gap to the next bar in the same row, in px.
     pub room: f64,
 }
 
-/// All bars, and the clients' headings.
+/// The layout of all bars and client headings.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Chart {
-    /// The bars.
     pub bars: Vec<OperationBar>,
-    /// Each client and the top of its part, px.
+    /// Each client and the top of its section, in px.
     pub clients: Vec<(NodeId, f64)>,
-    /// Width and height, px.
+    /// Width and height, in px.
     pub size: (f64, f64),
-    /// The time at the left, µs, and px per µs.
+    /// The time at the left edge in µs, and the scale in px per µs.
     pub scale: (Micros, f64),
 }
 
-/// Lays out the newest operations until `now` in at least `width` px.
+/// Lays out the most recent operations up to `now`, in a chart at least `width` px wide.
 pub fn chart(history: &SharedVec<Operation>, now: Micros, width: f64) -> Chart {
     let first = history.len().saturating_sub(SHOWN_MAX);
     let shown: Vec<(usize, &Operation)> = (first..).zip(history.iter_from(first)).collect();
@@ -81,7 +80,7 @@ pub fn chart(history: &SharedVec<Operation>, now: Micros, width: f64) -> Chart {
     chart
 }
 
-/// Finds for each bar where the next one in its row begins.
+/// Computes each bar's gap to the next bar in its row.
 fn give_room(bars: &mut [OperationBar]) {
     for i in 0..bars.len() {
         let (left, top, width) = bars[i].place;
@@ -90,11 +89,11 @@ fn give_room(bars: &mut [OperationBar]) {
     }
 }
 
-/// Where an operation takes effect: its number, and x and y, px.
+/// The point at which an operation takes effect: the operation's index, and x and y in px.
 pub type Point = (usize, f64, f64);
 
-/// The points of each key in their order. `at` gives when an operation takes
-/// effect, µs.
+/// Returns the points of each key, sorted by time. `at` returns the time at which an operation takes effect,
+/// in µs.
 pub fn orders(
     chart: &Chart,
     history: &SharedVec<Operation>,
@@ -121,7 +120,7 @@ pub fn orders(
     keys.into_iter().map(|(_, points)| sorted(points)).collect()
 }
 
-/// What was asked: `write(x, 5)`.
+/// Formats an operation's request, such as `write(x, 5)`.
 pub fn call_text(operation: &Operation) -> String {
     match &operation.value {
         Some(value) => format!("{}({}, {value})", operation.f, operation.key),
@@ -129,12 +128,12 @@ pub fn call_text(operation: &Operation) -> String {
     }
 }
 
-/// The same without the value: `write(x)`.
+/// Formats an operation's request without its value, such as `write(x)`.
 pub fn short_call_text(operation: &Operation) -> String {
     format!("{}({})", operation.f, operation.key)
 }
 
-/// What was answered: `ok`, `→ 5`.
+/// Formats an operation's result, such as `ok` or `→ 5`.
 pub fn answer_text(operation: &Operation) -> String {
     match &operation.ended {
         None => t!("open").to_owned(),

@@ -1,4 +1,4 @@
-//! What clients have asked for, as bars over time, and whether one order explains all of it.
+//! Shows client operations as bars on a timeline, and whether a single order explains all their results.
 
 pub mod bars;
 pub mod verdict;

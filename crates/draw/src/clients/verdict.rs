@@ -1,4 +1,5 @@
-//! What the clients saw, judged: in words, and as points on the bars of their operations.
+//! Checks the clients' history for consistency, and presents the verdict as text and as points on the
+//! operations' bars.
 
 use super::bars::{answer_text, call_text};
 use netsplit_checkers::clients::{Verdict, judge_operations};
@@ -10,19 +11,19 @@ use netsplit_kit::model::Model;
 use netsplit_sim::{NodeId, Operation, PropertyStatus, SharedVec};
 use netsplit_text::{msg, t, tn};
 
-/// The most operations that are judged on the page: beyond this it would stall.
+/// The maximum number of operations checked in the browser. Checking more would freeze the page.
 pub const JUDGED_MAX: usize = 400;
-/// Configurations looked at before a search is given up.
+/// The number of configurations to explore before the search gives up.
 const LIMIT: u64 = 20_000;
 
-/// A history, judged.
+/// The result of checking a history.
 #[derive(Debug, PartialEq)]
 pub struct Judgement {
-    /// Whether it is linearizable, with points.
+    /// The linearizability verdict, with the linearization points.
     pub verdict: Verdict,
-    /// As the how-manyth of its key each operation takes effect, by number.
+    /// Each operation's 1-based position in the order for its key, indexed by operation number.
     pub places: Vec<Option<usize>>,
-    /// Weaker promises: name, what they say, how they stand, and why it cannot be told.
+    /// The weaker guarantees, each with its name, description, status and, if undecided, the reason.
     pub weaker: Vec<(&'static str, &'static str, PropertyStatus, Option<String>)>,
 }
 
@@ -31,7 +32,7 @@ const SEQUENTIAL: &str = msg!(
      order doesn't have to match real time."
 );
 
-/// Judges a history; none if it is longer than [`JUDGED_MAX`].
+/// Checks a history. Returns `None` if it is longer than [`JUDGED_MAX`].
 pub fn judgement(history: &SharedVec<Operation>, model: Model) -> Option<Judgement> {
     if history.len() > JUDGED_MAX {
         return None;
@@ -68,7 +69,7 @@ fn weaker(history: &History) -> Vec<(&'static str, &'static str, PropertyStatus,
     all
 }
 
-/// The verdict in a sentence; `name` gives a client's.
+/// Describes the verdict in a sentence. `name` returns a client's name.
 pub fn in_words(
     verdict: &Verdict,
     history: &SharedVec<Operation>,
@@ -98,7 +99,7 @@ pub fn in_words(
     }
 }
 
-/// A number that differs when what is known of the operations does.
+/// Returns a hash that changes whenever an operation starts or ends.
 pub fn fingerprint(history: &SharedVec<Operation>) -> u64 {
     history.iter().fold(history.len() as u64, |sum, operation| {
         let (begun, ended) = operation.events;
@@ -106,7 +107,7 @@ pub fn fingerprint(history: &SharedVec<Operation>) -> u64 {
     })
 }
 
-/// Which of its key's operations takes effect as the how-manyth, by number: in the order of the points.
+/// Returns each operation's 1-based position among the operations on the same key, ordered by `points`.
 fn places(history: &SharedVec<Operation>, points: &[Option<f64>]) -> Vec<Option<usize>> {
     let earlier = |number: usize, at: f64| {
         let key = history.get(number).map(|operation| &operation.key);

@@ -1,49 +1,49 @@
-//! Where the bars of a board stand: pure numbers.
+//! Computes the layout of the bars on a consistency board.
 
 use super::words::label;
 use netsplit_checkers::clients::effect_times;
 use netsplit_checkers::consistency_board::{Board, BoardOperation, Spot};
 use netsplit_sim::Micros;
 
-/// The height of a client's lane, px.
+/// The height of a client's lane, in px.
 pub const LANE: f64 = 52.0;
-/// The height of a bar, px.
+/// The height of a bar, in px.
 pub const BAR: f64 = 30.0;
-/// A letter's width in a bar, px.
+/// The width of a character in a bar's label, in px.
 const LETTER: f64 = 7.9;
-/// The least and the most that a tick takes, px.
+/// The minimum and maximum width of a tick, in px.
 const TICK: (f64, f64) = (9.0, 120.0);
-/// How wide a board becomes so that its labels fit, px.
+/// The maximum width to which a board grows to fit its labels, in px.
 const WIDTH_MAX: f64 = 2_400.0;
-/// So many ticks are there at least, and so many stay free behind the last bar.
+/// The minimum number of ticks, and the number left empty after the last bar.
 const TICKS: (u32, u32) = (16, 4);
-/// What stays free before the first tick, px.
+/// The margin before the first tick, in px.
 const EDGE: f64 = 12.0;
-/// How far from its end a bar can be taken by it, px.
+/// The width of the drag handle at each end of a bar, in px.
 const GRIP: f64 = 9.0;
 
-/// How a board is drawn.
+/// The scale and size of a board.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Chart {
-    /// A tick, px.
+    /// The width of a tick, in px.
     pub tick: f64,
-    /// Width and height, px.
+    /// Width and height, in px.
     pub size: (f64, f64),
 }
 
-/// What a press hits.
+/// The part of the board under the pointer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Hit {
-    /// A bar.
+    /// The body of a bar.
     Bar(usize),
-    /// The beginning of a bar, or its end.
+    /// The start (`false`) or end (`true`) of a bar.
     End(usize, bool),
-    /// A free place in a client's lane.
+    /// An empty spot in a client's lane.
     Lane(usize),
 }
 
 impl Chart {
-    /// Lays a board out in at least `width` px, so that every bar has room for its words.
+    /// Lays out a board at least `width` px wide, so that every bar has room for its label.
     pub fn of(board: &Board, width: f64) -> Self {
         let last = board.bars.iter().map(BoardOperation::end).max().unwrap_or(0);
         let ticks = f64::from((last + TICKS.1).max(TICKS.0));
@@ -58,12 +58,13 @@ impl Chart {
         Chart { tick, size: (width.max(EDGE + tick * ticks), LANE * board.clients.len() as f64) }
     }
 
-    /// How many letters fit a bar so wide, px.
+    /// Returns how many characters fit in a bar that is `width` px wide.
     pub fn room(width: f64) -> usize {
         ((width - 8.0) / LETTER).max(1.0) as usize
     }
 
-    /// Left, top and width of a bar, px. One that was never answered goes on until its client does something else.
+    /// Returns the left, top and width of a bar, in px. An operation that never got a reply extends to its
+    /// client's next operation.
     pub fn bar(&self, board: &Board, place: usize) -> (f64, f64, f64) {
         let bar = &board.bars[place];
         let top = LANE * bar.client as f64 + (LANE - BAR) / 2.0 + 4.0;
@@ -75,22 +76,22 @@ impl Chart {
         (left, top, bar.to.map_or_else(next, |to| self.x(f64::from(to))) - left - 2.0)
     }
 
-    /// Where a tick is, px.
+    /// Converts a tick to an x coordinate in px.
     pub fn x(&self, tick: f64) -> f64 {
         EDGE + tick * self.tick
     }
 
-    /// The tick at a place, px.
+    /// Converts an x coordinate in px to a tick.
     pub fn tick_at(&self, x: f64) -> f64 {
         ((x - EDGE) / self.tick).max(0.0)
     }
 
-    /// The lane at a height, px.
+    /// Returns the index of the lane at `y` px.
     pub fn lane_at(&self, board: &Board, y: f64) -> usize {
         ((y / LANE).max(0.0) as usize).min(board.clients.len().saturating_sub(1))
     }
 
-    /// What is at a place, px. `reach` is how much further than its bar an end can be taken.
+    /// Hit-tests a point given in px. `reach` is how far outside a bar its ends can still be grabbed.
     pub fn hit(&self, board: &Board, (x, y): (f64, f64), reach: f64) -> Hit {
         let inside = |place: &usize| {
             let (left, top, width) = self.bar(board, *place);
@@ -109,7 +110,8 @@ impl Chart {
     }
 }
 
-/// Where in the bars things take effect in an order, in ticks: within each bar if time counts, else in their middle.
+/// Returns the tick at which each entry of `order` takes effect. If `in_time` is set, the ticks follow the
+/// order and lie within their bars; otherwise each is its bar's midpoint.
 pub fn effects(board: &Board, order: &[Spot], in_time: bool) -> Vec<f64> {
     let bars = || order.iter().map(|spot| &board.bars[spot.bar]);
     if !in_time {

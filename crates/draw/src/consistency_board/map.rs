@@ -1,16 +1,17 @@
-//! The map of consistency models: where each stands.
+//! The layout of the map of consistency models.
 
 use netsplit_checkers::consistency_board::Consistency;
 use netsplit_checkers::sessions::Guarantee;
 
-/// Width and height of the map, px.
+/// The width and height of the map, in px.
 pub const SIZE: (f64, f64) = (360.0, 456.0);
-/// The height of a model's place, px.
+/// The height of a model's box, in px.
 pub const HEIGHT: f64 = 50.0;
-/// The middle of each row, px.
+/// The distance between the centres of adjacent rows, in px.
 const ROW: f64 = 78.0;
 
-/// The middle of a model's place, and its width, px: transactions at the left, single operations at the right, the stronger above.
+/// Returns the centre and width of a model's box, in px. Transactional models are on the left,
+/// single-operation models on the right, and stronger models higher up.
 pub fn place(model: Consistency) -> (f64, f64, f64) {
     let (x, row, width) = match model {
         Consistency::StrictSerializable => (180.0, 0, 160.0),
@@ -29,10 +30,10 @@ pub fn place(model: Consistency) -> (f64, f64, f64) {
     (x, HEIGHT / 2.0 + 8.0 + ROW * f64::from(row), width)
 }
 
-/// A letter's width, px.
+/// The width of a character, in px.
 const LETTER: f64 = 7.4;
 
-/// A name in lines that fit a place so wide, px.
+/// Wraps a name into lines that fit a box `width` px wide.
 pub fn lines(name: &str, width: f64) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
     for word in name.split(' ') {

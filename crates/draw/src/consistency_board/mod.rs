@@ -1,4 +1,4 @@
-//! The board ([`netsplit_checkers::consistency_board`]) as it is drawn and spoken of.
+//! Layout and wording for the consistency board ([`netsplit_checkers::consistency_board`]).
 
 pub mod chart;
 pub mod map;

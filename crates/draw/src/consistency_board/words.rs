@@ -1,4 +1,4 @@
-//! What is said of a board.
+//! Labels and explanations for the consistency board.
 
 use netsplit_checkers::consistency_board::{
     Board, Consistency, ForbiddenPart, OrderReason, Reason, Spot, Step, UnknownReason,
@@ -6,7 +6,7 @@ use netsplit_checkers::consistency_board::{
 use netsplit_sim::sorted_indices;
 use netsplit_text::{t, tr};
 
-/// A step in short: `x←1`, `x? 1`, or `x? –` if nothing was found.
+/// Formats a step compactly: `x←1`, `x? 1`, or `x? –` for a read that found no value.
 pub fn short(step: &Step) -> String {
     match step {
         Step::Write(key, value) => format!("{key}←{value}"),
@@ -14,12 +14,12 @@ pub fn short(step: &Step) -> String {
     }
 }
 
-/// Steps in short.
+/// Formats a list of steps as a bar's label.
 pub fn label(steps: &[Step]) -> String {
     steps.iter().map(short).collect::<Vec<_>>().join("  ")
 }
 
-/// What a bar does, for those who do not see it.
+/// Describes a bar for screen readers.
 pub fn spoken(board: &Board, place: usize) -> String {
     let bar = &board.bars[place];
     let step = |step: &Step| match step {
@@ -37,7 +37,8 @@ pub fn spoken(board: &Board, place: usize) -> String {
     )
 }
 
-/// The letters that the bars of a forbidden part go by, in the order of time: a bar and its letter each.
+/// Assigns letters to the bars of a forbidden part, in chronological order. Returns (bar index, letter)
+/// pairs.
 pub fn letters(board: &Board, part: &ForbiddenPart) -> Vec<(usize, String)> {
     let by_time = sorted_indices(part.bars.iter().map(|bar| board.bars[*bar].from.into()));
     let letter = |place: usize| match u8::try_from(place) {
@@ -47,12 +48,13 @@ pub fn letters(board: &Board, part: &ForbiddenPart) -> Vec<(usize, String)> {
     by_time.into_iter().enumerate().map(|(place, at)| (part.bars[at], letter(place))).collect()
 }
 
-/// What contradicts each other in a forbidden part, in sentences: the last one is what the others exclude.
+/// Explains the contradiction in a forbidden part, one sentence per reason. The last sentence states what the
+/// others rule out.
 pub fn sentences(board: &Board, part: &ForbiddenPart) -> Vec<String> {
     let letters = letters(board, part);
     let called = |spot: Spot| {
         let letter = letters.iter().find(|(bar, _)| *bar == spot.bar).map_or("", |(_, letter)| letter);
-        // Of a transaction a model may mean one thing.
+        // A reason can refer to a single step within a transaction.
         let whole = spot == Spot::BEGINNING || spot.step.is_none() || board.bars[spot.bar].steps.len() == 1;
         if whole { letter.to_owned() } else { format!("{letter} ({})", label(board.steps(spot))) }
     };
@@ -128,7 +130,7 @@ fn sentence(board: &Board, reason: &Reason, called: &dyn Fn(Spot) -> String, las
     }
 }
 
-/// A label, or as much of it as fits so many letters.
+/// Truncates a label to `letters` characters, ending it with an ellipsis if needed.
 pub fn cut(label: &str, letters: usize) -> String {
     if label.chars().count() <= letters {
         return label.to_owned();
@@ -136,7 +138,7 @@ pub fn cut(label: &str, letters: usize) -> String {
     label.chars().take(letters.saturating_sub(1)).chain(['…']).collect()
 }
 
-/// What the order that was found says.
+/// Returns the explanation shown when `model` allows the history.
 pub fn allowed(model: Consistency) -> &'static str {
     match model {
         Consistency::ReadCommitted | Consistency::Eventual => {
@@ -149,7 +151,7 @@ pub fn allowed(model: Consistency) -> &'static str {
     }
 }
 
-/// Why something cannot be told.
+/// Explains why a history can't be judged.
 pub fn doubt(doubt: UnknownReason) -> String {
     match doubt {
         UnknownReason::Company(guarantee) => t!(

@@ -1,4 +1,4 @@
-//! What stands behind and above the events: lanes with their roles, ticks, marks of faults.
+//! Draws the diagram's backdrop and overlays: role tints, axis ticks and fault marks.
 
 use super::lanes::{self, Mark, MarkSymbol, Stretch, Tint};
 use super::scale::{BOTTOM, CHUNK, Lanes, TOP, chunk_span, tick_label, tick_step};
@@ -15,13 +15,12 @@ use yew::prelude::*;
 pub struct Area {
     /// Pixels per µs.
     pub scale: f64,
-    /// The lanes.
     pub lanes: Rc<Lanes>,
-    /// The piece at whose left edge x is 0.
+    /// The first chunk. Its left edge is at x = 0.
     pub first: i64,
-    /// The last piece.
+    /// The last chunk.
     pub last: i64,
-    /// What the patterns' names begin with on this page.
+    /// The prefix of this diagram's SVG pattern ids.
     pub id: AttrValue,
 }
 
@@ -35,7 +34,7 @@ impl Area {
     }
 }
 
-/// The tints of the lanes, as far as the edge.
+/// Draws the lanes' tints up to `edge`.
 pub fn tints(player: &Player, edge: When, area: &Area) -> Html {
     let (from, until) = area.span();
     let stretches = lanes::stretches(player.trace(), edge, &area.lanes, from, until);
@@ -47,7 +46,7 @@ pub fn tints(player: &Player, edge: When, area: &Area) -> Html {
     html! { <>{ for stretches.iter().map(draw) }</> }
 }
 
-/// A tinted stretch of the lane at `y`, in the [`patterns`] whose names begin with `id`.
+/// Draws a tinted stretch of the lane at `y`, using the [`patterns`] whose ids start with `id`.
 pub fn tinted_stretch(tint: Tint, (left, right): (f64, f64), (y, height): (f64, f64), id: &str) -> Html {
     let (class, x, width) = (tint_class(tint), px(left), px(right - left));
     let edge = format!("M{x} {}h{width}", px(y));
@@ -78,7 +77,8 @@ fn tone_class(tone: Tone) -> &'static str {
     }
 }
 
-/// The patterns of the tints: each role has its own hatching, so that colour is never alone.
+/// Defines the fill patterns of the tints. Each role has its own hatching, so that colour is never the only
+/// cue.
 pub fn patterns(id: &str) -> Html {
     let hatchings = [
         ("lead", "M0 6L6 0"),
@@ -101,14 +101,14 @@ pub fn patterns(id: &str) -> Html {
     html! { <>{ for hatchings.into_iter().map(pattern) }</> }
 }
 
-/// The ticks of the time axis.
+/// Draws the ticks of the time axis.
 pub fn ticks(area: &Area) -> Html {
     let step = tick_step(area.scale);
     let (from, until) = area.span();
     some_ticks(area, from / step..=until / step)
 }
 
-/// The ticks of these numbers.
+/// Draws the ticks with the given indices.
 pub fn some_ticks(area: &Area, numbers: RangeInclusive<u64>) -> Html {
     let step = tick_step(area.scale);
     let bottom = area.lanes.height() - BOTTOM;
@@ -125,7 +125,8 @@ pub fn some_ticks(area: &Area, numbers: RangeInclusive<u64>) -> Html {
     html! { <>{ for ticks }</> }
 }
 
-/// The marks of faults, commands and settings, as far as the edge; in a lesson, whose reader did neither, those of faults.
+/// Draws the marks of faults, commands and setting changes up to `edge`. A lesson shows only faults, because
+/// the reader didn't issue the commands or change the settings.
 pub fn marks(player: &Player, edge: When, area: &Area) -> Html {
     let seen = |mark: &Mark| {
         !player.is_branch_read_only() || !matches!(mark.sign, MarkSymbol::Tick | MarkSymbol::Tell(_))
@@ -162,7 +163,7 @@ fn sign_class(sign: MarkSymbol) -> &'static str {
 }
 
 fn sign_path(mark: &Mark, x: f64, bottom: f64) -> String {
-    // A mark without words stands under those of others.
+    // An unlabelled mark starts lower, to stay clear of other marks' labels.
     let (top, foot) = if mark.shown { (TOP - 16.0, TOP - 4.0) } else { (TOP - 4.0, TOP) };
     let until = |y: f64| format!("M{} {}V{}", px(x), px(top), px(y));
     let at = |y: f64| format!("{}M{} {}", until(foot), px(x), px(y));
@@ -176,7 +177,7 @@ fn sign_path(mark: &Mark, x: f64, bottom: f64) -> String {
     }
 }
 
-/// The time shown: a line with a knob.
+/// Draws the playhead as a line with a knob.
 pub fn playhead(x: f64, lanes: &Lanes) -> Html {
     let height = lanes.height() - BOTTOM;
     html! {

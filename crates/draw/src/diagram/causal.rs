@@ -1,48 +1,48 @@
-//! What lights up: the causal past and future of a selected event, or the causes that *Why?* plays.
+//! Highlights the causal past and future of the selected event, or the causes that *Why?* replays.
 
 use netsplit_sim::{Causality, DeliveryStatus, EventRecord, LogicalClock, MessageRecord, SortedSet, Trace};
 use std::rc::Rc;
 
-/// What the diagram is asked to light up.
+/// The events that the diagram should highlight.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Focus {
-    /// Nothing: all is drawn alike.
+    /// No highlighting.
     All,
-    /// The past and the future of an event.
+    /// The causal past and future of an event.
     Event(u64),
-    /// These events.
+    /// An explicit set of events.
     These(Rc<SortedSet<u64>>),
 }
 
-/// How an event or message is lit.
+/// How an event or message is highlighted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Emphasis {
-    /// As ever.
+    /// Drawn normally.
     Plain,
-    /// It could have influenced the selected event, or is one of those asked for.
+    /// Could have influenced the selected event, or is in the explicitly highlighted set.
     Past,
     /// The selected event itself.
     Here,
-    /// The selected event could have influenced it.
+    /// Could have been influenced by the selected event.
     Future,
-    /// Neither.
+    /// Unrelated to the highlighted events.
     Dim,
 }
 
-/// Tells how each event is lit.
+/// Decides how each event is highlighted.
 pub enum Highlighter {
-    /// All alike.
+    /// Highlights nothing.
     Off,
-    /// By vector clocks: the selected event and its clock.
+    /// Compares vector clocks. Holds the selected event and its clock.
     Clocks(u64, LogicalClock),
-    /// By recorded causes: the selected event, its past and its future.
+    /// Follows recorded causes. Holds the selected event, its past and its future.
     Causes(u64, SortedSet<u64>, SortedSet<u64>),
-    /// The events asked for.
+    /// Highlights an explicit set of events.
     These(Rc<SortedSet<u64>>),
 }
 
 impl Highlighter {
-    /// For this focus; events after `until` need not be judged.
+    /// Creates a highlighter for `focus`. Events after `until` don't need to be classified.
     pub fn new(focus: &Focus, trace: &Trace, until: u64) -> Self {
         match focus {
             Focus::All => Highlighter::Off,
@@ -57,7 +57,7 @@ impl Highlighter {
         }
     }
 
-    /// How event `n` is lit.
+    /// Returns the emphasis of event `n`.
     pub fn event(&self, n: u64, event: &EventRecord) -> Emphasis {
         match self {
             Highlighter::Off => Emphasis::Plain,
@@ -75,7 +75,8 @@ impl Highlighter {
         }
     }
 
-    /// How a message is lit: like its two events, when both are lit for the same reason.
+    /// Returns the emphasis of a message. It is highlighted only if its send and receive events are both in
+    /// the causal past, or both in the causal future.
     pub fn message(&self, message: &MessageRecord, trace: &Trace) -> Emphasis {
         if matches!(self, Highlighter::Off) {
             return Emphasis::Plain;
@@ -90,7 +91,7 @@ impl Highlighter {
     }
 }
 
-/// The recorded causes of an event, and theirs.
+/// Returns the chain of recorded causes that led to event `n`.
 pub fn causes(trace: &Trace, n: u64) -> SortedSet<u64> {
     let chain = std::iter::successors(trace.event(n).and_then(|event| event.cause), |n| {
         trace.event(*n).and_then(|event| event.cause)
@@ -99,7 +100,7 @@ pub fn causes(trace: &Trace, n: u64) -> SortedSet<u64> {
     chain.into_iter().rev().collect()
 }
 
-/// The events up to `until` whose recorded causes lead back to event `n`.
+/// Returns the events up to `until` whose recorded causes lead back to event `n`.
 fn effects(trace: &Trace, n: u64, until: u64) -> SortedSet<u64> {
     let mut found = SortedSet::from_iter([n]);
     let later = trace.events.iter_from(n as usize).take(until.saturating_sub(n) as usize);

@@ -1,4 +1,4 @@
-//! The diagram for a figure: as the page draws it, up to the instant shown, without what hands can do there.
+//! Renders the diagram up to the instant shown as a static figure, without interactive controls.
 
 use super::backdrop::{self, Area, patterns};
 use super::causal::{Focus, Highlighter};
@@ -12,24 +12,25 @@ use netsplit_text::tn;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Where the playhead stands when no span is asked for, as a share of the width: what is to come is not drawn.
+/// The playhead's position as a fraction of the width, when no span is requested. Future events aren't drawn,
+/// so it is near the right edge.
 const PLAYHEAD: f64 = 0.94;
-/// Room at both ends of a span, px: labels stand there too.
+/// The margin at each end of a span, in px. It leaves room for labels.
 const MARGIN: f64 = 24.0;
-/// The least height of a lane, px.
+/// The minimum height of a lane, in px.
 const LANE: f64 = 26.0;
-/// Room above and below the lanes, px.
+/// The total margin above and below the lanes, in px.
 const FRAME: f64 = TOP + super::scale::BOTTOM;
 
-/// The height that suits so many lanes, px.
+/// Returns a suitable diagram height for `nodes` lanes, in px.
 pub fn height(nodes: usize) -> f64 {
     within(nodes as f64 * LANE + FRAME, 160.0, 360.0)
 }
 
-/// The story lines told at most in words.
+/// The maximum number of story lines in the text description.
 const TOLD_MAX: usize = 12;
 
-/// What is on the diagram, in words: how much of what happened, and the last that the story tells.
+/// Describes the diagram in text: its nodes, time and event count, followed by the latest story lines.
 pub fn about(player: &Player) -> String {
     let (when, trace) = (player.current_instant(), player.trace());
     let end = trace.story_index_after(when);
@@ -47,8 +48,8 @@ pub fn about(player: &Player) -> String {
     what + &told.collect::<String>()
 }
 
-/// The diagram, and the height that it takes: more than asked for where the lanes need more. The names of its patterns begin
-/// with `id`.
+/// Draws the diagram and returns it with its actual height, which exceeds `height` if the lanes need more
+/// room. Pattern ids start with `id`.
 pub fn drawing(
     player: &Player,
     (width, height): (f64, f64),
@@ -92,7 +93,7 @@ pub fn drawing(
     (drawing, total)
 }
 
-/// The part of the run that is drawn: the span asked for, else what leads up to the instant.
+/// Returns the window to draw: the requested span, or else the period leading up to the playhead.
 fn window(player: &Player, width: f64, span: Option<(Micros, Micros)>) -> Window {
     let Some((from, until)) = span else {
         let scale = first_scale(player.world().network_config());

@@ -1,10 +1,10 @@
-//! Finding events by text: a node's name, a message's label, a timer, a role.
+//! Searches events by node name, message label, timer or role.
 
 use crate::words::contains;
 use netsplit_sim::{EventKind, EventRecord, Trace};
 use netsplit_text::{t, tr};
 
-/// Whether an event has to do with `query`, which is in the words that the reader sees.
+/// Returns whether an event matches `query`, which is compared with the translated text that the reader sees.
 pub fn matches(trace: &Trace, event: &EventRecord, names: &[String], query: &str) -> bool {
     let name = |node: netsplit_sim::NodeId| names.get(node.index()).map_or("", String::as_str);
     if name(event.node).eq_ignore_ascii_case(query) || contains(event.glyph.role.text(), query) {
@@ -23,8 +23,8 @@ pub fn matches(trace: &Trace, event: &EventRecord, names: &[String], query: &str
     }
 }
 
-/// The next event after `from` (or the last before it) that has to do with `query`, up to event `edge`; when there
-/// is none, from the other end on.
+/// Finds the next event after `from` (or the previous one) that matches `query`. Searches up to event `edge`,
+/// and wraps around.
 pub fn next(
     trace: &Trace,
     names: &[String],

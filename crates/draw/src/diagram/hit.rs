@@ -1,22 +1,23 @@
-//! What the pointer means: the event or message nearest to it.
+//! Hit-testing: finds the event or message nearest to the pointer.
 
 use super::scale::{Lanes, Window};
 use super::scene::{events_between, message_endpoints};
 use netsplit_sim::{Trace, When};
 
-/// What was picked.
+/// The item under the pointer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Pick {
-    /// An event.
+    /// An event, by number.
     Event(u64),
     /// A message, by number.
     Message(u64),
 }
 
-/// Events looked at under the pointer at most; more cannot be told apart anyway.
+/// The maximum number of events to examine near the pointer. More would be indistinguishable anyway.
 const LOOK_MAX: u64 = 4_000;
 
-/// The event within `radius` px of (x, y), the nearest first; else the message whose line passes within half of it.
+/// Returns the nearest event within `radius` px of (x, y), or else the nearest message whose line passes
+/// within 60% of that radius.
 pub fn pick(
     trace: &Trace,
     edge: When,
@@ -78,7 +79,7 @@ fn message_near(
     best.1
 }
 
-/// The distance of a point from the line between two others.
+/// Returns the distance from `point` to the line segment between `from` and `to`.
 pub fn to_segment(point: (f64, f64), from: (f64, f64), to: (f64, f64)) -> f64 {
     let (dx, dy) = (to.0 - from.0, to.1 - from.1);
     let length = dx * dx + dy * dy;

@@ -1,5 +1,4 @@
-//! What stands behind events and messages: the roles of each lane over time, and the marks of what was done from
-//! outside.
+//! Computes the backdrop of the diagram: each lane's roles over time, and the marks of external inputs.
 
 use super::scale::Lanes;
 use netsplit_core::player::describe_input;
@@ -12,28 +11,25 @@ use netsplit_sim::{
 pub enum Tint {
     /// A plain line.
     Plain,
-    /// A role of this tone.
+    /// The tint of a role with this tone.
     Role(Tone),
-    /// Crashed.
     Crashed,
-    /// Paused.
     Paused,
 }
 
-/// A stretch of a lane.
+/// A time interval during which a lane has one tint.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Stretch {
-    /// From when, µs.
+    /// The start time, in µs.
     pub from: Micros,
-    /// Until when, µs.
+    /// The end time, in µs.
     pub until: Micros,
-    /// The lane's height.
+    /// The lane's y coordinate.
     pub y: f64,
-    /// How it is tinted.
     pub tint: Tint,
 }
 
-/// The tint of a node that looks like this.
+/// Returns the tint for a node with this glyph and health.
 pub fn tint(glyph: Glyph, health: Health) -> Tint {
     match (health, glyph.shape) {
         (Health::Crashed, _) => Tint::Crashed,
@@ -43,7 +39,7 @@ pub fn tint(glyph: Glyph, health: Health) -> Tint {
     }
 }
 
-/// How each shown lane looks just before the change at `start`, by node.
+/// Returns the tint of each visible lane just before appearance change `start`, indexed by node.
 fn looks_before(trace: &Trace, lanes: &Lanes, start: usize) -> Vec<Option<Tint>> {
     let mut looks: Vec<Option<Tint>> = Vec::new();
     let mut missing = 0;
@@ -64,7 +60,7 @@ fn looks_before(trace: &Trace, lanes: &Lanes, start: usize) -> Vec<Option<Tint>>
     looks
 }
 
-/// The tinted stretches of all lanes between two times; plain ones are left out.
+/// Returns the tinted stretches of all lanes between two times, omitting plain stretches.
 pub fn stretches(trace: &Trace, edge: When, lanes: &Lanes, from: Micros, until: Micros) -> Vec<Stretch> {
     let changes = &trace.appearances;
     let start = first_index_where(changes.len(), |i| changes.get(i).is_some_and(|change| change.at >= from));
@@ -91,44 +87,44 @@ pub fn stretches(trace: &Trace, edge: When, lanes: &Lanes, from: Micros, until: 
     out
 }
 
-/// What a mark looks like.
+/// The symbol of a mark. Symbols drawn on a lane hold the lane's y coordinate.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum MarkSymbol {
-    /// A dashed line through all lanes: the network splits.
+    /// A network partition, drawn as a dashed line across all lanes.
     Cut,
-    /// The same: the network heals.
+    /// A healed partition, drawn as a dashed line across all lanes.
     Heal,
-    /// A short tick at the top: a setting, a message that was interfered with.
+    /// A changed setting or a tampered message, drawn as a short tick at the top.
     Tick,
-    /// On a lane: crashed.
+    /// The node crashed.
     Crash(f64),
-    /// On a lane: restarted or resumed.
+    /// The node restarted or resumed.
     Rise(f64),
-    /// On a lane: paused.
+    /// The node was paused.
     Pause(f64),
-    /// On a lane: told what to do.
+    /// The node received a command, a clock skew or a Byzantine fault.
     Tell(f64),
 }
 
-/// Something done from outside.
+/// The mark of an external input, such as a fault or a command.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Mark {
-    /// When, µs.
+    /// The time of the input, in µs.
     pub at: Micros,
-    /// What it looks like.
     pub sign: MarkSymbol,
-    /// In words.
+    /// The mark's label.
     pub words: String,
-    /// Whether there is room for the words.
+    /// Whether there is room to show the label.
     pub shown: bool,
 }
 
-/// Marks drawn at most.
+/// The maximum number of marks drawn.
 const MARKS_MAX: usize = 150;
-/// About the width of a letter of a mark's words, px.
+/// The approximate width of a character in a mark's label, in px.
 const LETTER: f64 = 6.6;
 
-/// The marks between two times, in order, with words where they do not run into each other.
+/// Returns the marks between two times, in order. A label is shown only if it doesn't overlap the previous
+/// one.
 pub fn marks(
     trace: &Trace,
     edge: When,
@@ -156,7 +152,7 @@ pub fn marks(
     out
 }
 
-/// How an input is marked; none when it happened on a hidden lane.
+/// Returns the symbol for an input, or `None` if its lane is hidden.
 fn sign(input: &Input, lanes: &Lanes) -> Option<MarkSymbol> {
     Some(match input {
         Input::Cut { .. } => MarkSymbol::Cut,

@@ -1,7 +1,9 @@
-//! The space-time diagram: a lane per actor, time to the right, messages as diagonals, faults as marks.
+//! The space-time diagram: one lane per actor, with time running to the right, messages as diagonals and
+//! faults as marks.
 //!
-//! A frame only moves one group: what it holds is drawn in pieces ([`piece`]) that are drawn again when their numbers
-//! change. The numbers come from the trace alone ([`scene`], [`lanes`]), by binary search.
+//! Each frame only translates one SVG group. Its contents are drawn in chunks ([`piece`]), which are redrawn
+//! only when their geometry changes. The geometry is computed from the trace alone ([`scene`], [`lanes`]),
+//! using binary search.
 
 pub mod backdrop;
 pub mod causal;

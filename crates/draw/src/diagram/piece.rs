@@ -1,4 +1,4 @@
-//! A piece of the diagram as SVG.
+//! Renders one chunk of the diagram as SVG.
 
 use super::causal::Emphasis;
 use super::scale::{Lanes, Window};
@@ -10,7 +10,7 @@ use std::fmt::Write;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// A piece.
+/// Renders the messages, events and clocks of one chunk.
 pub fn chunk_view(scene: &Rc<Scene>) -> Html {
     let Scene { lines, crosses, dots, specks, columns, clocks } = &**scene;
     let lines = lines.iter().map(|(stroke, segments)| line(*stroke, segments));
@@ -45,12 +45,12 @@ fn line(stroke: Stroke, segments: &[Segment]) -> Html {
     html! { <path key={key} class={class} d={path} /> }
 }
 
-/// The clock at an event.
+/// Draws the clock label of an event.
 fn clock((i, (x, y, text)): (usize, &(f64, f64, String))) -> Html {
     html! { <text key={i} class="st-clock" x={px(*x)} y={px(*y)}>{ text }</text> }
 }
 
-/// A box behind each clock, so that no message line runs between its digits.
+/// Returns a path with a box behind each clock, so that no message line runs between its digits.
 fn backgrounds_path(clocks: &[(f64, f64, String)]) -> String {
     let mut path = String::with_capacity(clocks.len() * 32);
     for (x, y, text) in clocks {
@@ -60,7 +60,7 @@ fn backgrounds_path(clocks: &[(f64, f64, String)]) -> String {
     path
 }
 
-/// An event's circle.
+/// Draws an event as a circle.
 pub fn dot(dot: &Dot) -> Html {
     let (class, radius) = match dot.size {
         Size::Tiny => ("tiny", "1.9"),
@@ -73,7 +73,7 @@ pub fn dot(dot: &Dot) -> Html {
     html! { <circle key={n.clone()} class={class} data-event={n} cx={px(dot.x)} cy={px(dot.y)} r={radius} /> }
 }
 
-/// The class of a light.
+/// Returns the CSS class for an emphasis.
 pub fn light_class(light: Emphasis) -> Option<&'static str> {
     match light {
         Emphasis::Plain => None,
@@ -84,7 +84,7 @@ pub fn light_class(light: Emphasis) -> Option<&'static str> {
     }
 }
 
-/// Points as strokes without length, which round caps make into dots.
+/// Returns a path of zero-length strokes, which round line caps turn into dots.
 fn points_path(points: &[(f64, f64)]) -> String {
     let mut path = String::with_capacity(points.len() * 14);
     for (x, y) in points {
@@ -109,7 +109,7 @@ fn columns_path(columns: &[[f64; 3]]) -> String {
     path
 }
 
-/// The event that has just happened, drawn whole.
+/// Draws the most recent event again, so that the playhead doesn't clip its dot.
 pub fn newest(player: &Player, window: Window, lanes: &Lanes) -> Html {
     let n = player.current_instant().events;
     let Some(event) = player.trace().event(n) else { return Html::default() };

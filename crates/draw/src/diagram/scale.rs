@@ -1,59 +1,61 @@
-//! Where things stand in the space-time diagram: times to x, lanes to y, ticks, and which part is shown.
+//! The geometry of the space-time diagram: maps times to x and lanes to y, and computes the ticks and the
+//! viewport.
 
 use netsplit_sim::{NetworkConfig, NodeId, SortedSet};
 
-/// Width of the pieces in which the diagram is drawn, px.
+/// The width of the chunks in which the diagram is drawn, in px.
 pub const CHUNK: f64 = 400.0;
-/// Where the playhead stands while following, as a share of the width.
+/// The playhead's position while the view follows it, as a fraction of the width.
 pub const PLAYHEAD: f64 = 0.7;
-/// Room above the first lane, for the words of faults, px.
+/// The margin above the first lane, in px. It holds the labels of faults.
 pub const TOP: f64 = 20.0;
-/// Room below the last lane, for the ticks and the buttons, px.
+/// The margin below the last lane, in px. It holds the ticks and the buttons.
 pub const BOTTOM: f64 = 30.0;
-/// The least distance between lanes, px; where they are more, the diagram is higher than its place and scrolls.
+/// The minimum distance between lanes, in px. If the lanes don't fit, the diagram grows taller and scrolls.
 const GAP_MIN: f64 = 5.0;
-/// The least distance between the names of lanes, px: they are 12 px high.
+/// The minimum distance between lane names, in px. The names are 12 px high.
 const NAME: f64 = 14.0;
-/// Room left of the first event, px.
+/// The margin to the left of the first event, in px.
 const START: f64 = 12.0;
-/// How far the diagram zooms, px per µs: from 100,000 events on a screen to single µs.
+/// The zoom range, in px per µs: from 100,000 events per screen down to single microseconds.
 const ZOOM: (f64, f64) = (1e-7, 1.0);
 
-/// Which part of the run is shown.
+/// How the viewport moves relative to the playhead.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum View {
-    /// The playhead stays in its place and the run moves past.
+    /// The playhead stays in place while the run scrolls past.
     Follow,
-    /// Stays, with this time (µs) at the left, until the playhead has come to its place.
+    /// The left edge stays at this time (µs) until the playhead reaches the position where following begins.
     Rest(f64),
-    /// Stays, with this time (µs) at the left, until asked to follow.
+    /// The left edge stays at this time (µs) until the user chooses to follow again.
     Panned(f64),
 }
 
-/// The part that is shown, in numbers.
+/// The visible part of the diagram.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Window {
-    /// The time at the left edge, µs.
+    /// The time at the left edge, in µs.
     pub left: f64,
     /// Pixels per µs.
     pub scale: f64,
-    /// Width, px.
+    /// The width, in px.
     pub width: f64,
 }
 
-/// The scale at which a mean delay is 40 px wide, so that flights can be told apart; px per µs.
+/// Returns the initial scale, in px per µs. The mean network delay is 40 px wide, so that messages can be
+/// told apart.
 pub fn first_scale(network: &NetworkConfig) -> f64 {
     let mean = (network.delay_min + network.delay_max) as f64 / 2.0;
     clamp_scale(40.0 / mean.max(100.0))
 }
 
-/// The scale, kept within reason.
+/// Clamps a scale to the zoom range.
 pub fn clamp_scale(scale: f64) -> f64 {
     scale.clamp(ZOOM.0, ZOOM.1)
 }
 
 impl Window {
-    /// What a view shows while the playhead is at `time`.
+    /// Computes the window that `view` shows while the playhead is at `time`.
     pub fn new(view: View, time: f64, scale: f64, width: f64, running: bool) -> Self {
         let start = -START / scale;
         let follow = (time - PLAYHEAD * width / scale).max(start);
@@ -69,17 +71,18 @@ impl Window {
         Window { left, scale, width }
     }
 
-    /// Where a time stands, px from the left edge.
+    /// Converts a time to px from the left edge.
     pub fn x(&self, time: f64) -> f64 {
         (time - self.left) * self.scale
     }
 
-    /// The time at `x`.
+    /// Converts px from the left edge to a time.
     pub fn time(&self, x: f64) -> f64 {
         self.left + x / self.scale
     }
 
-    /// The first and the last piece to draw; one that begins left of the window holds messages that reach into it.
+    /// Returns the first and last chunk to draw. Chunks to the left of the window are included, because their
+    /// messages can reach into it.
     pub fn chunks(&self, flight_max: f64) -> (i64, i64) {
         let before = libm::ceil(flight_max * self.scale / CHUNK).clamp(1.0, 4.0) as i64;
         let first = libm::floor(self.left * self.scale / CHUNK) as i64;
@@ -87,7 +90,8 @@ impl Window {
         ((first - before).max(0), last.max(0))
     }
 
-    /// The numbers of the ticks whose labels can be shown whole. On the left, a label can reach under the lanes' names.
+    /// Returns the indices of the ticks whose labels fit entirely. On the left, a label can extend under the
+    /// lane names.
     pub fn ticks(&self) -> std::ops::RangeInclusive<u64> {
         let step = tick_step(self.scale);
         let last = (self.time(self.width) / step as f64) as u64;
@@ -95,39 +99,39 @@ impl Window {
         libm::ceil(self.left / step as f64) as u64..=(self.time(self.width - half_label) / step as f64) as u64
     }
 
-    /// How far the piece `chunk` stands from the left edge, px.
+    /// Returns the offset of `chunk` from the left edge, in px.
     pub fn offset(&self, chunk: i64) -> f64 {
         chunk as f64 * CHUNK - self.left * self.scale
     }
 
-    /// The left edge after zooming to `scale` with the time at `x` staying where it is.
+    /// Returns the time at the left edge after zooming to `scale`, keeping the time at `x` in place.
     pub fn zoomed(&self, scale: f64, x: f64) -> f64 {
         self.time(x) - x / scale
     }
 }
 
-/// The times of a piece, µs.
+/// Returns the start and end time of a chunk, in µs.
 pub fn chunk_span(chunk: i64, scale: f64) -> (u64, u64) {
     let edge = |chunk: i64| libm::ceil(chunk.max(0) as f64 * CHUNK / scale) as u64;
     (edge(chunk), edge(chunk + 1))
 }
 
-/// The heights of the lanes that are shown.
+/// The vertical layout of the visible lanes.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Lanes {
     rows: Vec<Option<u16>>,
     count: u16,
-    /// The distance between two lanes, px.
+    /// The distance between adjacent lanes, in px.
     pub gap: f64,
 }
 
 impl Lanes {
-    /// Lanes for so many nodes but the hidden ones, in a diagram of this height.
+    /// Lays out lanes for all nodes except those in `hidden`, in a diagram of the given height.
     pub fn new(nodes: usize, hidden: &SortedSet<u16>, height: f64) -> Self {
         Lanes::of(nodes, |node| !hidden.contains(&node), height)
     }
 
-    /// Lanes for these of so many nodes only.
+    /// Lays out lanes for only the nodes in `shown`.
     pub fn only(nodes: usize, shown: &SortedSet<u16>, height: f64) -> Self {
         Lanes::of(nodes, |node| shown.contains(&node), height)
     }
@@ -145,28 +149,29 @@ impl Lanes {
         Lanes { rows, count, gap }
     }
 
-    /// Where a node's lane is, unless it is hidden.
+    /// Returns the y coordinate of a node's lane, or `None` if the lane is hidden.
     pub fn y(&self, node: NodeId) -> Option<f64> {
         let row = (*self.rows.get(node.index())?)?;
         Some(TOP + (f64::from(row) + 0.5) * self.gap)
     }
 
-    /// The share of the nodes that is shown.
+    /// Returns the fraction of nodes that are visible.
     pub fn share(&self) -> f64 {
         f64::from(self.count) / self.rows.len().max(1) as f64
     }
 
-    /// The height of the whole.
+    /// Returns the total height of the diagram, in px.
     pub fn height(&self) -> f64 {
         TOP + f64::from(self.count) * self.gap + BOTTOM
     }
 
-    /// Where lanes are close, only every so-manieth has room for its name.
+    /// Returns n such that every nth lane has room for its name.
     pub fn named_every(&self) -> usize {
         libm::ceil(NAME / self.gap) as usize
     }
 
-    /// What stands at a lane: its node's name, and below it the plain one. Where lanes are close, the plain one alone.
+    /// Returns a lane's two lines of text: the node's name, and its plain-language name below. If the lanes
+    /// are close together, only the plain-language name is shown.
     pub fn words<'a>(&self, name: &'a str, plain: Option<&'a str>) -> (&'a str, Option<&'a str>) {
         match plain {
             Some(plain) if self.gap < NAME + LABEL => (plain, None),
@@ -174,23 +179,23 @@ impl Lanes {
         }
     }
 
-    /// The shown nodes with their heights.
+    /// Iterates over the visible nodes and their y coordinates.
     pub fn iter(&self) -> impl Iterator<Item = (NodeId, f64)> + '_ {
         (0..self.rows.len()).map(NodeId::from).filter_map(|node| Some((node, self.y(node)?)))
     }
 }
 
-/// How far under its lane a plain name stands, px.
+/// The offset of a plain-language name below its lane, in px.
 pub const LABEL: f64 = 20.0;
 
-/// Room for the longest name or plain name, px.
+/// Returns the width needed for the longest name or label, in px.
 pub fn gutter(names: &[String], labels: &[Option<String>]) -> f64 {
     let all = names.iter().chain(labels.iter().flatten());
     let letters = all.map(|name| name.chars().count()).max().unwrap_or(2);
     (letters as f64 * 7.5 + 24.0).clamp(40.0, 110.0)
 }
 
-/// The distance between ticks, µs: 1, 2 or 5 times a power of ten, at least 90 px.
+/// Returns the interval between ticks, in µs: 1, 2 or 5 times a power of ten, and at least 90 px wide.
 pub fn tick_step(scale: f64) -> u64 {
     let mut step = 1;
     loop {
@@ -203,7 +208,7 @@ pub fn tick_step(scale: f64) -> u64 {
     }
 }
 
-/// A tick's label: `4180 ms`.
+/// Formats a tick's label, such as `4180 ms`.
 pub fn tick_label(at: u64) -> String {
     netsplit_text::marked(format!("{} ms", netsplit_sim::format_decimal(at as i64, 3)))
 }

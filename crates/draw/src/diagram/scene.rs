@@ -1,5 +1,5 @@
-//! What one piece of the diagram holds, as numbers: events as dots, messages as lines; or, where there are too many
-//! to tell apart, how many there are.
+//! Computes the geometry of one chunk of the diagram: dots for events and lines for messages, or their
+//! density if there are too many to tell apart.
 
 use super::causal::{Emphasis, Highlighter};
 use super::find;
@@ -10,119 +10,113 @@ use netsplit_sim::{
     Trace, When, first_index_where,
 };
 
-/// Beyond so many events in the window the small ones are drawn together.
+/// With more events than this in the window, routine events are merged into one path.
 const FULL_MAX: u64 = 450;
-/// Beyond so many only their density is drawn.
+/// With more events than this in the window, only their density is drawn.
 const MERGED_MAX: u64 = 2_000;
-/// So few events are always drawn each for itself.
+/// Up to this many events are always drawn individually.
 const CROWD_MIN: u64 = 60;
-/// Beyond so many events per px the small ones are drawn together, or only their density.
+/// The densities, in events per px, above which routine events are merged and above which only density is
+/// drawn.
 const CROWDED: (f64, f64) = (0.6, 1.5);
-/// Dots in a piece that shows density.
+/// The maximum number of dots in a chunk that shows density.
 const DOTS_MAX: usize = 60;
-/// Width of a column of density, px.
+/// The width of a density column, in px.
 const COLUMN: f64 = 3.0;
-/// Width of a letter of a clock, and the least room between two, px.
+/// The width of a character in a clock label, and the minimum gap between two labels, in px.
 const LETTER: (f64, f64) = (6.7, 5.0);
-/// How far from its lane a clock stands, px: above it, or below where there is no room above.
+/// The vertical offsets of a clock label from its lane, in px: above the lane, or below it if there is no
+/// room above.
 const BESIDE: [f64; 2] = [-9.0, 18.0];
 
-/// How much is drawn of each event.
+/// The level of detail at which events are drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Detail {
-    /// A dot each.
+    /// One dot per event.
     Full,
-    /// A dot each for those that matter, one path for the rest.
+    /// One dot per significant event, and a single path for the rest.
     Merged,
-    /// How many there are in each column; dots only for what the story tells.
+    /// The number of events in each column, with dots only for milestones.
     Density,
 }
 
-/// How large an event is drawn.
+/// The size of an event's dot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Size {
-    /// Routine.
+    /// A routine event.
     Tiny,
-    /// It did something.
+    /// An event that isn't routine.
     Plain,
-    /// The story tells of it.
+    /// An event that the story mentions.
     Told,
     /// A milestone.
     Milestone,
 }
 
-/// An event.
+/// The dot that represents an event.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Dot {
-    /// Its number.
+    /// The event's number.
     pub n: u64,
-    /// From the piece's left edge, px.
+    /// The offset from the chunk's left edge, in px.
     pub x: f64,
-    /// Its lane.
+    /// The y coordinate of the event's lane.
     pub y: f64,
-    /// How large.
     pub size: Size,
-    /// How lit.
     pub light: Emphasis,
-    /// Whether it is what the reader looks for.
+    /// Whether the event matches the reader's search.
     pub found: bool,
 }
 
-/// How a message is drawn.
+/// The line style of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Stroke {
     /// Routine messages are faint.
     pub routine: bool,
     /// Lost messages are dashed.
     pub lost: bool,
-    /// How lit.
     pub light: Emphasis,
 }
 
-/// A line from one point to another: x, y, x, y.
+/// A line segment, as `[x0, y0, x1, y1]`.
 pub type Segment = [f64; 4];
 
-/// What a piece holds.
+/// The shapes in one chunk of the diagram.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Scene {
-    /// Messages, by how they are drawn.
+    /// Message lines, grouped by style.
     pub lines: SortedMap<Stroke, Vec<Segment>>,
-    /// Where messages are lost.
+    /// The points at which messages are lost.
     pub crosses: Vec<(f64, f64)>,
-    /// Events with a dot of their own.
+    /// The events that are drawn individually.
     pub dots: Vec<Dot>,
-    /// Small events drawn together, by how they are lit.
+    /// Merged routine events, grouped by emphasis.
     pub specks: SortedMap<Emphasis, Vec<(f64, f64)>>,
-    /// Columns of density: x, y of the middle, height.
+    /// Density columns, as x, centre y and height.
     pub columns: Vec<[f64; 3]>,
-    /// The clocks that stand at events: x of the middle, y, and what they show.
+    /// Clock labels, as centre x, y and text.
     pub clocks: Vec<(f64, f64, String)>,
 }
 
-/// What all pieces have in common.
+/// The drawing parameters shared by all chunks.
 pub struct ChunkContext<'a> {
-    /// The recording.
     pub trace: &'a Trace,
-    /// Where it ends for its readers.
+    /// The last instant to draw. The trace can extend further.
     pub edge: When,
     /// Pixels per µs.
     pub scale: f64,
-    /// The lanes.
     pub lanes: &'a Lanes,
-    /// What is lit.
     pub highlighter: &'a Highlighter,
-    /// What the reader looks for, if anything.
+    /// The reader's search text, or empty if there is none.
     pub query: &'a str,
-    /// The nodes' names.
     pub names: &'a [String],
-    /// How much is drawn.
     pub detail: Detail,
-    /// Which clock stands at every event, if one does.
+    /// The kind of logical clock to show beside each event, if any.
     pub face: Option<LogicalClockDisplay>,
 }
 
-/// The numbers of the events from `from` up to `until` (µs) that are not beyond the edge: first, and one past the
-/// last.
+/// Returns the half-open range of event numbers between the times `from` and `until` (µs), excluding events
+/// past `edge`.
 pub fn events_between(trace: &Trace, edge: When, from: Micros, until: Micros) -> (u64, u64) {
     let starting = |at: Micros| {
         let reached = |i: usize| trace.events.get(i).is_some_and(|event| event.at >= at);
@@ -132,13 +126,13 @@ pub fn events_between(trace: &Trace, edge: When, from: Micros, until: Micros) ->
     (starting(from).min(end), end)
 }
 
-/// How long the events from `first` to before `end` last, µs.
+/// Returns the time spanned by the events `first..end`, in µs.
 pub fn room(trace: &Trace, first: u64, end: u64) -> f64 {
     let at = |n: u64| trace.event(n).map_or(0, |event| event.at);
     at(end.saturating_sub(1)).saturating_sub(at(first)) as f64
 }
 
-/// How much to draw of so many events on so many px.
+/// Chooses the level of detail for `events` events spread over `room` px.
 pub fn detail(events: u64, room: f64) -> Detail {
     let crowd = events as f64 / room.max(1.0);
     match events {
@@ -149,7 +143,8 @@ pub fn detail(events: u64, room: f64) -> Detail {
     }
 }
 
-/// Where a message's line begins and ends: times and heights; a lost one ends short of the lane.
+/// Returns the time and y coordinate of each end of a message's line. A lost message stops short of the
+/// receiver's lane.
 pub fn message_endpoints(trace: &Trace, lanes: &Lanes, message: &MessageRecord) -> Option<[f64; 4]> {
     let (from, to) = (lanes.y(message.name.from)?, lanes.y(message.name.to)?);
     let start = message.sent as f64;
@@ -165,13 +160,13 @@ pub fn message_endpoints(trace: &Trace, lanes: &Lanes, message: &MessageRecord) 
     Some([start, from, start + (end - start) * share, from + (to - from) * share])
 }
 
-/// How wide a clock's label is, px.
+/// Returns the width of a clock label, in px.
 pub fn clock_width(text: &str) -> f64 {
     text.chars().count() as f64 * LETTER.0
 }
 
 impl ChunkContext<'_> {
-    /// What the piece `chunk` holds.
+    /// Computes the shapes in `chunk`.
     pub fn scene(&self, chunk: i64) -> Scene {
         let (from, until) = chunk_span(chunk, self.scale);
         let (first, end) = events_between(self.trace, self.edge, from, until);
@@ -192,7 +187,7 @@ impl ChunkContext<'_> {
         time * self.scale - chunk as f64 * CHUNK
     }
 
-    /// The events of which the story tells, and whether each is a milestone.
+    /// Returns the events that the story mentions, and whether each is a milestone.
     fn told(&self, first: u64, end: u64) -> SortedMap<u64, bool> {
         let start = first_index_where(self.trace.story.len(), |i| {
             self.trace.story.get(i).is_some_and(|line| line.when.events >= first)
@@ -222,9 +217,9 @@ impl ChunkContext<'_> {
         }
     }
 
-    /// The clocks of events, where there is room for them, and left of the edge, where the picture ends. Where there is
-    /// room depends on those of the piece before. A clock belongs to the piece in which it ends, so that the lines of
-    /// the next piece aren't drawn over it.
+    /// Adds the clock labels that fit, keeping them to the left of the edge. Whether a label fits depends on
+    /// the labels in the previous chunk. A label belongs to the chunk in which it ends, so that the next
+    /// chunk's lines aren't drawn over it.
     fn add_clocks(&self, scene: &mut Scene, chunk: i64, from: Micros, end: u64) {
         if self.detail != Detail::Full || self.face.is_none() {
             return;
@@ -232,7 +227,7 @@ impl ChunkContext<'_> {
         let before = from.saturating_sub((CHUNK / self.scale) as Micros);
         let (first, _) = events_between(self.trace, self.edge, before, from);
         let edge = self.x(chunk, self.edge.at as f64);
-        // Where the newest clocks of each lane end, above it and below.
+        // The right ends of the latest labels above and below each lane.
         let mut ends = vec![[f64::NEG_INFINITY; 2]; self.names.len()];
         let events = self.trace.events.iter_from(first as usize - 1).take((end - first) as usize);
         for event in events {
@@ -254,7 +249,7 @@ impl ChunkContext<'_> {
         Dot { n, x: self.x(chunk, event.at as f64), y, size, light: self.highlighter.event(n, event), found }
     }
 
-    /// The events that sent something which is not routine.
+    /// Returns the events that sent a non-routine message.
     fn active(&self, first: u64, end: u64) -> SortedSet<u64> {
         let start = first_index_where(self.trace.messages.len(), |i| {
             self.trace.messages.get(i).is_some_and(|message| message.sent_by >= first)

@@ -1,4 +1,4 @@
-//! The diagram's numbers on a real run, whatever the first lab is.
+//! Tests the diagram's geometry on a real run of the first lab.
 
 use super::causal::{Emphasis, Focus, Highlighter};
 use super::hit::{Pick, pick};
@@ -12,7 +12,7 @@ use std::rc::Rc;
 
 const SCALE: f64 = 40.0 / 15_000.0;
 
-/// A run of two seconds in which the first node is killed after one.
+/// Returns a two-second run in which the first node is killed after one second.
 fn run() -> Player {
     let setup = Setup::new(labs::all()[0], Vec::new(), 42);
     let mut player = Player::new(setup).expect("a lab's own settings can be");

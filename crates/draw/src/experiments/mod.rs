@@ -1,4 +1,4 @@
-//! What an experiment has measured, in numbers and as a picture.
+//! Presents an experiment's results as a table and as charts.
 
 pub mod numbers;
 pub mod picture;

@@ -1,48 +1,48 @@
-//! What an experiment has measured so far, in numbers and words: the table and its copy.
+//! Formats an experiment's results so far as a table and as CSV.
 
 use crate::chart::Point;
 use crate::numbers::{fixed, number, shown, thousands};
 use netsplit_kit::experiment::{Kind, Measure, Plan, Possibility, PublishedFigure, Tally, wilson};
 use netsplit_text::{fill, marked, msg, t, tr};
 
-/// Steps with which a distribution is drawn, at most.
+/// The maximum number of steps used to draw a distribution.
 const STEPS: usize = 160;
-/// Two-sided 95 % of a normal distribution, in standard errors.
+/// The z-score of a two-sided 95% confidence interval.
 const Z95: f64 = 1.96;
 
-/// One point, in numbers.
+/// The results at one point of an experiment.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
-    /// What it is called.
+    /// The point's label.
     pub label: String,
-    /// How often it was tried.
+    /// The number of trials run at this point.
     pub trials: u64,
-    /// The cells of the table behind the label.
+    /// The table cells that follow the label.
     pub cells: Vec<String>,
-    /// The fields of its copy, in full.
+    /// The row's CSV fields, at full precision.
     fields: Vec<String>,
-    /// Where it stands on the axis, in the axis's unit.
+    /// The point's position on the axis, in the axis's unit.
     pub x: f64,
-    /// What is drawn of each measure.
+    /// The chart data for each measure.
     pub drawn: Vec<Drawn>,
 }
 
-/// What is drawn of a measure at a point.
+/// The chart data for one measure at one point.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Drawn {
-    /// What was published about it.
+    /// The published result, if there is one.
     pub published: Option<PublishedFigure>,
-    /// Of times: the distribution in per cent.
+    /// For times, the cumulative distribution in per cent.
     pub steps: Vec<(f64, f64)>,
-    /// Of shares (in per cent) and numbers: the value and its interval.
+    /// For shares (in per cent) and numbers, the value and its confidence interval.
     pub point: Option<Point>,
-    /// Of ways: whether it can happen, as far as that is known.
+    /// For `Kind::Ways`, whether the outcome is possible, as far as the trials show.
     pub found: Option<Possibility>,
-    /// Its value in words.
+    /// The value, formatted for display.
     pub said: String,
 }
 
-/// The heads of the table behind the point's.
+/// Returns the table's column headings, except for the label column.
 pub fn head(plan: &Plan) -> Vec<String> {
     let own = |words: &[&str]| words.iter().map(|word| (*word).to_owned()).collect();
     match plan.measures() {
@@ -70,7 +70,7 @@ pub fn head(plan: &Plan) -> Vec<String> {
     }
 }
 
-/// What was measured at each point; the tallies are in order.
+/// Builds one row per point. `tallies` must be sorted.
 pub fn rows(plan: &Plan, tallies: &[Vec<Tally>]) -> Vec<Row> {
     plan.points().iter().zip(tallies).map(|(point, tallies)| row(plan, *point, tallies)).collect()
 }
@@ -125,7 +125,7 @@ fn drawn(kind: Kind, tally: &Tally, x: f64, published: Option<PublishedFigure>) 
 /// A number and its unit.
 type Quantity = (String, &'static str);
 
-/// A value in its measure's unit.
+/// Formats a value in its measure's unit.
 fn quantity(kind: Kind, value: f64) -> Quantity {
     match kind {
         Kind::Times => (fixed(value, 1), "ms"),
@@ -134,18 +134,18 @@ fn quantity(kind: Kind, value: f64) -> Quantity {
     }
 }
 
-/// A quantity for people: `12.3 ms`, `5.14%`.
+/// Formats a quantity for display, such as `12.3 ms` or `5.14%`.
 fn spoken((number, unit): Quantity) -> String {
     let space = if matches!(unit, "" | "%") { "" } else { " " };
     format!("{}{space}{}", marked(number), tr(unit))
 }
 
-/// A value in its measure's unit, for people.
+/// Formats a value with its unit for display, or returns a dash if there is no value.
 fn said(kind: Kind, value: Option<f64>) -> String {
     value.map_or_else(|| "–".to_owned(), |value| spoken(quantity(kind, value)))
 }
 
-/// The cells of an experiment's only measure.
+/// Returns the table cells for an experiment that has only one measure.
 fn details(measure: &Measure, tally: &Tally, drawn: &Drawn) -> Vec<String> {
     let kind = measure.kind;
     let published = drawn.published.map_or_else(|| "–".to_owned(), |figure| words(figure, kind));
@@ -154,14 +154,14 @@ fn details(measure: &Measure, tally: &Tally, drawn: &Drawn) -> Vec<String> {
         let ends = ends.map(|ci| format!("{}–{}%", shown(100.0 * ci.low, 2), shown(100.0 * ci.high, 2)));
         return vec![drawn.said.clone(), ends.unwrap_or_else(|| "–".to_owned()), published];
     }
-    // Those that took longer than the trial's patience are not in it.
+    // Trials that timed out aren't included in the mean, so it is only a lower bound.
     let over = tally.never() > 0 && tally.happened > 0;
     let mean = if over { t!("above {value}", value = drawn.said) } else { drawn.said.clone() };
     let [median, most] = [50, 95].map(|at| said(kind, tally.quantile(at)));
     vec![mean, median, most, thousands(tally.never()), published]
 }
 
-/// The cells of one of several measures; what was published is in brackets.
+/// Returns the table cells for one of several measures, with the published result in brackets.
 fn summary(measure: &Measure, tally: &Tally, drawn: &Drawn) -> Vec<String> {
     let published = drawn.published.map(|figure| format!(" ({})", words(figure, measure.kind)));
     let first = format!("{}{}", drawn.said, published.unwrap_or_default());
@@ -171,7 +171,7 @@ fn summary(measure: &Measure, tally: &Tally, drawn: &Drawn) -> Vec<String> {
     }
 }
 
-/// A measure's fields in the copy, in the order of its [`columns`].
+/// Returns a measure's CSV fields, in the order of its [`columns`].
 fn in_full(kind: Kind, tally: &Tally) -> Vec<String> {
     let full = |value: Option<f64>, places| fixed(value.unwrap_or(f64::NAN), places);
     match kind {
@@ -194,7 +194,7 @@ fn in_full(kind: Kind, tally: &Tally) -> Vec<String> {
     }
 }
 
-/// The heads of a measure's fields.
+/// Returns the CSV column names for a measure.
 fn columns(kind: Kind) -> &'static [&'static str] {
     match kind {
         Kind::Shares => &["happened", "share", "ci_low", "ci_high", "published"],
@@ -204,13 +204,13 @@ fn columns(kind: Kind) -> &'static [&'static str] {
     }
 }
 
-/// A point's place on the axis, in the axis's unit.
+/// Returns a point's position on the axis, in the axis's unit.
 pub fn value(plan: &Plan, point: i64) -> f64 {
     let places = plan.axis().unit.decimal_places();
     point as f64 / 10_u64.pow(places) as f64
 }
 
-/// A published figure: what it is, with a hole for its value, and the value.
+/// Returns a published figure as a template with a `{value}` placeholder, and the value to fill in.
 fn published(figure: PublishedFigure, kind: Kind) -> (&'static str, Quantity) {
     let ms = |time: f64| (number(time, 1), "ms");
     match figure {
@@ -223,19 +223,19 @@ fn published(figure: PublishedFigure, kind: Kind) -> (&'static str, Quantity) {
     }
 }
 
-/// A published figure for people: `median 287 ms`.
+/// Formats a published figure for display, such as `median 287 ms`.
 pub fn words(figure: PublishedFigure, kind: Kind) -> String {
     let (text, value) = published(figure, kind);
     fill(tr(text), &[("value", &spoken(value))])
 }
 
-/// The same for the copy, which is one in every language.
+/// Formats a published figure for CSV, which is never translated.
 fn plain(figure: PublishedFigure, kind: Kind) -> String {
     let (text, (number, unit)) = published(figure, kind);
     fill(text, &[("value", &format!("{number} {unit}").trim_end())])
 }
 
-/// The table for a spreadsheet: commas between fields, times in ms, shares from 0 to 1.
+/// Formats the table as CSV, with times in ms and shares from 0 to 1.
 pub fn csv(plan: &Plan, rows: &[Row]) -> String {
     let mut out = format!("{},trials", plan.axis().key);
     let alone = plan.measures().len() == 1;

@@ -1,14 +1,15 @@
-//! The chart of what an experiment has measured, beside what was published.
+//! Charts an experiment's measurements alongside the published results.
 
 use super::numbers::{Row, value, words};
 use crate::chart::{Axis, Chart, Item, Shape};
 use netsplit_kit::experiment::{Kind, Plan, PublishedFigure};
 use netsplit_text::{t, tn, tr};
 
-/// Places at which a published line is computed.
+/// The number of intervals at which a published curve is sampled.
 const LINE: i64 = 80;
 
-/// The chart of the measure at this place. A table of what can happen has none.
+/// Builds the chart of the measure at index `place`. Experiments that only tabulate possible outcomes have no
+/// chart.
 pub fn picture(plan: &Plan, rows: &[Row], place: usize) -> Chart {
     match plan.measures()[place].kind {
         Kind::Times => distributions(plan, rows, place),
@@ -21,7 +22,7 @@ fn title(name: &str, unit: &str) -> String {
     if unit.is_empty() { name.to_owned() } else { format!("{name}, {unit}") }
 }
 
-/// Shares and means over the axis.
+/// Plots shares or means against the experiment's axis.
 fn points(plan: &Plan, rows: &[Row], place: usize, kind: Kind) -> Chart {
     let (about, axis) = (plan.experiment.about, plan.axis());
     let unit = if kind == Kind::Shares { "%" } else { kind.unit() };
@@ -54,7 +55,7 @@ fn points(plan: &Plan, rows: &[Row], place: usize, kind: Kind) -> Chart {
     }
 }
 
-/// Distributions of times, one a point.
+/// Plots one distribution of times for each point.
 fn distributions(plan: &Plan, rows: &[Row], place: usize) -> Chart {
     let label = plan.measures()[place].label;
     let items: Vec<Item> = rows.iter().enumerate().flat_map(|(look, row)| times(look, row, place)).collect();
@@ -72,7 +73,7 @@ fn distributions(plan: &Plan, rows: &[Row], place: usize) -> Chart {
     }
 }
 
-/// Where a published time stands, ms.
+/// Returns the time in a published figure, in ms, if it has one.
 fn time(figure: PublishedFigure) -> Option<f64> {
     match figure {
         PublishedFigure::Mean(ms) | PublishedFigure::Median(ms) | PublishedFigure::MedianOver(ms) => Some(ms),
@@ -80,7 +81,7 @@ fn time(figure: PublishedFigure) -> Option<f64> {
     }
 }
 
-/// The distribution of a point, behind what was published about it.
+/// Returns the chart items for one point: its measured distribution, with the published figure drawn on top.
 fn times(look: usize, row: &Row, place: usize) -> impl Iterator<Item = Item> {
     let drawn = &row.drawn[place];
     let published = drawn.published.and_then(|figure| {
@@ -101,11 +102,12 @@ fn times(look: usize, row: &Row, place: usize) -> impl Iterator<Item = Item> {
     [ours, published].into_iter().flatten()
 }
 
-/// What was published from the beginning of the axis to the last point, and the highest of it; shares in per cent.
+/// Samples the published curve from the start of the axis to the last point, and returns it with its maximum.
+/// Shares are in per cent.
 fn published_line(plan: &Plan, place: usize) -> (Vec<(f64, f64)>, f64) {
     let (least, last) = (plan.axis().min, plan.points().last().copied().unwrap_or(0));
     let mut line: Vec<(f64, f64)> = Vec::new();
-    // Nothing was published of what cannot be, such as no nodes at all.
+    // Skip impossible values, such as zero nodes, which have no published result.
     for point in (0..=LINE).map(|i| last * i / LINE).filter(|point| *point >= least) {
         let y = match plan.published(point, place) {
             Some(PublishedFigure::Share(share)) => 100.0 * share,
@@ -113,7 +115,7 @@ fn published_line(plan: &Plan, place: usize) -> (Vec<(f64, f64)>, f64) {
             _ => continue,
         };
         let x = value(plan, point);
-        // An axis of few whole numbers has the same point many times.
+        // On an axis with few integer values, several samples round to the same point.
         if line.last().is_none_or(|(before, _)| *before < x) {
             line.push((x, y));
         }
@@ -130,8 +132,8 @@ mod tests {
     use netsplit_core::labs;
     use netsplit_kit::experiment::Tally;
 
-    /// Every experiment before its first trial, and the first of each shape after two trials at each point. Running all of them
-    /// would take a minute, because unit tests aren't optimised.
+    /// Returns every experiment before its first trial, and the first experiment of each shape after two
+    /// trials per point. Running all of them would take a minute, because unit tests aren't optimised.
     fn measured() -> impl Iterator<Item = (Plan, Vec<Row>)> {
         let mut shapes = Vec::new();
         let plans = labs::all().into_iter().flat_map(|lab| lab.about.experiments).map(Plan::new);
@@ -150,7 +152,7 @@ mod tests {
         })
     }
 
-    /// In one test, because measuring takes longest.
+    /// Tables and charts share one test, because running the trials is the slow part.
     #[test]
     fn tables_and_charts_show_everything_that_was_measured() {
         for (plan, rows) in measured() {

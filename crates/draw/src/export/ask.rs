@@ -1,42 +1,42 @@
-//! A figure as a form asks for it, in text.
+//! Parses the export form's text fields into figure options.
 
 use super::{FigureContent, FigureOptions, SCALE};
 use netsplit_sim::{Micros, parse_fixed_point};
 use netsplit_text::{marked, t, unmarked};
 
-/// The stage of a figure, px: `netsplit render` draws the same by default.
+/// The size of a figure's stage, in px. This is also the default of `netsplit render`.
 pub const SIZE: (f64, f64) = (960.0, 640.0);
-/// The height of a diagram that stands alone, px.
+/// The height of a diagram exported without the stage, in px.
 const DIAGRAM: f64 = 320.0;
 
-/// What a form holds.
+/// The raw values of the export form.
 #[derive(Clone, Debug, PartialEq)]
 pub struct FigureForm {
-    /// What to draw.
     pub what: FigureContent,
-    /// As PNG; else as SVG.
+    /// Whether to export PNG rather than SVG.
     pub png: bool,
-    /// How large.
+    /// The scale factor, as typed.
     pub scale: String,
-    /// Light on dark.
+    /// Whether to use the dark theme.
     pub dark: bool,
-    /// When the diagram begins, ms; nothing for what leads up to the instant.
+    /// The diagram's start time in ms. If both times are empty, the diagram shows the period leading up to
+    /// the playhead.
     pub from: String,
-    /// When it ends, ms.
+    /// The diagram's end time in ms.
     pub until: String,
 }
 
 impl FigureForm {
-    /// What is asked for at first.
+    /// Creates a form with the default values.
     pub fn new(dark: bool) -> Self {
         let (from, until) = (String::new(), String::new());
         FigureForm { what: FigureContent::Stage, png: true, scale: "2".to_owned(), dark, from, until }
     }
 
-    /// The figure that is asked for.
+    /// Parses the form into figure options.
     ///
     /// # Errors
-    /// A field that cannot be read, and what should stand there.
+    /// Returns a message that names the invalid field and explains what to enter.
     pub fn how(&self) -> Result<FigureOptions, String> {
         let scale: Option<f64> = unmarked(self.scale.trim()).parse().ok();
         let scale = scale.filter(|scale| (SCALE.0..=SCALE.1).contains(scale)).ok_or_else(|| {
@@ -51,7 +51,7 @@ impl FigureForm {
         Ok(FigureOptions { what: self.what, size, scale, dark: self.dark, big: false, span: self.span()? })
     }
 
-    /// The part of the run that the diagram shows, µs.
+    /// Parses the time span that the diagram shows, in µs.
     fn span(&self) -> Result<Option<(Micros, Micros)>, String> {
         let (from, until) = (self.from.trim(), self.until.trim());
         if self.what == FigureContent::Stage || (from.is_empty() && until.is_empty()) {
@@ -61,10 +61,10 @@ impl FigureForm {
     }
 }
 
-/// A time of simulated milliseconds.
+/// Parses a simulated time given in milliseconds.
 ///
 /// # Errors
-/// When it cannot be read, with what should stand there.
+/// Returns a message that explains what to enter if `text` isn't a valid time.
 pub fn time(label: &str, text: &str) -> Result<Micros, String> {
     let micros = parse_fixed_point(&unmarked(text), 3).and_then(|micros| Micros::try_from(micros).ok());
     micros.ok_or_else(|| {
@@ -95,7 +95,7 @@ mod tests {
         assert_eq!(span("0", "1500.5"), Ok(Some((0, 1_500_500))));
         assert!(span("0", "").unwrap_err().starts_with("Until: ``"));
         assert!(span("-1", "5").unwrap_err().starts_with("From: `-1`"));
-        // Without a diagram, what stands there does not matter.
+        // Without a diagram, the time fields are ignored.
         let stage = FigureForm { what: FigureContent::Stage, from: "?".to_owned(), ..ask.clone() };
         assert_eq!(stage.how().unwrap().span, None);
     }

@@ -1,8 +1,8 @@
-//! A figure for a book or a slide: the stage or the space-time diagram of an instant, or both, as SVG 1.1 that needs
-//! nothing else to look right.
+//! Exports the stage, the space-time diagram or both as a self-contained SVG 1.1 figure, for books and
+//! slides.
 //!
-//! It is drawn by the very functions that draw the page; `style` puts the looks of the page's style sheets into
-//! attributes, so that programs without style sheets show it as the page does.
+//! Figures are drawn by the same functions as the page. `style` then inlines the page's CSS as attributes, so
+//! that programs without style sheet support render them the same way.
 
 mod ask;
 mod own_run;
@@ -32,38 +32,38 @@ use yew::Html;
 /// What a figure shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FigureContent {
-    /// The stage.
+    /// Only the stage.
     Stage,
-    /// The space-time diagram.
+    /// Only the space-time diagram.
     Diagram,
     /// The stage, and the diagram below it.
     Both,
 }
 
-/// How small and how large figures are drawn.
+/// The minimum and maximum scale of a figure.
 pub const SCALE: (f64, f64) = (0.5, 8.0);
 
-/// What a figure is to be like.
+/// Options for rendering a figure.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct FigureOptions {
-    /// What it shows.
     pub what: FigureContent,
-    /// The stage's width and height, pixels; the diagram is as wide.
+    /// The stage's width and height, in px. The diagram has the same width.
     pub size: (f64, f64),
-    /// How large a pixel of these is drawn.
+    /// The factor by which `size` is scaled in the output.
     pub scale: f64,
-    /// Light on dark.
+    /// Whether to use the dark theme.
     pub dark: bool,
-    /// Larger letters and strokes on the stage, for a slide.
+    /// Whether to use larger text and strokes on the stage, for slides.
     pub big: bool,
-    /// The part of the run that the diagram shows, µs; else what leads up to the instant.
+    /// The time span that the diagram shows, in µs. With `None`, it shows the period leading up to the
+    /// playhead.
     pub span: Option<(Micros, Micros)>,
 }
 
-/// Why there is no figure.
+/// An error from rendering a figure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum FigureError {
-    /// A lane for each node of a swarm has no room.
+    /// The run has too many nodes to give each one a lane.
     #[error(
         "{}",
         tn!(
@@ -77,10 +77,10 @@ pub enum FigureError {
         )
     )]
     Lanes(usize),
-    /// There is nothing between the ends of the span.
+    /// The requested time span is empty.
     #[error("{}", t!("the diagram must end after it starts. Enter a later end"))]
     Span,
-    /// A run from a file has bars, or too many nodes.
+    /// A run loaded from a file has no stage, because it has spans or too many nodes.
     #[error("{}", t!("this run can't be shown on a stage. Draw its diagram instead"))]
     NoStage,
 }
@@ -88,13 +88,13 @@ pub enum FigureError {
 /// A finished figure.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Figure {
-    /// The picture.
+    /// The SVG source.
     pub svg: String,
-    /// Its width and height, pixels, scaled.
+    /// The width and height after scaling, in px.
     pub size: (f64, f64),
 }
 
-/// A part of a figure: what it is drawn as, with which sheets, on what ground, and how high it is.
+/// One section of a figure, with its CSS class, style sheets, background colour and height.
 struct Part {
     class: &'static str,
     sheets: &'static [&'static str],
@@ -103,15 +103,15 @@ struct Part {
     height: f64,
 }
 
-/// The figure of a player, at the instant it shows.
+/// Renders a figure of the instant that the player shows.
 ///
 /// # Errors
-/// When it cannot be drawn like that.
+/// Fails if the diagram's span is empty or the run has too many nodes for a diagram.
 pub fn svg(player: &Player, how: &FigureOptions) -> Result<Figure, FigureError> {
     Ok(assembled(&parts(player, how)?, how, &title(player), about(player, how).trim()))
 }
 
-/// The parts one below the other, as a picture with a title and a description.
+/// Stacks the parts vertically into one SVG with a title and a description.
 fn assembled(parts: &[Part], how: &FigureOptions, title: &str, about: &str) -> Figure {
     let (width, height) = (how.size.0, parts.iter().map(|part| part.height).sum());
     let size = |length: f64| fixed(length * how.scale, if how.scale == 1.0 { 0 } else { 2 });
@@ -155,7 +155,7 @@ fn parts(player: &Player, how: &FigureOptions) -> Result<Vec<Part>, FigureError>
     Ok(parts)
 }
 
-/// What the picture shows, in words.
+/// Returns the figure's text description.
 fn about(player: &Player, how: &FigureOptions) -> String {
     let mut about = String::new();
     if how.what != FigureContent::Diagram {
@@ -172,7 +172,8 @@ fn title(player: &Player) -> String {
     t!("{lab}: {branch}, at {time}", lab, branch, time = FormattedMs(player.current_instant().at))
 }
 
-/// A drawing as a light picture of its own. `sheets` style it as an element of this `class`; `about` says what it shows.
+/// Renders a drawing as a standalone SVG in the light theme. `sheets` style it as an element of `class`, and
+/// `about` is its description.
 pub(super) fn picture(
     drawing: Html,
     (width, height): (f64, f64),
@@ -187,7 +188,7 @@ pub(super) fn picture(
     )
 }
 
-/// A part as it stands in the file, on its ground.
+/// Serialises a part as an SVG group, including its background.
 fn written(part: &Part, dark: bool, (width, top): (f64, f64)) -> String {
     let text = style::text(part.sheets);
     let sheet = Sheet::read(&text, dark);

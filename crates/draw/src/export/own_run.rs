@@ -1,4 +1,4 @@
-//! A figure of a run that was read from a file.
+//! Renders a figure of a run loaded from a file.
 
 use super::{Figure, FigureContent, FigureError, FigureOptions, Part, assembled, style};
 use crate::own_runs::diagram::{Diagram, Geometry, Stretch, Visibility};
@@ -6,11 +6,11 @@ use crate::own_runs::stage;
 use netsplit_own_runs::Run;
 use netsplit_text::tn;
 
-/// The figure of `run`, called `title`. The stage shows it just after `event`; the diagram shows the whole run unless a span is
-/// asked for, with its findings marked.
+/// Renders a figure of `run` with the given `title`. The stage shows the moment just after `event`. The
+/// diagram shows the whole run unless a span is requested, and marks the findings.
 ///
 /// # Errors
-/// When the span is empty, or a stage is asked for and the run has none.
+/// Fails if the span is empty, or if a stage is requested and the run has none.
 pub fn own_run_svg(run: &Run, title: &str, event: u32, how: &FigureOptions) -> Result<Figure, FigureError> {
     let (mut parts, mut about) = (Vec::new(), Vec::new());
     if how.what != FigureContent::Diagram {

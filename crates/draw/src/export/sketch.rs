@@ -1,4 +1,4 @@
-//! The stage as a few dots and lines: for a card as wide as a thumb.
+//! A thumbnail of the stage for cards, reduced to a few dots and lines.
 
 use crate::numbers::px;
 use crate::stage::links::{LinkLook, links};
@@ -6,15 +6,16 @@ use crate::stage::look::{Words, plan, tone_class};
 use crate::stage::{geometry, in_flight};
 use netsplit_core::player::Player;
 
-/// What stays free along the edges, besides what every stage leaves.
+/// Extra margins, on top of those that every stage has.
 const INSETS: (f64, f64) = (0.0, 0.0);
-/// The radius of a dot; of one among many.
+/// The radius of a node's dot. `SMALL` is used when there are many nodes.
 const DOT: f64 = 7.0;
 const SMALL: f64 = 2.6;
-/// So many are many.
+/// The number of nodes at which the dots become small.
 const MANY: usize = 20;
 
-/// The links as a path, and each node as its place, radius and tone, apart by `|`.
+/// Encodes the thumbnail as fields separated by `|`: a path for the links, then each node's position, radius
+/// and tone.
 pub fn sketch(player: &Player, size: (f64, f64)) -> String {
     let frame = player.frame();
     let layout = plan(&frame, size, false, INSETS, Words::None).arrange();

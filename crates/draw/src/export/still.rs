@@ -1,4 +1,5 @@
-//! The stage as the page's style sheet dresses it: what `static/boot.js` shows until the live one is there.
+//! A static SVG of the stage, styled by the page's CSS. `static/boot.js` shows it until the live stage has
+//! loaded.
 
 use super::write::escaped;
 use crate::numbers::px;
@@ -8,7 +9,7 @@ use netsplit_core::player::Player;
 use std::fmt::Write;
 use yew::virtual_dom::VNode;
 
-/// The stage at the instant shown, of so many pixels, of which `insets` stay free at the top and at the bottom.
+/// Renders the stage at the instant shown, at `size` px. `insets` are the top and bottom margins.
 pub fn still(player: &Player, size: (f64, f64), insets: (f64, f64)) -> String {
     let (width, height) = (px(size.0), px(size.1));
     let mut out = format!(

@@ -1,21 +1,21 @@
-//! What the page's style sheets make of an element, for a picture that is read without them.
+//! Computes an element's style from the page's style sheets, so that it can be inlined in a standalone SVG.
 //!
-//! Selectors are matched by `simplecss`; the cascade of custom properties, `var()` and the products in `calc()`, which
-//! is all that `static/stage.css` needs for its drawings, are here.
+//! `simplecss` matches the selectors. This module implements inherited custom properties, `var()` and
+//! multiplication in `calc()`, which is all that the drawings in `static/stage.css` need.
 
 use crate::numbers::number;
 use simplecss::{AttributeOperator, PseudoClass, Selector};
 
 /// The colours and fonts that all other sheets use.
 pub const TOKENS: &str = include_str!("../../../../static/style.css");
-/// The sheets that the stage is drawn with, in their order.
+/// The stage's style sheets, in cascade order.
 pub const STAGE: [&str; 2] = [TOKENS, include_str!("../../../../static/stage.css")];
-/// Those that the diagram is drawn with.
+/// The diagram's style sheets.
 pub const DIAGRAM: [&str; 2] = [TOKENS, include_str!("../../../../static/panels.css")];
-/// Those that the diagram of a run from a file is drawn with.
+/// The style sheets for the diagram of a run loaded from a file.
 pub const OWN_DIAGRAM: [&str; 3] = [TOKENS, DIAGRAM[1], include_str!("../../../../static/own_runs.css")];
 
-/// The properties that SVG 1.1 has as attributes, as far as the sheets use them; and the one that `write` replaces.
+/// The SVG 1.1 presentation attributes that the sheets use, plus `paint-order`, which `write` emulates.
 const PRESENTATION: [&str; 14] = [
     "fill",
     "fill-opacity",
@@ -33,17 +33,17 @@ const PRESENTATION: [&str; 14] = [
     PAINT_ORDER,
 ];
 
-/// Not in SVG 1.1.
+/// A property that SVG 1.1 doesn't support.
 pub const PAINT_ORDER: &str = "paint-order";
 
-/// Letters of a figure: what a book or slide is likely to have.
+/// The font stacks for figures, with fallbacks that a book or slide deck is likely to have.
 const FONTS: [(&str, &str); 2] =
     [("--sans", "Inter, system-ui, sans-serif"), ("--mono", "JetBrains Mono, ui-monospace, monospace")];
 
-/// Names and values, each name once.
+/// Name-value pairs with unique names.
 pub type Pairs = Vec<(String, String)>;
 
-/// Sets a value, replacing what it was.
+/// Sets the value of `name`, replacing any previous value.
 pub fn set(pairs: &mut Pairs, name: &str, value: String) {
     match pairs.iter_mut().find(|(known, _)| known == name) {
         Some((_, old)) => *old = value,
@@ -51,19 +51,17 @@ pub fn set(pairs: &mut Pairs, name: &str, value: String) {
     }
 }
 
-/// The value of a name.
+/// Returns the value of `name`, if it is set.
 pub fn get<'p>(pairs: &'p Pairs, name: &str) -> Option<&'p str> {
     pairs.iter().find(|(known, _)| known == name).map(|(_, value)| value.as_str())
 }
 
-/// An element with what it stands in.
+/// An element and its ancestors, for matching selectors.
 #[derive(Clone, Copy)]
 pub struct Element<'e> {
-    /// Its name.
     pub tag: &'e str,
-    /// Its classes, with spaces between.
+    /// The element's classes, separated by spaces.
     pub class: &'e str,
-    /// What it stands in.
     pub parent: Option<&'e Element<'e>>,
 }
 
@@ -89,7 +87,7 @@ impl simplecss::Element for Element<'_> {
     }
 }
 
-/// The text of the sheets without comments.
+/// Concatenates the sheets and strips their comments.
 pub fn text(sheets: &[&str]) -> String {
     let mut out = String::new();
     for mut rest in sheets.iter().copied() {
@@ -107,7 +105,7 @@ struct Rule<'t> {
     declarations: Vec<(&'t str, &'t str)>,
 }
 
-/// The rules for drawings, and the tokens of a theme.
+/// Parsed style rules, and the design tokens of one theme.
 pub struct Sheet<'t> {
     rules: Vec<Rule<'t>>,
     /// The custom properties of the root.
@@ -115,7 +113,7 @@ pub struct Sheet<'t> {
 }
 
 impl<'t> Sheet<'t> {
-    /// Reads the sheets.
+    /// Parses CSS text for the light or dark theme.
     pub fn read(text: &'t str, dark: bool) -> Self {
         let mut sheet = Sheet { rules: Vec::new(), tokens: Pairs::new() };
         for (selectors, body) in blocks(text) {
@@ -123,7 +121,7 @@ impl<'t> Sheet<'t> {
                 match selector {
                     ":root" => sheet.set_tokens(body),
                     "[data-theme=\"dark\"]" if dark => sheet.set_tokens(body),
-                    // Hovering, focus and the like: nothing of that is in a figure.
+                    // Pseudo-classes such as hover and focus never apply in a static figure.
                     _ if selector.contains([':', '*']) => {}
                     _ => sheet.rules.extend(
                         Selector::parse(selector)
@@ -132,7 +130,7 @@ impl<'t> Sheet<'t> {
                 }
             }
         }
-        // Steady: of equal ones the later wins.
+        // The sort is stable, so the later of two equally specific rules wins.
         sheet.rules.sort_by_key(|rule| rule.selector.specificity());
         for (name, fonts) in FONTS {
             set(&mut sheet.tokens, name, fonts.to_owned());
@@ -147,8 +145,8 @@ impl<'t> Sheet<'t> {
         }
     }
 
-    /// What an element looks like, and what its children inherit; `inherited` are the custom properties that it
-    /// inherits itself.
+    /// Returns an element's presentation attributes and the custom properties that its children inherit.
+    /// `inherited` holds its parent's custom properties.
     pub fn style(&self, element: &Element<'_>, inherited: &Pairs) -> (Pairs, Pairs) {
         let matching = || self.rules.iter().filter(|rule| rule.selector.matches(element));
         let mut custom = inherited.clone();
@@ -172,7 +170,8 @@ impl<'t> Sheet<'t> {
     }
 }
 
-/// Each rule's selectors and declarations; what stands in `@media` is for screens.
+/// Splits CSS into each rule's selectors and declarations. Skips at-rules such as `@media`, which only apply
+/// on screen.
 fn blocks(mut text: &str) -> Vec<(&str, &str)> {
     let mut blocks = Vec::new();
     while let Some((head, rest)) = text.split_once('{') {
@@ -185,7 +184,7 @@ fn blocks(mut text: &str) -> Vec<(&str, &str)> {
     blocks
 }
 
-/// Where the block ends whose opening brace was just passed.
+/// Returns the index of the brace that closes the current block. `text` starts just after the opening brace.
 fn closing(text: &str) -> usize {
     let mut depth = 0;
     let end = text.bytes().position(|byte| {
@@ -200,13 +199,13 @@ fn declarations(body: &str) -> Vec<(&str, &str)> {
     pairs.map(|(name, value)| (name.trim(), value.trim())).collect()
 }
 
-/// What `font: 500 12px sans-serif` stands for.
+/// Expands the `font` shorthand, such as `500 12px sans-serif`, into separate properties.
 fn font(value: &str) -> Vec<(&'static str, String)> {
     let mut words = value.splitn(3, ' ').map(plain);
     ["font-weight", "font-size", "font-family"].into_iter().zip(words.by_ref()).collect()
 }
 
-/// A value with the custom properties put in.
+/// Replaces each `var()` in a value with the custom property that it names.
 pub fn expand(value: &str, custom: &Pairs) -> String {
     let Some((before, rest)) = value.split_once("var(") else { return value.to_owned() };
     let (inside, after) = rest.split_once(')').unwrap_or((rest, ""));
@@ -215,7 +214,7 @@ pub fn expand(value: &str, custom: &Pairs) -> String {
     format!("{before}{found}{}", expand(after, custom))
 }
 
-/// A value as an SVG attribute has it: lengths without unit, products worked out.
+/// Converts a CSS value to an SVG attribute value, dropping `px` units and evaluating products.
 fn plain(value: &str) -> String {
     let product = value.strip_prefix("calc(").and_then(|rest| rest.strip_suffix(')'));
     let factors = product.unwrap_or(value).split('*').map(|factor| length(factor.trim()));

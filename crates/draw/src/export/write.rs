@@ -1,10 +1,11 @@
-//! Writes drawings as plain SVG 1.1: every look as an attribute, nothing for hands or screen readers.
+//! Serialises drawings as plain SVG 1.1, with styles inlined as attributes and without interactive or
+//! accessibility markup.
 
 use super::style::{Element, PAINT_ORDER, Pairs, Sheet, expand, get, set};
 use std::fmt::Write;
 use yew::virtual_dom::{VNode, VTag};
 
-/// The attributes that say where things are and, where no sheet says otherwise, what they look like.
+/// The attributes to keep: geometry, and presentation attributes that apply unless a sheet overrides them.
 const KEPT: [&str; 26] = [
     "id",
     "x",
@@ -34,16 +35,15 @@ const KEPT: [&str; 26] = [
     "clip-path",
 ];
 
-/// Writes drawings with the looks that a sheet gives them.
+/// Serialises drawings with the styles from a sheet inlined.
 pub struct Writer<'s> {
-    /// Where the looks come from.
     pub sheet: &'s Sheet<'s>,
-    /// What is written so far.
+    /// The SVG written so far.
     pub out: String,
 }
 
 impl Writer<'_> {
-    /// Writes a drawing that stands in `parent`, which hands down `custom` properties.
+    /// Writes a child of `parent`, from which it inherits the `custom` properties.
     pub fn node(&mut self, node: &VNode, parent: &Element<'_>, custom: &Pairs) {
         match node {
             VNode::VTag(tag) => self.tag(tag, parent, custom),
@@ -74,7 +74,7 @@ impl Writer<'_> {
         let outlined = get(&own, PAINT_ORDER).or(get(&attributes, PAINT_ORDER)).is_some();
         attributes.retain(|(name, _)| name != PAINT_ORDER);
         if outlined {
-            // SVG 1.1 paints the outline over the letters: here it stands below them, as an element of its own.
+            // SVG 1.1 paints a text's stroke over its fill, so draw the outline first as a separate element.
             let mut halo = attributes.clone();
             set(&mut halo, "fill", "none".to_owned());
             self.element(tag, &element, &custom, &halo);
@@ -107,13 +107,13 @@ impl Writer<'_> {
     }
 }
 
-/// Whether nothing of an element is to be seen: what is only there to be pressed or focused.
+/// Returns whether an element is invisible, like those that exist only to receive clicks or focus.
 fn is_unseen(attributes: &Pairs) -> bool {
     let none = |name| get(attributes, name).map(|value| value == "none");
     none("fill") == Some(true) && none("stroke") != Some(false)
 }
 
-/// Text as XML has it; what XML cannot have is replaced.
+/// Escapes text for XML. Control characters and other invalid characters become U+FFFD.
 pub fn escaped(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for letter in text.chars() {

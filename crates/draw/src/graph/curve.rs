@@ -1,23 +1,24 @@
-//! Arrows: quadratic curves from the edge of one thing to that of another, bent so that there and back lie apart.
+//! Draws arrows as quadratic curves between the edges of two nodes, bent so that opposite arrows don't
+//! overlap.
 
 use super::ring::{HEIGHT, RingNode};
 use crate::numbers::px;
 use crate::stage::geometry::Point;
 
-/// Room between a thing and an arrow, px.
+/// The gap between a node and an arrow, in px.
 const GAP: f64 = 5.0;
-/// Steps in which a curve is looked at.
+/// The number of steps in which a curve is sampled.
 pub const STEPS: usize = 48;
 
-/// A quadratic curve by its three points.
+/// A quadratic Bézier curve, given by its three control points.
 pub struct Curve([Point; 3]);
 
 impl Curve {
-    /// The way from one thing to another, without what lies under them.
+    /// Creates the curve from one node to another, trimmed to exclude the parts under the nodes.
     pub fn between(from: &RingNode, to: &RingNode) -> Self {
         let (start, end) = (Point::new(from.x, from.y), Point::new(to.x, to.y));
         let way = end - start;
-        // To the left of who goes there: clockwise around the ring that is outwards.
+        // Bend to the left of the direction of travel, which is outwards for a clockwise arrow.
         let bend = way.unit().turned() * (14.0 + way.length() * 0.08);
         let whole = Curve([start, start.towards(end, 0.5) - bend, end]);
         let free = |step: &usize| {
@@ -29,12 +30,12 @@ impl Curve {
         whole.part(first / STEPS as f64, last / STEPS as f64)
     }
 
-    /// The place at a share of the way.
+    /// Returns the point at parameter `share`, from 0 to 1.
     pub fn at(&self, share: f64) -> Point {
         self.blossom(share, share)
     }
 
-    /// The direction at a share of the way, 1 px long.
+    /// Returns the unit tangent at parameter `share`.
     pub fn towards(&self, share: f64) -> Point {
         let [start, middle, end] = self.0;
         (middle.towards(end, share) - start.towards(middle, share)).unit()
@@ -49,13 +50,13 @@ impl Curve {
         Curve([self.at(from), self.blossom(from, to), self.at(to)])
     }
 
-    /// For a `d` attribute.
+    /// Formats the curve for an SVG `d` attribute.
     pub fn path(&self) -> String {
         let [start, middle, end] = self.0.map(pair);
         format!("M{start}Q{middle} {end}")
     }
 
-    /// The head at its end, so long.
+    /// Returns the path of an arrowhead at the end of the curve, `long` px in length.
     pub fn head(&self, long: f64) -> String {
         let (end, ahead) = (self.at(1.0), self.towards(1.0));
         let side = |wide: f64| pair(end - ahead * long + ahead.turned() * (wide * long));
@@ -67,7 +68,7 @@ fn pair(point: Point) -> String {
     format!("{} {}", px(point.x), px(point.y))
 }
 
-/// Whether a place lies on a thing, or too near to it.
+/// Returns whether a point lies on a node or too close to it.
 fn covers(seat: &RingNode, at: Point) -> bool {
     (at.x - seat.x).abs() < seat.width / 2.0 + GAP && (at.y - seat.y).abs() < HEIGHT / 2.0 + GAP
 }

@@ -1,42 +1,42 @@
-//! What arrows say, beside them, where it covers nothing. What finds no room is left out, but for what is wrong: that may
-//! stand on a line. Beside what is wrong among many, nothing else says anything.
+//! Places each arrow's label where it covers nothing. A label that doesn't fit is dropped, unless its arrow
+//! is highlighted, in which case it can overlap a line. In a large graph with highlighted arrows, only those
+//! arrows are labelled.
 
 use super::Arrow;
 use super::curve::STEPS;
 use super::ring::{HEIGHT, Ring};
 
-/// The width of a letter, px; of a bold one.
+/// The width of a regular and of a bold character, in px.
 const LETTER: (f64, f64) = (6.3, 7.0);
-/// Things among which everything may say what it is.
+/// In a graph with at most this many nodes, every arrow can have a label.
 const FEW: usize = 6;
-/// Half the height of a line, px.
+/// Half the height of a line of text, in px.
 const HALF: f64 = 7.5;
-/// Where along an arrow a label may stand, the best first.
+/// Candidate positions for a label along its arrow, in order of preference.
 const PLACES: [f64; 9] = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82];
 
-/// How far from it, px; the sign says on which side.
+/// Candidate distances between a label and its arrow, in px. Each is tried on both sides.
 const ROOM: [f64; 2] = [4.0, 14.0];
 
-/// A label that has its place.
+/// A positioned label.
 pub struct Label {
-    /// What it says.
     pub text: String,
-    /// Its middle, px.
+    /// The x coordinate of the centre, in px.
     pub x: f64,
-    /// Its middle, px.
+    /// The y coordinate of the centre, in px.
     pub y: f64,
-    /// Whether it is part of what is wrong.
+    /// Whether the label belongs to a highlighted arrow.
     pub lit: bool,
 }
 
-/// A box by its middle and half its size.
+/// A box, given by its centre and half its width and height.
 type Area = (f64, f64, f64, f64);
 
 fn meet(a: Area, b: Area) -> bool {
     (a.0 - b.0).abs() < a.2 + b.2 && (a.1 - b.1).abs() < a.3 + b.3
 }
 
-/// Finds a place for each, first for what is wrong.
+/// Positions the arrows' labels, starting with the highlighted arrows.
 pub fn place(ring: &Ring, arrows: &[Arrow<'_>], width: f64) -> Vec<Label> {
     let things = ring.seats.iter().map(|seat| (seat.x, seat.y, seat.width / 2.0 + 4.0, HEIGHT / 2.0 + 4.0));
     let mut taken: Vec<Area> = things.collect();
@@ -60,7 +60,8 @@ pub fn place(ring: &Ring, arrows: &[Arrow<'_>], width: f64) -> Vec<Label> {
             let places = places.filter(|(x, y, ..)| {
                 (half..=width - half).contains(x) && (HALF..=ring.height - HALF).contains(y)
             });
-            // Names and other labels must not be covered at all; a line can be read on.
+            // Covering a name or another label is never acceptable, but a line is still readable under a
+            // label.
             let cost = |area: &Area| {
                 let count = |taken: &[Area]| taken.iter().filter(|other| meet(*area, **other)).count();
                 100 * count(&taken) + count(&lines)
@@ -76,7 +77,7 @@ pub fn place(ring: &Ring, arrows: &[Arrow<'_>], width: f64) -> Vec<Label> {
     labels
 }
 
-/// The area of a label so far from an arrow, to its left or to its right.
+/// Returns the box of a label that is `room` px from an arrow. The sign of `room` selects the side.
 fn beside(arrow: &Arrow<'_>, t: f64, room: f64, half: f64) -> Area {
     let aside = arrow.curve.towards(t).turned() * -room.signum();
     let at = arrow.curve.at(t) + aside * (aside.x.abs() * half + aside.y.abs() * HALF + room.abs());

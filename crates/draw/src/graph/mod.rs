@@ -1,5 +1,6 @@
-//! A graph as SVG: things on a ring, arrows between them, and what is wrong among them lit by colour and by shape (thick
-//! lines, full heads, a second outline). Colours are classes, so that both themes have their own.
+//! Renders a dependency graph as SVG, with nodes on a ring and arrows between them. Anomalies are highlighted
+//! by both colour and shape (thick lines, solid arrowheads, a second outline). Colours are set by CSS
+//! classes, so that each theme can define its own.
 
 mod curve;
 mod labels;
@@ -17,26 +18,26 @@ use netsplit_text::{t, tn, tr};
 use ring::{Ring, RingNode};
 use yew::prelude::*;
 
-/// The width that it is drawn for, px; it is scaled to its place.
+/// The graph's nominal width, in px. The SVG is scaled to fit its container.
 const WIDTH: f64 = 380.0;
 
-/// An arrow that is drawn: all that leads from one thing to another.
+/// An arrow that represents all edges from one node to another.
 struct Arrow<'a> {
-    /// What says most: of several, one that is part of what is wrong.
+    /// The edge that determines the arrow's look. A highlighted edge is preferred.
     edge: &'a GraphEdge,
-    /// What all of them say.
+    /// The labels of all the merged edges.
     labels: Vec<&'a str>,
     curve: Curve,
 }
 
-/// The graph, with what is to be said of it; all its arrows stand in a list for those who do not see them.
+/// Renders the graph with its caption, and lists all its edges for screen readers.
 pub fn graph(graph: &DependencyGraph) -> Html {
     let ring = Ring::of(graph, WIDTH);
     let arrows = arrows(graph, &ring);
     let labels = labels::place(&ring, &arrows, WIDTH);
     let hidden = (graph.nodes.len() - ring.seats.len()) as u64;
     let size = (px(WIDTH), px(ring.height));
-    // What is lit lies on top.
+    // Highlighted arrows are drawn on top.
     let by = |lit: bool| arrows.iter().filter(move |arrow| arrow.edge.lit == lit).map(line);
     html! {
         <>
@@ -54,7 +55,7 @@ pub fn graph(graph: &DependencyGraph) -> Html {
     }
 }
 
-/// What is drawn, in a sentence.
+/// Summarises the graph in a sentence, for screen readers.
 fn spoken(graph: &DependencyGraph) -> String {
     let (things, arrows) = (graph.nodes.len(), graph.edges.len());
     t!(
@@ -65,13 +66,13 @@ fn spoken(graph: &DependencyGraph) -> String {
     )
 }
 
-/// An arrow in words: `T1 missed x from T2`.
+/// Describes an edge, such as `T1 missed x from T2`.
 fn in_words(graph: &DependencyGraph, edge: &GraphEdge) -> String {
     let name = |place: u16| graph.nodes.get(usize::from(place)).map_or("?", |(name, _)| name);
     format!("{} {} {}", name(edge.ends.0), edge.label, name(edge.ends.1))
 }
 
-/// The arrows between things that are shown, one for each two ends.
+/// Returns the arrows between visible nodes, merging edges that have the same source and target.
 fn arrows<'a>(graph: &'a DependencyGraph, ring: &Ring) -> Vec<Arrow<'a>> {
     let mut arrows: Vec<Arrow<'a>> = Vec::new();
     for edge in &graph.edges {

@@ -1,40 +1,41 @@
-//! Who is shown, and where: on a ring, what is wrong in its order and spread out, so that a cycle goes once around.
+//! Chooses the nodes to show and places them on a ring. Highlighted nodes are spread out in order, so that a
+//! cycle goes around the ring once.
 
 use netsplit_sim::DependencyGraph;
 
-/// How many things are shown at most.
+/// The maximum number of nodes shown.
 const SHOWN: usize = 12;
-/// The height of a thing, px.
+/// The height of a node, in px.
 pub const HEIGHT: f64 = 26.0;
-/// The width of a letter of a name, px.
+/// The width of a character in a node's name, in px.
 const LETTER: f64 = 7.4;
-/// Letters of a name that are shown.
+/// The maximum number of characters shown of a name.
 const LETTERS: usize = 12;
-/// Room around the ring, px.
+/// The margin around the ring, in px.
 const MARGIN: f64 = 6.0;
 
-/// A thing that is shown.
+/// A node's position and size on the ring.
 pub struct RingNode {
-    /// Which.
+    /// The node's index in the graph.
     pub node: u16,
-    /// Its middle, px.
+    /// The x coordinate of the centre, in px.
     pub x: f64,
-    /// Its middle, px.
+    /// The y coordinate of the centre, in px.
     pub y: f64,
-    /// How wide it is, px.
+    /// The width, in px.
     pub width: f64,
 }
 
-/// Everything that is shown.
+/// The layout of the visible nodes.
 pub struct Ring {
-    /// Clockwise.
+    /// The nodes, in clockwise order.
     pub seats: Vec<RingNode>,
-    /// How high all of it is, px.
+    /// The total height, in px.
     pub height: f64,
 }
 
 impl Ring {
-    /// The ring of a graph, so wide.
+    /// Lays out a graph on a ring `width` px wide.
     pub fn of(graph: &DependencyGraph, width: f64) -> Self {
         let shown = shown(graph);
         let count = shown.len();
@@ -51,11 +52,11 @@ impl Ring {
         let widest = shown.iter().map(|node| wide(*node)).fold(0.0, f64::max);
         let radius = match count {
             1 => (0.0, 0.0),
-            // Two need room above and below for what their arrows say.
+            // Two nodes sit side by side, leaving room above and below for the arrows' labels.
             2 => (width / 2.0 - widest / 2.0 - MARGIN, 0.0),
             _ => ((width - widest) / 2.0 - MARGIN, (height - HEIGHT) / 2.0 - MARGIN),
         };
-        // Odd numbers have one at the top; even ones stand as rows do.
+        // An odd number of nodes puts one at the top, and an even number puts two there, side by side.
         let turn = std::f64::consts::TAU / count.max(1) as f64;
         let first = -std::f64::consts::FRAC_PI_2 - if count.is_multiple_of(2) { turn / 2.0 } else { 0.0 };
         let seat = |(place, node): (usize, u16)| {
@@ -70,13 +71,13 @@ impl Ring {
         Ring { seats: shown.into_iter().enumerate().map(seat).collect(), height }
     }
 
-    /// Where a thing is, if it is shown.
+    /// Returns a node's position, or `None` if it isn't shown.
     pub fn seat(&self, node: u16) -> Option<&RingNode> {
         self.seats.iter().find(|seat| seat.node == node)
     }
 }
 
-/// A name that is not too long.
+/// Truncates a long name with an ellipsis.
 pub fn short(name: &str) -> String {
     if name.chars().count() <= LETTERS {
         return name.to_owned();
@@ -84,7 +85,8 @@ pub fn short(name: &str) -> String {
     name.chars().take(LETTERS - 1).chain(['…']).collect()
 }
 
-/// What is shown: first what is wrong, in its order, then what touches that, then the newest.
+/// Chooses the nodes to show: the highlighted cycle in order, then its neighbours. If nothing is highlighted,
+/// the newest nodes are chosen.
 fn shown(graph: &DependencyGraph) -> Vec<u16> {
     let mut shown: Vec<u16> = Vec::new();
     let lit = |from: Option<u16>| {
@@ -115,7 +117,7 @@ fn shown(graph: &DependencyGraph) -> Vec<u16> {
     spread(&wrong, &shown[wrong.len()..])
 }
 
-/// The first ones at equal distances, the others between them.
+/// Spaces the nodes in `first` evenly, and fills the gaps with `others`.
 fn spread(first: &[u16], others: &[u16]) -> Vec<u16> {
     let count = first.len() + others.len();
     let mut others = others.iter();

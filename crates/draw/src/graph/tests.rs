@@ -1,10 +1,10 @@
-//! What is drawn covers nothing, and shows what is wrong.
+//! Tests that labels cover nothing and that highlighted cycles are shown.
 
 use super::ring::{HEIGHT, Ring};
 use super::{WIDTH, arrows, labels};
 use netsplit_sim::{DependencyGraph, GraphEdge, Tone};
 
-/// So many transactions, with arrows `(from, to, lit)`.
+/// Builds a graph of `count` transactions, with edges given as `(from, to, lit)`.
 fn graph(count: u16, edges: &[(u16, u16, bool)]) -> DependencyGraph {
     let edge = |(from, to, lit): &(u16, u16, bool)| GraphEdge {
         ends: (*from, *to),
@@ -15,7 +15,7 @@ fn graph(count: u16, edges: &[(u16, u16, bool)]) -> DependencyGraph {
     DependencyGraph { title: "Dependencies", nodes, edges: edges.iter().map(edge).collect(), caption: None }
 }
 
-/// A cycle through the first ones, and as many arrows besides.
+/// Builds a graph with a highlighted cycle through the first `long` nodes, and about one plain edge per node.
 fn cycle(count: u16, long: u16) -> DependencyGraph {
     let around = (0..long).map(|from| (from, (from + 1) % long, true));
     let besides =

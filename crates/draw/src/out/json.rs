@@ -1,11 +1,11 @@
-//! The trace as JSON.
+//! Exports the trace as JSON.
 
 use netsplit_core::player::Player;
 use netsplit_core::scenario::route;
 use netsplit_sim::{DeliveryStatus, EventKind, Micros, NodeId};
 use serde_json::{Value, json};
 
-/// The whole trace of the run up to the instant shown: events, messages, marks and story, in that order of keys.
+/// Serialises the run's events, messages and story up to the instant shown.
 pub fn json(player: &Player) -> String {
     let (trace, names, when) = (player.trace(), player.node_names(), player.current_instant());
     let ms = |at: Micros| at as f64 / 1_000.0;
@@ -28,7 +28,7 @@ pub fn json(player: &Player) -> String {
     let messages =
         trace.messages.iter().enumerate().take_while(|(_, message)| message.sent_by <= when.events);
     let messages = messages.map(|(i, message)| {
-        // What is known at the instant shown: the recording may reach further.
+        // Report only what is known at the instant shown, although the recording might extend further.
         let (fate, ends) = match message.fate {
             DeliveryStatus::Arrived(event) if event <= when.events => (json!({ "arrived": event }), json!(ms(message.ends))),
             DeliveryStatus::Lost(loss) if message.ends <= when.at => (json!({ "lost": loss }), json!(ms(message.ends))),

@@ -1,4 +1,4 @@
-//! What of a run leaves the program as a text: for the command line and for the page, which write the same bytes.
+//! Text exports of a run. The command line and the page share this code, so their output is identical.
 
 mod json;
 mod shiviz;
@@ -12,10 +12,10 @@ use netsplit_core::player::{Player, stop_slicing};
 use netsplit_core::scenario::{Scenario, ScenarioError};
 use netsplit_sim::When;
 
-/// A player that has recorded a scenario from its start to the instant it shows.
+/// Replays a scenario from its start to its instant, keeping every detail, and returns the player.
 ///
 /// # Errors
-/// When the scenario does not fit its lab.
+/// Fails if the scenario is invalid for its lab.
 pub fn play_scenario(scenario: &Scenario) -> Result<Player, ScenarioError> {
     stop_slicing();
     let start = Scenario { shown: When::default(), digest: None, ..scenario.clone() };
@@ -25,7 +25,8 @@ pub fn play_scenario(scenario: &Scenario) -> Result<Player, ScenarioError> {
     Ok(player)
 }
 
-/// A player's run up to the instant shown, recorded again, if the player has forgotten some of it.
+/// Records the run again up to the instant shown if the player has pruned any of it. Returns `None`
+/// otherwise.
 pub fn again(player: &Player) -> Option<Player> {
     let forgotten = player.trace().events.first_kept_index() > 0;
     forgotten.then(|| play_scenario(&player.to_scenario()).expect("what is played can be played again"))

@@ -7,7 +7,7 @@ use netsplit_core::player::Player;
 use netsplit_sim::{EventRecord, SWARM_THRESHOLD, SortedMap};
 use netsplit_text::t;
 
-/// There are no vector clocks to write.
+/// The error returned when a run has no vector clocks to export.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error(
     "{}",
@@ -19,10 +19,10 @@ use netsplit_text::t;
 )]
 pub struct NoVectorClocks;
 
-/// The events up to the instant shown, in order.
+/// Formats the events up to the instant shown as a log, in order.
 ///
 /// # Errors
-/// When the run has no vector clocks.
+/// Fails if the run has no vector clocks.
 pub fn shiviz(player: &Player) -> Result<String, NoVectorClocks> {
     let (trace, when) = (player.trace(), player.current_instant());
     let hosts: Vec<String> = player.node_names().iter().map(|name| host(name)).collect();
@@ -41,7 +41,7 @@ pub fn shiviz(player: &Player) -> Result<String, NoVectorClocks> {
     Ok(out)
 }
 
-/// What the story tells of events; of several lines the first.
+/// Returns the first story line of each event that has one.
 fn told(player: &Player) -> SortedMap<u64, String> {
     let mut told = SortedMap::default();
     for line in player.trace().story.iter().take_while(|line| line.when <= player.current_instant()) {
@@ -52,17 +52,17 @@ fn told(player: &Player) -> SortedMap<u64, String> {
     told
 }
 
-/// A name that the expression reads as one.
+/// Replaces whitespace with underscores, so that the log's regular expression matches the whole name.
 fn host(name: &str) -> String {
     name.chars().map(|letter| if letter.is_whitespace() { '_' } else { letter }).collect()
 }
 
-/// A text that is one line.
+/// Replaces control characters with spaces, to keep the text on one line.
 fn line(text: &str) -> String {
     text.chars().map(|letter| if letter.is_control() { ' ' } else { letter }).collect()
 }
 
-/// The vector clock as JSON: the nodes that the event knows something of.
+/// Formats an event's vector clock as JSON, omitting zero entries.
 fn clock(event: &EventRecord, hosts: &[String]) -> String {
     let entries = event.clock.vector.iter().zip(hosts).filter(|(count, _)| **count > 0);
     let entries = entries.map(|(count, host)| format!("{}:{count}", serde_json::Value::from(host.as_str())));

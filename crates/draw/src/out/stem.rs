@@ -1,8 +1,9 @@
-//! Names of files.
+//! File names for exports.
 
 use netsplit_core::player::Player;
 
-/// What the name of a file begins with that shows a player's instant: lab, scene or seed, and time.
+/// Returns the file stem for an export of the instant shown, made of the lab, the scene or seed, and the
+/// time.
 pub fn stem(player: &Player) -> String {
     let setup = &player.current_branch().setup;
     let run = setup.scene.map_or_else(|| format!("seed{}", setup.seed), str::to_owned);

@@ -12,16 +12,16 @@ use netsplit_text::marked;
 use std::ops::Range;
 use yew::prelude::*;
 
-/// Room at both ends of a stretch that is fitted into the window, px.
+/// The margin at each end of a stretch that is fitted into the window, in px.
 const MARGIN: f64 = 24.0;
-/// How far the diagram zooms, px per µs.
+/// The zoom range, in px per µs.
 const ZOOM: (f64, f64) = (1e-13, 10.0);
-/// The least and the greatest distance between lanes, px.
+/// The minimum and maximum distance between lanes, in px.
 const GAP: (f64, f64) = (16.0, 90.0);
-/// The longest name beside a lane, in characters.
+/// The maximum length of a lane's name, in characters.
 const NAME_MAX: usize = 12;
 
-/// The part of a run that is shown, µs.
+/// The visible time range of a run, in µs.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Stretch {
     /// The earliest time shown.
@@ -31,18 +31,18 @@ pub struct Stretch {
 }
 
 impl Stretch {
-    /// From one time to another, but no less than a millisecond.
+    /// Creates a stretch between two times, extended to at least a millisecond.
     pub fn between(from: Micros, until: Micros) -> Self {
         Stretch { from: from as f64, until: until.max(from + 1_000) as f64 }
     }
 
-    /// The whole run.
+    /// Returns the stretch that covers the whole run.
     pub fn whole(run: &Run) -> Self {
         let (from, until) = run.extent();
         Stretch::between(from, until)
     }
 
-    /// A stretch with these events, which are in order, and `context` more on either side.
+    /// Returns a stretch that covers `events`, which must be sorted, and `context` more events on each side.
     pub fn around(run: &Run, events: &[u32], context: u32) -> Self {
         let first = events.first().map_or(0, |first| first.saturating_sub(context));
         let last = events.last().map_or(0, |last| last + context).min(run.events.len() as u32 - 1);
@@ -51,27 +51,28 @@ impl Stretch {
         Stretch::between(run.event(first).at, bars.fold(run.event(last).at, Micros::max))
     }
 
-    /// The same stretch, moved so that it includes a time.
+    /// Centres the stretch on `at`, unless it already includes that time.
     #[must_use]
     pub fn including(self, at: Micros) -> Self {
         let is_inside = (self.from..=self.until).contains(&(at as f64));
         if is_inside { self } else { self.moved(at as f64 - f64::midpoint(self.from, self.until)) }
     }
 
-    /// The same stretch, moved back if it has left the run altogether.
+    /// Moves the stretch back to the run if they no longer overlap.
     #[must_use]
     pub fn touching(self, run: &Run) -> Self {
         let (first, last) = run.extent();
         self.moved((first as f64 - self.until).max(0.0) + (last as f64 - self.from).min(0.0))
     }
 
-    /// The same stretch, so many µs later.
+    /// Shifts the stretch later by `by` µs.
     #[must_use]
     pub fn moved(self, by: f64) -> Self {
         Stretch { from: self.from + by, until: self.until + by }
     }
 
-    /// A stretch that is `factor` times shorter, in which `fixed` stays in its place; at most twice as long as the run.
+    /// Zooms in by `factor`, keeping the time `fixed` in place. The result is at most twice as long as the
+    /// run.
     #[must_use]
     pub fn zoomed(self, factor: f64, fixed: f64, run: &Run) -> Self {
         let (length, whole) = (self.until - self.from, Stretch::whole(run));
@@ -80,18 +81,18 @@ impl Stretch {
     }
 }
 
-/// Where things stand in the diagram.
+/// The layout of the diagram.
 pub struct Geometry {
-    /// Times, to the right of the gutter.
+    /// The time axis, to the right of the gutter.
     pub window: Window,
-    /// Heights.
+    /// The vertical positions of the lanes.
     pub lanes: Lanes,
-    /// The room for the lanes' names, px.
+    /// The width reserved for lane names, in px.
     pub gutter: f64,
 }
 
 impl Geometry {
-    /// For a diagram of about this size. It's higher if the lanes need more room.
+    /// Lays out a diagram of about the given size. It is taller if the lanes need more room.
     pub fn new(run: &Run, stretch: Stretch, hidden: &[u16], (width, height): (f64, f64)) -> Self {
         let shown = run.lanes.len().saturating_sub(hidden.len()).max(1) as f64;
         let gap = within((height - TOP - BOTTOM) / shown, GAP.0, GAP.1);
@@ -111,42 +112,39 @@ impl Geometry {
         self.lanes.y(NodeId(lane))
     }
 
-    /// The events between two places, px from the gutter.
+    /// Returns the events between two x coordinates, measured in px from the gutter.
     pub(super) fn events(&self, run: &Run, left: f64, right: f64) -> Range<u32> {
         let before = |x: f64| run.events.partition_point(|event| self.x(event.at) < x) as u32;
         before(left)..before(right)
     }
 }
 
-/// What is drawn.
+/// Everything needed to draw the diagram of a run.
 pub struct Diagram<'a> {
-    /// The run.
     pub run: &'a Run,
-    /// Where.
     pub geometry: &'a Geometry,
-    /// For each event, how it's shown.
+    /// The visibility of each event.
     pub visibility: &'a [Visibility],
-    /// The selected event.
     pub selected: Option<u32>,
-    /// The causal past and future to light up.
+    /// The causal past and future to highlight.
     pub cone: Option<&'a Cone>,
-    /// Events with a ring round them, such as those of a finding.
+    /// The events to circle, such as those of a finding.
     pub ringed: &'a [u32],
 }
 
 /// How an event is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Visibility {
-    /// Its lane or topic is switched off.
+    /// The event's lane or topic is switched off.
     Hidden,
-    /// It doesn't match the search.
+    /// The event doesn't match the search.
     Faint,
-    /// As usual.
+    /// The event is drawn normally.
     Shown,
 }
 
 impl Diagram<'_> {
-    /// The contents of an `<svg>` inside an element of class `st`.
+    /// Renders the contents of an `<svg>`, which must be inside an element of class `st`.
     pub fn drawing(&self) -> Html {
         let Geometry { window, lanes, gutter } = self.geometry;
         let chosen = self.selected.map(|event| self.geometry.x(self.run.event(event).at));
@@ -171,7 +169,8 @@ impl Diagram<'_> {
         }
     }
 
-    /// The event nearest to a point (px from the gutter and from the top), or the one whose bar is under it.
+    /// Returns the event whose bar is under a point, or else the nearest event. The point is in px from the
+    /// gutter and from the top.
     pub fn event_at(&self, (x, y): (f64, f64), radius: f64) -> Option<u32> {
         let near =
             self.geometry.events(self.run, x - radius, x + radius).filter(|event| self.is_drawn(*event));
@@ -230,8 +229,8 @@ impl Diagram<'_> {
         })
     }
 
-    /// The stretches of a lane in the window during which `key` of its state stays the same, from x to x. Of several changes
-    /// within a pixel only the last one counts.
+    /// Returns the x ranges in the window over which `key` of a lane's state is constant. If it changes
+    /// several times within a pixel, only the last change counts.
     fn stretches<K: PartialEq>(&self, lane: u16, key: impl Fn(&NodeState) -> K) -> Vec<(f64, f64, K)> {
         let (geometry, changes) = (self.geometry, &self.run.states[usize::from(lane)]);
         let end = geometry.x(self.run.extent().1).min(geometry.window.width);
@@ -257,7 +256,7 @@ impl Diagram<'_> {
         found
     }
 
-    /// A lane's roles, and a dashed line under it while the node is disconnected.
+    /// Draws a lane's role tints, and a dashed line under it while the node is disconnected.
     fn bands(&self, lane: u16, y: f64) -> Html {
         let height = (self.geometry.lanes.gap - 2.0).min(16.0);
         let roles = self.stretches(lane, |state| tint(state.glyph, state.health));
@@ -275,7 +274,7 @@ impl Diagram<'_> {
         }
     }
 
-    /// The terms above a lane, where there is room.
+    /// Draws the term numbers above a lane, where they fit.
     fn terms(&self, lane: u16, y: f64) -> Html {
         let terms = self.stretches(lane, |state| state.glyph.epoch.map(|epoch| (epoch.mark, epoch.number)));
         let term = |(from, until, term): (f64, f64, Option<(&str, u64)>)| {

@@ -1,4 +1,4 @@
-//! The events, messages and bars of the diagram. Marks that look the same are joined into one path.
+//! Draws the diagram's events, messages and bars. Marks with the same style are merged into one path.
 
 use super::diagram::{Diagram, Visibility};
 use super::topic_class;
@@ -14,11 +14,11 @@ use yew::prelude::*;
 
 /// More arrows than this in the window would be a grey wall, so none is drawn.
 const ARROWS_MAX: usize = 1_200;
-/// Beyond so many events in the window, they are drawn as thin strokes.
+/// With more events than this in the window, they are drawn as thin strokes.
 const DOTS_MAX: usize = 1_500;
-/// How far a message whose other end isn't in the log leans, px.
+/// The horizontal offset of the loose end of a message whose other end isn't in the log, in px.
 const LEAN: f64 = 7.0;
-/// About the width of a letter on a bar, px.
+/// The approximate width of a character in a bar's label, in px.
 const LETTER: f64 = 6.6;
 
 fn emphasis(diagram: &Diagram, event: u32) -> Emphasis {
@@ -34,14 +34,15 @@ fn emphasis(diagram: &Diagram, event: u32) -> Emphasis {
 
 pub fn dots(diagram: &Diagram) -> Html {
     let Diagram { run, geometry, .. } = diagram;
-    // Where there are bars, they stand for the events of the nodes.
+    // In a run with spans, the bars replace the dots of the nodes' events.
     let has_dot = |event: &u32| {
         diagram.is_drawn(*event) && (run.spans.is_empty() || Some(run.event(*event).lane) == run.outside_lane)
     };
     let events = geometry.events(run, -5.0, geometry.window.width + 5.0).filter(has_dot);
     let is_dense = events.clone().nth(DOTS_MAX).is_some();
     let mut paths: SortedMap<(std::cmp::Reverse<Emphasis>, &str), String> = SortedMap::default();
-    // For each lane: the column of its last mark, and whether that was dim. Events come from left to right.
+    // The column of each lane's last mark, and whether that mark was dim. Events are visited from left to
+    // right.
     let mut last = vec![(i32::MIN, true); run.lanes.len()];
     for index in events {
         let event = run.event(index);
@@ -115,7 +116,7 @@ fn arrow_emphasis(diagram: &Diagram, arrow: &Arrow) -> Emphasis {
     }
 }
 
-/// An arrow that stops short of the dot at its end.
+/// Appends an arrow that stops just short of the dot at its end.
 fn write_arrow(path: &mut String, (x0, y0): (f64, f64), (x1, y1): (f64, f64), has_head: bool) {
     let length = libm::hypot(x1 - x0, y1 - y0).max(1.0);
     let (along, down) = ((x1 - x0) / length, (y1 - y0) / length);
@@ -133,7 +134,7 @@ fn write_arrow(path: &mut String, (x0, y0): (f64, f64), (x1, y1): (f64, f64), ha
     }
 }
 
-/// The bars in the window, each with its left, top, width and height.
+/// Returns the bars in the window, each with its left, top, width and height.
 fn placed_bars<'a>(diagram: &'a Diagram) -> impl Iterator<Item = (&'a Span, [f64; 4])> {
     let Diagram { run, geometry, .. } = diagram;
     let mut rows = vec![1_u8; run.lanes.len()];
@@ -210,7 +211,7 @@ fn outcome_class(outcome: Outcome) -> &'static str {
     }
 }
 
-/// Rings round the events of findings and the selected one. Bars have outlines instead.
+/// Draws rings around the selected event and the events of findings. Bars get outlines instead.
 pub fn rings(diagram: &Diagram) -> Html {
     let Diagram { run, geometry, .. } = diagram;
     let ring = |index: u32, class: &'static str| {

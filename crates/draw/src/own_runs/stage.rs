@@ -1,4 +1,4 @@
-//! The nodes of a run from a file just after one of its events, drawn as on a lab's stage.
+//! Draws the nodes of a run loaded from a file on a lab's stage, as they were just after a given event.
 
 use crate::numbers::translate;
 use crate::stage::figure::node;
@@ -12,12 +12,12 @@ use netsplit_text::t;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The most nodes that a stage has room for.
+/// The maximum number of nodes that fit on the stage.
 pub const NODES_MAX: usize = 16;
-/// Among so many later arrivals the messages in flight are looked for.
+/// The number of upcoming arrivals to scan for messages in flight.
 const LOOK_AHEAD: usize = 2_000;
 
-/// Whether a run has a stage: it has few enough nodes, and they do more than hold bars.
+/// Returns whether a run can be shown on a stage, which requires few enough nodes and no spans.
 pub fn has_stage(run: &Run) -> bool {
     run.spans.is_empty() && (1..=NODES_MAX).contains(&run.nodes().len())
 }
@@ -43,7 +43,7 @@ fn frame(run: &Run, event: u32) -> Frame {
     Frame { nodes: (0..run.nodes().len() as u16).map(node).collect(), ..Frame::default() }
 }
 
-/// The nodes in words, for screen readers.
+/// Describes the nodes for screen readers.
 pub fn about(run: &Run, event: u32) -> String {
     let spoken = |node: &NodeFrame| {
         let look = NodeLook::of(node, &run.lanes);
@@ -52,7 +52,7 @@ pub fn about(run: &Run, event: u32) -> String {
     frame(run, event).nodes.iter().map(spoken).collect::<Vec<_>>().join("; ")
 }
 
-/// The contents of an `<svg class="drawing">` of this size.
+/// Renders the contents of an `<svg class="drawing">` of the given size.
 pub fn drawing(run: &Run, event: u32, size: (f64, f64)) -> Html {
     let frame = frame(run, event);
     let names: Vec<String> = run.nodes().iter().map(|name| shortened(name, 11).into_owned()).collect();

@@ -1,16 +1,17 @@
-//! The trace that a span belongs to, as a waterfall.
+//! Shows the trace that a span belongs to as a waterfall chart.
 
 use netsplit_own_runs::{Outcome, Run, Span};
 use netsplit_sim::{NodeId, SpanWaterfall, Tone, WaterfallBar};
 use std::collections::BTreeMap;
 
-/// The most spans of one trace that are shown.
+/// The maximum number of spans shown for one trace.
 const BARS_MAX: usize = 300;
 /// Deeper spans aren't indented further.
 const LEVEL_MAX: u32 = 6;
 
-/// The waterfall with the spans of its bars, each under its parent. A bar's `node` is its own place, so that it can have a
-/// name of its own. The span of `event` stands out.
+/// Builds the waterfall for the trace of `event`, highlighting that event's span, and returns it with the
+/// span of each bar. Children follow their parents. A bar's `node` is its own index, so that each bar can
+/// have its own name.
 pub fn waterfall(run: &Run, event: u32) -> Option<(SpanWaterfall, Vec<&Span>)> {
     let trace = run.spans[..run.spans.partition_point(|span| span.event <= event)].last()?.trace;
     let mut children: BTreeMap<Option<u32>, Vec<u32>> = BTreeMap::new();

@@ -1,4 +1,4 @@
-//! An exam's sheets as a web page that needs no other file.
+//! Exports an exam's sheets as a self-contained web page.
 
 use super::STYLES;
 use super::sheet::sheets_view;
@@ -8,11 +8,11 @@ use netsplit_practice::Exam;
 use yew::Html;
 use yew::virtual_dom::VNode;
 
-/// The sheets, one kind after the other, ready to print. `site` is the address of Netsplit, for links.
+/// Renders each kind of sheet in turn, ready to print. `site` is Netsplit's URL, used for links.
 pub fn html(exam: &Exam, sheets: &[Sheets], site: &str) -> String {
     let body = sheets.iter().map(|sheets| markup(&sheets_view(exam, exam.variants.len(), *sheets, site)));
     let (language, title) = (netsplit_text::spoken().code, escaped(&exam.title));
-    // tidy-ok: this is a file of its own, which has no Content-Security-Policy.
+    // tidy-ok: this is a standalone file with no Content-Security-Policy.
     let styles = format!("<style>\n{}</style>", STYLES.concat());
     format!(
         "<!doctype html>\n<html lang=\"{language}\">\n<meta charset=\"utf-8\">\n<title>{title}</title>\n{styles}\n\
@@ -21,7 +21,7 @@ pub fn html(exam: &Exam, sheets: &[Sheets], site: &str) -> String {
     )
 }
 
-/// Elements and text as HTML.
+/// Serialises elements and text to HTML.
 pub fn markup(node: &Html) -> String {
     match node {
         VNode::VTag(tag) => {

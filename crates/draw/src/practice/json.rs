@@ -8,7 +8,7 @@ use netsplit_practice::{Address, Drag, Exam, Figure, Form, Part, Points, Problem
 use netsplit_text::tr;
 use serde_json::{Value, json};
 
-/// The questions and solutions of every variant. `site` is the address of Netsplit, for links.
+/// Serialises the questions and solutions of every variant. `site` is Netsplit's URL, used for links.
 pub fn json(plan: &Plan, exam: &Exam, site: &str) -> String {
     let variant = |(number, problems): (u32, &Vec<Problem>)| {
         let exercises: Vec<Value> = problems.iter().map(|problem| exercise(problem, site)).collect();

@@ -10,14 +10,15 @@ use netsplit_practice::figure::{Cell, Table};
 use netsplit_practice::{Address, Exam, Figure, Form, Level, Part, Points, Problem};
 use netsplit_text::t;
 
-/// A document being written. Pictures are embedded at its end, where they don't get in an editor's way.
+/// A Markdown document under construction. Pictures are embedded at the end, so that they don't get in the
+/// way of editing.
 #[derive(Default)]
 struct Document {
     blocks: Vec<String>,
     pictures: Vec<String>,
 }
 
-/// The sheets, one kind after the other. `site` is the address of Netsplit, for links.
+/// Renders each kind of sheet in turn. `site` is Netsplit's URL, used for links.
 pub fn markdown(exam: &Exam, sheets: &[Sheets], site: &str) -> String {
     let mut document = Document::default();
     for sheets in sheets {
@@ -126,7 +127,7 @@ fn table_text(table: &Table) -> String {
     head.into_iter().chain(table.rows.iter().map(row)).collect::<Vec<_>>().join("\n")
 }
 
-/// Text that Markdown leaves as it is, on one line.
+/// Escapes Markdown's special characters and puts the text on a single line.
 fn escaped(text: &str) -> String {
     let mut out = String::new();
     for character in text.chars() {

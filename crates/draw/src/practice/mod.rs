@@ -1,4 +1,4 @@
-//! Exercises and exams: their figures, their sheets, and the files that teachers take away.
+//! Exercises and exams: figures, printed sheets and the files that teachers export.
 
 pub mod figure;
 mod html;

@@ -9,11 +9,11 @@ use netsplit_practice::{Exam, Figure, Form, Level, Part, Points, Problem};
 use netsplit_text::t;
 use yew::html;
 
-/// The weight of half a point. Weights only set the proportions within a question. They are whole numbers, and this one can be
-/// shared among up to four fields.
+/// The Moodle weight of half a point. Weights only set the proportions within a question and must be
+/// integers; 12 divides evenly among up to four fields.
 const WEIGHT: u32 = 12;
 
-/// A file for Moodle's question bank.
+/// Renders an exam as a file for Moodle's question bank.
 pub fn moodle(exam: &Exam) -> String {
     let mut out = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<quiz>\n".to_owned();
     for (index, first) in exam.variants.first().into_iter().flatten().enumerate() {
@@ -23,7 +23,7 @@ pub fn moodle(exam: &Exam) -> String {
             exam.variants.iter().all(|problems| problems[index].exercise.parts[part].accepted.len() == 1)
         };
         let unique: Vec<bool> = (0..first.points.len()).map(is_unique).collect();
-        // In the path of a category, two slashes stand for one in a name.
+        // In a category path, a literal slash is escaped by doubling it.
         let [exam_name, own_name] = [&exam.title, &name].map(|name| escaped(&name.replace('/', "//")));
         out += &format!(
             "<question type=\"category\"><category><text>$course$/top/{exam_name}/{own_name}</text></category></question>\n"
@@ -39,7 +39,7 @@ fn question(name: &str, Problem { task, exercise, points }: &Problem, unique: &[
     let mut files = String::new();
     let mut figure = |(index, figure): (usize, &Figure)| {
         let Some(svg) = svg(figure) else {
-            // Moodle styles a table by these classes.
+            // Moodle uses these classes to style tables.
             return markup(&figure_view(figure, &Marks::default(), WIDE))
                 .replace("exercise-table", "table table-bordered w-auto");
         };
@@ -72,7 +72,8 @@ fn paragraph(text: &str) -> String {
     format!("<p>{}</p>", escaped(text))
 }
 
-/// Where a part is answered. Moodle's tick boxes and number fields can't accept several combinations, so those are typed as a list.
+/// Renders the answer field for a part. Moodle's tick boxes and number fields can't accept more than one
+/// correct combination, so such answers are typed as a list.
 fn field(part: &Part, level: Level, is_unique: bool, weight: u32) -> String {
     let Part { form, accepted, .. } = part;
     let choices = |options: Vec<String>, right: &[u32]| {
@@ -131,7 +132,7 @@ fn cloze(weight: u32, kind: &str, answers: impl IntoIterator<Item = String>) -> 
     format!("<p>{{{weight}:{kind}:{}}}</p>", answers.into_iter().collect::<Vec<_>>().join("~"))
 }
 
-/// A text field that accepts each of these lists, however it's spaced.
+/// Renders a text field that accepts any of `lists`, separated by commas, spaces or both.
 fn typed(weight: u32, lists: impl Iterator<Item = Vec<String>>) -> String {
     let mut answers: Vec<String> =
         lists.flat_map(|list| [",", ", ", " "].map(|comma| format!("={}", list.join(comma)))).collect();
@@ -139,7 +140,7 @@ fn typed(weight: u32, lists: impl Iterator<Item = Vec<String>>) -> String {
     cloze(weight, "SHORTANSWER", answers)
 }
 
-/// An option inside a cloze field, where a few characters have a meaning.
+/// Escapes the characters that have a special meaning inside a cloze field.
 fn cloze_text(text: &str) -> String {
     escaped(text).replace('}', "\\}").replace('#', "\\#").replace('~', "\\~")
 }

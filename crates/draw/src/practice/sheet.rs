@@ -10,7 +10,8 @@ use netsplit_practice::{Address, Exam, Form, Level, Part, Points, Problem};
 use netsplit_text::t;
 use yew::prelude::*;
 
-/// The sheets of the first `count` variants. Solutions link to their exercises at `site`, the address of Netsplit.
+/// Renders the sheets of the first `count` variants. Solutions link to their exercises at `site`, Netsplit's
+/// URL.
 pub fn sheets_view(exam: &Exam, count: usize, sheets: Sheets, site: &str) -> Html {
     let is_double_sided = exam.is_double_sided && sheets == Sheets::Questions;
     let class = class!("exam-sheet", sheets.file_stem(), is_double_sided.then_some("double-sided"));
@@ -21,7 +22,8 @@ pub fn sheets_view(exam: &Exam, count: usize, sheets: Sheets, site: &str) -> Htm
                 <section class="problem">
                     <h3>
                         { problem_name(index, problem) }
-                        // On every problem, so that a loose page can be matched to its solutions.
+                        // The variant is printed on every problem, so that a loose page can be matched to its
+                        // solutions.
                         if sheets != Sheets::Key { <small>{ format!("{variant} · {}", Points::total(&problem.points)) }</small> }
                     </h3>
                     { match sheets {

@@ -1,21 +1,21 @@
-//! What all the formats of an exam say alike.
+//! Wording shared by all the exam formats.
 
 use netsplit_practice::{Answer, Drag, Form, Handle, Level, Part, Points, Problem};
 use netsplit_text::{t, tr};
 
-/// Which sheets of an exam.
+/// A kind of exam sheet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Sheets {
-    /// Those for the students.
+    /// The question sheets for the students.
     Questions,
-    /// The right answers alone, for marking quickly.
+    /// Only the correct answers, for quick marking.
     Key,
-    /// The right answers with the steps that lead to them.
+    /// The correct answers with the steps that lead to them.
     Solutions,
 }
 
 impl Sheets {
-    /// Their heading in an exam with this title.
+    /// Returns the heading of these sheets, given the exam's title.
     pub fn heading(self, title: &str) -> String {
         match self {
             Sheets::Questions => title.to_owned(),
@@ -24,7 +24,7 @@ impl Sheets {
         }
     }
 
-    /// The name of their file, without its extension.
+    /// Returns the file name for these sheets, without an extension.
     pub fn file_stem(self) -> &'static str {
         match self {
             Sheets::Questions => "questions",
@@ -34,12 +34,12 @@ impl Sheets {
     }
 }
 
-/// The label of a part: `(a)`.
+/// Returns the label of a part, such as `(a)`.
 pub fn part_letter(index: usize) -> String {
     format!("({})", char::from(b'a' + index as u8))
 }
 
-/// What the number is that dragging changes.
+/// Returns the label of the value that dragging changes.
 pub fn drag_label(Drag { name, handle, .. }: &Drag) -> String {
     match handle {
         Handle::Whole => t!("New start time of {name}", name),
@@ -59,7 +59,7 @@ pub fn total(problems: &[Problem]) -> Points {
     Points::total(problems.iter().flat_map(|problem| &problem.points))
 }
 
-/// How to answer on paper.
+/// Returns the instruction for answering on paper, if the form needs one.
 pub fn instruction(form: &Form, level: Level) -> Option<&'static str> {
     match form {
         Form::One(_) => Some(t!("Tick one.")),
@@ -71,7 +71,8 @@ pub fn instruction(form: &Form, level: Level) -> Option<&'static str> {
     }
 }
 
-/// The boxes to tick. Choosing nothing has a box too, so that it can be told from a missing answer.
+/// Returns the labels of the tick boxes. Choosing nothing has its own box, to distinguish it from a missing
+/// answer.
 pub fn boxes(form: &Form, level: Level) -> Vec<String> {
     match form {
         Form::Many(options) if level.allows_none() => {
@@ -82,27 +83,28 @@ pub fn boxes(form: &Form, level: Level) -> Vec<String> {
     }
 }
 
-/// What students write for each option: its name if all names are short, else its number.
+/// Returns the label that students write for each option: its name if all the names are short, otherwise its
+/// number.
 pub fn short_names(form: &Form) -> Vec<String> {
     let options = form.options();
     let are_short = options.iter().all(|option| option.chars().count() <= 3);
     if are_short { options } else { (1..=options.len()).map(|number| number.to_string()).collect() }
 }
 
-/// The options, each with its short name.
+/// Returns the options, each labelled with its short name.
 pub fn named_options(form: &Form) -> Vec<String> {
     let named =
         |(name, option): (String, String)| if name == option { name } else { format!("({name}) {option}") };
     short_names(form).into_iter().zip(form.options()).map(named).collect()
 }
 
-/// The short names of the options in an answer.
+/// Returns the short names of the options in an answer.
 pub fn short_answer(form: &Form, answer: &Answer) -> Vec<String> {
     let names = short_names(form);
     answer.iter().map(|index| names[*index as usize].clone()).collect()
 }
 
-/// An answer as students write it.
+/// Formats an answer as a student would write it.
 pub fn written(form: &Form, answer: &Answer) -> String {
     if matches!(form, Form::Order(_)) {
         short_answer(form, answer).join("\u{a0}")
@@ -111,7 +113,7 @@ pub fn written(form: &Form, answer: &Answer) -> String {
     }
 }
 
-/// The labels of the numbers that are to be written.
+/// Returns the labels of the numeric blanks to fill in.
 pub fn blanks(form: &Form) -> Vec<String> {
     match form {
         Form::Numbers { labels, .. } => labels.clone(),
@@ -120,7 +122,7 @@ pub fn blanks(form: &Form) -> Vec<String> {
     }
 }
 
-/// Which answers are right besides the model answer, if any are.
+/// Lists the correct answers other than the model answer, if there are any.
 pub fn alternatives(part: &Part) -> Option<String> {
     let answers: Vec<String> = part.accepted[1..].iter().map(|answer| written(&part.form, answer)).collect();
     (!answers.is_empty()).then(|| t!("Also correct: {answers}", answers = answers.join("; ")))

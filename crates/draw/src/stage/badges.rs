@@ -1,4 +1,4 @@
-//! Badges: short tags at a node, some with a running stopwatch.
+//! Badges: short tags next to a node, some with a running stopwatch.
 
 use super::geometry::{Point, Rect};
 use super::labels::text_width;
@@ -9,23 +9,22 @@ use crate::numbers::px;
 use netsplit_sim::Badge;
 use yew::prelude::*;
 
-/// The widest that a stopwatch gets: `340 ms`.
+/// A sample of the widest stopwatch text, used for measuring.
 const STOPWATCH: &str = " 340 ms";
-/// Between a badge's edge and its text, on both sides together.
+/// The total padding to the left and right of a badge's text.
 const PADDING: f64 = 10.0;
 
-/// A badge in its place.
+/// A badge with its position on the stage.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PlacedBadge {
-    /// Whose it is.
+    /// The name of the node that the badge belongs to.
     pub name: String,
-    /// What it says.
     pub badge: Badge,
-    /// Where.
     pub rect: Rect,
 }
 
-/// The badges in their places: in the room that is kept for them, else wherever they cover nothing, else nowhere.
+/// Places each node's badges in the area reserved for them or, if there is none, wherever they cover nothing.
+/// Badges that fit nowhere are omitted.
 pub fn plates(layout: &Layout, looks: &[NodeLook]) -> Vec<PlacedBadge> {
     let mut placed: Vec<PlacedBadge> = Vec::new();
     for (spot, look) in layout.spots.iter().zip(looks).filter(|(_, look)| !look.badges.is_empty()) {
@@ -41,18 +40,18 @@ pub fn plates(layout: &Layout, looks: &[NodeLook]) -> Vec<PlacedBadge> {
     placed
 }
 
-/// Where badges are.
 pub fn rects(plates: &[PlacedBadge]) -> Vec<Rect> {
     plates.iter().map(|plate| plate.rect).collect()
 }
 
-/// How large a badge is with the gap under it.
+/// Returns the size of a badge, including the gap below it.
 fn size(badge: &Badge, unit: f64) -> (f64, f64) {
     let watch = if badge.since.is_some() || badge.dial.is_some() { text_width(STOPWATCH, unit) } else { 0.0 };
     (text_width(&badge.text, unit) + watch + PADDING * unit, BADGE_ROW * unit)
 }
 
-/// Those that fit into so many rows. Where they tell of a log, the first says how many entries are left out before it.
+/// Returns the badges that fit in `rows` rows. If they represent a log, the first badge shows how many
+/// earlier entries are omitted.
 fn fitting(rows: usize, look: &NodeLook) -> Vec<Badge> {
     let left_out = look.badges.len().saturating_sub(rows).min(look.spare);
     let mut badges: Vec<Badge> = look.badges.iter().skip(left_out).take(rows).cloned().collect();
@@ -63,7 +62,7 @@ fn fitting(rows: usize, look: &NodeLook) -> Vec<Badge> {
     badges
 }
 
-/// One under the other within the room that is kept for them, as near to the node as can be.
+/// Stacks badges in their reserved area, as close to the node as possible.
 fn kept(room: &Rect, spot: &Spot, badges: &[Badge], unit: f64) -> Vec<Rect> {
     let row = BADGE_ROW * unit;
     let count = badges.len();
@@ -86,7 +85,7 @@ fn kept(room: &Rect, spot: &Spot, badges: &[Badge], unit: f64) -> Vec<Rect> {
     badges.iter().enumerate().map(place).collect()
 }
 
-/// One under the other below, above or beside the node, where nothing else is.
+/// Stacks badges in a free area below, above or beside the node.
 fn free(
     spot: &Spot,
     badges: &[Badge],
@@ -119,7 +118,7 @@ fn free(
     badges.iter().enumerate().map(place).collect()
 }
 
-/// The badges at this time, µs.
+/// Draws the badges as they appear at `time`, in µs.
 pub fn badges(plates: &[PlacedBadge], unit: f64, time: f64) -> Html {
     let plate = |(i, plate): (usize, &PlacedBadge)| {
         let rect = plate.rect;
@@ -185,7 +184,7 @@ mod tests {
         assert_eq!(shown(1, Some(2)), ["+3 · lock A", "in doubt"]);
     }
 
-    /// Above and below a node there is room for two, beside it for three.
+    /// Two badges fit above or below a node, and three fit beside it.
     #[test]
     fn badges_cover_nothing() {
         for (size, insets) in

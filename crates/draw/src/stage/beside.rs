@@ -1,29 +1,29 @@
-//! Where the bar of what is selected stands: beside it, where it covers nothing.
+//! Positions the action bar next to the selection without covering anything.
 
 use super::geometry::{Point, Rect};
 use std::rc::Rc;
 
-/// How far from the edges of its room a bar stays.
+/// The minimum distance between a bar and the edges of the available area.
 const MARGIN: f64 = 6.0;
-/// How far apart the places are that are tried where all beside what is selected are taken.
+/// The spacing of the grid that is searched when every position next to the selection is taken.
 const STEP: f64 = 8.0;
 
-/// Where a bar belongs.
+/// The constraints on a bar's position.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Anchor {
-    /// What it stands beside.
+    /// The position of the selected item.
     pub at: Point,
-    /// How far from there it starts.
+    /// The distance from `at` to the near edge of the bar.
     pub gap: f64,
-    /// The part of the stage that is free for it.
+    /// The part of the stage that is available for the bar.
     pub room: Rect,
-    /// What it is not to cover.
+    /// The obstacles that the bar should not cover.
     pub walls: Rc<Vec<Rect>>,
 }
 
 impl Anchor {
-    /// Where a bar of this size covers nothing, as near as can be; where there is no room for that, beside its anchor where
-    /// it covers least.
+    /// Returns the nearest position at which a bar of this size covers nothing. If there is none, returns the
+    /// position next to the anchor that covers the least.
     pub fn place(&self, width: f64, height: f64) -> Rect {
         let near = self.near(width, height);
         let best = near.into_iter().min_by(|a, b| self.cost(a).total_cmp(&self.cost(b)));
@@ -31,7 +31,7 @@ impl Anchor {
         if self.cost(&best) == 0.0 { best } else { self.free(width, height).unwrap_or(best) }
     }
 
-    /// The places right beside it.
+    /// Returns the candidate positions right next to the anchor.
     fn near(&self, width: f64, height: f64) -> [Rect; 8] {
         let (across, down) = (self.gap + width / 2.0, self.gap + height / 2.0);
         let half = width / 2.0 - 20.0;
@@ -49,7 +49,7 @@ impl Anchor {
         ways.map(|way| around(way).pushed_into(&self.room, MARGIN))
     }
 
-    /// The nearest place in the whole room where it covers nothing, if there is one.
+    /// Searches the whole available area for the nearest position at which the bar covers nothing.
     fn free(&self, width: f64, height: f64) -> Option<Rect> {
         let steps = |room: f64, own: f64| {
             let last = ((room - own - 2.0 * MARGIN) / STEP).max(-1.0);
@@ -62,13 +62,14 @@ impl Anchor {
             let nearest = |at: f64, from: f64, length: f64| (from - at).max(at - from - length).max(0.0);
             let across = nearest(self.at.x, rect.at.x, rect.width);
             let down = nearest(self.at.y, rect.at.y, rect.height);
-            // Of places that are as near, the one that is more in its middle.
+            // Break ties in favour of the position that is better centred on the anchor.
             across * across + down * down + (rect.middle().x - self.at.x).abs() / 100.0
         };
         places.filter(|rect| self.cost(rect) == 0.0).min_by(|a, b| far(a).total_cmp(&far(b)))
     }
 
-    /// How much a bar covers. To cover what it belongs to is worse than to cover something else.
+    /// Returns the area that a bar would cover. Covering the selected item is penalised more than covering
+    /// anything else.
     fn cost(&self, rect: &Rect) -> f64 {
         let own = Rect::around(self.at, 2.0 * self.gap - 6.0, 2.0 * self.gap - 6.0);
         self.walls.iter().map(|wall| rect.shared(wall)).sum::<f64>() + 10.0 * rect.shared(&own)
@@ -84,10 +85,11 @@ mod tests {
     use netsplit_core::player::{Player, Setup};
     use netsplit_sim::MS;
 
-    /// A node's bar, closed and with its further actions, px.
+    /// The sizes of a node's action bar, collapsed and expanded, in px.
     const BARS: [(f64, f64); 2] = [(270.0, 42.0), (344.0, 110.0)];
 
-    /// What stands on the stage of a lab at this size, and where its nodes are, with their rims.
+    /// Lays out a lab's stage at `size`, and returns the obstacles, each node's centre and radius, and the
+    /// area available for a bar.
     fn stage(player: &Player, size: (f64, f64)) -> (Vec<Rect>, Vec<(Point, f64)>, Rect) {
         let frame = player.frame();
         let layout = plan(&frame, size, false, (50.0, 8.0), Words::All).arrange();
@@ -110,7 +112,7 @@ mod tests {
             }
             let (walls, spots, room) = stage(&player, (843.0, 540.0));
             let walls = Rc::new(walls);
-            // Nodes that stand around a hash ring leave no gap for the large bar.
+            // Nodes arranged around a hash ring leave no gap for the large bar.
             let has_ring = player.frame().nodes.iter().any(|node| node.view.hash_ring.is_some());
             let sizes = if has_ring { &BARS[..1] } else { &BARS[..] };
             for (at, rim) in spots {

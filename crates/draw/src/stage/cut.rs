@@ -1,44 +1,45 @@
-//! Cuts by hand: which nodes a stroke has on either side of it.
+//! Hand-drawn cuts: works out which nodes lie on each side of a stroke.
 
 use super::geometry::{Point, inside_polygon, length};
 use netsplit_sim::{Input, NodeId, NodeSet};
 use netsplit_text::t;
 
-/// A stroke as it is being drawn.
+/// A stroke that the reader is drawing.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Stroke {
     points: Vec<Point>,
 }
 
-/// What a stroke means.
+/// The division of the stage that a stroke produces.
 #[derive(Clone, Debug, PartialEq)]
 pub struct DrawnCut {
-    /// The region on one side of it.
+    /// The polygon on one side of the stroke.
     pub region: Vec<Point>,
-    /// The line that is drawn, extended to the edges or closed.
+    /// The line to display: either a closed loop or the stroke extended beyond the edges of the stage.
     pub line: Vec<Point>,
     /// Whether the stroke encloses the region.
     pub closed: bool,
-    /// The nodes within the region, and the others.
+    /// The nodes inside the region, then the nodes outside it.
     pub sides: [NodeSet; 2],
 }
 
-/// Points closer than this to the one before say nothing.
+/// A point closer than this to the previous point is ignored.
 const STEP: f64 = 4.0;
-/// A shorter stroke is a click.
+/// A stroke shorter than this counts as a click.
 const SHORTEST: f64 = 24.0;
-/// A stroke whose ends are closer than this encloses; a long one may miss its start by a tenth of its length, to a limit.
+/// The bounds on the gap between the ends of a closed loop. Within these bounds, a stroke may miss its start
+/// by a tenth of its length.
 const CLOSING: (f64, f64) = (36.0, 90.0);
-/// The direction of an end is taken over this length: the last few pixels of a stroke are a tremble.
+/// The length over which the direction of a stroke's end is measured, because the last few pixels are mostly
+/// jitter.
 const TAIL: f64 = 24.0;
 
 impl Stroke {
-    /// A stroke that starts here.
     pub fn new(at: Point) -> Self {
         Stroke { points: vec![at] }
     }
 
-    /// Draws on; returns whether that changed anything.
+    /// Extends the stroke to `at`, and returns whether a point was added.
     pub fn to(&mut self, at: Point) -> bool {
         let far = self.points.last().is_none_or(|last| last.distance(at) >= STEP);
         if far {
@@ -47,7 +48,8 @@ impl Stroke {
         far
     }
 
-    /// What it means on a stage of this size, or nothing as long as it is too short to mean anything.
+    /// Divides the nodes along the stroke, on a stage of the given size. Returns `None` while the stroke is
+    /// too short.
     pub fn divide(&self, size: (f64, f64), nodes: &[Point]) -> Option<DrawnCut> {
         let drawn = length(&self.points);
         let (first, last) = (*self.points.first()?, *self.points.last()?);
@@ -70,7 +72,7 @@ impl Stroke {
         Some(DrawnCut { region, line, closed, sides: sides.map(NodeSet::from) })
     }
 
-    /// The stroke with its ends far beyond the stage.
+    /// Returns the stroke with both ends extended far beyond the stage.
     fn extended(&self, size: (f64, f64)) -> Vec<Point> {
         let reach = reach(size);
         let points = &self.points;
@@ -91,12 +93,13 @@ impl Stroke {
     }
 }
 
-/// Further than across the stage, from anywhere on it.
+/// Returns a distance long enough to leave the stage from any point on it.
 fn reach((width, height): (f64, f64)) -> f64 {
     3.0 * (width + height)
 }
 
-/// The region between a line whose ends are far outside and the way round the stage from its end to its start.
+/// Closes a line whose ends lie far outside the stage into a polygon, by adding an arc around the stage from
+/// its end to its start.
 fn around_outside(line: &[Point], size: (f64, f64)) -> Vec<Point> {
     let middle = Point::new(size.0 / 2.0, size.1 / 2.0);
     let angle = |point: &Point| libm::atan2(point.y - middle.y, point.x - middle.x);
@@ -115,7 +118,7 @@ fn around_outside(line: &[Point], size: (f64, f64)) -> Vec<Point> {
 }
 
 impl DrawnCut {
-    /// The sides by name: `n1 n2 | n3 n4 n5`.
+    /// Formats the two sides by node name, as in `n1 n2 | n3 n4 n5`.
     pub fn words(&self, names: &[String]) -> String {
         let side = |side: &NodeSet| {
             if side.is_empty() { t!("none").to_owned() } else { side.names_or_count(names) }
@@ -123,10 +126,10 @@ impl DrawnCut {
         format!("{} | {}", side(&self.sides[0]), side(&self.sides[1]))
     }
 
-    /// The cut that it makes.
+    /// Returns the input that applies this cut.
     ///
     /// # Errors
-    /// Why it makes none.
+    /// Returns an explanation for the reader if either side has no nodes.
     pub fn cut(&self) -> Result<Input, &'static str> {
         if self.sides[0].is_empty() && self.closed {
             return Err(t!(
@@ -190,7 +193,7 @@ mod tests {
 
     #[test]
     fn a_hook_divides_by_parity() {
-        // Down the left of n1, round below it, up again on its right: n1 alone.
+        // The stroke runs down the left of n1, curves below it and goes back up on the right, isolating n1.
         let hook = stroke(&[(330.0, 40.0), (330.0, 150.0), (400.0, 170.0), (470.0, 150.0), (470.0, 40.0)]);
         assert_eq!(sorted(&hook.divide(SIZE, &nodes()).unwrap()), [vec![0], vec![1, 2, 3, 4]]);
     }

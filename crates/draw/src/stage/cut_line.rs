@@ -1,40 +1,40 @@
-//! Cuts as they are drawn in any layout: the line between their sides, found from where the nodes stand.
+//! Computes the line between the sides of a cut from the nodes' positions, so that a cut can be drawn in any
+//! layout.
 
 use super::geometry::{Point, Rect, crossing, distance_to_segment, hull, inside_polygon, length, point_at};
 use super::layout::Layout;
 use netsplit_sim::{Cut, CutId, NodeId, NodeSet, SortedMap, float_sort_key, sorted_indices};
 
-/// A cut as it is drawn.
+/// The geometry needed to draw a cut.
 #[derive(Clone, Debug, PartialEq)]
 pub struct CutLine {
-    /// The cut.
     pub id: CutId,
-    /// Whether it is of a single link.
+    /// Whether the cut affects only a single link.
     pub single: bool,
-    /// Whether only what leaves the first side is stopped.
+    /// Whether the cut blocks only messages sent from the first side.
     pub one_way: bool,
-    /// The lines between its sides; the last point of a closed one is its first.
+    /// The polylines that separate the sides. A closed polyline ends with its first point.
     pub lines: Vec<Vec<Point>>,
-    /// Where its button is.
+    /// The bounds of the cut's button.
     pub pill: Rect,
-    /// For a one-way cut: where its arrow stands, and in which direction messages are stopped.
+    /// For a one-way cut, the position of the arrow and the direction in which messages are blocked.
     pub arrow: Option<(Point, Point)>,
-    /// For each side the outlines of the patches that tint it.
+    /// The outlines of each side's tinted patches.
     pub tints: Vec<Vec<Vec<Point>>>,
 }
 
-/// The button on a cut.
+/// The size of a cut's button.
 pub const PILL: (f64, f64) = (104.0, 26.0);
-/// How fine the line is searched for.
+/// The cell size of the grid on which the line is traced.
 const GRID: f64 = 14.0;
-/// How far beyond the stage.
+/// How far the grid extends beyond the stage.
 const BEYOND: f64 = 2.0 * GRID;
-/// The line goes to and fro like a tear: a corner every so many pixels, so far to the side.
+/// The zigzag that makes the line look torn: the distance between corners and their sideways offset, in px.
 const TOOTH: (f64, f64) = (32.0, 5.5);
-/// The same for a line round a single node.
+/// The finer zigzag for a loop around a single node.
 const SMALL_TOOTH: (f64, f64) = (10.0, 2.0);
 
-/// Draws all cuts in this layout; their buttons cover neither `obstacles` nor each other.
+/// Lays out every cut, placing the buttons so that they cover neither `obstacles` nor each other.
 pub fn cut_lines(cuts: &[Cut], layout: &Layout, obstacles: &[Rect]) -> Vec<CutLine> {
     let mut taken = obstacles.to_vec();
     let mut all = Vec::new();
@@ -48,7 +48,7 @@ pub fn cut_lines(cuts: &[Cut], layout: &Layout, obstacles: &[Rect]) -> Vec<CutLi
     all
 }
 
-/// What labels may not cover: these obstacles and the cuts' buttons.
+/// Returns the areas that labels must not cover: `obstacles` and the cuts' buttons.
 pub fn beside_pills(obstacles: &[Rect], cut_lines: &[CutLine]) -> Vec<Rect> {
     let pills = cut_lines.iter().filter(|cut_line| !cut_line.single).map(|cut_line| cut_line.pill);
     obstacles.iter().copied().chain(pills).collect()
@@ -78,7 +78,8 @@ fn cut_line(cut: &Cut, layout: &Layout, taken: &[Rect]) -> CutLine {
 }
 
 impl CutLine {
-    /// Where on the way from `a` to `b` the line is met, as a share.
+    /// Returns where the segment from `a` to `b` first crosses the cut, as a fraction of the segment's
+    /// length.
     pub fn crossing(&self, a: Point, b: Point) -> Option<f64> {
         let pieces = self.lines.iter().flat_map(|line| line.windows(2));
         let met = pieces.filter_map(|pair| crossing(a, b, pair[0], pair[1]));
@@ -86,11 +87,11 @@ impl CutLine {
     }
 }
 
-/// How far the tint of one side keeps from the nodes of another.
+/// The minimum distance between one side's tint and the nodes of another side.
 const TINT_GAP: f64 = 72.0;
 
-/// The patches that tint side `i`: one round all its nodes, or several where one would cross the `lines` between the
-/// sides or lie over another side's nodes.
+/// Returns the patches that tint side `i`. A single patch surrounds all of the side's nodes, unless it would
+/// cross `lines` or cover another side's nodes.
 fn tint(sides: &[Vec<Point>], i: usize, lines: &[Vec<Point>]) -> Vec<Vec<Point>> {
     let others: Vec<Point> =
         sides.iter().enumerate().filter(|(j, _)| *j != i).flat_map(|(_, side)| side.clone()).collect();
@@ -118,7 +119,7 @@ fn tint(sides: &[Vec<Point>], i: usize, lines: &[Vec<Point>]) -> Vec<Vec<Point>>
     patches
 }
 
-/// Points that hang together by `linked`, each group in the points' order.
+/// Groups points into connected components under `linked`, preserving their order within each group.
 fn groups(points: &[Point], linked: impl Fn(Point, Point) -> bool) -> Vec<Vec<Point>> {
     let mut group: Vec<usize> = (0..points.len()).collect();
     for (i, a) in points.iter().enumerate() {
@@ -136,7 +137,7 @@ fn groups(points: &[Point], linked: impl Fn(Point, Point) -> bool) -> Vec<Vec<Po
         .collect()
 }
 
-/// A short line across the middle of a link.
+/// Returns a short zigzag across the middle of a link.
 fn tick(a: Point, b: Point) -> Vec<Point> {
     let (middle, across) = (a.towards(b, 0.5), (b - a).unit().turned());
     let along = (b - a).unit();
@@ -152,20 +153,20 @@ fn circle(middle: Point, radius: f64) -> Vec<Point> {
     (0..=48).map(on).collect()
 }
 
-/// The lines between each side and the others.
+/// Returns the lines that separate each side from the others.
 fn between(sides: &[Vec<Point>], one_way: bool, size: (f64, f64)) -> Vec<Vec<Point>> {
     if sides.len() < 2 {
         return Vec::new();
     }
     if one_way {
-        // Only the first side is parted from the others.
+        // A one-way cut separates only the first side from the rest.
         let others: Vec<Point> = sides[1..].iter().flatten().copied().collect();
         return contour(size, |at| pull(&sides[0], at) - pull(&others, at));
     }
     let mut lines = Vec::new();
     for (i, one) in sides.iter().enumerate() {
         for (j, other) in sides.iter().enumerate().skip(i + 1) {
-            // A third side may lie between the two here.
+            // A third side might lie between these two in places.
             let thirds = || sides.iter().enumerate().filter(|(k, _)| *k != i && *k != j);
             let nearest = |at: &Point| {
                 thirds().all(|(_, third)| pull(third, *at) <= pull(one, *at).max(pull(other, *at)))
@@ -178,7 +179,7 @@ fn between(sides: &[Vec<Point>], one_way: bool, size: (f64, f64)) -> Vec<Vec<Poi
     lines
 }
 
-/// How strongly nodes claim a place.
+/// Returns the combined influence of `nodes` on a point, which falls off steeply with distance.
 fn pull(nodes: &[Point], at: Point) -> f64 {
     let one = |node: &Point| {
         let way = at - *node;
@@ -188,7 +189,7 @@ fn pull(nodes: &[Point], at: Point) -> f64 {
     nodes.iter().map(one).sum()
 }
 
-/// The pieces of a line whose points are wanted, each with the point before and after it.
+/// Splits a line into runs of wanted points, each extended by one point at either end.
 fn runs(line: &[Point], wanted: impl Fn(&Point) -> bool) -> Vec<Vec<Point>> {
     let wanted: Vec<bool> = line.iter().map(wanted).collect();
     let near = |i: usize| wanted[i.saturating_sub(1)..(i + 2).min(wanted.len())].contains(&true);
@@ -207,7 +208,7 @@ fn runs(line: &[Point], wanted: impl Fn(&Point) -> bool) -> Vec<Vec<Point>> {
     runs
 }
 
-/// Where a function of the stage is zero, as lines (marching squares).
+/// Traces the zero contour of `value` over the stage, using marching squares.
 fn contour(size: (f64, f64), value: impl Fn(Point) -> f64) -> Vec<Vec<Point>> {
     let columns = ((size.0 + 2.0 * BEYOND) / GRID).ceil() as usize;
     let rows = ((size.1 + 2.0 * BEYOND) / GRID).ceil() as usize;
@@ -217,7 +218,7 @@ fn contour(size: (f64, f64), value: impl Fn(Point) -> f64) -> Vec<Vec<Point>> {
         .map(|(x, y)| value(place(x, y)))
         .collect();
     let at = |x: usize, y: usize| values[y * (columns + 1) + x];
-    // An edge of the grid that the line crosses is known by its upper left corner and whether it goes down.
+    // A grid edge is identified by its top-left corner and by whether it is vertical.
     let mut joints: SortedMap<Edge, Joint> = SortedMap::default();
     let point = |(x, y, down): Edge| {
         let (x2, y2) = if down { (x, y + 1) } else { (x + 1, y) };
@@ -248,7 +249,7 @@ struct Joint {
     to: Vec<Edge>,
 }
 
-/// Follows joints from one to the next: first the lines with ends, then those without.
+/// Links joints into polylines: open lines first, then closed loops.
 fn chains(mut joints: SortedMap<Edge, Joint>) -> Vec<Vec<Point>> {
     let mut lines = Vec::new();
     loop {
@@ -269,11 +270,11 @@ fn chains(mut joints: SortedMap<Edge, Joint>) -> Vec<Vec<Point>> {
     }
 }
 
-/// A line as a tear.
+/// Turns a smooth line into a zigzag that looks like a tear.
 fn torn(line: &[Point]) -> Vec<Point> {
     let whole = length(line);
     let closed = line.first() == line.last();
-    // An even number of teeth, so that a closed tear meets itself.
+    // Use an even number of teeth, so that the ends of a closed zigzag meet.
     let (every, aside) = if closed && whole < 500.0 { SMALL_TOOTH } else { TOOTH };
     let teeth = ((whole / every / 2.0).round() as usize).max(3) * 2;
     let step = whole / teeth as f64;
@@ -293,14 +294,16 @@ fn torn(line: &[Point]) -> Vec<Point> {
     (0..=teeth).map(corner).collect()
 }
 
-/// Room at the bottom for what the page shows in the stage's corners, px.
+/// The height reserved for the page's controls in the bottom corners of the stage, in px.
 const CORNER: f64 = 64.0;
 
-/// How far below a loop its button goes, px, the best first: what is written at a node may be in the way.
+/// The distances below a loop at which to try its button, in px, best first. Several are needed because a
+/// node's text might be in the way.
 const BELOW: [f64; 4] = [22.0, 4.0, 44.0, 66.0];
 
-/// Where the button goes: on the line, as far down as nothing is in the way; of a loop, below it or beside it. Rather not
-/// into the page's corners. Where something is in the way everywhere, it covers as little as can be, and rather words than a node.
+/// Places a cut's button: as low on the line as obstacles allow, or below or beside a loop, avoiding the
+/// page's corners if possible. If every position is obstructed, the button covers as little as possible, and
+/// covers text in preference to a node.
 fn pill(lines: &[Vec<Point>], layout: &Layout, taken: &[Rect]) -> Rect {
     let [above, all] = [layout.floor.max(CORNER), layout.floor].map(|floor| places(lines, layout, floor));
     let discs: Vec<Rect> =
@@ -311,7 +314,7 @@ fn pill(lines: &[Vec<Point>], layout: &Layout, taken: &[Rect]) -> Rect {
     places.min_by(|a, b| covered(a).total_cmp(&covered(b))).copied().unwrap_or_default()
 }
 
-/// Where the button may go above a floor, the best place first.
+/// Returns the candidate positions for the button above `floor`, best first.
 fn places(lines: &[Vec<Point>], layout: &Layout, floor: f64) -> Vec<Rect> {
     let (width, height) = (PILL.0 * layout.unit, PILL.1 * layout.unit);
     let room = (layout.size.0, layout.size.1 - floor + 8.0);
@@ -330,11 +333,13 @@ fn places(lines: &[Vec<Point>], layout: &Layout, floor: f64) -> Vec<Rect> {
     let along: Vec<Rect> = lines.iter().flatten().map(|at| place(*at)).collect();
     let low_first = sorted_indices(along.iter().map(|place| !float_sort_key(place.at.y)));
     let along = low_first.into_iter().map(|i| along[i]);
-    // A line round a node at the edge is no loop, and all of it is near the node.
+    // The line around a node at the edge of the stage isn't closed, but stays close to the node, so try
+    // positions around open lines too.
     loops.into_iter().flat_map(around).chain(along).chain(open.into_iter().flat_map(around)).collect()
 }
 
-/// The arrow of a one-way cut: at the middle of its line, away from the first side.
+/// Returns the position and direction of a one-way cut's arrow. The arrow sits at the middle of the line and
+/// points away from the first side.
 fn arrow(lines: &[Vec<Point>], sides: &[Vec<Point>], size: (f64, f64)) -> Option<(Point, Point)> {
     let stage = Rect::new(0.0, 0.0, size.0, size.1);
     let on_stage = |point: &&Point| Rect::around(**point, 1.0, 1.0).overlaps(&stage);
@@ -373,7 +378,7 @@ mod tests {
         Cut { id: 1, sides: sides.iter().map(side).collect(), one_way }
     }
 
-    /// Every link between sides is crossed by the line, whatever the sides.
+    /// However the nodes are divided, the line crosses every link between the sides.
     #[test]
     fn the_line_lies_between_the_sides() {
         for size in [(876.0, 566.0), (390.0, 520.0)] {

@@ -1,4 +1,5 @@
-//! Clocks on the discs of nodes: a hand that goes round once a second, and how far it is from where it should be.
+//! Clock dials on nodes: a hand that turns once a second, and an arc that shows how far the clock is from the
+//! true time.
 
 use super::geometry::Point;
 use super::layout::{Layout, Spot};
@@ -8,10 +9,10 @@ use crate::numbers::{number, translate};
 use netsplit_sim::{Health, Tone};
 use yew::prelude::*;
 
-/// A hand goes round in so many µs.
+/// The duration of one turn of the hand, in µs.
 const ROUND: f64 = 1_000_000.0;
 
-/// The clocks at this time, µs.
+/// Draws the dials as they appear at `time`, in µs.
 pub fn dials(looks: &[NodeLook], layout: &Layout, time: f64) -> Html {
     let shown = looks.iter().zip(&layout.spots);
     html! { <g class="dials">{ for shown.filter_map(|(look, spot)| dial(look, spot, time.max(0.0))) }</g> }
@@ -23,7 +24,7 @@ fn dial(look: &NodeLook, spot: &Spot, time: f64) -> Option<Html> {
         return None;
     }
     let shows = dial.reading_at(time as u64) as f64 + time.fract();
-    // Beyond half a round nobody sees by how much.
+    // An offset of more than half a turn would be unreadable.
     let off = ((shows - time) / ROUND).clamp(-0.49, 0.49);
     let truth = time / ROUND;
     let ring = spot.radius * 0.88;

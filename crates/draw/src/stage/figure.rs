@@ -1,4 +1,4 @@
-//! The stage for a figure: as the page draws it, without what hands can do there.
+//! The stage as a static figure: drawn as on the page, but without interaction.
 
 use super::badges::{badges, plates, rects};
 use super::cut_line::{CutLine, beside_pills, cut_lines};
@@ -20,10 +20,10 @@ use netsplit_text::{t, tn};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// What stays free at the top and at the bottom of a figure: no tools lie over it.
+/// The top and bottom margins of a figure, which are small because no controls overlay it.
 pub const INSETS: (f64, f64) = (8.0, 8.0);
 
-/// What is on the stage, in words, as far as a lesson shows it.
+/// Describes the stage in words, leaving out anything that the lesson hides.
 pub fn about(player: &Player, light: &Highlights) -> String {
     let (frame, names) = (player.frame(), player.node_names());
     if frame.is_swarm() {
@@ -51,7 +51,7 @@ pub fn about(player: &Player, light: &Highlights) -> String {
     out
 }
 
-/// A cut in a sentence.
+/// Describes a cut in one sentence.
 fn cut_words(cut: &Cut, names: &[String]) -> String {
     let side =
         |side: &NodeSet| side.iter().map(|node| describe::name(names, node)).collect::<Vec<_>>().join(" ");
@@ -62,8 +62,8 @@ fn cut_words(cut: &Cut, names: &[String]) -> String {
     t!("Partition: {sides}.", sides = sides.collect::<Vec<_>>().join(" | "))
 }
 
-/// The stage at the instant shown; of so many pixels, of which `insets` stay free at the top and at the bottom; `big` for a
-/// slide; `light` is what a lesson shows of the nodes.
+/// Draws the stage at the current instant. `size` is in pixels, `insets` are the top and bottom margins,
+/// `big` enlarges the drawing for a slide, and `light` holds the lesson's highlights.
 pub fn drawing(player: &Player, size: (f64, f64), insets: (f64, f64), big: bool, light: &Highlights) -> Html {
     let frame = player.frame();
     if frame.is_swarm() {
@@ -103,7 +103,7 @@ fn wires(player: &Player, layout: &Rc<Layout>, flights: &[Flight], light: &Highl
     lines(&LinksProps { links: Rc::new(links), layout: layout.clone(), aimed: None })
 }
 
-/// A node in its place, with what stands beside it.
+/// Draws a node at its position, together with its cells and caption.
 pub fn node(look: &NodeLook, caption: Option<&Caption>, layout: &Layout) -> Html {
     let Some(spot) = layout.spots.get(look.node.index()).filter(|_| look.lit != Emphasis::Hidden) else {
         return Html::default();
@@ -122,7 +122,7 @@ fn sign_words(one_way: bool) -> &'static str {
     if one_way { t!("one-way cut") } else { t!("split") }
 }
 
-/// What says that a cut is one: on the page its button.
+/// Draws the sign that labels a cut. On the interactive page, this is the cut's button.
 fn sign(cut_line: &CutLine, unit: f64) -> Html {
     html! { <g class="pill">{ face(cut_line, unit, sign_words(cut_line.one_way)) }</g> }
 }

@@ -1,30 +1,29 @@
-//! Where a message is on its way, and which one is meant by a press.
+//! Positions messages in flight, and finds the message under the pointer.
 
 use super::geometry::Point;
 use super::layout::Layout;
 use netsplit_sim::{DeliveryStatus, LossReason, MessageRecord, Micros, NodeId};
 
-/// Messages keep to the right of their link by so much, so that a question and its answer pass each other.
+/// How far messages keep to the right of their link, so that a request and its reply pass each other.
 const KEEP_RIGHT: f64 = 4.0;
-/// A copy flies beside its original.
+/// The sideways offset of a duplicate from the original message.
 const COPY: f64 = 9.0;
-/// How long a lost message is still seen, as a share of its flight.
+/// How long a lost message stays visible, as a fraction of its flight time.
 pub const LINGER: f64 = 0.3;
-/// A flight that takes less on screen (seconds) is not drawn as such.
+/// A flight that lasts less than this many seconds on screen is not animated.
 pub const QUICK: f64 = 0.25;
 
-/// A message on the stage.
+/// The dot that represents a message on the stage.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct MessageDot {
-    /// Where it is.
     pub at: Point,
-    /// Whether it is lost already, and fades.
+    /// Whether the message has been lost and is fading out.
     pub gone: bool,
-    /// How much of it is left, from 1 down to 0.
+    /// The progress of the fade-out, from 1 (fully visible) down to 0.
     pub left: f64,
 }
 
-/// The line that messages from one node to another take, from rim to rim.
+/// Returns the segment that messages follow between two nodes, from rim to rim.
 pub fn lane(layout: &Layout, from: NodeId, to: NodeId, copy: u8) -> Option<(Point, Point)> {
     let (one, other) = (layout.spots.get(from.index())?, layout.spots.get(to.index())?);
     let way = (other.at - one.at).unit();
@@ -32,7 +31,7 @@ pub fn lane(layout: &Layout, from: NodeId, to: NodeId, copy: u8) -> Option<(Poin
     Some((one.at + way * (one.radius + 3.0) + aside, other.at - way * (other.radius + 3.0) + aside))
 }
 
-/// Whether a message is to be seen at `time` with `events` done.
+/// Returns whether a message is visible at `time`, after `events` events have been processed.
 pub fn is_shown(message: &MessageRecord, time: f64, events: u64) -> bool {
     if message.sent_by > events || (message.sent as f64) > time {
         return false;
@@ -44,7 +43,7 @@ pub fn is_shown(message: &MessageRecord, time: f64, events: u64) -> bool {
     }
 }
 
-/// How long a lost message is still seen, µs.
+/// Returns how long a lost message stays visible, in µs.
 fn linger(message: &MessageRecord) -> f64 {
     if message.due == Micros::MAX {
         return 5_000.0;
@@ -52,13 +51,15 @@ fn linger(message: &MessageRecord) -> f64 {
     message.due.saturating_sub(message.sent) as f64 * LINGER
 }
 
-/// Whether a flight takes too short on screen at this factor (simulated seconds per second) to be followed.
+/// Returns whether a flight is too brief to follow on screen at speed `factor` (simulated seconds per real
+/// second).
 pub fn is_quick(message: &MessageRecord, factor: f64) -> bool {
     let flight = message.due.saturating_sub(message.sent) as f64 / 1e6;
     message.due != Micros::MAX && factor > 0.0 && flight / factor < QUICK
 }
 
-/// How far along its way a message is, as a share; `crossing` is where a cut that stops it is met.
+/// Returns the fraction of its path that a message has covered. `crossing` is the fraction at which the path
+/// meets a cut that blocks the message.
 fn share(message: &MessageRecord, time: f64, crossing: Option<f64>) -> f64 {
     let sent = message.sent as f64;
     if message.due == Micros::MAX {
@@ -68,7 +69,7 @@ fn share(message: &MessageRecord, time: f64, crossing: Option<f64>) -> f64 {
     let whole = (message.due as f64 - sent).max(1.0);
     let share = passed / whole;
     match (message.fate, crossing) {
-        // Lost at the cut: it gets there just when it is lost.
+        // Scale the progress so that the message reaches the cut at the moment it is lost.
         (DeliveryStatus::Lost(LossReason::Cut), Some(crossing)) => {
             share * crossing / ((message.ends as f64 - sent) / whole).max(1e-6)
         }
@@ -77,7 +78,8 @@ fn share(message: &MessageRecord, time: f64, crossing: Option<f64>) -> f64 {
     .clamp(0.0, 1.0)
 }
 
-/// Where a message is; `steps` instead of gliding for those who asked for less motion.
+/// Positions a message's dot. With `steps`, the dot jumps instead of gliding, for readers who prefer reduced
+/// motion.
 pub fn message_dot(
     message: &MessageRecord,
     time: f64,
@@ -92,7 +94,7 @@ pub fn message_dot(
     MessageDot { at: from.towards(to, shown), gone, left: left.clamp(0.0, 1.0) }
 }
 
-/// The nearest of some messages within a radius.
+/// Returns the number of the message nearest to `at`, if any is within `radius`.
 pub fn nearest(message_dots: impl Iterator<Item = (u64, Point)>, at: Point, radius: f64) -> Option<u64> {
     let near = message_dots
         .map(|(number, message_dot)| (number, message_dot.distance(at)))

@@ -1,20 +1,19 @@
-//! Points, rectangles and lines, in CSS pixels of the stage.
+//! Points, rectangles and lines on the stage, in CSS pixels.
 
 use crate::numbers::{px, within};
 use netsplit_sim::{float_sort_key, sorted_indices};
 use std::ops::{Add, Mul, Sub};
 
-/// A point, or the way from one point to another.
+/// A point or a vector.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Point {
-    /// To the right.
+    /// Increases to the right.
     pub x: f64,
-    /// Down.
+    /// Increases downwards.
     pub y: f64,
 }
 
 impl Point {
-    /// A point.
     pub const fn new(x: f64, y: f64) -> Self {
         Point { x, y }
     }
@@ -24,31 +23,31 @@ impl Point {
         libm::hypot(self.x, self.y)
     }
 
-    /// The distance to another point.
     pub fn distance(self, other: Point) -> f64 {
         (self - other).length()
     }
 
-    /// The same direction, one pixel long; to the right when there is none.
+    /// Returns the unit vector in the same direction, or one pointing right if `self` has zero length.
     #[must_use]
     pub fn unit(self) -> Point {
         let length = self.length();
         if length < 1e-9 { Point::new(1.0, 0.0) } else { self * (1.0 / length) }
     }
 
-    /// A quarter turn clockwise on the screen.
+    /// Rotates the vector a quarter turn clockwise on the screen.
     #[must_use]
     pub fn turned(self) -> Point {
         Point::new(-self.y, self.x)
     }
 
-    /// The point a share of the way to another.
+    /// Interpolates linearly towards `other`, by the fraction `share`.
     #[must_use]
     pub fn towards(self, other: Point, share: f64) -> Point {
         self + (other - self) * share
     }
 
-    /// The z of the cross product: positive when `other` lies clockwise on the screen.
+    /// Returns the z component of the cross product, which is positive when `other` lies clockwise on the
+    /// screen.
     pub fn cross(self, other: Point) -> f64 {
         self.x * other.y - self.y * other.x
     }
@@ -75,34 +74,31 @@ impl Mul<f64> for Point {
     }
 }
 
-/// A rectangle.
+/// An axis-aligned rectangle.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Rect {
-    /// Its upper left corner.
+    /// The top-left corner.
     pub at: Point,
-    /// How wide it is.
     pub width: f64,
-    /// How high it is.
     pub height: f64,
 }
 
 impl Rect {
-    /// A rectangle by its upper left corner.
+    /// Creates a rectangle with its top-left corner at `x`, `y`.
     pub fn new(x: f64, y: f64, width: f64, height: f64) -> Self {
         Rect { at: Point::new(x, y), width, height }
     }
 
-    /// A rectangle by its middle.
+    /// Creates a rectangle centred on `middle`.
     pub fn around(middle: Point, width: f64, height: f64) -> Self {
         Rect::new(middle.x - width / 2.0, middle.y - height / 2.0, width, height)
     }
 
-    /// Its middle.
     pub fn middle(&self) -> Point {
         self.at + Point::new(self.width / 2.0, self.height / 2.0)
     }
 
-    /// Whether two rectangles share more than an edge.
+    /// Returns whether two rectangles overlap. Touching edges don't count.
     pub fn overlaps(&self, other: &Rect) -> bool {
         self.at.x < other.at.x + other.width
             && other.at.x < self.at.x + self.width
@@ -110,21 +106,21 @@ impl Rect {
             && other.at.y < self.at.y + self.height
     }
 
-    /// The area that two rectangles share.
+    /// Returns the area of the intersection of two rectangles.
     pub fn shared(&self, other: &Rect) -> f64 {
         let overlap = |a: f64, b: f64, c: f64, d: f64| (b.min(d) - a.max(c)).max(0.0);
         overlap(self.at.x, self.at.x + self.width, other.at.x, other.at.x + other.width)
             * overlap(self.at.y, self.at.y + self.height, other.at.y, other.at.y + other.height)
     }
 
-    /// Whether it meets a disc.
+    /// Returns whether the rectangle intersects a disc.
     pub fn meets_disc(&self, middle: Point, radius: f64) -> bool {
         let x = within(middle.x, self.at.x, self.at.x + self.width);
         let y = within(middle.y, self.at.y, self.at.y + self.height);
         middle.distance(Point::new(x, y)) < radius
     }
 
-    /// Whether it lies within a stage of this size.
+    /// Returns whether the rectangle lies entirely within a stage of the given size.
     pub fn inside(&self, (width, height): (f64, f64)) -> bool {
         self.at.x >= 0.0
             && self.at.y >= 0.0
@@ -132,13 +128,13 @@ impl Rect {
             && self.at.y + self.height <= height
     }
 
-    /// The same rectangle, moved into the stage with a margin.
+    /// Returns the rectangle moved inside a stage of the given size, at least `margin` from the edges.
     #[must_use]
     pub fn pushed_inside(&self, (width, height): (f64, f64), margin: f64) -> Rect {
         self.pushed_into(&Rect::new(0.0, 0.0, width, height), margin)
     }
 
-    /// Moved into a room, with a margin.
+    /// Returns the rectangle moved inside `room`, at least `margin` from the edges.
     #[must_use]
     pub fn pushed_into(&self, room: &Rect, margin: f64) -> Rect {
         let x = self.at.x.min(room.at.x + room.width - margin - self.width).max(room.at.x + margin);
@@ -147,7 +143,6 @@ impl Rect {
     }
 }
 
-/// How far a point is from the line between two others.
 pub fn distance_to_segment(point: Point, from: Point, to: Point) -> f64 {
     let way = to - from;
     let along = (point - from).x * way.x + (point - from).y * way.y;
@@ -155,7 +150,8 @@ pub fn distance_to_segment(point: Point, from: Point, to: Point) -> f64 {
     point.distance(from.towards(to, share))
 }
 
-/// Where on the way from `a` to `b` (as a share) it is crossed by the line between `c` and `d`.
+/// Returns where the segment from `a` to `b` crosses the segment from `c` to `d`, as a fraction of the first
+/// segment's length.
 pub fn crossing(a: Point, b: Point, c: Point, d: Point) -> Option<f64> {
     let (one, two) = (b - a, d - c);
     let across = one.cross(two);
@@ -166,7 +162,7 @@ pub fn crossing(a: Point, b: Point, c: Point, d: Point) -> Option<f64> {
     ((0.0..=1.0).contains(&share) && (0.0..=1.0).contains(&other)).then_some(share)
 }
 
-/// Whether a point is inside a polygon, by the even-odd rule.
+/// Returns whether a point is inside a polygon, by the even-odd rule.
 pub fn inside_polygon(point: Point, polygon: &[Point]) -> bool {
     let mut inside = false;
     let mut previous = polygon.last().copied().unwrap_or_default();
@@ -180,12 +176,12 @@ pub fn inside_polygon(point: Point, polygon: &[Point]) -> bool {
     inside
 }
 
-/// The length of a line through points.
+/// Returns the length of a polyline.
 pub fn length(points: &[Point]) -> f64 {
     points.windows(2).map(|pair| pair[0].distance(pair[1])).sum()
 }
 
-/// The point on a line through points, `at` pixels from its start.
+/// Returns the point `at` pixels along a polyline.
 pub fn point_at(points: &[Point], at: f64) -> Point {
     let mut left = at;
     for pair in points.windows(2) {
@@ -198,7 +194,7 @@ pub fn point_at(points: &[Point], at: f64) -> Point {
     points.last().copied().unwrap_or_default()
 }
 
-/// The convex hull of some points, clockwise on the screen.
+/// Returns the convex hull of `points`, in clockwise order on the screen.
 pub fn hull(points: &[Point]) -> Vec<Point> {
     let by_height = sorted_indices(points.iter().map(|point| float_sort_key(point.y)));
     let across = sorted_indices(by_height.iter().map(|i| float_sort_key(points[*i].x)));
@@ -225,7 +221,7 @@ pub fn hull(points: &[Point]) -> Vec<Point> {
     whole
 }
 
-/// An SVG path through points.
+/// Formats a polyline as SVG path data.
 pub fn path(points: &[Point], closed: bool) -> String {
     use std::fmt::Write;
     let mut path = String::with_capacity(points.len() * 14);

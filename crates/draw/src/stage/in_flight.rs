@@ -1,4 +1,4 @@
-//! Everything that is on its way at an instant, and how busy links are when it is too quick to be followed.
+//! The messages in flight at an instant, and the traffic on links whose messages are too fast to follow.
 
 use super::cut_line::CutLine;
 use super::flight::{MessageDot, is_quick, is_shown, lane, message_dot};
@@ -12,53 +12,50 @@ use netsplit_sim::{
 };
 use netsplit_text::t;
 
-/// A message on the stage.
+/// A message in flight on the stage.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Flight {
-    /// Its number in the trace.
+    /// The message's number in the trace.
     pub number: u64,
-    /// Its name.
     pub name: MessageId,
-    /// What it looks like.
     pub face: MessageStyle,
-    /// Its label.
     pub label: Box<str>,
-    /// The event that sent it.
+    /// The event that sent the message.
     pub sent_by: u64,
-    /// What became of it.
+    /// Whether the message arrives, is lost or is still in flight.
     pub fate: DeliveryStatus,
-    /// Whether it is held back until it is delivered by hand.
+    /// Whether the message is held until the reader delivers it manually.
     pub held: bool,
-    /// Whether a spotlight is on something else.
+    /// Whether the message is dimmed because a spotlight is on something else.
     pub dim: bool,
-    /// Where it is.
     pub message_dot: MessageDot,
 }
 
 impl Flight {
-    /// Whether it was or will be lost.
+    /// Returns whether the message has been or will be lost.
     pub fn is_lost(&self) -> bool {
         matches!(self.fate, DeliveryStatus::Lost(_))
     }
 
-    /// The link it is on, the lower id first.
+    /// Returns the endpoints of the message's link, lower ID first.
     pub fn link(&self) -> (NodeId, NodeId) {
         let (from, to) = (self.name.from, self.name.to);
         (from.min(to), from.max(to))
     }
 }
 
-/// How busy a link is: 1 to 4.
+/// The traffic level of each link, from 1 to 4.
 pub type LinkTraffic = SortedMap<(NodeId, NodeId), u8>;
 
-/// Messages looked at for the density of links, at most.
+/// The maximum number of messages examined when measuring link traffic.
 const COUNTED: usize = 600;
-/// Messages drawn one by one, at most: a page can't move many more, and nobody can tell them apart.
+/// The maximum number of messages drawn individually. The page can't animate many more, and the reader
+/// couldn't distinguish them anyway.
 const DRAWN: usize = 1_500;
-/// Over how much real time density is counted, seconds: long enough for it not to flicker.
+/// The window over which traffic is measured, in seconds of real time. It is long enough to prevent flicker.
 const WINDOW: f64 = 0.8;
 
-/// The messages to be drawn one by one.
+/// Returns the messages to draw individually.
 pub fn flights(
     player: &Player,
     layout: &Layout,
@@ -99,13 +96,13 @@ pub fn flights(
     shown
 }
 
-/// Where the line of the cut that stops a message is met.
+/// Returns the fraction of its path at which a message meets the first cut that blocks it.
 fn met(cuts: &[Cut], cut_lines: &[CutLine], name: MessageId, (from, to): (Point, Point)) -> Option<f64> {
     let stops = cuts.iter().zip(cut_lines).filter(|(cut, _)| cut.blocks(name.from, name.to));
     stops.filter_map(|(_, cut_line)| cut_line.crossing(from, to)).min_by(f64::total_cmp)
 }
 
-/// How busy links are with messages too quick to be drawn.
+/// Measures each link's traffic, counting only messages that are too fast to draw.
 pub fn link_traffic(player: &Player) -> LinkTraffic {
     let mut counts: SortedMap<(NodeId, NodeId), u32> = SortedMap::default();
     let factor = if player.is_playing() { player.speed() } else { 0.0 };
@@ -130,8 +127,8 @@ pub fn link_traffic(player: &Player) -> LinkTraffic {
     counts.into_iter().map(|(link, count)| (link, level(count))).collect()
 }
 
-/// The labels of messages: of what is selected or hovered, lost or refused first; none for routine traffic; one
-/// for a broadcast, at its sender.
+/// Places message labels, giving priority to selected, hovered, lost and rejected messages. Routine traffic
+/// is unlabelled, and a broadcast gets a single label at its sender.
 pub fn labels(
     flights: &[Flight],
     layout: &Layout,
@@ -173,7 +170,7 @@ pub fn labels(
     place(&wanted, obstacles, &message_dots, layout.size, layout.unit)
 }
 
-/// A message's label, with what became of it if it is lost already.
+/// Returns a message's label, followed by the cause of the loss once the message has been lost.
 fn loss_words(flight: &Flight) -> String {
     let label = &flight.label;
     match flight.fate {
@@ -187,7 +184,7 @@ fn loss_words(flight: &Flight) -> String {
     }
 }
 
-/// The label of one message, or of several alike that one event sent.
+/// Returns the label for a single message, or a shared label for similar messages sent by the same event.
 fn broadcast(cast: &[&Flight], layout: &Layout) -> WantedLabel {
     let first = cast[0];
     let gap = 11.0 * layout.unit;

@@ -1,4 +1,4 @@
-//! The key: explains the glyphs that are on the stage now, and nothing else.
+//! The legend, which explains only the symbols that are currently on the stage.
 
 use super::geometry::Point;
 use super::look::tone_class;
@@ -9,24 +9,23 @@ use netsplit_sim::{DeliveryStatus, GlyphShape, Health, Label, MessageRole, Sorte
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 
-/// Something that the key explains.
+/// An entry in the legend.
 #[derive(Clone, Debug, PartialEq)]
 pub enum LegendItem {
-    /// A role.
+    /// A node's role.
     Role(Label, GlyphShape, Tone),
-    /// A state other than up, in its word.
+    /// A health state other than up.
     State(Health),
-    /// A node that lies.
+    /// A node with a Byzantine fault.
     Byzantine,
-    /// The arc round a node.
+    /// The countdown arc around a node.
     Countdown,
-    /// A cell that is committed, or one that isn't.
+    /// A committed (`true`) or uncommitted (`false`) cell.
     Cell(bool),
-    /// A message: its form, its colour, its kind.
+    /// A message, with its role, colour and kind.
     Message(MessageRole, Tone, Label),
-    /// A message that is lost.
+    /// A lost message.
     Lost,
-    /// A cut.
     Cut,
     /// The arrow from a node to its successor on a hash ring.
     Successor,
@@ -38,7 +37,7 @@ pub enum LegendItem {
     StoredKey,
 }
 
-/// What is on the stage now.
+/// Returns the legend entries for the symbols that are currently on the stage.
 pub fn legend_items(player: &Player) -> Vec<LegendItem> {
     let frame = player.frame();
     let mut items = Vec::new();
@@ -85,7 +84,7 @@ pub fn legend_items(player: &Player) -> Vec<LegendItem> {
     items
 }
 
-/// The key.
+/// Renders the legend.
 pub fn legend(player: &Player) -> Html {
     let items = legend_items(player);
     html! {

@@ -1,49 +1,46 @@
-//! Which messages are labelled, and where the labels stand: over no node, no cell and no other label.
+//! Chooses and places message labels so that they don't cover nodes, cells or each other.
 
 use super::geometry::{Point, Rect};
 use netsplit_sim::sorted_indices;
 
-/// At most so many at a time.
+/// The maximum number of labels shown at a time.
 pub const LABELS_MAX: usize = 6;
 
-/// A label that is wanted.
+/// A request to place a label.
 #[derive(Clone, Debug, PartialEq)]
 pub struct WantedLabel {
-    /// What it says.
     pub text: String,
-    /// What it belongs to.
+    /// The point that the label refers to.
     pub at: Point,
-    /// How far from there it starts.
+    /// The distance from `at` to the near edge of the label.
     pub gap: f64,
-    /// The first to be placed is the one with the lowest rank.
+    /// The priority: labels with a lower rank are placed first.
     pub rank: u8,
-    /// Whether it tells of something lost or refused.
+    /// Whether the label describes a lost or rejected message.
     pub bad: bool,
 }
 
-/// A label in its place.
+/// A label with its position on the stage.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Label {
-    /// What it says.
     pub text: String,
-    /// Where.
     pub rect: Rect,
-    /// Whether it tells of something lost or refused.
+    /// Whether the label describes a lost or rejected message.
     pub bad: bool,
 }
 
-/// How wide small text is, about.
+/// Estimates the width of small text.
 pub fn text_width(text: &str, unit: f64) -> f64 {
-    // Places to be filled are wider than letters.
+    // These circle symbols are wider than letters.
     let wide = text.chars().filter(|letter| matches!(letter, '●' | '○')).count();
     (text.chars().count() as f64 * 6.5 + wide as f64 * 4.0) * unit + 2.0
 }
 
-/// How high small text is.
+/// The height of a line of small text.
 pub const TEXT_HEIGHT: f64 = 15.0;
 
-/// Places as many of the wanted labels as may be and have room, the most wanted first. What is `shy` is covered only
-/// by what is selected or hovered, and only when there is no other room.
+/// Places labels in rank order, up to the limit, skipping any that don't fit. Only the label of a selected or
+/// hovered message can cover a `shy` area, and only as a last resort.
 pub fn place(
     wanted: &[WantedLabel],
     obstacles: &[Rect],
@@ -73,7 +70,7 @@ pub fn place(
     placed
 }
 
-/// Where a label may stand: first beside what it belongs to, then above and below.
+/// Returns the candidate positions for a label: beside its anchor first, then above and below.
 fn around(want: &WantedLabel, unit: f64) -> [Rect; 10] {
     let (width, height) = (text_width(&want.text, unit), TEXT_HEIGHT * unit);
     let (x, y, gap) = (want.at.x, want.at.y, want.gap);

@@ -1,77 +1,78 @@
-//! Where everything on the stage stands.
+//! The positions of everything on the stage.
 
 use super::geometry::{Point, Rect};
 
-/// How cells are shown.
+/// How the nodes' cells are displayed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CellDisplay {
-    /// As cells.
+    /// As a strip of cells.
     Cells,
-    /// In words.
+    /// As a text summary.
     Summary,
-    /// Not at all, for want of room; the selected node's in words.
+    /// Hidden for lack of space. The selected node still shows a text summary.
     Hidden,
 }
 
-/// Where one node stands.
+/// The position and size of one node.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Spot {
-    /// Its middle.
+    /// The centre of the node.
     pub at: Point,
-    /// Its radius.
     pub radius: f64,
-    /// Where its cells are.
+    /// The bounds of the node's strip of cells.
     pub strip: Option<Rect>,
-    /// The room that is kept for its badges.
+    /// The area reserved for the node's badges.
     pub badges: Option<Rect>,
-    /// Whether its caption stands above it.
+    /// Whether the caption is drawn above the node.
     pub caption_above: bool,
 }
 
-/// Where everything stands.
+/// The positions of everything on the stage.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Layout {
-    /// The stage, CSS pixels.
+    /// The size of the stage, in CSS pixels.
     pub size: (f64, f64),
-    /// The nodes, by id.
+    /// The nodes' positions, indexed by node ID.
     pub spots: Vec<Spot>,
-    /// The rectangle around the ellipse on which the nodes stand.
+    /// The bounding box of the ellipse on which the nodes are arranged.
     pub ellipse: Rect,
-    /// How cells are shown.
     pub strips: CellDisplay,
-    /// How large letters are: 1, or more in presenter mode.
+    /// The text scale: normally 1, and larger in presenter mode.
     pub unit: f64,
-    /// What the page's own tools cover at the bottom.
+    /// The height covered by the page's controls at the bottom.
     pub floor: f64,
-    /// What the page covers at the top.
+    /// The height covered by the page's controls at the top.
     pub ceiling: f64,
 }
 
-/// What is drawn round a node of this radius: its countdown.
+/// Returns the width of the countdown ring around a node of the given radius.
 pub fn halo(radius: f64) -> f64 {
     (radius * 0.25).clamp(2.5, 9.0)
 }
 
-/// A cell and the gap after it.
+/// The size of a cell, including the gap after it.
 pub const CELL: (f64, f64) = (25.0, 22.0);
-/// Cells in a strip, with the one that says how many more there are.
+/// The maximum number of cells in a strip, including the cell that shows the overflow count.
 pub const CELLS_MAX: usize = 6;
 
-/// Below this height the uppermost node stands between the page's chips, and captions find their own places.
+/// On a stage shorter than this, the topmost node sits between the page's chips, and captions are placed
+/// wherever they fit.
 pub const LOW: f64 = 360.0;
 
-/// Badges that are shown at a node.
+/// The maximum number of badges shown for a node.
 pub const BADGES_MAX: usize = 3;
-/// A badge and the gap under it.
+/// The height of a badge, including the gap below it.
 pub const BADGE_ROW: f64 = 19.0;
 
-/// A page that covers so much at the top has chips there, CSS pixels.
+/// A top inset of at least this many CSS pixels means that the page has chips there.
 const CHIPS: f64 = 40.0;
-/// The chip of the key, in the lower left corner, with what is round it: as wide as its longest word is in any language.
+/// The size of the legend's chip in the bottom-left corner, including its margin. The width fits the chip's
+/// label in every language.
 const KEY: (f64, f64) = (108.0, 46.0);
 
 impl Layout {
-    /// What the page's chips and tools cover, where words would not be read. On a low stage there is room between them.
+    /// Returns the areas hidden by the page's chips and controls, where text would be unreadable. On a short
+    /// stage, the gap between the chips stays free.
     pub fn covered(&self) -> [Rect; 2] {
         let (width, height) = self.size;
         if self.ceiling < CHIPS {
@@ -84,7 +85,7 @@ impl Layout {
         [Rect::new(0.0, 0.0, width, self.ceiling - 8.0), Rect::new(0.0, height - key.1, key.0, key.1)]
     }
 
-    /// Whether nothing covers anything and everything is on the stage.
+    /// Returns whether everything fits on the stage without overlapping.
     pub fn is_clear(&self) -> bool {
         let spots = self.spots.iter().enumerate();
         spots.clone().all(|(i, spot)| {
@@ -96,7 +97,7 @@ impl Layout {
         })
     }
 
-    /// The same with some nodes dragged aside.
+    /// Returns a copy of the layout with the dragged nodes moved by `offsets`.
     #[must_use]
     pub fn moved(&self, offsets: &netsplit_sim::SortedMap<usize, Point>) -> Layout {
         let mut moved = self.clone();
@@ -116,11 +117,11 @@ impl Layout {
         moved
     }
 
-    /// On the way from one layout to another: `share` of the way, 0 to 1.
+    /// Interpolates between two layouts, as `share` goes from 0 to 1.
     #[must_use]
     pub fn between(from: &Layout, to: &Layout, share: f64) -> Layout {
         let spot = |(from, to): (&Spot, &Spot)| {
-            // Who was not there grows in its own place.
+            // A node that was hidden grows in place at its new position.
             let start = if from.radius > 0.0 { from.at } else { to.at };
             let at = start.towards(to.at, share);
             let by = at - to.at;
@@ -131,7 +132,7 @@ impl Layout {
         Layout { spots: from.spots.iter().zip(&to.spots).map(spot).collect(), ..to.clone() }
     }
 
-    /// The node whose disc a point is on.
+    /// Returns the nearest node whose disc, enlarged by `slack`, contains `point`.
     pub fn node_at(&self, point: Point, slack: f64) -> Option<usize> {
         let on = |spot: &Spot| spot.radius > 0.0 && spot.at.distance(point) <= spot.radius + slack;
         let found = self.spots.iter().enumerate().filter(|(_, spot)| on(spot));
@@ -140,12 +141,12 @@ impl Layout {
 }
 
 impl Spot {
-    /// Its radius with the countdown round it.
+    /// Returns the node's radius including the countdown ring.
     pub fn rim(&self) -> f64 {
         self.radius + halo(self.radius)
     }
 
-    /// What stands beside its disc: cells and badges.
+    /// Returns the areas next to the node that hold its cells and badges.
     pub fn beside(&self) -> impl Iterator<Item = Rect> {
         self.strip.into_iter().chain(self.badges)
     }

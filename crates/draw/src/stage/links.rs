@@ -1,4 +1,4 @@
-//! The links between nodes, and the cuts through them.
+//! Draws the links between nodes, and the cuts across them.
 
 use super::cut_line::{CutLine, PILL};
 use super::geometry::{Point, distance_to_segment, path};
@@ -13,30 +13,30 @@ use netsplit_text::t;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// With more nodes on the ring links are drawn fainter, and with even more only where something flies.
+/// With more than this many nodes on the ring, links are drawn faintly.
 const FAINT: usize = 12;
-/// See [`FAINT`].
+/// With more than this many nodes on the ring, only links that carry a message are drawn. See also [`FAINT`].
 const HIDDEN: usize = 20;
 
-/// A link as it is drawn.
+/// The appearance of a link.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct LinkLook {
-    /// One end.
+    /// One endpoint of the link.
     pub a: NodeId,
-    /// The other.
+    /// The other endpoint of the link.
     pub b: NodeId,
-    /// Whether a cut stops messages on it, in either direction.
+    /// Whether a cut blocks messages on this link in either direction.
     pub cut: bool,
-    /// Whether a spotlight is on something else.
+    /// Whether the link is dimmed because a spotlight is on something else.
     pub dim: bool,
-    /// Whether there are too many for it to be drawn strongly.
+    /// Whether the link is drawn faintly to reduce clutter.
     pub faint: bool,
-    /// How busy it is: 0 to 4.
+    /// The traffic level, from 0 to 4.
     pub busy: u8,
 }
 
-/// The links to be drawn: between nodes that talk to each other, on the ring unless those are too many and along a row; and
-/// wherever something flies.
+/// Returns the links to draw: those between connected nodes on the ring (unless there are too many), those
+/// between neighbours in a row, and any link that carries a message.
 pub fn links(
     player: &Player,
     busy: &LinkTraffic,
@@ -57,7 +57,8 @@ pub fn links(
         }
     }
     row(&frame).windows(2).for_each(|pair| link(pair[0], pair[1]));
-    // In a partition from the search, two cracks can lie between a client and the nodes on its side.
+    // In a partition found by the search, two cut lines can lie between a client and the nodes on its side,
+    // so draw those links explicitly.
     if player.lab().program().is_some() && !frame.cuts.is_empty() {
         for client in frame.nodes.iter().filter(|node| node.place == StagePosition::Side) {
             let reachable = ring.iter().filter(|node| !is_link_cut(&frame.cuts, client.id, **node));
@@ -66,7 +67,7 @@ pub fn links(
     }
     let crowded = busy.iter().map(|(pair, _)| *pair);
     crowded.chain(used).for_each(|pair| pairs.insert(pair, ()));
-    // A hash ring has lines of its own, which routine traffic must not drown out.
+    // A hash ring draws its own lines, which routine traffic must not drown out.
     let has_hash_ring = frame.nodes.iter().any(|node| node.view.hash_ring.is_some());
     let notable = has_hash_ring.then(|| notable_links(player));
     let is_background = |a, b| notable.as_ref().is_some_and(|notable| !notable.contains(&(a, b)));
@@ -81,7 +82,7 @@ pub fn links(
     pairs.into_iter().map(|(pair, ())| look(pair)).collect()
 }
 
-/// The links that carry a message which isn't routine, the lower id first.
+/// Returns the links that carry a non-routine message, lower ID first.
 fn notable_links(player: &Player) -> Vec<(NodeId, NodeId)> {
     let notable = player.messages_in_flight(0).into_iter().filter(|(_, message)| !message.style.routine);
     notable
@@ -90,7 +91,8 @@ fn notable_links(player: &Player) -> Vec<(NodeId, NodeId)> {
         .collect()
 }
 
-/// The nodes of a row: one in each column. Where a column has several, they are tiers, and nobody has one neighbour.
+/// Returns the nodes in order if they form a row, with one node per column. If any column has several nodes,
+/// they form tiers with no single neighbour, and the result is empty.
 fn row(frame: &Frame) -> Vec<NodeId> {
     let column =
         |place: StagePosition| if let StagePosition::Column(column) = place { Some(column) } else { None };
@@ -100,7 +102,7 @@ fn row(frame: &Frame) -> Vec<NodeId> {
     if single { nodes.into_iter().map(|(_, node)| node).collect() } else { Vec::new() }
 }
 
-/// The link nearest to a point, within a radius.
+/// Returns the link nearest to `at`, if any is within `radius`.
 pub fn nearest_link(layout: &Layout, at: Point, radius: f64) -> Option<(NodeId, NodeId)> {
     let count = layout.spots.len();
     let pairs = (0..count).flat_map(|a| (a + 1..count).map(move |b| (a, b)));
@@ -109,18 +111,16 @@ pub fn nearest_link(layout: &Layout, at: Point, radius: f64) -> Option<(NodeId, 
     near.min_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, (a, b))| (NodeId::from(a), NodeId::from(b)))
 }
 
-/// What [`lines`] is drawn from.
+/// The input to [`lines`].
 #[derive(PartialEq)]
 pub struct LinksProps {
-    /// The links.
     pub links: Rc<Vec<LinkLook>>,
-    /// Where everything stands.
     pub layout: Rc<Layout>,
     /// The link that a click would cut or restore.
     pub aimed: Option<(NodeId, NodeId)>,
 }
 
-/// The links.
+/// Draws the links.
 pub fn lines(props: &LinksProps) -> Html {
     let draw = |link: &LinkLook| {
         let (Some(a), Some(b)) =
@@ -147,20 +147,17 @@ pub fn lines(props: &LinksProps) -> Html {
     html! { <g class="links">{ for props.links.iter().map(draw) }{ aimed }</g> }
 }
 
-/// What [`cuts`] is drawn from.
+/// The input to [`cuts`].
 #[derive(PartialEq)]
 pub struct CutsProps {
-    /// The cuts as they are drawn.
     pub cut_lines: Rc<Vec<CutLine>>,
-    /// Where everything stands.
     pub layout: Rc<Layout>,
-    /// The selected cut.
     pub selected: Option<CutId>,
 }
 
-/// The lines of the cuts and the tint of their sides.
+/// Draws the cut lines and tints the sides.
 pub fn cuts(props: &CutsProps) -> Html {
-    // The tints of many cuts at once would say nothing.
+    // Only the latest partition is tinted, because overlapping tints would be unreadable.
     let tinted = props.cut_lines.iter().rev().find(|cut_line| !cut_line.single);
     let pad = props.layout.spots.first().map_or(40.0, |spot| spot.rim() + 16.0);
     let patch = |(i, points): (usize, &Vec<Point>)| match points[..] {
@@ -170,7 +167,7 @@ pub fn cuts(props: &CutsProps) -> Html {
         }
         _ => html! { <path key={i} d={path(points, true)} stroke-width={px(2.0 * pad)} /> },
     };
-    // If a side is in several pieces, only its tint shows that they belong together.
+    // If a side consists of several patches, only the tint shows that they belong together.
     let is_scattered = tinted.is_some_and(|cut_line| cut_line.tints.iter().any(|patches| patches.len() > 1));
     let scattered = if is_scattered { " scattered" } else { "" };
     let side = |(i, patches): (usize, &Vec<Vec<Point>>)| {
@@ -193,7 +190,7 @@ pub fn cuts(props: &CutsProps) -> Html {
     }
 }
 
-/// The arrow of a one-way cut, which ends at a bar.
+/// Draws the symbol of a one-way cut: an arrow that ends at a bar.
 fn one_way((at, way): (Point, Point)) -> Html {
     let angle = libm::atan2(way.y, way.x).to_degrees();
     html! {
@@ -203,22 +200,22 @@ fn one_way((at, way): (Point, Point)) -> Html {
     }
 }
 
-/// What [`pills`] is drawn from.
+/// The input to [`pills`].
 #[derive(PartialEq)]
 pub struct PillsProps {
-    /// The cuts in force.
+    /// The active cuts.
     pub cuts: Vec<Cut>,
-    /// As they are drawn.
+    /// The geometry of each cut, in the same order as `cuts`.
     pub cut_lines: Rc<Vec<CutLine>>,
     /// The nodes' names.
     pub names: Vec<String>,
-    /// How large letters are.
+    /// The text scale.
     pub unit: f64,
-    /// Heals a cut.
+    /// Called when the reader heals a cut.
     pub on_heal: Callback<CutId>,
 }
 
-/// The buttons that heal cuts. They lie over everything else.
+/// Draws the buttons that heal cuts, which belong on top of everything else.
 pub fn pills(props: &PillsProps) -> Html {
     let pill = |(cut, cut_line): (&Cut, &CutLine)| {
         let id = cut.id;
@@ -241,12 +238,13 @@ pub fn pills(props: &PillsProps) -> Html {
     html! { <g class="pills">{ for props.cuts.iter().zip(props.cut_lines.iter()).map(pill) }</g> }
 }
 
-/// What is written on a pill; its name has the same words in it.
+/// Returns the visible text of a cut's button. The button's accessible name contains the same words.
 pub fn face_words(one_way: bool) -> &'static str {
     if one_way { t!("Heal cut") } else { t!("Heal partition") }
 }
 
-/// The accessible name of a cut's pill, in which what is written there is a hole: so it is in it in any language.
+/// Returns the accessible name of a cut's button. The visible text is inserted through a placeholder, so the
+/// name contains it in every language.
 pub fn pill_words(cut: &Cut, names: &[String]) -> String {
     let face = face_words(cut.one_way);
     let sides = cut.sides.iter().map(|side| side.names_or_count(names));
@@ -257,12 +255,12 @@ pub fn pill_words(cut: &Cut, names: &[String]) -> String {
     t!("{face} between {sides}", face, sides)
 }
 
-/// The way that a one-way cut stops: `n1 to n2 n3`.
+/// Describes the direction that a one-way cut blocks, as in `n1 to n2 n3`.
 pub fn way_words(sides: impl Iterator<Item = String>) -> String {
     sides.reduce(|from, to| t!("{from} to {to}", from, to)).unwrap_or_default()
 }
 
-/// A pill, or for a single link only the place to press.
+/// Draws a cut's button, or only a click target if the cut affects a single link.
 pub fn face(cut_line: &CutLine, unit: f64, words: &'static str) -> Html {
     if cut_line.single {
         let at = cut_line

@@ -1,4 +1,4 @@
-//! What of a node is drawn, apart from what changes with every frame.
+//! The parts of a node's appearance that don't change with every animation frame.
 
 use super::geometry::{Point, Rect};
 use super::labels::{TEXT_HEIGHT, text_width};
@@ -12,115 +12,113 @@ use netsplit_sim::{
 };
 use netsplit_text::{t, tr, tr_as};
 
-/// A node as it is drawn.
+/// The appearance of a node.
 #[derive(Clone, Debug, PartialEq)]
 pub struct NodeLook {
-    /// Which.
     pub node: NodeId,
-    /// What people call it.
+    /// The display name.
     pub name: String,
-    /// Its accessible name: `n3, leader, term 4, up`.
+    /// The accessible name, such as `n3, leader, term 4, up`.
     pub spoken: String,
-    /// Its shape, colour, role and epoch.
+    /// The node's shape, colour, role and epoch.
     pub glyph: Glyph,
-    /// Whether it runs.
+    /// Whether the node is up, paused or crashed.
     pub health: Health,
-    /// How it lies, if it does.
+    /// The node's Byzantine fault, if any.
     pub lie: Option<&'static ByzantineFault>,
-    /// Whether a timer runs down.
+    /// Whether the node has a countdown running.
     pub timed: bool,
-    /// What stands above or below it.
+    /// The text shown above or below the node.
     pub caption: Option<String>,
-    /// Its plain name in a lesson, which stands there, too: `your bank`.
+    /// The friendly name that a lesson gives the node, such as `your bank`. It is shown in the caption.
     pub label: Option<String>,
-    /// Tags at it.
     pub badges: Vec<Badge>,
-    /// How many of them, from the first, are left out where there is no room for all: older cells.
+    /// How many leading badges can be dropped if space is short. These badges represent older cells.
     pub spare: usize,
-    /// How many cells come before those that the first tags tell of, if they tell of any.
+    /// If the leading badges represent cells, the number of earlier cells that have no badge.
     pub untold: Option<u64>,
-    /// Its last cells.
+    /// The node's most recent cells.
     pub cells: Vec<LogCell>,
-    /// How many more there are before those.
+    /// The number of earlier cells that aren't in `cells`.
     pub more: u64,
-    /// The same in words.
+    /// A text summary of the cells.
     pub summary: String,
-    /// What a lesson makes of it.
     pub lit: Emphasis,
 }
 
-/// What a lesson makes of a node.
+/// How a lesson or a spotlight emphasises a node.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Emphasis {
-    /// Nothing in particular.
+    /// The node is drawn normally.
     #[default]
     Plain,
-    /// It points at it.
+    /// The lesson points at the node.
     Pointed,
-    /// It hides it.
+    /// The lesson hides the node.
     Hidden,
-    /// Something else is in the spotlight.
+    /// The node is dimmed because the spotlight is on something else.
     Dimmed,
 }
 
-/// What a lesson shows of the nodes, and what whoever presents puts a spotlight on.
+/// The emphasis that a lesson or a presenter's spotlight puts on the nodes.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Highlights {
-    /// Nodes that are not drawn, nor what concerns them.
+    /// Nodes that are hidden, along with their links and messages.
     pub hidden: Vec<NodeId>,
-    /// Nodes that are pointed at.
+    /// Nodes that the lesson points at.
     pub pointed: Vec<NodeId>,
-    /// Groups of nodes with a ring round them.
+    /// Groups of nodes to draw a ring around.
     pub rings: Vec<Ring>,
-    /// The node in the spotlight: everything but it and its links is dimmed.
+    /// The node in the spotlight. Everything except this node and its links is dimmed.
     pub spot: Option<NodeId>,
-    /// How much stands beside the nodes.
+    /// How much detail is shown next to the nodes.
     pub words: Words,
 }
 
-/// How much stands beside the nodes: captions, badges, cells, labels of messages.
+/// How much detail is shown next to the nodes: captions, badges, cells and message labels.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Words {
-    /// Everything; there is room for cells before the first one comes.
+    /// Shows everything, and reserves space for cells before the first cell appears.
     #[default]
     All,
-    /// What the last cells hold, in words: `ticket←Ann` says more than `1` to somebody who has never heard of a log.
+    /// Shows the contents of the latest cells as text, because `ticket←Ann` means more than `1` to a reader
+    /// who has never heard of a log.
     Told,
-    /// No cells.
+    /// Shows everything except cells.
     NoCells,
-    /// Nothing that needs the lab to be understood.
+    /// Shows nothing that requires knowledge of the lab.
     None,
 }
 
-/// Whether a node has cells, or says that it has none yet.
+/// Returns whether a node has cells or a cell summary. A summary can exist before the first cell does.
 fn has_cells(node: &NodeView) -> bool {
     !node.cells.is_empty() || !node.cells_summary.is_empty()
 }
 
 impl Highlights {
-    /// Whether a node is not drawn.
+    /// Returns whether a node is hidden.
     pub fn hides(&self, node: NodeId) -> bool {
         self.hidden.contains(&node)
     }
 
-    /// Whether a node is dimmed.
+    /// Returns whether a node is dimmed.
     pub fn dims(&self, node: NodeId) -> bool {
         self.spot.is_some_and(|spot| spot != node)
     }
 
-    /// Whether a link, or what is on it, is dimmed.
+    /// Returns whether a link and its messages are dimmed.
     pub fn dims_link(&self, (a, b): (NodeId, NodeId)) -> bool {
         self.dims(a) && self.dims(b)
     }
 
-    /// Whether a node at one of the ends is not drawn.
+    /// Returns whether either endpoint of a link is hidden.
     pub fn hides_link(&self, (a, b): (NodeId, NodeId)) -> bool {
         self.hides(a) || self.hides(b)
     }
 }
 
 impl NodeLook {
-    /// How a node looks.
+    /// Derives a node's appearance from its state in a frame.
     pub fn of(node: &NodeFrame, names: &[String]) -> Self {
         let name = names.get(node.id.index()).cloned().unwrap_or_default();
         let view = &node.view;
@@ -146,11 +144,11 @@ impl NodeLook {
         }
     }
 
-    /// How a node looks on a player's stage.
+    /// Derives a node's appearance on a player's stage, with lesson labels and highlights applied.
     pub fn on_stage(node: &NodeFrame, player: &Player, light: &Highlights) -> Self {
         let mut look = NodeLook::of(node, player.node_names());
         look.label = player.node_label(node.id).map(str::to_owned);
-        // A lesson has no list of what clients were told, and its reader may have missed the reply.
+        // A lesson doesn't list the replies to clients, and the reader might have missed the reply in flight.
         let in_lesson = matches!(light.words, Words::Told | Words::NoCells);
         if in_lesson && look.caption.is_none() && look.badges.is_empty() {
             look.caption = last_reply(node.id, player);
@@ -158,7 +156,7 @@ impl NodeLook {
         look.in_light(light)
     }
 
-    /// How it looks to the reader of a lesson, or under a spotlight: what is hidden or dimmed has no words beside it.
+    /// Applies a lesson's highlights or a spotlight. Hidden and dimmed nodes lose their captions and badges.
     fn in_light(self, light: &Highlights) -> Self {
         if light.dims(self.node) && !light.hides(self.node) {
             return NodeLook { lit: Emphasis::Dimmed, caption: None, badges: Vec::new(), ..self };
@@ -190,16 +188,16 @@ impl NodeLook {
         NodeLook { caption: None, badges: Vec::new(), ..self }.without_cells()
     }
 
-    /// The epoch as it is printed: `T4`.
+    /// Formats the node's epoch, as in `T4`.
     pub fn epoch(&self) -> Option<String> {
         self.glyph.epoch.map(|epoch| format!("{}{}", epoch.mark, epoch.number))
     }
 }
 
-/// Among so many of the newest operations a client's last one is looked for.
+/// The number of recent operations that are searched for a client's latest operation.
 const RECENT: usize = 64;
 
-/// How the newest operation of a client has ended, if it has.
+/// Describes the outcome of a client's latest operation, if the operation has finished.
 fn last_reply(client: NodeId, player: &Player) -> Option<String> {
     let mut recent = player.world().client_operations().iter().rev().take(RECENT);
     let operation = recent.find(|operation| operation.client == client)?;
@@ -213,16 +211,16 @@ fn last_reply(client: NodeId, player: &Player) -> Option<String> {
     Some(t!("reply: {reply}", reply))
 }
 
-/// So many cells are told in words.
+/// The number of cells whose contents are shown as text.
 const TOLD: usize = 2;
 
-/// What a cell holds; with a tick once it is committed.
+/// Returns a badge that shows a cell's value, with a tick once the cell is committed.
 fn tell(cell: &LogCell) -> Badge {
     let (tick, tone) = if cell.committed { (" ✓", Tone::Good) } else { ("", Tone::Follow) };
     Badge { text: format!("{}{tick}", cell.value), tone, since: None, until: None, dial: None }
 }
 
-/// A node in words: id, role, epoch, status.
+/// Describes a node for screen readers: its name, role, epoch and status.
 pub fn spoken(node: &NodeFrame, name: &str) -> String {
     let (role, status) = (node.glyph.role.text(), tr(node.health.as_str()));
     let epoch =
@@ -238,7 +236,7 @@ pub fn spoken(node: &NodeFrame, name: &str) -> String {
     }
 }
 
-/// What is written at a node: how it lies, and what the protocol says of it.
+/// Returns a node's caption: its Byzantine fault, if any, followed by the protocol's own caption.
 fn caption(node: &NodeFrame) -> Option<String> {
     let lie = node.fault.map(|lie| tr(lie.label).to_owned());
     let told = node.view.caption.clone();
@@ -248,7 +246,7 @@ fn caption(node: &NodeFrame) -> Option<String> {
     }
 }
 
-/// The class of a colour family.
+/// Returns the CSS class for a tone.
 pub fn tone_class(tone: Tone) -> &'static str {
     match tone {
         Tone::Lead => "tone-lead",
@@ -261,7 +259,8 @@ pub fn tone_class(tone: Tone) -> &'static str {
     }
 }
 
-/// The sign inside a node, drawn around its own origin, 28 px wide: crown or hand.
+/// Returns the SVG path of the role symbol inside a node, such as a crown or a hand. The path is centred on
+/// the origin and fits within 28 px.
 pub fn sign(shape: GlyphShape) -> Option<&'static str> {
     match shape {
         GlyphShape::Crown => Some("M-9 -7l4 5 5 -8 5 8 4 -5 -2 10h-14z"),
@@ -272,13 +271,13 @@ pub fn sign(shape: GlyphShape) -> Option<&'static str> {
     }
 }
 
-/// The fill class of a cell: six hues in turn.
+/// Returns the CSS class for a cell's fill, cycling through six hues.
 pub fn hue(epoch: u64) -> &'static str {
     ["hue1", "hue2", "hue3", "hue4", "hue5", "hue6"][(epoch.saturating_sub(1) % 6) as usize]
 }
 
-/// What is to be laid out for a frame. Room is kept for cells and badges before there are any, so that nothing moves when a
-/// node gets its first one.
+/// Builds the layout request for a frame. Space for cells and badges is reserved in advance, so that nothing
+/// moves when the first one appears.
 pub fn plan(frame: &Frame, size: (f64, f64), big: bool, insets: (f64, f64), shown: Words) -> LayoutRequest {
     let seat = |node: &NodeFrame| {
         let cells = frame.nodes.iter().any(|other| other.kind == node.kind && has_cells(&other.view));
@@ -291,10 +290,10 @@ pub fn plan(frame: &Frame, size: (f64, f64), big: bool, insets: (f64, f64), show
     LayoutRequest { size, big, insets, seats: frame.nodes.iter().map(seat).collect() }
 }
 
-/// Where a caption stands at a node with so many badges.
+/// Returns the default position of the caption for a node with `badges` badges.
 fn caption_rect(spot: &Spot, says: &CaptionText, badges: usize, layout: &Layout) -> Rect {
     let (width, height) = (says.width(layout.unit), TEXT_HEIGHT * layout.unit);
-    // Beyond the cells in words and the badges, where those stand above or below.
+    // Leave room for the cell summary and the badges if they are above or below the node.
     let outwards = |rect: &Rect| (rect.middle().x - spot.at.x).abs() < spot.radius;
     let rows = BADGE_ROW * layout.unit * badges as f64;
     let tags = spot.badges.filter(outwards).map_or(0.0, |room| room.height.min(rows));
@@ -305,7 +304,8 @@ fn caption_rect(spot: &Spot, says: &CaptionText, badges: usize, layout: &Layout)
     Rect::new(x, y - height / 2.0, width, height).pushed_inside(layout.size, 4.0)
 }
 
-/// Where the cells of the selected node are told when there is no room for all.
+/// Returns the position of the selected node's cell summary, for layouts with no room to show every node's
+/// cells.
 pub fn summary_rect(spot: &Spot, text: &str, layout: &Layout) -> Rect {
     let (width, height) = (text_width(text, layout.unit), TEXT_HEIGHT * layout.unit);
     let away = spot.rim() + 4.0 + height / 2.0;
@@ -313,20 +313,20 @@ pub fn summary_rect(spot: &Spot, text: &str, layout: &Layout) -> Rect {
     Rect::new(spot.at.x - width / 2.0, y - height / 2.0, width, height).pushed_inside(layout.size, 4.0)
 }
 
-/// What stands at a node.
+/// The text of a node's caption.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct CaptionText {
-    /// Its plain name in a lesson.
+    /// The friendly name that a lesson gives the node.
     pub name: Option<String>,
-    /// How things stand there.
+    /// The node's status text.
     pub told: Option<String>,
 }
 
-/// How much wider letters are where they are bold.
+/// The width of bold text relative to regular text.
 const BOLD: f64 = 1.17;
 
 impl CaptionText {
-    /// What stands between the two.
+    /// Returns the separator between the name and the status, or an empty string if either is missing.
     pub fn gap(&self) -> &'static str {
         if self.name.is_some() && self.told.is_some() { " · " } else { "" }
     }
@@ -337,16 +337,14 @@ impl CaptionText {
     }
 }
 
-/// A caption in its place.
+/// A caption with its position on the stage.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Caption {
-    /// What it says.
     pub says: CaptionText,
-    /// Where.
     pub rect: Rect,
 }
 
-/// What may stand at a node, the best first: a plain name stays when there is no room for more.
+/// Returns the candidate captions for a node, best first. If space is short, only the friendly name is kept.
 fn captions_of(look: &NodeLook, hint: Option<&str>) -> Vec<CaptionText> {
     let told = match hint.filter(|_| look.health == Health::Crashed) {
         Some(hint) => Some(t!("{status} · {hint}", status = tr(look.health.as_str()), hint)),
@@ -358,18 +356,18 @@ fn captions_of(look: &NodeLook, hint: Option<&str>) -> Vec<CaptionText> {
     all.into_iter().filter(|says| *says != CaptionText::default()).collect()
 }
 
-/// The captions, by node. One that would cover a node, its cells or another caption wherever it stands is left out.
-/// `hint` says what a click on a crashed node does.
+/// Places the captions, indexed by node. A caption is omitted if every position would cover a node, its cells
+/// or another caption. `hint` explains what clicking a crashed node does.
 pub fn captions(
     layout: &Layout,
     looks: &[NodeLook],
     tags: &[Rect],
     hint: Option<&str>,
 ) -> Vec<Option<Caption>> {
-    // The last first: clients stand in the corners, where there is the least choice.
+    // Start from the last node, because clients sit in the corners and have the fewest options.
     let mut order: Vec<usize> = (0..looks.len().min(layout.spots.len())).rev().collect();
     let placed = captions_in(&order, layout, looks, tags, hint);
-    // Whom a lesson calls by a name must have it: those that found no room choose before all others.
+    // A name given by a lesson must be visible, so if any didn't fit, retry with those nodes first.
     let is_nameless = |place: &usize| placed[*place].is_none() && looks[*place].label.is_some();
     if !order.iter().any(is_nameless) {
         return placed;
@@ -378,7 +376,7 @@ pub fn captions(
     captions_in(&order, layout, looks, tags, hint)
 }
 
-/// The captions, by node, when nodes choose their places in this order.
+/// Places the captions in the given node order, and returns them indexed by node.
 fn captions_in(
     order: &[usize],
     layout: &Layout,
@@ -408,19 +406,20 @@ fn captions_in(
     placed
 }
 
-/// Where a caption may stand: above or below its node, there to one side, or on the other side.
+/// Returns the candidate positions for a caption: the default, shifted left or right, one line further out,
+/// and on the opposite side of the node.
 fn caption_places(base: Rect, spot: &Spot, layout: &Layout) -> [Rect; 5] {
     let shifted =
         |x: f64, y: f64| Rect { at: base.at + Point::new(x, y), ..base }.pushed_inside(layout.size, 4.0);
     let side = base.width / 2.0 - spot.radius;
     let line = base.height * if spot.caption_above { -1.0 } else { 1.0 };
-    // There is nothing between it and the node on the other side.
+    // On the opposite side, nothing lies between the caption and the node.
     let away = spot.rim() + 4.0 + base.height / 2.0;
     let across = spot.at.y + if base.middle().y < spot.at.y { away } else { -away } - base.middle().y;
     [base, shifted(-side, 0.0), shifted(side, 0.0), shifted(0.0, line), shifted(0.0, across)]
 }
 
-/// What neither labels nor buttons may cover: nodes, cells, badges (`tags`), captions.
+/// Returns the areas that labels and buttons must not cover: nodes, cells, badges (`tags`) and captions.
 pub fn obstacles(
     layout: &Layout,
     looks: &[NodeLook],
@@ -436,7 +435,7 @@ pub fn obstacles(
     all
 }
 
-/// The part of a strip that is in use: it grows away from its node.
+/// Returns the occupied part of a strip, which grows away from its node.
 pub fn used(strip: Rect, look: &NodeLook, layout: &Layout) -> Rect {
     if layout.strips != CellDisplay::Cells {
         return strip;
@@ -447,12 +446,12 @@ pub fn used(strip: Rect, look: &NodeLook, layout: &Layout) -> Rect {
     Rect::new(x, strip.at.y, width, strip.height)
 }
 
-/// How much of its strip a node's cells take.
+/// Returns the width that a node's cells occupy in their strip.
 pub fn strip_width(look: &NodeLook, layout: &Layout) -> f64 {
     (look.cells.len() + usize::from(look.more > 0)) as f64 * super::layout::CELL.0 * layout.unit
 }
 
-/// Whether the cells of a node end at it rather than begin there.
+/// Returns whether a node's strip of cells extends to the left of the node.
 pub fn strip_grows_left(strip: &Rect, look: &NodeLook, layout: &Layout) -> bool {
     layout.spots.get(look.node.index()).is_some_and(|spot| strip.at.x < spot.at.x)
 }

@@ -1,4 +1,4 @@
-//! What changes with every frame: countdowns, messages, labels.
+//! Draws the parts of the stage that change with every animation frame: countdowns, messages and labels.
 
 use super::in_flight::Flight;
 use super::labels::Label;
@@ -10,7 +10,7 @@ use crate::numbers::{number, px, translate};
 use netsplit_sim::{Frame, Health, Micros};
 use yew::prelude::*;
 
-/// The arcs that run down with the nodes' next timers.
+/// Draws the arcs that count down to each node's next timer.
 pub fn arcs(frame: &Frame, looks: &[NodeLook], layout: &Layout, time: f64) -> Html {
     let arc = |((node, spot), look): ((&netsplit_sim::NodeFrame, &super::layout::Spot), &NodeLook)| {
         let countdown = node.countdown.filter(|_| node.health == Health::Up)?;
@@ -28,8 +28,9 @@ pub fn arcs(frame: &Frame, looks: &[NodeLook], layout: &Layout, time: f64) -> Ht
     html! { <g class="arcs">{ for shown.filter_map(arc) }</g> }
 }
 
-/// A share of a circle, clockwise from the top. More than half of one is drawn in two parts: where its ends nearly meet,
-/// their last digits would move its middle by pixels.
+/// Returns the path of an arc that covers `share` of a circle, clockwise from the top. An arc longer than a
+/// semicircle is drawn in two parts, because rounding endpoints that nearly meet would shift its centre by
+/// whole pixels.
 fn arc_path(share: f64, radius: f64) -> String {
     let (sin, cos) = libm::sincos(share * 2.0 * std::f64::consts::PI);
     let [size, x, y] = [radius, radius * sin, -radius * cos].map(|value| number(value, 2));
@@ -37,9 +38,9 @@ fn arc_path(share: f64, radius: f64) -> String {
     format!("M0 -{size}{half}A{size} {size} 0 0 1 {x} {y}")
 }
 
-/// The messages.
+/// Draws the messages in flight.
 pub fn message_dots(flights: &[Flight], names: &[String], layout: &Layout, selected: Option<u64>) -> Html {
-    // Smaller where the nodes are.
+    // Messages scale with the size of the nodes.
     let scale = layout.spots.first().map_or(1.0, |spot| (spot.radius / 26.0).clamp(0.6, 1.4));
     let name = |node: netsplit_sim::NodeId| names.get(node.index()).cloned().unwrap_or_default();
     let message_dot = |flight: &Flight| {
@@ -69,7 +70,7 @@ pub fn message_dots(flights: &[Flight], names: &[String], layout: &Layout, selec
     html! { <g class="motes">{ for flights.iter().map(message_dot) }</g> }
 }
 
-/// The labels of messages.
+/// Draws the message labels.
 pub fn labels(labels: &[Label], unit: f64) -> Html {
     let label = |(i, label): (usize, &Label)| {
         let class = if label.bad { "note label bad" } else { "note label" };
@@ -79,7 +80,7 @@ pub fn labels(labels: &[Label], unit: f64) -> Html {
     html! { <g class="labels">{ for labels.iter().enumerate().map(label) }</g> }
 }
 
-/// A time left in words, for the bar of a message.
+/// Formats a delay for a message's action bar.
 pub fn delay_words(by: Micros) -> String {
     netsplit_sim::FormattedMs(by).to_string()
 }

@@ -1,4 +1,4 @@
-//! The stage: nodes on an ellipse, messages on their way, cuts. Geometry is kept apart from drawing.
+//! The stage: nodes on an ellipse, messages in flight and cuts. Geometry is kept separate from drawing.
 
 pub mod badges;
 pub mod beside;

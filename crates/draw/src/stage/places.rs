@@ -1,18 +1,20 @@
-//! Where nodes stand that have places of their own: in tiers, on a hash ring, in sites.
+//! Positions nodes whose protocol asks for a specific arrangement: in tiers, on a hash ring or in sites.
 
 use super::geometry::{Point, Rect, length, point_at};
 use netsplit_sim::{StagePosition, float_sort_key, sorted_indices};
 
-/// How many pieces an ellipse is measured by.
+/// The number of straight segments used to measure an ellipse.
 const STEPS: usize = 360;
-/// So many in a column stand in a line; more of them on a bow, so that what the outer ones say does not pass over the others.
+/// The most nodes that a column holds in a straight line. Longer columns are curved, so that messages between
+/// the outer nodes don't pass over the inner ones.
 const LINE_MAX: usize = 2;
 
-/// The share of a hash ring that leaves room for an arrow between two nodes.
+/// The minimum gap between two nodes that leaves room for an arrow, as a fraction of the hash ring.
 const GAP_MIN: f64 = 0.075;
 
-/// The places of these nodes, none of which is at the side. `rim` is the radius of a node with what is round it, px; `stagger`:
-/// on a ring every second one lies further in; `tall`: columns lie as rows.
+/// Returns the positions of `seats`, which must not include side nodes. `rim` is a node's radius including
+/// its countdown ring, in px. `stagger` moves every second node on a ring inwards, and `tall` lays columns
+/// out as rows.
 pub fn places(seats: &[StagePosition], frame: &Rect, rim: f64, stagger: bool, tall: bool) -> Vec<Point> {
     match seats.first() {
         Some(StagePosition::Column(_)) => tiers(seats, frame, rim, tall),
@@ -29,15 +31,16 @@ pub fn places(seats: &[StagePosition], frame: &Rect, rim: f64, stagger: bool, ta
     }
 }
 
-/// Maps positions on a hash ring to shares of the ellipse. Both are the same unless hashing has put two nodes too close
-/// together to draw. Then all gaps are evened out as far as necessary, which keeps nodes and keys in their order.
+/// Maps positions on a hash ring to fractions of the ellipse's length. The mapping is the identity unless
+/// hashing has put two nodes too close together to draw. In that case the gaps are evened out just enough,
+/// preserving the order of nodes and keys.
 pub struct RingScale {
-    /// The position of each node and its share, in order.
+    /// Each node's ring position and its fraction of the ellipse, sorted by position.
     nodes: Vec<(f64, f64)>,
 }
 
 impl RingScale {
-    /// The scale for nodes at these positions, in turns.
+    /// Creates the scale for nodes at the given positions, which are fractions of a turn.
     pub fn new(turns: &[f64]) -> Self {
         let order = sorted_indices(turns.iter().map(|turn| float_sort_key(*turn)));
         let turns: Vec<f64> = order.into_iter().map(|i| turns[i]).collect();
@@ -52,7 +55,8 @@ impl RingScale {
         RingScale { nodes: turns.iter().enumerate().map(node).collect() }
     }
 
-    /// The share of the ellipse at which a position is drawn. Near the top it can be just outside 0 to 1.
+    /// Returns the fraction of the ellipse at which a position is drawn. Near the top, the result can fall
+    /// slightly below 0 or above 1.
     pub fn share(&self, turn: f64) -> f64 {
         let (Some(first), Some(last)) = (self.nodes.first(), self.nodes.last()) else { return turn };
         let next = self.nodes.partition_point(|(at, _)| *at <= turn);
@@ -62,13 +66,14 @@ impl RingScale {
     }
 }
 
-/// Points evenly along the ellipse in a frame, from the top clockwise; staggered, every second one lies further in.
+/// Returns `count` evenly spaced points on the ellipse inscribed in `frame`, clockwise from the top. With
+/// `stagger`, every second point is moved inwards.
 pub fn around(frame: &Rect, count: usize, stagger: bool) -> Vec<Point> {
     let middle = frame.middle();
     if count == 1 {
         return vec![middle];
     }
-    // Two stand side by side when there is room.
+    // Two nodes sit side by side if the frame is wider than it is tall.
     let start = if count == 2 && frame.width > frame.height { -1.0 } else { -0.5 };
     let points = round(frame, start, (0..count).map(|i| i as f64 / count as f64));
     let drawn_in =
@@ -76,7 +81,8 @@ pub fn around(frame: &Rect, count: usize, stagger: bool) -> Vec<Point> {
     points.into_iter().enumerate().map(drawn_in).collect()
 }
 
-/// Points on the ellipse in a frame, at these shares of its length; it begins at `start` half turns from the right.
+/// Returns the points at the given fractions of the length of the ellipse inscribed in `frame`. The ellipse
+/// begins `start` half turns clockwise from its rightmost point.
 pub fn round(frame: &Rect, start: f64, shares: impl Iterator<Item = f64>) -> Vec<Point> {
     let (middle, across, down) = (frame.middle(), frame.width / 2.0, frame.height / 2.0);
     let on = |step: usize| {
@@ -89,7 +95,8 @@ pub fn round(frame: &Rect, start: f64, shares: impl Iterator<Item = f64>) -> Vec
     shares.map(|share| middle + point_at(&outline, whole * (share - libm::floor(share)))).collect()
 }
 
-/// Columns from the left to the right, each from the top to the bottom; or as rows, the other way round.
+/// Lays out tiers as columns from left to right, each filled from the top. With `tall`, the tiers are rows
+/// instead.
 fn tiers(seats: &[StagePosition], frame: &Rect, rim: f64, tall: bool) -> Vec<Point> {
     let tier =
         |place: &StagePosition| if let StagePosition::Column(tier) = place { usize::from(*tier) } else { 0 };
@@ -112,12 +119,13 @@ fn tiers(seats: &[StagePosition], frame: &Rect, rim: f64, tall: bool) -> Vec<Poi
     seats.iter().map(place).collect()
 }
 
-/// Where one of so many stands when they are spread evenly from `-reach` to `reach`; one alone in the middle.
+/// Returns the position of item `i` when `of` items are spread evenly from `-reach` to `reach`. A single item
+/// is centred.
 fn share(i: usize, of: usize, reach: f64) -> f64 {
     if of < 2 { 0.0 } else { (2.0 * i as f64 / (of - 1) as f64 - 1.0) * reach }
 }
 
-/// Each site has a ring of its own, and they stand round a larger one.
+/// Lays out each site as a small ring of nodes, and arranges the sites around a larger ring.
 fn sites(seats: &[StagePosition], frame: &Rect, rim: f64) -> Vec<Point> {
     let site =
         |place: &StagePosition| if let StagePosition::Site(site) = place { usize::from(*site) } else { 0 };
@@ -125,7 +133,7 @@ fn sites(seats: &[StagePosition], frame: &Rect, rim: f64) -> Vec<Point> {
     let sizes: Vec<usize> =
         (0..count).map(|one| seats.iter().filter(|seat| site(seat) == one).count()).collect();
     let most = sizes.iter().copied().max().unwrap_or(1).max(2);
-    // So wide that neighbours on it do not touch.
+    // The radius is large enough that neighbouring nodes don't touch.
     let radius = rim * 1.2 / libm::sin(std::f64::consts::PI / most as f64);
     let inner = Rect::around(
         frame.middle(),
@@ -139,7 +147,8 @@ fn sites(seats: &[StagePosition], frame: &Rect, rim: f64) -> Vec<Point> {
         let i = next[site];
         next[site] += 1;
         let at = around(&Rect::around(middles[site], 2.0 * radius, 2.0 * radius), sizes[site], false)[i];
-        // Whoever comes first in a site is nearest to the others, so that links between sites cross nobody.
+        // Put each site's first node nearest to the other sites, so that links between sites don't cross any
+        // nodes.
         let above = middles[site].y < frame.middle().y - 1.0;
         if above { Point::new(at.x, 2.0 * middles[site].y - at.y) } else { at }
     };

@@ -1,32 +1,32 @@
-//! Finds places for the nodes: on an ellipse that fills the stage, those at the side outside it, and beside each node
-//! its strip of cells, so that nothing covers anything.
+//! Lays out the stage without overlaps. Nodes go on an ellipse that fills the stage, side nodes go outside
+//! the ellipse, and each node's strip of cells goes next to it.
 
 use super::geometry::{Point, Rect};
 use super::layout::{BADGE_ROW, BADGES_MAX, CELL, CELLS_MAX, CellDisplay, LOW, Layout, Spot, halo};
 use super::places::places;
 use netsplit_sim::{NodeId, StagePosition};
 
-/// What is to be laid out.
+/// The input to the stage layout.
 #[derive(Clone, Debug, PartialEq)]
 pub struct LayoutRequest {
-    /// The stage, CSS pixels.
+    /// The size of the stage, in CSS pixels.
     pub size: (f64, f64),
-    /// Presenter mode: everything larger.
+    /// Whether to enlarge everything for presenter mode.
     pub big: bool,
-    /// What the page's own chips and tools cover at the top and at the bottom.
+    /// The heights covered by the page's chips and controls at the top and the bottom.
     pub insets: (f64, f64),
-    /// The nodes, by id.
+    /// The nodes, indexed by ID.
     pub seats: Vec<NodeRequest>,
 }
 
 /// A node to be laid out.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct NodeRequest {
-    /// Where its protocol would have it.
+    /// The position that the node's protocol asks for.
     pub place: StagePosition,
-    /// Whether there are cells to show beside it.
+    /// Whether to reserve space for the node's cells.
     pub cells: bool,
-    /// Whether there are badges to show beside it.
+    /// Whether to reserve space for the node's badges.
     pub badges: bool,
 }
 
@@ -35,12 +35,13 @@ impl NodeRequest {
         self.place == StagePosition::Side
     }
 
-    /// Whether anything stands beside it.
+    /// Returns whether the node has cells or badges.
     fn told(self) -> bool {
         self.cells || self.badges
     }
 
-    /// Whether what stands beside it is at its left: away from the middle, in tiers away from the next one.
+    /// Returns whether the node's cells and badges go on its left. They face away from the centre or, in a
+    /// tiered layout, go on the left only for the first tier.
     fn leans_left(self, at: Point, middle: Point) -> bool {
         match self.place {
             StagePosition::Column(tier) => tier == 0,
@@ -49,51 +50,52 @@ impl NodeRequest {
     }
 }
 
-/// What stays free along the edges.
+/// The margin along the edges of the stage.
 const EDGE: f64 = 8.0;
-/// Between a node and its cells: the ring of the selected one goes between them.
+/// The gap between a node and its cells, which leaves room for the selection ring.
 const GAP: f64 = 10.0;
-/// A line of small text.
+/// The height of a line of small text.
 const LINE: f64 = 17.0;
-/// Room for `len 12 · commit 9`.
+/// The width reserved for a cell summary such as `len 12 · commit 9`.
 const SUMMARY: f64 = 120.0;
-/// Room for `lock A 340 ms`.
+/// The width reserved for a badge such as `lock A 340 ms`.
 const BADGE: f64 = 112.0;
-/// On a stage that is wider than it is high there is room for fewer badges above or below a node than beside it.
+/// The number of badges that fit above or below a node on a landscape stage. More fit beside a node.
 const BADGES_OUTWARDS: usize = 2;
-/// From this many nodes on the ring, cells are told in words.
+/// With at least this many nodes on the ring, cells are replaced by a text summary.
 const MANY: usize = 8;
-/// Below this width, cells are told in words.
+/// Below this width, cells are replaced by a text summary.
 const NARROW: f64 = 700.0;
 /// Below this height, the page's chips don't get a row to themselves.
 const VERY_LOW: f64 = 300.0;
 
-/// The height that the folded key to the colours takes in its corner.
+/// The height of the collapsed legend in its corner.
 const KEY: f64 = 30.0;
 
-/// Where those at the side go.
+/// The placement of the side nodes, such as clients.
 #[derive(Clone, Copy, PartialEq)]
 enum Aside {
-    /// Into the corners that the ellipse leaves.
+    /// In the corners outside the ellipse.
     Corners,
-    /// Left and right, with the ellipse between them.
+    /// To the left and right of the ellipse.
     Columns,
     /// Above and below the ellipse.
     Rows,
 }
 
-/// Ways of making room on the ring.
+/// A strategy for making room on the ring.
 #[derive(Clone, Copy, PartialEq)]
 enum Variant {
     Plain,
-    /// Words stand above the uppermost nodes and below the lowest, and beside the others.
+    /// Text goes above the topmost nodes, below the bottommost nodes and beside the rest.
     Outwards,
-    /// Every second node lies further in.
+    /// Every second node is moved inwards.
     Staggered,
 }
 
 impl LayoutRequest {
-    /// Places the others as if the hidden nodes were not there; those stand, without any size, where they would.
+    /// Lays out the visible nodes as if the hidden nodes didn't exist. Hidden nodes keep their usual
+    /// positions, with a radius of zero.
     pub fn arrange_without(&self, hidden: &[NodeId]) -> Layout {
         let whole = self.arrange();
         if hidden.is_empty() {
@@ -103,7 +105,7 @@ impl LayoutRequest {
         let seats =
             self.seats.iter().enumerate().filter(|(node, _)| !is_hidden(*node)).map(|(_, seat)| *seat);
         let mut shown = LayoutRequest { seats: seats.collect(), ..self.clone() }.arrange();
-        // Two stand side by side in the order in which they will when others join them.
+        // Keep a pair of nodes in the left-to-right order that they will have once the other nodes appear.
         if let [one, two] = &mut *shown.spots {
             let mut sides = whole.spots.iter().enumerate().filter(|(node, _)| !is_hidden(*node));
             let (first, second) = (sides.next(), sides.next());
@@ -120,17 +122,18 @@ impl LayoutRequest {
         Layout { spots: whole.spots.iter().enumerate().map(spot).collect(), ..shown }
     }
 
-    /// Places everything: as large as it can be without covering anything.
+    /// Lays out the stage at the largest size that avoids overlaps.
     pub fn arrange(&self) -> Layout {
         let ring = self.seats.iter().filter(|seat| !seat.aside()).count();
         let small = self.size.0 < NARROW || self.size.1 < 420.0;
-        // One alone, or two, are looked at from near.
+        // Zoom in when there are only one or two nodes.
         let near = if self.seats.len() < 3 { 1.4 } else { 1.0 };
         let largest = if small { 26.0 } else { 32.0 } * if self.big { 1.4 * near } else { 1.0 };
         let cells = ring < MANY && self.size.0 >= NARROW;
         let modes = [
             (CellDisplay::Cells, 22.0),
-            // From many nodes on, words beside the nodes take the ellipse's width, those above and below its height.
+            // With many nodes, summaries beside the nodes narrow the ellipse, and summaries above and below
+            // flatten it.
             (CellDisplay::Summary, if ring < MANY { 18.0 } else { largest * 0.8 }),
             (CellDisplay::Summary, 18.0),
             (CellDisplay::Hidden, 7.0),
@@ -147,7 +150,7 @@ impl LayoutRequest {
         self.candidate(CellDisplay::Hidden, 7.0, Aside::Corners, Variant::Staggered)
     }
 
-    /// The first way of placing everything at this size in which nothing covers anything.
+    /// Returns the first arrangement that has no overlaps at this node radius.
     fn attempt(&self, strips: CellDisplay, radius: f64) -> Option<Layout> {
         let ring = self.seats.iter().filter(|seat| !seat.aside()).count();
         let tall = self.size.0 < self.size.1;
@@ -165,14 +168,15 @@ impl LayoutRequest {
         let mut all = variants.flat_map(|variant| asides.map(|aside| (aside, variant)));
         all.find_map(|(aside, variant)| {
             let layout = self.candidate(strips, radius, aside, variant);
-            // Words are not worth an ellipse as flat as a line.
+            // Showing text isn't worth flattening the ellipse into a line.
             let height = self.frame(strips, radius, aside, variant).height;
             let flat = ring > 2 && strips != CellDisplay::Hidden && height < 3.2 * radius;
             (layout.is_clear() && !flat && self.has_room_for_arrows(&layout)).then_some(layout)
         })
     }
 
-    /// Neighbours on a hash ring must not touch: an arrow or an arc lies between them.
+    /// Returns whether the nodes on a hash ring are far enough apart for an arrow or an arc to fit between
+    /// them.
     fn has_room_for_arrows(&self, layout: &Layout) -> bool {
         let on_ring = self
             .seats
@@ -188,7 +192,7 @@ impl LayoutRequest {
         if self.big { 20.0 / 12.0 } else { 1.0 }
     }
 
-    /// How many badges there is room for above or below a node.
+    /// Returns the number of badges that fit above or below a node.
     fn outwards(&self) -> f64 {
         let tall = self.size.0 < self.size.1;
         (if tall { BADGES_MAX } else { BADGES_OUTWARDS }) as f64
@@ -224,7 +228,7 @@ impl LayoutRequest {
         }
     }
 
-    /// The rectangle whose edges the ellipse touches.
+    /// Returns the bounding box of the ellipse.
     fn frame(&self, strips: CellDisplay, radius: f64, aside: Aside, variant: Variant) -> Rect {
         let unit = self.unit();
         let (width, height) = self.size;
@@ -240,7 +244,8 @@ impl LayoutRequest {
         };
         let beside = if any_badges && !narrow { cells.max(GAP + BADGE * unit) } else { cells };
         let last = self.last_tier();
-        // What stands above the uppermost nodes or below the lowest: in rows of tiers only what those of that tier have.
+        // The height of the text above the topmost or below the bottommost nodes. When tiers are laid out as
+        // rows, only the outer tier's nodes count.
         let outwards = |tier: Option<u8>| {
             let tier = tier.filter(|_| width < height).map(StagePosition::Column);
             let any = |has: fn(&NodeRequest) -> bool| {
@@ -266,12 +271,12 @@ impl LayoutRequest {
             edge(if any { beside } else { 0.0 })
         };
         let (left, right) = last.map_or((edge(beside), edge(beside)), |last| (tier(0), tier(last)));
-        // Where it is very low, the uppermost node stands between the chips.
+        // On a very short stage, the topmost node sits between the chips.
         let (over, under) =
             (if height < VERY_LOW { self.insets.0.min(24.0) } else { self.insets.0 }, self.insets.1);
         let caption = if height < LOW { 4.0 } else { LINE * unit };
         let top = over + halo + caption + outwards(last.map(|_| 0)) + row;
-        // On a wide stage the key to the colours stands in the left lower corner, and there the first tier ends.
+        // On a wide stage, the legend occupies the bottom-left corner, where the first tier ends.
         let ends_there = self.seats.iter().filter(|seat| seat.place == StagePosition::Column(0)).count() > 1;
         let key = if ends_there && width >= NARROW.max(height) && height >= LOW { KEY } else { 0.0 };
         let bottom = under + halo + caption + outwards(last) + row + key;
@@ -286,14 +291,14 @@ impl LayoutRequest {
         Rect::around(middle, across, down)
     }
 
-    /// The last tier, if nodes stand in tiers.
+    /// Returns the index of the last tier, if the nodes are arranged in tiers.
     fn last_tier(&self) -> Option<u8> {
         let tier =
             |seat: &NodeRequest| if let StagePosition::Column(tier) = seat.place { Some(tier) } else { None };
         self.seats.iter().filter_map(tier).max()
     }
 
-    /// Places outside the ring.
+    /// Returns positions for `count` side nodes, outside the ring.
     fn outside(&self, count: usize, radius: f64, aside: Aside) -> Vec<Point> {
         let unit = self.unit();
         let (width, height) = self.size;
@@ -312,7 +317,7 @@ impl LayoutRequest {
                 }
                 Aside::Corners | Aside::Columns => {
                     let x = if first { inset + 6.0 } else { width - inset - 6.0 };
-                    // On a wide stage the key to the colours stands in the left lower corner.
+                    // On a wide stage, the legend occupies the bottom-left corner.
                     let bottom = if first && width >= NARROW { bottom - KEY } else { bottom };
                     Point::new(x, top + (bottom - top) * share)
                 }
@@ -321,7 +326,7 @@ impl LayoutRequest {
         (0..count).map(place).collect()
     }
 
-    /// Where the cells of a node go.
+    /// Returns the area for a node's cells.
     fn strip(
         &self,
         strips: CellDisplay,
@@ -350,8 +355,8 @@ impl LayoutRequest {
         Some(Rect::new(x, at.y - height / 2.0, width, height))
     }
 
-    /// Where the badges of a node go: beside it, under its cells if it has any; where it is narrow above or below it,
-    /// beyond its cells in words.
+    /// Returns the area for a node's badges: beside the node, under any cells. If space is tight, the badges
+    /// go above or below the node, beyond its cell summary.
     fn badges(
         &self,
         (at, left): (Point, bool),
@@ -379,7 +384,7 @@ impl LayoutRequest {
     }
 }
 
-/// Whether what is written at a node stands above it: away from the middle, where its links are.
+/// Returns whether a node's text goes above it. Text faces away from the centre, where the links are.
 fn is_upper(at: Point, middle: Point) -> bool {
     at.y <= middle.y + 1.0
 }
@@ -413,7 +418,7 @@ mod tests {
         for size in sizes {
             for servers in 1..=31 {
                 for clients in [0, 1, 2, 8] {
-                    // Forty nodes on the smallest stage there is are more than can be told apart.
+                    // This many nodes can't be distinguished on the smallest stage.
                     if size.0 < 350.0 && servers + clients > 22 {
                         continue;
                     }

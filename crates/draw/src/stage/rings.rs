@@ -1,4 +1,4 @@
-//! Groups of nodes that a lesson draws a ring round: where two of them overlap, the ground is darker.
+//! The rings that a lesson draws around groups of nodes. The background is darker where two rings overlap.
 
 use super::geometry::{Point, Rect};
 use super::labels::{TEXT_HEIGHT, text_width};
@@ -8,13 +8,13 @@ use crate::numbers::px;
 use netsplit_sim::NodeId;
 use yew::prelude::*;
 
-/// A group, and what its nodes have in common, in a word.
+/// A group of nodes, and a short label for what they have in common.
 pub type Ring = (Vec<NodeId>, String);
 
-/// How far a ring stands off its nodes, px; each further one a little more.
+/// The padding between a ring and its nodes, and the extra padding for each subsequent ring, in px.
 const OFF: (f64, f64) = (8.0, 5.0);
 
-/// The rings, to lie under everything else.
+/// Draws the rings, which belong beneath everything else.
 pub fn rings(rings: &[Ring], layout: &Layout) -> Html {
     html! { <g class="rings">{ for rings.iter().enumerate().map(|(i, (nodes, word))| ring(i, nodes, word, layout)) }</g> }
 }
@@ -24,7 +24,7 @@ fn ring(i: usize, nodes: &[NodeId], word: &str, layout: &Layout) -> Html {
     let rim = spots().map(Spot::rim).fold(0.0, f64::max) + OFF.0 + OFF.1 * i as f64;
     let points: Vec<Point> = spots().map(|spot| spot.at).collect();
     let Some((first, rest)) = points.split_first() else { return Html::default() };
-    // A stroke as wide as the nodes, with round ends, is a ring round them.
+    // A stroke wider than the nodes, with round caps, forms an outline around them.
     let to = |point: &Point| format!("L{} {}", px(point.x), px(point.y));
     let way: String = rest.iter().map(to).collect();
     let closed = if rest.len() > 1 { "Z" } else { "h0" };
@@ -38,7 +38,8 @@ fn ring(i: usize, nodes: &[NodeId], word: &str, layout: &Layout) -> Html {
     }
 }
 
-/// Where the word stands: outside the ring, away from the middle of the stage; or on the ring, if a node would cover it there.
+/// Returns the position of a ring's label: outside the ring, away from the centre of the stage, or on the
+/// ring if a node would cover the label there.
 fn word_at(points: &[Point], rim: f64, word: &str, layout: &Layout) -> Point {
     let sum = points.iter().fold(Point::new(0.0, 0.0), |sum, point| sum + *point);
     let middle = sum * (1.0 / points.len() as f64);
@@ -51,7 +52,7 @@ fn word_at(points: &[Point], rim: f64, word: &str, layout: &Layout) -> Point {
         gap.x.abs() < spot.rim() + width / 2.0 && gap.y.abs() < spot.rim() + height / 2.0
     };
     match points {
-        // The way between a pair often crosses another ring, so the word stands beside the second node.
+        // The line between two nodes often crosses another ring, so put the label beside the second node.
         [_, b] if layout.spots.iter().any(covers) => {
             let inwards = if b.x > layout.size.0 / 2.0 + rim { -1.0 } else { 1.0 };
             *b + Point::new(inwards * (rim + width / 2.0 + 6.0), 0.0)

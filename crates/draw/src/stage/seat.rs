@@ -1,4 +1,4 @@
-//! How a node is drawn, whatever can be done with it: its disc, and beside it its epoch, cells and caption.
+//! Draws a node without any interaction: its disc, epoch, cells and caption.
 
 use super::geometry::Rect;
 use super::labels::text_width;
@@ -13,7 +13,7 @@ use netsplit_sim::{GlyphShape, Health, LogCell};
 use netsplit_text::t;
 use yew::prelude::*;
 
-/// The disc with what is on it.
+/// Draws a node's disc, with its rings, name and status marks.
 pub fn disc(look: &NodeLook, spot: &Spot, selected: bool, unit: f64) -> Html {
     let radius = spot.radius;
     let up = look.health == Health::Up;
@@ -41,7 +41,7 @@ pub fn disc(look: &NodeLook, spot: &Spot, selected: bool, unit: f64) -> Html {
     }
 }
 
-/// What stands beside the disc: the epoch, the cells, the caption.
+/// Draws the parts of a node that are separate from its disc: the epoch, the cells and the caption.
 pub fn beside(look: &NodeLook, spot: &Spot, layout: &Layout, selected: bool, text: Option<&Caption>) -> Html {
     html! {
         <>
@@ -52,13 +52,13 @@ pub fn beside(look: &NodeLook, spot: &Spot, layout: &Layout, selected: bool, tex
     }
 }
 
-/// Where the sign, the name and the epoch of a node stand: as much as there is room for.
+/// The vertical positions of a node's role symbol, name and epoch. Parts that don't fit are omitted.
 struct Lines {
-    /// The vertical position and the scale of the sign.
+    /// The vertical position and scale of the role symbol.
     sign: Option<(f64, f64)>,
     name: f64,
     epoch: Option<f64>,
-    /// How much smaller than elsewhere the letters are, so that the epoch stands clear of the name.
+    /// The factor by which the text is shrunk to keep the epoch clear of the name.
     letters: f64,
 }
 
@@ -82,17 +82,17 @@ fn lines(look: &NodeLook, radius: f64, unit: f64) -> Lines {
         (false, true) => (-radius - 1.0, 0.6),
         (false, false) => (-radius - 7.0, 0.6),
     };
-    // An epoch's letters are 9 px high, and larger for a projector.
+    // The epoch's text is 9 px high, and larger in presenter mode.
     let letters = if dated { ((epoch - name) * scale / (9.0 * unit + 1.5)).min(1.0) } else { 1.0 };
     Lines { sign: signed.then_some(sign), name: name * scale, epoch: dated.then_some(epoch * scale), letters }
 }
 
-/// Puts a text somewhere, in letters of so much of their size.
+/// Returns the SVG transform that moves text to `x`, `y` and scales it by `size`.
 fn placed(x: f64, y: f64, size: f64) -> String {
     if size < 0.995 { format!("{} scale({})", translate(x, y), number(size, 2)) } else { translate(x, y) }
 }
 
-/// How wide a name is in letters of 15 px, about.
+/// Estimates the width of a name in a 15 px font.
 fn width(name: &str) -> f64 {
     let letter = |letter| match letter {
         'm' | 'w' => 15.0,
@@ -102,12 +102,12 @@ fn width(name: &str) -> f64 {
     name.chars().map(letter).sum()
 }
 
-/// The sign of the role and the name, which is smaller where it would not fit on the disc.
+/// Draws the role symbol and the name, shrinking the name if it wouldn't fit on the disc.
 fn words(look: &NodeLook, radius: f64, unit: f64) -> Html {
     let lines = lines(look, radius, unit);
     let roomy = radius >= 24.0;
     let (class, large) = if roomy { ("name", 1.0) } else { ("name small", 0.8) };
-    // Letters that nobody can read are worse than a name that is wider than its disc.
+    // Limit the shrinking, because illegible text is worse than a name that overflows its disc.
     let fits = (1.66 * radius / (width(&look.name) * large * unit)).max(0.6 / large);
     let size = lines.letters.min(fits);
     html! {
@@ -118,7 +118,8 @@ fn words(look: &NodeLook, radius: f64, unit: f64) -> Html {
     }
 }
 
-/// The epoch, which stands outside the button: its mark is not part of the button's name.
+/// Draws the epoch. It is kept outside the node's button, so that it isn't part of the button's accessible
+/// name.
 fn epoch(look: &NodeLook, spot: &Spot, unit: f64) -> Html {
     let lines = lines(look, spot.radius, unit);
     let text = look.epoch().zip(lines.epoch).map(|(epoch, line)| {
@@ -129,7 +130,7 @@ fn epoch(look: &NodeLook, spot: &Spot, unit: f64) -> Html {
     html! { <g key="epoch">{ for text }</g> }
 }
 
-/// The cells beside a node, or their summary.
+/// Draws a node's cells or their summary.
 fn strip(look: &NodeLook, spot: &Spot, layout: &Layout, selected: bool) -> Html {
     match (spot.strip, layout.strips) {
         (Some(strip), CellDisplay::Cells) => cells(look, &strip, layout),
@@ -197,10 +198,10 @@ fn summary(look: &NodeLook, strip: &Rect, spot: &Spot, layout: &Layout) -> Html 
     }
 }
 
-/// As much of a summary as there is room for: what it ends with changes the most.
+/// Shortens a summary to fit by dropping its leading parts, because the end changes most often.
 fn within(summary: &str, room: f64, unit: f64) -> &str {
     let mut text = summary;
-    // Letters are narrower than is reckoned with.
+    // Allow some slack, because `text_width` overestimates.
     while text_width(text, unit) > 1.3 * room
         && let Some((_, rest)) = text.split_once(" · ")
     {

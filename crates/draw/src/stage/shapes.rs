@@ -1,4 +1,4 @@
-//! The pieces that nodes, messages and the key are drawn from.
+//! The shapes used to draw nodes, messages and the legend.
 
 use super::geometry::{Point, path};
 use super::look::sign;
@@ -6,12 +6,12 @@ use crate::numbers::{number, px, translate};
 use netsplit_sim::{GlyphShape, MessageRole};
 use yew::prelude::*;
 
-/// Where a mark is drawn, and how large.
+/// Returns the SVG transform that positions and scales a mark.
 fn placed(x: f64, y: f64, scale: f64) -> String {
     format!("{} scale({})", translate(x, y), number(scale, 2))
 }
 
-/// The hatching of crashed nodes.
+/// Defines the hatch pattern that fills crashed nodes.
 pub fn hatch() -> Html {
     html! {
         <defs>
@@ -22,7 +22,7 @@ pub fn hatch() -> Html {
     }
 }
 
-/// The outline of a node: a circle, or a square for a client.
+/// Draws a node's outline: a circle, or a square for a client.
 pub fn body(shape: GlyphShape, radius: f64, hatched: bool) -> Html {
     let fill = hatched.then_some("url(#stage-hatch)");
     let class = if hatched { "body" } else { "body plain" };
@@ -36,21 +36,21 @@ pub fn body(shape: GlyphShape, radius: f64, hatched: bool) -> Html {
     html! { <circle {class} r={number(radius, 2)} fill={fill} /> }
 }
 
-/// The sign of a role at a place, scaled.
+/// Draws a role's symbol at height `y` and the given scale.
 pub fn role_sign(shape: GlyphShape, y: f64, scale: f64) -> Html {
     let Some(outline) = sign(shape) else { return Html::default() };
     let class = if shape == GlyphShape::Hand { "sign hand" } else { "sign" };
     html! { <path {class} d={outline} transform={placed(0.0, y, scale)} /> }
 }
 
-/// The ✕ of a crashed node.
+/// Draws the ✕ on a crashed node.
 pub fn crash_mark(at: f64, scale: f64) -> Html {
     html! {
         <path class="mark-crash" d="M-7 -7L7 7M7 -7L-7 7" transform={placed(at, -at, scale)} />
     }
 }
 
-/// The snowflake of a paused node.
+/// Draws the snowflake on a paused node.
 pub fn pause_mark(at: f64, scale: f64) -> Html {
     html! {
         <g class="mark-pause" transform={placed(at, -at, scale)}>
@@ -60,7 +60,7 @@ pub fn pause_mark(at: f64, scale: f64) -> Html {
     }
 }
 
-/// The mask of a byzantine node.
+/// Draws the mask on a Byzantine node.
 pub fn byzantine_mark(at: f64, scale: f64) -> Html {
     html! {
         <g class="mark-byzantine" transform={placed(-at, -at, scale)}>
@@ -70,7 +70,7 @@ pub fn byzantine_mark(at: f64, scale: f64) -> Html {
     }
 }
 
-/// A message: request = dot, reply = diamond, rejection = hollow diamond.
+/// Draws a message: a dot for a request, a diamond for a reply and a hollow diamond for a rejection.
 pub fn dot(form: MessageRole, size: f64) -> Html {
     match form {
         MessageRole::Request => html! { <circle class="dot" r={number(size, 2)} /> },
@@ -83,7 +83,7 @@ pub fn dot(form: MessageRole, size: f64) -> Html {
     }
 }
 
-/// An arrow along a line through points.
+/// Draws an arrow along a polyline.
 pub fn arrow(points: &[Point], class: AttrValue) -> Html {
     const HEAD: f64 = 11.0;
     let [first, .., tip] = *points else { return Html::default() };
@@ -99,7 +99,7 @@ pub fn arrow(points: &[Point], class: AttrValue) -> Html {
     }
 }
 
-/// The ✕ over a message that is lost.
+/// Draws the ✕ that marks a lost message.
 pub fn lost_mark(size: f64) -> Html {
     let d = px(size * 0.72);
     html! {

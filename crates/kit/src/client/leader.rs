@@ -1,4 +1,5 @@
-//! Clients of a service in which one node answers for all: they are sent on to it, and look for it when it is silent.
+//! Clients of a leader-based service. They follow redirects to the leader and try another server after a
+//! timeout.
 
 use super::{Client, ClientBehaviour, NO_LEADER, REDIRECTS, RequestReason};
 use crate::kv::{RequestId, Response};
@@ -6,23 +7,23 @@ use netsplit_sim::{Context, Micros, NodeId, Protocol, narrate};
 use serde::Serialize;
 use std::borrow::BorrowMut;
 
-/// A client that knows of no leader asks again after this part of its patience.
+/// A client that is turned away without a leader hint retries after its timeout divided by this value.
 const HASTE: Micros = 5;
 
-/// Who answered last, or was named as the leader: whom a client asks first.
+/// The server that a client tries first: the last server to reply or to be named as the leader.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct KnownLeader(pub Option<NodeId>);
 
-/// What a client is told.
+/// A server's reply to a client.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Answer {
-    /// It is done, with this response.
+    /// The request succeeded with this response.
     Done(Response),
-    /// Ask the leader, if I know it.
+    /// The server isn't the leader. Includes the leader's id, if the server knows it.
     NotLeader(Option<NodeId>),
 }
 
-/// What a server that does not lead answers a client.
+/// Narrates and returns the reply of a server that isn't the leader.
 pub fn not_leader<P: Protocol>(client: NodeId, leader: Option<NodeId>, cx: &mut Context<P>) -> Answer {
     match leader {
         Some(leader) => narrate!(cx, REDIRECTS, client, leader),
@@ -36,7 +37,7 @@ impl<P: ClientBehaviour<Memory: BorrowMut<KnownLeader>>> Client<P> {
         *self.memory.borrow_mut() = KnownLeader(leader);
     }
 
-    /// A server has answered.
+    /// Handles a server's reply.
     pub fn on_answer(&mut self, from: NodeId, origin: RequestId, answer: Answer, cx: &mut Context<P>) {
         if self.outstanding_for(origin).is_none() {
             return;
@@ -62,7 +63,7 @@ impl<P: ClientBehaviour<Memory: BorrowMut<KnownLeader>>> Client<P> {
         }
     }
 
-    /// Asks any other server than the one that did not answer.
+    /// Resends the request to a random server other than the one tried last.
     pub fn ask_another(&mut self, cx: &mut Context<P>) {
         let other = cx.random_node(P::workload(cx.config).servers, self.asked);
         self.remember(None);

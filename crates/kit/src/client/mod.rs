@@ -1,5 +1,6 @@
-//! Clients: each asks for one thing at a time, waits, asks again or elsewhere, and has it recorded what it asked and was
-//! told. A protocol says what its clients send ([`ClientBehaviour`]); everything else is the same in all labs.
+//! The client shared by the labs. It sends one request at a time, waits for the reply, retries on timeout,
+//! and records each operation in the history. A protocol customises it, including the messages it sends,
+//! through [`ClientBehaviour`].
 
 mod leader;
 mod pace;
@@ -30,111 +31,114 @@ netsplit_sim::story! {
     TWICE "client.twice" "{0} has already executed this request from {1}, so it just sends the reply.";
 }
 
-/// What a client does by itself, as the lab's parameters have it.
+/// The requests that a client generates automatically, as configured by the lab's parameters.
 #[derive(Clone, Copy, Debug)]
 pub struct Workload {
-    /// How many nodes take requests: the first so many.
+    /// The number of nodes that accept requests. These nodes have the lowest ids.
     pub servers: u64,
-    /// How many requests it sends, in hundredths per second.
+    /// The request rate, in hundredths of a request per second.
     pub rate: u64,
-    /// How long it waits for an answer, µs.
+    /// The request timeout, in µs.
     pub patience: Micros,
-    /// The keys that it uses.
+    /// The keys to read and write.
     pub keys: &'static [&'static str],
-    /// One request in so many is a read.
+    /// On average, one in this many requests is a read.
     pub reads: u64,
 }
 
-/// What the clients of a protocol do their own way.
+/// The protocol-specific behaviour of a client.
 pub trait ClientBehaviour: Protocol {
-    /// What a client remembers besides what all do; `()` if nothing, [`KnownLeader`] where one node answers for all.
+    /// Extra state for each client: `()` if none is needed, or [`KnownLeader`] for a leader-based protocol.
     type Memory: Clone + Debug + Default + Serialize;
-    /// What goes with a request besides its operation.
+    /// Extra data that accompanies each request's operation.
     type With: Clone + Debug + Default + Serialize;
-    /// Fires when a client has waited for an answer long enough.
+    /// The timer that fires when a request times out.
     const PATIENCE: Self::Timer;
-    /// Fires when a client considers a request of its own.
+    /// The timer that wakes a client to generate its own requests.
     const WORKLOAD: Self::Timer;
 
-    /// What clients do by themselves.
+    /// Returns the clients' workload for the given configuration.
     fn workload(config: &Self::Config) -> Workload;
-    /// The message that asks for what is outstanding; none if nothing is.
+    /// Builds the message for the outstanding request, or returns `None` if there is no such request.
     fn question(
         client: &mut Client<Self>,
         origin: RequestId,
         cx: &mut Context<Self>,
     ) -> Option<Self::Message>;
-    /// It has waited long enough.
+    /// Called when the outstanding request times out.
     fn on_silence(client: &mut Client<Self>, cx: &mut Context<Self>);
 
-    /// Whom a client asks that was told nobody; none = any, as likely as another.
+    /// Returns the server to use for a request that doesn't name one. `None` means that a server is picked
+    /// uniformly at random.
     fn prefers(_client: &Client<Self>) -> Option<NodeId> {
         None
     }
-    /// A new request is about to be sent.
+    /// Called just before a new request is sent.
     fn on_begin(_client: &mut Client<Self>, _cx: &mut Context<Self>) {}
-    /// Tells the story that a client asks `to`.
+    /// Narrates that the client is sending its request to `to`.
     fn tell(client: &Client<Self>, to: NodeId, cx: &mut Context<Self>) {
         client.tell_whom(to, cx);
     }
-    /// The value that a client, counted from 0, makes up as its `nth`: no two are the same.
+    /// Returns a unique value for a client's `nth` generated write. `client` is zero-based.
     fn value(client: u64, nth: u32) -> String {
         format!("{}.{nth}", client + 1)
     }
 }
 
-/// What somebody has a client ask, and of which of the servers n1, n2…, if one is named.
+/// Parses a client command into its target server (n1, n2, …), if it names one, and its operation.
 ///
 /// # Errors
-/// When the server, the key or the value is none.
+/// Fails if the server, key or value is invalid.
 pub fn parse_request(line: &CommandCall, names: &[String]) -> Result<(Option<NodeId>, Op), CommandError> {
     Ok((line.node_arg("to", "n", names, t!("a server, for example n2"))?, Op::of(line)?))
 }
 
-/// Something to be asked.
+/// A request that a client has yet to complete.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct PendingRequest<W> {
-    /// Of whom, if somebody said so.
+    /// The target server, if the user chose one.
     pub to: Option<NodeId>,
-    /// What.
     pub op: Op,
-    /// What goes with it.
+    /// Protocol-specific data that accompanies the operation.
     pub with: W,
 }
 
-/// Why a client asks: only told, no rule looks at it.
+/// The reason why a client is sending a request. It is used only for narration and doesn't affect the
+/// protocol.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum RequestReason {
-    /// It has something to ask, or was sent on.
+    /// The request is new, or the client was redirected.
     #[default]
     Asks,
-    /// Whom it asked last knew nobody who could answer.
+    /// The previous server didn't know which node could handle the request.
     TurnedAway,
-    /// Whom it asked last has not answered.
+    /// The previous server didn't reply in time.
     Silence,
 }
 
-/// A client.
+/// A client that sends one request at a time.
 #[derive(Clone, Debug, Serialize)]
 #[serde(bound = "")]
 pub struct Client<P: ClientBehaviour> {
-    /// Which life of this client: requests of an earlier one are not its own.
+    /// Identifies this incarnation of the client, so that replies to requests from before a restart are
+    /// ignored.
     pub session: u32,
-    /// What it asks, one at a time.
+    /// The outstanding request and the queue behind it.
     pub requests: Requests<PendingRequest<P::With>>,
-    /// Whom it asked last: answers of others are late.
+    /// The server that the latest request was sent to. A reply from any other server belongs to an earlier
+    /// attempt.
     pub asked: Option<NodeId>,
-    /// What its protocol's clients remember besides.
+    /// Protocol-specific client state.
     pub memory: P::Memory,
-    /// How many values it has made up.
+    /// The number of values generated so far.
     pub made: u32,
-    /// Why it asks next.
+    /// The reason for the next send.
     #[serde(skip)]
     pub why: RequestReason,
 }
 
 impl<P: ClientBehaviour> Client<P> {
-    /// Boots, in a new session.
+    /// Starts the client with a new session.
     pub fn start(cx: &mut Context<P>) -> Self {
         let session = cx.random(1, u32::MAX.into()) as u32;
         set_wake_timer(P::workload(cx.config).rate, P::WORKLOAD, cx);
@@ -142,7 +146,7 @@ impl<P: ClientBehaviour> Client<P> {
         Client { session, requests, asked: None, memory, made: 0, why: RequestReason::Asks }
     }
 
-    /// Somebody wants it to ask for something, of `to` if one is named.
+    /// Handles a user command to send `op`, optionally to a specific server.
     pub fn on_command(&mut self, to: Option<NodeId>, op: Op, cx: &mut Context<P>) {
         if self.requests.outstanding().is_some() {
             narrate!(cx, QUEUES, op.to_string());
@@ -150,7 +154,7 @@ impl<P: ClientBehaviour> Client<P> {
         self.enqueue(PendingRequest { to, op, with: P::With::default() }, cx);
     }
 
-    /// Asks for this, once it has its answers to everything before.
+    /// Queues a request, to be sent once all earlier requests have completed.
     pub fn enqueue(&mut self, wish: PendingRequest<P::With>, cx: &mut Context<P>) {
         self.requests.push(wish);
         self.ask_next(cx);
@@ -172,7 +176,7 @@ impl<P: ClientBehaviour> Client<P> {
         self.ask(to, cx);
     }
 
-    /// Asks `to` for what is outstanding, and waits.
+    /// Sends the outstanding request to `to` and starts the timeout.
     pub fn ask(&mut self, to: NodeId, cx: &mut Context<P>) {
         P::tell(self, to, cx);
         (self.asked, self.why) = (Some(to), RequestReason::Asks);
@@ -180,7 +184,7 @@ impl<P: ClientBehaviour> Client<P> {
         cx.set_timer(P::PATIENCE, P::workload(cx.config).patience);
     }
 
-    /// Sends the outstanding request to whom it asked.
+    /// Sends the outstanding request to the server in `asked`.
     pub fn send(&mut self, cx: &mut Context<P>) {
         let (Some(request), Some(to)) = (self.requests.outstanding(), self.asked) else { return };
         let origin = RequestId { client: cx.me, session: self.session, serial: request.serial };
@@ -189,7 +193,7 @@ impl<P: ClientBehaviour> Client<P> {
         }
     }
 
-    /// Tells that it asks `to`, and why.
+    /// Narrates that the client is sending its request to `to`, and why.
     pub fn tell_whom(&self, to: NodeId, cx: &mut Context<P>) {
         let Some(request) = self.requests.outstanding() else { return };
         let op = &request.what.op;
@@ -203,13 +207,13 @@ impl<P: ClientBehaviour> Client<P> {
         }
     }
 
-    /// The outstanding request, if this is an answer to it: one to an earlier life of this client is not.
+    /// Returns the outstanding request if `origin` identifies it. Ids from an earlier session never match.
     pub fn outstanding_for(&self, origin: RequestId) -> Option<&Outstanding<PendingRequest<P::With>>> {
         let waited = self.requests.outstanding().filter(|request| request.serial == origin.serial);
         waited.filter(|_| origin.session == self.session)
     }
 
-    /// The outstanding request has ended so.
+    /// Completes the outstanding request with `outcome` and returns it.
     pub fn finish(&mut self, outcome: Outcome, cx: &mut Context<P>) -> Option<PendingRequest<P::With>> {
         let done = self.requests.finish()?;
         cx.cancel_timer(P::PATIENCE);
@@ -217,7 +221,7 @@ impl<P: ClientBehaviour> Client<P> {
         Some(done.what)
     }
 
-    /// The outstanding request is answered: it tells so, and goes on with the next.
+    /// Handles a successful reply: completes and narrates the outstanding request, then sends the next.
     pub fn on_done(&mut self, from: NodeId, response: &Response, cx: &mut Context<P>) {
         let Some(done) = self.finish(Outcome::Ok(response.as_deref().map(str::to_owned)), cx) else { return };
         if done.op.value.is_some() {
@@ -228,7 +232,7 @@ impl<P: ClientBehaviour> Client<P> {
         self.ask_next(cx);
     }
 
-    /// A timer has fired; those of servers are not its own.
+    /// Handles the client's timers and ignores all others.
     pub fn on_timer(&mut self, timer: P::Timer, cx: &mut Context<P>) {
         if timer == P::PATIENCE {
             P::on_silence(self, cx);
@@ -242,7 +246,7 @@ impl<P: ClientBehaviour> Client<P> {
         }
     }
 
-    /// Thinks of a request.
+    /// Generates a random operation.
     fn make_up(&mut self, cx: &mut Context<P>) -> Op {
         let Workload { servers, keys, reads, .. } = P::workload(cx.config);
         let key = keys[cx.random(0, keys.len() as u64 - 1) as usize];

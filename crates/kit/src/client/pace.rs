@@ -1,19 +1,20 @@
-//! How clients send requests of their own at a rate.
+//! Paces the requests that a client generates, to match a given rate.
 
 use netsplit_sim::{Context, Micros, Probability, Protocol};
 
-/// A client looks at least this often whether its rate has changed.
+/// The maximum mean interval between wake-ups, so that a client soon notices a change in its rate.
 const LOOK: Micros = 1_000_000;
 
-/// How a client keeps a rate (hundredths per second) that may change at any time: it wakes after so many µs on
-/// average, and then acts with this chance.
+/// Returns the mean wake-up interval in µs and the probability of sending on each wake-up. Together they
+/// produce `rate` (in hundredths of a request per second), which may change at any time.
 pub fn wake_schedule(rate: u64) -> (Micros, Probability) {
     let mean = 100_000_000_u64.checked_div(rate).unwrap_or(Micros::MAX);
     let wait = mean.clamp(1, LOOK);
     (wait, Probability((u128::from(wait) * 1_000_000 / u128::from(mean)) as u32))
 }
 
-/// Sets the timer with which a client wakes to keep a rate; not all clients wake at the same instant.
+/// Sets the client's wake-up timer for `rate`, with jitter so that clients don't all wake at the same
+/// instant.
 pub fn set_wake_timer<P: Protocol>(rate: u64, timer: P::Timer, cx: &mut Context<P>) {
     let (mean, _) = wake_schedule(rate);
     let wait = cx.random(mean / 2, mean + mean / 2);

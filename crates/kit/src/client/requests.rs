@@ -1,20 +1,20 @@
-//! A client's requests: one at a time, the rest in a queue.
+//! A client's request queue, with at most one request outstanding.
 
 use netsplit_sim::SharedVec;
 use serde::{Serialize, Serializer};
 
-/// The request that a client waits for.
+/// A request that is waiting for its reply.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Outstanding<T> {
-    /// Its serial number, from 1; a retry carries the same one.
+    /// The serial number, starting at 1. A retry keeps the same number.
     pub serial: u32,
-    /// Its number in the history.
+    /// The operation's index in the history.
     pub operation: u32,
-    /// What is asked.
+    /// The request itself.
     pub what: T,
 }
 
-/// The maximum length of the queue. A client whose queue is full makes no new requests.
+/// The maximum length of the queue. New requests are dropped while the queue is full.
 const QUEUED_MAX: usize = 10_000;
 
 /// A client's requests: at most one is outstanding.
@@ -26,11 +26,12 @@ pub struct Requests<T> {
     queue: Queue<T>,
 }
 
-/// What waits. At a high rate it gets long, and a world is often copied.
+/// A FIFO queue that is cheap to clone, because it grows long at high request rates and worlds are cloned
+/// often.
 #[derive(Clone, Debug)]
 struct Queue<T> {
     all: SharedVec<T>,
-    /// How many have left it.
+    /// The number of items popped so far.
     gone: usize,
 }
 
@@ -60,15 +61,15 @@ impl<T> Default for Requests<T> {
 }
 
 impl<T: Clone> Requests<T> {
-    /// Puts a request at the end of the queue.
+    /// Appends a request to the queue, unless the queue is full.
     pub fn push(&mut self, what: T) {
         if self.queue.len() < QUEUED_MAX {
             self.queue.all.push(what);
         }
     }
 
-    /// Takes the next request from the queue unless one is outstanding; `invoke` notes it in the history.
-    /// Returns whether there is a new one to be sent.
+    /// Starts the next queued request unless one is already outstanding, calling `invoke` to record it in the
+    /// history. Returns whether there is a new request to send.
     pub fn begin(&mut self, invoke: impl FnOnce(&T) -> u32) -> bool {
         if self.outstanding.is_some() {
             return false;
@@ -79,17 +80,17 @@ impl<T: Clone> Requests<T> {
         true
     }
 
-    /// The request that is waited for.
+    /// Returns the request that is waiting for its reply.
     pub fn outstanding(&self) -> Option<&Outstanding<T>> {
         self.outstanding.as_ref()
     }
 
-    /// What was waited for has ended.
+    /// Removes and returns the outstanding request.
     pub fn finish(&mut self) -> Option<Outstanding<T>> {
         self.outstanding.take()
     }
 
-    /// How many wait in the queue.
+    /// Returns the number of queued requests.
     pub fn queued(&self) -> usize {
         self.queue.len()
     }

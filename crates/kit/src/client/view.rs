@@ -1,4 +1,4 @@
-//! What clients and their questions look like where one node answers for all.
+//! Display of clients and their messages in leader-based protocols.
 
 use super::{Answer, Client, ClientBehaviour, KnownLeader};
 use crate::kv::{Op, RequestId};
@@ -6,7 +6,7 @@ use netsplit_sim::{NodeId, NodeView, Value};
 use netsplit_text::{msg, t};
 
 impl Answer {
-    /// What stands at the message.
+    /// Returns the label shown on the message.
     pub fn label(&self) -> String {
         match self {
             Answer::Done(None) => t!("done").to_owned(),
@@ -16,7 +16,7 @@ impl Answer {
         }
     }
 
-    /// Its fields, with the number of the request that it answers.
+    /// Returns the reply's fields for the inspector, including the id of the request it answers.
     pub fn fields(&self, origin: RequestId) -> Vec<(&'static str, Value)> {
         let (status, leader, response) = match self {
             Answer::Done(response) => ("OK", None, response.as_deref()),
@@ -31,7 +31,7 @@ impl Answer {
     }
 }
 
-/// The fields of a client's request.
+/// Returns the fields of a client's request for the inspector.
 pub fn request_fields(origin: RequestId, op: &Op) -> Vec<(&'static str, Value)> {
     vec![
         (msg!("client"), origin.client.into()),
@@ -41,14 +41,15 @@ pub fn request_fields(origin: RequestId, op: &Op) -> Vec<(&'static str, Value)> 
 }
 
 impl<P: ClientBehaviour<Memory = KnownLeader>> Client<P> {
-    /// What the inspector has of it, and what stands at its node.
+    /// Fills in the client's inspector fields and its caption on the stage.
     pub fn view(&self, out: &mut NodeView) {
         self.view_with(&[(msg!("leader"), self.memory.0)], out);
     }
 }
 
 impl<P: ClientBehaviour> Client<P> {
-    /// The same where it knows other servers, by these names.
+    /// Fills in the client's inspector fields and caption, with an extra field for each labelled server in
+    /// `known`.
     pub fn view_with(&self, known: &[(&'static str, Option<NodeId>)], out: &mut NodeView) {
         let request = self.requests.outstanding();
         let operation = request.map_or(Value::None, |request| Value::Text(request.what.op.to_string()));

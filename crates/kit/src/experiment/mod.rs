@@ -1,7 +1,9 @@
-//! Experiments: a lab run many times over a parameter, and what was published about it.
+//! Experiments, which run a lab many times while varying one parameter and compare the results with published
+//! figures.
 //!
-//! An experiment is a table of parameters ([`netsplit_sim::config!`]) and a [`Trial`]: one run of the lab's own world that
-//! ends in a number, or in a few. Everything else, from the options of the command line to the chart, follows from that.
+//! An experiment consists of a parameter table ([`netsplit_sim::config!`]) and a [`Trial`], which is a single
+//! run of the lab's own world that produces one or more numbers. Everything else, from the command-line
+//! options to the chart, is derived from these two.
 
 mod plan;
 mod possibility;
@@ -14,36 +16,36 @@ pub use tally::{Interval, Tally, wilson};
 use netsplit_sim::{Config, Input, Micros, Param, Sim, Trace, When};
 use netsplit_text::msg;
 
-/// What one trial gives, of one measure.
+/// The result of one trial for one measure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Sample {
-    /// It took so long, µs.
+    /// The event happened after this many µs.
     After(Micros),
-    /// It had not happened when the trial gave up.
+    /// The event hadn't happened by the time the trial gave up.
     Never,
-    /// Whether it happened.
+    /// Whether the event happened.
     Happened(bool),
-    /// It was so much, in millionths.
+    /// A measured quantity, in millionths.
     Counted(u64),
-    /// In which of its ways it happened, a bit for each.
+    /// A bit set of the ways in which the event happened.
     Ways(u32),
 }
 
-/// Lets everything happen that is due next, if that is by `limit`; returns when it was.
+/// Runs all events at the next due time and returns that time, or `None` if nothing is due by `limit`.
 ///
-/// A trial that waits for something goes from instant to instant by this. A run to a number of events is no good for it:
-/// it ends just before the event after them, and so at that one's time.
+/// A trial that waits for a condition uses this to step from instant to instant. Running to an event count
+/// wouldn't work, because such a run stops just before the following event and so reports that event's time.
 pub fn advance(world: &mut dyn Sim, limit: Micros, trace: Option<&mut Trace>) -> Option<Micros> {
     let due = world.next_event_time().filter(|due| *due <= limit)?;
     world.run(When::after_all_events_at(due), trace);
     Some(due)
 }
 
-/// What [`messages`] gives.
+/// The measure returned by [`messages`].
 pub const MESSAGES: &[Measure] =
     &[Measure { key: "messages", label: msg!("Messages"), kind: Kind::Numbers(msg!("messages")) }];
 
-/// How many messages have been sent by `end`, if this is done at the start and nothing after it.
+/// Counts the messages sent by time `end`, when the only input is `first`, applied at the start.
 pub fn messages(world: &mut dyn Sim, first: Option<&Input>, end: Micros) -> Vec<Sample> {
     let mut trace = Trace::default();
     world.run(When::after_all_events_at(0), Some(&mut trace));
@@ -54,21 +56,23 @@ pub fn messages(world: &mut dyn Sim, first: Option<&Input>, end: Micros) -> Vec<
     vec![Sample::Counted(trace.messages.len() as u64 * 1_000_000)]
 }
 
-/// What a measure is of.
+/// The kind of quantity that a measure records.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// How long something takes: a cumulative distribution for each point of the axis, in ms.
+    /// A duration in ms, shown as a cumulative distribution for each point on the axis.
     Times,
-    /// How often something happens: a share for each point of the axis.
+    /// How often an event happens, shown as a proportion for each point on the axis.
     Shares,
-    /// How much there is of something: a mean for each point of the axis, in this unit (`cycles`; none of a ratio).
+    /// A quantity in the given unit, shown as a mean for each point on the axis. The unit is a word such as
+    /// `cycles`, or empty for a ratio.
     Numbers(&'static str),
-    /// Whether something can happen that has so many ways to: a cell of a table for each point of the axis.
+    /// Whether an event with this many variants is possible, shown as a table cell for each point on the
+    /// axis.
     Ways(u32),
 }
 
 impl Kind {
-    /// The unit in which its means and quantiles are.
+    /// Returns the unit of the measure's means and quantiles.
     pub fn unit(self) -> &'static str {
         match self {
             Kind::Times => "ms",
@@ -77,7 +81,7 @@ impl Kind {
         }
     }
 
-    /// How many of what trials give are one of its unit.
+    /// Returns the number of raw sample units per display unit.
     fn scale(self) -> f64 {
         match self {
             Kind::Times => 1e3,
@@ -87,75 +91,75 @@ impl Kind {
     }
 }
 
-/// Something that an experiment measures.
+/// A quantity that an experiment measures.
 #[derive(Debug)]
 pub struct Measure {
-    /// Its name in files and on the command line: `residue`.
+    /// The name used in files and on the command line, such as `residue`.
     pub key: &'static str,
-    /// Its name on the page: `Time without a leader`.
+    /// The display name, such as `Time without a leader`.
     pub label: &'static str,
-    /// What it is of.
     pub kind: Kind,
 }
 
-/// What was published about one point.
+/// A published result for one point of an experiment.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum PublishedFigure {
     /// A mean, in the measure's unit.
     Mean(f64),
-    /// A median time, ms.
+    /// A median time, in ms.
     Median(f64),
-    /// A median time above this many ms.
+    /// A lower bound on the median time, in ms.
     MedianOver(f64),
-    /// A share, 0 to 1.
+    /// A proportion from 0 to 1.
     Share(f64),
-    /// Whether it can happen.
+    /// Whether the event is possible.
     Can(Possibility),
 }
 
-/// What an experiment says of itself.
+/// The static description of an experiment.
 pub struct About {
-    /// Its name on the command line: `split-vote`.
+    /// The name used on the command line, such as `split-vote`.
     pub id: &'static str,
-    /// Its name on the page: `Probability of a split vote`.
+    /// The display title, such as `Probability of a split vote`.
     pub title: &'static str,
-    /// What is done in a trial and what to see in the result, in a few sentences for a learner.
+    /// A few sentences telling the learner what a trial does and what to look for in the results.
     pub about: &'static str,
-    /// Where what it is compared with was published.
+    /// The publication that the results are compared with.
     pub source: &'static str,
-    /// What it measures, what matters most first. Either all of them are of [`Kind::Ways`] or none is.
+    /// The measures, most important first. Either all of them are of [`Kind::Ways`] or none is.
     pub measures: &'static [Measure],
-    /// The parameter that it runs over.
+    /// The key of the parameter that the experiment varies.
     pub axis: &'static str,
-    /// What heads the points, where they are more than values of that parameter: a span of timeouts.
+    /// A heading for the points when they represent more than a value of the axis parameter, such as a range
+    /// of timeouts.
     pub heading: Option<&'static str>,
-    /// The values of that parameter unless others are asked for, ascending.
+    /// The default values of the axis parameter, in ascending order.
     pub points: &'static [i64],
-    /// Trials at each point unless asked otherwise.
+    /// The default number of trials per point.
     pub trials: u64,
 }
 
-/// One kind of trial, with its parameters.
+/// A kind of trial, implemented by the type that holds its parameters.
 pub trait Trial: Config {
-    /// What the experiment says of itself.
+    /// The description of the experiment.
     const ABOUT: About;
 
-    /// Runs the trial of this seed: a sample of each measure, in their order. The same parameters and seed give the
-    /// same samples, wherever and in whatever order trials run.
+    /// Runs one trial and returns a sample for each measure, in order. The same parameters and seed always
+    /// give the same samples, regardless of where or in what order trials run.
     fn run(&self, seed: u64) -> Vec<Sample>;
 
-    /// What was published about exactly these parameters, of the measure at this place.
+    /// Returns the published result for exactly these parameters and the measure at index `measure`, if any.
     fn published(&self, measure: usize) -> Option<PublishedFigure>;
 
-    /// What the point with these parameters is called: `150–300 ms`.
+    /// Returns the label for the point with these parameters, such as `150–300 ms`.
     fn label(&self) -> String;
 }
 
-/// An experiment, whatever its trial.
+/// An experiment with its trial type erased.
 pub struct Experiment {
-    /// What it says of itself.
+    /// The description of the experiment.
     pub about: &'static About,
-    /// Its own parameters, the axis among them.
+    /// Returns the experiment's own parameters, including the axis.
     pub params: fn() -> &'static [Param],
     calls: &'static dyn Calls,
 }
@@ -166,7 +170,8 @@ impl PartialEq for Experiment {
     }
 }
 
-/// What can be asked about the values of an experiment's parameters, in the order of the table.
+/// A type-erased interface to a trial. Each method takes the parameter values in the order of the parameter
+/// table.
 trait Calls: Sync {
     fn run(&self, values: &[i64], seed: u64) -> Vec<Sample>;
     fn published(&self, values: &[i64], measure: usize) -> Option<PublishedFigure>;
@@ -174,7 +179,7 @@ trait Calls: Sync {
     fn conflict(&self, values: &[i64]) -> Option<String>;
 }
 
-/// The calls of one trial.
+/// Implements `Calls` for the trial type `T`.
 struct Of<T>(std::marker::PhantomData<fn() -> T>);
 
 fn with<T: Trial>(values: &[i64]) -> T {
@@ -203,7 +208,7 @@ impl<T: Trial> Calls for Of<T> {
     }
 }
 
-/// The experiment that consists of trials `T`.
+/// Creates the experiment for the trial type `T`.
 pub const fn experiment<T: Trial>() -> Experiment {
     Experiment { about: &T::ABOUT, params: T::params, calls: &Of::<T>(std::marker::PhantomData) }
 }

@@ -1,10 +1,10 @@
-//! What is to be run: an experiment with values for its parameters, points, trials and a seed.
+//! Plans, which configure an experiment with parameter values, points, a trial count and a seed.
 
 use super::{Experiment, Kind, Measure, PublishedFigure, Sample, Tally};
 use netsplit_sim::{Param, SettingError, Unit};
 use netsplit_text::{msg, t};
 
-/// How many trials there are at each point.
+/// The parameter for the number of trials per point.
 pub static TRIALS: Param = Param {
     key: "trials",
     label: msg!("Trials"),
@@ -17,7 +17,7 @@ pub static TRIALS: Param = Param {
     rule: false,
 };
 
-/// Which trials they are.
+/// The parameter for the seed from which each trial's seed is derived.
 pub static SEED: Param = Param {
     key: "seed",
     label: msg!("Seed"),
@@ -30,26 +30,26 @@ pub static SEED: Param = Param {
     rule: false,
 };
 
-/// The most points that an experiment runs over: a chart of more could not be read.
+/// The maximum number of points in an experiment. A chart with more would be unreadable.
 const POINTS_MAX: usize = 12;
 
-/// Why a plan cannot be.
+/// An error from configuring a plan.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum PlanError {
-    /// A value that can't be.
+    /// A value is invalid or conflicts with another.
     #[error(transparent)]
     Setting(#[from] SettingError),
-    /// No such parameter.
+    /// The experiment has no such parameter.
     #[error("{}", t!("`{experiment}` has no setting called `{key}`. Available settings: {known}", key, experiment, known))]
     Unknown {
-        /// What was asked for.
+        /// The requested key.
         key: String,
-        /// The experiment.
+        /// The experiment's id.
         experiment: &'static str,
-        /// The names there are.
+        /// A comma-separated list of the valid keys.
         known: String,
     },
-    /// Points that are too many, or none.
+    /// The axis has no points, or too many.
     #[error(
         "{}",
         t!(
@@ -60,25 +60,23 @@ pub enum PlanError {
         )
     )]
     Points {
-        /// The axis.
+        /// The key of the axis parameter.
         key: &'static str,
-        /// How many there were.
+        /// The number of points given.
         found: usize,
     },
 }
 
-/// What is to be run.
+/// A fully configured experiment, ready to run.
 #[derive(Clone)]
 pub struct Plan {
-    /// The experiment.
     pub experiment: &'static Experiment,
-    /// The values of its parameters, in the order of the table; that of the axis is of no account.
+    /// The parameter values, in table order. The value for the axis is ignored.
     values: Vec<i64>,
-    /// The values of the axis, ascending.
+    /// The values of the axis parameter, in ascending order.
     points: Vec<i64>,
-    /// Trials at each point.
+    /// The number of trials per point.
     pub trials: u64,
-    /// The seed.
     pub seed: u64,
 }
 
@@ -90,7 +88,7 @@ impl PartialEq for Plan {
 }
 
 impl Plan {
-    /// The experiment as it is unless something else is asked for.
+    /// Creates a plan with the experiment's default values.
     pub fn new(experiment: &'static Experiment) -> Self {
         Plan {
             values: (experiment.params)().iter().map(|param| param.default).collect(),
@@ -101,19 +99,20 @@ impl Plan {
         }
     }
 
-    /// The parameters that can be set: the experiment's own, then `trials` and `seed`.
+    /// Returns the parameters that can be set: the experiment's own, followed by `trials` and `seed`.
     pub fn params(&self) -> impl Iterator<Item = &'static Param> + use<> {
         (self.experiment.params)().iter().chain([&TRIALS, &SEED])
     }
 
-    /// The parameter that it runs over.
+    /// Returns the parameter that the experiment varies.
     pub fn axis(&self) -> &'static Param {
         let axis = self.experiment.about.axis;
         let found = (self.experiment.params)().iter().find(|param| param.key == axis);
         found.expect("the axis is one of the experiment's parameters")
     }
 
-    /// The value of a parameter as text in its unit; of the axis, its points with commas between them.
+    /// Formats a parameter's value in its own unit. The axis is formatted as a comma-separated list of
+    /// points.
     pub fn show(&self, param: &Param) -> String {
         if param.key == self.experiment.about.axis {
             return self.points.iter().map(|value| param.format_plain(*value)).collect::<Vec<_>>().join(", ");
@@ -125,10 +124,10 @@ impl Plan {
         })
     }
 
-    /// Sets a parameter, written in its unit; the axis to one or more values with commas between them.
+    /// Sets a parameter from text in its own unit. The axis takes a comma-separated list of values.
     ///
     /// # Errors
-    /// When there is no such parameter, or it cannot have that value.
+    /// Fails if there is no such parameter or the value is invalid.
     pub fn set(&mut self, key: &str, text: &str) -> Result<(), PlanError> {
         let param = self.params().find(|param| param.key == key).ok_or_else(|| self.unknown(key))?;
         if key == self.experiment.about.axis {
@@ -144,10 +143,10 @@ impl Plan {
         Ok(())
     }
 
-    /// Why these values cannot stand together, if they can't.
+    /// Checks that the parameter values are compatible with each other.
     ///
     /// # Errors
-    /// When they can't at some point.
+    /// Fails if the values conflict at any point on the axis.
     pub fn check(&self) -> Result<(), PlanError> {
         let conflict = |point: &i64| self.experiment.calls.conflict(&self.at(*point));
         match self.points.iter().find_map(conflict) {
@@ -156,43 +155,43 @@ impl Plan {
         }
     }
 
-    /// The values of the axis, ascending.
+    /// Returns the values of the axis parameter, in ascending order.
     pub fn points(&self) -> &[i64] {
         &self.points
     }
 
-    /// How many trials there are in all.
+    /// Returns the total number of trials across all points.
     pub fn total(&self) -> u64 {
         self.points.len() as u64 * self.trials
     }
 
-    /// What it measures.
+    /// Returns the experiment's measures.
     pub fn measures(&self) -> &'static [Measure] {
         self.experiment.about.measures
     }
 
-    /// Whether its result is a table of what can happen, and not numbers.
+    /// Returns whether the result is a table of possibilities rather than numbers.
     pub fn is_table(&self) -> bool {
         self.measures().iter().any(|measure| matches!(measure.kind, Kind::Ways(_)))
     }
 
-    /// Runs the trial of this number below [`Plan::total`]; returns the place of its point and what it gave. All
-    /// points grow alike, and the n-th trial has the same seed at each.
+    /// Runs trial `number`, which must be less than [`Plan::total`], and returns its point's index and its
+    /// samples. Trials cycle through the points, and the n-th trial has the same seed at every point.
     pub fn run(&self, number: u64) -> (usize, Vec<Sample>) {
         let points = self.points.len() as u64;
         let (place, nth) = ((number % points) as usize, number / points);
-        // Spreads seeds apart, so that those of neighbouring experiments do not overlap.
+        // Spread the seeds apart, so that plans with adjacent seeds don't share trials.
         let seed = self.seed.wrapping_mul(0x9e37_79b9_7f4a_7c15).wrapping_add(nth);
         (place, self.experiment.calls.run(&self.at(self.points[place]), seed))
     }
 
-    /// An empty tally for each measure, at each point.
+    /// Returns an empty tally for each measure at each point.
     pub fn tallies(&self) -> Vec<Vec<Tally>> {
         let point: Vec<Tally> = self.measures().iter().map(|measure| Tally::of(measure.kind)).collect();
         vec![point; self.points.len()]
     }
 
-    /// Runs the trial of this number and adds what it gave to the tallies of its point.
+    /// Runs trial `number` and adds its samples to the tallies for its point.
     pub fn add(&self, number: u64, tallies: &mut [Vec<Tally>]) {
         let (place, samples) = self.run(number);
         for (tally, sample) in tallies[place].iter_mut().zip(samples) {
@@ -200,17 +199,17 @@ impl Plan {
         }
     }
 
-    /// What a point is called.
+    /// Returns the display label of a point.
     pub fn label(&self, point: i64) -> String {
         self.experiment.calls.label(&self.at(point))
     }
 
-    /// What was published about a point, of the measure at this place.
+    /// Returns the published result for a point and the measure at index `measure`, if any.
     pub fn published(&self, point: i64, measure: usize) -> Option<PublishedFigure> {
         self.experiment.calls.published(&self.at(point), measure)
     }
 
-    /// The values of the parameters at a point.
+    /// Returns the parameter values with the axis set to `point`.
     fn at(&self, point: i64) -> Vec<i64> {
         let mut values = self.values.clone();
         if let Some(place) = self.place(self.experiment.about.axis) {
@@ -239,7 +238,7 @@ impl Plan {
     }
 }
 
-/// Values with commas between them, ascending and each once.
+/// Parses a comma-separated list of values, sorting them and removing duplicates.
 fn read_points(param: &'static Param, text: &str) -> Result<Vec<i64>, PlanError> {
     let mut points: Vec<i64> = Vec::new();
     for part in text.split(',').filter(|part| !part.trim().is_empty()) {

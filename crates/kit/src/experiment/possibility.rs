@@ -1,21 +1,21 @@
-//! Whether something can happen at all: what stands in the cells of a table of possibilities.
+//! The cell values for a table that shows which events are possible.
 
 use super::PublishedFigure;
 use netsplit_text::msg;
 
-/// Whether something can happen, as far as trials have shown, or as it was published.
+/// Whether an event is possible, according to the trials or to a publication.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Possibility {
-    /// It never happens.
+    /// The event never happens.
     No,
-    /// It happens in some of its ways, but not in all.
+    /// Some variants of the event happen, but not all.
     Sometimes,
-    /// It happens in all of its ways.
+    /// Every variant of the event happens.
     Yes,
 }
 
 impl Possibility {
-    /// What is known of something that can come about in so many ways, when it has in `seen` of them.
+    /// Classifies an event of which `seen` out of `ways` variants have been observed.
     pub fn of(seen: u32, ways: u32) -> Self {
         match seen {
             0 => Possibility::No,
@@ -24,7 +24,8 @@ impl Possibility {
         }
     }
 
-    /// Whether that is what was published, if anything was.
+    /// Returns whether this result matches the published result, or `None` if nothing comparable was
+    /// published.
     pub fn agrees(self, published: Option<PublishedFigure>) -> Option<bool> {
         match published {
             Some(PublishedFigure::Can(known)) => Some(self == known),
@@ -32,7 +33,7 @@ impl Possibility {
         }
     }
 
-    /// In words: those of Berenson et al. 1995, Table 4.
+    /// Returns the wording used in Berenson et al. 1995, Table 4.
     pub fn word(self) -> &'static str {
         match self {
             Possibility::No => msg!("not possible"),

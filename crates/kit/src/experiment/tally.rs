@@ -1,31 +1,33 @@
-//! What trials gave: counts, means, quantiles and intervals. The order of the trials is of no account, so that they
-//! can be run anywhere and added up.
+//! Statistics over trials: counts, means, quantiles and confidence intervals. The order of the trials doesn't
+//! matter, so they can run anywhere and be merged afterwards.
 
 use super::{Kind, Possibility, Sample};
 use netsplit_sim::sorted_indices;
 
-/// Two-sided 95 % of a normal distribution, in standard deviations.
+/// The z-score for a two-sided 95% confidence interval.
 const Z95: f64 = 1.959_963_984_540_054;
 
-/// A confidence interval of 95 %.
+/// A 95% confidence interval.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Interval {
-    /// Its lower end.
+    /// The lower bound.
     pub low: f64,
-    /// Its upper end.
+    /// The upper bound.
     pub high: f64,
 }
 
 /// The samples of one measure at one point.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Tally {
-    /// How many trials.
+    /// The number of trials.
     pub count: u64,
-    /// In how many of them it happened: of times, within the trial's patience.
+    /// The number of trials in which the event happened. For durations, it must have happened before the
+    /// trial gave up.
     pub happened: u64,
-    /// In which of its ways it has happened in any of them, a bit for each.
+    /// A bit set of the event's variants observed in any trial.
     seen: u32,
-    /// What trials gave, ascending up to `ordered`; `scale` of it are one of the measure's unit.
+    /// The raw sample values, of which the first `ordered` are sorted. Dividing by `scale` converts a value
+    /// to the measure's unit.
     values: Vec<u64>,
     scale: f64,
     ordered: usize,
@@ -34,7 +36,7 @@ pub struct Tally {
 }
 
 impl Tally {
-    /// Nothing yet, of a measure of this kind.
+    /// Creates an empty tally for a measure of the given kind.
     pub fn of(kind: Kind) -> Self {
         let scale = kind.scale();
         Tally { count: 0, happened: 0, seen: 0, values: Vec::new(), scale, ordered: 0, sum: 0, squares: 0 }
@@ -69,7 +71,7 @@ impl Tally {
         self.values.extend(&other.values);
     }
 
-    /// Puts the values in order; quantiles are of what was in order last.
+    /// Sorts the values. Quantiles use only the values present at the last sort.
     pub fn sort(&mut self) {
         if self.ordered < self.values.len() {
             self.values = sorted_indices(self.values.iter().copied())
@@ -80,43 +82,45 @@ impl Tally {
         }
     }
 
-    /// In how many trials it never happened.
+    /// Returns the number of trials in which the event never happened.
     pub fn never(&self) -> u64 {
         self.count - self.happened
     }
 
-    /// The share of trials in which it happened.
+    /// Returns the proportion of trials in which the event happened.
     pub fn share(&self) -> Option<f64> {
         (self.count > 0).then(|| self.happened as f64 / self.count as f64)
     }
 
-    /// Whether it can happen, by what was seen of its so many ways: what has never happened counts as not possible.
+    /// Returns whether the event is possible, given that it has `ways` variants. A variant that was never
+    /// observed counts as impossible.
     pub fn possibility(&self, ways: u32) -> Option<Possibility> {
         (self.count > 0).then(|| Possibility::of(self.seen.count_ones(), ways))
     }
 
-    /// The mean, in the measure's unit; of those trials alone in which it happened.
+    /// Returns the mean in the measure's unit, counting only the trials in which the event happened.
     pub fn mean(&self) -> Option<f64> {
         (self.happened > 0).then(|| self.sum as f64 / self.happened as f64 / self.scale)
     }
 
-    /// The standard error of the mean, in the measure's unit.
+    /// Returns the standard error of the mean, in the measure's unit.
     pub fn error(&self) -> Option<f64> {
         let n = u128::from(self.happened);
-        // n Σx² − (Σx)² in whole numbers: nothing is lost however large the values are.
+        // Compute n Σx² − (Σx)² in integers, so that large values lose no precision.
         let spread = (n * self.squares).checked_sub(self.sum * self.sum)?;
         (n > 1).then(|| libm::sqrt(spread as f64 / n as f64 / n as f64 / (n - 1) as f64) / self.scale)
     }
 
-    /// The value, in the measure's unit, that so many per cent of all trials did not pass (nearest rank); none when it
-    /// is not among the values, because it had not happened in that many.
+    /// Returns the nearest-rank percentile over all trials, in the measure's unit. Returns `None` if the
+    /// event happened in too few trials to reach that rank.
     pub fn quantile(&self, per_cent: u64) -> Option<f64> {
         let rank = (self.count * per_cent).div_ceil(100).max(1);
         let ordered = &self.values[..self.ordered];
         ordered.get(rank as usize - 1).map(|value| *value as f64 / self.scale)
     }
 
-    /// The cumulative distribution as (value, share of all trials), in at most `steps` steps of like height.
+    /// Returns the cumulative distribution as pairs of a value and a proportion of all trials, in at most
+    /// `steps` steps of roughly equal height.
     pub fn steps(&self, steps: usize) -> Vec<(f64, f64)> {
         let ordered = &self.values[..self.ordered];
         let steps = steps.min(ordered.len());
@@ -128,7 +132,7 @@ impl Tally {
     }
 }
 
-/// Wilson's interval of 95 % for a share of `happened` in `count` trials (Wilson, 1927).
+/// Returns the 95% Wilson score interval for `happened` successes in `count` trials (Wilson, 1927).
 pub fn wilson(happened: u64, count: u64) -> Option<Interval> {
     if count == 0 {
         return None;
@@ -175,7 +179,8 @@ mod tests {
         assert_eq!((none.steps(10), wilson(0, 0)), (Vec::new(), None));
     }
 
-    /// Newcombe, *Two-sided confidence intervals for the single proportion*, 1998, table I, method 3.
+    /// The expected values are from Newcombe, *Two-sided confidence intervals for the single proportion*,
+    /// 1998, table I, method 3.
     #[test]
     fn wilson_intervals_are_as_published() {
         for (happened, count, low, high) in [

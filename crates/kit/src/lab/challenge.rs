@@ -1,31 +1,31 @@
-//! Challenges: something to bring about by hand, as data beside the protocol that is to be broken.
+//! Challenges: goals for the user to achieve by hand, defined as data next to the protocol they target.
 
 use netsplit_sim::{Input, MS, Micros};
 use serde::{Deserialize, Serialize};
 
-/// How long after the last action a goal is reached at the latest, simulated µs: every challenge can be done so. When more has
-/// passed, nothing will come of what was done.
+/// The time allowed between the last action and reaching the goal, in simulated µs. Every challenge can be
+/// solved within this limit, so an attempt that takes longer has failed.
 pub const GOAL_TIMEOUT: Micros = 2_000 * MS;
 
-/// What is to be brought about.
+/// The condition that completes a challenge.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Aim<Name> {
-    /// The property of this name is violated.
+    /// The named property is violated.
     Violate(Name),
-    /// A sentence of the story marks the milestone of this name.
+    /// A line of the story marks the named milestone.
     Reach(Name),
 }
 
 impl<Name> Aim<Name> {
-    /// The name of the property or milestone.
+    /// Returns the name of the property or milestone.
     pub fn name(&self) -> &Name {
         match self {
             Aim::Violate(name) | Aim::Reach(name) => name,
         }
     }
 
-    /// The same aim, its name otherwise.
+    /// Maps the name with `by`, keeping the kind of aim.
     pub fn map<Other>(&self, by: impl FnOnce(&Name) -> Other) -> Aim<Other> {
         match self {
             Aim::Violate(name) => Aim::Violate(by(name)),
@@ -34,29 +34,29 @@ impl<Name> Aim<Name> {
     }
 }
 
-/// Something to bring about, with as few actions as one can.
+/// A goal for the user to achieve in as few actions as possible.
 #[derive(Debug)]
 pub struct Challenge {
-    /// Its name in links: `two-leaders`. No scene of the lab has the same.
+    /// The id used in links, such as `two-leaders`. It must differ from the ids of the lab's scenes.
     pub id: &'static str,
-    /// Its name on the page: `Two leaders at once`.
+    /// The display title, such as `Two leaders at once`.
     pub title: &'static str,
-    /// What to do, in a sentence or two for a learner.
+    /// Instructions for the learner, in a sentence or two.
     pub caption: &'static str,
-    /// Settings that differ from the lab's own, as stored values (see [`netsplit_sim::Param`]).
+    /// The settings that differ from the lab's defaults, as raw values (see [`netsplit_sim::Param`]).
     pub settings: &'static [(&'static str, i64)],
-    /// The seed.
     pub seed: u64,
-    /// What is done beforehand, each at a time (µs), in order of time. The challenge begins when all of it is done.
+    /// Returns the setup inputs with their times in µs, in chronological order. The challenge starts after
+    /// the last input.
     pub script: fn() -> Vec<(Micros, Input)>,
-    /// What is to be brought about.
+    /// The condition that completes the challenge.
     pub aim: Aim<&'static str>,
-    /// How it is done with the fewest actions that are known to do, each at its time (µs).
+    /// Returns the shortest known solution, as inputs with their times in µs.
     pub solution: fn() -> Vec<(Micros, Input)>,
 }
 
 impl Challenge {
-    /// The fewest actions that are known to do.
+    /// Returns the number of actions in the shortest known solution.
     pub fn par(&self) -> u16 {
         (self.solution)().len() as u16
     }

@@ -1,20 +1,21 @@
-//! One-click comparisons, as data beside the protocol at their left side.
+//! One-click comparisons, defined as data next to the protocol shown on the left.
 
 use super::Settings;
 
-/// Two runs side by side that begin alike and are given the same: what is at the left is a scene of the lab itself.
+/// Two side-by-side runs with the same start and the same inputs. The left run is one of the lab's own
+/// scenes.
 #[derive(Debug)]
 pub struct Comparison {
-    /// Its name in links: `coordinator-dies`.
+    /// The id used in links, such as `coordinator-dies`.
     pub id: &'static str,
-    /// Its name on the page: `The coordinator dies: who blocks?`.
+    /// The display title, such as `The coordinator dies: who blocks?`.
     pub title: &'static str,
-    /// What to watch, in a sentence or two for a learner.
+    /// A sentence or two telling the learner what to watch for.
     pub about: &'static str,
-    /// The scene of this lab that both begin as: its settings, its seed, what is done in it.
+    /// The id of the scene that provides the settings, seed and inputs for both runs.
     pub scene: &'static str,
-    /// The lab at the right, one of the same family; none = this lab too.
+    /// The lab on the right, which must be in the same family. `None` means the same lab as on the left.
     pub with: Option<&'static str>,
-    /// Settings of the right side that differ from the scene's, as stored values.
+    /// The settings on the right that differ from the scene's, as raw values.
     pub right: Settings,
 }

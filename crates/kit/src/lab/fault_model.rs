@@ -1,35 +1,36 @@
-//! How a search tries to break a protocol, as data beside the protocol: which faults its properties promise to
-//! withstand, and what people do meanwhile.
+//! Fault models, which tell the search how to attack a protocol. Each is defined next to its protocol and
+//! lists the faults that the protocol claims to tolerate and the commands to issue between faults.
 
 use super::Settings;
 use crate::script::run_command;
 use netsplit_sim::{ByzantineFault, CommandSpec, Input, MS, Micros, NodeId, RandomStream, Sim};
 use netsplit_text::t;
 
-/// What may go wrong. A lab's properties hold only under the faults that its protocol tolerates.
+/// A set of permitted faults. A lab's properties hold only under the faults that its protocol tolerates.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[expect(clippy::struct_excessive_bools, reason = "one switch a kind of fault")]
 pub struct Faults {
-    /// Crashes.
+    /// Whether nodes may crash.
     pub crash: bool,
     /// Whether crashed nodes restart. If they don't, fewer than half of the nodes crash.
     pub restart: bool,
-    /// Pauses.
+    /// Whether nodes may pause.
     pub pause: bool,
-    /// Cuts, also one-way ones.
+    /// Whether the network may be partitioned, including in one direction only.
     pub cut: bool,
-    /// Loss, duplication and long delays.
+    /// Whether messages may be lost, duplicated or heavily delayed.
     pub network: bool,
-    /// How far a clock may be set off, µs.
+    /// The maximum clock offset, in µs.
     pub offset: Micros,
-    /// How much a clock may drift, ppm. At 0, the search still tries the slight drift that every real clock has.
+    /// The maximum clock drift, in ppm. Even at 0, the search tries the slight drift that every real clock
+    /// has.
     pub drift: u32,
-    /// How many nodes may lie, in any of the protocol's ways.
+    /// The maximum number of Byzantine nodes, each of which may use any of the protocol's Byzantine faults.
     pub liars: u16,
 }
 
 impl Faults {
-    /// All of them, but for lies.
+    /// Every kind of fault except Byzantine faults.
     pub const ALL: Faults = Faults {
         crash: true,
         restart: true,
@@ -41,7 +42,7 @@ impl Faults {
         liars: 0,
     };
 
-    /// What may go wrong, in words.
+    /// Lists the permitted faults in words, separated by commas.
     pub fn describe(&self) -> String {
         let kinds = [
             (self.crash && self.restart, t!("crashes")),
@@ -57,19 +58,19 @@ impl Faults {
     }
 }
 
-/// Who takes part in a run.
+/// The nodes that take part in a run.
 #[derive(Clone, Debug)]
 pub struct Participants {
     roles: Vec<&'static str>,
     lies: &'static [ByzantineFault],
-    /// Their names, by id.
+    /// The node names, indexed by id.
     pub names: Vec<String>,
-    /// What they can be told to do.
+    /// The commands that the nodes accept.
     pub commands: Vec<&'static CommandSpec>,
 }
 
 impl Participants {
-    /// The cast of a world.
+    /// Collects the participants of `world`.
     pub fn of(world: &dyn Sim) -> Self {
         let roles = world.frame().nodes.into_iter().map(|node| node.kind).collect();
         Participants {
@@ -80,30 +81,31 @@ impl Participants {
         }
     }
 
-    /// Everybody.
+    /// Iterates over the ids of all nodes.
     pub fn all(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.roles.len()).map(NodeId::from)
     }
 
-    /// Everybody with this role (see [`netsplit_sim::NodeSpec::role`]).
+    /// Returns all nodes with the given role (see [`netsplit_sim::NodeSpec::role`]).
     pub fn with(&self, role: &str) -> Vec<NodeId> {
         self.all().filter(|node| self.roles[node.index()] == role).collect()
     }
 
-    /// One of those with this role, if there are any.
+    /// Picks a random node with the given role, if there is one.
     pub fn random_with_role(&self, role: &str, rng: &mut RandomStream) -> Option<NodeId> {
         let those = self.with(role);
         let last = those.len().checked_sub(1)?;
         those.get(rng.random_in_range(0, last as u64) as usize).copied()
     }
 
-    /// The ways in which a node can lie, as [`Input::Byzantine`] has them.
+    /// Returns the Byzantine faults available to `node`, numbered as in [`Input::Byzantine`].
     pub fn byzantine_faults(&self, node: NodeId) -> impl Iterator<Item = u8> {
         let role = self.roles[node.index()];
         (1..).zip(self.lies).filter(move |(_, lie)| lie.at.contains(&role)).map(|(place, _)| place)
     }
 
-    /// A client asks a server for `x`, or writes it: one request in so many is a read.
+    /// Generates a command for a random client to read or write `x` at a random server. On average, one in
+    /// `reads` requests is a read.
     pub fn request(&self, reads: u64, rng: &mut RandomStream) -> Option<Input> {
         let server = self.random_with_role("server", rng)?;
         let value = rng.random_in_range(1, 999).to_string();
@@ -116,31 +118,33 @@ impl Participants {
         })
     }
 
-    /// A node's name.
+    /// Returns a node's name, or `?` if the id is unknown.
     pub fn name(&self, node: NodeId) -> &str {
         self.names.get(node.index()).map_or("?", String::as_str)
     }
 }
 
-/// What a run begins with, within these faults.
+/// Generates the opening inputs of a run, using only the permitted faults.
 pub type Prologue = fn(&Participants, Faults) -> Vec<(Micros, Input)>;
 
-/// How a search tries to break a lab.
+/// Describes how the search should try to break a lab.
 pub struct FaultModel {
-    /// The roles of the nodes that crash, pause and have bad clocks.
+    /// The roles of the nodes that may crash, pause or have skewed clocks.
     pub targets: &'static [&'static str],
-    /// The faults under which the properties are promised, with the settings of this world.
+    /// Returns the faults under which the properties are guaranteed, given the world's settings.
     pub tolerated: fn(&dyn Sim) -> Faults,
-    /// Settings without which the absence of a rule (named first) cannot show.
+    /// Pairs of a rule and the settings needed to expose a failure when that rule is off.
     pub required_settings: &'static [(&'static str, Settings)],
-    /// What every other run begins with when a rule (named first) is off, where chance alone would hardly get there.
+    /// Pairs of a rule and a prologue that sets up a failure which random faults would rarely reach. Half of
+    /// the runs use a prologue when its rule is off.
     pub prologues: &'static [(&'static str, Prologue)],
-    /// Settings that runs from the start take in turn, unless they were set: fewer nodes fail sooner. None = the lab's own.
+    /// Cluster settings that runs from time 0 cycle through, since smaller clusters fail sooner. The user's
+    /// own settings take precedence, and an empty list means the lab's defaults.
     pub clusters: &'static [Settings],
-    /// What people do in between: a command, or nothing.
+    /// Optionally generates a user command to issue between faults.
     pub command: fn(&Participants, &mut RandomStream) -> Option<Input>,
-    /// How long a run is, µs.
+    /// The length of a run, in µs.
     pub length: Micros,
-    /// How long, on average, until the next thing happens, µs.
+    /// The mean time between inputs, in µs.
     pub gap: Micros,
 }

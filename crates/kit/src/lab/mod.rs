@@ -14,90 +14,92 @@ use crate::experiment::Experiment;
 use crate::model::Model;
 use netsplit_sim::StoryTemplate;
 
-/// Settings by name, as stored values.
+/// Pairs of a setting's name and its stored value.
 pub type Settings = &'static [(&'static str, i64)];
 
-/// What a reader sees who opens a lab and asks for nothing in particular.
+/// The run that a lab shows when it is opened without any options.
 #[derive(Clone, Copy, Debug)]
 pub struct Opening {
-    /// The scenario that plays, if the lab's default run wouldn't show its subject. The run goes on when it ends.
+    /// The scenario to play if the lab's default run wouldn't show its subject. The run continues after the
+    /// scenario ends.
     pub scene: Option<&'static str>,
-    /// What the reader must see within ten seconds: the id of a milestone or of another sentence of the story.
+    /// The id of the milestone or other story sentence that the reader must see within ten seconds.
     pub subject: &'static str,
     /// Whether the lab's first panel, a chart or a waterfall, is always shown below the nodes.
     pub features_panel: bool,
 }
 
 impl Opening {
-    /// The lab's default run, which shows this subject.
+    /// Opens on the lab's default run, which must show `subject`.
     pub const fn plain(subject: &'static str) -> Self {
         Opening { scene: None, subject, features_panel: false }
     }
 
-    /// This scenario, which shows this subject.
+    /// Opens on the scenario `scene`, which must show `subject`.
     pub const fn scene(scene: &'static str, subject: &'static str) -> Self {
         Opening { scene: Some(scene), subject, features_panel: false }
     }
 
-    /// The same with the lab's first panel below the nodes.
+    /// Also shows the lab's first panel below the nodes.
     #[must_use]
     pub const fn with_first_panel(self) -> Self {
         Opening { features_panel: true, ..self }
     }
 }
 
-/// What the page that measures itself runs of a lab.
+/// The configurations of a lab that the benchmark page runs.
 pub struct Measured {
-    /// How long runs are sought in: idle, busy.
+    /// Named workloads, such as idle and busy, for measuring seek time in long runs.
     pub loads: &'static [(&'static str, Settings)],
-    /// For how many nodes frames are drawn.
+    /// Named cluster sizes for measuring the time to draw a frame.
     pub sizes: &'static [(&'static str, Settings)],
 }
 
 impl About {
-    /// Every sentence that its story can tell.
+    /// Iterates over all the sentence templates in the lab's story.
     pub fn sentences(&self) -> impl Iterator<Item = &'static StoryTemplate> {
         self.story.iter().copied().flatten().copied()
     }
 }
 
-/// What a protocol's folder says of the lab that shows it.
+/// The description of a lab, defined in its protocol's folder.
 pub struct About {
-    /// Its name in links: `raft`.
+    /// The identifier used in links, such as `raft`.
     pub id: &'static str,
-    /// Its name on the page.
+    /// The title shown on the page.
     pub title: &'static str,
-    /// The heading over it on the first page: one of those in `src/page/catalogue/mod.rs`.
+    /// The heading under which the home page lists the lab. Must be a heading from
+    /// `src/page/catalogue/mod.rs`.
     pub group: &'static str,
-    /// What makes somebody curious who has never heard of it, in at most ten words.
+    /// A teaser of at most ten words for a reader who has never heard of the protocol.
     pub hook: &'static str,
-    /// Other words by which people look for it: systems that have it in them, abbreviations.
+    /// Extra search keywords, such as abbreviations and systems that use the protocol.
     pub also: &'static str,
-    /// What it is, in a sentence or two.
+    /// A description of the lab in a sentence or two.
     pub about: &'static str,
-    /// Where it comes from: author, title, year.
+    /// The author, title and year of the protocol's source.
     pub source: &'static str,
-    /// What it leaves out of its source or does differently, a sentence or two each.
+    /// The ways in which the lab omits or departs from parts of its source, in a sentence or two each.
     pub simplifications: &'static [&'static str],
-    /// What it opens on.
+    /// The run that is shown when the lab is opened.
     pub opening: Opening,
     /// One-click scenarios.
     pub scenes: &'static [Scene],
-    /// The labs with which it can be compared side by side: those of the same family. By default they seat nodes of
-    /// the same names, and their clients ask the same.
+    /// The lab's family. Labs in the same family can be compared side by side: by default, their nodes have
+    /// the same names and their clients send the same requests.
     pub family: Option<&'static str>,
     /// One-click comparisons with another lab of the family, or with other settings.
     pub comparisons: &'static [Comparison],
-    /// Things to bring about by hand, in rising difficulty.
+    /// Goals for the reader to achieve by hand, in order of increasing difficulty.
     pub challenges: &'static [Challenge],
-    /// The sentences of its story, in tables: its own, and those of what it shares with other labs.
+    /// The tables of story sentences: the lab's own, and those of components shared with other labs.
     pub story: &'static [&'static [&'static StoryTemplate]],
-    /// What can be measured over many runs.
+    /// Experiments that take measurements over many runs.
     pub experiments: &'static [Experiment],
-    /// How a search tries to break it.
+    /// The faults that a search injects to try to break the protocol.
     pub fault_model: FaultModel,
-    /// How its clients' histories are judged, if it has clients.
+    /// The model that client histories are checked against, if the lab has clients.
     pub judged: Option<Model>,
-    /// What `#/bench` measures: a name and the settings.
+    /// The configurations that `#/bench` measures.
     pub measured: Measured,
 }

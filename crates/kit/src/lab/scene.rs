@@ -3,26 +3,28 @@
 use super::Aim;
 use netsplit_sim::{Input, Micros};
 
-/// A scenario: settings, a seed, and what is done when.
+/// A ready-made scenario: settings, a seed and a script of timed inputs, with a title and a caption.
 #[derive(Debug)]
 pub struct Scene {
-    /// Its name in links: `leader-dies`.
+    /// The identifier used in links, such as `leader-dies`.
     pub id: &'static str,
-    /// Its name on the page: `The leader dies`.
+    /// The title shown on the page, such as `The leader dies`.
     pub title: &'static str,
-    /// What to watch, in a sentence or two for a learner.
+    /// A sentence or two telling the learner what to watch for.
     pub about: &'static str,
-    /// Settings that differ from the lab's own, as stored values (see [`netsplit_sim::Param`]).
+    /// Overrides of the lab's default settings, as stored values (see [`netsplit_sim::Param`]).
     pub settings: &'static [(&'static str, i64)],
-    /// The seed.
     pub seed: u64,
-    /// What is done, each at a time (µs), in order of time; applied after everything else due then.
+    /// Returns the inputs and their times in µs, in chronological order. Each input is applied after all other
+    /// events due at that time.
     pub script: fn() -> Vec<(Micros, Input)>,
-    /// When the scenario is over (µs): the transcript and the tests run until here.
+    /// The end time, in µs. The transcript and the tests run up to this time.
     pub until: Micros,
-    /// What it is named for: a milestone or another sentence of the story, or a property that is violated.
+    /// The event that the scene demonstrates: a milestone, another story sentence, or the violation of a
+    /// property.
     pub point: Aim<&'static str>,
-    /// From when on it is shown (µs): so late that its point comes within ten seconds of watching. If its first
-    /// crash, pause or cut comes earlier, a lab's page shows that first and fast-forwards from there.
+    /// The time at which playback starts, in µs, chosen so that `point` occurs within ten seconds of viewing. If
+    /// the first crash, pause or partition is earlier, the lab's page shows that fault first and then
+    /// fast-forwards.
     pub opens: Micros,
 }

@@ -1,20 +1,20 @@
-//! A phenomenon with the transactions that show it, in words.
+//! Anomalies between transactions, and their descriptions in prose.
 
 use super::{Dependency, Edge, Phenomenon};
 use netsplit_text::t;
 
-/// A phenomenon, and how it shows.
+/// An occurrence of a phenomenon, with the dependencies that exhibit it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Anomaly {
-    /// What it is.
+    /// The kind of anomaly.
     pub phenomenon: Phenomenon,
-    /// Its cycle: each edge begins where the one before it ends, the first where the last does. Where the phenomenon is no
-    /// cycle, one edge: from the transaction whose write was read or built upon to the one that did so.
+    /// The edges of the cycle, in order: each starts where the previous edge ends. A phenomenon that isn't a
+    /// cycle has a single edge, from the writer to the transaction that read or built on its write.
     pub cycle: Vec<Edge>,
 }
 
 impl Anomaly {
-    /// A read of what another transaction wrote and took back (G1a), or went on to replace (G1b), and the like.
+    /// Creates an anomaly with a single edge, such as an aborted read (G1a) or an intermediate read (G1b).
     pub fn between(phenomenon: Phenomenon, from: u32, to: u32, key: impl Into<String>) -> Self {
         let how = match phenomenon {
             Phenomenon::DirtyUpdate => Dependency::WriteWrite,
@@ -23,18 +23,19 @@ impl Anomaly {
         Anomaly { phenomenon, cycle: vec![Edge { from, to, how, key: key.into() }] }
     }
 
-    /// How it shows, in words: `T1 didn't see T2's write to x, T2 didn't see T1's write to y`.
+    /// Describes the anomaly's edges, for example `T1 didn't see T2's write to x, T2 didn't see T1's write to
+    /// y`.
     pub fn describe(&self) -> String {
         self.describe_with(|transaction| format!("T{transaction}"))
     }
 
-    /// The same, where transactions have names.
+    /// Describes the anomaly's edges, using `name` to name each transaction.
     pub fn describe_with(&self, name: impl Fn(u32) -> String) -> String {
         let step = |edge: &Edge| self.step(edge, &name(edge.from), &name(edge.to));
         self.cycle.iter().map(step).collect::<Vec<_>>().join(", ")
     }
 
-    /// The same as a sentence, with what follows from it.
+    /// Describes the anomaly as a full sentence. For a cycle, adds that no serial order is possible.
     pub fn explain(&self, name: impl Fn(u32) -> String) -> String {
         let why = self.describe_with(name);
         if self.cycle.len() > 1 {

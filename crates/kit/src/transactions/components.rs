@@ -1,33 +1,35 @@
-//! Which transactions lie on cycles at all, so that the search for a short one looks nowhere else.
+//! Finds the transactions that lie on any cycle, so that the search for the shortest cycle can skip the rest.
 
 use super::Dependency;
 use super::graph::Arrow;
 use std::rc::Rc;
 
-/// The strongly connected components of a graph, by Robert Tarjan's algorithm (*Depth-First Search and Linear Graph
-/// Algorithms*, 1972), without recursion, since a run may be long.
+/// The strongly connected components of a graph, computed with Robert Tarjan's algorithm (*Depth-First Search
+/// and Linear Graph Algorithms*, 1972). The implementation is iterative because a run can be long.
 ///
-/// Where no two anti-dependencies may follow each other, a transaction counts as two: come upon by one, and otherwise.
+/// When consecutive anti-dependencies are forbidden, each transaction has two states: reached through an
+/// anti-dependency, and reached through any other edge.
 pub struct Components {
     apart: bool,
-    /// By place, twice: the number of the component.
+    /// The component number of each state, with two states per transaction.
     of: Vec<u32>,
 }
 
-/// Not looked at yet.
+/// Marks a state that hasn't been visited or assigned a component yet.
 const NEW: u32 = u32::MAX;
 
-/// A transaction on the way that is being followed.
+/// A stack frame of the depth-first search.
 struct Step {
     state: usize,
-    /// When it was first seen.
+    /// The state's discovery index.
     number: u32,
-    /// Its next arrow.
+    /// The index of the next outgoing arrow to follow.
     next: usize,
 }
 
 impl Components {
-    /// The components when only dependencies up to `most` are followed, `apart`: never two anti-dependencies in a row.
+    /// Computes the components, following only dependencies up to `most`. If `apart` is set, a path must not
+    /// contain two consecutive anti-dependencies.
     pub fn new(arrows: &[Rc<Vec<Arrow>>], most: Dependency, apart: bool) -> Self {
         let mut search = Search {
             found: Components { apart, of: vec![NEW; 2 * arrows.len()] },
@@ -37,7 +39,7 @@ impl Components {
             seen: 0,
         };
         for state in 0..2 * arrows.len() {
-            // Without the rule, the second of each two is never come upon.
+            // Odd states are unreachable unless `apart` is set.
             if search.low[state] == NEW && (apart || state.is_multiple_of(2)) {
                 search.from(state, arrows);
             }
@@ -45,17 +47,19 @@ impl Components {
         search.found
     }
 
-    /// Where one stands who has come to a place by such a dependency.
+    /// Returns the state for the transaction at `place` when it is reached through a dependency of kind
+    /// `how`.
     fn state(&self, place: u32, how: Dependency) -> usize {
         2 * place as usize + usize::from(self.apart && how == Dependency::ReadWrite)
     }
 
-    /// The component of a place that was come to by such a dependency.
+    /// Returns the component of the transaction at `place` when it is reached through a dependency of kind
+    /// `how`.
     pub fn at(&self, place: u32, how: Dependency) -> u32 {
         self.of[self.state(place, how)]
     }
 
-    /// Whether this arrow lies on a cycle. Where anti-dependencies are kept apart, it must be one.
+    /// Returns whether `arrow` lies on a cycle. If `apart` is set, `arrow` must be an anti-dependency.
     pub fn closed(&self, from: u32, arrow: &Arrow) -> bool {
         self.at(from, Dependency::WriteWrite) == self.at(arrow.to, arrow.edge.how)
     }
@@ -64,9 +68,9 @@ impl Components {
 struct Search {
     found: Components,
     most: Dependency,
-    /// The earliest that can be come back to from each, as far as is known.
+    /// The lowlink of each state: the lowest discovery index known to be reachable from that state.
     low: Vec<u32>,
-    /// What has been seen and belongs to no component yet.
+    /// The stack of visited states that have no component yet.
     open: Vec<usize>,
     seen: u32,
 }
@@ -109,7 +113,7 @@ impl Search {
         }
     }
 
-    /// Everything since `first` is one component.
+    /// Pops the stack down to and including `first`, and assigns the popped states to component `number`.
     fn close(&mut self, first: usize, number: u32) {
         while let Some(state) = self.open.pop() {
             self.found.of[state] = number;

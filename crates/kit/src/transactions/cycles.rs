@@ -1,54 +1,56 @@
-//! Phenomena as cycles, and the search for the shortest of each.
+//! Defines phenomena as cycle patterns, and finds the shortest cycle for each pattern.
 
 use super::components::Components;
 use super::graph::Arrow;
 use super::{Anomaly, Dependency, Edge, Graph, Phenomenon};
 
-/// What a cycle is made of that shows a phenomenon.
+/// The shape of a cycle that exhibits a phenomenon.
 struct Pattern {
     phenomenon: Phenomenon,
-    /// The kind of dependency that it cannot do without: each cycle is looked for from one of these.
+    /// The kind of dependency that the cycle must contain. The search starts from each edge of this kind.
     mark: Dependency,
     turns: Turns,
 }
 
-/// Which anti-dependencies a cycle may have.
+/// A constraint on the anti-dependencies in a cycle.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Turns {
-    /// Any.
+    /// Any number of anti-dependencies.
     Any,
-    /// One.
+    /// Exactly one anti-dependency.
     One,
-    /// No two in a row.
+    /// No two consecutive anti-dependencies.
     Apart,
-    /// Two in a row, the first of which is where the search begins.
+    /// Two consecutive anti-dependencies, one of which is the search's starting edge.
     Together,
 }
 
-/// After this number of arrows, the search for a pattern settles for the best cycle that it has. It starts from every edge in turn,
-/// which could otherwise take the square of a large graph's size.
+/// After examining this many arrows, the search for a pattern settles for the best cycle so far. The search
+/// starts from every edge in turn, so without a limit it could take quadratic time on a large graph.
 const ARROWS_MAX: usize = 3_000_000;
 
-/// The most severe first. But for its mark, a cycle fits each pattern below the first that it fits.
+/// The patterns, most severe first. Apart from the required `mark`, a cycle that matches one pattern also
+/// matches the later patterns.
 const PATTERNS: [Pattern; 8] = [
-    // Nothing but writes.
+    // Only write dependencies.
     Pattern { phenomenon: Phenomenon::G0, mark: Dependency::WriteWrite, turns: Turns::Any },
-    // Writes, and reads of them.
+    // Only write and read dependencies.
     Pattern { phenomenon: Phenomenon::G1c, mark: Dependency::WriteRead, turns: Turns::Any },
-    // Two read `x`, then both write it, and one of the writes is lost (Berenson, P4).
+    // Two transactions read `x` and then both write it, so one write is lost (Berenson, P4).
     Pattern { phenomenon: Phenomenon::LostUpdate, mark: Dependency::ReadWrite, turns: Turns::Any },
     // A single transaction missed a write.
     Pattern { phenomenon: Phenomenon::GSingle, mark: Dependency::ReadWrite, turns: Turns::One },
-    // Never two missed writes in a row, as every cycle under snapshot isolation has them (Cerone and Gotsman).
+    // No two consecutive anti-dependencies, whereas every cycle that snapshot isolation allows has such a
+    // pair (Cerone and Gotsman).
     Pattern { phenomenon: Phenomenon::GNonadjacent, mark: Dependency::ReadWrite, turns: Turns::Apart },
-    // What is left: somewhere two missed writes in a row.
+    // The remaining case: the cycle has two consecutive anti-dependencies.
     Pattern { phenomenon: Phenomenon::G2Item, mark: Dependency::ReadWrite, turns: Turns::Together },
     Pattern { phenomenon: Phenomenon::Process, mark: Dependency::Process, turns: Turns::Any },
     Pattern { phenomenon: Phenomenon::RealTime, mark: Dependency::RealTime, turns: Turns::Any },
 ];
 
 impl Pattern {
-    /// Whether a cycle on which `first` lies may go on by `next`.
+    /// Returns whether a cycle that contains `first` may continue with `next`.
     fn allows(&self, first: &Edge, next: &Edge) -> bool {
         match self.phenomenon {
             Phenomenon::LostUpdate => next.how != Dependency::WriteRead && next.key == first.key,
@@ -56,7 +58,8 @@ impl Pattern {
         }
     }
 
-    /// Where anti-dependencies are counted: whether one more may follow, and whether the next may then.
+    /// Returns `None` if an edge of kind `how` can't be followed, and otherwise the new value of `used`,
+    /// which is true while anti-dependencies are forbidden.
     fn step(&self, used: bool, how: Dependency) -> Option<bool> {
         let turn = how == Dependency::ReadWrite;
         match self.turns {
@@ -66,7 +69,7 @@ impl Pattern {
         }
     }
 
-    /// Whether a cycle may begin with one and end with the other.
+    /// Returns whether a cycle may start with a dependency of kind `first` and end with one of kind `last`.
     fn ends(&self, first: Dependency, last: Dependency) -> bool {
         let both = first == Dependency::ReadWrite && last == Dependency::ReadWrite;
         match self.turns {
@@ -77,7 +80,8 @@ impl Pattern {
     }
 }
 
-/// A place that the search has come to: from which entry of the list, by what, and whether anti-dependencies are used up.
+/// An entry in the search queue: a transaction, whether an anti-dependency is forbidden next, and the entry
+/// and edge that led here.
 struct Reached<'a> {
     place: u32,
     used: bool,
@@ -85,7 +89,7 @@ struct Reached<'a> {
     by: &'a Edge,
 }
 
-/// The phenomenon that a cycle shows.
+/// Classifies a cycle as the phenomenon that it exhibits.
 fn shown_by(cycle: &[Edge]) -> Phenomenon {
     let has = |how| cycle.iter().any(|edge| edge.how == how);
     let turn = |edge: &Edge| edge.how == Dependency::ReadWrite;
@@ -95,7 +99,8 @@ fn shown_by(cycle: &[Edge]) -> Phenomenon {
         _ if has(Dependency::Process) => Phenomenon::Process,
         0 if has(Dependency::WriteRead) => Phenomenon::G1c,
         0 => Phenomenon::G0,
-        // All wrote the same object. Two that each missed the other's write are one of these, whichever came last.
+        // All the transactions wrote the same object. This includes two transactions that each missed the
+        // other's write, whichever wrote last.
         _ if !has(Dependency::WriteRead) && cycle.iter().all(|edge| edge.key == cycle[0].key) => {
             Phenomenon::LostUpdate
         }
@@ -106,16 +111,17 @@ fn shown_by(cycle: &[Edge]) -> Phenomenon {
 }
 
 impl Graph {
-    /// The phenomena that it shows, each with its shortest cycle, the most severe first. A milder one may be left out
-    /// where the short way round shows a more severe one. In a very large graph, a cycle might not be the shortest, and one
-    /// with anti-dependencies might be missed.
+    /// Returns the phenomena in the graph, most severe first, each with its shortest cycle. A milder
+    /// phenomenon may be omitted if a shorter cycle exhibits a more severe one. In a very large graph, a
+    /// cycle might not be the shortest, and a cycle with anti-dependencies might be missed.
     pub fn phenomena(&self) -> Vec<Anomaly> {
         let all = Components::new(&self.arrows, Dependency::RealTime, false);
         let any = (0..).zip(&self.arrows).any(|(from, arrows)| arrows.iter().any(|to| all.closed(from, to)));
         if any { PATTERNS.iter().filter_map(|pattern| self.shortest(pattern)).collect() } else { Vec::new() }
     }
 
-    /// The most severe phenomenon of which this edge is a part: after each [`Graph::add_dependency`], what it has just closed.
+    /// Returns the most severe anomaly whose cycle contains `edge`. Call this after each
+    /// [`Graph::add_dependency`] to find out whether the new edge closed a cycle.
     pub fn closed_by(&self, edge: &Edge) -> Option<Anomaly> {
         let (from, to) = (self.place(edge.from)?, self.place(edge.to)?);
         if from == to || self.arrows[to as usize].is_empty() {
@@ -128,17 +134,18 @@ impl Graph {
                 Way { graph: self, pattern, first: edge, ends: (from, to), most: usize::MAX, inside };
             search.find(&mut seen, stamp, &mut 0)
         };
-        // Usually no way leads back at all.
+        // Usually there is no cycle at all, so try the most permissive pattern first.
         search(1, &PATTERNS[PATTERNS.len() - 1])?;
         (2..).zip(&PATTERNS).find_map(|(stamp, pattern)| {
-            // Whatever has anti-dependencies and fits nothing above has two of them in a row somewhere.
+            // A cycle with anti-dependencies that matched no earlier pattern must have two in a row
+            // somewhere.
             let turns = if pattern.turns == Turns::Together { Turns::Any } else { pattern.turns };
             let cycle = search(stamp, &Pattern { turns, ..*pattern })?;
             Some(Anomaly { phenomenon: shown_by(&cycle), cycle })
         })
     }
 
-    /// The shortest cycle of a pattern.
+    /// Finds the shortest cycle that matches `pattern`.
     fn shortest(&self, pattern: &Pattern) -> Option<Anomaly> {
         let apart = matches!(pattern.turns, Turns::One | Turns::Apart);
         let components = Components::new(&self.arrows, pattern.mark, apart);
@@ -163,22 +170,22 @@ impl Graph {
     }
 }
 
-/// The search for a way back, breadth first.
+/// A breadth-first search for a path that closes a cycle with the edge `first`.
 struct Way<'a, F> {
     graph: &'a Graph,
     pattern: &'a Pattern,
     first: &'a Edge,
-    /// The places of that edge's ends.
+    /// The indices of the source and target of `first`.
     ends: (u32, u32),
-    /// How many edges the cycle may have.
+    /// The maximum number of edges in the cycle.
     most: usize,
-    /// Where it is worth while to look.
+    /// A predicate that selects the arrows worth following.
     inside: F,
 }
 
 impl<F: Fn(&Arrow) -> bool> Way<'_, F> {
-    /// The shortest cycle that begins with the first edge. `seen` says by which search each place was last come to,
-    /// and `looked` counts arrows.
+    /// Finds the shortest cycle that starts with `first`. `seen` holds the stamp of the last search to visit
+    /// each state, and `looked` counts the arrows examined.
     fn find(&self, seen: &mut [u32], stamp: u32, looked: &mut usize) -> Option<Vec<Edge>> {
         let Way { pattern, first, ends, .. } = self;
         if first.how > pattern.mark || !pattern.allows(first, first) {
@@ -186,7 +193,7 @@ impl<F: Fn(&Arrow) -> bool> Way<'_, F> {
         }
         let used = pattern.step(false, first.how)?;
         let mut reached = vec![Reached { place: ends.1, used, before: 0, by: first }];
-        // How many edges lead to what is being looked at, and where in the list those end that have as many.
+        // The path length at the current level, and the index in `reached` at which that level ends.
         let (mut edges, mut level) = (1, 1);
         let mut next = 0;
         while next < reached.len() && edges < self.most {
@@ -219,7 +226,8 @@ impl<F: Fn(&Arrow) -> bool> Way<'_, F> {
     }
 }
 
-/// The way to an entry and one edge further, if it passes no transaction twice.
+/// Reconstructs the path to entry `at` and appends `last`. Returns `None` if the cycle visits a transaction
+/// twice.
 fn cycle(reached: &[Reached<'_>], mut at: usize, last: &Edge) -> Option<Vec<Edge>> {
     let mut cycle = vec![last.clone()];
     while at != 0 {

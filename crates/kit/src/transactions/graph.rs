@@ -1,21 +1,21 @@
-//! The graph of committed transactions, as it grows, and as a panel shows it.
+//! The dependency graph of committed transactions, built incrementally and rendered for a panel.
 
 use super::{Anomaly, Dependency, Edge};
 use netsplit_sim::{GraphEdge, SharedMap, Tone};
 use netsplit_text::t;
 use std::rc::Rc;
 
-/// Adya's direct serialization graph (§3.1): committed transactions, and arrows to those that must come after them.
-/// Cheap to clone.
+/// Adya's direct serialization graph (§3.1). The nodes are committed transactions, and each arrow points to a
+/// transaction that must come later. Cheap to clone.
 #[derive(Clone, Debug, Default)]
 pub struct Graph {
-    /// Where each transaction stands in the lists, in the order in which they were first heard of.
+    /// Maps each transaction to its index in `arrows`. Indices are assigned in order of first appearance.
     places: SharedMap<u32, u32>,
-    /// What depends on each, in order.
+    /// The outgoing arrows of each transaction, sorted.
     pub(super) arrows: Vec<Rc<Vec<Arrow>>>,
 }
 
-/// An edge, and the place of the transaction that it leads to.
+/// An edge, together with the index of its target transaction.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Arrow {
     pub edge: Edge,
@@ -23,7 +23,7 @@ pub(super) struct Arrow {
 }
 
 impl Graph {
-    /// Enters that one transaction depends on another; nothing changes if that is known, or if they are one.
+    /// Records that one transaction depends on another. Duplicate edges and self-loops are ignored.
     pub fn add_dependency(&mut self, edge: Edge) {
         if edge.from == edge.to {
             return;
@@ -36,7 +36,7 @@ impl Graph {
         }
     }
 
-    /// A transaction's place, which it gets if it has none.
+    /// Returns a transaction's index, assigning the next index if the transaction is new.
     fn enter(&mut self, transaction: u32) -> u32 {
         if let Some(place) = self.place(transaction) {
             return place;
@@ -51,13 +51,14 @@ impl Graph {
         self.places.get(&transaction).copied()
     }
 
-    /// Everything that was entered.
+    /// Iterates over all edges in the graph.
     pub fn edges(&self) -> impl Iterator<Item = &Edge> {
         self.arrows.iter().flat_map(|arrows| arrows.iter()).map(|arrow| &arrow.edge)
     }
 
-    /// The graph for a panel, with what is wrong lit and said in words. `look` names a transaction and gives its colour.
-    /// An order in time is drawn only where it is part of what is wrong.
+    /// Renders the graph for a panel, highlighting the anomaly `wrong` and explaining it in a caption. `look`
+    /// returns a transaction's name and colour. Process and real-time edges are drawn only if they are part
+    /// of the anomaly.
     pub fn picture(
         &self,
         title: &'static str,
@@ -83,7 +84,8 @@ impl Graph {
 }
 
 impl Edge {
-    /// What an arrow says, between the names at its ends: T1 *wrote x, read by* T2.
+    /// Returns the edge's label, worded to be read between the names of its two transactions: T1 *wrote x,
+    /// read by* T2.
     pub fn label(&self) -> String {
         let key = &self.key;
         match self.how {

@@ -1,28 +1,28 @@
-//! Isolation levels as what they forbid.
+//! Isolation levels, defined by the phenomena that they forbid.
 
 use super::Phenomenon;
 use netsplit_text::msg;
 
-/// An isolation level. The order is the usual one; by their definitions, repeatable read and snapshot isolation each
-/// forbid something that the other lets happen.
+/// An isolation level. The variants are in the conventional order, although repeatable read and snapshot
+/// isolation are strictly incomparable: each forbids something that the other allows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Level {
-    /// PL-1.
+    /// Adya's level PL-1.
     ReadUncommitted,
-    /// PL-2.
+    /// Adya's level PL-2.
     ReadCommitted,
-    /// PL-2.99.
+    /// Adya's level PL-2.99.
     RepeatableRead,
-    /// PL-SI.
+    /// Adya's level PL-SI.
     SnapshotIsolation,
-    /// PL-3.
+    /// Adya's level PL-3.
     Serializable,
-    /// Serializable in an order that time does not contradict.
+    /// Serializable in an order that is consistent with real time.
     StrictSerializable,
 }
 
 impl Level {
-    /// Every level, the weakest first.
+    /// All levels, from weakest to strongest.
     pub const ALL: [Level; 6] = [
         Level::ReadUncommitted,
         Level::ReadCommitted,
@@ -32,7 +32,7 @@ impl Level {
         Level::StrictSerializable,
     ];
 
-    /// Its name in words, marked for translation.
+    /// Returns the level's English name, marked for translation.
     pub fn name(self) -> &'static str {
         match self {
             Level::ReadUncommitted => msg!("read uncommitted"),
@@ -44,7 +44,7 @@ impl Level {
         }
     }
 
-    /// Adya's name of it.
+    /// Returns Adya's name for the level, such as `PL-2`.
     pub fn code(self) -> &'static str {
         match self {
             Level::ReadUncommitted => "PL-1",
@@ -56,19 +56,21 @@ impl Level {
         }
     }
 
-    /// Whether a history of this level may not show the phenomenon (Adya, §4 and Figure 4-1; Elle, `consistency_model`).
+    /// Returns whether this level forbids `phenomenon` (Adya, §4 and Figure 4-1; Elle, `consistency_model`).
     pub fn forbids(self, phenomenon: Phenomenon) -> bool {
         match phenomenon {
-            // Forbidden from PL-1 on. Adya's histories never have one version twice, nor a read of one that isn't
-            // there.
+            // Forbidden at PL-1 and above. Adya's histories never contain a duplicate version or a read of a
+            // nonexistent version.
             Phenomenon::G0 | Phenomenon::Duplicate | Phenomenon::Unwritten => true,
-            // Forbidden from PL-2 on, as G1. Elle takes dirty updates and incompatible orders for signs of it.
+            // Forbidden at PL-2 and above, as G1. Elle treats dirty updates and incompatible orders as
+            // evidence of G1.
             Phenomenon::DirtyUpdate
             | Phenomenon::G1a
             | Phenomenon::IncompatibleOrder
             | Phenomenon::G1b
             | Phenomenon::G1c => self >= Level::ReadCommitted,
-            // Forbidden from PL-2.99 on, as cases of G2-item. None of them can be read from a snapshot.
+            // Forbidden at PL-2.99 and above, as special cases of G2-item. Snapshot isolation also rules them
+            // all out.
             Phenomenon::Internal
             | Phenomenon::LostUpdate
             | Phenomenon::GSingle

@@ -1,13 +1,15 @@
-//! How committed transactions depend on each other, and what that says about their isolation.
+//! Dependencies between committed transactions, and the isolation anomalies that they reveal.
 //!
 //! Sources: Atul Adya, *Weak Consistency: A Generalized Theory and Optimistic Implementations for Distributed
-//! Transactions*, 1999, §3–4: the direct serialization graph, and phenomena as its cycles; Hal Berenson and others, *A
-//! Critique of ANSI SQL Isolation Levels*, 1995, for lost updates; Andrea Cerone and Alexey Gotsman, *Analysing Snapshot
-//! Isolation*, 2016: a history fits a snapshot if no cycle lacks two anti-dependencies in a row; Kyle Kingsbury and Peter
-//! Alvaro, *Elle: Inferring Isolation Anomalies from Experimental Observations*, 2020, for what clients can see besides.
+//! Transactions*, 1999, §3–4, for the direct serialization graph and phenomena as its cycles; Hal Berenson et
+//! al., *A Critique of ANSI SQL Isolation Levels*, 1995, for lost updates; Andrea Cerone and Alexey Gotsman,
+//! *Analysing Snapshot Isolation*, 2016, who show that a history satisfies snapshot isolation if every cycle
+//! has two consecutive anti-dependencies; Kyle Kingsbury and Peter Alvaro, *Elle: Inferring Isolation
+//! Anomalies from Experimental Observations*, 2020, for further anomalies that clients can observe.
 //!
-//! A protocol that knows what its transactions read and wrote says so with [`Graph::add_dependency`] as they commit, and asks
-//! [`Graph::closed_by`] whether that has gone wrong. Who knows only what clients saw has a judge in `check`.
+//! A protocol that tracks its transactions' reads and writes calls [`Graph::add_dependency`] as they commit,
+//! and then [`Graph::closed_by`] to detect an anomaly. If only the clients' observations are available, use
+//! the checker in `check`.
 
 mod anomaly;
 mod components;
@@ -23,30 +25,32 @@ pub use graph::Graph;
 pub use level::Level;
 pub use phenomenon::Phenomenon;
 
-/// How one transaction depends on another, from what every level must respect to what only the strictest does.
+/// The kind of dependency between two transactions. The first variant is respected by every isolation level,
+/// and the last only by the strictest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Dependency {
-    /// *Directly write-depends* (ww): it wrote the next version after the other's.
+    /// *Directly write-depends* (ww): the later transaction overwrote a version that the earlier transaction
+    /// wrote.
     WriteWrite,
-    /// *Directly read-depends* (wr): it read what the other wrote.
+    /// *Directly read-depends* (wr): the later transaction read a version that the earlier transaction wrote.
     WriteRead,
-    /// *Directly anti-depends* (rw): it wrote the next version after the one that the other read.
+    /// *Directly anti-depends* (rw): the later transaction overwrote a version that the earlier transaction
+    /// read.
     ReadWrite,
-    /// The same client made it after the other.
+    /// The same client ran the two transactions, one after the other.
     Process,
-    /// It began after the other had ended.
+    /// The later transaction began after the earlier transaction had ended.
     RealTime,
 }
 
-/// That `to` depends on `from`: one after the other, they would have come in this order.
+/// A dependency of `to` on `from`: in an equivalent serial order, `from` must come first.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Edge {
     /// The transaction that must come first.
     pub from: u32,
-    /// The one that must come after it.
+    /// The transaction that must come second.
     pub to: u32,
-    /// Why.
     pub how: Dependency,
-    /// What it is about: the object that both touched. Empty for an order in time.
+    /// The object that both transactions accessed. Empty for process and real-time dependencies.
     pub key: String,
 }

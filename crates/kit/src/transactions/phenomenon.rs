@@ -1,44 +1,45 @@
-//! What can go wrong between transactions, by the names that the literature gives it.
+//! Isolation phenomena, named as in the literature.
 
 use netsplit_text::msg;
 
-/// What can go wrong between transactions, the most severe first.
+/// A kind of isolation anomaly. The variants are ordered from most to least severe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Phenomenon {
-    /// A read of what nobody wrote.
+    /// A read of a value that no transaction wrote.
     Unwritten,
-    /// One write shows up twice (Elle).
+    /// A single write that appears twice (Elle).
     Duplicate,
-    /// Writes that replace each other in a circle (Adya, G0).
+    /// A cycle of transactions that overwrite each other's writes (Adya, G0).
     G0,
-    /// A write upon one that was taken back (Elle).
+    /// A write that builds on an aborted write (Elle).
     DirtyUpdate,
-    /// A read of what was taken back (Adya, G1a).
+    /// A read of a value that an aborted transaction wrote (Adya, G1a).
     G1a,
-    /// Reads that cannot come from one order of writes (Elle).
+    /// Reads that no single order of writes can explain (Elle).
     IncompatibleOrder,
-    /// A read of what its writer went on to replace (Adya, G1b).
+    /// A read of an intermediate value, which its writer later overwrote (Adya, G1b).
     G1b,
-    /// A circle of writes and of reads of them (Adya, G1c).
+    /// A cycle of write and read dependencies (Adya, G1c).
     G1c,
-    /// A transaction that contradicts itself: a read that differs from what it read or wrote before (Elle).
+    /// A read that contradicts the same transaction's earlier reads or writes (Elle).
     Internal,
-    /// A write upon one that had not been seen, where an older version had been (Berenson, P4).
+    /// A transaction reads an old version and then overwrites a newer version that it never saw (Berenson,
+    /// P4).
     LostUpdate,
-    /// A circle in which one transaction missed what another wrote (Adya, G-single).
+    /// A cycle with exactly one anti-dependency (Adya, G-single).
     GSingle,
-    /// A circle of several that missed something, but no two in a row (Elle, G-nonadjacent).
+    /// A cycle with several anti-dependencies, no two of them consecutive (Elle, G-nonadjacent).
     GNonadjacent,
-    /// A circle in which two in a row missed what the next one wrote (Adya, G2-item).
+    /// A cycle with two consecutive anti-dependencies (Adya, G2-item).
     G2Item,
-    /// A circle that closes only by the order in which a client did things.
+    /// A cycle that relies on the order in which a client ran its transactions.
     Process,
-    /// A circle that closes only by the order in time.
+    /// A cycle that relies on the real-time order of transactions.
     RealTime,
 }
 
 impl Phenomenon {
-    /// The short name of the literature: `G1c`. Those that have none have their title.
+    /// Returns the short name used in the literature, such as `G1c`, or the title if there is no short name.
     pub fn name(self) -> &'static str {
         match self {
             Phenomenon::G0 => "G0",
@@ -53,7 +54,7 @@ impl Phenomenon {
         }
     }
 
-    /// What it is called in words, marked for translation.
+    /// Returns the phenomenon's descriptive name, marked for translation.
     pub fn title(self) -> &'static str {
         match self {
             Phenomenon::Unwritten => msg!("garbage read"),

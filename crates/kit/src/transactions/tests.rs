@@ -1,4 +1,4 @@
-//! The search for cycles against one that looks at every cycle there is, and words.
+//! Tests the cycle search against a brute-force search, and checks how anomalies are described.
 
 use super::Dependency::{Process, ReadWrite, RealTime, WriteRead, WriteWrite};
 use super::{Anomaly, Dependency, Edge, Graph, Level, Phenomenon};
@@ -20,7 +20,7 @@ fn graph(edges: &[Edge]) -> Graph {
     graph
 }
 
-/// What a cycle shows, told from its definition, and not as the search has it.
+/// Classifies a cycle directly from the definitions, independently of the code under test.
 fn defined(cycle: &[&Edge]) -> Phenomenon {
     let word: String = cycle
         .iter()
@@ -45,7 +45,7 @@ fn defined(cycle: &[&Edge]) -> Phenomenon {
     }
 }
 
-/// The length of the shortest cycle of each phenomenon, found by going every way that passes nothing twice.
+/// Returns the length of the shortest cycle for each phenomenon, by enumerating all simple cycles.
 fn every_cycle(edges: &[Edge]) -> BTreeMap<Phenomenon, usize> {
     fn on<'a>(edges: &'a [Edge], way: &mut Vec<&'a Edge>, found: &mut BTreeMap<Phenomenon, usize>) {
         let (start, end) = (way[0].from, way[way.len() - 1].to);
@@ -76,7 +76,7 @@ fn is_a_cycle(cycle: &[Edge]) -> bool {
 
 fn some_edges() -> impl Strategy<Value = Vec<Edge>> {
     let one = (0_u32..5, 1_u32..5, 0_usize..12, prop::bool::ANY).prop_map(|(from, by, how, x)| {
-        // Orders in time are rarer than the others, or every cycle would have one.
+        // Make process and real-time edges rare, or almost every cycle would contain one.
         let how = KINDS[if how < 10 { how % 3 } else { how - 7 }];
         edge(from, (from + by) % 5, how, if x { "x" } else { "y" })
     });
@@ -96,7 +96,7 @@ proptest! {
         }
         let found: BTreeMap<_, _> = found.iter().map(|found| (found.phenomenon, found.cycle.len())).collect();
         for (phenomenon, length) in &all {
-            // These may hide behind a more severe one.
+            // Skip G-single to G2-item, which a more severe phenomenon can mask.
             if *phenomenon < Phenomenon::GSingle || *phenomenon > Phenomenon::G2Item {
                 prop_assert_eq!(found.get(phenomenon), Some(length), "{:?}", phenomenon);
             }
@@ -105,7 +105,7 @@ proptest! {
         prop_assert_eq!(strongest(&found), strongest(&all));
     }
 
-    /// As a run uses it: edge by edge, until something is wrong.
+    /// Uses the graph as a run does, adding one edge at a time until an anomaly appears.
     #[test]
     fn an_edge_closes_the_worst_that_it_can(edges in some_edges()) {
         let mut graph = Graph::default();

@@ -1,4 +1,5 @@
-//! Lines that probably explain a violation. A log is too vague for them to count as findings by themselves.
+//! Finds log lines that probably explain a violation. Logs are too imprecise for these lines to count as
+//! findings on their own.
 
 use super::facts::{CommitIndex, Facts, Role};
 use crate::Cause;
@@ -13,7 +14,8 @@ const TRUNCATIONS_SEARCHED: usize = 100;
 struct FollowerLog {
     term: u64,
     last_index: u64,
-    /// Once it has grown in a term, it matches that term's leader to its end, so no conflict can shorten it.
+    /// Whether the log has grown in this term. If so, it fully matches the leader's log, and no conflict can
+    /// shorten it.
     has_grown: bool,
 }
 
@@ -23,7 +25,7 @@ struct Truncation {
     now: u64,
 }
 
-/// A leader commits further than any leader before it.
+/// A leader's commit that goes beyond the highest index committed so far.
 struct Commit {
     event: u32,
     index: u64,
@@ -35,14 +37,15 @@ pub struct Causes {
     logs: BTreeMap<u16, FollowerLog>,
     truncations: Vec<Truncation>,
     commits: Vec<Commit>,
-    /// By term: the index of the first command that its leader received.
+    /// For each term, the index of the first command that its leader received.
     first_commands: BTreeMap<u64, u64>,
-    /// By candidate and term: the earlier term of a vote that it received, and the event.
+    /// Stale votes by candidate and current term: the term in which the vote was cast, and the event that
+    /// received it.
     stale_votes: BTreeMap<(u16, u64), (u64, u32)>,
 }
 
 impl Causes {
-    /// Takes note of a line, after which its server has this role and term.
+    /// Processes a log line. `role` and `term` describe the server after that line.
     pub fn observe(&mut self, lane: u16, event: u32, role: Option<Role>, term: u64, facts: &Facts) {
         if facts.fault.is_some() || matches!(role, Some(Role::Candidate | Role::Leader)) {
             self.logs.remove(&lane);
@@ -77,7 +80,7 @@ impl Causes {
         }
     }
 
-    /// A vote from an earlier term that might have made this server the leader.
+    /// Returns a stale vote from an earlier term that might have made this server the leader.
     pub fn of_election(&self, builder: &Builder, lane: u16, term: u64) -> Option<Cause> {
         let (earlier, event) = *self.stale_votes.get(&(lane, term))?;
         let message = t!(
@@ -90,12 +93,13 @@ impl Causes {
         Some(Cause { event, message })
     }
 
-    /// Why the committed entry at this index was replaced.
+    /// Returns the likely reason why the committed entry at `index` was replaced.
     pub fn of_lost_entry(&self, builder: &Builder, index: u64) -> Option<Cause> {
         self.truncation(builder, index).or_else(|| self.early_commit(builder, index))
     }
 
-    /// Only a log that prints new commands can show that a leader had committed none of its own term.
+    /// Looks for a leader that committed an entry from an earlier term. This is only detectable if the log
+    /// prints new commands.
     fn early_commit(&self, builder: &Builder, lost: u64) -> Option<Cause> {
         let &Commit { event, index, term } =
             self.commits.get(self.commits.partition_point(|commit| commit.index < lost))?;

@@ -1,4 +1,5 @@
-//! The columns at the start of a line: time, term, topic and node, in any order, with or without brackets.
+//! Parses the columns at the start of a line: time, term, topic and node, in any order, with or without
+//! brackets.
 
 use crate::Fields;
 use crate::builder::{Builder, TIME_MAX};
@@ -6,20 +7,20 @@ use crate::error::ImportError;
 use netsplit_sim::{MS, Micros, parse_fixed_point};
 use std::borrow::Cow;
 
-/// A line, taken apart.
+/// A log line, split into columns.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Columns<'a> {
     pub time: Option<Time>,
     pub term: Option<u64>,
-    /// Empty if there is none.
+    /// The topic, or an empty string if the line has none.
     pub topic: &'a str,
-    /// `None` for a line of the tester.
+    /// The node that printed the line, or `None` if the tester did.
     pub node: Option<Node<'a>>,
     /// The rest of the line.
     pub words: &'a str,
 }
 
-/// A time in a log, µs.
+/// A timestamp from a log, in µs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Time {
     SinceStart(Micros),
@@ -33,18 +34,18 @@ impl Time {
         micros
     }
 
-    /// What counts as zero in a log that begins at this time.
+    /// Returns the zero point for a log whose first timestamp is this one.
     pub fn origin(self) -> Micros {
         if let Time::Absolute(micros) = self { micros } else { 0 }
     }
 }
 
-/// Who printed a line, or is named in one.
+/// A node that printed a line or is named in one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Node<'a> {
     Server(u64),
     Client(u64),
-    /// Any other name, which only a regular expression can find.
+    /// Any other name. These are only found with a user-supplied regular expression.
     Named(&'a str),
 }
 
@@ -69,12 +70,13 @@ impl<'a> Node<'a> {
 /// The words that students put before a server's number.
 pub const SERVER_WORDS: [&str; 6] = ["s", "n", "server", "node", "peer", "raft"];
 
-/// Whether a character can stand between two columns.
+/// Returns whether a character can separate two columns.
 fn is_separator(letter: char) -> bool {
     matches!(letter, ' ' | '\t' | '[' | ']' | '(' | ')' | '{' | '}' | '|' | ',')
 }
 
-/// The columns of a line; `None` unless it begins with its node, or has at least two of time, topic and node.
+/// Splits a line into columns. Returns `None` unless the line begins with its node or has at least two of
+/// time, topic and node.
 pub fn read(line: &str) -> Option<Columns<'_>> {
     let mut columns = Columns { words: line, ..Columns::default() };
     while let Some(rest) = columns.take_one() {
@@ -86,7 +88,7 @@ pub fn read(line: &str) -> Option<Columns<'_>> {
 }
 
 impl<'a> Columns<'a> {
-    /// Takes the next word if it's a column that is still missing, and returns what follows it.
+    /// Consumes the next word if it fits a column that is still missing, and returns the rest of the line.
     fn take_one(&mut self) -> Option<&'a str> {
         let (word, rest) = next_word(self.words);
         let is_before_node = self.node.is_none();
@@ -112,7 +114,8 @@ impl<'a> Columns<'a> {
         Some(rest)
     }
 
-    /// A short word in capitals, or any one word that stands between the time and the node, or in brackets before the node.
+    /// Returns whether `word` is a topic: a short word in capitals, or any word directly before the node that
+    /// follows the time or is in brackets.
     fn is_topic(&self, word: &str, rest: &str) -> bool {
         let is_capitals = word.bytes().take(2).all(|byte| byte.is_ascii_uppercase())
             && word.bytes().all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit());
@@ -131,7 +134,7 @@ fn next_word(text: &str) -> (&str, &str) {
     (word.trim_end_matches(':'), rest)
 }
 
-/// The columns that a regular expression has found in `line`.
+/// Builds the columns from the fields that a regular expression captured in `line`.
 pub fn of<'a>(fields: Fields<'a>, line: &'a str) -> Columns<'a> {
     let server = fields.node.strip_prefix('S').unwrap_or(fields.node).parse().ok().map(Node::Server);
     Columns {
@@ -150,7 +153,8 @@ fn is_date(word: &str) -> bool {
     word.len() == 10 && word.split(['/', '-']).map(str::len).eq([4, 2, 2]) && word.starts_with(['1', '2'])
 }
 
-/// `000908` (tenths of a millisecond), `90.8ms`, `0.0908`, `15:04:05.0908`, or a Unix time.
+/// Parses a timestamp: `000908` (tenths of a millisecond), `90.8ms`, `0.0908`, `15:04:05.0908` or a Unix
+/// time.
 fn time(word: &str) -> Option<Time> {
     word.bytes().next().filter(u8::is_ascii_digit)?;
     if let Ok(number) = word.parse::<u64>() {
@@ -178,13 +182,14 @@ fn time(word: &str) -> Option<Time> {
     Some(if micros > TIME_MAX / 2 { Time::Absolute(micros) } else { Time::SinceStart(micros) })
 }
 
-/// `T0002`, `T:2` or `term=2`.
+/// Parses a term such as `T0002`, `T:2` or `term=2`.
 fn term(word: &str) -> Option<u64> {
     let number = ["term", "Term", "T"].iter().find_map(|prefix| word.strip_prefix(prefix))?;
     number.trim_start_matches([':', '=']).parse().ok()
 }
 
-/// `S0`, `Server 0`, `[0]` or `C1` at the start of a text, and what follows it.
+/// Parses a node such as `S0`, `Server 0`, `[0]` or `C1` at the start of `text`, and returns it with the
+/// remaining text.
 fn node(text: &str) -> Option<(Node<'static>, &str)> {
     if let Some((number, rest)) = text.trim_start().strip_prefix('[').and_then(|rest| rest.split_once(']'))
         && let (1..=2, Ok(number)) = (number.len(), number.parse())
@@ -207,7 +212,7 @@ fn node(text: &str) -> Option<(Node<'static>, &str)> {
     Some((node, rest))
 }
 
-/// A text without the escape sequences that colour it in a terminal.
+/// Strips terminal colour escape sequences from `text`.
 pub fn without_colours(text: &str) -> Cow<'_, str> {
     let Some((first, rest)) = text.split_once("\u{1b}[") else { return text.into() };
     let after_code = |part| {

@@ -1,22 +1,23 @@
-//! The moment in our own Raft that is most like a moment in a student's log.
+//! Finds the moment in our own Raft lab that best matches a moment in a student's log.
 
 use super::monitor::{COMMIT_GOES_BACK, DIFFERENT_COMMANDS, TWO_LEADERS, TWO_VOTES};
 use crate::{NodeState, Run};
 use netsplit_sim::{Health, Tone};
 use netsplit_text::t;
 
-/// A moment of the lab, to hold against one's own run.
+/// A moment in the lab that students can compare with their own run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Counterpart {
     /// The text of the link.
     pub label: &'static str,
-    /// What can be seen there.
+    /// A description of what the lab shows at that moment.
     pub description: &'static str,
-    /// Where it is.
+    /// The URL of the link.
     pub address: String,
 }
 
-/// The counterpart of a course log's event: by the finding that it's part of, otherwise by the servers' states.
+/// Chooses the counterpart of an event in a course log, based on the finding that includes the event or,
+/// failing that, on the servers' states.
 pub fn counterpart(run: &Run, event: u32) -> Counterpart {
     let states: Vec<NodeState> = (0..run.nodes().len() as u16).map(|lane| run.state(lane, event)).collect();
     let count =

@@ -1,4 +1,5 @@
-//! The usual ways in which students say that a node changed its role, voted, committed, applied or sent something.
+//! Recognises the usual ways in which students log role changes, votes, commits, applied commands and
+//! messages.
 
 use super::words::Word::{
     self, Append, Apply, Arrow, Ask, Back, BackArrow, Become, Campaign, Change, Command, Commit, Compared,
@@ -16,7 +17,7 @@ pub enum Role {
     Leader,
 }
 
-/// What the tester does to a server.
+/// A fault or recovery that the tester applies to a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fault {
     Crash,
@@ -33,56 +34,57 @@ pub enum Rpc {
     InstallSnapshot,
 }
 
-/// A message that a line speaks of.
+/// A message mentioned in a log line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Message {
     pub peer: u16,
     pub is_outgoing: bool,
-    /// Whether the words show that it answers a request.
+    /// Whether the wording shows that the message is a reply.
     pub is_reply: bool,
     pub rpc: Option<Rpc>,
-    /// Its `prevLogIndex`, which helps to tell it from other messages.
+    /// The message's `prevLogIndex`, which helps to distinguish it from other messages.
     pub previous_index: Option<u64>,
 }
 
-/// A commit index that a line gives.
+/// A commit index reported in a log line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CommitIndex {
     pub before: Option<u64>,
     pub now: u64,
-    /// Whether the line says that it has been set, as opposed to merely mentioning it.
+    /// Whether the line reports setting the index, as opposed to merely mentioning it.
     pub is_update: bool,
-    /// Tells the lines of different print statements apart.
+    /// A hash of the line's wording, which distinguishes different print statements.
     pub wording: u64,
 }
 
-/// What one line says.
+/// The facts extracted from one log line.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct Facts<'a> {
-    /// The first other node that it names.
+    /// The lane of the first other node that the line names.
     pub peer: Option<u16>,
     /// The role that the node takes on.
     pub becomes: Option<Role>,
     /// The role, and perhaps the term, that some students print on every line: `[Leader T3]`.
     pub label: Option<(Role, Option<u64>)>,
-    /// The node's term afterwards, on lines that are about it.
+    /// The node's term after this line, if the line reports it.
     pub term: Option<u64>,
     pub fault: Option<Fault>,
     pub votes_for: Option<u16>,
-    /// The term that a vote was cast in, if the node receives one.
+    /// If the node receives a vote, the term in which that vote was cast.
     pub vote_from_term: Option<u64>,
     pub commit: Option<CommitIndex>,
     /// The index of the last entry in the node's log.
     pub last_index: Option<u64>,
     /// The index of a new command, if the node is a leader.
     pub new_command_index: Option<u64>,
-    /// The index and the command.
+    /// The index and command that the node applies.
     pub applies: Option<(u64, &'a str)>,
     pub message: Option<Message>,
 }
 
 impl<'a> Facts<'a> {
-    /// The facts in a line of the lane `own`. `lanes` are those of [`Words::nodes`].
+    /// Extracts the facts from a line on lane `own`. `lanes` holds the lane of each entry in
+    /// [`Words::nodes`].
     pub fn of(words: &Words<'a>, own: Option<u16>, lanes: &[u16]) -> Self {
         let (label, skipped) = label(words);
         let line = Line { words: &words.all[skipped..], own, lanes };
@@ -122,7 +124,7 @@ fn role(word: Word) -> Option<Role> {
     }
 }
 
-/// A role in brackets or before a comma at the start of the words, and how many words it takes up.
+/// Parses a leading role label, in brackets or before a comma. Also returns the number of words in the label.
 fn label(words: &Words) -> (Option<(Role, Option<u64>)>, usize) {
     let Some(role) = words.all.first().copied().and_then(role) else { return (None, 0) };
     let is_closed = |place: usize| words.text_after(place).starts_with([']', ')', ',']);
@@ -150,7 +152,7 @@ impl Line<'_> {
         self.words.windows(2).any(|pair| pair == [first, second])
     }
 
-    /// The lane of a word that names another node.
+    /// Returns the lane of the node that `word` names, unless it is the line's own node.
     fn peer(&self, word: Word) -> Option<u16> {
         let Node(place) = word else { return None };
         Some(self.lanes[place]).filter(|lane| Some(*lane) != self.own)
@@ -160,7 +162,7 @@ impl Line<'_> {
         self.words.iter().enumerate().find_map(|(place, word)| Some((place, self.peer(*word)?)))
     }
 
-    /// Whether the verb at `place` is about this node, and isn't denied.
+    /// Returns whether the verb at `place` has this node as its subject and isn't negated.
     fn is_own_action(&self, place: usize) -> bool {
         let subject = self.words[..place].iter().rposition(|word| !matches!(word, Is | Other));
         let is_peers = subject.is_some_and(|subject| {
@@ -176,7 +178,8 @@ impl Line<'_> {
         (0..words.len()).rev().find_map(|place| {
             let is_after = |wanted: fn(Word) -> bool| place == 0 || wanted(words[place - 1]);
             let (taken, rest) = match words[place..] {
-                // An aim (`to become leader`), or news of another node (`leader elected`, `now leader 2`).
+                // Ignore intentions (`to become leader`) and reports about other nodes (`leader elected`,
+                // `now leader 2`).
                 [Become, ..] if words[..place].ends_with(&[To]) => return None,
                 [Elected, ..] if words[..place].ends_with(&[Word::Leader]) => return None,
                 [Now, _, Is | Commit | Number(_), ..] => return None,
@@ -208,7 +211,8 @@ impl Line<'_> {
         })
     }
 
-    /// The highest term in the line that can be the node's own: `term 3`, `T2 -> T3`, `term (3 > 2)`, `3th term`.
+    /// Returns the highest term in the line that could be the node's own, as in `term 3`, `T2 -> T3`,
+    /// `term (3 > 2)` or `3th term`.
     fn term(&self) -> Option<u64> {
         let words = self.words;
         let terms =
@@ -282,7 +286,7 @@ impl Line<'_> {
             })
     }
 
-    /// A number that is the same for lines which differ only in their numbers.
+    /// Returns a hash that is equal for lines that differ only in their numbers.
     fn wording(&self) -> u64 {
         let code = |word: &Word| match word {
             Number(_) => 1,
@@ -317,8 +321,8 @@ impl Line<'_> {
     }
 }
 
-/// The old value, if there is one, and the new value at the start of some words: `5`, `to 5`, `from 3 to 5`, `3 -> 5`,
-/// `-> 5 (from 3)`.
+/// Parses a value or a change at the start of `words`: `5`, `to 5`, `from 3 to 5`, `3 -> 5` or
+/// `-> 5 (from 3)`. Returns the old value, if given, and the new value.
 fn number_or_change(words: &[Word]) -> Option<(Option<u64>, u64)> {
     let start =
         words.iter().take_while(|word| matches!(word, To | From | Is | Arrow | Become | Now | Index)).count();
@@ -331,7 +335,8 @@ fn number_or_change(words: &[Word]) -> Option<(Option<u64>, u64)> {
     }
 }
 
-/// `new command 7 at index 3`, `Start(7) index=3` or `from client, index 3`.
+/// Extracts the index from lines like `new command 7 at index 3`, `Start(7) index=3` or
+/// `from client, index 3`.
 fn new_command_index(words: &Words) -> Option<u64> {
     let all = &words.all;
     let index = (0..all.len()).find_map(|place| match all[place..] {
@@ -344,7 +349,8 @@ fn new_command_index(words: &Words) -> Option<u64> {
     ((0..all.len()).any(is_new) && !is_other).then_some(index)
 }
 
-/// `last index now 5` or `lastLogIndex 4 -> 5`. In a line about a vote or a snapshot, that is a field of the request.
+/// Extracts the index from lines like `last index now 5` or `lastLogIndex 4 -> 5`. Lines about votes or
+/// snapshots are ignored, because there the index is a field of the request.
 fn last_index(words: &Words) -> Option<u64> {
     let all = &words.all;
     let index = (0..all.len())
@@ -359,7 +365,7 @@ fn last_index(words: &Words) -> Option<u64> {
     index.map(|(_, now)| now).filter(|_| !all.contains(&Vote) && !all.contains(&Snapshot))
 }
 
-/// The index and the command of a line that applies one.
+/// Extracts the index and the command from a line that reports applying a command.
 fn applies<'a>(words: &Words<'a>) -> Option<(u64, &'a str)> {
     let all = &words.all;
     let verb =
@@ -382,12 +388,13 @@ fn applies<'a>(words: &Words<'a>) -> Option<(u64, &'a str)> {
     Some((index, command))
 }
 
-/// The command, and the place of the word before it: `cmd=7`, `applies 7 at index 3`, or `applies index 3: 7`.
+/// Extracts the command from lines like `cmd=7`, `applies 7 at index 3` or `applies index 3: 7`, along with
+/// the position of the word before it.
 fn applied_command<'a>(words: &Words<'a>, verb: usize) -> Option<(usize, &'a str)> {
     let all = &words.all;
     let after = |place: usize| Some((place, command(words.text_after(place))?));
     let is_named = |place: &usize| {
-        // Not `CommandValid` or `command index`.
+        // Exclude `CommandValid` and `command index`.
         all[*place] == Command
             && all.get(place + 1) != Some(&Index)
             && !words.text_after(*place).starts_with(char::is_alphabetic)
@@ -408,7 +415,7 @@ fn applied_command<'a>(words: &Words<'a>, verb: usize) -> Option<(usize, &'a str
 
 const BEFORE_COMMAND: [char; 4] = [' ', ':', '=', '-'];
 
-/// The command at the start of a text: a word, or everything up to the matching bracket.
+/// Returns the command at the start of `text`: a single word, or everything up to the matching bracket.
 fn command(text: &str) -> Option<&str> {
     let text = text.trim_start_matches(BEFORE_COMMAND);
     let mut depth = 0_u32;
@@ -422,7 +429,7 @@ fn command(text: &str) -> Option<&str> {
         is_end
     };
     let command = text[..text.find(&mut is_end).unwrap_or(text.len())].trim_end_matches('.');
-    // A pointer differs from server to server.
+    // Pointers are rejected because they differ from server to server.
     let is_value =
         !["", "at", "for", "with", "to", "from", "of", "in"].contains(&command) && !command.contains("0xc0");
     is_value.then_some(command)

@@ -1,4 +1,5 @@
-//! Pairs the lines that send messages with those that receive them. A log has no message ids, so this is a guess.
+//! Pairs the lines that send messages with the lines that receive them. Logs have no message IDs, so the
+//! matching is heuristic.
 
 use super::facts::Message;
 use super::words::Word;
@@ -7,36 +8,38 @@ use crate::builder::Builder;
 use netsplit_sim::{MS, Micros, Tone};
 use std::collections::BTreeMap;
 
-/// Messages that are younger than this arrive in the order in which they were sent, µs. The tester's usual delay is shorter.
+/// Messages younger than this, in µs, are assumed to arrive in the order they were sent. The tester's usual
+/// delay is shorter.
 const IN_ORDER_WITHIN: Micros = 30 * MS;
-/// Older messages are rarely delivered, µs.
+/// Messages older than this, in µs, are rarely delivered.
 const LATE_AFTER: Micros = 300 * MS;
-/// Older messages are taken to be lost, µs. The tester's longest reordering is shorter.
+/// Messages older than this, in µs, are assumed to be lost. The tester's longest reordering delay is shorter.
 const LOST_AFTER: Micros = 2_500 * MS;
 /// How many messages on one link are remembered.
 const IN_FLIGHT_MAX: usize = 16;
 
-/// One direction between two nodes.
+/// A one-way link between two nodes.
 #[derive(Default)]
 struct Link {
-    /// Arrows that haven't arrived yet, by index, oldest first.
+    /// The undelivered messages with their arrow indices, oldest first.
     in_flight: Vec<(usize, Message)>,
-    /// The event at which the sender last received a request. If it prints no line for its reply, this one sent it.
+    /// The event at which the sender last received a request. If the reply isn't logged, it is attributed to
+    /// this event.
     handled: Option<u32>,
 }
 
 #[derive(Default)]
 pub struct Messages {
-    /// By sender and receiver.
+    /// The links, keyed by sender and receiver.
     links: BTreeMap<(u16, u16), Link>,
 }
 
 impl Messages {
-    /// Takes note of a line that speaks of a message.
+    /// Processes a line that mentions a message.
     pub fn observe(&mut self, builder: &mut Builder, event: u32, message: Message, words: &[Word]) {
         let (own, peer) = (builder.run.event(event).lane, message.peer);
         if message.is_outgoing {
-            // Many print one line for both: the request has arrived, and this is the reply.
+            // Many students print a single line for both the request's arrival and the reply.
             if message.is_reply && self.link(own, peer).handled.is_none() {
                 self.deliver(builder, (peer, own), event, message, words);
             }
@@ -60,7 +63,7 @@ impl Messages {
         self.links.entry((from, to)).or_default()
     }
 
-    /// Lets the most likely message in flight arrive at a `line`; false if there is none.
+    /// Marks the in-flight message that best matches `line` as received. Returns `false` if none matches.
     fn deliver(
         &mut self,
         builder: &mut Builder,
@@ -82,7 +85,7 @@ impl Messages {
         let fits = |place: &usize| {
             let (sent, event) = (in_flight[*place].1, sent_by(place));
             let is_same_rpc = line.rpc.zip(sent.rpc).is_none_or(|(one, other)| one == other);
-            // Most old messages were lost, so one is taken only if nothing else explains the line.
+            // Most old messages were lost, so only match one if nothing else explains the line.
             let is_plausible = age(place) < LATE_AFTER
                 || age(place) < LOST_AFTER
                     && (is_named(place)

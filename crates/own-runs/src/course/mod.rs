@@ -1,8 +1,10 @@
-//! The debug logs that students of MIT's 6.5840 (formerly 6.824) and similar courses print from their Raft.
+//! Imports the debug logs that students of MIT's 6.5840 (formerly 6.824) and similar courses print from their
+//! Raft implementations.
 //!
-//! No two students print the same, so a line is read in steps: `columns` finds its time, topic and node, `words` reduces the
-//! rest to keywords, and `facts` looks for the usual ways of saying things. `messages`, `monitor` and `causes` put the facts together.
-//! Whatever is doubtful is left out, because a false accusation costs a student more time than a missing one.
+//! No two students use the same format, so each line is parsed in stages: `columns` finds its time, topic and
+//! node, `words` reduces the rest to keywords, and `facts` matches common phrasings. `messages`, `monitor`
+//! and `causes` then combine the facts. Anything doubtful is ignored, because a false alarm costs a student
+//! more time than a missed one.
 
 mod causes;
 mod columns;
@@ -29,7 +31,8 @@ use words::Words;
 /// A line's number, its text, and its columns if it has any.
 type Line<'a> = (u32, &'a str, Option<Columns<'a>>);
 
-/// Threads print out of order by less than this, µs. A larger step back means that the program has started again.
+/// The maximum amount by which threads print out of order, in µs. A larger step back in time means that the
+/// program has restarted.
 const DISORDER_MAX: Micros = 1_000 * MS;
 
 pub fn read(text: &str) -> Result<Log, ImportError> {
@@ -44,7 +47,7 @@ pub fn read(text: &str) -> Result<Log, ImportError> {
     read_lines(&lines)
 }
 
-/// Reads a log whose columns an expression describes.
+/// Parses a log whose columns are described by a regular expression.
 pub fn read_with(text: &str, pattern: &Pattern) -> Result<Log, ImportError> {
     let text = columns::without_colours(text);
     let entries = pattern.entries(&text);
@@ -63,7 +66,7 @@ fn read_lines(lines: &[Line]) -> Result<Log, ImportError> {
     let origin = first_time.map_or(0, Time::origin);
     for lines in split_into_tests(lines).into_iter().take(super::RUNS_MAX + 2) {
         let mut reader = Reader::new(if first_time.is_some() { Axis::Time } else { Axis::Order });
-        // What the runner prints first belongs at the start of its test.
+        // The runner's initial output has no timestamp, so place it at the start of its test.
         let mut at = lines.iter().find_map(time_of).map_or(0, |time| time.micros().saturating_sub(origin));
         for (place, line) in lines.iter().enumerate().filter(|(_, (_, raw, _))| !raw.trim().is_empty()) {
             at = match time_of(line) {
@@ -82,7 +85,8 @@ fn time_of(line: &Line) -> Option<Time> {
     line.2.as_ref()?.time
 }
 
-/// Whether a line's time is far from that of both its neighbours while they agree, as when two threads print at once.
+/// Returns whether a line's time is far from both its neighbours' while theirs agree. This happens when two
+/// threads print at the same time.
 fn is_outlier(lines: &[Line], place: usize) -> bool {
     let time = |place: usize| Some(time_of(lines.get(place)?)?.micros());
     let (Some(before), Some(own), Some(after)) = (time(place.wrapping_sub(1)), time(place), time(place + 1))
@@ -92,8 +96,9 @@ fn is_outlier(lines: &[Line], place: usize) -> bool {
     before.abs_diff(after) < DISORDER_MAX && before.abs_diff(own).min(after.abs_diff(own)) > DISORDER_MAX
 }
 
-/// `go test -v` announces each test. Without `-v` the course's tester prints a title, but only after its servers have
-/// started, so the next test begins where one has passed. Without either, only the clock shows a new start.
+/// Splits a log into tests. `go test -v` announces each test. Without `-v`, the course's tester prints a
+/// title, but only after its servers have started, so a new test is taken to begin where the previous one
+/// ended. Failing both, a jump back in time marks a new test.
 fn split_into_tests<'l, 'a>(lines: &'l [Line<'a>]) -> Vec<&'l [Line<'a>]> {
     let kinds: Vec<_> = lines
         .iter()
@@ -124,13 +129,13 @@ fn split_into_tests<'l, 'a>(lines: &'l [Line<'a>]) -> Vec<&'l [Line<'a>]> {
     tests
 }
 
-/// Reads one test.
+/// Parses the lines of one test.
 #[derive(Default)]
 struct Reader {
     builder: Builder,
     messages: Messages,
     monitor: Monitor,
-    /// The runner's line that best says why the test failed.
+    /// The runner's line that best explains why the test failed.
     reason: Option<u32>,
     has_failed: bool,
     /// Whether any node is called something other than `S0`, `S1` and so on.

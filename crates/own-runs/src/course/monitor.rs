@@ -17,39 +17,40 @@ pub const DIFFERENT_COMMANDS: &str = "different-commands";
 /// Words in the names of the tests that restart servers.
 const RESTARTING_TESTS: [&str; 6] = ["persist", "figure", "churn", "crash", "restart", "snapshot"];
 
-/// What is remembered of a server, besides its [`NodeState`].
+/// The state tracked for a server in addition to its [`NodeState`].
 #[derive(Default)]
 struct Server {
     role: Option<Role>,
-    /// The term in which it became a candidate, if the line said so.
+    /// The term in which the server became a candidate, if the line gave one.
     election_term: Option<u64>,
-    /// Its last commit index since it started, with the event.
+    /// The server's latest commit index since it started, with the event that reported it.
     commit: Option<(CommitIndex, u32)>,
-    /// Whether it has printed that it started or crashed.
+    /// Whether the server has ever logged a start or a crash.
     prints_restarts: bool,
 }
 
 #[derive(Default)]
 pub struct Monitor {
     servers: BTreeMap<u16, Server>,
-    /// The event at which each term got its leader.
+    /// For each term, the event at which its leader was elected.
     leaders: BTreeMap<u64, u32>,
-    /// By voter and term: the candidate, and the event.
+    /// The votes cast, keyed by voter and term. Each value holds the candidate and the event.
     votes: BTreeMap<(u16, u64), (u16, u32)>,
-    /// By topic and index: the first command applied there, and the event. A service on top of Raft prints commands in
-    /// another form, usually under another topic.
+    /// The first command applied at each index and its event, keyed by topic and index. The topic matters
+    /// because a service built on Raft prints commands in a different form, usually under a different topic.
     applied: BTreeMap<(Option<u16>, u64), (String, u32)>,
-    /// The pairs of servers that are known to differ, because one difference shifts all later commands.
+    /// The pairs of servers known to have diverged. Each pair is reported only once, because one difference
+    /// shifts all later commands.
     diverged: BTreeSet<(u16, u16)>,
     causes: Causes,
     commit_lines: u64,
     apply_lines: u64,
-    /// The first line in which a commit index is lower, perhaps because of a restart that wasn't printed.
+    /// The first line on which a commit index drops in a way that an unlogged restart might explain.
     doubtful_line: Option<u32>,
 }
 
 impl Monitor {
-    /// Takes note of a line that the tester printed about a server.
+    /// Processes a line that the tester printed about a server.
     pub fn observe_fault(&mut self, builder: &mut Builder, event: u32, facts: &Facts) {
         if let Some((lane, fault)) = facts.peer.zip(facts.fault) {
             let state = self.after_fault(lane, builder.state(lane), fault);
@@ -57,7 +58,7 @@ impl Monitor {
         }
     }
 
-    /// Takes note of a line that a server printed; `column` is the term in its columns.
+    /// Processes a line that a server printed. `column` is the value of the line's term column, if any.
     pub fn observe(&mut self, builder: &mut Builder, event: u32, column: Option<u64>, facts: &Facts) {
         let lane = builder.run.event(event).lane;
         let mut state = builder.state(lane);
@@ -168,7 +169,8 @@ impl Monitor {
     fn committed(&mut self, builder: &mut Builder, event: u32, commit: CommitIndex) {
         self.commit_lines += 1;
         let server = self.servers.entry(builder.run.event(event).lane).or_default();
-        // Lines that merely mention a commit index can mean other things, so each is compared only with its like.
+        // Lines that merely mention a commit index can mean other things, so they are only compared with
+        // lines of the same wording.
         let is_like =
             |last: &CommitIndex| last.is_update && commit.is_update || last.wording == commit.wording;
         if !commit.is_update && server.commit.is_some_and(|(last, _)| last.is_update) {
@@ -230,7 +232,7 @@ impl Monitor {
         });
     }
 
-    /// Says which checks the log allowed.
+    /// Records the result of each check, or that the log lacked the lines needed for it.
     pub fn finish(self, builder: &mut Builder) {
         let terms = self.leaders.len() as u64;
         let checks = [

@@ -1,17 +1,17 @@
-//! The lines that `go test` and the course's tester print between a student's own.
+//! Parses the lines that `go test` and the course's tester print among a student's output.
 
-/// What such a line says.
+/// A line printed by the test runner.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RunnerLine<'a> {
     /// `=== RUN`, with the test's name.
     Run(&'a str),
-    /// The tester's title of a test.
+    /// The title that the tester prints for a test.
     Title(&'a str),
     /// The test has passed.
     End,
     /// The test has failed.
     Failed,
-    /// What the test printed, which is the reason if it fails.
+    /// A message from the test, which gives the reason if the test fails.
     Message,
     /// An error that ends the test, with its reason.
     Fatal,

@@ -3,11 +3,11 @@
 use super::columns::{Node, SERVER_WORDS};
 use netsplit_sim::SortedMap;
 
-/// What a word means, whatever its form.
+/// The normalised meaning of a word.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Word {
     Number(u64),
-    /// A node: its place among [`Words::nodes`].
+    /// A node, as an index into [`Words::nodes`].
     Node(usize),
     /// `->`.
     Arrow,
@@ -19,9 +19,9 @@ pub enum Word {
     From,
     For,
     Is,
-    /// A word that says that something did not happen, or happened earlier.
+    /// A word indicating that something didn't happen, or had already happened.
     Not,
-    /// Denies only what comes next.
+    /// Negates only the next word.
     No,
     Leader,
     Candidate,
@@ -30,7 +30,7 @@ pub enum Word {
     Now,
     /// Means `Become` when `To` follows.
     Change,
-    /// Can lead to `Follower`, but otherwise speaks of messages.
+    /// Signals a role change before `Follower`, but otherwise refers to messages.
     Back,
     Elected,
     Election,
@@ -47,11 +47,12 @@ pub enum Word {
     Read,
     State,
     Term,
-    /// Makes the next `Term` or `Index` that of something else: an entry, a request.
+    /// Marks the next `Term` or `Index` as belonging to something other than the node, such as an entry or a
+    /// request.
     Foreign,
-    /// The same, and in `AppendEntries` it comes before `prevLogIndex`.
+    /// Like `Foreign`, but also introduces the `prevLogIndex` of an `AppendEntries`.
     Previous,
-    /// The ending of `2th`.
+    /// An ordinal suffix, as in `2th`.
     Ordinal,
     Update,
     Commit,
@@ -69,10 +70,10 @@ pub enum Word {
     Other,
 }
 
-/// Words that add nothing.
+/// Filler words, which are ignored.
 const FILLERS: &str = "a an the as at in i m my rf cur current new its id";
 
-/// The words for each meaning, in lower case. All others mean [`Word::Other`].
+/// The lower-case words for each meaning. Unlisted words map to [`Word::Other`].
 const MEANINGS: &[(Word, &str)] = &[
     (Word::To, "to into"),
     (Word::From, "from"),
@@ -137,7 +138,8 @@ const MEANINGS: &[(Word, &str)] = &[
     (Word::Snapshot, "snapshot"),
 ];
 
-/// The meanings by packed word, which is several times faster to look up than a string.
+/// Maps words to meanings. Words are packed into integers, which are several times faster to look up than
+/// strings.
 struct Dictionary(SortedMap<u128, Option<Word>>);
 
 impl Default for Dictionary {
@@ -153,26 +155,26 @@ impl Default for Dictionary {
 }
 
 impl Dictionary {
-    /// `None` for a filler.
+    /// Returns the meaning of a word, or `None` for a filler.
     fn meaning(&self, word: &str) -> Option<Word> {
         self.0.get(&packed(word)).copied().unwrap_or(Some(Word::Other))
     }
 }
 
-/// The last 16 bytes of a word.
+/// Packs the last 16 bytes of a word into an integer.
 fn packed(word: &str) -> u128 {
     word.bytes().fold(0, |packed, byte| packed << 8 | u128::from(byte))
 }
 
-/// Only so much of a line is looked at, bytes. After that come dumps of whole logs.
+/// How many bytes of a line are examined. Anything further is usually a dump of a whole log.
 const LENGTH_MAX: usize = 300;
-/// A larger number after `S` is no server.
+/// The largest number after `S` that is still treated as a server.
 const SERVER_MAX: u64 = 99;
 
 /// The keywords of one line.
 #[derive(Default)]
 pub struct Words<'a> {
-    /// The line's words as they were written.
+    /// The original text of the line.
     pub text: &'a str,
     pub all: Vec<Word>,
     /// Where each word ends in `text`.
@@ -183,7 +185,8 @@ pub struct Words<'a> {
 }
 
 impl<'a> Words<'a> {
-    /// Reads a line in place of the last one. `is_node` recognises the nodes that aren't called `S0`, `S1` and so on.
+    /// Parses a line, replacing the previous one. `is_node` recognises nodes that aren't named `S0`, `S1` and
+    /// so on.
     pub fn read(&mut self, text: &'a str, is_node: impl Fn(&str) -> bool) {
         self.text = text;
         self.all.clear();
@@ -212,7 +215,7 @@ impl<'a> Words<'a> {
         &self.text[self.ends[place]..]
     }
 
-    /// Whether the word at `place` ends in these lower-case letters.
+    /// Returns whether the word at `place` ends with `word`, which must be in lower case.
     pub fn word_ends_with(&self, place: usize, word: &str) -> bool {
         self.lower.as_bytes()[..self.ends[place]].ends_with(word.as_bytes())
     }
@@ -226,7 +229,7 @@ impl<'a> Words<'a> {
             [b'-' | b'=', b'>', ..] => (Some(Word::Arrow), at + 2),
             [b'<', b'-', ..] => (Some(Word::BackArrow), at + 2),
             [b'<' | b'>', ..] => (Some(Word::Compared), at + 1),
-            // The `t` of `can't` is no term.
+            // Don't mistake the `t` of `can't` for a term.
             [b'\'', b't', ..] => (Some(Word::Not), at + 2),
             [b'0'..=b'9', ..] => {
                 let end = until(at, u8::is_ascii_digit);
@@ -260,7 +263,8 @@ impl<'a> Words<'a> {
     }
 }
 
-/// Where the word that begins at `at` ends, in `commitIndex`, `AERpc` or `LEADER`.
+/// Returns the end of the word that starts at `at`, splitting on case as in `commitIndex`, `AERpc` or
+/// `LEADER`.
 fn camel_case_end(bytes: &[u8], at: usize) -> usize {
     let capitals = bytes[at..].iter().take_while(|byte| byte.is_ascii_uppercase()).count();
     let small = bytes[at + capitals..].iter().take_while(|byte| byte.is_ascii_lowercase()).count();

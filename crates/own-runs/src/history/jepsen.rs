@@ -1,5 +1,5 @@
-//! The histories of Jepsen and Maelstrom: a map for each event in EDN or JSON, one after another or in one vector; or the
-//! lines that Jepsen prints while a test runs.
+//! Parses Jepsen and Maelstrom histories. A history is either one EDN or JSON map per event, in sequence or
+//! in a single vector, or the lines that Jepsen prints during a test.
 
 use super::{Record, add, judge};
 use crate::builder::Builder;
@@ -9,9 +9,9 @@ use clojure_reader::edn::{self, Edn};
 use netsplit_checkers::lines::EventType;
 use serde_json::Value;
 
-/// What is nested deeper is dropped, because it would overflow the stack.
+/// The maximum nesting depth. Deeper values are dropped to avoid overflowing the stack.
 const DEPTH_MAX: usize = 60;
-/// The entries of an event's map that matter.
+/// The fields of an event that the importer uses.
 const FIELDS: [&str; 6] = ["process", "type", "f", "value", "key", "time"];
 const TYPES: [(&str, EventType); 4] = [
     ("invoke", EventType::Invoke),
@@ -50,8 +50,8 @@ pub fn read(text: &str) -> Result<Log, ImportError> {
     Ok(Log::new(Format::Jepsen, vec![builder.finish()]))
 }
 
-/// The outermost maps of a text, and the lines between them that have words. A map that is still open when the next one
-/// begins in the same column is damaged, and ends there.
+/// Returns the top-level maps in `text`, and any lines between them that contain words. If a map is still
+/// open when another starts in the same column, it is treated as damaged and ends there.
 fn maps(text: &str) -> Vec<&str> {
     let (mut found, mut open, mut depth, mut end) = (Vec::new(), None::<(usize, usize)>, 0_usize, 0);
     let has_words = |line: &&str| {
@@ -70,7 +70,7 @@ fn maps(text: &str) -> Vec<&str> {
             }
             continue;
         }
-        // Looking back only so far keeps a file of one line cheap.
+        // Limit the look-back, so that a file with one huge line stays fast to parse.
         let column =
             text.as_bytes()[..at].iter().rev().take(40).position(|byte| *byte == b'\n').unwrap_or(at);
         if let Some((start, _)) = open.take_if(|(_, own)| *own == column) {
@@ -91,7 +91,7 @@ fn is_json(text: &str) -> bool {
     text.trim_start_matches(['{', ' ', '\r', '\n', '\t']).starts_with('"')
 }
 
-/// The values of [`FIELDS`] in a map.
+/// Parses a map and returns the values of [`FIELDS`].
 fn fields(text: &str) -> Option<[Option<Value>; 6]> {
     if is_json(text) {
         let mut map: serde_json::Map<_, _> = serde_json::from_str(text).ok()?;
@@ -109,7 +109,7 @@ fn fields(text: &str) -> Option<[Option<Value>; 6]> {
     Some(fields)
 }
 
-/// One value in JSON or EDN.
+/// Parses a single JSON or EDN value.
 fn parse(text: &str) -> Option<Value> {
     if is_json(text) {
         serde_json::from_str(text).ok()
@@ -118,7 +118,7 @@ fn parse(text: &str) -> Option<Value> {
     }
 }
 
-/// Keywords and symbols become strings, sets become arrays, and tags are dropped.
+/// Converts EDN to JSON. Keywords and symbols become strings, sets become arrays, and tags are dropped.
 fn to_json(edn: &Edn, depth: usize) -> Value {
     let inner = |edn| to_json(edn, depth + 1);
     match edn {
@@ -136,7 +136,7 @@ fn to_json(edn: &Edn, depth: usize) -> Value {
     }
 }
 
-/// A string without its quotation marks and colon; anything else as JSON.
+/// Returns a string's contents without any leading colon. Other values are formatted as JSON.
 fn plain(value: Value) -> String {
     match value {
         Value::String(text) if text.starts_with(':') => text[1..].to_owned(),
@@ -169,7 +169,8 @@ fn record(line: u32, [process, kind, f, value, key, time]: [Option<Value>; 6], r
     })
 }
 
-/// A line that ends in a process, a type, a function and a value: `INFO jepsen.util - 3 :ok :read 1`.
+/// Parses a log line that ends in a process, a type, a function and a value, such as
+/// `INFO jepsen.util - 3 :ok :read 1`.
 fn printed(line: u32, raw: &str) -> Option<Record> {
     let (at, kind) = raw.match_indices(':').take(8).find_map(|(at, _)| {
         let word = raw[at + 1..].split([' ', '\t']).next()?;
@@ -187,7 +188,8 @@ fn printed(line: u32, raw: &str) -> Option<Record> {
     record(line, [Some(process.into()), Some(kind.into()), Some(f.into()), Some(value), None, None], raw)
 }
 
-/// Jepsen's independent keys, as in Maelstrom's `lin-kv`, make every value a pair of key and value.
+/// Splits keys from values if the test uses Jepsen's independent keys, where every value is a key–value pair,
+/// as in Maelstrom's `lin-kv`.
 fn split_keys(records: &mut [Record]) {
     let is_pair = |value: &Value| value.as_array().is_some_and(|pair| pair.len() == 2 && !pair[0].is_array());
     let mut calls =

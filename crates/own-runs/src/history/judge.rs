@@ -1,4 +1,4 @@
-//! Hands a history to the checker that fits its operations.
+//! Passes a history to the checker that suits its operations.
 
 use super::{Operation, part};
 use crate::builder::{Builder, printable};
@@ -17,12 +17,14 @@ use serde_json::json;
 
 pub const NOT_LINEARIZABLE: &str = "not-linearizable";
 
-/// How many configurations the search looks at, besides a few for each operation. A file should open in seconds.
+/// The number of configurations that the search may examine, in addition to a few per operation. A file
+/// should open within seconds.
 const LIMIT: u64 = 200_000;
-/// The most operations that go on the board, and that a finding lists.
+/// The maximum number of operations shown on the board or listed in a finding.
 const SHOWN_MAX: usize = 40;
 
-/// Adds the verdict and the findings. With `is_damaged`, lines that might have been operations are missing.
+/// Adds the verdict and findings to the run. `is_damaged` means that some unparsed lines might have been
+/// operations.
 pub fn judge(builder: &mut Builder, operations: &[Operation], is_damaged: bool) {
     let outcome = if operations.iter().all(|operation| operation.call.f == "txn") {
         isolation(builder, operations)
@@ -53,7 +55,8 @@ pub fn unknown(builder: &mut Builder, detail: String) {
     builder.run.checks.push(Check { name: verdict(status).to_owned(), status, detail });
 }
 
-/// The first model that has all the operations. A counter and a set both have `add` and `read`, but a set reads as a list.
+/// Returns the first model that supports all the operations. Counters and sets both have `add` and `read`,
+/// but reading a set returns a list.
 fn model(operations: &[Operation]) -> Result<Model, String> {
     let reads_lists = operations
         .iter()
@@ -73,7 +76,8 @@ fn model(operations: &[Operation]) -> Result<Model, String> {
     })
 }
 
-/// The operations that can have had an effect, each numbered by its place in `operations`.
+/// Builds a history of the operations that might have taken effect, each numbered by its index in
+/// `operations`.
 fn history(operations: &[Operation]) -> Result<History, String> {
     let mut history = History::new(model(operations)?);
     for (number, operation) in
@@ -98,8 +102,9 @@ fn history(operations: &[Operation]) -> Result<History, String> {
     Ok(history)
 }
 
-/// Many tests start their registers at 0, which a history doesn't record. If no read finds nothing, and 0 is seen before it
-/// can have been written, this makes 0 the initial value and returns true.
+/// Treats 0 as the initial value if no read finds an empty register and 0 is seen before it could have been
+/// written. Returns whether it did so. Many tests initialise their registers to 0, which the history doesn't
+/// record.
 fn start_at_zero(history: &mut History) -> bool {
     let zero = Datum::Int(0);
     let sees = |op: &Op, value: &Datum| match (&op.call, &op.answer) {
@@ -195,7 +200,7 @@ fn report_part(builder: &mut Builder, operations: &[Operation], history: &Histor
     builder.run.board = board(operations, &part.whole);
 }
 
-/// The address of a history on the consistency board, if the board can show it.
+/// Returns a link to the history on the consistency board, if the board can show it.
 fn board(operations: &[Operation], history: &History) -> Option<String> {
     let name = |number: u32| operations[number as usize].call.process.as_deref().unwrap_or_default();
     let board = (history.operations.len() <= SHOWN_MAX).then(|| of_history(history, name).ok())??;
@@ -203,7 +208,7 @@ fn board(operations: &[Operation], history: &History) -> Option<String> {
     consistency_board::read(&bars).is_ok().then(|| format!("#/board?model=linearizable&bars={bars}"))
 }
 
-/// Judges transactions as `netsplit judge --model transactions` does.
+/// Checks transactions in the same way as `netsplit judge --model transactions`.
 fn isolation(builder: &mut Builder, operations: &[Operation]) -> Result<(), String> {
     let mut records: Vec<_> =
         operations.iter().map(|operation| (operation.after, "invoke", operation.call)).collect();

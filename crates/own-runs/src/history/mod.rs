@@ -1,4 +1,5 @@
-//! Client histories. Both readers produce [`Record`]s, which become a bar for each operation and a verdict.
+//! Imports client histories. Both parsers produce [`Record`]s, which are turned into one bar per operation
+//! and a verdict.
 
 mod jepsen;
 mod judge;
@@ -16,33 +17,35 @@ use netsplit_text::t;
 use serde_json::Value;
 use std::collections::BTreeMap;
 
-/// With more processes than this, those that never overlap share a lane.
+/// The maximum number of processes that each get their own lane. Beyond this, processes that never overlap
+/// share a lane.
 const OWN_LANES_MAX: usize = 10;
 
-/// An operation begins or ends.
+/// The start or end of an operation.
 struct Record {
     line: u32,
-    /// µs, if the file has times.
+    /// The time in µs, if the file has timestamps.
     at: Option<Micros>,
     /// The client; `None` for a fault or a note.
     process: Option<String>,
     kind: EventType,
-    /// The operation's name: `read`.
+    /// The operation's name, such as `read`.
     f: String,
-    /// As JSON; empty if there is only one object.
+    /// The key as JSON, or an empty string if there is only one object.
     key: String,
     value: Value,
-    /// What the list of lines shows.
+    /// The text shown in the list of log lines.
     text: String,
-    /// What the bar says, if the file has words for it.
+    /// The label of the bar, if the file provides one.
     label: Option<String>,
-    /// Which operation it belongs to, if the file says so. Otherwise a process has only one at a time.
+    /// The operation that the record belongs to, if the file identifies it. Otherwise each process runs one
+    /// operation at a time.
     operation: Option<usize>,
 }
 
-/// An operation, by the indices of its events.
+/// An operation, identified by the indices of its events.
 struct Operation<'a> {
-    /// The first of its events: the invocation, unless that line is damaged.
+    /// The operation's first event. This is the invocation, unless that line is damaged.
     event: u32,
     call: &'a Record,
     /// The operation began after this many events.
@@ -59,7 +62,7 @@ impl Operation<'_> {
         [self.event].into_iter().chain(self.end.map(|(event, _)| event))
     }
 
-    /// `write x 3`, `read x → 3`.
+    /// Returns a label such as `write x 3` or `read x → 3`.
     fn label(&self) -> String {
         let Record { f, key, value, label, .. } = self.call;
         let result = self.end.filter(|(_, end)| end.kind == EventType::Ok).map(|(_, end)| &end.value);
@@ -81,7 +84,8 @@ impl Operation<'_> {
     }
 }
 
-/// Adds records as events and bars, and returns the operations in order of their calls. `unread` are the other lines.
+/// Adds records to the run as events and bars, and returns the operations in order of invocation. `unread`
+/// holds the lines that couldn't be parsed.
 fn add<'a>(
     builder: &mut Builder,
     records: &'a [Record],
@@ -108,7 +112,8 @@ fn add<'a>(
                 (_, Some(place)) if operations[place].call.f == record.f => {
                     operations[place].end = Some((event, record));
                 }
-                // Its invocation is lost, so it might have begun as soon as the process was free.
+                // The invocation is missing, so the operation might have begun as soon as the process was
+                // free.
                 _ => operations.push(Operation {
                     event,
                     call: record,
@@ -151,8 +156,9 @@ fn span(builder: &Builder, operation: &Operation) -> Span {
     }
 }
 
-/// The lane of each process. Jepsen replaces a process whenever an outcome is unknown, so a long history has hundreds. The
-/// new one's number is higher by the number of threads, and each thread gets a lane.
+/// Returns the lane name of each process. Jepsen replaces a process whenever an outcome is unknown, so a long
+/// history has hundreds. A replacement's number is the old number plus the thread count, so such histories
+/// get one lane per thread.
 fn lane_names(records: &[Record]) -> BTreeMap<&str, String> {
     let mut lives: BTreeMap<&str, (usize, usize)> = BTreeMap::new();
     for (place, process) in

@@ -1,27 +1,28 @@
-//! A small part of a history that isn't linearizable by itself.
+//! Shrinks a non-linearizable history to a small counterexample.
 //!
-//! Leaving out a write would make any read of its value look wrong. So a part always includes every write that one of its
-//! reads might have seen. Then a linearization of the whole history would also be one of the part, and a part that has none
-//! is a proof.
+//! Omitting a write would make any read of its value look wrong, so a part always includes every write that
+//! its reads might have seen. Any linearization of the whole history would then also linearize the part, so a
+//! part that isn't linearizable proves the violation.
 
 use netsplit_checkers::history::{History, Op};
 use netsplit_checkers::linearizability::{self, Judged};
 use netsplit_kit::model::{Answer, Call, Datum};
 
-/// How many pairs of operations and configurations are looked at before the part found so far has to do.
+/// The work budget for shrinking, counted in pairs of operations and configurations examined. Once it is
+/// spent, the smallest part so far is used.
 const EFFORT: u64 = 20_000_000;
-/// How many configurations are looked at for one candidate.
+/// The maximum number of configurations examined per candidate.
 const LIMIT: u64 = 20_000;
 
 pub struct Part {
     /// The operations that contradict each other.
     pub core: Vec<Op>,
-    /// The same with the writes that they might have seen.
+    /// The core plus the writes that its operations might have seen.
     pub whole: History,
 }
 
-/// A part from which no operation of the core can be left out. `stuck` is the place of the operation whose response no
-/// order explains.
+/// Returns a counterexample from whose core no operation can be removed. `stuck` is the index of the
+/// operation whose response no order explains.
 pub fn smallest(history: &History, stuck: usize) -> Part {
     let mut shrinker = Shrinker::new(history, &history.operations[stuck]);
     let all = shrinker.ops.len();
@@ -47,11 +48,11 @@ pub fn smallest(history: &History, stuck: usize) -> Part {
 }
 
 struct Shrinker {
-    /// The history without operations.
+    /// A template history with no operations.
     empty: History,
-    /// The operations on the key as they stand when the response arrives, in the order in which they ended.
+    /// The operations on the key at the moment when the unexplained response arrives, in order of completion.
     ops: Vec<Op>,
-    /// For each one, once it's known, the places of those whose effects it might have seen.
+    /// For each operation, a cache of the indices of the operations whose effects it might have seen.
     sources: Vec<Option<Vec<usize>>>,
     effort: u64,
 }
@@ -86,7 +87,7 @@ impl Shrinker {
         matches!(judged[0], Judged::Not { .. })
     }
 
-    /// These operations, their sources, the sources of those, and so on; `None` if that takes too long.
+    /// Returns `core` together with its transitive sources, or `None` if the work budget runs out.
     fn closure(&mut self, core: &[usize]) -> Option<Vec<usize>> {
         let (mut whole, mut next) = (core.to_vec(), 0);
         let mut included: std::collections::BTreeSet<usize> = core.iter().copied().collect();
@@ -104,7 +105,7 @@ impl Shrinker {
     }
 }
 
-/// The places of the operations whose effects `reader` might have seen.
+/// Returns the indices of the operations whose effects `reader` might have seen.
 fn sources(ops: &[Op], reader: &Op) -> Vec<usize> {
     let seen = match (&reader.call, &reader.answer) {
         (Call::Write(_) | Call::Append(_), _) => return Vec::new(),
@@ -131,7 +132,8 @@ fn sources(ops: &[Op], reader: &Op) -> Vec<usize> {
         (0..ops.len()).filter(|place| ops[*place].invoked < reader.completed && is_source(&ops[*place]));
     let (mut live, overwritten): (Vec<_>, Vec<_>) =
         matching.partition(|place| ops[*place].completed > overwritten_before);
-    // A stale read would be wrong even alone, but it makes sense only with the write that it saw and one that it missed.
+    // A stale read is a violation on its own, but is only understandable next to the write it saw and a write
+    // it missed.
     if let Some(stale) = overwritten.into_iter().rfind(|place| overwrites(&ops[*place]))
         && !live.iter().any(|place| overwrites(&ops[*place]))
     {

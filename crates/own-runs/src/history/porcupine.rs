@@ -1,6 +1,6 @@
-//! The page that Porcupine's `Visualize` writes. Its script holds the history as JSON, with each operation in the words of
-//! whoever wrote the model. Where those are the usual ones for a key–value store, our own checker judges them; otherwise the
-//! page's result is reported.
+//! Imports the HTML page that Porcupine's `Visualize` writes. Its script holds the history as JSON, with each
+//! operation described in the model author's own wording. If the descriptions are the usual ones for a
+//! key–value store, our own checker is run; otherwise the page's verdict is reported.
 
 use super::{Record, add, judge};
 use crate::builder::Builder;
@@ -36,7 +36,8 @@ struct Step {
     index: usize,
 }
 
-/// Newer versions put ranks into `start` and `end`, and keep the times as strings.
+/// An operation or annotation. Newer versions of Porcupine put ranks in `start` and `end`, and keep the real
+/// times as strings.
 #[derive(Default, Deserialize)]
 #[serde(default, rename_all = "PascalCase")]
 struct Element {
@@ -49,7 +50,7 @@ struct Element {
 }
 
 impl Element {
-    /// In ns.
+    /// Returns the start and end times, in ns.
     fn times(&self) -> (i64, i64) {
         let start = self.original_start.parse().unwrap_or(self.start);
         (start, self.original_end.parse().unwrap_or(self.end).max(start))
@@ -71,7 +72,7 @@ pub fn read(text: &str) -> Result<Log, ImportError> {
     if elements.is_empty() {
         return Err(ImportError::Damaged(Format::Porcupine, line));
     }
-    // A note with only a rank has no place among times.
+    // Drop notes that can't be placed because they use ranks while the operations use times, or vice versa.
     notes.retain(|note| note.original_start.is_empty() == elements[0].original_start.is_empty());
     let (records, events) = records(line, &elements, &notes);
     let mut builder = Builder::default();
@@ -89,7 +90,7 @@ pub fn read(text: &str) -> Result<Log, ImportError> {
     Ok(Log { is_truncated: repaired.is_some(), ..Log::new(Format::Porcupine, vec![builder.finish()]) })
 }
 
-/// Older versions have only the list of partitions.
+/// Parses the page's data. In older versions of Porcupine, this is just the list of partitions.
 fn parse(json: &str) -> Option<Data> {
     let mut values = serde_json::Deserializer::from_str(json).into_iter::<IgnoredAny>();
     values.next()?.ok()?;
@@ -100,7 +101,7 @@ fn parse(json: &str) -> Option<Data> {
     serde_json::from_str(json).ok()
 }
 
-/// The records in order of time, and for each element the places of its two.
+/// Returns the records in time order, and for each element the indices of its call and return records.
 fn records(line: u32, elements: &[&Element], notes: &[Element]) -> (Vec<Record>, Vec<[u32; 2]>) {
     // Porcupine treats operations that touch as concurrent, so at equal times calls come first.
     let ends = elements
@@ -146,7 +147,7 @@ fn records(line: u32, elements: &[&Element], notes: &[Element]) -> (Vec<Record>,
     ((0..).zip(order).map(record).collect(), events)
 }
 
-/// The key and the value of `get('k') -> 'v'`, `put('k', 'v')` or `append('k', 'v')`.
+/// Extracts the key and value from `get('k') -> 'v'`, `put('k', 'v')` or `append('k', 'v')`.
 fn key_value_operation(description: &str) -> Option<(&str, &str)> {
     if let Some(rest) = description.strip_prefix("get('") {
         return rest.strip_suffix('\'')?.split_once("') -> '");
@@ -155,7 +156,8 @@ fn key_value_operation(description: &str) -> Option<(&str, &str)> {
     rest.strip_suffix("')").filter(|rest| !rest.contains("') -> "))?.split_once("', '")
 }
 
-/// A partition is linearizable if one of the orders on the page includes all its operations.
+/// Reports Porcupine's own verdict. A partition is linearizable if one of the page's partial linearizations
+/// includes all its operations.
 fn report_own_result(builder: &mut Builder, partitions: &[Partition], mut events: &[[u32; 2]]) {
     for partition in partitions {
         let own;

@@ -1,13 +1,14 @@
-//! Replies that the interpreter has already given. Playing, seeking and searching all repeat the same events many times.
+//! A cache of the interpreter's replies. Playing, seeking and searching all repeat the same events many
+//! times.
 
 use super::{Environment, Reply};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use twox_hash::XxHash64;
 
-/// When the cache holds this much, it starts afresh.
+/// The size at which the cache is cleared.
 const BYTES_MAX: usize = 16 << 20;
-/// Roughly what an entry takes besides its texts.
+/// The approximate size of an entry, excluding its strings.
 const ENTRY_BYTES: usize = 256;
 
 struct Entry {
@@ -18,8 +19,9 @@ struct Entry {
 
 #[derive(Default)]
 pub struct Cache {
-    /// The first reply to a request is kept under the request's hash. If the handler reads its environment, each further reply
-    /// is kept under a hash of both. Requests share long prefixes, so a map of their texts would be slow.
+    /// The cached replies. The first reply to a request is keyed by the request's hash. If the handler reads
+    /// its environment, further replies are keyed by a hash of the request and the environment. Requests
+    /// share long prefixes, so keying by their text would be slow.
     entries: BTreeMap<u64, Entry>,
     bytes: usize,
 }
@@ -32,7 +34,7 @@ impl Entry {
 }
 
 impl Cache {
-    /// The reply to a request, from `ask` if it isn't known.
+    /// Returns the cached reply to a request, calling `ask` on a cache miss.
     pub fn get_or_insert(
         &mut self,
         request: &str,

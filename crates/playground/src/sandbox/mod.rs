@@ -1,4 +1,4 @@
-//! The interpreter. `crates/playground/vendor/sandbox.c` is the other side of this module.
+//! The host side of the JavaScript sandbox. The guest side is `crates/playground/vendor/sandbox.c`.
 
 mod cache;
 #[cfg(not(target_family = "wasm"))]
@@ -24,7 +24,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 static MODULE: &[u8] = include_bytes!("quickjs.wasm");
-/// The runtime is part of the download, so it's compacted.
+/// The source of `runtime.js`, minified because it is part of the download.
 static RUNTIME: &[u8] = {
     const SOURCE: &[u8] = include_bytes!("../runtime.js");
     const COMPACT: ([u8; SOURCE.len()], usize) = without_comments_and_indentation(SOURCE);
@@ -32,28 +32,29 @@ static RUNTIME: &[u8] = {
     &BYTES
 };
 
-/// The steps that one call can take. A step is one pass through any loop of the interpreter: about a bytecode instruction.
+/// The step limit for one call. A step is one iteration of any loop in the interpreter, roughly one bytecode
+/// instruction.
 const CALL_STEPS_MAX: u32 = 3_000_000;
 const LOAD_STEPS_MAX: u32 = 20_000_000;
-/// Each interpreter has 16 MB of memory. An exercise needs two.
+/// The maximum number of live interpreters. Each uses 16 MB of memory, and an exercise needs two.
 const INTERPRETERS_MAX: usize = 4;
-/// The five numbers in front of the text in the exchange.
+/// The size of the header, five `u32`s that precede the text in the exchange buffer.
 const HEADER_BYTES: u32 = 20;
 const TEXT_BYTES_MAX: usize = 1 << 20;
 
-/// What a handler can read besides its request.
+/// The inputs that a handler can read in addition to its request.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Environment {
-    /// The node's clock, µs.
+    /// The node's clock, in µs.
     pub now: u64,
     /// The seed of `node.random`.
     pub seed: u32,
 }
 
-/// What came of a call.
+/// The result of a call into the sandbox.
 #[derive(Debug)]
 pub struct Reply {
-    /// JSON, as `runtime.js` writes it.
+    /// The JSON that `runtime.js` returned, or the mistake that stopped the call.
     pub result: Result<String, Mistake>,
     pub steps: u32,
     pub read_now: bool,
@@ -69,11 +70,12 @@ struct Interpreter {
 }
 
 thread_local! {
-    /// The most recently used comes last.
+    /// The live interpreters, from least to most recently used.
     static INTERPRETERS: RefCell<Vec<Interpreter>> = const { RefCell::new(Vec::new()) };
 }
 
-/// Sends a request to `runtime.js` with this protocol loaded. The reply depends on nothing but the arguments.
+/// Sends a request to `runtime.js` with the protocol `source` loaded. The reply depends only on the
+/// arguments.
 pub fn call(source: &'static str, request: Request, environment: Environment) -> Rc<Reply> {
     INTERPRETERS.with_borrow_mut(|all| {
         let loaded =
@@ -90,7 +92,7 @@ pub fn call(source: &'static str, request: Request, environment: Environment) ->
     })
 }
 
-/// A script without its indentation and the lines that are comments, and how many bytes that leaves.
+/// Strips indentation and comment lines from a script. Returns the result and its length in bytes.
 const fn without_comments_and_indentation<const N: usize>(mut script: &[u8]) -> ([u8; N], usize) {
     let (mut kept, mut length, mut is_line_start, mut is_comment) = ([0; N], 0, true, false);
     while let [byte, rest @ ..] = script {
@@ -135,7 +137,7 @@ impl Interpreter {
     }
 }
 
-/// Writes a request, runs it and reads the reply. `run` says whether it returned instead of trapping.
+/// Writes a request, runs it and reads the reply. `run` returns `false` if the module trapped.
 fn exchange(instance: &mut Instance, request: &str, run: impl FnOnce(&mut Instance) -> bool) -> Reply {
     instance.write(HEADER_BYTES, request.as_bytes());
     let has_returned = run(instance);
@@ -153,7 +155,7 @@ fn exchange(instance: &mut Instance, request: &str, run: impl FnOnce(&mut Instan
         (2, _) => stopped("steps"),
         (3, _) => stopped("memory"),
         (4, _) => stopped("unsupported"),
-        // Either the status says so, or the host's own stack has overflowed.
+        // Either the status reports a stack overflow, or the host's own stack has overflowed.
         _ => stopped("too-deep"),
     };
     Reply { result, steps, read_now: readings & 1 != 0, read_seed: readings & 2 != 0 }

@@ -1,4 +1,4 @@
-//! The interpreter's module, run by `wasmi`.
+//! Runs the interpreter's WebAssembly module with `wasmi`.
 
 use std::future::{Ready, ready};
 use std::sync::LazyLock;
@@ -6,18 +6,20 @@ use wasmi::{Config, Engine, Linker, Memory, Module, Store, TypedFunc};
 
 static MODULE: LazyLock<Module> = LazyLock::new(|| {
     let mut config = Config::default();
-    // Generous, so that the interpreter's own limit on recursion comes first, as it does in a browser.
+    // Use generous limits, so that the interpreter hits its own recursion limit first, as it does in a
+    // browser.
     config.set_max_recursion_depth(20_000).set_max_stack_height(64 << 20);
     Module::new(&Engine::new(&config), super::MODULE)
         .expect("crates/playground/vendor/build.mjs writes a valid module")
 });
 
-/// Gets the interpreter ready, and says whether that worked. Only a browser has to wait for it.
+/// Initialises the interpreter and returns whether that succeeded. Outside the browser, this completes
+/// immediately.
 pub fn prepare() -> Ready<bool> {
     ready(true)
 }
 
-/// An instance of the module. Offsets count from the start of its exchange.
+/// An instance of the WebAssembly module. Offsets are relative to the start of its exchange buffer.
 pub struct Instance {
     store: Store<()>,
     memory: Memory,
@@ -51,12 +53,12 @@ impl Instance {
         self.memory.data(&self.store)[(self.exchange + offset) as usize..][..length as usize].to_vec()
     }
 
-    /// False if it traps.
+    /// Loads the source in the exchange buffer. Returns `false` if the module traps.
     pub fn load(&mut self, steps: u32) -> bool {
         self.reset_stack.call(&mut self.store, ()).is_ok() && self.load.call(&mut self.store, steps).is_ok()
     }
 
-    /// False if it traps.
+    /// Runs the request in the exchange buffer. Returns `false` if the module traps.
     pub fn call(&mut self, steps: u32, now_ms: f64, seed: u32) -> bool {
         self.reset_stack.call(&mut self.store, ()).is_ok()
             && self.call.call(&mut self.store, (steps, now_ms, seed)).is_ok()

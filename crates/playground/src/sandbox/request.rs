@@ -1,11 +1,11 @@
-//! A call of an entry point of `runtime.js`.
+//! Builds requests to the entry points of `runtime.js`.
 
 use std::fmt::Write;
 
-/// Enough for the states of a small cluster, so that the text rarely has to move.
+/// The initial buffer capacity. It fits the states of a small cluster, so reallocation is rare.
 const BYTES_EXPECTED: usize = 1_024;
 
-/// A JSON array that is still open: the name of the entry point, then its arguments.
+/// A request under construction: an unclosed JSON array holding the entry point's name, then its arguments.
 pub struct Request(String);
 
 impl Request {
@@ -25,7 +25,7 @@ impl Request {
         self
     }
 
-    /// Adds a string that needs no escapes.
+    /// Adds a string, which must not need escaping.
     pub fn word(&mut self, word: &str) -> &mut Self {
         self.json("\"").0.extend([word, "\""]);
         self
@@ -43,7 +43,7 @@ impl Request {
         self
     }
 
-    /// The text that the sandbox reads, with the zero byte at its end.
+    /// Closes the array and returns the null-terminated text for the sandbox.
     pub(super) fn finish(self) -> String {
         self.0 + "]\0"
     }

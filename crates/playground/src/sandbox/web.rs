@@ -1,4 +1,4 @@
-//! The interpreter's module, run by the browser.
+//! Runs the interpreter's WebAssembly module in the browser's own engine.
 
 use js_sys::{Function, Object, Reflect, Uint8Array, WebAssembly};
 use std::cell::OnceCell;
@@ -9,7 +9,7 @@ thread_local! {
     static MODULE: OnceCell<WebAssembly::Module> = const { OnceCell::new() };
 }
 
-/// Gets the interpreter ready, and says whether that worked. Only a browser has to wait for it.
+/// Compiles the interpreter's module if necessary, and returns whether that succeeded.
 pub async fn prepare() -> bool {
     if MODULE.with(|module| module.get().is_some()) {
         return true;
@@ -18,9 +18,9 @@ pub async fn prepare() -> bool {
     compiled.map(|compiled| MODULE.with(|module| drop(module.set(compiled.unchecked_into())))).is_ok()
 }
 
-/// An instance of the module. Offsets count from the start of its exchange.
+/// An instance of the WebAssembly module. Offsets are relative to the start of its exchange buffer.
 pub struct Instance {
-    /// The memory never grows, so this view stays valid.
+    /// A view of the exchange buffer. It stays valid because the memory never grows.
     exchange: Uint8Array,
     reset_stack: Function,
     load: Function,
@@ -52,13 +52,13 @@ impl Instance {
         self.exchange.subarray(offset, offset + length).to_vec()
     }
 
-    /// False if it traps.
+    /// Loads the source in the exchange buffer. Returns `false` if the module traps.
     pub fn load(&mut self, steps: u32) -> bool {
         let this = &JsValue::NULL;
         self.reset_stack.call0(this).is_ok() && self.load.call1(this, &steps.into()).is_ok()
     }
 
-    /// False if it traps.
+    /// Runs the request in the exchange buffer. Returns `false` if the module traps.
     pub fn call(&mut self, steps: u32, now_ms: f64, seed: u32) -> bool {
         let this = &JsValue::NULL;
         self.reset_stack.call0(this).is_ok()

@@ -14,7 +14,7 @@ mod serializability;
 mod traitors;
 mod vector_clocks;
 
-// What several kinds share.
+// Helpers shared by several kinds.
 mod logs;
 mod schedule;
 mod selection;
@@ -22,7 +22,7 @@ mod space_time;
 
 use super::Kind;
 
-/// In the order of the lessons.
+/// All kinds of exercise, in the order of the lessons.
 pub static ALL: &[&Kind] = &[
     &vector_clocks::KIND,
     &concurrency::KIND,
@@ -39,7 +39,7 @@ pub static ALL: &[&Kind] = &[
     &ring::KIND,
 ];
 
-/// The kind with this id.
+/// Looks up a kind by its id.
 pub fn find(id: &str) -> Option<&'static Kind> {
     ALL.iter().copied().find(|kind| kind.id == id)
 }

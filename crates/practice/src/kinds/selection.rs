@@ -3,17 +3,17 @@
 use crate::dice::Dice;
 use crate::{Answer, Verdict};
 
-/// What the reader sees of each item.
+/// Returns the display name of each item.
 pub fn names(items: impl IntoIterator<Item = impl ToString>) -> Vec<String> {
     items.into_iter().map(|item| item.to_string()).collect()
 }
 
-/// The answer that selects the items that pass the test.
+/// Returns the answer that selects the items for which `test` is true.
 pub fn select<T>(items: &[T], test: impl Fn(&T) -> bool) -> Answer {
     (0..).zip(items).filter(|(_, item)| test(item)).map(|(index, _)| index).collect()
 }
 
-/// The answer that selects these options.
+/// Returns the answer that selects the `chosen` options.
 pub fn answer<T: PartialEq>(options: &[T], chosen: &[T]) -> Answer {
     select(options, |option| chosen.contains(option))
 }
@@ -23,7 +23,7 @@ pub fn selected<T: Clone>(items: &[T], answer: &Answer) -> Vec<T> {
     answer.iter().map(|index| items[*index as usize].clone()).collect()
 }
 
-/// The first option that is in only one of the two answers.
+/// Returns the index of the first option that appears in only one of the two answers.
 pub fn first_mistake(answer: &Answer, right: &Answer) -> Option<usize> {
     let differs = |index: &&u32| answer.contains(index) != right.contains(index);
     answer.iter().chain(right).filter(differs).min().map(|index| *index as usize)
@@ -34,7 +34,7 @@ pub fn except<T: Clone + PartialEq>(items: &[T], left_out: &[T]) -> Vec<T> {
     items.iter().filter(|item| !left_out.contains(item)).cloned().collect()
 }
 
-/// Every choice among the options, the smallest first.
+/// Returns all subsets of the options, smallest first.
 pub fn subsets<T: Copy>(options: &[T]) -> Vec<Vec<T>> {
     let members = |set: u32| (0..options.len()).filter(|i| set >> i & 1 == 1).map(|i| options[i]).collect();
     let mut subsets: Vec<Vec<T>> = (0..1 << options.len()).map(members).collect();
@@ -42,7 +42,7 @@ pub fn subsets<T: Copy>(options: &[T]) -> Vec<Vec<T>> {
     subsets
 }
 
-/// A random choice of `count` items, kept in their order.
+/// Picks `count` items at random, preserving their order.
 pub fn sample<T: Clone>(items: &[T], count: u32, dice: &mut Dice) -> Vec<T> {
     let drawn = dice.shuffled(0..items.len() as u32);
     let is_drawn = |index: &u32| drawn[*index as usize] < count;

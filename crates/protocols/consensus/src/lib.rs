@@ -1,4 +1,4 @@
-//! Agreement on one order of things.
+//! Consensus protocols, which make nodes agree on a value or on an order of operations.
 
 pub mod flp;
 pub mod generals;

@@ -1,7 +1,7 @@
-//! Who is there, and who has heard.
+//! Group membership: detecting failures and spreading news.
 //!
-//! Gossip is here although its paper is about "Replicated Database Maintenance": what it mostly spreads today is news
-//! of members, who has come and who has gone. Dynamo uses it for that, too (§4.8).
+//! Gossip belongs here even though its paper is about "Replicated Database Maintenance", because today it is
+//! mostly used to spread news of members joining and leaving. Dynamo uses it that way too (§4.8).
 
 pub mod detectors;
 pub mod gossip;

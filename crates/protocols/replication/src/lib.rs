@@ -1,4 +1,4 @@
-//! Copies of the same data.
+//! Protocols that keep replicas of the same data on several servers.
 
 pub mod chain;
 pub mod consistency;

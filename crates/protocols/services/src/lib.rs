@@ -1,6 +1,6 @@
-//! Problems that every service meets once people use it: lost calls, overload, slow answers.
+//! Problems that every service faces in production: lost calls, overload and slow responses.
 //!
-//! All labs share a small shop that sells lamps; `transactions::saga` handles the same shop's
+//! All of these labs model the same small shop, which sells lamps. `transactions::saga` handles that shop's
 //! orders.
 
 pub mod deployment;

@@ -1,4 +1,5 @@
-//! A timer that is already set ignores a change of its interval, so deadlines must allow for the old interval.
+//! Tracks a periodic timer's recent intervals. Changing the interval doesn't affect a timer that is already
+//! set, so deadlines must allow for the old interval.
 
 use netsplit_sim::Micros;
 
@@ -6,12 +7,13 @@ use netsplit_sim::Micros;
 #[derive(Clone, Copy, Debug, Default)]
 pub struct RecentInterval {
     pub longest: Micros,
-    /// The sum of the shorter intervals that have followed it, µs.
+    /// The sum of the shorter intervals set since `longest`, in µs.
     since: Micros,
 }
 
 impl RecentInterval {
-    /// The timer is set again. A longer interval is forgotten once shorter ones have run for `memory`.
+    /// Records that the timer was set to `interval`. A longer interval is forgotten once shorter intervals
+    /// add up to `memory`.
     pub fn note(&mut self, interval: Micros, memory: Micros) {
         if interval >= self.longest || self.since >= memory {
             *self = RecentInterval { longest: interval, since: 0 };

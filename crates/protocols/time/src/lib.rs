@@ -1,4 +1,4 @@
-//! Logical clocks and physical ones: what happened before what, and what time it is.
+//! Logical and physical clocks: ordering events, and agreeing on the time.
 
 pub mod clock_sync;
 pub mod clocks;

@@ -1,4 +1,4 @@
-//! Transactions: all of their effects happen, or none.
+//! Transaction protocols, in which either all effects happen or none do.
 
 pub mod acid;
 pub mod atomic_commit;

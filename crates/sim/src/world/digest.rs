@@ -1,4 +1,4 @@
-//! The digest: a hash of everything that decides how the run goes on.
+//! The digest: a hash of all state that affects the rest of the run.
 
 use super::Engine;
 use super::erased::{DigestPart, ErasedProtocol};
@@ -8,10 +8,10 @@ use crate::sorted::sorted_indices;
 use serde::Serialize;
 use std::hash::Hasher;
 
-/// The digest's seed; a change of it would make every published link say "recorded by another version".
+/// The hash seed. Changing it would make every published link report "recorded by another version".
 const SEED: u64 = 0x6e65_7473_706c_6974;
 
-/// What is hashed of one node between its slot and its timers.
+/// The part of a node's state that is hashed after its slot and before its timers.
 #[derive(Serialize)]
 struct NodePart<'a> {
     clock: &'a crate::LogicalClock,
@@ -21,8 +21,8 @@ struct NodePart<'a> {
 }
 
 impl<T: ErasedProtocol + ?Sized> Engine<T> {
-    /// A hash of the postcard bytes of the whole state (`derive(Hash)` would differ between native and WASM:
-    /// lengths and discriminants are pointer-sized there).
+    /// Hashes the postcard encoding of the whole state. `derive(Hash)` would differ between native and WASM
+    /// builds, because it hashes lengths and discriminants as pointer-sized integers.
     pub fn digest(&self) -> u64 {
         let mut bytes = append_serialized(&(self.when(), self.seed, self.messages), Vec::new());
         bytes = append_serialized(&self.network, bytes);

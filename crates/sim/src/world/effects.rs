@@ -1,4 +1,5 @@
-//! Carrying out what a handler left: messages, timers, operations, story; then judging and writing down.
+//! Applies a handler's effects (messages, timers, client operations and story lines), then checks the
+//! properties and updates the trace.
 
 use super::erased::{ErasedProtocol, MessageLocation, MonitoredEvent};
 use super::runtime::ArmedTimer;
@@ -17,18 +18,18 @@ use crate::trace::{
     AppearanceChange, DeliveryStatus, EventKind, EventRecord, LossReason, MessageRecord, StoryRecord, Trace,
 };
 
-/// How often an adversary can hold back the same message.
+/// The maximum number of times an adversary can hold back the same message.
 const HOLDS_MAX: u8 = 8;
 
-/// What the network decides about a message when it is sent.
+/// A message's fate, as decided by the network at send time.
 struct DeliveryPlan {
     delay: Micros,
-    /// Lost so long after it was sent, and why.
+    /// If the message is lost, how long after sending and why.
     lost: Option<(Micros, LossReason)>,
 }
 
 impl<T: ErasedProtocol + ?Sized> Engine<T> {
-    /// The end of an event of `node`: its effects take place, the monitors judge, the trace is written.
+    /// Finishes an event at `node`: applies the handler's effects, runs the monitors and updates the trace.
     pub(super) fn apply_effects(
         &mut self,
         node: NodeId,
@@ -71,7 +72,8 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         }
     }
 
-    /// Carries out the effects of one kind. Most events leave none of most kinds, and the buffer is kept.
+    /// Applies the pending effects of one kind and keeps their buffer for reuse. Returns early in the common
+    /// case that there are none.
     fn apply_each<E>(
         &mut self,
         pick: fn(&mut UntypedEffects) -> &mut Vec<E>,
@@ -86,7 +88,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         *pick(self.protocol.pending_effects()) = left;
     }
 
-    /// Hands what a node sent to the network.
+    /// Hands a node's outgoing messages to the network.
     fn send_all(&mut self, from: NodeId, trace: &mut OptionalTrace) {
         let mut receivers = std::mem::take(&mut self.protocol.pending_effects().receivers);
         for (nth, to) in receivers.iter().enumerate() {
@@ -105,8 +107,8 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         }
     }
 
-    /// Lets the monitors look at what `node` has become, and at the operations that `begun` or ended there; returns
-    /// what they have to tell.
+    /// Runs the monitors after an event at `node` and returns their story lines. `begun` is the number of the
+    /// first operation that began in the event.
     pub(super) fn check_properties(&mut self, node: NodeId, begun: u32) -> Vec<StoryLine> {
         let told = if self.checks_properties { self.observe(node, begun) } else { Vec::new() };
         self.protocol.pending_effects().ended.clear();
@@ -142,7 +144,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         }
         for (property, nodes, line) in report.found {
             let known = self.violations.iter().any(|known| known.property == property);
-            // What these settings do not promise cannot be broken.
+            // Ignore violations of properties that are disabled by the settings.
             if !known && self.protocol.is_property_enabled(property) {
                 self.violations.push(Violation { property, when: self.when(), nodes, line });
             }
@@ -150,7 +152,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         report.story_lines
     }
 
-    /// Writes down how a lane looks, when that has changed.
+    /// Records a node's appearance in the trace if it has changed.
     pub(super) fn record_appearance(&self, node: NodeId, trace: &mut OptionalTrace) {
         let Some(trace) = trace.as_deref_mut().and_then(Trace::if_detailed) else { return };
         let (glyph, health) = (self.protocol.glyph(node), self.protocol.health(node));
@@ -164,14 +166,14 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         });
     }
 
-    /// Adds a sentence about something done from outside.
+    /// Adds a story line that describes an input.
     pub(super) fn narrate(&self, node: Option<NodeId>, line: StoryLine, trace: &mut OptionalTrace) {
         if let Some(trace) = trace {
             trace.push_story(StoryRecord { when: self.when(), inputs: self.inputs, event: None, node, line });
         }
     }
 
-    /// Sets or cancels the timer in a place of `node`.
+    /// Sets the timer in slot `place` of `node`, or cancels it if `after` is `None`.
     fn set_timer(&mut self, node: NodeId, place: u16, after: Option<Micros>) {
         let by = self.events;
         let lane = &mut self.nodes[node.index()];
@@ -179,13 +181,15 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
             lane.timer_slot_mut(place).set = None;
             return;
         };
-        // However fast the node's clock runs, waiting takes time: or it could wait for what is left again and again.
+        // A non-zero wait must last at least 1 µs, however fast the node's clock runs. Otherwise a node could
+        // wait for the remainder forever without time advancing.
         let whole = lane.skew.true_duration(after).max(after.min(1));
         let set = ArmedTimer { due: self.now.saturating_add(whole), whole, seq: self.queue.next_seq(), by };
         self.arm_timer(node, place, set);
     }
 
-    /// Puts a setting into force, with a key in the queue unless an earlier one will look at it anyway.
+    /// Arms a timer. Only pushes a queue entry if the timer doesn't already have one that is due early
+    /// enough.
     pub(super) fn arm_timer(&mut self, node: NodeId, place: u16, set: ArmedTimer) {
         let alarm = self.nodes[node.index()].timer_slot_mut(place);
         alarm.set = Some(set);
@@ -195,7 +199,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         }
     }
 
-    /// Hands the n-th message of the last call to the network.
+    /// Hands the `nth` message from the latest handler call to the network.
     fn send(&mut self, from: NodeId, to: NodeId, nth: usize, trace: &mut OptionalTrace) {
         let lane = &mut self.nodes[from.index()];
         let clock = lane.clock.clone();
@@ -203,7 +207,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         link.sent += 1;
         let name = MessageId { from, to, nth: link.sent, copy: 0 };
         let message = MessageLocation::Sent { nth, last: true };
-        // Only rules ask for it.
+        // Only delay rules need the message kind, so skip the lookup if there are none.
         let ruled = !self.network.rules.is_empty() || !self.network.usual.is_empty();
         let kind = if ruled { self.protocol.message_style(message).kind.id() } else { "" };
         let unreliable = self.network.config.loss > 0 || self.network.config.duplicate > 0;
@@ -228,7 +232,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         self.put_in_flight(name, message, clock, self.events, &journey, trace);
     }
 
-    /// What becomes of a message, by the cuts of the moment and the draws.
+    /// Decides a message's fate from the active cuts and its random draws.
     fn plan_delivery(
         &self,
         name: MessageId,
@@ -245,7 +249,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         DeliveryPlan { delay, lost }
     }
 
-    /// Puts a message into the air, or only into the trace when it is lost on its way.
+    /// Puts a message in flight. A message that will be lost is only recorded in the trace.
     fn put_in_flight(
         &mut self,
         name: MessageId,
@@ -304,7 +308,8 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         }
     }
 
-    /// When a message that takes `delay` arrives: on a stream never before the one ahead of it.
+    /// Returns the arrival time of a message with this `delay`. On a stream, a message never overtakes an
+    /// earlier one.
     fn arrival(&mut self, name: MessageId, delay: Micros) -> Micros {
         let due = self.now.saturating_add(delay);
         if self.protocol.link_kind() == LinkKind::Datagram {
@@ -315,7 +320,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         link.last_due
     }
 
-    /// Gives a flight a (new) time of arrival.
+    /// Schedules or reschedules the arrival of the message in `slot`.
     pub(super) fn schedule_delivery(&mut self, slot: u32, due: Micros) {
         let seq = self.queue.next_seq();
         if let Some(flight) = &mut self.flights[slot as usize] {
@@ -324,7 +329,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         }
     }
 
-    /// Sends a copy of a flight, a µs behind it.
+    /// Duplicates the message in `slot`. The copy arrives 1 µs after the original.
     pub(super) fn duplicate_message(&mut self, slot: u32, trace: &mut OptionalTrace) {
         let Some(flight) = self.flights[slot as usize].clone() else { return };
         let copies = self

@@ -1,4 +1,4 @@
-//! What happens in a world, whatever its protocol.
+//! The protocol-independent event loop.
 
 use super::erased::{ErasedProtocol, HandlerCall, HandlerCallContext};
 use super::runtime::{NodeRuntime, TimerSlot};
@@ -16,25 +16,26 @@ use crate::trace::{DeliveryStatus, EventKind, LossReason, Trace};
 use crate::value::{Health, StagePosition};
 use std::rc::Rc;
 
-/// What a run wants written down.
+/// The trace to record into, if any.
 pub(super) type OptionalTrace<'a> = Option<&'a mut Trace>;
 
-/// A message in flight; what it says is the protocol's, in the slot of the same number.
+/// The metadata of a message in flight. The protocol stores the payload under the same slot number.
 #[derive(Clone, Debug)]
 pub(super) struct InFlightMessage {
     pub name: MessageId,
-    /// Its number in the run.
+    /// The message's number within the run.
     pub number: u64,
-    /// The key that delivers it; other keys for it are stale. 0 while it is held.
+    /// The sequence number of the queue entry that delivers this message, or 0 while it is held. Any other
+    /// entry for the message is stale.
     pub seq: u64,
     pub due: Micros,
     pub sent_by: u64,
     pub clock: LogicalClock,
-    /// How often an adversary can still hold it back.
+    /// How many more times an adversary can hold this message back.
     pub holds_left: u8,
 }
 
-/// A node as people see it.
+/// A node's static display information.
 #[derive(Debug)]
 pub(super) struct NodeRoleAndPosition {
     pub role: &'static str,
@@ -44,7 +45,8 @@ pub(super) struct NodeRoleAndPosition {
 /// A node's timer slots are reused only once it has this many.
 const TIMER_SLOTS_KEPT: usize = 16;
 
-/// The places of timers that are over, once there are many: a protocol may have timers for each of its transactions.
+/// Returns the idle timer slots, but only once a node has many slots. Reuse matters because a protocol might
+/// create timers for every transaction.
 fn reusable_timer_slots(alarms: &[TimerSlot]) -> Vec<u16> {
     if alarms.len() < TIMER_SLOTS_KEPT {
         return Vec::new();
@@ -61,16 +63,18 @@ const ZERO_DELAY_EVENTS_MAX: u64 = 20_000;
 #[derive(Clone, Copy, Debug, Default)]
 struct ZeroDelayLoopGuard {
     at: Micros,
-    /// What came into the queue after this ticket was due at once.
+    /// Queue entries with a higher sequence number than this were scheduled with zero delay.
     since: u64,
-    /// How much was due before, and how much has followed.
+    /// The number of processed events that were already due. `followed` counts those scheduled with zero
+    /// delay.
     due: u64,
     followed: u64,
-    /// Whether it was found to have no end.
+    /// Whether the run has been found to be stuck.
     endless: bool,
 }
 
-/// A world and, at its end, its protocol's side: `Nodes<P>`, or that as `dyn ErasedProtocol`.
+/// The state of a simulation. The last field holds the protocol-specific part, either as `ProtocolState<P>`
+/// or as `dyn ErasedProtocol`.
 #[derive(Clone, Debug)]
 pub(super) struct Engine<T: ?Sized> {
     pub seed: u64,
@@ -86,23 +90,23 @@ pub(super) struct Engine<T: ?Sized> {
     pub infos: Rc<[NodeRoleAndPosition]>,
     pub names: Rc<[String]>,
     pub violations: Vec<Violation>,
-    /// The properties that can no longer be judged.
+    /// The indices of the properties that can no longer be decided.
     pub undecided: Vec<usize>,
-    /// When something was last done from outside; `eventually` counts from here.
+    /// The time of the last effective input. Deadlines for `eventually` properties count from here.
     pub last_input_at: Micros,
-    /// Whether anything has gone wrong so far.
+    /// Whether any fault has occurred so far.
     pub faulty: bool,
     pub history: SharedVec<Operation>,
     pub forgotten: PrunedOperations,
     pub checks_properties: bool,
-    /// Why the protocol has ended the run, if it has.
+    /// The reason the protocol halted the run, if it has.
     pub halt_reason: Option<StoryLine>,
     loop_guard: ZeroDelayLoopGuard,
     pub protocol: T,
 }
 
 impl<T> Engine<T> {
-    /// A world at time 0, before its nodes have booted.
+    /// Creates a world at time 0, before its nodes have booted.
     pub fn new(
         seed: u64,
         network: Network,
@@ -144,7 +148,7 @@ impl<T> Engine<T> {
 }
 
 impl<T: ErasedProtocol + ?Sized> Engine<T> {
-    /// The instant it stands at.
+    /// Returns the current instant.
     pub fn when(&self) -> When {
         When { at: self.now, events: self.events }
     }
@@ -156,7 +160,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
             && let Some(key) = self.peek_next_event().filter(|key| key.at <= until.at)
         {
             if self.events >= until.events && self.is_event(key) {
-                // More happens before `until.at`: time stands just before that.
+                // The event limit was reached before `until.at`, so stop just before the next event.
                 self.now = self.now.max(key.at.min(until.at));
                 return RunOutcome::ReachedTarget;
             }
@@ -183,12 +187,12 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         RunOutcome::ReachedTarget
     }
 
-    /// Whether time no longer passes: see [`RunOutcome::Stuck`].
+    /// Whether time can no longer advance. See [`RunOutcome::Stuck`].
     pub fn is_stuck(&self) -> bool {
         self.loop_guard.endless || self.halt_reason.is_some()
     }
 
-    /// How many messages are in flight.
+    /// Returns the number of messages in flight.
     pub fn flight_count(&self) -> usize {
         self.flights.len() - self.free_flight_slots.len()
     }
@@ -197,7 +201,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         ZERO_DELAY_EVENTS_MAX + 100 * (self.nodes.len() as u64 + self.loop_guard.due)
     }
 
-    /// Counts what comes out of the queue at the time at which it came in.
+    /// Counts a popped entry as either already due or scheduled with zero delay.
     fn count_for_loop_guard(&mut self, key: QueueEntry) {
         if key.at != self.loop_guard.at {
             self.reset_loop_guard(key.at);
@@ -212,7 +216,8 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
             ZeroDelayLoopGuard { at, since: self.queue.last_seq(), due: 0, followed: 0, endless: false };
     }
 
-    /// The key that is due next. Stale keys above it, for what was lost or set again meanwhile, are cleared away.
+    /// Returns the next valid queue entry, first clearing stale entries for lost messages and for timers that
+    /// were reset or cancelled.
     pub fn peek_next_event(&mut self) -> Option<QueueEntry> {
         loop {
             let key = self.queue.peek()?;
@@ -246,7 +251,8 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         }
     }
 
-    /// Whether a key makes a handler run: what is due at a node that is down or paused does not, nor what is held back.
+    /// Whether processing this entry runs a handler. No handler runs if the node is crashed or paused, or if
+    /// the message is held back.
     fn is_event(&self, key: QueueEntry) -> bool {
         let node = match key.due {
             QueuedEvent::Flight(slot) if self.is_held_back(slot) => None,
@@ -261,7 +267,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         })
     }
 
-    /// Carries out what a key stands for.
+    /// Processes one queue entry.
     fn process(&mut self, key: QueueEntry, trace: &mut OptionalTrace) {
         match key.due {
             QueuedEvent::Flight(slot) if self.is_held_back(slot) => self.hold_back(slot, trace),
@@ -270,7 +276,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
             QueuedEvent::Start(node) => match self.protocol.health(node) {
                 Health::Up if !self.protocol.has_booted(node) => self.start_node(node, trace),
                 Health::Paused => self.nodes[node.index()].backlog.push(key),
-                // Down from the beginning, or crashed before it ever booted.
+                // The node started out down, or crashed before it could boot.
                 Health::Crashed => self.record_appearance(node, trace),
                 // Already restarted.
                 Health::Up => {}
@@ -291,14 +297,14 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         }
     }
 
-    /// Whether an adversary keeps the flight in this slot from arriving now.
+    /// Whether an adversary prevents the message in `slot` from arriving now.
     fn is_held_back(&self, slot: u32) -> bool {
         self.flights[slot as usize].as_ref().is_some_and(|flight| {
             flight.holds_left > 0 && self.protocol.holds_back(flight.name.from, flight.name.to, slot)
         })
     }
 
-    /// Keeps a flight in the air for one more of the network's longest delays.
+    /// Postpones the message in `slot` by the network's maximum delay.
     fn hold_back(&mut self, slot: u32, trace: &mut OptionalTrace) {
         let Some(flight) = &mut self.flights[slot as usize] else { return };
         flight.holds_left -= 1;
@@ -309,7 +315,8 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         self.schedule_delivery(slot, due);
     }
 
-    /// A message arrives: it is handled, waits for a paused node, or is lost at a dead one.
+    /// Delivers a message. A paused receiver adds the message to its backlog, and a crashed receiver loses
+    /// it.
     fn arrive(&mut self, slot: u32, key: QueueEntry, trace: &mut OptionalTrace) {
         let Some(flight) = &self.flights[slot as usize] else { return };
         let node = flight.name.to;
@@ -331,7 +338,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         }
     }
 
-    /// A timer fires, or waits for a paused node.
+    /// Fires a timer, or adds it to the backlog if the node is paused.
     fn fire_timer(&mut self, node: NodeId, place: u16, key: QueueEntry, trace: &mut OptionalTrace) {
         let paused = self.protocol.health(node) == Health::Paused;
         let lane = &mut self.nodes[node.index()];
@@ -352,7 +359,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         self.run_handler(node, HandlerCall::Start, EventKind::Start, None, trace);
     }
 
-    /// One event: calls a handler of `node` and carries out what it left.
+    /// Runs one event: calls a handler on `node` and applies the handler's effects.
     pub fn run_handler(
         &mut self,
         node: NodeId,
@@ -377,7 +384,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         self.apply_effects(node, what, cause, trace);
     }
 
-    /// Takes a flight out of the air.
+    /// Removes the in-flight message from `slot` and frees the slot.
     fn take_flight(&mut self, slot: u32) -> Option<InFlightMessage> {
         let flight = self.flights[slot as usize].take();
         if flight.is_some() {
@@ -386,7 +393,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         flight
     }
 
-    /// Takes a flight out of the air as lost.
+    /// Removes an in-flight message and records it as lost.
     pub fn lose_message(&mut self, slot: u32, loss: LossReason, trace: &mut OptionalTrace) {
         let Some(flight) = self.take_flight(slot) else { return };
         self.protocol.discard_message(slot);
@@ -398,13 +405,13 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         }
     }
 
-    /// Tells `node`, at once, that its stream to `peer` broke.
+    /// Schedules an immediate notification to `node` that its stream to `peer` has broken.
     pub fn schedule_disconnect(&mut self, node: NodeId, peer: NodeId) {
         let seq = self.queue.next_seq();
         self.queue.push(self.now, seq, QueuedEvent::Disconnect(node, peer));
     }
 
-    /// The flight of this name, by its place.
+    /// Returns the slot of the in-flight message with this id.
     pub fn find_in_flight_slot(&self, name: MessageId) -> Option<u32> {
         let found = self.flights.iter().position(|flight| flight.as_ref().is_some_and(|f| f.name == name));
         found.map(|slot| slot as u32)

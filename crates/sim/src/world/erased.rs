@@ -1,5 +1,5 @@
-//! What a world asks of its protocol. All else of a world knows no protocol; where the size of the program counts it is
-//! compiled once, over `dyn ErasedProtocol`.
+//! The type-erased interface through which a world calls its protocol. The rest of the world is
+//! protocol-independent, so size-optimised builds compile it only once, against `dyn ErasedProtocol`.
 
 use crate::byzantine::ByzantineFault;
 use crate::clock::{LogicalClock, LogicalClockDisplay};
@@ -16,176 +16,172 @@ use crate::rng::RandomStream;
 use crate::value::{Glyph, Health, InspectorField, NodeView};
 use crate::view::MessageStyle;
 
-/// What happens to a node.
+/// Selects the handler to call on a node.
 #[derive(Clone, Copy, Debug)]
 pub enum HandlerCall {
-    /// It boots.
+    /// The node boots.
     Start,
-    /// The message in this slot, which leaves it, arrives from this node.
+    /// A message arrives from the given node and is taken out of the given slot.
     Message(NodeId, u32),
-    /// The timer in this place fires.
+    /// The timer in this slot fires.
     Timer(u16),
-    /// The command that was read last is given.
+    /// The node executes the most recently parsed command.
     Command,
     /// The stream to this node broke.
     Disconnect(NodeId),
 }
 
-/// What the world lends a node for a call.
+/// The per-node state that the world passes to a handler call.
 pub struct HandlerCallContext<'a> {
-    /// The node's own clock, µs.
+    /// The time on the node's own clock, in µs.
     pub now: Micros,
-    /// Its random numbers.
+    /// The node's random stream.
     pub stream: &'a mut RandomStream,
     /// The number of the next operation.
     pub next_operation: u32,
-    /// Whether anybody reads the story.
+    /// Whether the story is being recorded.
     pub listening: bool,
-    /// Places of timers that are over, where there are many.
+    /// Idle timer slots that can be reused. Empty unless the node has many slots.
     pub idle: Vec<u16>,
 }
 
-/// What the world tells monitors of the node at which something has happened.
+/// The details of an event that the world passes to the monitors.
 #[derive(Clone, Copy)]
 pub struct MonitoredEvent<'a> {
-    /// The instant just after it.
+    /// The instant just after the event.
     pub when: When,
-    /// The node.
+    /// The node where the event happened.
     pub node: NodeId,
-    /// What its own clock says, µs.
+    /// The time on the node's own clock, in µs.
     pub own: Micros,
-    /// Its logical clocks, as the world counts them.
+    /// The simulator's logical clock for the node.
     pub clock: &'a LogicalClock,
-    /// Whether anything has gone wrong so far.
+    /// Whether any fault has occurred so far.
     pub faulty: bool,
 }
 
-/// Where a message is.
+/// Where a message's payload is stored.
 #[derive(Clone, Copy, Debug)]
 pub enum MessageLocation {
-    /// The n-th that the last call sent; it is not asked for again when this is its `last` use.
+    /// Among the messages sent by the latest handler call.
     Sent {
-        /// Its index among the messages sent.
+        /// The message's index among those sent.
         nth: usize,
-        /// Whether it may be taken.
+        /// Whether this is the message's last use, so that it can be moved instead of cloned.
         last: bool,
     },
-    /// In a slot, on its way.
+    /// In flight, in the given slot.
     Flying(u32),
 }
 
 /// A part of the state, for the digest.
 #[derive(Clone, Copy, Debug)]
 pub enum DigestPart {
-    /// A node's slot.
+    /// A node's state.
     Slot(NodeId),
-    /// The name of the timer in this place.
+    /// The name of the timer in this slot.
     Timer(NodeId, u16),
     /// The message in this slot.
     Message(u32),
 }
 
-/// A protocol's side of a world: the nodes' states, messages in flight, timers' names, monitors, configuration.
+/// The protocol-specific part of a world: node states, message payloads, timer names, monitors and
+/// configuration.
 pub trait ErasedProtocol {
-    /// What kind of channel links nodes.
+    /// Returns the kind of channel that connects the nodes.
     fn link_kind(&self) -> LinkKind;
     /// The protocol's own delay rules.
     fn delay_rules(&self) -> Vec<DelayRule>;
     /// Whether messages wait until they are delivered by hand.
     fn holds_messages(&self) -> bool;
-    /// Whether nodes ever have badges.
+    /// Whether nodes can have badges.
     fn has_badges(&self) -> bool;
     /// Whether an adversary holds back the message in this slot.
     fn holds_back(&self, from: NodeId, to: NodeId, slot: u32) -> bool;
-    /// Which clock stands at every event, where nodes keep clocks of their own.
+    /// Returns which clock to show beside each event, if the nodes keep their own logical clocks.
     fn clock_display(&self) -> Option<LogicalClockDisplay>;
-    /// The clocks that a node keeps itself, where they do.
+    /// Returns the node's own logical clock, if it keeps one.
     fn protocol_logical_clock(&self, node: NodeId) -> Option<LogicalClock>;
-    /// How many nodes there are.
     fn node_count(&self) -> usize;
 
-    /// Whether a node runs.
+    /// Returns whether the node is up, crashed or paused.
     fn health(&self, node: NodeId) -> Health;
-    /// Says whether it runs; memory goes with a crash.
+    /// Sets a node's health. A crash discards its volatile state.
     fn set_health(&mut self, node: NodeId, health: Health);
-    /// Whether it has booted.
     fn has_booted(&self, node: NodeId) -> bool;
-    /// Whether it is down when the run begins.
+    /// Whether the node is down when the run begins.
     fn is_initially_down(&self, node: NodeId) -> bool;
-    /// The ways in which nodes can lie.
+    /// Returns the Byzantine faults that the protocol supports.
     fn byzantine_faults(&self) -> &'static [ByzantineFault];
-    /// How a node lies, if it does.
+    /// Returns the node's Byzantine fault, if any.
     fn byzantine_fault(&self, node: NodeId) -> Option<&'static ByzantineFault>;
     /// Gives the node a Byzantine fault; 0 makes it honest.
     fn set_byzantine_fault(&mut self, node: NodeId, lie: u8);
 
-    /// Calls a handler of a node; what it left is in [`ErasedProtocol::pending_effects`].
+    /// Calls one of a node's handlers, leaving the effects in [`ErasedProtocol::pending_effects`].
     fn call_handler(&mut self, node: NodeId, call: HandlerCall, local: HandlerCallContext);
-    /// What the last call left.
+    /// Returns the effects queued by the latest handler call.
     fn pending_effects(&mut self) -> &mut UntypedEffects;
-    /// Whether a command can be read.
+    /// Checks that a command can be parsed.
     fn check_command(&self, line: &CommandCall, names: &[String]) -> Result<(), CommandError>;
-    /// Reads a command and keeps it for [`HandlerCall::Command`].
+    /// Parses a command and stores it for [`HandlerCall::Command`].
     fn parse_and_store_command(&mut self, line: &CommandCall, names: &[String]) -> Result<(), CommandError>;
-    /// A timer's name.
+    /// Returns the name of the timer in slot `place`.
     fn timer_name(&self, node: NodeId, place: u16) -> &'static str;
 
-    /// What a message looks like.
     fn message_style(&self, source: MessageLocation) -> MessageStyle;
-    /// Its label.
     fn message_label(&self, source: MessageLocation) -> String;
-    /// The length of its postcard bytes.
+    /// Returns the message's size in bytes when serialised with postcard.
     fn message_size(&self, source: MessageLocation) -> u32;
-    /// Its fields; none when it is gone.
+    /// Returns the fields of the message in `slot`, or an empty list if the slot is empty.
     fn message_fields(&self, slot: u32) -> Vec<InspectorField>;
-    /// Puts a message into a slot.
+    /// Moves or copies a message from `source` into `slot`.
     fn store_message(&mut self, source: MessageLocation, slot: u32);
-    /// Forgets the message in a slot.
+    /// Drops the message in `slot`.
     fn discard_message(&mut self, slot: u32);
 
-    /// The properties.
     fn properties(&self) -> &'static [PropertyDescription];
     /// Whether crashed nodes are expected to stay down.
     fn is_crash_stop(&self) -> bool;
-    /// Whether the monitors are told when a node is paused or resumes.
+    /// Whether the monitors also run when a node is paused or resumed.
     fn observes_pauses(&self) -> bool;
-    /// Lets the monitors look at what a node has become.
+    /// Runs the monitors after an event at one node.
     fn check_after_event(
         &mut self,
         moment: MonitoredEvent,
         asked: OperationUpdates,
         report: &mut PropertyReport,
     );
-    /// The work that the run has taken, if the protocol counts it.
+    /// Returns the number of interpreter steps taken so far, if the protocol counts them.
     fn steps_taken(&self) -> Option<u64>;
-    /// Whether the property at this position is promised.
+    /// Whether the property at this index applies with the current settings.
     fn is_property_enabled(&self, property: usize) -> bool;
-    /// Whether what the `eventually` properties assume is the case.
+    /// Whether the assumptions behind the `eventually` properties hold.
     fn do_liveness_assumptions_hold(&self, network: &crate::NetworkConfig) -> bool;
-    /// Whether the `eventually` property at this position is fulfilled now.
+    /// Whether the `eventually` property at this index is currently fulfilled.
     fn is_liveness_fulfilled(&self, property: usize) -> bool;
-    /// Since when the `eventually` property at this position has been waited for, if it is.
+    /// Returns when the current wait for the `eventually` property at this index began, if there is one.
     fn waiting_since(&self, property: usize) -> Option<Micros>;
-    /// What is missing during that wait, if the protocol says.
+    /// Describes the condition that the property is waiting for, if the protocol provides a description.
     fn describe_wait(&self, property: usize) -> Option<crate::StoryLine>;
 
     /// The protocol's parameters.
     fn params(&self) -> &'static [Param];
-    /// The value of one of them.
+    /// Returns the value of a protocol parameter.
     fn setting(&self, key: &str) -> Option<i64>;
-    /// Sets one of them; false when there is none of this name.
+    /// Sets a protocol parameter. Returns `false` if there is no such key.
     fn set_setting(&mut self, key: &str, value: i64) -> bool;
-    /// Why the settings would be incompatible after this change, if they would.
+    /// Describes the conflict that setting `key` to `value` would cause, if any.
     fn describe_setting_conflict(&self, key: &str, value: i64) -> Option<String>;
-    /// What is questionable about them.
+    /// Returns warnings about questionable settings.
     fn setting_warnings(&self, network: &NetworkConfig) -> Vec<String>;
 
-    /// How a node looks.
+    /// Returns a node's appearance.
     fn glyph(&self, node: NodeId) -> Glyph;
-    /// What the inspector shows of it.
+    /// Fills `out` with the node's state for the inspector.
     fn fill_node_view(&self, node: NodeId, out: &mut NodeView);
-    /// Further panels.
+    /// Returns the protocol's extra panels.
     fn panels(&self) -> Vec<Panel>;
-    /// Adds the postcard bytes of a part of the state.
+    /// Appends the postcard encoding of one part of the state to `out`.
     fn append_state_bytes(&self, part: DigestPart, out: Vec<u8>) -> Vec<u8>;
 }

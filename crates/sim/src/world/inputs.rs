@@ -1,4 +1,4 @@
-//! Doing things to a world: faults, commands, settings.
+//! Applies inputs (faults, commands and setting changes) to a world.
 
 use super::erased::{ErasedProtocol, HandlerCall};
 use super::runtime::{ArmedTimer, SkewedClock};
@@ -15,7 +15,7 @@ use crate::trace::{DeliveryStatus, EventKind, InputRecord, LossReason, Trace};
 use crate::value::{Health, Value};
 use netsplit_text::{marked, t, tr};
 
-/// Writes a table of templates.
+/// Declares a list of story templates.
 macro_rules! templates {
     ($($name:ident $id:literal $text:literal;)*) => {
         $(static $name: StoryTemplate = StoryTemplate { id: $id, text: $text, milestone: None };)*
@@ -52,10 +52,10 @@ const OFFSET_MAX: i64 = 3_600_000_000;
 const DRIFT_MAX: i32 = 500_000;
 
 impl<T: ErasedProtocol + ?Sized> Engine<T> {
-    /// Does something to the world; see [`crate::Sim::apply_input`].
+    /// Applies an input. See [`crate::Sim::apply_input`].
     ///
     /// # Errors
-    /// When the input cannot be read or does not fit; then nothing has changed.
+    /// Fails if the input can't be parsed or is invalid for this run. The world is then left unchanged.
     pub fn apply_input(&mut self, input: &Input, trace: Option<&mut Trace>) -> Result<(), InputError> {
         let mut trace = trace;
         let when = self.when();
@@ -81,7 +81,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         Ok(())
     }
 
-    /// Whether this is something that goes wrong, and not what people or settings of the protocol do.
+    /// Whether an input counts as a fault. Commands, reseeding and changes to protocol settings don't.
     fn is_fault(&self, input: &Input) -> bool {
         match input {
             Input::Command { .. } | Input::Reseed(_) => false,
@@ -95,10 +95,11 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         if node.0 < count { Ok(()) } else { Err(InputError::NoNode(node.0, count)) }
     }
 
-    /// Rejects invalid inputs. Only a change of settings can affect whether a later input is valid.
+    /// Validates an input without applying it. Only a change of settings can affect whether a later input is
+    /// valid.
     ///
     /// # Errors
-    /// When [`Engine::apply_input`] would reject it.
+    /// Fails if [`Engine::apply_input`] would reject the input.
     pub fn check_input(&self, input: &Input) -> Result<(), InputError> {
         let known = |node: NodeId| self.check_node(node);
         match input {
@@ -174,7 +175,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         }
     }
 
-    /// Applies a checked input; false when it changed nothing.
+    /// Applies a validated input. Returns `false` if it had no effect.
     fn apply(&mut self, input: &Input, trace: &mut OptionalTrace) -> bool {
         match input {
             Input::Crash(node) => self.crash(*node, trace),
@@ -245,7 +246,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         }
     }
 
-    /// Tells the story when something `changed`; returns whether it did.
+    /// Adds a story line if `changed` is true. Returns `changed`.
     fn narrate_if_changed(
         &self,
         changed: bool,
@@ -288,7 +289,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         true
     }
 
-    /// Lets the monitors see a node whose health has changed without an event.
+    /// Runs the monitors for a node whose health has changed outside an event.
     fn show_to_monitors(&mut self, node: NodeId, trace: &mut OptionalTrace) {
         for line in self.check_properties(node, self.history.len() as u32) {
             self.narrate(Some(node), line, trace);
@@ -317,8 +318,8 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         true
     }
 
-    /// Lets a paused node run its backlog, in due order. A timer that an earlier part of the backlog sets again or
-    /// cancels no longer fires as it was.
+    /// Resumes a paused node and requeues its backlog in order. If an earlier backlog event resets or cancels
+    /// a timer, the timer's old expiry doesn't fire.
     fn resume(&mut self, node: NodeId, trace: &mut OptionalTrace) -> bool {
         if self.protocol.health(node) != Health::Paused {
             return false;
@@ -388,7 +389,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         self.narrate_if_changed(true, &CUT, vec![Value::Text(groups)], trace)
     }
 
-    /// Sets a node's clock; timers that run keep what is left of them by the node's own counting.
+    /// Sets a node's clock. Running timers keep their remaining duration as measured by that clock.
     fn skew(&mut self, node: NodeId, offset: i64, drift: i32, trace: &mut OptionalTrace) -> bool {
         let now = self.now;
         let lane = &mut self.nodes[node.index()];
@@ -429,13 +430,13 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         self.narrate_if_changed(before != Some(value), &SET, args, trace)
     }
 
-    /// Drops, doubles, delays or delivers a message in flight.
+    /// Drops, duplicates, delays or delivers a message in flight.
     fn interfere(&mut self, slot: u32, name: MessageId, input: &Input, trace: &mut OptionalTrace) -> bool {
         let mut args = vec![name.from.into(), name.to.into()];
         match input {
             Input::Drop(_) => {
                 self.lose_message(slot, LossReason::Dropped, trace);
-                // A stream loses nothing unless it breaks, and then the receiver notices too.
+                // A stream only loses messages by breaking, so the receiver sees a disconnect too.
                 if self.protocol.link_kind() == LinkKind::Stream {
                     self.schedule_disconnect(name.to, name.from);
                 }
@@ -451,7 +452,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
                 self.move_arrival(slot, |due, _| due.saturating_add(*by), trace)
             }
             _ => {
-                // No adversary overrules a delivery by hand.
+                // The adversary can't hold back a message that is delivered by hand.
                 if let Some(flight) = &mut self.flights[slot as usize] {
                     flight.holds_left = 0;
                 }

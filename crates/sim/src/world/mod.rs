@@ -1,4 +1,4 @@
-//! The world of one protocol: nodes, network, queue, and what they do to each other.
+//! The simulated world for one protocol: its nodes, network and event queue.
 
 mod digest;
 mod effects;
@@ -20,7 +20,7 @@ use engine::{Engine, InFlightMessage, NodeRoleAndPosition, OptionalTrace};
 use nodes::ProtocolState;
 use runtime::SkewedClock;
 
-/// A buffer that is reused within a world and not copied with it.
+/// A reusable buffer whose contents are not copied when the world is cloned.
 #[derive(Debug, Default)]
 struct Scratch<T>(T);
 
@@ -41,7 +41,7 @@ impl<P: ProtocolView> std::fmt::Debug for World<P> {
 }
 
 impl<P: ProtocolView> World<P> {
-    /// A world at time 0, before its nodes have booted.
+    /// Creates a world at time 0, before its nodes have booted.
     pub fn new(config: P::Config, network: NetworkConfig, seed: u64) -> Self {
         let (mut chairs, mut kinds, mut names, mut disks) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
         for seat in P::roster(&config) {
@@ -62,24 +62,23 @@ impl<P: ProtocolView> World<P> {
         World(engine)
     }
 
-    /// Turns the property monitors off, for measuring what they cost.
+    /// Disables the property monitors, so that their overhead can be measured.
     #[must_use]
     pub fn without_monitors(mut self) -> Self {
         self.0.checks_properties = false;
         self
     }
 
-    /// The nodes.
     pub fn nodes(&self) -> &[NodeState<P>] {
         &self.0.protocol.slots
     }
 
-    /// The configuration in force.
+    /// Returns the current configuration.
     pub fn config(&self) -> &P::Config {
         &self.0.protocol.config
     }
 
-    /// The instant it stands at.
+    /// Returns the current instant.
     pub fn when(&self) -> When {
         self.0.when()
     }
@@ -89,10 +88,10 @@ impl<P: ProtocolView> World<P> {
         self.engine_mut().run(until, trace)
     }
 
-    /// Does something to the world; see [`super::Sim::apply_input`].
+    /// Applies an input. See [`super::Sim::apply_input`].
     ///
     /// # Errors
-    /// When the input cannot be read or does not fit; then nothing has changed.
+    /// Fails if the input can't be parsed or is invalid for this run. The world is then left unchanged.
     pub fn apply_input(&mut self, input: &Input, trace: Option<&mut Trace>) -> Result<(), InputError> {
         self.engine_mut().apply_input(input, trace)
     }
@@ -103,7 +102,7 @@ impl<P: ProtocolView> World<P> {
     }
 }
 
-/// How the engine sees its protocol. Where speed counts it is compiled for each protocol.
+/// Builds optimised for speed monomorphise the engine for each protocol.
 #[cfg(not(feature = "small-code"))]
 impl<P: ProtocolView> World<P> {
     fn engine(&self) -> &Engine<ProtocolState<P>> {
@@ -115,7 +114,7 @@ impl<P: ProtocolView> World<P> {
     }
 }
 
-/// In a page size counts: it is compiled once for all of them.
+/// Web builds are optimised for size, so they compile the engine once for all protocols.
 #[cfg(feature = "small-code")]
 impl<P: ProtocolView> World<P> {
     fn engine(&self) -> &Engine<dyn erased::ErasedProtocol> {

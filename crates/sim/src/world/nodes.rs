@@ -1,4 +1,4 @@
-//! The protocol's side of a world.
+//! The protocol-specific part of a world.
 
 use super::Scratch;
 use super::erased::{
@@ -21,13 +21,13 @@ use postcard::ser_flavors::Size;
 use serde::Serialize;
 use std::rc::Rc;
 
-/// The nodes of protocol `P`, and what it says of them.
+/// All the state in a world that depends on the protocol type `P`.
 #[derive(Clone)]
 pub struct ProtocolState<P: ProtocolView> {
     pub config: P::Config,
     pub slots: Vec<NodeState<P>>,
     pub kinds: Rc<[P::Kind]>,
-    /// Each node's timers, by place.
+    /// Each node's timers, indexed by slot.
     timers: Vec<Vec<P::Timer>>,
     /// Messages in flight, by slot.
     messages: Vec<Option<P::Message>>,
@@ -36,7 +36,7 @@ pub struct ProtocolState<P: ProtocolView> {
 }
 
 impl<P: ProtocolView> ProtocolState<P> {
-    /// The nodes of a roster, none of which has booted.
+    /// Creates the state for a roster of nodes that have not yet booted.
     pub fn new(config: P::Config, kinds: Rc<[P::Kind]>, disks: Vec<P::Disk>) -> Self {
         let slot = |(i, disk)| {
             let down = P::is_initially_down(NodeId::from(i), &config);
@@ -88,8 +88,8 @@ impl<P: ProtocolView> ProtocolState<P> {
         self.message(source).expect("the world asks only for messages that are there")
     }
 
-    /// Says of the timers that the last call set in which places of the node they are. A new one takes an `idle` place,
-    /// if there are any.
+    /// Assigns a slot to each timer that the latest handler call set or cancelled. A new timer reuses an
+    /// `idle` slot if there is one.
     fn place_timers(&mut self, node: NodeId, mut idle: Vec<u16>) {
         let effects = &mut self.effects.0;
         let known = &mut self.timers[node.index()];
@@ -235,7 +235,7 @@ impl<P: ProtocolView> ErasedProtocol for ProtocolState<P> {
     }
 
     fn message_size(&self, source: MessageLocation) -> u32 {
-        // A message is plain data, which postcard can always write.
+        // Messages are plain data, so serialising them can't fail.
         postcard::serialize_with_flavor(self.existing_message(source), Size::default())
             .map_or(0, |bytes| bytes as u32)
     }
@@ -365,7 +365,7 @@ impl<P: ProtocolView> ErasedProtocol for ProtocolState<P> {
     }
 }
 
-/// Adds the bytes of a part.
+/// Appends the postcard encoding of `part` to `out`.
 pub fn append_serialized<T: Serialize>(part: &T, out: Vec<u8>) -> Vec<u8> {
     postcard::to_extend(part, out).expect("a state is plain data, which postcard can always write")
 }

@@ -1,98 +1,97 @@
-//! What the world keeps of each node besides its state: clock, timers, stream, links, backlog.
+//! The simulator's bookkeeping for each node: clocks, timers, random stream, links and backlog.
 
 use crate::clock::LogicalClock;
 use crate::ids::{Micros, NodeId};
 use crate::queue::QueueEntry;
 use crate::rng::RandomStream;
 
-/// A node's place in the world.
+/// The simulator's bookkeeping for one node.
 #[derive(Clone, Debug)]
 pub(super) struct NodeRuntime {
-    /// Its logical clocks, which survive a crash.
+    /// The node's logical clock, which survives a crash.
     pub clock: LogicalClock,
-    /// Its random numbers.
     pub stream: RandomStream,
-    /// Its own clock.
+    /// The node's physical clock.
     pub skew: SkewedClock,
-    /// Its timers, each in a place of its own while it is set.
+    /// The node's timers. Each occupies its own slot while it is set.
     pub timers: Vec<TimerSlot>,
-    /// What came due while it was paused, in due order.
+    /// The events that fell due while the node was paused, in order.
     pub backlog: Vec<QueueEntry>,
-    /// Its outgoing links, by receiver.
+    /// The outgoing links, sorted by receiver.
     links: Vec<(NodeId, OutgoingLink)>,
 }
 
-/// An outgoing link.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct OutgoingLink {
-    /// Messages sent so far.
+    /// The number of messages sent so far.
     pub sent: u64,
-    /// When the newest arrives: a stream never overtakes itself.
+    /// The arrival time of the newest message, used to keep a stream in order.
     pub last_due: Micros,
 }
 
-/// A timer.
+/// The state of one of a node's timers.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct TimerSlot {
-    /// Its setting, while it is set.
+    /// The timer's deadline, if it is set.
     pub set: Option<ArmedTimer>,
-    /// The key in the queue that looks at this timer, 0 = none. Setting a timer later than this key only changes
-    /// `set`: the key finds that out when it comes up. That halves the work of a queue full of heartbeats.
+    /// The sequence number of this timer's queue entry, or 0 if there is none. Postponing the timer only
+    /// updates `set`, and the entry is requeued when it reaches the front. This halves the work for a queue
+    /// full of heartbeats.
     pub queued: u64,
-    /// When that key comes up.
+    /// The due time of the timer's queue entry.
     pub queued_due: Micros,
 }
 
-/// A timer's setting.
+/// A running timer.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct ArmedTimer {
-    /// When it fires, simulated time.
+    /// The simulated time at which the timer fires.
     pub due: Micros,
-    /// How long it was set for, simulated time.
+    /// The timer's full duration, in simulated time.
     pub whole: Micros,
-    /// The key that fires it.
+    /// The sequence number of the queue entry that fires the timer.
     pub seq: u64,
-    /// The event that set it.
+    /// The number of the event that set the timer.
     pub by: u64,
 }
 
-/// A node's clock against true time.
+/// A node's physical clock, with an offset and a drift relative to true time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct SkewedClock {
     since: Micros,
     local: i64,
-    /// Offset when it was set, µs.
+    /// The offset at the time the clock was set, in µs.
     pub offset: i64,
-    /// Drift, ppm.
+    /// The drift, in ppm.
     pub drift: i32,
 }
 
 impl SkewedClock {
-    /// A clock set at true time `now` to be off by `offset` and to drift from there.
+    /// Creates a clock that is off by `offset` at true time `now` and drifts from then on.
     pub fn new(now: Micros, offset: i64, drift: i32) -> Self {
         SkewedClock { since: now, local: now as i64 + offset, offset, drift }
     }
 
-    /// What the clock shows at true time `now`; never below 0.
+    /// Returns the clock's reading at true time `now`, clamped at 0.
     pub fn local_time(self, now: Micros) -> Micros {
         let passed = (now - self.since) as i64;
         let drifted = if self.drift == 0 { 0 } else { mul_div(passed, i64::from(self.drift), 1_000_000) };
         (self.local + passed + drifted).max(0) as Micros
     }
 
-    /// The true time at which the clock showed or will show `own`, seen from true time `now`.
+    /// Converts the clock reading `own` to true time, extrapolating from true time `now`.
     pub fn true_time(self, own: Micros, now: Micros) -> Micros {
         let local = self.local_time(now);
         now.saturating_sub(self.true_duration(local.saturating_sub(own)))
             + self.true_duration(own.saturating_sub(local))
     }
 
-    /// How long `span` µs of this clock take in truth.
+    /// Converts `span` µs on this clock to a true duration.
     pub fn true_duration(self, span: Micros) -> Micros {
         if self.drift == 0 { span } else { mul_div(span as i64, 1_000_000, self.rate()) as Micros }
     }
 
-    /// How much this clock counts in `span` true µs.
+    /// Converts a true duration of `span` µs to a duration on this clock.
     pub fn local_duration(self, span: Micros) -> Micros {
         if self.drift == 0 { span } else { mul_div(span as i64, self.rate(), 1_000_000) as Micros }
     }
@@ -107,7 +106,7 @@ fn mul_div(a: i64, b: i64, c: i64) -> i64 {
 }
 
 impl NodeRuntime {
-    /// The lane of a node that has not booted yet.
+    /// Creates the bookkeeping for a node that has not yet booted.
     pub fn new(seed: u64, node: NodeId, lanes: usize) -> Self {
         NodeRuntime {
             clock: LogicalClock::new(lanes),
@@ -119,7 +118,7 @@ impl NodeRuntime {
         }
     }
 
-    /// The timer in this place.
+    /// Returns the timer slot at index `place`, growing the table if necessary.
     pub fn timer_slot_mut(&mut self, place: u16) -> &mut TimerSlot {
         let place = usize::from(place);
         if place >= self.timers.len() {
@@ -128,7 +127,7 @@ impl NodeRuntime {
         &mut self.timers[place]
     }
 
-    /// The link to `to`.
+    /// Returns the link to `to`, creating it if necessary.
     pub fn outgoing_link_mut(&mut self, to: NodeId) -> &mut OutgoingLink {
         let place = match self.links.binary_search_by_key(&to, |link| link.0) {
             Ok(place) => place,
@@ -140,7 +139,7 @@ impl NodeRuntime {
         &mut self.links[place].1
     }
 
-    /// How many messages were sent on each link.
+    /// Iterates over the receivers, with the number of messages sent to each.
     pub fn messages_sent_per_link(&self) -> impl Iterator<Item = (NodeId, u64)> + '_ {
         self.links.iter().map(|(to, out)| (*to, out.sent))
     }

@@ -1,4 +1,4 @@
-//! What a world shows of itself: the [`Sim`] facade.
+//! Implements the [`Sim`] facade for a world.
 
 use super::erased::ErasedProtocol;
 use super::{Engine, World};
@@ -21,7 +21,7 @@ use crate::view::{CommandGestures, ProtocolView};
 use netsplit_text::msg;
 
 impl<T: ErasedProtocol + ?Sized> Engine<T> {
-    /// What the inspector shows of a node.
+    /// Builds a node's inspector view, converting badge times to simulated time.
     fn node_view(&self, node: NodeId) -> NodeView {
         let lane = &self.nodes[node.index()];
         let mut view = NodeView::default();

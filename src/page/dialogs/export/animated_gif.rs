@@ -1,4 +1,4 @@
-//! The run between two instants as an animated picture.
+//! Exports part of a run as an animated GIF.
 
 use super::{ExportStatus, field, saved};
 use crate::platform;
@@ -15,33 +15,32 @@ use std::rc::Rc;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-/// How much of the run is suggested, µs.
+/// The default span of simulated time to export, in µs.
 const SUGGESTED: Micros = 1_000_000;
-/// Larger pictures make files of tens of megabytes.
+/// The largest scale allowed. Larger frames produce files of tens of megabytes.
 const SCALE_MAX: f64 = 2.0;
 
-/// What the form is drawn from.
+/// Properties of `GifExportForm`.
 #[derive(Clone, PartialEq, Properties)]
 pub struct Props {
-    /// The player.
     pub player: PlayerHandle,
-    /// What the pictures are to be like.
+    /// The figure options to apply to each frame.
     pub ask: FigureForm,
-    /// Says what came of it.
+    /// Reports the outcome of the export.
     pub say: Callback<ExportStatus>,
 }
 
-/// What is asked for, as text, and how far it is.
+/// The raw text of the form's fields, and the progress of the export.
 #[derive(Clone, PartialEq)]
 struct Form {
     from: String,
     until: String,
     seconds: String,
-    /// Pictures done, and how many there will be.
+    /// The number of frames rendered so far and the total, while an export is running.
     making: Option<(usize, usize)>,
 }
 
-/// A film that can be made: of what, when the pictures are taken, and how they look.
+/// A validated GIF export: the time of each frame and the rendering options.
 struct Plan {
     instants: Vec<Micros>,
     how: FigureOptions,
@@ -86,7 +85,6 @@ impl Form {
     }
 }
 
-/// The form.
 #[component]
 pub fn GifExportForm(props: &Props) -> Html {
     let now = props.player.get().current_instant().at;
@@ -157,7 +155,7 @@ pub fn GifExportForm(props: &Props) -> Html {
     }
 }
 
-/// Makes the film and saves it, unless it is stopped meanwhile.
+/// Renders the GIF and saves it, unless the export is cancelled first.
 async fn render_and_save_gif(
     player: &PlayerHandle,
     plan: Plan,
@@ -175,7 +173,7 @@ async fn render_and_save_gif(
     }
 }
 
-/// The file; none when it was stopped.
+/// Renders and encodes the GIF. Returns `None` if the export was cancelled.
 async fn render_gif(
     mut player: netsplit_core::player::Player,
     plan: Plan,
@@ -188,7 +186,7 @@ async fn render_gif(
     let mut film = None;
     for (done, at) in plan.instants.into_iter().enumerate() {
         told.emit(Some((done, all)));
-        // The page is drawn, and hears *Cancel*, between two pictures.
+        // Yield between frames so that the page can repaint and respond to *Cancel*.
         TimeoutFuture::new(0).await;
         player.seek_time(at);
         while player.is_catching_up() && !stop.get() {

@@ -1,4 +1,4 @@
-//! The run up to the moment as a log that other programs read.
+//! Exports the run so far as a log for other programs to read.
 
 use super::{ExportStatus, saved};
 use crate::page::prose::sentence_with_links_view;
@@ -9,15 +9,15 @@ use netsplit_draw::out;
 use netsplit_text::t;
 use yew::prelude::*;
 
-/// More events make a text that a page should not hold: some 100 MB.
+/// The most events to export. Beyond this, the log reaches about 100 MB, too much for a page to hold.
 const EVENTS_MAX: u64 = 200_000;
 
-/// Who reads vector clocks, and where.
+/// The name and URL of a viewer for logs with vector clocks.
 const SHIVIZ: [&str; 2] = ["ShiViz", "https://bestchai.bitbucket.io/shiviz/"];
-/// What writes the same.
+/// The shell command that writes the same files.
 const COMMAND: &str = "netsplit run LINK --shiviz FILE --trace FILE";
 
-/// The buttons, and what they are for.
+/// Renders the log export buttons and their description.
 pub fn log_export_view(player: &PlayerHandle, say: &Callback<ExportStatus>) -> Html {
     let save = |write: fn(&PlayerHandle) -> ExportStatus| {
         let player = player.clone();
@@ -35,7 +35,7 @@ pub fn log_export_view(player: &PlayerHandle, say: &Callback<ExportStatus>) -> H
     }
 }
 
-/// What there is to save, with a link and a command where the sentence has its holes.
+/// Renders the description of the log formats, filling its placeholders with a link and a command.
 fn about() -> Html {
     let said = t!(
         "{shiviz} draws the log as a space-time diagram with vector clocks. The JSON trace contains every \

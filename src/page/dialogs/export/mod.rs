@@ -1,4 +1,4 @@
-//! Export: the moment as a picture, the run up to it as a log.
+//! The export dialog, which saves the current moment as an image or the run so far as a log.
 
 mod animated_gif;
 mod logs;
@@ -14,29 +14,27 @@ use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-/// What the dialog is drawn from.
+/// Properties of the export dialog.
 #[derive(Clone, PartialEq, Properties)]
 pub struct Props {
-    /// The player.
     pub player: PlayerHandle,
-    /// Whether the page is light on dark.
+    /// Whether the page uses the dark theme.
     pub dark: bool,
 }
 
-/// The dialog.
+/// The lazily loaded export dialog.
 pub static EXPORT: Lazy<fn(&Props) -> Html> =
     lazy!(export: fn(&Props) -> Html = |props| html! { <Export ..props.clone() /> });
 
-/// What came of what was asked for last.
+/// The outcome of the most recent export.
 #[derive(Clone, Debug, PartialEq)]
 enum ExportStatus {
-    /// It is being done, or it is done.
+    /// The export is in progress or has finished.
     Done(String),
-    /// It could not be.
     Failed(String),
 }
 
-/// What there is to choose from, under these names.
+/// The choices of figure content, each with its id and label.
 const WHAT: [(FigureContent, &str, &str); 3] = [
     (FigureContent::Stage, "stage", msg!("Stage")),
     (FigureContent::Diagram, "diagram", msg!("Space-time diagram")),
@@ -117,7 +115,7 @@ fn save(figure: &Result<Figure, String>, ask: &FigureForm, stem: &str, say: &Cal
     });
 }
 
-/// What came of saving a file.
+/// Converts the result of saving a file into a status message.
 fn saved<E>(name: &str, done: &Result<(), E>) -> ExportStatus {
     match done {
         Ok(()) => ExportStatus::Done(t!("Saved {name}.", name)),
@@ -164,7 +162,7 @@ fn form(ask: &FigureForm, change: &Callback<FigureForm>) -> Html {
     }
 }
 
-/// A number to be typed.
+/// Renders a labelled numeric input.
 fn field(label: &'static str, value: &str, placeholder: &'static str, change: &Callback<String>) -> Html {
     let oninput =
         change.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());

@@ -1,4 +1,4 @@
-//! A selected event: what, when, its clocks, its cause.
+//! Details of the selected event: its description, time, logical clocks and cause.
 
 use super::event_comparison::comparison_event_picker;
 use super::{missing_selection_view, value};
@@ -10,7 +10,7 @@ use netsplit_sim::{EventRecord, Value};
 use netsplit_text::t;
 use yew::prelude::*;
 
-/// The event's section.
+/// Renders the inspector section for event `n`.
 pub fn event_details_view(player: &Player, n: u64, dispatch: &Callback<Msg>) -> Html {
     let (trace, names) = (player.trace(), player.node_names());
     let Some(event) = trace.event(n).filter(|_| n <= player.recording_end().events) else {

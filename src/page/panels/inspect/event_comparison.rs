@@ -1,4 +1,4 @@
-//! Two events compared: which happened before which, and why.
+//! Compares two events and explains whether one happened before the other.
 
 use super::{missing_selection_view, value};
 use netsplit_core::controls::{Msg, Selection};
@@ -10,10 +10,10 @@ use netsplit_text::t;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-/// Events offered for comparison on either side.
+/// How many events before and after the selected event are offered for comparison.
 const OFFERED: u64 = 40;
 
-/// The section of two events.
+/// Renders the inspector section that compares events `a` and `b`.
 pub fn event_comparison_view(player: &Player, a: u64, b: u64, dispatch: &Callback<Msg>) -> Html {
     let (trace, names, edge) = (player.trace(), player.node_names(), player.recording_end().events);
     let known = |n: u64| trace.event(n).filter(|_| n <= edge);
@@ -57,7 +57,7 @@ pub fn event_comparison_view(player: &Player, a: u64, b: u64, dispatch: &Callbac
     }
 }
 
-/// Chooses the event that `a` is compared with: one of those around it.
+/// Renders a drop-down list of nearby events to compare with `a`.
 pub fn comparison_event_picker(player: &Player, a: u64, b: Option<u64>, dispatch: &Callback<Msg>) -> Html {
     let (trace, edge) = (player.trace(), player.recording_end().events);
     let around = a.saturating_sub(OFFERED).max(1)..=(a + OFFERED).min(edge);
@@ -79,7 +79,7 @@ pub fn comparison_event_picker(player: &Player, a: u64, b: Option<u64>, dispatch
     }
 }
 
-/// A button that shows two events of which C(a) < C(b) says nothing.
+/// Renders a button that selects two events that are concurrent even though C(a) < C(b).
 pub fn find_concurrent_pair_button(player: &Player, dispatch: &Callback<Msg>) -> Html {
     let found = ordered_yet_concurrent(player.trace(), player.recording_end().events);
     let msg = match found {
@@ -94,7 +94,7 @@ pub fn find_concurrent_pair_button(player: &Player, dispatch: &Callback<Msg>) ->
     }
 }
 
-/// How to compare, in a lab that is about clocks.
+/// Explains how to compare two events. Shown only in labs that display logical clocks.
 pub fn comparison_hint_view(player: &Player, dispatch: &Callback<Msg>) -> Html {
     html! {
         if player.world().clock_display().is_some() {

@@ -1,4 +1,5 @@
-//! A selected message: its fields and its fate, and what can be done to it on its way.
+//! Details of the selected message: its fields, its delivery status, and the actions available while it is in
+//! flight.
 
 use super::{action_button, fields, missing_selection_view};
 use netsplit_core::controls::{Msg, PlayerHandle};
@@ -9,12 +10,12 @@ use netsplit_text::{t, tn};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// How much longer *Delay* keeps a message unless told otherwise, ms.
+/// The default time by which *Delay* postpones a message, in ms.
 pub const DELAY_MS: f64 = 10.0;
-/// And at most.
+/// The maximum time by which *Delay* can postpone a message, in ms.
 const DELAY_MS_MAX: f64 = 60_000.0;
 
-/// The message's section.
+/// Renders the inspector section for the selected message.
 pub fn message_details_view(handle: &PlayerHandle, number: u64, dispatch: &Callback<Msg>) -> Html {
     let player = handle.get();
     let names = player.node_names();
@@ -62,12 +63,12 @@ fn where_now(message: &MessageRecord, at: u64, events: u64) -> &'static str {
 struct ActionsProps {
     name: MessageId,
     link: String,
-    /// Whether messages wait to be delivered by hand.
+    /// Whether messages are held until the reader delivers them manually.
     held: bool,
     dispatch: Callback<Msg>,
 }
 
-/// Drop, duplicate, delay by so much.
+/// Buttons that deliver, drop, duplicate or delay a message, and an input for the delay.
 #[component]
 fn Actions(props: &ActionsProps) -> Html {
     let by = use_state_eq(|| DELAY_MS);

@@ -1,5 +1,5 @@
-//! The inspector: everything about what is selected, and below it tables in which every node, message and link can
-//! be reached without a pointer.
+//! The inspector: details of the current selection, followed by tables that make every node, message and link
+//! reachable by keyboard.
 
 mod event;
 mod event_comparison;
@@ -17,10 +17,10 @@ use netsplit_sim::{CutId, Input, InspectorField, NodeId, Value};
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 
-/// Lines of 'What just happened'.
+/// The number of story lines shown under *What just happened*.
 const LATEST: usize = 6;
 
-/// The inspector.
+/// Renders the inspector panel.
 pub fn inspector_view(props: &PanelProps) -> Html {
     let player = props.player.get();
     let dispatch = &props.dispatch;
@@ -47,7 +47,7 @@ pub fn inspector_view(props: &PanelProps) -> Html {
     }
 }
 
-/// The newest lines of the story.
+/// Renders the most recent lines of the story.
 fn latest(player: &Player, dispatch: &Callback<Msg>) -> Html {
     let here = player.trace().story_index_after(player.current_instant());
     let start = here.saturating_sub(LATEST);
@@ -62,7 +62,7 @@ fn latest(player: &Player, dispatch: &Callback<Msg>) -> Html {
     }
 }
 
-/// What to do while there is nothing to tell.
+/// Returns the hint to show while the story is still empty.
 fn quiet(player: &Player) -> &'static str {
     if player.playhead_time_us() > 0.0 {
         t!("Nothing notable has happened yet. Let the run continue, or kill a node.")
@@ -71,7 +71,7 @@ fn quiet(player: &Player) -> &'static str {
     }
 }
 
-/// How the properties stand, in a line each.
+/// Lists the status of each property, one per line.
 fn summary(player: &Player) -> Html {
     let verdicts = player.world().verdicts();
     if verdicts.is_empty() {
@@ -95,7 +95,7 @@ fn summary(player: &Player) -> Html {
     }
 }
 
-/// A selected cut: its sides, and a button to heal it.
+/// Renders the selected partition's sides and a button to heal it.
 fn cut(player: &Player, id: CutId, dispatch: &Callback<Msg>) -> Html {
     let frame = player.frame();
     let Some(cut) = frame.cuts.iter().find(|cut| cut.id == id) else {
@@ -114,18 +114,18 @@ fn cut(player: &Player, id: CutId, dispatch: &Callback<Msg>) -> Html {
     }
 }
 
-/// Says that what is selected does not exist at the instant shown.
+/// Renders a notice that the selected item doesn't exist at the instant shown.
 fn missing_selection_view(text: &'static str) -> Html {
     html! { <section class="sect"><p class="empty">{ text }</p></section> }
 }
 
-/// A button that asks for something; `label` is its accessible name.
+/// Renders a button that dispatches `msg`; `label` is its accessible name.
 fn action_button(text: &'static str, label: String, msg: Msg, dispatch: &Callback<Msg>) -> Html {
     let onclick = dispatch.reform(move |_: MouseEvent| msg.clone());
     html! { <button type="button" class="btn" aria-label={label} {onclick}>{ text }</button> }
 }
 
-/// Fields under the paper's names; `me` is the entry of a vector clock to set off.
+/// Lists fields under the names used in the paper. In vector clocks, the entry for `me` is highlighted.
 fn fields(fields: &[InspectorField], names: &[String], me: Option<NodeId>) -> Html {
     let field = |field: &InspectorField| {
         html! {
@@ -138,7 +138,7 @@ fn fields(fields: &[InspectorField], names: &[String], me: Option<NodeId>) -> Ht
     html! { <dl class="kv">{ for fields.iter().map(field) }</dl> }
 }
 
-/// A value; a clock as a row of chips.
+/// Renders a value as text, or as a row of chips if it is a vector clock.
 fn value(value: &Value, names: &[String], me: Option<NodeId>) -> Html {
     let Value::Clock(entries) = value else { return html! { { value.display_text(names) } } };
     let chip = |(i, entry): (usize, &u32)| {

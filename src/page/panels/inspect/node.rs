@@ -1,4 +1,4 @@
-//! A selected node: its fields, and what can be done with it.
+//! Details of the selected node: its fields and the actions available on it.
 
 use super::{action_button, fields, missing_selection_view};
 use netsplit_core::controls::{Dialog, Msg};
@@ -9,7 +9,7 @@ use netsplit_sim::{CommandCall, CommandIssuer, CommandSpec, Health, Input, NodeF
 use netsplit_text::{marked, t, tr};
 use yew::prelude::*;
 
-/// The node's section.
+/// Renders the inspector section for the selected node.
 pub fn node_details_view(player: &Player, id: NodeId, dispatch: &Callback<Msg>) -> Html {
     let (frame, names) = (player.frame(), player.node_names());
     let Some(node) = frame.nodes.get(id.index()) else {
@@ -36,7 +36,7 @@ pub fn node_details_view(player: &Player, id: NodeId, dispatch: &Callback<Msg>) 
     }
 }
 
-/// The clock's error, where there is one.
+/// Shows the offset and drift of the node's clock, unless both are zero.
 fn skew(node: &NodeFrame) -> Html {
     let (offset, drift) = node.skew;
     if node.skew == (0, 0) {
@@ -47,7 +47,7 @@ fn skew(node: &NodeFrame) -> Html {
     html! { <dl class="kv"><div><dt>{ t!("clock error") }</dt><dd>{ words }</dd></div></dl> }
 }
 
-/// Kill, pause and the like.
+/// Renders the buttons that kill, restart, pause, resume or isolate a node, or set its clock.
 fn lifecycle_buttons(node: &NodeFrame, names: &[String], dispatch: &Callback<Msg>) -> Html {
     let (id, who) = (node.id, name(names, node.id));
     let vital = match node.health {
@@ -84,7 +84,7 @@ fn lifecycle_buttons(node: &NodeFrame, names: &[String], dispatch: &Callback<Msg
     }
 }
 
-/// The commands offered at this kind of node.
+/// Returns the commands available for this kind of node.
 fn commands(player: &Player, node: &NodeFrame) -> impl Iterator<Item = &'static CommandSpec> {
     let kind = node.kind;
     player.world().commands().into_iter().filter(move |command| command.at.contains(&kind))

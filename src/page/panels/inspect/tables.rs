@@ -1,4 +1,5 @@
-//! Tables of nodes, messages and links: whatever the pointer can do on the stage, the keyboard can do here.
+//! Tables of nodes, messages and links. They provide keyboard access to every action that the stage offers to
+//! a pointer.
 
 use super::action_button;
 use super::message::DELAY_MS;
@@ -12,10 +13,10 @@ use netsplit_text::{t, tn, tr};
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
-/// Rows of a table at most: more say how many are left out.
+/// The maximum number of rows in a table. A note below the table counts any omitted rows.
 const ROWS_MAX: usize = 120;
 
-/// The three tables, each behind its heading. A closed one is not made.
+/// Renders the three collapsible tables. A collapsed table's contents aren't built.
 pub fn node_message_link_tables_view(player: &PlayerHandle, dispatch: &Callback<Msg>) -> Html {
     let part = |title: &'static str, part: Part| {
         html! { <Fold {title} {part} player={player.clone()} dispatch={dispatch.clone()} /> }
@@ -74,7 +75,8 @@ fn Fold(props: &FoldProps) -> Html {
     }
 }
 
-/// The nodes; where there are too many for a table, those whose names or roles have `query` in them.
+/// Renders the table of nodes whose name or role contains `query`. The search box appears only if there are
+/// too many nodes to list.
 fn nodes(player: &Player, query: &str, find: Callback<InputEvent>, dispatch: &Callback<Msg>) -> Html {
     let (frame, names) = (player.frame(), player.node_names());
     let is_meant = |node: &&NodeFrame| {
@@ -217,7 +219,7 @@ fn link_row(cuts: &[Cut], a: NodeId, b: NodeId, names: &[String], dispatch: &Cal
     }
 }
 
-/// Says how many rows are left out, if any.
+/// Renders a note with the number of omitted rows, if any.
 fn left_out(all: usize) -> Html {
     match all.checked_sub(ROWS_MAX) {
         None | Some(0) => Html::default(),

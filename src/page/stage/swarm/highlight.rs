@@ -9,39 +9,35 @@ use netsplit_sim::NodeId;
 use netsplit_text::tr;
 use yew::prelude::*;
 
-/// Whether a node is drawn for what it is, or only can be reached by keys.
+/// The reasons why a node is highlighted. If all are false, the node is rendered only as a keyboard target.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct HighlightReason {
-    /// The pointer is over it.
     pub hovered: bool,
-    /// It is selected.
     pub selected: bool,
-    /// It has the focus.
     pub focused: bool,
 }
 
-/// A node that is drawn.
+/// A swarm node that is drawn on top of the canvas.
 #[derive(Clone, Debug, PartialEq)]
 pub struct HighlightedNode {
-    /// What it looks like.
+    /// The node's appearance.
     pub look: NodeLook,
-    /// Where it stands.
+    /// The node's position on the stage.
     pub at: Point,
-    /// The radius of its dot.
+    /// The radius of the node's dot.
     pub radius: f64,
-    /// Why it is drawn.
     pub why: HighlightReason,
 }
 
 impl HighlightedNode {
-    /// Its name, role and state: `n437 · infective · up`.
+    /// Returns the node's name, role and health, such as `n437 · infective · up`.
     fn words(&self) -> String {
         let epoch = self.look.epoch().map(|epoch| format!(" {epoch}")).unwrap_or_default();
         let (role, health) = (self.look.glyph.role.text(), tr(self.look.health.as_str()));
         format!("{} · {role}{epoch} · {health}", self.look.name)
     }
 
-    /// Where its label stands: above it, or below where there is no room.
+    /// Returns the bounds of the node's label: above the node, or below it if there is no room.
     fn plate(&self, size: (f64, f64), unit: f64) -> Rect {
         let (width, height) = (text_width(&self.words(), unit) + 14.0 * unit, (TEXT_HEIGHT + 4.0) * unit);
         let away = self.radius + 8.0 + height / 2.0;
@@ -51,15 +47,15 @@ impl HighlightedNode {
     }
 }
 
-/// What the node with the focus listens with.
+/// The event handlers for the focusable node.
 pub struct NodeListeners {
-    /// A key was pressed.
+    /// Called when a key is pressed.
     pub key: Callback<KeyboardEvent>,
-    /// It got the focus, or lost it.
+    /// Called with `true` when the node gains focus and `false` when it loses focus.
     pub focus: Callback<bool>,
 }
 
-/// A node; with listeners it is the button that Tab stops at.
+/// Draws a highlighted node. If `listeners` is given, the node is also a button and the stage's tab stop.
 pub fn highlighted_node_view(
     pick: &HighlightedNode,
     listeners: Option<&NodeListeners>,

@@ -1,5 +1,5 @@
-//! The stage of a swarm: its dots are painted on a canvas. Only those that a hand or a key is at are drawn on top of it
-//! in full, with their names.
+//! The stage for a swarm, whose nodes are painted as dots on a canvas. Only hovered, selected or focused
+//! nodes are drawn in full on top, with their names.
 
 mod highlight;
 mod paint;

@@ -1,4 +1,5 @@
-//! Painting a swarm: nodes on one canvas, again only those that have changed; messages on another, with every frame.
+//! Paints a swarm on two canvases. Nodes are repainted only when they change; messages are repainted on every
+//! frame.
 
 use super::palette::Palette;
 use netsplit_draw::stage::geometry::Point;
@@ -10,20 +11,19 @@ use std::rc::Rc;
 use web_sys::wasm_bindgen::JsCast;
 use web_sys::{CanvasRenderingContext2d as Brush, HtmlCanvasElement};
 
-/// What everything that is painted depends on.
+/// The geometry and colours shared by all painting. Any change requires a full repaint.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PaintContext {
-    /// Where the nodes stand.
+    /// The positions of the nodes.
     pub grid: Rc<Grid>,
-    /// The stage, CSS pixels.
+    /// The size of the stage, in CSS pixels.
     pub size: (f64, f64),
-    /// Device pixels in a CSS pixel.
+    /// Device pixels per CSS pixel.
     pub density: f64,
-    /// The colours.
     pub ink: Rc<Palette>,
 }
 
-/// What is on the canvases.
+/// Paints the node canvas, and remembers its contents so that unchanged nodes can be skipped.
 #[derive(Default)]
 pub struct NodeCanvasPainter {
     ground: Option<PaintContext>,
@@ -43,8 +43,8 @@ impl Pen for CanvasPen<'_> {
     }
 
     fn line(&mut self, points: &[Point], close: bool) {
-        // Round once more along the first edge, so that the corner is joined: before `closePath` Chromium measures all that the path
-        // has so far, and ten thousand nodes take it a second.
+        // Close the shape by retracing its first edge, which joins the corner. `closePath` makes Chromium
+        // measure the whole path so far, which takes a second for ten thousand nodes.
         let again = if close { &points[..points.len().min(2)] } else { &[] };
         for (i, point) in points.iter().chain(again).enumerate() {
             if i == 0 { self.0.move_to(point.x, point.y) } else { self.0.line_to(point.x, point.y) }
@@ -53,7 +53,7 @@ impl Pen for CanvasPen<'_> {
 }
 
 impl NodeCanvasPainter {
-    /// Paints the nodes whose faces have changed; all of them on another ground.
+    /// Repaints the nodes whose appearance has changed, or every node if the paint context has changed.
     pub fn paint_changed_nodes(
         &mut self,
         canvas: &HtmlCanvasElement,
@@ -77,7 +77,7 @@ impl NodeCanvasPainter {
     }
 }
 
-/// The brush of a canvas that fits the ground; wiped when the canvas is `fresh`.
+/// Resizes the canvas to fit the stage and returns its 2D context. Clears the canvas if `fresh` is true.
 fn brush(canvas: &HtmlCanvasElement, ground: &PaintContext, fresh: bool) -> Option<Brush> {
     let pixels = |length: f64| libm::round(length * ground.density).max(1.0) as u32;
     let (width, height) = (pixels(ground.size.0), pixels(ground.size.1));
@@ -94,7 +94,7 @@ fn brush(canvas: &HtmlCanvasElement, ground: &PaintContext, fresh: bool) -> Opti
     Some(brush)
 }
 
-/// Paints nodes with the same face.
+/// Paints a batch of nodes that share the same appearance.
 fn paint(brush: &Brush, ground: &PaintContext, face: SwarmNodeLook, nodes: &[usize], wipe: bool) {
     let (grid, ink) = (&ground.grid, &ground.ink);
     if wipe {
@@ -132,7 +132,7 @@ fn paint(brush: &Brush, ground: &PaintContext, face: SwarmNodeLook, nodes: &[usi
     }
 }
 
-/// Paints what is on its way.
+/// Paints the messages in flight.
 pub fn paint_messages(canvas: &HtmlCanvasElement, ground: &PaintContext, air: &SwarmMessages) {
     let Some(brush) = brush(canvas, ground, true) else { return };
     brush.set_line_width(1.0);

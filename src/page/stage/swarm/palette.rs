@@ -1,38 +1,38 @@
-//! The colours that a canvas is painted with: the style sheet's own, read when the theme changes.
+//! The colours for painting a canvas, read from the style sheet whenever the theme changes.
 
 use netsplit_sim::Tone;
 use web_sys::{CssStyleDeclaration, Element};
 
-/// A colour as the style sheet has it, and its soft companion.
+/// A colour from the style sheet and its softer variant.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct StrongAndSoftColour {
     /// For outlines and solid shapes.
     pub strong: String,
-    /// For areas.
+    /// For fills.
     pub soft: String,
 }
 
-/// The colours in force.
+/// The colours of the current theme.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Palette {
     tones: [StrongAndSoftColour; 7],
-    /// Crashed nodes.
+    /// The colours of crashed nodes.
     pub down: StrongAndSoftColour,
-    /// Paused nodes.
+    /// The colour of paused nodes.
     pub accent: String,
-    /// Byzantine nodes.
+    /// The colour of Byzantine nodes.
     pub byzantine: String,
-    /// Cuts, and what is lost.
+    /// The colour of cuts and lost messages.
     pub cut: String,
-    /// Ways of messages.
+    /// The colour of message trails.
     pub graph: String,
-    /// The ground.
+    /// The background colour.
     pub paper: String,
     sides: [String; 4],
 }
 
 impl Palette {
-    /// Reads the colours that are in force at an element.
+    /// Reads the palette from an element's computed style.
     pub fn from_computed_style(element: &Element) -> Self {
         let style = web_sys::window().and_then(|window| window.get_computed_style(element).ok()?);
         style.as_ref().map(Palette::read).unwrap_or_default()
@@ -61,7 +61,6 @@ impl Palette {
         }
     }
 
-    /// The colours of a tone.
     pub fn colours_for_tone(&self, tone: Tone) -> &StrongAndSoftColour {
         let place = match tone {
             Tone::Lead => 0,
@@ -75,7 +74,7 @@ impl Palette {
         &self.tones[place]
     }
 
-    /// The colour of a side of a cut.
+    /// Returns the colour for one side of a partition.
     pub fn partition_side_colour(&self, side: u8) -> &str {
         &self.sides[usize::from(side % 4)]
     }

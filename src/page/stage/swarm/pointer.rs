@@ -1,4 +1,4 @@
-//! What hands and keys do on the stage of a swarm.
+//! Pointer and keyboard handling for the swarm stage.
 
 use netsplit_core::controls::{Msg, Selection, Tool};
 use netsplit_draw::stage::cut::{DrawnCut, Stroke};
@@ -10,44 +10,43 @@ use web_sys::Element;
 use web_sys::wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-/// What a press can hit.
+/// The swarm stage's state needed to hit-test and handle pointer events.
 pub struct SwarmPointerContext {
-    /// The stage's element.
+    /// The stage's SVG element.
     pub svg: NodeRef,
-    /// Where the nodes stand.
+    /// The positions of the nodes.
     pub grid: Rc<Grid>,
-    /// The stage, CSS pixels.
+    /// The size of the stage, in CSS pixels.
     pub size: (f64, f64),
-    /// What a click or drag does.
+    /// The active tool, which determines the effect of a click or drag.
     pub tool: Tool,
-    /// A node was clicked.
+    /// Called when a node is clicked.
     pub on_press: Callback<NodeId>,
-    /// What is asked for.
+    /// Sends messages to the page.
     pub dispatch: Callback<Msg>,
 }
 
-/// What the stage listens with, and what is going on.
+/// The stage's pointer event handlers, and the state of the current gesture.
 pub struct PointerHandlers {
-    /// A pointer was pressed.
+    /// Handles `pointerdown`.
     pub down: Callback<PointerEvent>,
-    /// It moved.
+    /// Handles `pointermove`.
     pub moved: Callback<PointerEvent>,
-    /// It was released.
+    /// Handles `pointerup`.
     pub up: Callback<PointerEvent>,
-    /// It left the stage.
+    /// Handles `pointerleave`.
     pub leave: Callback<PointerEvent>,
-    /// A click.
     pub click: Callback<MouseEvent>,
     /// The node under the pointer.
     pub hovered: Option<usize>,
-    /// The stroke that is being drawn.
+    /// The cut that is being drawn.
     pub division: Option<Rc<DrawnCut>>,
 }
 
 #[derive(Default)]
 struct Gesture {
     stroke: Option<Stroke>,
-    /// The click that follows means nothing: something was drawn.
+    /// Whether to ignore the next click, because the gesture has already drawn a cut.
     spent: bool,
 }
 
@@ -68,13 +67,13 @@ impl SwarmPointerContext {
             return;
         }
         if let Some(svg) = self.svg.cast::<Element>() {
-            // Fails only for a pointer that is gone already.
+            // Fails only if the pointer is no longer active.
             let _ = svg.set_pointer_capture(event.pointer_id());
         }
         gesture.stroke = Some(Stroke::new(self.point(event)));
     }
 
-    /// A stroke ends: it cuts, or the page says why it doesn't.
+    /// Ends a stroke and applies its cut, or shows an error if the cut is invalid.
     fn finish(&self, gesture: &mut Gesture) {
         let Some(stroke) = gesture.stroke.take() else { return };
         let Some(division) = self.divide(&stroke) else { return };
@@ -101,7 +100,7 @@ fn on_pill(event: &MouseEvent) -> bool {
     target.and_then(|element| element.closest(".pill").ok().flatten()).is_some()
 }
 
-/// The listeners of the stage.
+/// Returns the swarm stage's pointer handlers.
 #[hook]
 pub fn use_pointer_handlers(hit_test: SwarmPointerContext) -> PointerHandlers {
     let gesture = use_mut_ref(Gesture::default);
@@ -142,7 +141,8 @@ pub fn use_pointer_handlers(hit_test: SwarmPointerContext) -> PointerHandlers {
     PointerHandlers { down, moved, up, leave, click, hovered, division: (*division).clone() }
 }
 
-/// Keys on the node that has the focus: arrows lead to others, Enter and Space do what a click does.
+/// Handles a key press on the focused node. The arrow keys move the focus, and Enter or Space selects the
+/// node.
 pub fn on_node_key_down(
     grid: &Grid,
     here: usize,

@@ -1,4 +1,4 @@
-//! The stage of a swarm as a component: two canvases, and over them what a hand or a key is at.
+//! The swarm stage component: two canvases, with an SVG overlay for hovered, selected and focused nodes.
 
 use super::highlight::{HighlightReason, HighlightedNode, NodeListeners, highlighted_node_view};
 use super::paint::{NodeCanvasPainter, PaintContext, paint_messages};
@@ -29,10 +29,10 @@ use std::rc::Rc;
 use web_sys::{Element, HtmlCanvasElement};
 use yew::prelude::*;
 
-/// How high the key is when it is closed, px.
+/// The height of the collapsed legend, in pixels.
 const KEY: f64 = 42.0;
 
-/// A cut as it is drawn.
+/// The geometry and accessible label needed to draw a cut.
 #[derive(PartialEq)]
 struct SwarmCut {
     id: CutId,
@@ -42,7 +42,7 @@ struct SwarmCut {
     pill: Rect,
 }
 
-/// The stage of a swarm.
+/// Draws a swarm of nodes and its messages on canvases.
 #[component]
 pub fn SwarmCanvasStage(props: &StageProps) -> Html {
     let (svg, below, above) = (use_node_ref(), use_node_ref(), use_node_ref());
@@ -121,8 +121,8 @@ pub fn SwarmCanvasStage(props: &StageProps) -> Html {
     }
 }
 
-/// The colours in force where the stage stands; none before it stands anywhere. In somebody else's page they are not those
-/// of the page's root.
+/// Returns the palette at the stage's element, or `None` before the element is mounted. In an embed, the
+/// palette can differ from that of the page's root.
 #[hook]
 fn use_ink(place: &NodeRef) -> Option<Rc<Palette>> {
     let ink = use_state_eq(|| None::<Rc<Palette>>);
@@ -139,13 +139,14 @@ fn use_ink(place: &NodeRef) -> Option<Rc<Palette>> {
     (*ink).clone()
 }
 
-/// What the page covers: unlike an ellipse, a grid reaches into the corner where the key is.
+/// Returns the top and bottom insets covered by page controls. Unlike an ellipse, a grid extends into the
+/// corner that holds the legend.
 fn insets() -> (f64, f64) {
     let (ceiling, floor) = toolbar_insets_px();
     (ceiling, floor.max(KEY))
 }
 
-/// What the shared parts of the stage want to know of a layout that has no spots.
+/// Builds a layout without node positions, for the drawing code shared with the SVG stage.
 fn bare(props: &StageProps, (ceiling, floor): (f64, f64)) -> Layout {
     let unit = if props.big { 20.0 / 12.0 } else { 1.0 };
     let ellipse = Rect::default();
@@ -169,7 +170,7 @@ fn line(cut_line: &SwarmCut, selected: Option<CutId>) -> Html {
     html! { <g key={format!("line {}", cut_line.id)} {class} data-cut={cut_line.id.to_string()}><path d={cut_line.line.clone()} /></g> }
 }
 
-/// The button that heals a cut.
+/// Renders the button that heals a cut.
 fn button(cut_line: &SwarmCut, unit: f64, heal: Callback<CutId>) -> Html {
     let (id, rect, middle) = (cut_line.id, cut_line.pill, cut_line.pill.middle());
     let words = face_words(cut_line.one_way);
@@ -205,7 +206,7 @@ fn listeners(
     }
 }
 
-/// Where hands and keys are.
+/// The nodes that are hovered, selected or under the keyboard cursor.
 struct PointedNodes {
     cursor: usize,
     focused: bool,
@@ -214,7 +215,7 @@ struct PointedNodes {
 }
 
 impl PointedNodes {
-    /// What is drawn of the nodes that hands and keys are at; the last is the one that Tab stops at.
+    /// Renders the hovered, selected and keyboard cursor nodes. The last node is the stage's tab stop.
     fn picks(
         &self,
         frame: &Frame,
@@ -240,7 +241,7 @@ impl PointedNodes {
     }
 }
 
-/// The bar beside the selected node or message; none while a stroke is drawn.
+/// Renders the action bar beside the selected node or message, unless a cut is being drawn.
 fn bar(
     props: &StageProps,
     frame: &Frame,
@@ -275,7 +276,7 @@ fn bar(
     }
 }
 
-/// The selected message, while it is on its way.
+/// Returns the selected message if it is still in flight.
 fn flight(player: &PlayerHandle, number: u64, air: &SwarmMessages) -> Option<Flight> {
     let player = player.get();
     let message = player.trace().message(number)?;

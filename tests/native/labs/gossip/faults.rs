@@ -1,13 +1,13 @@
-//! Gossip under random faults: with all rules on every property holds.
+//! Checks that every gossip property holds under random faults when all rules are on.
 
 use crate::labs::support::{lab, plan, schedule, schedules_hold, world};
 use netsplit_sim::{MS, Micros};
 
-/// How long things go wrong, and how long everything is well afterwards.
+/// The duration of the fault phase. `CALM` is the fault-free period that follows.
 const TROUBLE: Micros = 10_000 * MS;
 const CALM: Micros = 30_100 * MS;
 
-/// A small crowd that spreads updates in a way that the seed decides.
+/// Derives the settings for a small cluster from `seed`, including how updates spread.
 fn settings(seed: u64) -> Vec<(&'static str, i64)> {
     let of = |divisor: u64, count: u64| (seed / divisor % count) as i64;
     vec![

@@ -3,10 +3,10 @@
 use crate::labs::support::{self, Measured, lab};
 use netsplit_kit::experiment::PublishedFigure;
 
-/// A mean, and what was published.
+/// A measured mean and the corresponding published figure.
 type Mean = (f64, Option<PublishedFigure>);
 
-/// The means of what an experiment measures at each point, beside what was published.
+/// Runs an experiment and returns the means at each point, paired with the published figures.
 fn measured(id: &str, settings: &[(&str, &str)]) -> Vec<(String, Vec<Mean>)> {
     let means = |point: Measured| {
         let means = point.tallies.iter().map(|tally| tally.mean().expect("there were trials"));
@@ -15,7 +15,8 @@ fn measured(id: &str, settings: &[(&str, &str)]) -> Vec<(String, Vec<Mean>)> {
     support::measured(lab("gossip"), id, settings).into_iter().map(means).collect()
 }
 
-/// Asserts that a mean is as published: within so large a part of it, or half a unit of the last digit printed.
+/// Asserts that a mean matches the published figure, to within the fraction `part` or half of `printed`, the
+/// unit of the last published digit.
 fn agrees(what: &str, (mean, published): Mean, part: f64, printed: f64) {
     let Some(PublishedFigure::Mean(figure)) = published else { panic!("{what}: nothing was published") };
     println!("{what}: {mean:.4}, published {figure}");
@@ -32,7 +33,8 @@ fn rumours_that_are_pushed_end_as_published() {
     }
 }
 
-/// Table 2: push, blind, coin. With k = 1 most rumours end at once, and too few of the paper's did not.
+/// Table 2: push, blind, coin. Skips k = 1, where most rumours die immediately and too few of the paper's
+/// runs survived for a comparison.
 #[test]
 fn rumours_that_are_pushed_blindly_end_as_published() {
     let settings = [("k", "2,3"), ("trials", "200"), ("feedback", "blind"), ("counter", "coin")];
@@ -52,7 +54,7 @@ fn rumours_that_are_pulled_end_as_published() {
         agrees(&format!("{label}: average delay"), means[2], 0.03, 0.01);
         agrees(&format!("{label}: last delay"), means[3], 0.03, 0.1);
     }
-    // Of k = 2 and 3 a hundred trials find too few nodes that never hear.
+    // For k = 2 and k = 3, a hundred trials leave too few uninformed nodes to measure the residue.
     agrees("k = 1: residue", points[0].1[0], 0.08, 0.001);
     assert!(points[1].1[0].0 < 0.001 && points[2].1[0].0 < 0.0001);
 }

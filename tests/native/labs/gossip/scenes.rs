@@ -1,4 +1,4 @@
-//! What each scene claims.
+//! Tests for the lab's scenes.
 
 use crate::labs::support::{Played, lab, played, run, world};
 use netsplit_kit::script::{heal, kill, restart, run_command};
@@ -8,19 +8,19 @@ fn scene(id: &str) -> Played {
     played(lab("gossip"), id)
 }
 
-/// The panel of the epidemic.
+/// Returns the line chart of the epidemic.
 fn series(played: &Played) -> LineChart {
     let Some(Panel::Series(series)) = played.world.panels().into_iter().next() else { panic!("no series") };
     series
 }
 
-/// The numbers in a sentence that was told once, in the order of its holes.
+/// Returns the numeric arguments of the story line `id`, which must occur exactly once.
 fn numbers(played: &Played, id: &str) -> Vec<f64> {
     let [facts] = &played.facts(id)[..] else { panic!("{id}: {:?}", played.told(id)) };
     facts.iter().filter_map(|fact| fact.parse().ok()).collect()
 }
 
-/// How many nodes stand so.
+/// Counts the nodes that have the given role.
 fn stand(played: &Played, role: &str) -> usize {
     played.world.frame().nodes.iter().filter(|node| node.glyph.role.id() == role).count()
 }
@@ -96,7 +96,7 @@ fn rules_that_are_off_break_what_they_promise() {
     ] {
         assert_eq!(scene(id).violated(), [property], "{id}");
     }
-    // Without end: nor does the rumour end in the end.
+    // In this scene, the rumour also never dies out.
     let mut endless = scene("endless-bug").world;
     while endless.run(When::after_all_events_at(30_100_000), None) == RunOutcome::Violated {}
     let verdicts = endless.verdicts();

@@ -1,4 +1,5 @@
-//! Raft under random faults: with all rules on every property holds; with any rule off some property is violated.
+//! Tests Raft under random faults. With all rules on, every property holds. With any rule off, some property
+//! is violated.
 
 use crate::labs::support::{self, lab, on_all_cores, plan, play_on, play_until, schedules_hold};
 use netsplit_core::search::schedule::Plan;
@@ -7,7 +8,7 @@ use netsplit_sim::{CommandCall, Input, MS, Micros, PropertyKind, PropertyStatus,
 use std::collections::BTreeSet;
 
 const SECOND: Micros = 1_000 * MS;
-/// How long things go wrong, and how long everything is well afterwards.
+/// The duration of the fault phase. `CALM` is the fault-free period that follows.
 const TROUBLE: Micros = 50 * SECOND;
 const CALM: Micros = 10 * SECOND;
 
@@ -15,7 +16,7 @@ fn world(settings: &[(&str, i64)], seed: u64) -> Box<dyn Sim> {
     support::world(lab("raft"), settings, seed)
 }
 
-/// A cluster of 3 to 7 servers with two clients that send 2 requests a second each; the seed decides the rest.
+/// Derives settings from `seed`: 3 to 7 servers, and two clients that each send two requests per second.
 fn settings(seed: u64) -> Vec<(&'static str, i64)> {
     let bit = |place: u32| i64::from(seed >> place & 1 == 1);
     let (reads, spares) = ((seed / 8 % 3) as i64, 2 * bit(8));
@@ -24,31 +25,32 @@ fn settings(seed: u64) -> Vec<(&'static str, i64)> {
         ("clients", 2),
         ("rate", 200),
         ("prevote", bit(0)),
-        // Without it a leader may never know what is committed, and answer no reads but through the log.
+        // Without the no-op entry, a new leader might never learn the commit index, so it could serve reads
+        // only through the log.
         ("noop", if reads == 0 { bit(1) } else { 1 }),
         ("skip_terms", bit(2)),
         ("reads", reads),
-        // Servers that were removed disturb the others without it.
+        // Without this setting, removed servers disrupt the cluster.
         ("heed_leader", if spares > 0 { 1 } else { bit(5) }),
         ("spares", spares),
         ("snapshot_after", [0, 2, 8, 40][(seed >> 6 & 3) as usize]),
     ]
 }
 
-/// The schedule of a seed, of what the properties withstand with these settings.
+/// Generates the schedule for `seed`, using only faults that the world's settings tolerate.
 fn schedule(world: &dyn Sim, seed: u64, length: Micros, gap: Micros) -> Vec<(Micros, Input)> {
     let command = if world.setting("spares") > Some(0) { change } else { order };
     support::schedule(&Plan { command, ..plan(lab("raft"), world, length, gap) }, seed)
 }
 
-/// Now and then somebody makes a server time out, or hand over.
+/// Returns a command that makes a random server time out or transfer leadership.
 fn order(cast: &Participants, rng: &mut RandomStream) -> Option<Input> {
     let node = cast.random_with_role("server", rng)?;
     let name = if rng.random_in_range(0, 2) == 0 { "transfer" } else { "timeout-now" };
     Some(Input::Command { node, command: CommandCall::new(name, &[]) })
 }
 
-/// Somebody also changes the members.
+/// Returns a random membership change, or occasionally a command from `order`.
 fn change(cast: &Participants, rng: &mut RandomStream) -> Option<Input> {
     let (node, about) = (cast.random_with_role("server", rng)?, cast.random_with_role("server", rng)?);
     let some: Vec<_> = cast.with("server").into_iter().filter(|_| rng.random_in_range(0, 2) > 0).collect();
@@ -91,7 +93,7 @@ fn schedules_that_strike_clients_too_violate_nothing() {
     });
 }
 
-/// What has not recovered after everything was mended.
+/// Returns an error message if the cluster hasn't recovered after all faults have healed.
 fn stuck(world: &dyn Sim) -> Option<String> {
     let frame = world.frame();
     let leaders = frame.nodes.iter().filter(|node| node.glyph.role.id() == "leader").count();
@@ -109,7 +111,7 @@ fn stuck(world: &dyn Sim) -> Option<String> {
     None
 }
 
-/// The first of `seeds` under which the rule's absence is seen.
+/// Returns the first seed below `seeds` that causes a violation with `rule` off, together with the violation.
 fn caught(rule: &str, extra: &[(&'static str, i64)], gap: Micros, seeds: u64) -> Option<(u64, String)> {
     (0..seeds).find_map(|seed| {
         let mut settings = settings(seed);

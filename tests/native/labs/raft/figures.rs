@@ -3,13 +3,13 @@
 use crate::labs::support::{self, Measured, lab};
 use netsplit_kit::experiment::{Plan, PublishedFigure, Tally};
 
-/// An experiment's only measure at each point: what it is called, what was published, what was tallied.
+/// Runs an experiment that has a single measure. Returns each point's label, published figure and tally.
 fn measured(id: &str, settings: &[(&str, &str)]) -> Vec<(String, Option<PublishedFigure>, Tally)> {
     let only = |mut point: Measured| (point.label, point.published.remove(0), point.tallies.remove(0));
     support::measured(lab("raft"), id, settings).into_iter().map(only).collect()
 }
 
-/// Half a unit of the last digit that was printed.
+/// The rounding error of the published percentages: half a unit of the last digit.
 const PRINTED: f64 = 0.05;
 
 #[test]
@@ -34,7 +34,7 @@ fn split_votes_follow_the_formula() {
         for (label, formula, tally) in measured("split-vote", &[("servers", servers.0), ("up", servers.1)]) {
             let Some(PublishedFigure::Share(formula)) = formula else { panic!("{label}: no formula") };
             let (share, n) = (tally.share().expect("there were trials"), tally.count as f64);
-            // 3.5 standard errors: of 24 points one falls outside by chance in one of 90 seeds.
+            // With 24 points and a tolerance of 3.5 standard errors, about one seed in 90 fails by chance.
             let error = (formula * (1.0 - formula) / n).sqrt();
             assert!((share - formula).abs() <= 3.5 * error, "{servers:?} {label}: {share} against {formula}");
         }
@@ -52,12 +52,13 @@ fn a_leader_is_found_across_a_wide_area_network_as_fast_as_published() {
         (tally.mean().expect("there were trials"), tally.error().expect("there were several"));
     println!("{label}: mean {mean:.1} ms ± {error:.1}, published 429.9 ms");
     assert_eq!((*published, tally.never()), (Some(PublishedFigure::Mean(429.9)), 0));
-    // The published mean is itself of simulated trials, so many that it is good for 1.5 %.
+    // The published mean also comes from simulated trials, and is only accurate to 1.5%.
     assert!((mean / 429.9 - 1.0).abs() <= 0.015 && error < 1.0, "{mean} ms ± {error}");
 }
 
-/// What the paper says of its Figure 16, beside medians that depend on its hardware: without randomness there is no
-/// leader for ten seconds, 5 ms make it a matter of well under that, 50 ms of about a timeout.
+/// Checks the qualitative claims about Figure 16, since the paper's medians depend on its hardware. Without
+/// randomised timeouts, no leader is elected for ten seconds. With 5 ms of randomness an election is far
+/// quicker, and with 50 ms it takes about one timeout.
 #[test]
 fn the_wider_the_timeouts_the_sooner_a_crashed_leader_is_replaced() {
     let points = measured("election-time-lan", &[("timeout_max", "150, 155, 200"), ("trials", "500")]);
@@ -74,7 +75,7 @@ fn the_wider_the_timeouts_the_sooner_a_crashed_leader_is_replaced() {
     // The paper measured real servers with disks, so the page claims only a rough match.
     assert!((little / 287.0 - 1.0).abs() < 0.1, "{little} ms against 287 ms");
     assert!(little > much, "{little} ms, {much} ms");
-    // Nobody can stand before half a timeout is over.
+    // No server can start an election until half a timeout has passed.
     assert!(points.iter().all(|(_, _, tally)| tally.steps(1_000).iter().all(|(ms, _)| *ms > 75.0)));
 }
 

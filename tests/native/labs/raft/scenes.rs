@@ -1,4 +1,4 @@
-//! What each scene of Raft claims.
+//! Tests for the scenes of the Raft lab.
 
 use crate::labs::support::{self, Played, lab, play, run};
 use netsplit_core::labs::Lab;
@@ -13,16 +13,16 @@ fn played(id: &str) -> Played {
     support::played(raft(), id)
 }
 
-/// What is asked of Raft's scenes only.
+/// Helpers that only the Raft scene tests need.
 impl Played {
-    /// The terms of each server's log.
+    /// Returns the terms of the entries in each server's log.
     fn logs(&self) -> Vec<Vec<u64>> {
         let panels = self.world.panels();
         let Some(Panel::Grid { rows, .. }) = panels.into_iter().next() else { panic!("no panel of logs") };
         rows.iter().map(|row| row.cells.iter().map(|cell: &LogCell| cell.epoch).collect()).collect()
     }
 
-    /// The values of one server's log.
+    /// Returns the values in one server's log.
     fn values(&self, server: usize) -> Vec<String> {
         let panels = self.world.panels();
         let Some(Panel::Grid { rows, .. }) = panels.into_iter().next() else { panic!("no panel of logs") };
@@ -99,7 +99,7 @@ fn figure_7() {
     played.all_logs_agree();
 }
 
-/// How many servers had the entry of `term` at index 2 at time `at`.
+/// Counts the servers whose log has an entry from `term` at index 2, at time `at` in the scene `id`.
 fn had(id: &str, at: u64, term: u64) -> usize {
     let scene = raft().scene(id).expect("the scene exists");
     let settings: Vec<_> = scene.settings.iter().map(|(key, value)| ((*key).to_owned(), *value)).collect();
@@ -170,7 +170,7 @@ fn a_slow_heartbeat() {
     let played = played("slow-heartbeat");
     assert!(played.milestones("leader elected") >= 3, "needless elections");
     assert!(played.milestones("leader steps down") >= 2, "of leaders that were alive");
-    // The longest gap between two heartbeats, and the shortest election timeout.
+    // The warning names the longest gap between heartbeats and the shortest election timeout.
     support::assert_says(&played.world.setting_warnings()[0], &["160 ms", "150 ms"]);
 }
 

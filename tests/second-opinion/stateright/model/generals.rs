@@ -1,13 +1,13 @@
-//! Every way in which one traitor among the Byzantine generals can lie, when nobody signs.
+//! Enumerates every way in which one traitor among the Byzantine generals can lie, without signatures.
 //!
-//! Who says something to whom and when is fixed by the algorithm: all that is open is what the traitor says each time. What a loyal lieutenant
-//! makes of what he has heard is decided by the code that the page runs.
+//! The algorithm fixes who sends a message to whom and when, so the only freedom is the content of the
+//! traitor's messages. Each loyal lieutenant's decision is computed by the same code that the page runs.
 
 use netsplit_consensus::generals::{COMMANDER, Config, General, Path, Plan};
 use netsplit_sim::NodeId;
 use stateright::{Model, Property};
 
-/// So many generals, one of whom is a traitor.
+/// A model of a group of generals, one of whom is a traitor.
 pub struct War {
     pub generals: u64,
     pub traitor: NodeId,
@@ -18,17 +18,18 @@ impl War {
         Config { generals: self.generals, traitors: 1, ..Config::default() }
     }
 
-    /// How often something is open: what a loyal commander orders, and each thing that the traitor says.
+    /// Returns the number of binary choices: a loyal commander's order, plus each message that the traitor
+    /// sends.
     fn open(&self) -> usize {
         self.generals as usize - 1
     }
 
-    /// What the commander tells a lieutenant.
+    /// Returns the order that the commander sends to lieutenant `to`.
     fn ordered(&self, choices: &[Plan], to: NodeId) -> Plan {
         choices[if self.traitor == COMMANDER { to.index() - 1 } else { 0 }]
     }
 
-    /// What a lieutenant tells another that the commander has told him.
+    /// Returns the order that lieutenant `from` relays to lieutenant `to`.
     fn passed_on(&self, choices: &[Plan], from: NodeId, to: NodeId) -> Plan {
         if from != self.traitor {
             return self.ordered(choices, from);
@@ -37,7 +38,7 @@ impl War {
         choices[1 + others.take_while(|other| *other != to).count()]
     }
 
-    /// What a loyal lieutenant does.
+    /// Returns the plan that the loyal lieutenant `me` decides on.
     fn decision(&self, choices: &[Plan], me: NodeId) -> Plan {
         let config = self.config();
         let mut general = General::default();
@@ -49,7 +50,8 @@ impl War {
         general.perceived_order(me, &config)
     }
 
-    /// IC1: all loyal lieutenants do the same. IC2: it is what a loyal commander has ordered.
+    /// Checks IC1 (all loyal lieutenants decide on the same plan) and IC2 (they obey the commander if the
+    /// commander is loyal).
     fn holds(&self, choices: &[Plan]) -> bool {
         let loyal = self.config().lieutenants().filter(|lieutenant| *lieutenant != self.traitor);
         let decisions: Vec<Plan> = loyal.map(|me| self.decision(choices, me)).collect();
@@ -59,7 +61,7 @@ impl War {
 }
 
 impl Model for War {
-    /// What was chosen so far.
+    /// The choices made so far.
     type State = Vec<bool>;
     type Action = bool;
 

@@ -1,9 +1,9 @@
-//! Stateright over our own contract of protocols: a second opinion by a checker that others wrote, on the very code that
+//! Adapts our protocols to stateright, so that an independent model checker can explore the same code that
 //! the page runs.
 //!
-//! A state is every node (memory, disk, timers set), the messages on their way, and what the adversary has done. The
-//! adversary delivers any message, fires any timer that is set, crashes and restarts, gives commands. There is no time:
-//! see `sim::run_one_handler`.
+//! A state consists of every node (memory, disk and pending timers), the messages sent, and counts of the
+//! adversary's actions. The adversary can deliver any message, fire any pending timer, crash or restart
+//! nodes, and issue commands. Time isn't modelled; see `sim::run_one_handler`.
 
 pub mod generals;
 pub mod paxos;
@@ -19,12 +19,13 @@ use std::fmt::Write;
 use std::hash::Hasher;
 use std::rc::Rc;
 
-/// What is known of a run at one moment. Pieces are shared between states: an event changes one node.
+/// The global state of a run. States share their parts, since an event changes only one node.
 #[derive(Clone)]
 pub struct Whole<P: Protocol> {
     /// The nodes, by id.
     pub nodes: Vec<Rc<Node<P>>>,
-    /// Every message ever sent, once: a network that may lose, delay, reorder and duplicate need not remember more.
+    /// The set of all messages ever sent. This is enough to model a network that can lose, delay, reorder and
+    /// duplicate messages.
     pub messages: Vec<Rc<Sent<P>>>,
     /// Crashes so far.
     pub crashes: u8,
@@ -32,10 +33,10 @@ pub struct Whole<P: Protocol> {
     pub commands: u8,
 }
 
-/// A node.
+/// The state of one node, including its timers.
 #[derive(Clone)]
 pub struct Node<P: Protocol> {
-    /// Memory and disk.
+    /// The node's memory and disk.
     pub slot: NodeState<P>,
     /// The timers that are set.
     timers: Vec<P::Timer>,
@@ -50,28 +51,28 @@ pub struct Sent<P: Protocol> {
     key: Key,
 }
 
-/// What somebody may tell whom, for a configuration.
+/// Returns the commands that can be issued under a configuration, each with its target node.
 type Offers<P> = fn(&<P as Protocol>::Config) -> Vec<(NodeId, <P as Protocol>::Command)>;
 
-/// What is to be gone through.
+/// The protocol configuration to explore, with its bounds and properties.
 pub struct Model<P: Protocol>
 where
     P::Config: Send + Sync,
 {
     pub config: P::Config,
-    /// At most so many crashes, and commands.
+    /// The maximum number of crashes. `commands` limits commands in the same way.
     pub crashes: u8,
     pub commands: u8,
-    /// What somebody may tell whom.
+    /// The commands that the adversary can issue.
     pub offers: Offers<P>,
-    /// States beyond which nothing is looked at.
+    /// Returns whether a state is within bounds. States outside the bounds aren't explored.
     pub within: fn(&Whole<P>) -> bool,
     pub promises: fn() -> Vec<Property<Model<P>>>,
     /// Whether the number of commands given is part of the state.
     pub counted: bool,
 }
 
-/// What the adversary does: which message, which timer of which node… by its place.
+/// An action of the adversary. Messages, nodes, timers and commands are identified by index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Transition {
     Deliver(usize),
@@ -81,8 +82,8 @@ pub enum Transition {
     Command(usize),
 }
 
-/// A state, or a piece of one, by its content. Protocols share pieces by `Rc`, so states themselves cannot go from
-/// thread to thread as stateright wants: they stay in their thread, which finds them by this.
+/// A content hash of a state or part of one. Stateright needs states that can be sent between threads, but
+/// protocols use `Rc`, so the real states stay in a thread-local table and are looked up by this key.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize)]
 pub struct Key(u64, u64);
 
@@ -90,7 +91,7 @@ thread_local! {
     static STATES: RefCell<BTreeMap<Key, Rc<dyn Any>>> = const { RefCell::new(BTreeMap::new()) };
 }
 
-/// 128 bits of what `of` is written as: two that differ are never taken for one.
+/// Hashes the serialized form of `of` to 128 bits, which makes collisions negligible.
 fn key_of(of: &impl Serialize) -> Key {
     let bytes = postcard::to_allocvec(of).expect("what protocols keep is plain data");
     let half = |seed| {
@@ -115,11 +116,11 @@ impl<P: Protocol> Model<P>
 where
     P::Config: Send + Sync,
 {
-    /// The state of this key.
+    /// Returns the state for `key`.
     pub fn whole(&self, key: Key) -> Rc<Whole<P>> {
         let find = || STATES.with_borrow(|states| states.get(&key).cloned());
         let found = find().or_else(|| {
-            // This thread has not seen the beginning yet.
+            // This thread hasn't stored the initial state yet.
             keep(self.first());
             find()
         });
@@ -141,7 +142,7 @@ where
         whole
     }
 
-    /// What happens to a node, a crash when it is no event, and its effects.
+    /// Runs an event on a node and applies its effects. If `event` is `None`, the node crashes.
     fn handle(&self, whole: &mut Whole<P>, id: usize, event: Option<NodeEvent<P>>) {
         let node = Rc::make_mut(&mut whole.nodes[id]);
         let me = NodeId::from(id);
@@ -185,7 +186,7 @@ where
         self.handle(whole, id, event);
     }
 
-    /// A way to a state, as a person can read it.
+    /// Formats a sequence of transitions as readable text.
     pub fn story(&self, transitions: &[Transition]) -> String {
         let mut out = String::new();
         let mut whole = self.first();
@@ -206,7 +207,8 @@ where
     }
 }
 
-/// Sets or stops a timer. Which was set first says nothing, so they stand in an order of their own.
+/// Sets or cancels a timer. Timers are kept in a canonical order, since the order in which they were set is
+/// irrelevant.
 fn set<T: Copy + PartialEq + Serialize>(timers: &mut Vec<T>, timer: T, on: bool) {
     timers.retain(|known| *known != timer);
     if on {
@@ -215,7 +217,7 @@ fn set<T: Copy + PartialEq + Serialize>(timers: &mut Vec<T>, timer: T, on: bool)
     }
 }
 
-/// Adds a message to those that were ever sent.
+/// Adds a message to the set of sent messages.
 fn send<P: Protocol>(messages: &mut Vec<Rc<Sent<P>>>, from: NodeId, to: NodeId, message: P::Message) {
     let key = key_of(&(from, to, &message));
     if let Err(place) = messages.binary_search_by_key(&key, |sent| sent.key) {

@@ -1,17 +1,18 @@
-//! Lamport's specification `Paxos.tla` of the TLA+ examples, written down once more, and what of our Paxos is the same.
+//! A Rust transcription of Lamport's `Paxos.tla` from the TLA+ examples, and a mapping from our Paxos states
+//! to its states.
 //!
-//! A ballot is a proposal's number, from 1; 0 is what stands there as −1. Which value a ballot's leader chooses when he is free to is
-//! left open there; here it can be told.
+//! A ballot is a proposal number, starting at 1, and 0 stands for the specification's −1. The specification
+//! lets an unconstrained leader choose any value; here the caller lists the allowed values.
 
 use super::Whole;
 use netsplit_consensus::paxos::{Message, Paxos, Proposal, Step};
 use std::collections::BTreeSet;
 
-/// How many acceptors there are; any two are a quorum.
+/// The number of acceptors. Any two form a quorum.
 const ACCEPTORS: usize = 3;
 const QUORUMS: [[usize; 2]; 3] = [[0, 1], [0, 2], [1, 2]];
 
-/// A vote: a ballot and its value. None is (0, "").
+/// A vote: a ballot and its value. `(0, "")` means no vote.
 pub type Vote = (u64, String);
 
 /// A message that was sent.
@@ -23,7 +24,7 @@ pub enum Sent {
     B2 { acceptor: usize, vote: Vote },
 }
 
-/// `maxBal`; `maxVBal` with `maxVal`; `msgs`.
+/// The specification's variables: `maxBal`, `maxVBal` paired with `maxVal`, and `msgs`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct State {
     max_bal: [u64; ACCEPTORS],
@@ -38,7 +39,7 @@ impl State {
         next
     }
 
-    /// The actions of an acceptor: `Phase1b` and `Phase2b`.
+    /// Returns the states reachable through an acceptor's actions, `Phase1b` and `Phase2b`.
     fn answers(&self, acceptor: usize) -> Vec<State> {
         let answer = |sent: &Sent| match sent {
             Sent::A1(ballot) if *ballot > self.max_bal[acceptor] => {
@@ -58,7 +59,8 @@ impl State {
         self.messages.iter().filter_map(answer).collect()
     }
 
-    /// What a quorum has told a ballot's leader of its votes; none while one of it is silent.
+    /// Returns the votes that a quorum has reported to a ballot's leader, or `None` if any member hasn't
+    /// replied.
     fn told(&self, ballot: u64, quorum: [usize; 2]) -> Option<Vec<&Vote>> {
         let of = |wanted: usize| {
             self.messages.iter().find_map(|sent| match sent {
@@ -71,7 +73,8 @@ impl State {
         quorum.map(of).into_iter().collect()
     }
 
-    /// `Phase2a`, when its leader may choose among these values.
+    /// Returns the states reachable through `Phase2a`. `free` lists the values that an unconstrained leader
+    /// can choose.
     fn proposals(&self, ballot: u64, free: &[&str]) -> Vec<State> {
         if self.messages.iter().any(|sent| matches!(sent, Sent::A2((proposed, _)) if *proposed == ballot)) {
             return Vec::new();
@@ -101,7 +104,7 @@ impl State {
         proposed.filter(|vote| votes(vote) > ACCEPTORS / 2).map(|(_, value)| value.as_str()).collect()
     }
 
-    /// The same with the acceptors in an order that does not depend on their names.
+    /// Returns a canonical form of the state that is the same for every permutation of the acceptors.
     pub fn unnamed(&self) -> State {
         let orders = [[0, 1, 2], [0, 2, 1], [1, 0, 2], [1, 2, 0], [2, 0, 1], [2, 1, 0]];
         let renamed = |order: [usize; ACCEPTORS]| {
@@ -121,7 +124,8 @@ impl State {
     }
 }
 
-/// Every state that can be reached with these ballots, for each the values among which its leader may choose.
+/// Returns every state reachable with the given ballots. Each ballot comes with the values that its leader
+/// can choose.
 pub fn reachable(ballots: &[(u64, &[&str])]) -> BTreeSet<State> {
     let mut known = BTreeSet::from([State::default()]);
     let mut open = vec![State::default()];
@@ -138,8 +142,9 @@ pub fn reachable(ballots: &[(u64, &[&str])]) -> BTreeSet<State> {
     known
 }
 
-/// Whether proposers are still at their first ballots, 1 and 2, and nothing has happened that changes nothing for acceptors and is not in the
-/// specification: a refusal, an answer to a question that comes again after the vote, a proposer that hears of votes.
+/// Returns whether a state is comparable with the specification. The proposers must still be on their first
+/// ballots, 1 and 2. States are also excluded after steps that the specification lacks and that don't affect
+/// acceptors: a refusal, a reply to a duplicate prepare request after voting, or a proposer receiving votes.
 pub fn is_worth_a_look(whole: &Whole<Paxos>) -> bool {
     let ballots = whole.nodes.iter().zip([1, 2]).all(|(node, ballot)| node.slot.disk.highest <= ballot);
     let is_said = |sent: &super::Sent<Paxos>| match &sent.message {
@@ -160,7 +165,8 @@ pub fn is_worth_a_look(whole: &Whole<Paxos>) -> bool {
         && whole.nodes.iter().all(|node| hears_no_votes(node))
 }
 
-/// What of a state of ours the specification speaks of. The acceptors stand after `proposers`.
+/// Maps one of our states to a state of the specification. The first `proposers` nodes are proposers, and the
+/// rest are acceptors.
 pub fn seen(whole: &Whole<Paxos>, proposers: usize) -> State {
     let vote = |proposal: &Proposal| (proposal.n, proposal.v.to_string());
     let mut state = State::default();

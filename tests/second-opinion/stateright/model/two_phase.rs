@@ -1,19 +1,20 @@
-//! Two-phase commit, transliterated from Lamport and Gray's specification in the TLA+ examples
-//! (`transaction_commit/TwoPhase.tla`): node 0 is the transaction manager, the others are resource managers. A fixture:
-//! its actions are commands and deliveries, and each does nothing where the specification does not enable it.
+//! Two-phase commit, transcribed from Lamport and Gray's specification in the TLA+ examples
+//! (`transaction_commit/TwoPhase.tla`). Node 0 is the transaction manager, and the others are resource
+//! managers. In this test fixture, actions are commands and message deliveries, and each is a no-op unless
+//! the specification enables it.
 
 use netsplit_sim::config;
 use netsplit_sim::*;
 use serde::Serialize;
 
 config! {
-    /// How many take part.
+    /// The number of participants.
     pub struct Parties {
         managers: u64 = 3, 1..=5, Unit::Count, restart, "Resource managers", "RM";
     }
 }
 
-/// `Message` of the specification.
+/// The specification's `Message` set.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub enum Word {
     Prepared,
@@ -41,7 +42,7 @@ impl Message for Word {
 /// `rmState` and `tmState`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum State {
-    /// The transaction manager's *init*.
+    /// Also stands for the transaction manager's *init* state.
     Working,
     Prepared,
     Committed,
@@ -50,7 +51,8 @@ pub enum State {
 
 #[derive(Clone, Debug, Serialize)]
 pub enum TwoPhase {
-    /// With `tmPrepared`: whose *Prepared* it has received.
+    /// The transaction manager. `prepared` is `tmPrepared`, the resource managers from which it has received
+    /// *Prepared*.
     Transaction {
         state: State,
         prepared: Vec<NodeId>,
@@ -60,7 +62,7 @@ pub enum TwoPhase {
     },
 }
 
-/// The actions that are nobody's message.
+/// The specification's actions that aren't triggered by a message.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Act {
     TmCommit,

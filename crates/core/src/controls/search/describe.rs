@@ -1,4 +1,4 @@
-//! The sentences of a search.
+//! User-facing descriptions of a search and its results.
 
 use super::{FoundFailure, SearchPhase, SearchRequest, SearchState};
 use crate::labs::{self, Lab};
@@ -8,7 +8,7 @@ use crate::search::Failure;
 use netsplit_sim::{Input, Micros, NetworkConfig, Param, TimedInput, format_decimal};
 use netsplit_text::{marked, shown, t, thousands, tn, tr};
 
-/// A count that need not be exact when it is large: `412,000`, `38.2 million`.
+/// Formats a count, rounding it if it is large: `412,000`, `38.2 million`.
 pub fn format_approximate_count(count: u64) -> String {
     if count < 1_000_000 {
         return thousands(count);
@@ -16,7 +16,7 @@ pub fn format_approximate_count(count: u64) -> String {
     t!("{count} million", count = shown(count as f64 / 1e6, 1))
 }
 
-/// What is searched: a lab, without those of its rules that are off, from when.
+/// Describes the run being searched: its lab, the rules that are off, and the starting time.
 pub fn describe_searched_run(run: &Scenario, wish: &SearchRequest) -> String {
     let Some(lab) = labs::find(&run.lab) else { return String::new() };
     let off: Vec<String> = rules_off(lab, run).into_iter().map(|rule| t!("“{rule}”", rule)).collect();
@@ -37,12 +37,12 @@ pub fn describe_searched_run(run: &Scenario, wish: &SearchRequest) -> String {
     }
 }
 
-/// The value of a parameter among settings that differ from the lab's own.
+/// Returns a parameter's value in `settings`, or its default if it isn't listed.
 fn value(settings: &[(String, i64)], param: &Param) -> i64 {
     settings.iter().find(|(key, _)| key == param.key).map_or(param.default, |(_, value)| *value)
 }
 
-/// The labels of the rules that a run is without.
+/// Returns the labels of the rules that are turned off in a run.
 fn rules_off(lab: &Lab, run: &Scenario) -> Vec<&'static str> {
     let settings = run.settings_at(run.shown);
     lab.params()
@@ -51,8 +51,8 @@ fn rules_off(lab: &Lab, run: &Scenario) -> Vec<&'static str> {
         .collect()
 }
 
-/// The settings of what was found that the run did not have, beside those that are told as `assumed`: those that the
-/// search tries, and made smaller.
+/// Lists the settings that differ between the failing schedule and the original run, because the search
+/// varied or shrank them. Settings in `assumed` are reported separately.
 pub fn describe_changed_settings(
     run: &Scenario,
     failure: &Failure,
@@ -61,14 +61,14 @@ pub fn describe_changed_settings(
     let Ok(found) = link::decode(&failure.link) else { return Vec::new() };
     let Some(lab) = labs::find(&found.lab) else { return Vec::new() };
     let (before, begins) = (run.settings_at(run.shown), |param: &Param| value(&found.settings, param));
-    // From a moment on it is the run itself that goes on.
+    // A search that starts mid-run continues the original run, so its settings don't differ.
     let fresh = !found.inputs.iter().any(|stamped| matches!(stamped.input, Input::Reseed(_)));
     let told = |param: &Param| assumed.iter().any(|(key, _)| key == param.key);
     let other = lab.params().filter(|param| fresh && !told(param) && begins(param) != value(&before, param));
     other.map(|param| format!("{} {}", tr(param.label), param.format_with_unit(begins(param)))).collect()
 }
 
-/// How the network of a searched run differs from the lab's usual one, if it does.
+/// Describes how the searched run's network settings differ from the lab's defaults, if they do.
 pub fn describe_custom_network(lab: &Lab, run: &Scenario) -> Option<String> {
     let settings = run.settings_at(run.shown);
     let describe = |param: &Param| {
@@ -81,7 +81,7 @@ pub fn describe_custom_network(lab: &Lab, run: &Scenario) -> Option<String> {
         .then(|| t!("Every schedule starts with these custom network settings: {settings}.", settings))
 }
 
-/// What the search adds to the settings, if anything.
+/// Describes the settings that the search overrides, if any.
 pub fn describe_setting_overrides(lab: &Lab, settings: &[(String, i64)]) -> Option<String> {
     let set = |(key, value): &(String, i64)| {
         let param = lab.param(key).ok()?;
@@ -97,7 +97,7 @@ pub fn describe_setting_overrides(lab: &Lab, settings: &[(String, i64)]) -> Opti
     })
 }
 
-/// What was found, in a sentence.
+/// Describes a failing schedule in one sentence.
 pub fn describe_failure(failure: &Failure) -> String {
     let lab = link::decode(&failure.link).ok().and_then(|run| labs::find(&run.lab));
     let property = lab.map_or(failure.property.clone(), |lab| lab.property_in_sentence(&failure.property));
@@ -114,12 +114,12 @@ pub fn describe_failure(failure: &Failure) -> String {
     )
 }
 
-/// What the branch is called that shows it.
+/// Returns the name of the branch that replays a failure.
 pub fn failure_branch_name(failure: &Failure) -> String {
     t!("{property} broken (actions: {inputs})", property = &failure.property, inputs = failure.inputs)
 }
 
-/// How much was tried without finding anything.
+/// Describes how much was searched without finding a violation.
 pub fn describe_nothing_found(search: &SearchState, title: &str, late: bool) -> String {
     let (runs, events) = search.schedule_and_event_counts();
     let events = format_approximate_count(events);
@@ -154,7 +154,7 @@ pub fn describe_nothing_found(search: &SearchState, title: &str, late: bool) -> 
     tried + " " + &t!("Time ran out after {seconds} s.", seconds = search.request().seconds)
 }
 
-/// How much was tried until it was stopped.
+/// Describes how much was searched before the user stopped the search.
 pub fn describe_stopped(search: &SearchState) -> String {
     tn!(
         search.schedule_and_event_counts().0,
@@ -163,7 +163,7 @@ pub fn describe_stopped(search: &SearchState) -> String {
     )
 }
 
-/// Where what was found comes from.
+/// Describes how a failing schedule was found and shrunk.
 pub fn describe_discovery_and_shrinking(found: &FoundFailure, whole: bool) -> String {
     let run = thousands(found.failure.run);
     let inputs = tn!(found.first.into(), "{n} action", "{n} actions");
@@ -187,7 +187,7 @@ pub fn describe_discovery_and_shrinking(found: &FoundFailure, whole: bool) -> St
     }
 }
 
-/// What is said aloud when a search has come to this.
+/// Returns the screen reader announcement for the search's current phase.
 pub fn screen_reader_text(search: &SearchState, title: &str) -> Option<String> {
     match &search.phase {
         SearchPhase::Searching => {
@@ -206,18 +206,18 @@ pub fn screen_reader_text(search: &SearchState, title: &str) -> Option<String> {
     }
 }
 
-/// What is done in a failing schedule, one step a line: when, and in words.
+/// Returns the time and description of each input in a failing schedule.
 pub fn describe_failure_inputs(failure: &Failure) -> Vec<(Micros, String)> {
     let Ok(run) = link::decode(&failure.link) else { return Vec::new() };
     let Some(lab) = labs::find(&run.lab) else { return Vec::new() };
     let Ok(world) = lab.build(&run.settings, run.seed) else { return Vec::new() };
-    // What came before the moment that was searched from is no part of the schedule.
+    // Inputs from before the search's starting point aren't part of the schedule.
     let first = run.inputs.len().saturating_sub(failure.inputs as usize);
     let step = |stamped: &TimedInput| (stamped.when.at, step(lab, &stamped.input, world.node_names()));
     run.inputs[first..].iter().map(step).collect()
 }
 
-/// An input in words, with its values.
+/// Describes an input, including its values.
 fn step(lab: &Lab, input: &Input, names: &[String]) -> String {
     match input {
         Input::Set { key, value } => match lab.param(key) {

@@ -1,4 +1,5 @@
-//! *Try to break it*: a search for a schedule of faults that violates a property, as people see it.
+//! The user-facing side of *Try to break it*, which searches for a schedule of faults that violates a
+//! property.
 
 pub mod describe;
 mod state;

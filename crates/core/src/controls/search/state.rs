@@ -1,5 +1,5 @@
-//! Where a search stands: what was asked for, what its parts have told, what came of it. Pure data; who does the work
-//! is told what to do [`WorkerInstruction`].
+//! The state of a search: the request, the workers' progress and the result. This is pure data; the caller
+//! directs the workers according to each returned [`WorkerInstruction`].
 
 use super::describe;
 use crate::player::Player;
@@ -7,44 +7,44 @@ use crate::scenario::{Scenario, link};
 use crate::search::{Failure, Job, JobProgress, JobUpdate, SearchProgress, SearchQuestion};
 use netsplit_sim::{Micros, NetworkConfig, When};
 
-/// The command line marks a solution with as many.
+/// The number of schedules that a solution must pass. The command line uses the same number for marking.
 const SCHEDULES_TO_PASS: u64 = 1_000;
 
-/// What the reader can ask for.
+/// An action that the reader can take on the search card.
 #[derive(Clone, Debug, PartialEq)]
 pub enum SearchCardAction {
-    /// Show the card and search, unless that is going on.
+    /// Show the card and start a search, unless one is already running.
     OpenAndStart,
-    /// Search once more, as the form says now.
+    /// Search again with the form's current values.
     Restart,
-    /// Search on, with the next seed.
+    /// Continue searching with the next seed.
     ContinueWithNextSeed,
-    /// Stop at once. A schedule that was being shortened is kept as short as it is.
+    /// Stop immediately. If a schedule was being shrunk, the shortest version so far is kept.
     Cancel,
-    /// Take the card away.
+    /// Close the card.
     Close,
-    /// Something in the form was changed.
+    /// The form was edited.
     EditRequest(SearchRequest),
-    /// Play what was found, beside the card that tells of it.
+    /// Play the failing schedule, and keep the card open.
     PlayBesideCard,
-    /// Play what was found, and nothing else: where there is little room, the card goes.
+    /// Play the failing schedule, and close the card if space is tight.
     PlayAndCloseDrawer,
-    /// Copy its link.
+    /// Copy a link to the failing schedule.
     CopyLink,
-    /// Save it as a scenario file.
+    /// Save the failing schedule as a scenario file.
     SaveScenario,
 }
 
-/// What the form says.
+/// The options in the search form.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SearchRequest {
-    /// From the moment shown, else from the start.
+    /// Whether to search from the instant shown rather than from the start.
     pub from_shown: bool,
-    /// Any fault, else those that are tolerated.
+    /// Whether to inject any kind of fault, rather than only those that the protocol should tolerate.
     pub any_fault: bool,
-    /// How many schedules.
+    /// The maximum number of schedules to try.
     pub runs: u64,
-    /// For how long at most, seconds.
+    /// The time limit, in seconds.
     pub seconds: u64,
     /// The search's seed.
     pub seed: u64,
@@ -56,44 +56,41 @@ impl Default for SearchRequest {
     }
 }
 
-/// A schedule that was found.
+/// A failing schedule, with details of how it was shrunk.
 #[derive(Clone, Debug, PartialEq)]
 pub struct FoundFailure {
-    /// The failing schedule.
     pub failure: Failure,
-    /// How many inputs it had at first.
+    /// The number of inputs before shrinking.
     pub first: u32,
-    /// How many shorter ones were tried.
+    /// The number of shorter schedules tried.
     pub tried: u64,
-    /// What is done in it, in words.
+    /// The time and description of each input.
     pub steps: Vec<(Micros, String)>,
 }
 
-/// How far it is.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub enum SearchPhase {
-    /// Nothing has been asked for yet.
     #[default]
     NotStarted,
-    /// Schedules are tried.
+    /// The workers are trying schedules.
     Searching,
-    /// One violates something; it is being shortened.
+    /// A failing schedule has been found and is being shrunk.
     Shrinking(FoundFailure),
-    /// One was found; whether nothing more can be taken away from it.
+    /// A failing schedule was found. The flag is set if shrinking ran to completion.
     Found(FoundFailure, bool),
-    /// None was found in all schedules, or in the time there was.
+    /// No schedule failed before the schedule limit or the time limit was reached.
     NothingFound {
-        /// Whether the time was over first.
+        /// Whether the search ran out of time.
         late: bool,
     },
-    /// It was stopped.
+    /// The user stopped the search.
     Stopped,
-    /// It cannot be done, and why.
+    /// The search can't run, for the given reason.
     Refused(String),
 }
 
 impl SearchPhase {
-    /// The word of `data-search`.
+    /// Returns the value of the `data-search` attribute.
     pub fn as_str(&self) -> &'static str {
         match self {
             SearchPhase::NotStarted => "asking",
@@ -110,38 +107,38 @@ impl SearchPhase {
 /// What the search workers should do next.
 #[derive(Clone, Debug, PartialEq)]
 pub enum WorkerInstruction {
-    /// Go on.
+    /// Continue with the current job.
     Continue,
-    /// Leave everything and do this.
+    /// Abandon the current jobs and run this shrinking job.
     Shrink(Box<Job>),
-    /// Leave everything.
+    /// Abandon all jobs.
     Stop,
 }
 
-/// A search.
+/// The state of the search card and its search.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct SearchState {
-    /// Whether its card is shown.
+    /// Whether the search card is shown.
     pub open: bool,
-    /// What the form says.
+    /// The form's current values.
     pub form: SearchRequest,
-    /// How far it is.
     pub phase: SearchPhase,
-    /// How long it has taken, seconds.
+    /// The elapsed time of the search, in seconds.
     pub seconds: f64,
-    /// How many workers have been at it; none where the page itself did it.
+    /// The number of workers used, or 0 if the search ran on the page's own thread.
     pub workers: usize,
     /// Whether the link has been copied.
     pub copied: bool,
-    /// What it was begun with.
+    /// The question and options that the search was started with.
     begun: Option<(SearchQuestion, SearchRequest)>,
     parts: Vec<SearchProgress>,
     over: Vec<bool>,
 }
 
 impl SearchState {
-    /// The run that the form asks to search. Unless the search continues from the moment shown, it doesn't inherit the
-    /// faults of an earlier one: they would be missing from its report, and lasting loss excuses a lack of progress.
+    /// Returns the run to search. Unless the search continues from the moment shown, faults injected by an
+    /// earlier search are removed: they would be missing from the report, and permanent message loss excuses
+    /// a lack of progress.
     pub fn scenario_to_search(&self, player: &Player) -> Scenario {
         if self.form.from_shown {
             return player.to_scenario();
@@ -156,7 +153,7 @@ impl SearchState {
         run
     }
 
-    /// Begins to search the run of `scenario`, in so many parts; returns their jobs.
+    /// Starts a search of `scenario`, split into `parts` shards. Returns one job per shard.
     pub fn start_and_create_jobs(&mut self, scenario: &Scenario, parts: usize) -> Vec<Job> {
         let wish = self.form.clone();
         let question = SearchQuestion {
@@ -175,22 +172,22 @@ impl SearchState {
         jobs
     }
 
-    /// Whether it is searching or shrinking.
+    /// Returns whether searching or shrinking is in progress.
     pub fn is_running(&self) -> bool {
         matches!(self.phase, SearchPhase::Searching | SearchPhase::Shrinking(_))
     }
 
-    /// What it was begun with.
+    /// Returns the options that the search was started with, or the form's values if it hasn't started.
     pub fn request(&self) -> &SearchRequest {
         self.begun.as_ref().map_or(&self.form, |(_, wish)| wish)
     }
 
-    /// The run that is searched.
+    /// Returns the run being searched.
     pub fn searched_scenario(&self) -> Option<Scenario> {
         link::decode(&self.begun.as_ref()?.0.run).ok()
     }
 
-    /// What was found, so far.
+    /// Returns the shortest failing schedule found so far.
     pub fn found_failure(&self) -> Option<&FoundFailure> {
         match &self.phase {
             SearchPhase::Shrinking(found) | SearchPhase::Found(found, _) => Some(found),
@@ -198,25 +195,26 @@ impl SearchState {
         }
     }
 
-    /// How many schedules have been tried, and their events.
+    /// Returns the number of schedules tried and their total number of events.
     pub fn schedule_and_event_counts(&self) -> (u64, u64) {
         let sum = |of: fn(&SearchProgress) -> u64| self.parts.iter().map(of).sum();
         (sum(|part| part.runs), sum(|part| part.events))
     }
 
-    /// Whether it has found nothing in enough schedules from the start for an exercise to count as solved.
+    /// Returns whether an exercise counts as solved: enough schedules were run from the start, and none
+    /// failed.
     pub fn has_passed(&self) -> bool {
         matches!(self.phase, SearchPhase::NothingFound { .. })
             && self.schedule_and_event_counts().0 >= SCHEDULES_TO_PASS
             && !self.request().from_shown
     }
 
-    /// Settings that the search adds, because without them nothing could show.
+    /// Returns the settings that the search overrides because no violation could occur otherwise.
     pub fn setting_overrides(&self) -> &[(String, i64)] {
         self.parts.iter().map(|part| &part.assumed[..]).max_by_key(|assumed| assumed.len()).unwrap_or(&[])
     }
 
-    /// How much of the search is over, per cent: of its schedules or of its time, whichever is further.
+    /// Returns the progress as a percentage of the schedule limit or the time limit, whichever is higher.
     pub fn progress_percent(&self) -> u64 {
         let wish = self.request();
         let share = |done: f64, all: u64| done / all.max(1) as f64 * 100.0;
@@ -225,7 +223,7 @@ impl SearchState {
             .clamp(0.0, 100.0) as u64
     }
 
-    /// Hears from a part.
+    /// Handles a progress update from the worker that runs shard `part`.
     pub fn on_worker_update(&mut self, part: usize, update: JobUpdate) -> WorkerInstruction {
         match (update.reply, &mut self.phase) {
             (JobProgress::Refused(why), _) => self.fail_with_reason(why),
@@ -248,7 +246,7 @@ impl SearchState {
         }
     }
 
-    /// Time passes: `seconds` since it began.
+    /// Records the `seconds` elapsed since the search began, and enforces the time limit.
     pub fn on_time_passed(&mut self, seconds: f64) -> WorkerInstruction {
         self.seconds = seconds;
         let late = seconds >= self.request().seconds as f64;
@@ -259,7 +257,7 @@ impl SearchState {
         WorkerInstruction::Continue
     }
 
-    /// Stops. What has been found is kept.
+    /// Stops the search, keeping any failure already found.
     pub fn cancel(&mut self) {
         self.phase = match std::mem::take(&mut self.phase) {
             SearchPhase::Searching => SearchPhase::Stopped,
@@ -268,19 +266,20 @@ impl SearchState {
         };
     }
 
-    /// It cannot be done.
+    /// Ends the search with an error.
     pub fn fail_with_reason(&mut self, why: String) -> WorkerInstruction {
         self.phase = SearchPhase::Refused(why);
         WorkerInstruction::Stop
     }
 
-    /// The failure of the lowest number so far.
+    /// Returns the lowest-numbered failing schedule found so far.
     fn lowest(&self) -> Option<&Failure> {
         self.parts.iter().filter_map(|part| part.failure.as_ref()).min_by_key(|failure| failure.run)
     }
 
-    /// What follows from what the parts have tried. The answer is the failing schedule of the lowest number, however
-    /// many parts there are and whichever is the fastest: so it stands once no part can find a lower one.
+    /// Decides what to do next, given the shards' progress. The result is always the lowest-numbered failing
+    /// schedule, regardless of the number or speed of the workers, so it is final only once no shard can find
+    /// a lower one.
     fn conclude(&mut self) -> WorkerInstruction {
         let parts = || self.parts.iter().zip(&self.over);
         let Some(failure) = self.lowest().cloned() else {
@@ -300,7 +299,7 @@ impl SearchState {
         WorkerInstruction::Shrink(Box::new(job))
     }
 
-    /// From where what was found is played at the earliest: from the moment that was searched from, or from the start.
+    /// Returns the earliest instant from which to replay the failure, which is where the search started.
     pub fn replay_start_instant(&self) -> When {
         let from_shown = self.request().from_shown;
         self.searched_scenario().filter(|_| from_shown).map_or(When::after_all_events_at(0), |run| run.shown)
@@ -314,7 +313,7 @@ mod tests {
     use crate::player::{Player, Setup};
     use crate::search::{BEGIN, RunningJob};
 
-    /// A run of the first lab without its rule of this number.
+    /// Returns a run of the first lab with the rule at index `rule` turned off.
     fn without(rule: usize) -> Scenario {
         let lab = labs::all()[0];
         let rule = lab.params().filter(|param| param.rule).nth(rule).expect("the lab has rules");
@@ -322,13 +321,13 @@ mod tests {
         Scenario { lab: lab.about.id.to_owned(), settings, seed: 7, ..Scenario::default() }
     }
 
-    /// Begins a job: outside the page all code is there.
+    /// Starts a job. Outside the browser, the search code is always loaded.
     fn start(job: Job) -> RunningJob {
         BEGIN.get().expect("what begins jobs is there")(job)
     }
 
-    /// Carries a search out, its parts in turn, the last ones faster by `haste` steps; returns it when it needs
-    /// somebody to shorten what was found, or when it is over.
+    /// Runs a search with its shards taking turns, each doing `haste` more steps per turn than the previous
+    /// one. Returns when the search ends or a failure needs shrinking.
     fn searched(
         run: &Scenario,
         wish: SearchRequest,

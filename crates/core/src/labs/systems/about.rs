@@ -1,10 +1,11 @@
-//! What is inside systems that people have heard of, a paragraph each, with ways to the labs that show it: `[words](lab)`.
+//! One paragraph on how each well-known system works, with links of the form `[words](lab)` to the relevant
+//! labs.
 //!
-//! What is said here stands in the systems' own documentation or papers.
+//! The facts come from the systems' own documentation or papers.
 
 use netsplit_text::msg;
 
-/// The paragraphs, in the order of the names.
+/// One paragraph per system, in the same order as `NAMES`.
 pub const ABOUT: [&str; super::names::NAMES.len()] = [
     msg!(
         "By default, S3 stores each object in at least three availability zones. Reads are [strongly \

@@ -1,9 +1,9 @@
-//! Systems that people have heard of, and the labs that show what is inside them.
+//! Well-known systems and the labs that show how they work.
 
 pub mod about;
 pub mod names;
 
-/// Some words of a paragraph, and the lab that they link to, if any.
+/// A fragment of a paragraph and the lab it links to, if any.
 pub type Piece<'t> = (&'t str, Option<&'t str>);
 
 /// Splits a paragraph at its links.
@@ -31,7 +31,7 @@ mod tests {
         for lab in links {
             assert!(labs::cards().any(|card| card.id == lab), "there is no lab `{lab}`");
         }
-        // And every system has one.
+        // Every system must link to at least one lab.
         assert!(ABOUT.iter().all(|about| pieces(about).len() > 1));
     }
 }

@@ -1,9 +1,9 @@
-//! Systems that people have heard of: what the search on the first page needs of them.
+//! The names of well-known systems, as used by the search on the home page.
 
-/// A system's id in the address, and what it is called.
+/// A system's id in URLs, and its display name.
 pub type Name = (&'static str, &'static str);
 
-/// All of them, by their names.
+/// All systems, sorted by display name.
 pub const NAMES: [Name; 22] = [
     ("s3", "Amazon S3"),
     ("bitcoin", "Bitcoin"),

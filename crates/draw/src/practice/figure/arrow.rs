@@ -6,12 +6,12 @@ use yew::prelude::*;
 
 /// The length of an arrowhead, px.
 const HEAD: f64 = 9.0;
-/// How far the control points of a curve can be from the straight line, px, in order of preference.
+/// The distances that a curve's control points may lie from the straight line, in px, in order of preference.
 const BENDS: [f64; 5] = [12.0, 24.0, 36.0, 50.0, 66.0];
 /// The directions of the two control points: a bow to either side, or an S.
 const SHAPES: [(f64, f64); 4] = [(1.0, 1.0), (-1.0, -1.0), (1.5, -1.5), (-1.5, 1.5)];
 
-/// A cubic Bézier curve with a head.
+/// A cubic Bézier curve with an arrowhead.
 #[derive(Clone, Copy)]
 pub struct Arrow([Point; 4]);
 
@@ -19,22 +19,23 @@ fn distance(a: Point, b: Point) -> f64 {
     libm::hypot(b.0 - a.0, b.1 - a.1)
 }
 
-/// The point so many px from `from` towards `to`, and so many to the right of that.
+/// Returns the point `along` px from `from` towards `to`, and `across` px to the right of that line.
 fn offset(from: Point, to: Point, along: f64, across: f64) -> Point {
     let (dx, dy) = ((to.0 - from.0) / distance(from, to), (to.1 - from.1) / distance(from, to));
     (from.0 + along * dx - across * dy, from.1 + along * dy + across * dx)
 }
 
 impl Arrow {
-    /// An arrow that stops `gap` px short of both points. Its two halves bend to its right by `bends` px.
+    /// Creates an arrow that stops `gap` px short of both points. `bends` gives how far each half bends to
+    /// the right, in px.
     pub fn new(from: Point, to: Point, gap: f64, bends: (f64, f64)) -> Self {
         let third = distance(from, to) / 3.0;
         let (first, second) = (offset(from, to, third, bends.0), offset(from, to, 2.0 * third, bends.1));
         Arrow([offset(from, first, gap, 0.0), first, second, offset(to, second, gap, 0.0)])
     }
 
-    /// The straightest arrow that stays `room` px away from all obstacles. Failing that, the one that comes closest to it, for
-    /// the first list of obstacles before the second.
+    /// Returns the straightest arrow that stays `room` px away from every obstacle. If there is none, returns
+    /// the arrow with the most clearance, giving priority to the first list of obstacles.
     pub fn around(from: Point, to: Point, gap: f64, obstacles: [&[Point]; 2], room: f64) -> Self {
         let score = |arrow: &Arrow| obstacles.map(|points| arrow.clearance(points).min(room));
         let mut best = Arrow::new(from, to, gap, (0.0, 0.0));
@@ -53,7 +54,7 @@ impl Arrow {
         best
     }
 
-    /// The distance to the nearest obstacle, px.
+    /// Returns the distance from the curve to the nearest obstacle, in px.
     pub fn clearance(&self, obstacles: &[Point]) -> f64 {
         let at = |t: f64| {
             let mix = |a: Point, b: Point| (a.0 + t * (b.0 - a.0), a.1 + t * (b.1 - a.1));

@@ -7,9 +7,9 @@ use netsplit_practice::Handle;
 use netsplit_practice::figure::{Bar, History};
 use yew::prelude::*;
 
-/// The narrowest tick at which the shortest bar still has room for its label, px.
+/// The smallest tick spacing at which the shortest bar still fits its label, in px.
 const STEP_MIN: f64 = 24.0;
-/// Room for the numbers of the ticks, px.
+/// The space reserved for tick numbers, in px.
 const NUMBERS: f64 = 24.0;
 
 pub fn axes(history: &History, width: f64) -> Axes {

@@ -1,4 +1,5 @@
-//! Drawings of an exercise's figures. They handle no events: each thing carries its name in `data-name`, for the page to look up.
+//! Draws the figures of an exercise. Figures handle no events: each element carries its name in `data-name`
+//! for the page to look up.
 
 mod arrow;
 mod axes;
@@ -14,30 +15,30 @@ use crate::numbers::px;
 use netsplit_practice::{Drag, Figure};
 use yew::prelude::*;
 
-/// The width that figures have on paper and on large screens, px.
+/// The width of a figure on paper and on large screens, in px.
 pub const WIDE: f64 = 640.0;
-/// The width that they have on a phone, px.
+/// The width of a figure on a phone, in px.
 pub const NARROW: f64 = 350.0;
-/// The class of every drawing.
+/// The CSS class of every drawing.
 const CLASS: &str = "exercise-figure";
 
-/// A point or a size, px.
+/// A point or a size, in px.
 type Point = (f64, f64);
 
-/// What a figure shows of the reader's work, by the names of things in it.
+/// The highlights and notes that show the reader's work on a figure. Elements are identified by name.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Marks {
-    /// What the current part asks about.
+    /// The elements that the current part of the exercise asks about.
     pub focus: Vec<String>,
-    /// What the explanation of a wrong answer mentions.
+    /// The elements mentioned in the explanation of a wrong answer.
     pub blamed: Vec<String>,
-    /// What can be clicked.
+    /// The elements that can be clicked.
     pub options: Vec<String>,
-    /// What has been clicked.
+    /// The elements that the reader has selected.
     pub chosen: Vec<String>,
-    /// What the reader has written at a thing.
+    /// The reader's notes, as pairs of element name and text.
     pub notes: Vec<(String, String)>,
-    /// What can be dragged.
+    /// The element that can be dragged, if any.
     pub drag: Option<Drag>,
 }
 
@@ -64,7 +65,7 @@ impl Marks {
     }
 }
 
-/// The size and the elements of a figure that isn't a table.
+/// Returns a figure's size and SVG elements, or `None` for a table.
 fn drawing(figure: &Figure, marks: &Marks, width: f64) -> Option<(Point, Html)> {
     match figure {
         Figure::Table(_) => None,
@@ -75,7 +76,7 @@ fn drawing(figure: &Figure, marks: &Marks, width: f64) -> Option<(Point, Html)> 
     }
 }
 
-/// A figure, laid out to fit in `width` px.
+/// Renders a figure to fit within `width` px.
 pub fn figure_view(figure: &Figure, marks: &Marks, width: f64) -> Html {
     if let Figure::Table(table) = figure {
         return table::view(table, marks);
@@ -89,19 +90,20 @@ pub fn figure_view(figure: &Figure, marks: &Marks, width: f64) -> Html {
     }
 }
 
-/// A figure as an SVG file, unless it's a table.
+/// Renders a figure as an SVG file. Returns `None` for a table.
 pub(super) fn svg(figure: &Figure) -> Option<String> {
     let (size, elements) = drawing(figure, &Marks::default(), WIDE)?;
     Some(picture(elements, size, (CLASS, &super::STYLES), &figure.description().join(" ")))
 }
 
-/// The tick under a point of a history, which is given as fractions of the figure's width and height.
+/// Returns the tick under `point` in a history figure. The coordinates are fractions of the figure's width
+/// and height.
 pub fn tick_at(figure: &Figure, width: f64, point: Point) -> Option<f64> {
     let Figure::History(history) = figure else { return None };
     Some(history::axes(history, width).time_at(point))
 }
 
-/// Text whose middle is at this height. Where it starts depends on its class.
+/// Draws text centred vertically on `y`. The CSS class determines the horizontal alignment.
 fn label(class: &'static str, (x, y): Point, text: &str) -> Html {
     html! { <text {class} x={px(x)} y={px(y + 4.5)}>{ text.to_owned() }</text> }
 }
@@ -110,12 +112,13 @@ fn line(class: &'static str, from: Point, to: Point) -> Html {
     html! { <path {class} d={format!("M{} {}L{} {}", px(from.0), px(from.1), px(to.0), px(to.1))} /> }
 }
 
-/// A circle with a name in it.
+/// Draws a circle with a name inside.
 fn disc(name: &str, (x, y): Point, radius: f64) -> Html {
     html! { <><circle class="shape" cx={px(x)} cy={px(y)} r={px(radius)} />{ label("name", (x, y), name) }</> }
 }
 
-/// The point so far from `centre`, at this fraction of a clockwise turn from the top.
+/// Returns the point `radius` away from `centre`, at `turn` (a fraction of a full turn) clockwise from the
+/// top.
 fn on_circle(centre: Point, radius: f64, turn: f64) -> Point {
     let angle = turn * std::f64::consts::TAU;
     (centre.0 + radius * libm::sin(angle), centre.1 - radius * libm::cos(angle))

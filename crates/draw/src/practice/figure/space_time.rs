@@ -7,13 +7,13 @@ use netsplit_practice::figure::{Event, SpaceTime};
 use yew::prelude::*;
 
 const RADIUS: f64 = 14.0;
-/// The narrowest column in which an event can still be tapped, px.
+/// The narrowest column in which an event can still be tapped, in px.
 const STEP_MIN: f64 = 44.0;
-/// Room for the notes beside the outer lanes when time runs downwards, px.
+/// The space for notes beside the outer lanes when time runs downwards, in px.
 const BESIDE: f64 = 72.0;
-/// From an event to the middle of a note of two lines, px.
+/// The distance from an event to the middle of a two-line note, in px.
 const NOTE_DISTANCE: f64 = 32.0;
-/// The height of a line in a note, px.
+/// The line height of a note, in px.
 const LINE: f64 = 14.0;
 
 fn axes(diagram: &SpaceTime, width: f64) -> Axes {
@@ -31,8 +31,8 @@ fn place(event: &Event, axes: &Axes) -> Point {
     axes.point(f64::from(event.column) + 0.5, event.lane, 0.0)
 }
 
-/// The arrow of each message, with the other events. It bends around them, so that it can't seem to begin or end at one,
-/// and if it can, around their notes too.
+/// Returns each message's arrow, with the positions of the other events. An arrow bends around other events
+/// so that it doesn't appear to start or end at one, and avoids their notes where possible.
 fn arrows(diagram: &SpaceTime, axes: &Axes) -> Vec<(Arrow, Vec<Point>)> {
     let places: Vec<Point> = diagram.events.iter().map(|event| place(event, axes)).collect();
     let note = |(index, event): (usize, &Event)| {
@@ -74,7 +74,8 @@ pub fn drawing(diagram: &SpaceTime, marks: &Marks, width: f64) -> (Point, Html) 
     ((if axes.is_vertical { width + axes.margin } else { width }, height), elements)
 }
 
-/// Whether an event's note goes on the side of the earlier lanes, which is the side away from its message.
+/// Returns whether an event's note goes on the side of the earlier lanes. A note is placed on the side away
+/// from the event's message.
 fn has_room_before(diagram: &SpaceTime, index: usize) -> bool {
     let lane = diagram.events[index].lane;
     let mut ends = diagram.messages.iter().flat_map(|(from, to)| [(*from, *to), (*to, *from)]);
@@ -82,7 +83,7 @@ fn has_room_before(diagram: &SpaceTime, index: usize) -> bool {
         .map_or(lane + 1 < diagram.lanes.len(), |(_, other)| diagram.events[other].lane > lane)
 }
 
-/// What the reader has written at an event, or else its own note, a word to a line.
+/// Draws the reader's notes for an event or, if there are none, the event's own note with one word per line.
 fn notes(event: &Event, is_before: bool, marks: &Marks, axes: &Axes) -> Html {
     let written: Vec<&str> = marks.notes_at(&event.name).collect();
     let (class, lines) = if written.is_empty() {

@@ -1,5 +1,5 @@
-//! Who owns which arc of the ring. A node, its arcs and the keys that it stores have the same hue, so a key that
-//! has yet to move stands out against its arc.
+//! Draws the arcs of the ring that each node owns. A node, its arcs and the keys that it stores share a hue,
+//! so a key that has yet to move stands out against its arc.
 
 use super::Member;
 use super::circle::{Circle, turn};
@@ -11,23 +11,24 @@ use crate::stage::look::hue;
 use netsplit_sim::NodeId;
 use yew::prelude::*;
 
-/// The width of the arcs, px.
+/// The width of the arcs, in px.
 const BAND: f64 = 18.0;
-/// The radius of a key's dot, px.
+/// The radius of a key's dot, in px.
 const KEY: f64 = 4.5;
-/// How many rows of dots there can be.
+/// The maximum number of rows of dots.
 const ROWS: usize = 12;
-/// How far the disc behind a node reaches beyond it, px.
+/// How far the coloured disc behind a node extends beyond the node's rim, in px.
 const DISC: f64 = 5.0;
 
-/// The part of the ring that ends at a point, in shares.
+/// The arc that ends at one of a node's points. Both ends are fractions of the ring's length.
 struct OwnedArc {
     from: f64,
     to: f64,
     owner: NodeId,
 }
 
-/// Each point's arc begins at the point before it. The first one passes the top.
+/// Returns each point's arc, which begins at the previous point. The first arc wraps around the top of the
+/// ring.
 fn owned_arcs(points: &[(u32, NodeId)], share: impl Fn(u32) -> f64) -> Vec<OwnedArc> {
     let mut from = points.last().map_or(0.0, |(at, _)| share(*at) - 1.0);
     let arc = |(at, owner): &(u32, NodeId)| {
@@ -37,7 +38,7 @@ fn owned_arcs(points: &[(u32, NodeId)], share: impl Fn(u32) -> f64) -> Vec<Owned
     points.iter().map(arc).collect()
 }
 
-/// The arcs, their points, and the keys inside them.
+/// Draws the arcs, the points that bound them and the stored keys.
 pub fn arcs(members: &[Member], circle: &Circle, unit: f64) -> Html {
     let Some(lister) = members.iter().find(|member| !member.view.points.is_empty()) else {
         return Html::default();
@@ -45,7 +46,7 @@ pub fn arcs(members: &[Member], circle: &Circle, unit: f64) -> Html {
     let arcs = owned_arcs(&lister.view.points, |at| circle.share(turn(at)));
     let band = BAND * unit;
     let tick = |arc: &OwnedArc| {
-        // Among short arcs, lines across the band would hide its hues.
+        // When the arcs are short, ticks across the band would hide its hues.
         let inner = if arcs.len() as f64 * 6.0 < circle.length() { band / 2.0 } else { -band / 2.0 };
         path(&[circle.point(arc.to, inner), circle.point(arc.to, -band / 2.0 - 4.0)], false)
     };
@@ -58,7 +59,8 @@ pub fn arcs(members: &[Member], circle: &Circle, unit: f64) -> Html {
     }
 }
 
-/// A node's arcs, with its name on those that are long enough, and a disc of their hue behind the node.
+/// Draws a node's arcs, labelled with its name where there is room, and a disc of the same hue behind the
+/// node.
 fn owner(member: &Member, arcs: &[OwnedArc], circle: &Circle, unit: f64) -> Html {
     let own = || arcs.iter().filter(|arc| arc.owner == member.node);
     if own().next().is_none() {
@@ -81,7 +83,7 @@ fn owner(member: &Member, arcs: &[OwnedArc], circle: &Circle, unit: f64) -> Html
     }
 }
 
-/// A dot for each stored key. Replicas of a key line up towards the middle.
+/// Draws a dot for each stored key. Replicas of a key line up towards the centre.
 fn stored_keys(members: &[Member], circle: &Circle, band: f64) -> Html {
     let is_clear = |at: &Point| {
         members.iter().all(|member| at.distance(member.spot.at) > member.spot.rim() + DISC + KEY)
@@ -91,7 +93,7 @@ fn stored_keys(members: &[Member], circle: &Circle, band: f64) -> Html {
         for key in &member.view.stored_keys {
             let earlier = members[..nth].iter().filter(|other| other.view.stored_keys.contains(key)).count();
             let share = circle.share(turn(*key));
-            // A dot that a node would cover moves further in.
+            // A dot that would be hidden by a node moves further inwards.
             let place = |row: usize| circle.point(share, band / 2.0 + 3.0 + KEY * (1 + 2 * row) as f64);
             let at = (0..ROWS).map(place).filter(is_clear).nth(earlier).unwrap_or_else(|| place(earlier));
             let class = class!("stored", hue(member.node.0.into()));

@@ -1,31 +1,33 @@
-//! Where a position on the ring lies on the stage.
+//! Maps positions on the ring to points on the stage.
 
 use super::Member;
 use crate::stage::geometry::{Point, Rect};
 use crate::stage::layout::Layout;
 use crate::stage::places::{RingScale, round};
 
-/// The ellipse is drawn as this many straight pieces.
+/// The number of straight segments that approximate the ellipse.
 const PIECES: usize = 180;
-/// The gap between the nodes and a ring that lies inside them, px.
+/// The gap between the nodes and a ring that lies inside them, in px.
 const GAP: f64 = 24.0;
-/// No ellipse gets thinner than twice this, px.
+/// The minimum radius of the ellipse along either axis, in px.
 const RADIUS_MIN: f64 = 12.0;
 
-/// A position on the ring, in turns.
+/// Converts a position on the ring to a fraction of a turn.
 pub fn turn(position: u32) -> f64 {
     f64::from(position) / 4_294_967_296.0
 }
 
-/// The ring on the stage. It runs through the nodes if they have positions on it, and inside them otherwise.
+/// The ring as drawn on the stage. It passes through the nodes if they have ring positions, and lies inside
+/// them otherwise.
 ///
-/// A *share* is a part of its length, clockwise from the top. It can exceed 1, so that an arc can pass the top.
+/// A *share* is a fraction of the ring's length, measured clockwise from the top. A share can exceed 1, so
+/// that an arc can wrap around the top.
 pub struct Circle {
     frame: Rect,
-    /// Evenly spaced points, relative to the middle.
+    /// Evenly spaced points on the ring, relative to its centre.
     outline: Vec<Point>,
     scale: RingScale,
-    /// How far inside the ring something has to be to stay clear of nodes and arcs, px.
+    /// How far inside the ring an element must be to clear the nodes and arcs, in px.
     pub clearance: f64,
 }
 
@@ -43,17 +45,17 @@ impl Circle {
         Circle { frame, outline, scale: RingScale::new(&turns), clearance }
     }
 
-    /// The share at which a position is drawn.
+    /// Returns the fraction of the ring's length at which the position `turn` is drawn.
     pub fn share(&self, turn: f64) -> f64 {
         self.scale.share(turn)
     }
 
-    /// The length of the ring, px.
+    /// Returns the circumference of the ring, in px.
     pub fn length(&self) -> f64 {
         self.outline[0].distance(self.outline[1]) * PIECES as f64
     }
 
-    /// The point at a share, `inset` pixels inside the ring.
+    /// Returns the point at `share` of the ring's length, `inset` pixels inside the ring.
     pub fn point(&self, share: f64, inset: f64) -> Point {
         let along = (share - libm::floor(share)) * PIECES as f64;
         let piece = (along as usize).min(PIECES - 1);
@@ -62,7 +64,7 @@ impl Circle {
         self.frame.middle() + Point::new(on.x * shrunk(self.frame.width), on.y * shrunk(self.frame.height))
     }
 
-    /// Points along the ring from one share to a greater one.
+    /// Returns points along the ring between the shares `from` and `to`, where `to` is the greater.
     pub fn arc(&self, from: f64, to: f64) -> Vec<Point> {
         let pieces = ((to - from) * PIECES as f64 / 2.0) as usize + 1;
         (0..=pieces).map(|piece| self.point(from + (to - from) * piece as f64 / pieces as f64, 0.0)).collect()

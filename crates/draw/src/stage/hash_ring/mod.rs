@@ -1,4 +1,4 @@
-//! A hash ring: the circle itself, who owns which arc, each node's arrow to its successor, and keys.
+//! Draws a hash ring: the circle, the arcs that nodes own, the successor arrows and the keys.
 
 mod arcs;
 mod circle;
@@ -13,34 +13,34 @@ use netsplit_sim::{Frame, HashRingView, Health, NodeFrame, NodeId, StagePosition
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// What [`hash_ring`] is drawn from.
+/// The input to [`hash_ring`].
 #[derive(PartialEq)]
 pub struct HashRingProps {
     members: Vec<Member>,
     layout: Rc<Layout>,
 }
 
-/// A node that has a part in the ring.
+/// A node that takes part in the ring.
 #[derive(PartialEq)]
 struct Member {
     node: NodeId,
     name: String,
     spot: Spot,
-    /// Its position in turns, if it stands on the ring itself.
+    /// The node's position as a fraction of a turn, if the node is drawn on the ring itself.
     turn: Option<f64>,
     is_crashed: bool,
     view: HashRingView,
 }
 
 impl Member {
-    /// A lesson can hide a node.
+    /// Returns `false` if a lesson has hidden the node.
     fn is_shown(&self) -> bool {
         self.spot.radius > 0.0
     }
 }
 
 impl HashRingProps {
-    /// The ring in this frame, which is empty in most labs.
+    /// Collects the ring's members from a frame. Most labs have none.
     pub fn of(frame: &Frame, names: &[String], layout: &Rc<Layout>) -> Self {
         let member = |(node, spot): (&NodeFrame, &Spot)| {
             Some(Member {
@@ -61,7 +61,7 @@ impl HashRingProps {
     }
 }
 
-/// The ring, to lie under links, messages and nodes.
+/// Draws the ring, which belongs beneath links, messages and nodes.
 pub fn hash_ring(props: &HashRingProps) -> Html {
     let HashRingProps { members, layout } = props;
     if members.is_empty() {
@@ -80,7 +80,7 @@ pub fn hash_ring(props: &HashRingProps) -> Html {
     }
 }
 
-/// A pin on the ring, with the key's name further in, where no node covers it.
+/// Draws a pin on the ring, with the key's name further inside, where no node covers it.
 fn wanted_key(turn: f64, name: &str, circle: &Circle, layout: &Layout) -> Html {
     let (width, height) = (text_width(name, layout.unit) + 10.0, TEXT_HEIGHT * layout.unit + 2.0);
     let share = circle.share(turn);

@@ -1,4 +1,5 @@
-//! Each node's arrow to its successor. Arrows that form a cycle share a colour, so separate rings have different ones.
+//! Draws each node's arrow to its successor. Arrows in the same cycle share a colour, so separate rings are
+//! easy to distinguish.
 
 use super::Member;
 use super::circle::Circle;
@@ -9,23 +10,24 @@ use crate::stage::shapes::arrow;
 use std::f64::consts::{FRAC_PI_2, TAU};
 use yew::prelude::*;
 
-/// The distance between the points of an arrow, px.
+/// The distance between the points of an arrow's path, in px.
 const STEP: f64 = 5.0;
-/// The distance between the arrows of two rings where both pass a node, px.
+/// The spacing between the arrows of two rings where both pass a node, in px.
 const LANE: f64 = 10.0;
 
-/// Where following the arrows from a node leads.
+/// The result of following successor arrows from a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Course {
-    /// Back to the node, round the ring with this number.
+    /// The arrows lead back to the node, around the ring with this index.
     Ring(usize),
-    /// Into this ring, which doesn't lead back to the node.
+    /// The arrows lead into the ring with this index, and never return to the node.
     Appendage(usize),
-    /// To a node that has no arrow.
+    /// The arrows end at a node that has no successor.
     DeadEnd,
 }
 
-/// The course of each node, given the index of each node's successor. Rings are numbered by their first nodes.
+/// Returns each node's course, given the index of each node's successor. Rings are numbered in the order of
+/// their first nodes.
 fn courses(next: &[Option<usize>]) -> Vec<Course> {
     let walk = |from: usize| std::iter::successors(next[from], |at| next[*at]).take(next.len());
     let is_on_ring = |node: usize| walk(node).any(|at| at == node);
@@ -38,7 +40,7 @@ fn courses(next: &[Option<usize>]) -> Vec<Course> {
     (0..next.len()).map(course).collect()
 }
 
-/// The arrows of all running nodes: to their successors, and their shortcuts.
+/// Draws the successor arrows and shortcuts of all running nodes.
 pub fn arrows(members: &[Member], circle: &Circle) -> Html {
     let index = |node| members.iter().position(|member| member.node == node);
     let next = |member: &Member| member.view.successor.filter(|_| !member.is_crashed).and_then(index);
@@ -74,7 +76,8 @@ fn shortcut(from: &Spot, to: &Spot) -> String {
     path(&[from.at + way * from.rim(), to.at - way * to.rim()], false)
 }
 
-/// The way along the ring from one node to another. It swerves inwards if it passes other nodes.
+/// Returns the clockwise path along the ring from one node to another. The path swerves inwards if it passes
+/// other nodes.
 fn clockwise(
     from: &Member,
     to: &Member,
@@ -106,7 +109,7 @@ fn clockwise(
     Some((0..=steps).map(point).filter(is_outside).collect())
 }
 
-/// The arrow of a node that is its own successor: a loop on the side that faces `inside`.
+/// Returns the arrow of a node that is its own successor: a loop on the side that faces `inside`.
 fn own_loop(spot: &Spot, inside: Point) -> Vec<Point> {
     const STEPS: u32 = 32;
     let inwards = (inside - spot.at).unit();

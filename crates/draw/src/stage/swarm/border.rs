@@ -1,17 +1,19 @@
-//! The border of a cut in a swarm: the edges between the rooms of neighbours that are on different sides.
+//! The border of a cut in a swarm, made of the edges between neighbouring grid cells whose nodes are on
+//! different sides.
 
 use super::grid::Grid;
 use crate::stage::geometry::{Point, Rect};
 use netsplit_sim::Cut;
 
-/// Half an edge, as a share of the way between the two neighbours.
+/// Half the length of an edge, as a fraction of the distance between the two neighbours.
 const HALF: f64 = 0.3;
-/// How exactly the place is found at which a message is stopped: to a 128th of its way.
+/// The number of bisection steps used to find where a message is blocked, which gives a precision of 1/128 of
+/// its path.
 const HALVINGS: u32 = 7;
-/// The button that heals a cut.
+/// The size of the button that heals a cut.
 const PILL: (f64, f64) = (104.0, 26.0);
 
-/// On which side of a cut each node is; none for those that it does not concern.
+/// Returns the side of the cut that each node is on, or `None` for nodes that the cut doesn't involve.
 pub fn sides(cut: &Cut, nodes: usize) -> Vec<Option<u8>> {
     let mut sides = vec![None; nodes];
     for (side, members) in cut.sides.iter().enumerate() {
@@ -24,7 +26,7 @@ pub fn sides(cut: &Cut, nodes: usize) -> Vec<Option<u8>> {
     sides
 }
 
-/// The edges of the border.
+/// Returns the line segments that make up the border.
 pub fn border(grid: &Grid, sides: &[Option<u8>]) -> Vec<(Point, Point)> {
     let apart = |(a, b): &(usize, usize)| match (sides[*a], sides[*b]) {
         (Some(a), Some(b)) => a != b,
@@ -39,7 +41,7 @@ pub fn border(grid: &Grid, sides: &[Option<u8>]) -> Vec<(Point, Point)> {
     pairs.filter(apart).map(edge).collect()
 }
 
-/// Where on its way (as a share) a message leaves the side that it comes from.
+/// Returns the fraction of its path at which a message leaves its sender's side.
 pub fn crossing(grid: &Grid, cut: &Cut, (from, to): (Point, Point)) -> Option<f64> {
     let side = |at: Point| {
         let node = netsplit_sim::NodeId::from(grid.node_at(at)?);
@@ -51,7 +53,7 @@ pub fn crossing(grid: &Grid, cut: &Cut, (from, to): (Point, Point)) -> Option<f6
     if !left(high) {
         return None;
     }
-    // Of several borders on its way any will do.
+    // If the path crosses several borders, any of them will do.
     for _ in 0..HALVINGS {
         let middle = f64::midpoint(low, high);
         if left(middle) { high = middle } else { low = middle }
@@ -59,7 +61,7 @@ pub fn crossing(grid: &Grid, cut: &Cut, (from, to): (Point, Point)) -> Option<f6
     Some(high)
 }
 
-/// Where the button of a cut goes: at its border, as far down as there is room.
+/// Places a cut's button at the lowest point of its border, keeping the button inside `room`.
 pub fn pill(edges: &[(Point, Point)], room: &Rect, unit: f64) -> Rect {
     let low = edges.iter().map(|edge| edge.0).max_by(|a, b| a.y.total_cmp(&b.y)).unwrap_or(room.middle());
     Rect::around(low, PILL.0 * unit, PILL.1 * unit).pushed_into(room, 8.0)

@@ -1,4 +1,5 @@
-//! The stage of a swarm for a figure: what the page paints on canvases, as paths, one for all that look alike.
+//! Draws a swarm as a static figure. The page paints swarms on canvases, but a figure uses SVG paths, with
+//! one path for all the elements that look alike.
 
 use super::border::{border, sides};
 use super::grid::Grid;
@@ -10,8 +11,8 @@ use netsplit_core::player::Player;
 use netsplit_sim::{Cut, Frame, Health, MessageRole, Tone};
 use yew::prelude::*;
 
-/// The swarm at the instant shown, in so many pixels of which `insets` stay free at the top and at the bottom; `big`
-/// for a slide.
+/// Draws the swarm at the current instant. `size` is in pixels, `insets` are the top and bottom margins, and
+/// `big` enlarges the drawing for a slide.
 pub fn figure(player: &Player, size: (f64, f64), insets: (f64, f64), big: bool) -> Html {
     let frame = player.frame();
     let grid = Grid::new(frame.nodes.len(), size, insets);
@@ -26,7 +27,7 @@ pub fn figure(player: &Player, size: (f64, f64), insets: (f64, f64), big: bool) 
     }
 }
 
-/// The faces of all nodes, tinted by the newest cut.
+/// Returns each node's appearance and index. Nodes are tinted by their side of the latest cut.
 pub fn faces(frame: &Frame) -> impl Iterator<Item = (SwarmNodeLook, usize)> {
     let sides = frame.cuts.last().map(|cut| sides(cut, frame.nodes.len()));
     let side = move |node: usize| sides.as_ref().and_then(|sides| sides[node]);
@@ -90,7 +91,7 @@ fn dots_like(dot: Dot, places: &[Point], grid: &Grid, widen: f64) -> Html {
     html! { <path d={signs} fill={fill} stroke={stroke} stroke-width={number(widen, 2)} opacity={opacity} /> }
 }
 
-/// The tokens of a tone, strong and soft.
+/// Returns the CSS variables for a tone's strong and soft colours.
 fn inks(tone: Tone) -> (&'static str, &'static str) {
     match tone {
         Tone::Lead => ("--lead", "--lead-soft"),

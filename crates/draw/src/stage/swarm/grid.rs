@@ -1,27 +1,28 @@
-//! Where the nodes of a swarm stand: in rows, each shifted by half a step, so that the whole stage is used, a node stays
-//! where it is, and the one under a point is found by arithmetic.
+//! Lays out a swarm in rows, with alternate rows offset by half a step. This fills the whole stage, keeps
+//! each node in a fixed place, and lets the node under a point be found arithmetically.
 
 use crate::stage::geometry::{Point, Rect};
 
-/// What stays free along the edges of the stage.
+/// The margin along the edges of the stage.
 const EDGE: f64 = 8.0;
-/// The height of a row of an even grid, in steps along it.
+/// The row height of a regular hexagonal grid, as a fraction of the horizontal step.
 const ROW: f64 = 0.866;
-/// A node's radius, in steps; and the largest, px.
+/// A node's radius as a fraction of the step, and the maximum radius in px.
 const RADIUS: (f64, f64) = (0.34, 13.0);
 
-/// The places of a swarm.
+/// The positions of a swarm's nodes.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Grid {
     area: Rect,
     count: usize,
     columns: usize,
-    /// From a node to the next in its row, and from a row to the next.
+    /// The distance between nodes in a row, and the distance between rows.
     step: (f64, f64),
 }
 
 impl Grid {
-    /// Places so many nodes on a stage of this size, of which so much is covered at the top and at the bottom.
+    /// Lays out `count` nodes on a stage of the given size. `insets` are the heights covered at the top and
+    /// the bottom.
     pub fn new(count: usize, size: (f64, f64), insets: (f64, f64)) -> Self {
         let (width, height) = (size.0 - 2.0 * EDGE, size.1 - insets.0 - insets.1);
         let area = Rect::new(EDGE, insets.0, width.max(1.0), height.max(1.0));
@@ -37,12 +38,11 @@ impl Grid {
         Grid { area, count, columns, step: step(columns) }
     }
 
-    /// How many nodes there are.
     pub fn count(&self) -> usize {
         self.count
     }
 
-    /// Where a node stands.
+    /// Returns a node's position.
     pub fn at(&self, node: usize) -> Point {
         let (row, column) = (node / self.columns, node % self.columns);
         let shift = if row.is_multiple_of(2) { 0.5 } else { 1.0 };
@@ -50,22 +50,22 @@ impl Grid {
         self.area.at + along
     }
 
-    /// All places, by node.
+    /// Returns every node's position, indexed by node.
     pub fn points(&self) -> Vec<Point> {
         (0..self.count).map(|node| self.at(node)).collect()
     }
 
-    /// How large a node is drawn.
+    /// Returns the radius at which nodes are drawn.
     pub fn radius(&self) -> f64 {
         (self.step.0.min(self.step.1 / ROW) * RADIUS.0).min(RADIUS.1)
     }
 
-    /// The room of a node: rooms touch and do not overlap.
+    /// Returns a node's grid cell. Adjacent cells touch but don't overlap.
     pub fn room(&self, node: usize) -> Rect {
         Rect::around(self.at(node), self.step.0, self.step.1)
     }
 
-    /// The node nearest to a point, if the point is near any.
+    /// Returns the node nearest to `point`, if any is within one grid step.
     pub fn node_at(&self, point: Point) -> Option<usize> {
         let row = ((point.y - self.area.at.y) / self.step.1) as usize;
         let nearest = |row: usize| {
@@ -80,7 +80,8 @@ impl Grid {
         (far(&node) <= self.step.0.max(self.step.1)).then_some(node)
     }
 
-    /// The neighbours of a node that come after it: every pair of neighbours once.
+    /// Returns the neighbours with a higher index than `node`, so that each pair of neighbours is visited
+    /// only once.
     pub fn neighbours(&self, node: usize) -> impl Iterator<Item = usize> {
         let (row, column) = (node / self.columns, node % self.columns);
         let left = if row.is_multiple_of(2) { column.checked_sub(1) } else { Some(column) };
@@ -92,7 +93,7 @@ impl Grid {
         beside.into_iter().chain(below.into_iter().flatten()).filter(move |node| *node < count)
     }
 
-    /// The node that a key leads to from another; none for keys that lead nowhere.
+    /// Returns the node that pressing `key` moves to from `node`, or `None` if `key` isn't a navigation key.
     pub fn step(&self, node: usize, key: &str) -> Option<usize> {
         let last = self.count.checked_sub(1)?;
         let to = match key {
@@ -135,7 +136,7 @@ mod tests {
             let right = points.iter().map(|point| point.x).fold(0.0, f64::max);
             assert!(low > grid.area.at.y + grid.area.height - 2.0 * grid.step.1);
             assert!(right > grid.area.width - 2.0 * grid.step.0);
-            // Dots, not dashes: a step along a row is about as long as one to the next.
+            // The grid should look even: the spacing within a row roughly matches the spacing between rows.
             let even = grid.step.1 / ROW / grid.step.0;
             assert!((0.7..1.5).contains(&even), "{} nodes: {even}", grid.count());
         }

@@ -1,4 +1,4 @@
-//! What is painted of a swarm, as numbers: the face of each node, and the messages on their way.
+//! The data needed to paint a swarm: each node's appearance and the messages in flight.
 
 use super::border::crossing;
 use super::grid::Grid;
@@ -11,59 +11,57 @@ use netsplit_sim::{
 };
 use netsplit_text::{t, tn, tr};
 
-/// How a node is painted.
+/// The appearance of a node in a swarm.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SwarmNodeLook {
-    /// Whether it runs.
+    /// Whether the node is up, paused or crashed.
     pub health: Health,
-    /// Its outline.
     pub shape: GlyphShape,
-    /// Its colour.
     pub tone: Tone,
-    /// Whether it is byzantine.
+    /// Whether the node has a Byzantine fault.
     pub byzantine: bool,
-    /// On which side of the newest cut it is.
+    /// The node's side of the latest cut, if any.
     pub side: Option<u8>,
 }
 
 impl SwarmNodeLook {
-    /// The face of a node on such a side.
+    /// Derives a node's appearance, given its side of the latest cut.
     pub fn of(node: &NodeFrame, side: Option<u8>) -> Self {
         let (shape, tone) = (node.glyph.shape, node.glyph.tone);
         SwarmNodeLook { health: node.health, shape, tone, byzantine: node.fault.is_some(), side }
     }
 }
 
-/// How a message is painted: those alike are painted together.
+/// The appearance of a message. Messages that look the same are painted in one batch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Dot {
-    /// Its colour.
     pub tone: Tone,
-    /// Its outline.
+    /// The message's role, which determines its shape.
     pub form: MessageRole,
-    /// Routine messages are faint.
+    /// Whether the message is routine, and therefore drawn faintly.
     pub routine: bool,
-    /// Whether it is lost already.
+    /// Whether the message has already been lost.
     pub gone: bool,
 }
 
-/// What is on its way.
+/// The messages in flight in a swarm.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct SwarmMessages {
-    /// Messages where they are.
+    /// The appearance and position of each message.
     pub dots: Vec<(Dot, Point)>,
-    /// The ways of the newest messages that are too quick to be followed.
+    /// The paths of the latest messages that are too fast to follow.
     pub streaks: Vec<(Point, Point)>,
-    /// The message with the wanted number.
+    /// The dot of the message that the caller asked for by number.
     pub wanted: Option<MessageDot>,
 }
 
-/// Streaks painted at most.
+/// The maximum number of streaks painted.
 const STREAKS: usize = 600;
-/// Over how much real time they are seen, seconds.
+/// How long a streak stays visible, in seconds of real time.
 const SEEN: f64 = 0.25;
 
-/// The messages of the instant; `wanted` is the number of one that is asked for, `steps` for less motion.
+/// Returns the messages in flight at the current instant. `wanted` is the number of a message to locate, and
+/// `steps` enables reduced motion.
 pub fn swarm_messages(player: &Player, grid: &Grid, wanted: Option<u64>, steps: bool) -> SwarmMessages {
     let (time, events) = (player.playhead_time_us(), player.current_instant().events);
     let factor = if player.is_playing() { player.speed() } else { 0.0 };
@@ -91,7 +89,7 @@ pub fn swarm_messages(player: &Player, grid: &Grid, wanted: Option<u64>, steps: 
     air
 }
 
-/// The ways of messages that were sent just now and are too quick to be painted one by one.
+/// Returns the paths of recently sent messages that are too fast to paint individually.
 fn streaks(player: &Player, grid: &Grid, factor: f64) -> Vec<(Point, Point)> {
     let (time, events) = (player.playhead_time_us(), player.current_instant().events);
     if factor <= 0.0 {
@@ -109,7 +107,7 @@ fn streaks(player: &Player, grid: &Grid, factor: f64) -> Vec<(Point, Point)> {
     quick.map(|m| (grid.at(m.name.from.index()), grid.at(m.name.to.index()))).collect()
 }
 
-/// What is alike, together: few kinds of many things.
+/// Groups items by key. Intended for many items with few distinct keys.
 pub fn groups<K: Copy + PartialEq, T>(all: impl Iterator<Item = (K, T)>) -> Vec<(K, Vec<T>)> {
     let mut groups: Vec<(K, Vec<T>)> = Vec::new();
     for (kind, thing) in all {
@@ -121,7 +119,7 @@ pub fn groups<K: Copy + PartialEq, T>(all: impl Iterator<Item = (K, T)>) -> Vec<
     groups
 }
 
-/// The swarm in words: how many nodes are in each role, and how many do not run.
+/// Describes a swarm in words: how many nodes have each role, and how many are paused or crashed.
 pub fn census(frame: &Frame) -> String {
     let mut counts: SortedMap<(&str, &str), u32> = SortedMap::default();
     for node in &frame.nodes {

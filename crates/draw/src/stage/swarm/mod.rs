@@ -1,4 +1,4 @@
-//! The stage of a swarm: with so many nodes each is a dot.
+//! The stage for a swarm, which has so many nodes that each is drawn as a dot.
 
 pub mod border;
 pub mod figure;

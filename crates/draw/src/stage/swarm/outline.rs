@@ -1,18 +1,18 @@
-//! The outlines of what a swarm is made of, for a canvas and for a figure.
+//! The outlines of a swarm's nodes and messages, shared by the canvas and by figures.
 
 use super::marks::{Dot, SwarmNodeLook};
 use crate::numbers::{px, within};
 use crate::stage::geometry::Point;
 use netsplit_sim::{GlyphShape, Health, MessageRole};
 
-/// How much larger than a byzantine node its ring is.
+/// The radius of a Byzantine node's ring, relative to the node's radius.
 pub const HALO: f64 = 1.25;
 
-/// What outlines are drawn with.
+/// A drawing target for outlines.
 pub trait Pen {
-    /// A circle.
+    /// Draws a circle.
     fn circle(&mut self, at: Point, radius: f64);
-    /// A line through points, closed or not.
+    /// Draws a polyline, optionally closing it.
     fn line(&mut self, points: &[Point], close: bool);
 }
 
@@ -32,22 +32,23 @@ impl Pen for String {
     }
 }
 
-/// How thick the outline of a node is.
+/// Returns the stroke width of a node's outline.
 pub fn stroke(radius: f64) -> f64 {
     within(radius * 0.3, 0.8, 2.2)
 }
 
-/// How large messages are between nodes of this size.
+/// Returns the size of a message, given the radius of the nodes.
 pub fn dot(radius: f64) -> f64 {
     within(radius * 0.55, 1.3, 5.0)
 }
 
-/// Whether a node is filled with its strong colour.
+/// Returns whether a node is filled with its strong colour.
 pub fn is_solid(face: SwarmNodeLook) -> bool {
     face.health == Health::Up && !matches!(face.shape, GlyphShape::Plain | GlyphShape::Square)
 }
 
-/// The outline of a node: another one for each state and each family of roles, so that colour is not the only cue.
+/// Draws a node's outline. Each health state and family of roles has its own shape, so that colour is not the
+/// only cue.
 pub fn outline(pen: &mut dyn Pen, face: SwarmNodeLook, at: Point, radius: f64) {
     let r = radius * 0.8;
     let mut lines = |all: &[&[(f64, f64)]], close| lines(pen, at, all, close);
@@ -56,7 +57,7 @@ pub fn outline(pen: &mut dyn Pen, face: SwarmNodeLook, at: Point, radius: f64) {
         (Health::Paused, _) => {
             lines(&[&[(-0.4 * r, -r), (-0.4 * r, r)], &[(0.4 * r, -r), (0.4 * r, r)]], false);
         }
-        // The one is hollow, the other solid.
+        // Both are circles, but `Plain` is hollow and `Tick` is filled.
         (Health::Up, GlyphShape::Plain | GlyphShape::Tick) => pen.circle(at, r),
         (Health::Up, GlyphShape::Square) => lines(&[&[(-r, -r), (r, -r), (r, r), (-r, r)]], true),
         (Health::Up, GlyphShape::Star) => {
@@ -84,7 +85,8 @@ pub fn outline(pen: &mut dyn Pen, face: SwarmNodeLook, at: Point, radius: f64) {
     }
 }
 
-/// A message: a request is a dot, a reply a diamond, a refusal a hollow one; a cross where it is lost.
+/// Draws a message: a dot for a request, a diamond for a reply or rejection, and a cross once the message is
+/// lost.
 pub fn sign(pen: &mut dyn Pen, dot: Dot, at: Point, size: f64) {
     match dot.form {
         _ if dot.gone => {

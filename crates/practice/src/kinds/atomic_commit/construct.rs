@@ -59,8 +59,8 @@ pub fn blocking_crashes(crash: &Crash, wanted: u32) -> Part {
     }
 }
 
-/// `wanted` is more than the number of committable banks that are running, so an uncertain bank has to commit
-/// as well.
+/// Asks for a partition after which exactly `wanted` banks commit. `wanted` exceeds the number of running
+/// committable banks, so an uncertain bank has to commit as well.
 pub fn splitting_partition(crash: &Crash, down: &Bank, wanted: u32) -> Option<Part> {
     let running = except(&crash.banks, from_ref(down));
     let form = Form::Many(names(&running));

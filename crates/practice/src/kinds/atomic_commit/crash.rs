@@ -1,4 +1,4 @@
-//! A transfer whose coordinator crashes, played in the lab, and what becomes of the banks.
+//! Simulates a transfer whose coordinator crashes, and reports the outcome for each bank.
 
 use super::rule::{Bank, Fate, Protocol, Record, State};
 use crate::figure::{Cell, Figure, Table};
@@ -13,7 +13,7 @@ const DELAY: Micros = 20 * MS;
 /// The lab's decision timeout.
 const TIMEOUT: Micros = 500 * MS;
 
-/// The lines of the story that tell a bank's state.
+/// The narration lines that reveal a bank's state.
 const STATES: &[(&str, State)] = &[
     ("commit.votes-yes", State::Uncertain),
     ("commit.votes-no", State::VotedNo),
@@ -22,7 +22,7 @@ const STATES: &[(&str, State)] = &[
     ("commit.aborts", State::Aborted),
 ];
 
-/// The lines of the story that tell a bank's fate.
+/// The narration lines that reveal a bank's outcome.
 const FATES: &[(&str, Fate)] = &[
     ("commit.commits", Fate::Commits),
     ("commit.aborts", Fate::Aborts),
@@ -31,7 +31,7 @@ const FATES: &[(&str, Fate)] = &[
     ("commit.blocked", Fate::Blocked),
 ];
 
-/// The moment after the crash at which the coordinator's last messages have arrived.
+/// A run paused after the coordinator's crash, once its last messages have arrived.
 #[derive(Clone)]
 pub struct Crash {
     pub protocol: Protocol,
@@ -40,7 +40,7 @@ pub struct Crash {
 }
 
 impl Crash {
-    /// Steers the banks into these states. The coordinator gets no further than that requires.
+    /// Steers the banks into the given states, advancing the coordinator no further than necessary.
     pub fn play(lab: &Lab, protocol: Protocol, states: &[State]) -> Self {
         let record = match states.iter().min() {
             Some(State::Committed) => Record::Commit,
@@ -50,8 +50,8 @@ impl Crash {
         Crash::attempt(lab, protocol, states, record)
     }
 
-    /// Steers the banks towards these states and the coordinator towards this record, which the protocol
-    /// might not allow.
+    /// Tries to steer the banks into the given states and the coordinator to the given log record. The
+    /// protocol might not allow that combination.
     pub fn attempt(lab: &Lab, protocol: Protocol, states: &[State], record: Record) -> Self {
         let nodes: Vec<NodeId> = (1..=states.len()).map(NodeId::from).collect();
         let wanted = |bank: NodeId| states[bank.index() - 1];
@@ -121,28 +121,29 @@ impl Crash {
         })
     }
 
-    /// Applies further faults, and plays on until every running bank has decided or is blocked.
+    /// Applies further faults, and continues the run until every running bank has decided or is blocked.
     pub fn then(&self, faults: impl IntoIterator<Item = Input>) -> Aftermath {
         let mut run = self.run.clone();
         for fault in faults {
             run.apply(fault);
         }
         let since = run.world().when();
-        // In 3PC, a bank might have to elect each of the others in turn before it leads itself.
+        // In 3PC, a bank might have to elect each of the other banks in turn before it becomes the
+        // coordinator.
         let timeouts = if self.protocol == Protocol::ThreePhase { self.banks.len() as u64 + 1 } else { 2 };
         run.advance(timeouts * TIMEOUT + DELAY);
         Aftermath { run, since }
     }
 }
 
-/// The rest of a run.
+/// The remainder of a run after the crash and any further faults.
 pub struct Aftermath {
     run: Run,
     since: When,
 }
 
 impl Aftermath {
-    /// `None` for a bank that has never heard of the transfer.
+    /// Returns the bank's outcome, or `None` if the bank never learnt of the transfer.
     pub fn fate(&self, bank: &Bank) -> Option<Fate> {
         latest(&self.run, bank.node, FATES).map(|(fate, _)| fate)
     }
@@ -151,7 +152,7 @@ impl Aftermath {
         banks.iter().filter(|bank| self.fate(bank) == Some(fate)).count() as u32
     }
 
-    /// The address of the moment at which the last of these banks meets its fate.
+    /// Returns a link to the moment at which the last of the given banks decides or is blocked.
     pub fn link(&self, banks: &[Bank], caption: &str) -> String {
         let moments = banks.iter().filter_map(|bank| latest(&self.run, bank.node, FATES));
         self.run.link_at(moments.map(|(_, when)| when).fold(self.since, When::max), caption)
@@ -162,7 +163,7 @@ pub fn crashes(banks: &[Bank]) -> impl Iterator<Item = Input> {
     banks.iter().map(|bank| kill(bank.node))
 }
 
-/// `None` if a side is empty.
+/// Returns an input that partitions the network between the two sides, or `None` if either side is empty.
 pub fn partition(sides: &[Vec<Bank>; 2]) -> Option<Input> {
     let [one, other]: [Vec<NodeId>; 2] =
         sides.each_ref().map(|side| side.iter().map(|bank| bank.node).collect());
@@ -196,7 +197,7 @@ fn lose(run: &mut Run, is_lost: impl Fn(&MessageId) -> bool) {
     }
 }
 
-/// The meaning and the moment of the latest of these lines in a node's story.
+/// Finds the node's latest narration line that is listed in `meanings`, and returns its meaning and time.
 fn latest<T: Copy>(run: &Run, node: NodeId, meanings: &[(&str, T)]) -> Option<(T, When)> {
     run.trace().story.iter().rev().filter(|told| told.node == Some(node)).find_map(|told| {
         meanings.iter().find(|(id, _)| *id == told.line.id).map(|(_, meaning)| (*meaning, told.when))

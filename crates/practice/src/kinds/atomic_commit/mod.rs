@@ -1,4 +1,4 @@
-//! What does each bank do after the coordinator has crashed, in two-phase and in three-phase commit?
+//! Exercises on what each bank does after the coordinator crashes, in two-phase and three-phase commit.
 
 mod construct;
 mod crash;
@@ -78,7 +78,8 @@ fn recognise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
 }
 
 fn apply(labs: &[&'static Lab], dice: &mut Dice) -> Option<Exercise> {
-    // If every bank were in doubt, it wouldn't matter which of them crash, and two parts would ask the same.
+    // If every bank were in doubt, it wouldn't matter which banks crash, and two parts would ask the same
+    // question.
     let states = two_phase_states(5, dice.number(1..=2), dice);
     let two = Crash::play(labs[0], Protocol::Cooperative, &states);
     let asker = least_informed(&two.banks, dice)?;
@@ -124,7 +125,7 @@ fn two_transfers(two: &Crash, three: &Crash, parts: Vec<Part>) -> Exercise {
     Exercise { setting, figures: vec![two.table(), three.table()], parts }
 }
 
-/// States that 2PC can leave behind, in which all but `informed` banks are in doubt.
+/// Returns random bank states that a 2PC crash can leave behind, with all but `informed` banks in doubt.
 fn two_phase_states(banks: u32, informed: u32, dice: &mut Dice) -> Vec<State> {
     let commits = dice.chance(50);
     let state = |nth| match nth {
@@ -136,7 +137,7 @@ fn two_phase_states(banks: u32, informed: u32, dice: &mut Dice) -> Vec<State> {
     among_uncertain((0..informed).map(state).collect(), banks, dice)
 }
 
-/// A crash between two PRE-COMMITs, where 3PC differs most from 2PC.
+/// Returns the bank states after a crash between two PRE-COMMITs, which is where 3PC differs most from 2PC.
 fn three_phase_states(banks: u32, committable: u32, dice: &mut Dice) -> Vec<State> {
     among_uncertain(vec![State::Committable; committable as usize], banks, dice)
 }
@@ -150,8 +151,8 @@ fn least_informed(banks: &[Bank], dice: &mut Dice) -> Option<Bank> {
     dice.shuffled(banks).into_iter().max_by_key(|bank| bank.state).cloned()
 }
 
-/// Two banks other than the asker: the two that know most if the crash `hides` their knowledge, or else any
-/// but the first.
+/// Picks two banks to crash, other than the asker. If `hides` is set, picks the two best-informed banks.
+/// Otherwise spares the best-informed bank.
 fn crashing(banks: &[Bank], asker: &Bank, hides: bool, dice: &mut Dice) -> Vec<Bank> {
     let mut others = dice.shuffled(except(banks, std::slice::from_ref(asker)));
     others.sort_by_key(|bank| bank.state);

@@ -1,4 +1,4 @@
-//! Questions about what follows from a crash.
+//! Questions about the consequences of a crash.
 
 use super::crash::{Aftermath, COORDINATOR, Crash, crashes, partition};
 use super::rule::{self, Bank, Fate, Protocol, Record, State};
@@ -46,7 +46,7 @@ pub fn blocked_banks(crash: &Crash, restarted: Vec<Bank>) -> Part {
     }
 }
 
-/// Why a bank that can't ask any other process is blocked or not.
+/// Explains whether a bank that can't ask any other process is blocked.
 fn alone(bank: &Bank, restarted: &[Bank]) -> String {
     match bank.state {
         State::Committed => t!("{bank} isn't blocked: it has received the decision and committed.", bank),
@@ -69,7 +69,8 @@ fn alone(bank: &Bank, restarted: &[Bank]) -> String {
     }
 }
 
-/// The judge tries to reach the same table with each of the records in the coordinator's log.
+/// Asks which decisions the coordinator might have logged. The judge tries to reproduce the table with each
+/// possible log record.
 pub fn possible_records(lab: &'static Lab, crash: &Crash) -> Part {
     let rulings = RECORDS.map(|record| rule::can_have_logged(record, &crash.banks));
     let mut reasoning: Vec<String> = rulings.iter().map(|(_, reason)| reason.clone()).collect();

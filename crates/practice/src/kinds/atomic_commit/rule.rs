@@ -14,7 +14,8 @@ pub enum Protocol {
     ThreePhase,
 }
 
-/// How far a bank has got. In a termination protocol, the state that comes first here settles the outcome.
+/// A bank's progress, in order of precedence: in a termination protocol, the earliest variant present
+/// determines the outcome.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum State {
     Committed,
@@ -48,7 +49,7 @@ impl fmt::Display for Bank {
     }
 }
 
-/// What a bank ends up doing.
+/// The outcome for a bank.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fate {
     Commits,
@@ -64,7 +65,8 @@ pub enum Record {
     Start,
 }
 
-/// The termination protocol in a group of banks that can reach only each other: its outcome, and the reason.
+/// Returns the outcome of the termination protocol, with an explanation, for a group of banks that can reach
+/// only each other.
 pub fn terminate(protocol: Protocol, group: &[Bank]) -> Option<(Fate, String)> {
     let Bank { name: bank, state, .. } = group.iter().min_by_key(|bank| bank.state)?;
     let (count, banks) = (group.len() as u64, list(group));
@@ -117,7 +119,7 @@ pub fn terminate(protocol: Protocol, group: &[Bank]) -> Option<(Fate, String)> {
     })
 }
 
-/// What a bank in doubt learns from a 2PC coordinator that has restarted, and the reason.
+/// Returns the outcome that an in-doubt bank learns from a restarted 2PC coordinator, with an explanation.
 pub fn recover(banks: &[Bank]) -> (Fate, String) {
     match banks.iter().find(|bank| bank.state.has_received_decision()) {
         Some(bank) if bank.state == State::Committed => (Fate::Commits, logged_first(bank)),
@@ -136,7 +138,7 @@ fn logged_first(Bank { name: bank, state, .. }: &Bank) -> String {
     t!("{bank} has received {decision}, and tm logs its decision before sending it.", bank, decision)
 }
 
-/// Whether a 2PC coordinator can have crashed with this record as its latest, and the reason.
+/// Returns whether `record` could have been a crashed 2PC coordinator's last log record, with an explanation.
 pub fn can_have_logged(record: Record, banks: &[Bank]) -> (bool, String) {
     if let Some(bank) = banks.iter().find(|bank| bank.state.has_received_decision()) {
         let sent = if bank.state == State::Committed { Record::Commit } else { Record::Abort };

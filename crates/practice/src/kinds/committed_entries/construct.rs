@@ -1,4 +1,5 @@
-//! The two endings of Figure 8, for the last entry that a new leader has brought from an earlier term.
+//! Questions on the two endings of Figure 8, applied to the last entry that a new leader holds from an
+//! earlier term.
 
 use super::leadership::Leadership;
 use super::predict::explain_safe_index;
@@ -10,7 +11,7 @@ use crate::{Answer, Form, Part, Verdict};
 use netsplit_text::t;
 use std::rc::Rc;
 
-/// Whether both questions have solutions, and few enough that they can't be guessed.
+/// Returns whether both questions have solutions, but too few to find by guessing.
 pub fn is_worth_asking(logs: &Logs, leader: Server) -> bool {
     (1..=6).contains(&unsafe_majorities(logs, leader).len()) && cheapest_majorities(logs, leader).len() <= 3
 }
@@ -30,7 +31,7 @@ fn unsafe_majorities(logs: &Logs, leader: Server) -> Vec<Vec<Server>> {
     solutions
 }
 
-/// Figure 8(d).
+/// Asks for a majority on which the entry can still be overwritten, as in Figure 8(d).
 pub fn unsafe_majority(now: &Leadership) -> Part {
     let (now, logs, leader) = (now.clone(), now.cluster.logs(), now.leader);
     let (options, index, solutions) =
@@ -73,7 +74,7 @@ pub fn unsafe_majority(now: &Leadership) -> Part {
     }
 }
 
-/// How many entries a follower lacks once the leader has appended one more.
+/// Returns the number of entries that a follower lacks after the leader appends one more.
 fn lacking(logs: &Logs, leader: Server, follower: Server) -> usize {
     logs.last_index(leader) + 1 - logs.match_index(leader, follower)
 }
@@ -87,7 +88,7 @@ fn cheapest_majorities(logs: &Logs, leader: Server) -> Vec<Vec<Server>> {
     majorities
 }
 
-/// Figure 8(e).
+/// Asks for the cheapest way to commit the entry, as in Figure 8(e).
 pub fn cheapest_commit(now: &Leadership) -> Part {
     let (logs, leader, term) = (now.cluster.logs(), now.leader, now.term);
     let (options, index) = (leader.others(), logs.last_index(leader));

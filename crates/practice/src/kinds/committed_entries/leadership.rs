@@ -1,4 +1,4 @@
-//! A leader in the lab: what it has replicated and committed, and what becomes of its log when it crashes.
+//! A simulated leader: the entries it has replicated and committed, and how much of its log survives a crash.
 
 use crate::Verdict;
 use crate::kinds::logs::cluster::Cluster;
@@ -18,15 +18,15 @@ pub struct Leadership {
     pub inherited: usize,
 }
 
-/// Every way in which a crashed leader can be succeeded. There are at least two.
+/// Every possible succession after a leader crashes. There are always at least two.
 pub struct Successions(Vec<Succession>);
 
-/// A new leader has appended an entry and brought the old leader's log into line with its own.
+/// The state after a new leader has appended an entry and made the old leader's log match its own.
 struct Succession {
     cluster: Cluster,
     successor: Server,
     voters: Vec<Server>,
-    /// How many of the old leader's entries have survived.
+    /// The number of the old leader's entries that survived.
     kept: usize,
 }
 
@@ -52,7 +52,7 @@ impl Leadership {
         self.cluster.commit_index(self.leader)
     }
 
-    /// How many of the leader's entries a majority stores.
+    /// Returns the number of the leader's entries that are stored on a majority.
     pub fn stored_on_majority(&self) -> usize {
         let logs = self.cluster.commands();
         let is_on_majority =
@@ -60,7 +60,7 @@ impl Leadership {
         logs[self.leader.0].iter().filter(is_on_majority).count()
     }
 
-    /// Says which servers store the leader's entry at this index, which isn't 0.
+    /// Explains which servers store the leader's entry at `index`, which must not be 0.
     pub fn explain_replicas(&self, index: usize) -> String {
         let (logs, leader) = (self.cluster.logs(), self.leader);
         let Some(term) = logs.term(leader, index) else {
@@ -106,7 +106,7 @@ impl Successions {
         self.0.iter().any(|succession| succession.kept < index)
     }
 
-    /// A verdict that shows how the entry at this index is overwritten, or that it survives.
+    /// Returns a verdict that shows how the entry at `index` can be overwritten, or that it always survives.
     pub fn verdict(&self, is_right: bool, index: usize) -> Verdict {
         let Some(Succession { cluster, successor, voters, .. }) = self.0.iter().find(|it| it.kept < index)
         else {

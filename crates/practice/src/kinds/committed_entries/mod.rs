@@ -1,4 +1,5 @@
-//! Which entries a Raft leader has committed, and which can still be overwritten (§5.3, §5.4.2 and Figure 8).
+//! Exercises on which entries a Raft leader has committed, and which can still be overwritten (§5.3, §5.4.2
+//! and Figure 8).
 
 mod construct;
 mod leadership;
@@ -39,7 +40,8 @@ pub static KIND: Kind = Kind {
     generate,
 };
 
-/// How many histories are sketched for one trap. Without such persistence, the trap that is easier to find would prevail.
+/// The maximum number of histories sketched for the chosen trap. Without these retries, most exercises would
+/// use the trap that is easier to generate.
 const SKETCHES_MAX: u32 = 200;
 
 fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exercise> {
@@ -82,7 +84,8 @@ fn construction(now: &Leadership) -> Exercise {
     Exercise { setting: vec![setting], figures: vec![now.cluster.figure()], parts }
 }
 
-/// Figure 8(c): a majority stores an entry that can still be overwritten. Also returns a follower that is behind.
+/// Extends the history so that a majority stores an entry that can still be overwritten, as in Figure 8(c).
+/// Also returns a lagging follower.
 fn old_entry_on_majority(mut history: History, dice: &mut Dice) -> Option<(History, Server)> {
     let reach = [2, usize::from(dice.chance(70)), 0][..2 + dice.index(2)].to_vec();
     history.add_term(dice, reach);
@@ -92,8 +95,8 @@ fn old_entry_on_majority(mut history: History, dice: &mut Dice) -> Option<(Histo
     (logs.safe_index(leader) < logs.majority_index(leader)).then_some((history, follower))
 }
 
-/// The leader has committed an entry, and stale entries make a later one look as if a majority stored it. Also returns a
-/// follower that would complete that majority.
+/// Extends the history so that the leader has committed an entry, and stale entries make a later entry appear
+/// to be on a majority. Also returns a follower that would complete that majority.
 fn stale_entries_beside_new_ones(mut history: History, dice: &mut Dice) -> Option<(History, Server)> {
     let reach = [2, 2, 1, dice.index(2)][..3 + dice.index(2)].to_vec();
     history.add_term(dice, reach);
@@ -104,7 +107,8 @@ fn stale_entries_beside_new_ones(mut history: History, dice: &mut Dice) -> Optio
     (logs.without_terms().majority_index(leader) > committed).then_some((history, follower))
 }
 
-/// A leader has just been elected. A minority stores its last entry, and a rival's log ends in a later term.
+/// Generates a history in which a leader has just been elected, only a minority stores its last entry, and a
+/// rival's log ends in a later term.
 fn before_figure_8(dice: &mut Dice) -> Option<History> {
     let terms = dice.number(2..=4);
     let mut history = History::random(dice, terms);
@@ -112,7 +116,8 @@ fn before_figure_8(dice: &mut Dice) -> Option<History> {
     let (logs, leader) = (&history.logs, history.leader());
     let replicas = logs.replicas(leader, logs.last_index(leader));
     let is_promising = logs.longest() <= 6 && replicas.len() == MAJORITY - 1;
-    // Whether a follower keeps entries beyond the end of the leader's log is a fine point that the setting leaves open.
+    // The setting doesn't say whether a follower keeps entries beyond the end of the leader's log, so avoid
+    // that case.
     let is_clear = replicas.iter().all(|it| logs.last_index(*it) == logs.last_index(leader));
     (is_promising && is_clear && construct::is_worth_asking(logs, leader)).then_some(history)
 }

@@ -1,4 +1,4 @@
-//! Questions about a leader's log as it stands.
+//! Questions about the current state of a leader's log.
 
 use super::leadership::Leadership;
 use crate::kinds::logs::positions;
@@ -135,7 +135,7 @@ pub fn overwritable(now: &Leadership) -> Part {
     }
 }
 
-/// The steps that show how much of a crashed leader's log is certain to survive.
+/// Explains step by step how much of a crashed leader's log is certain to survive.
 pub fn explain_safe_index(logs: &Logs, leader: Server) -> Vec<String> {
     let (ranking, winners) = (logs.ranking(&[leader]), list(logs.winners(&[leader])));
     let safe = logs.safe_index(leader);

@@ -13,7 +13,7 @@ use std::rc::Rc;
 
 type Pair = (Event, Event);
 
-/// How many orders may be right, so that all variants are about equally hard.
+/// The allowed number of correct orderings, which keeps all variants about equally hard.
 const RIGHT_ORDERS: RangeInclusive<usize> = 3..=9;
 
 pub fn exercise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
@@ -31,7 +31,7 @@ pub fn exercise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     })
 }
 
-/// Every two of these events, in the order in which they are listed.
+/// Returns all pairs of the given events, preserving their order within each pair.
 fn pairs(events: &[Event]) -> impl Iterator<Item = Pair> {
     (0..events.len())
         .flat_map(move |first| events[first + 1..].iter().map(move |second| (events[first], *second)))
@@ -112,7 +112,7 @@ fn judge_message(played: &Played, (a, b): Pair, (c, d): Pair) -> Verdict {
     played.verdict(is_ordered && is_concurrent, why, &[])
 }
 
-/// Asks for an order that neither the diagram nor the Lamport timestamps suggest.
+/// Asks for an order of events that neither the diagram nor the Lamport timestamps suggest.
 fn linearize(lab: &'static Lab, diagram: &Diagram, dice: &mut Dice) -> Option<Part> {
     let two_of = |process| dice.shuffled(diagram.events_of(process)).into_iter().take(2);
     let mut events: Vec<Event> = (0..PROCESSES.len()).flat_map(two_of).collect();
@@ -124,7 +124,7 @@ fn linearize(lab: &'static Lab, diagram: &Diagram, dice: &mut Dice) -> Option<Pa
         dice.shuffled(concurrent).into_iter().find(|it| clocks[it.0].lamport < clocks[it.1].lamport)?;
     let across: Vec<Pair> =
         ordered.iter().copied().filter(|it| diagram.processes[it.0] != diagram.processes[it.1]).collect();
-    // Moving one event to the front mustn't be enough: it has to take a cause on another process along.
+    // Moving one event to the front must not be enough: one of its causes on another process has to move too.
     across.iter().find(|&&(cause, effect)| effect == early && cause > late)?;
     let form = Form::Order(diagram.names(&events));
     let is_right = |answer: &Answer| {

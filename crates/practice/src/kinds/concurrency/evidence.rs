@@ -1,11 +1,11 @@
-//! The two ways to tell how events are related, and how each is put into words.
+//! The two ways to determine how events are causally related, and the explanations for each.
 
 use crate::figure::{Figure, Table};
 use crate::kinds::space_time::{Diagram, Event, PROCESSES, Played, vector_text};
 use netsplit_sim::Causality;
 use netsplit_text::t;
 
-/// What the reader has to go by.
+/// The information that the reader is given.
 #[derive(Clone, Copy)]
 pub enum Evidence {
     Chains,
@@ -27,15 +27,15 @@ pub fn table(played: &Played, events: &[Event]) -> Figure {
     })
 }
 
-/// The first process in whose entry `one` has the larger vector.
+/// Returns the first process whose vector entry is larger for `one` than for `other`.
 fn larger_entry(played: &Played, one: Event, other: Event) -> Option<&'static str> {
     let [one, other] = [one, other].map(|event| played.clock(event).vector);
     (0..PROCESSES.len()).find(|entry| one[*entry] > other[*entry]).map(|entry| PROCESSES[entry])
 }
 
 impl Evidence {
-    /// How two different events are related, going by this evidence alone. For vectors: Mattern 1988, Theorem
-    /// 10.
+    /// Returns how two distinct events are related, using only this evidence. For vectors, see Mattern 1988,
+    /// Theorem 10.
     pub fn relation(self, played: &Played, one: Event, other: Event) -> Causality {
         match self {
             Evidence::Chains => played.diagram.relation(one, other),
@@ -45,7 +45,7 @@ impl Evidence {
         }
     }
 
-    /// How two events were related in the run, and how the reader could have seen that.
+    /// Explains how two events were related in the run, and how the reader could have worked that out.
     pub fn explain(self, played: &Played, one: Event, other: Event) -> String {
         // Only the event with the smaller Lamport timestamp can have happened before the other.
         let mut pair = [one, other];
@@ -95,7 +95,8 @@ impl Evidence {
     }
 }
 
-/// For each other process, the chain between `event` and the nearest event on this `side` of it.
+/// For each other process, describes the chain between `event` and the nearest event on the given `side` of
+/// it.
 pub fn chain_steps(diagram: &Diagram, event: Event, options: &[Event], side: Causality) -> Vec<String> {
     let step = |lane: usize| {
         let mut related =

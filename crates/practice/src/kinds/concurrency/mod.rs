@@ -1,4 +1,4 @@
-//! Which events happened before which, and which are concurrent.
+//! Exercises on the happened-before relation and concurrent events.
 
 mod construct;
 mod evidence;
@@ -67,7 +67,7 @@ fn recognise(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
     })
 }
 
-/// The diagram shows how the run begins, and a table has the timestamps of the rest.
+/// Builds an exercise with a diagram for the start of the run and a table of timestamps for the rest.
 fn apply(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
     let drawn = Diagram::random(dice, 4, 4)?;
     let early: Vec<Event> = drawn.events_by_name().collect();

@@ -1,4 +1,4 @@
-//! Questions that ask which events are related to a given one.
+//! Questions that ask which events are related to a given event.
 
 use super::evidence::{Evidence, chain_steps};
 use crate::dice::Dice;
@@ -11,7 +11,7 @@ use netsplit_text::t;
 use std::cmp::Ordering;
 use std::rc::Rc;
 
-/// Which of the `options` have this `relation` to the `event`?
+/// A question that asks which of the `options` have the given `relation` to `event`.
 pub struct Question {
     event: Event,
     relation: Causality,
@@ -20,7 +20,8 @@ pub struct Question {
 }
 
 impl Question {
-    /// A question about `order` and one about concurrency, for two different `events`.
+    /// Returns one question about `order` and one about concurrency, each for a different event from
+    /// `events`.
     pub fn pair(diagram: &Diagram, events: &[Event], order: Causality, dice: &mut Dice) -> Option<[Self; 2]> {
         let clocks = diagram.clocks();
         let mut find = |relation, taken: Option<Event>| {
@@ -37,8 +38,9 @@ impl Question {
         Some([first, second])
     }
 
-    /// Several options are right and several are wrong, but not just those of one process, and comparing
-    /// Lamport timestamps gives another answer.
+    /// Returns whether the question is worth asking. It needs several right and several wrong options, the
+    /// right options must not be exactly one process's events, and comparing Lamport timestamps must give a
+    /// wrong answer.
     fn is_instructive(&self, diagram: &Diagram, clocks: &[Clock]) -> bool {
         let by_lamport = |option: &Event| match clocks[*option].lamport.cmp(&clocks[self.event].lamport) {
             Ordering::Less => Causality::Before,
@@ -54,7 +56,7 @@ impl Question {
             && right != self.select(by_lamport)
     }
 
-    /// Whether the event influences some option only by way of a third process.
+    /// Returns whether the event influences some option only through a third process.
     pub fn needs_third_process(&self, diagram: &Diagram) -> bool {
         let mut chains =
             self.options.iter().filter_map(|option| Some((option, diagram.chain(self.event, *option)?)));

@@ -1,4 +1,4 @@
-//! What the board's checker says about a history, in the names of the exercise.
+//! Runs the board's checker on a history, and explains the result using the exercise's operation names.
 
 use super::history::{CLIENTS, Operation};
 use crate::Verdict;
@@ -8,9 +8,9 @@ use netsplit_checkers::consistency_board::{
 };
 use netsplit_text::t;
 
-/// The checker's search limit, which seven operations never reach.
+/// The checker's search limit, which a history of seven operations never reaches.
 const LIMIT: u32 = 100_000;
-/// A longer chain of reasons is easier to follow on the board.
+/// The longest chain of reasons that is spelt out in words. Longer chains are easier to follow on the board.
 const REASONS_MAX: usize = 5;
 
 /// A history that has been checked against a model.
@@ -37,13 +37,14 @@ impl Check {
         matches!(self.judged, Judged::Allowed(_))
     }
 
-    /// Whether the model forbids the history, but for no reason that is short enough for an exam.
+    /// Returns whether the model forbids the history, but no explanation is short enough for an exam.
     pub fn is_intricate(&self) -> bool {
         let part = consistency_board::smallest_forbidden_part(&self.board, self.model, LIMIT);
         part.is_some_and(|part| !(1..=REASONS_MAX).contains(&part.reasons.len()))
     }
 
-    /// Why the model puts one operation before another, whatever they return. `None` if it doesn't.
+    /// Explains why the model orders `earlier` before `later` regardless of their results. Returns `None` if
+    /// the model imposes no such order.
     pub fn constraint(&self, earlier: usize, later: usize) -> Option<String> {
         let (first, second) = (&self.board.bars[earlier], &self.board.bars[later]);
         let why = if first.client == second.client { OrderReason::Own } else { OrderReason::Time };
@@ -52,14 +53,15 @@ impl Check {
         binds.then(|| self.sentence(&Reason { earlier: spot(earlier), later: spot(later), why }, false))
     }
 
-    /// A verdict that links to this history on the board.
+    /// Returns a verdict that links to this history on the board.
     pub fn verdict(&self, is_right: bool, explanation: String) -> Verdict {
         let link =
             format!("#/board?model={}&bars={}", self.model.id(), consistency_board::write(&self.board));
         Verdict { is_right, explanation, link }
     }
 
-    /// A claim about the history, followed by the order that shows it or by the contradiction that does.
+    /// Returns `claim` followed by its evidence: a legal order if the history is allowed, or a contradiction
+    /// if it isn't.
     pub fn explain(&self, claim: &str) -> String {
         let evidence = match &self.judged {
             Judged::Allowed(_) if self.model == Consistency::Causal => {
@@ -92,7 +94,7 @@ impl Check {
 
     fn sentence(&self, reason: &Reason, is_last: bool) -> String {
         let earlier = self.history[reason.earlier.bar];
-        // Only in this case can the later spot be the initial value, which is no operation.
+        // This is the only case in which the later spot can be the initial value rather than an operation.
         if let (OrderReason::Overwritten(read), true) = (reason.why, is_last) {
             let read = self.history[read.bar];
             return t!(
@@ -147,7 +149,8 @@ impl Check {
     }
 }
 
-/// On the board, a key starts without a value.
+/// Converts an operation to a bar on the board. Keys on the board start unset, so a read of 0 becomes a read
+/// of no value.
 fn bar(operation: &Operation) -> BoardOperation {
     let (key, value) = (operation.key.into(), operation.value.to_string().into());
     let step = if operation.is_write {

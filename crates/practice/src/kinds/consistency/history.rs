@@ -1,4 +1,4 @@
-//! Histories: what the clients of a run saw, squeezed onto a short time axis.
+//! Histories: the operations that clients observed in a run, compressed onto a short time axis.
 
 use super::MODELS;
 use crate::dice::Dice;
@@ -12,24 +12,25 @@ use netsplit_text::t;
 use std::fmt;
 
 pub const CLIENTS: [&str; 3] = ["c1", "c2", "c3"];
-/// The lab's three servers come before its clients.
+/// The number of servers in the lab. Their node ids come before the clients' ids.
 const SERVERS: u16 = 3;
 const TICKS_MAX: u32 = 24;
 const BAR_MIN: u32 = 3;
-/// A run has more reads than an exercise shows, so that one run offers many histories to choose from.
+/// The number of reads per run. This is more than an exercise shows, so that one run yields many candidate
+/// histories.
 const READS_PLAYED: u32 = 10;
 const SELECTIONS_PER_RUN: u32 = 15;
 const RUNS_MAX: u32 = 100;
 const TIMEOUT: Micros = 3_000 * MS;
 
-/// A read or a write. It displays as its name: `W2` writes the value 2, and `R2` is the second read.
+/// A read or a write, displayed by name: `W2` writes the value 2, and `R2` is the second read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Operation {
     pub is_write: bool,
     pub number: u32,
     pub client: usize,
     pub key: &'static str,
-    /// What it wrote or read. Every key starts at 0, and no value is written twice.
+    /// The value written or read. Every key starts at 0, and no value is written twice.
     pub value: u32,
     pub start: u32,
     pub end: u32,
@@ -41,7 +42,7 @@ impl fmt::Display for Operation {
     }
 }
 
-/// The indices of the reads.
+/// Returns the indices of the reads.
 pub fn reads(history: &[Operation]) -> Vec<usize> {
     (0..history.len()).filter(|index| !history[*index].is_write).collect()
 }
@@ -54,12 +55,12 @@ pub fn replaced(history: &[Operation], index: usize, operation: Operation) -> Ve
     [&history[..index], &[operation], &history[index + 1..]].concat()
 }
 
-/// Where the time axis ends.
+/// Returns the length of the time axis.
 pub fn ticks(history: &[Operation]) -> u32 {
     history.iter().map(|operation| operation.end + 1).max().unwrap_or(0)
 }
 
-/// The figure, with a question mark for the result of the `hidden` read.
+/// Builds the history's figure, showing a question mark as the result of the `hidden` read.
 pub fn figure(history: &[Operation], hidden: Option<usize>) -> Figure {
     let bar = |(index, operation): (usize, &Operation)| {
         let Operation { client, key, start, end, .. } = *operation;
@@ -75,7 +76,7 @@ pub fn figure(history: &[Operation], hidden: Option<usize>) -> Figure {
     Figure::History(History { clients: CLIENTS.map(String::from).into(), ticks: ticks(history), bars })
 }
 
-/// The store that is to produce a history, and the size of that history.
+/// The store's consistency model and the size of the history to generate.
 pub struct Workload {
     pub model: Consistency,
     pub keys: &'static [&'static str],
@@ -84,7 +85,7 @@ pub struct Workload {
 }
 
 impl Workload {
-    /// Offers histories to `accept` until it takes one. Their operations are numbered on from the `earlier` ones.
+    /// Generates histories until `accept` returns `Some`. Operation numbers continue from those in `earlier`.
     pub fn find<T>(
         &self,
         lab: &Lab,
@@ -100,16 +101,18 @@ impl Workload {
         })
     }
 
-    /// Lets idle clients send random requests. The times of the operations are positions in the order of events.
+    /// Plays a run in which idle clients send random requests. The operations are timestamped with their
+    /// positions in the run's event order.
     fn play(&self, lab: &Lab, mut last_value: u32, dice: &mut Dice) -> Option<Vec<Operation>> {
         let mut run = self.start(lab, dice)?;
-        // A first read could only return 0, and no read would see a last write.
+        // Start with a write and end with reads: an initial read could only return 0, and a final write would
+        // never be read.
         let middle = dice.shuffled((1..self.writes + READS_PLAYED - 2).map(|nth| nth < self.writes));
         for is_write in [true].into_iter().chain(middle).chain([false; 2]) {
             run.advance(Micros::from(dice.number(0..=20)) * MS);
             run.advance_until(TIMEOUT, |run| !idle_clients(run).is_empty());
             let client = dice.pick(&idle_clients(&run))?;
-            // A client takes the keys in turn: what separates the weaker models takes two keys to show.
+            // Each client cycles through the keys, because it takes two keys to tell the weaker models apart.
             let issued = run.world().client_operations().iter().filter(|it| it.client == client).count();
             let key = self.keys[(client.index() + issued) % self.keys.len()];
             run.apply(if is_write {
@@ -126,7 +129,7 @@ impl Workload {
 
     fn start(&self, lab: &Lab, dice: &mut Dice) -> Option<Run> {
         let promise = MODELS.iter().position(|model| *model == self.model)? as i64;
-        // Now and then, clients change servers and can miss their own writes.
+        // In a few runs, clients switch servers and so can miss their own writes.
         let is_sticky = self.model != Consistency::Eventual || dice.chance(90);
         let settings = [
             ("sticky", is_sticky.into()),
@@ -160,7 +163,8 @@ impl Workload {
         })
     }
 
-    /// All the writes and some of the reads, unless a client or a key is left unused. Dropping reads violates no model.
+    /// Keeps all writes and a random subset of the reads, since dropping reads can't violate any model.
+    /// Returns `None` if a client or a key ends up unused.
     fn select(&self, played: &[Operation], mut last_read: u32, dice: &mut Dice) -> Option<Vec<Operation>> {
         let kept = &dice.shuffled(reads(played))[..self.reads];
         let mut history = Vec::with_capacity(played.len());
@@ -185,7 +189,8 @@ fn idle_clients(run: &Run) -> Vec<NodeId> {
     (SERVERS..).take(CLIENTS.len()).map(NodeId).filter(is_idle).collect()
 }
 
-/// Gives every call and return a tick of its own, in their original order. `None` if the axis is too short for that.
+/// Gives every call and return its own tick, preserving their order. Returns `None` if the time axis is too
+/// short.
 fn squeezed(mut history: Vec<Operation>, dice: &mut Dice) -> Option<Vec<Operation>> {
     let both_ends = |(index, it): (usize, &Operation)| [(it.start, true, index), (it.end, false, index)];
     let mut events: Vec<_> = history.iter().enumerate().flat_map(both_ends).collect();

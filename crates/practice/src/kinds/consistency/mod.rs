@@ -1,4 +1,4 @@
-//! Which consistency models allow a history, and which operations are to blame if one doesn't.
+//! Exercises on which consistency models allow a history, and which operations cause a violation.
 
 mod checker;
 mod history;
@@ -54,11 +54,13 @@ pub static KIND: Kind = Kind {
     generate,
 };
 
-/// From strongest to weakest. The last stands for none of the others: no finite history violates it.
+/// The models, from strongest to weakest. No finite history violates the last model, so it serves as the
+/// "none of these" option.
 const MODELS: [Consistency; 4] =
     [Consistency::Linearizable, Consistency::Sequential, Consistency::Causal, Consistency::Eventual];
 
-/// How many sequential orders a history may have, so that all variants are about equally hard.
+/// The maximum number of sequential orders that a history may have, which keeps all variants about equally
+/// hard.
 const RIGHT_ORDERS_MAX: usize = 4;
 
 fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exercise> {
@@ -78,7 +80,7 @@ fn recognise(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
             return None;
         }
         let values = questions::values(history, hidden)?;
-        // The values come second, because their feedback shows linearizations.
+        // Ask about the values second, because that question's feedback reveals linearizations.
         Some(Exercise {
             parts: vec![questions::linearization(&others, &history[hidden]), values],
             setting: vec![
@@ -93,7 +95,8 @@ fn recognise(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
     })
 }
 
-/// Two histories, because asking for a sequential order would give away the strongest model of the same history.
+/// Builds an exercise with two histories. With only one, asking for a sequential order would give away its
+/// strongest model.
 fn apply(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
     let model = dice.pick(&MODELS)?;
     let first =
@@ -130,9 +133,10 @@ fn apply(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
 fn is_clear_case(history: &[Operation], model: Consistency) -> bool {
     match model {
         Consistency::Linearizable => !rule::has_obvious_linearization(history),
-        // Every definition forbids this.
+        // Every definition of causal consistency forbids missing a cause.
         Consistency::Eventual => rule::misses_a_cause(history),
-        // The lab's causal store converges, and the rule asks for causal memory, so both variants hold.
+        // The lab's causal store converges, and the rule checks causal memory, so both variants of causal
+        // consistency hold.
         _ => rule::strongest_model(history) == model,
     }
 }

@@ -1,4 +1,4 @@
-//! Questions about a history as it stands.
+//! Questions about an unmodified history.
 
 use super::checker::Check;
 use super::history::{CLIENTS, Operation, reads, replaced, without};
@@ -9,7 +9,8 @@ use netsplit_checkers::consistency_board::Consistency;
 use netsplit_text::t;
 use std::rc::Rc;
 
-/// Marks a choice among options that are right if their check holds. It explains the first mistake, or else every chosen option.
+/// Returns a judge for a multiple-choice question in which an option is correct if its check holds. The judge
+/// explains the first mistake or, for a correct answer, every chosen option.
 fn judge_choice(options: Vec<(Check, String)>) -> Judge {
     Rc::new(move |answer| {
         let mistake = (0..).zip(&options).find(|(nth, (check, _))| check.holds() != answer.contains(nth));
@@ -26,7 +27,8 @@ fn explained(options: &[(Check, String)]) -> Vec<String> {
     options.iter().map(|(check, claim)| check.explain(claim)).collect()
 }
 
-/// `None` if the read can only return the value of the last write that ended before it, as a beginner expects.
+/// Asks which values the hidden read can return. Returns `None` if the only possible value is the obvious
+/// one, from the last write that ended before the read.
 pub fn values(history: &[Operation], hidden: usize) -> Option<Part> {
     let (read, writes) = (history[hidden], history.iter().filter(|operation| operation.is_write));
     let largest = writes.clone().count() as u32;
@@ -92,7 +94,7 @@ pub fn strongest_model(history: &[Operation]) -> Part {
         |checks: &[Check], place: usize| checks[place].explain(&claim(MODELS[place], checks[place].holds()));
     let options =
         [t!("linearizability"), t!("sequential consistency"), t!("causal consistency"), t!("none of these")];
-    // The model itself, unless it is "none of these", and the next stronger one.
+    // Explain the strongest model (unless the answer is "none of these") and the next stronger model.
     let mut reasoning: Vec<_> =
         (place.saturating_sub(1)..=place.min(2)).map(|place| finding(&checks, place)).collect();
     let views = rule::causal_views(history).filter(|_| strongest == Consistency::Causal).unwrap_or_default();
@@ -176,7 +178,7 @@ fn order(
     }
 }
 
-/// Where the reads of each value belong, in a history with one key.
+/// Explains where the reads of each value must go, in a history with one key.
 fn placement_of_reads(history: &[Operation]) -> Vec<String> {
     let readers = |value| list(history.iter().filter(|it| !it.is_write && it.value == value));
     let of_initial = Some(readers(0)).filter(|reads| !reads.is_empty());
@@ -188,7 +190,7 @@ fn placement_of_reads(history: &[Operation]) -> Vec<String> {
     first.into_iter().chain(history.iter().filter(|it| it.is_write).filter_map(of_write)).collect()
 }
 
-/// Runs the operations one at a time in the reader's order, and stops at the first that is out of place.
+/// Runs the operations one at a time in the reader's order, stopping at the first misplaced operation.
 fn judge_order(history: &[Operation], model: Consistency, order: &Answer) -> Verdict {
     let (original, mut serial) = (Check::new(history, model), Vec::new());
     for (step, index) in (0..).zip(order) {

@@ -18,7 +18,8 @@ pub struct Repair {
 }
 
 impl Repair {
-    /// `None` unless the solutions form one window, with wrong positions on both sides, and a single step doesn't reach it.
+    /// Creates a question about moving an operation. Returns `None` unless the solutions form one window that
+    /// has wrong positions on both sides and is more than one tick from the starting position.
     pub fn by_moving(history: &[Operation], index: usize) -> Option<Self> {
         let (operation, room) = (history[index], room(history, index));
         let range = *room.start()..=room.end() - (operation.end - operation.start);
@@ -29,7 +30,8 @@ impl Repair {
         (is_window && !(first - 1..=last + 1).contains(&operation.start)).then_some(repair)
     }
 
-    /// `None` unless the earliest solution is neither the first step nor the last.
+    /// Creates a question about extending an operation. Returns `None` unless the earliest solution lies
+    /// strictly between the smallest and the largest possible extension.
     pub fn by_extending(history: &[Operation], index: usize) -> Option<Self> {
         let (end, limit) = (history[index].end, *room(history, index).end());
         let repair = Repair::new(history, index, Handle::End, end..=limit)?;
@@ -37,7 +39,7 @@ impl Repair {
     }
 
     fn new(history: &[Operation], index: usize, handle: Handle, range: RangeInclusive<u32>) -> Option<Self> {
-        // A shortcut: if the operation doesn't help when it fills all its room, no position will.
+        // Shortcut: if stretching the operation over all its available time doesn't help, no position will.
         let (start, end) = room(history, index).into_inner();
         let widest = replaced(history, index, Operation { start, end, ..history[index] });
         if range.end() - range.start() < 3 || !rule::is_linearizable(&widest) {
@@ -58,7 +60,7 @@ impl Repair {
         replaced(&self.history, self.index, new)
     }
 
-    /// The check of the history with the handle at this time, and what it finds.
+    /// Checks the history with the handle dragged to `time`, and returns the check with an explanation.
     fn attempt(&self, time: u32) -> (Check, String) {
         let history = self.dragged(time);
         let (check, operation) = (Check::linearizable(&history), history[self.index]);
@@ -81,7 +83,8 @@ impl Repair {
         (check, finding)
     }
 
-    /// Asks for the smallest change that works. With any change allowed, the middle of the axis would usually do.
+    /// Asks for the smallest change that works. If any change were accepted, guessing the middle of the axis
+    /// would usually succeed.
     pub fn part(self) -> Part {
         let operation = self.history[self.index];
         let (origin, question) = if self.handle == Handle::End {
@@ -126,7 +129,8 @@ impl Repair {
     }
 }
 
-/// The times that an operation can occupy without touching another operation of its client.
+/// Returns the range of ticks that an operation can occupy without touching another operation of the same
+/// client.
 fn room(history: &[Operation], index: usize) -> RangeInclusive<u32> {
     let is_own = |other: &&Operation| other.client == history[index].client;
     let previous = history[..index].iter().rfind(is_own);

@@ -5,21 +5,22 @@ use crate::Answer;
 use crate::kinds::selection::{select, selected};
 use netsplit_checkers::consistency_board::Consistency;
 
-/// What a read of `key` returns after these operations have run one at a time.
+/// Returns the value that a read of `key` sees after the given operations have run one at a time.
 pub fn latest_value<'a>(done: impl DoubleEndedIterator<Item = &'a Operation>, key: &str) -> u32 {
     done.rev().find(|operation| operation.is_write && operation.key == key).map_or(0, |write| write.value)
 }
 
 type Precedes<'a> = &'a dyn Fn(&Operation, &Operation) -> bool;
 
-/// Every order that respects `precedes` and in which each read returns the latest value written to its key.
+/// Returns every order that respects `precedes` and in which each read returns the latest value written to
+/// its key.
 fn legal_orders(history: &[Operation], precedes: Precedes) -> Vec<Answer> {
     let mut orders = Vec::new();
     complete(history, precedes, &mut Answer::new(), &mut orders);
     orders
 }
 
-/// Adds every legal order that begins with `order`.
+/// Adds every legal order that begins with `order` to `orders`.
 fn complete(history: &[Operation], precedes: Precedes, order: &mut Answer, orders: &mut Vec<Answer>) {
     if order.len() == history.len() {
         return orders.push(order.clone());
@@ -45,7 +46,7 @@ fn in_program_order(earlier: &Operation, later: &Operation) -> bool {
     earlier.client == later.client && in_real_time(earlier, later)
 }
 
-/// Herlihy and Wing 1990, §2.2.
+/// Returns all linearizations of the history (Herlihy and Wing 1990, §2.2).
 pub fn linearizations(history: &[Operation]) -> Vec<Answer> {
     legal_orders(history, &in_real_time)
 }
@@ -54,19 +55,21 @@ pub fn is_linearizable(history: &[Operation]) -> bool {
     !linearizations(history).is_empty()
 }
 
-/// Lamport 1979.
+/// Returns all sequentially consistent orders of the history (Lamport 1979).
 pub fn sequential_orders(history: &[Operation]) -> Vec<Answer> {
     legal_orders(history, &in_program_order)
 }
 
-/// Ahamad et al. 1995, §4: the transitive closure of program order and of reading a write.
+/// The causal order (Ahamad et al. 1995, §4): the transitive closure of program order and the reads-from
+/// relation.
 fn causally_precedes(history: &[Operation], earlier: &Operation, later: &Operation) -> bool {
     let is_read_by = |next: &Operation| earlier.is_write && !next.is_write && earlier.value == next.value;
     let mut successors = history.iter().filter(|next| in_program_order(earlier, next) || is_read_by(next));
     successors.any(|next| next == later || causally_precedes(history, next, later))
 }
 
-/// Causal memory (same section): for each client, an order of all writes and its own reads that respects causality.
+/// Checks causal memory (Ahamad et al. 1995, §4). Returns, for each client, an order of all writes and the
+/// client's own reads that respects causality, or `None` if some client has no such order.
 pub fn causal_views(history: &[Operation]) -> Option<Vec<Vec<Operation>>> {
     let view = |client| {
         let seen: Vec<_> = history.iter().copied().filter(|it| it.is_write || it.client == client).collect();
@@ -100,7 +103,8 @@ pub fn strongest_model(history: &[Operation]) -> Consistency {
     }
 }
 
-/// Whether sorting by calls or by returns gives a linearization, which takes no understanding.
+/// Returns whether sorting by call time or return time gives a linearization, which would make the question
+/// trivial.
 pub fn has_obvious_linearization(history: &[Operation]) -> bool {
     let is_obvious = |order: &Answer| {
         let operations = || order.iter().map(|index| history[*index as usize]);
@@ -109,13 +113,13 @@ pub fn has_obvious_linearization(history: &[Operation]) -> bool {
     linearizations(history).iter().any(is_obvious)
 }
 
-/// Which of the values up to `largest` the read can return in a linearizable store.
+/// Returns the values up to `largest` that the read can return in a linearizable store.
 pub fn possible_values(history: &[Operation], read: usize, largest: u32) -> Answer {
     let returning = |value| replaced(history, read, Operation { value, ..history[read] });
     (0..=largest).filter(|value| is_linearizable(&returning(*value))).collect()
 }
 
-/// The reads whose removal alone leaves a linearizable history, counted among the reads.
+/// Returns each read whose removal makes the history linearizable, as an index into the list of reads.
 pub fn culprits(history: &[Operation]) -> Answer {
     select(&reads(history), |read| is_linearizable(&without(history, *read)))
 }
@@ -124,7 +128,7 @@ pub fn culprits(history: &[Operation]) -> Answer {
 mod tests {
     use super::*;
 
-    /// Operations that run one after another, each as its client, `w` or `r`, its key and its value.
+    /// Builds a history without overlaps from tuples of client, `w` or `r`, key and value.
     fn in_turn(steps: &[(usize, char, &'static str, u32)]) -> Vec<Operation> {
         let operation = |(number, &(client, kind, key, value)): (u32, _)| {
             let (start, end) = (4 * number, 4 * number + 3);

@@ -1,4 +1,5 @@
-//! Questions that name the servers that are to be electable. The judges play the reader's choice and then let every server try.
+//! Questions that ask the reader to make exactly the given servers electable. The judges apply the reader's
+//! choice and then try every server as a candidate.
 
 use super::{count_votes, rank};
 use crate::dice::Dice;
@@ -10,7 +11,7 @@ use crate::{Answer, Form, Part, Verdict};
 use netsplit_text::{t, tn};
 use std::rc::Rc;
 
-/// Which servers have to crash so that only the `winners` can win?
+/// Asks which servers have to crash so that only the `winners` can win.
 pub struct Crashes {
     winners: Vec<Server>,
 }
@@ -62,7 +63,8 @@ impl Crashes {
     }
 }
 
-/// Which followers does the next leader have to reach before it crashes so that only the `winners` can succeed it?
+/// Asks which followers the next leader has to reach before it crashes, so that only the `winners` can
+/// succeed it.
 pub struct Replication {
     leader: Server,
     term: u32,
@@ -73,7 +75,8 @@ impl Replication {
     pub fn random(logs: &Logs, term: u32, dice: &mut Dice) -> Option<Self> {
         let leader = dice.pick(&logs.winners(&[]))?;
         let mut goal = Replication { leader, term, winners: Vec::new() };
-        // Two followers with the new entry are the winners themselves, which is too easy to see to be the usual case.
+        // If two followers get the new entry, they are the winners themselves. That is too obvious, so keep
+        // it rare.
         let count = if dice.chance(15) { 2 } else { 1 };
         let followers = &dice.shuffled(leader.others())[..count];
         goal.winners = goal.logs_after(logs, followers).winners(&[leader]);
@@ -161,7 +164,7 @@ impl Replication {
     }
 }
 
-/// An election that one of the `winners` loses, or that another server wins.
+/// Finds an election that one of the `winners` loses, or that another server wins.
 fn counterexample(cluster: &Cluster, winners: &[Server]) -> Option<Election> {
     let mut elections = SERVERS.into_iter().map(|candidate| cluster.election(candidate));
     elections.find(|election| election.is_won != winners.contains(&election.candidate))

@@ -1,4 +1,4 @@
-//! Who can win a Raft election, given the servers' logs (§5.4.1).
+//! Exercises on which servers can win a Raft election, given their logs (§5.4.1).
 
 mod construct;
 mod predict;
@@ -50,7 +50,7 @@ fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exer
     if sketch.longest() > longest || sketch.winners(&[]) == sketch.without_terms().winners(&[]) {
         return None;
     }
-    // Most sketches are discarded before they have to be played.
+    // Play the run lazily, because most sketches are discarded first.
     let cluster = LazyCell::new(|| {
         let (mut cluster, _) = history.play(labs[0]);
         cluster.crash(&[history.leader()]);
@@ -94,9 +94,10 @@ fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exer
     Some(Exercise { setting: vec![setting], figures: vec![cluster.figure()], parts })
 }
 
-/// A second candidate, as likely to win as to lose. It doesn't have the best log, which would settle the question.
+/// Picks a second candidate that is equally likely to win or lose. Servers with the best log are excluded,
+/// because the answer would be obvious.
 fn rival(logs: &Logs, candidate: Server, dice: &mut Dice) -> Option<Server> {
-    // A winner is sought more often, because some logs have none to offer.
+    // Look for a winner slightly more often, because some logs have no suitable winner.
     let (best, winners, wins) = (logs.most_up_to_date(), logs.winners(&[]), dice.chance(57));
     if best.len() >= MAJORITY {
         return None;
@@ -106,14 +107,15 @@ fn rival(logs: &Logs, candidate: Server, dice: &mut Dice) -> Option<Server> {
         .find(|other| winners.contains(other) == wins)
 }
 
-/// A server to crash. Usually, that costs another server its majority.
+/// Picks a server to crash, usually one whose crash costs another server its majority.
 fn casualty(logs: &Logs, dice: &mut Dice) -> Option<Server> {
     let costs_a_majority = |down: &Server| logs.winners(&[*down]) != except(&logs.winners(&[]), &[*down]);
     let is_decisive = dice.chance(75);
     dice.shuffled(SERVERS).into_iter().find(|down| costs_a_majority(down) == is_decisive)
 }
 
-/// A candidate whose voters a reader gets wrong by comparing lengths, and that doesn't get every vote.
+/// Picks a candidate that doesn't get every vote, and for which comparing only log lengths gives the wrong
+/// voters.
 fn misleading_candidate(logs: &Logs, dice: &mut Dice) -> Option<Server> {
     let lengths = logs.without_terms();
     dice.shuffled(SERVERS).into_iter().find(|candidate| {
@@ -122,12 +124,12 @@ fn misleading_candidate(logs: &Logs, dice: &mut Dice) -> Option<Server> {
     })
 }
 
-/// The step of a solution that orders the logs.
+/// Returns the solution step that ranks the logs.
 fn rank(logs: &Logs, down: &[Server]) -> String {
     t!("From most to least up to date, the logs are {ranking}.", ranking = logs.ranking(down))
 }
 
-/// The step of a solution that counts each candidate's votes.
+/// Returns the solution step that counts each candidate's votes.
 fn count_votes(logs: &Logs, down: &[Server]) -> String {
     t!(
         "A candidate gets its own vote and that of every running server whose log isn't more up to date \

@@ -1,4 +1,4 @@
-//! Questions about how an election ends. The judges hold that election.
+//! Questions about the outcome of an election. The judges run the election in the lab.
 
 use super::{count_votes, rank};
 use crate::kinds::logs::cluster::{Cluster, Election};

@@ -1,4 +1,5 @@
-//! Questions that say where the high watermark is to end up, in terms of what consumers can read.
+//! Questions that set a target for the high watermark, phrased in terms of the records that consumers can
+//! read.
 
 use super::kafka::Kafka;
 use super::partition::{Acks, Broker, LEADER, Partition, Record};
@@ -12,10 +13,10 @@ use netsplit_text::t;
 use std::cmp::Ordering;
 use std::rc::Rc;
 
-/// How many ways to fetch may be right, so that all variants are about equally hard.
+/// The maximum number of correct answers to a fetch question, which keeps all variants about equally hard.
 const FETCHES_MAX: usize = 6;
 
-/// Which followers have to leave the ISR so that the high watermark moves to `watermark`?
+/// Asks which followers have to leave the ISR for the high watermark to move to `watermark`.
 pub struct Shrink {
     watermark: usize,
 }
@@ -88,15 +89,16 @@ impl Shrink {
     }
 }
 
-/// How far do the in-sync followers have to fetch so that the high watermark moves to `watermark`, and `successor` has every
-/// acknowledged record?
+/// Asks how far the in-sync followers have to fetch so that the high watermark moves to `watermark` and
+/// `successor` has every acknowledged record.
 pub struct Fetch {
     watermark: usize,
     successor: Broker,
 }
 
 impl Fetch {
-    /// It isn't enough for the successor to reach the high watermark: it needs a later record that was sent with acks=1.
+    /// Picks a goal in which reaching the high watermark isn't enough: the successor also needs a later
+    /// record that was sent with acks=1.
     pub fn random(now: &Partition, dice: &mut Dice) -> Option<Self> {
         let last = now.acknowledged().last()?.0;
         let watermark = dice.pick(&(now.high_watermark() + 1..=last).collect::<Vec<_>>())?;
@@ -181,7 +183,8 @@ impl Fetch {
     }
 }
 
-/// The partition with these log end offsets for its in-sync followers, or a follower that can't get there by fetching.
+/// Returns the partition after its in-sync followers have fetched up to the given log end offsets. The error
+/// is a follower that can't reach its offset by fetching.
 fn after_fetching(now: &Partition, ends: &Answer) -> Result<Partition, Broker> {
     let fetches = || now.isr[1..].iter().zip(ends).map(|(follower, end)| (*follower, *end as usize));
     if let Some((follower, _)) = fetches().find(|(it, end)| !(now.end(*it)..=now.end(LEADER)).contains(end)) {
@@ -203,7 +206,7 @@ fn explain_limits(now: &Partition, follower: Broker) -> String {
     )
 }
 
-/// Compares what the consumer has read with the `wanted` high watermark.
+/// Explains how the records that the consumer has read compare with the `wanted` high watermark.
 fn explain_reads(kafka: &Kafka, wanted: usize) -> String {
     let (last, next) = (Record(wanted - 1), Record(wanted));
     let consequence = match kafka.records_read().cmp(&wanted) {

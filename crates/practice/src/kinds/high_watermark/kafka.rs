@@ -1,5 +1,5 @@
-//! A partition in the lab. No timeout expires by itself: a follower falls behind because it's cut off from the leader, and it
-//! leaves the ISR because it restarts.
+//! A partition simulated in the lab. Timeouts never expire here, so a follower is made to lag by cutting it
+//! off from the leader, and is removed from the ISR by restarting it.
 
 use super::partition::{Acks, Broker, LEADER, Partition, Record};
 use crate::figure::{Cell, Table};
@@ -27,7 +27,7 @@ fn node(broker: Broker) -> NodeId {
 }
 
 impl Kafka {
-    /// Plays a run that ends in this state.
+    /// Plays a run that ends in the state described by `plan`.
     pub fn play(lab: &'static Lab, plan: &Partition) -> Self {
         let mut kafka = Kafka::start(lab, plan);
         for (offset, acks) in plan.acks.iter().enumerate() {
@@ -40,7 +40,8 @@ impl Kafka {
     }
 
     fn start(lab: &'static Lab, plan: &Partition) -> Self {
-        // A producer that waits for an acknowledgement sends nothing else.
+        // A producer sends nothing while it waits for an acknowledgement, so each unacknowledged record needs
+        // its own producer.
         let waiting = plan.acks.len() - plan.acknowledged().len();
         let (brokers, producers, min_isr) = (plan.ends.len(), waiting + 1, plan.min_isr);
         let settings = [
@@ -56,7 +57,7 @@ impl Kafka {
             ("delay_max", DELAY as i64),
         ];
         let mut run = Run::new(lab, &settings, 1);
-        // By then, every client has found the leader.
+        // Give every client time to find the leader.
         run.advance(12 * DELAY);
         Kafka { lab, run, brokers, producers, acks: Vec::new(), min_isr }
     }
@@ -95,8 +96,8 @@ impl Kafka {
         settle(&mut self.run);
     }
 
-    /// A branch of the run in which the leader crashes and `successor` is elected. If that takes an unclean election, the whole
-    /// ISR crashes.
+    /// Returns a copy of the run in which the leader crashes and `successor` is elected. If that requires an
+    /// unclean election, the whole ISR crashes.
     pub fn after_failover(&self, successor: Broker) -> Kafka {
         let (mut later, isr) = (self.clone(), self.isr());
         if isr.contains(&successor) {
@@ -125,7 +126,7 @@ impl Kafka {
         position(&self.run, node(LEADER), "highWatermark")
     }
 
-    /// How many records the consumer has read.
+    /// Returns the number of records that the consumer has read.
     pub fn records_read(&self) -> usize {
         self.end(self.consumer())
     }
@@ -145,7 +146,7 @@ impl Kafka {
         story(&self.run, 0, "isr.too-few").next().is_some()
     }
 
-    /// What the setting and the [figure](Kafka::figure) show.
+    /// Returns the state shown in the exercise's setting and [figure](Kafka::figure).
     pub fn partition(&self) -> Partition {
         let ends = (0..self.brokers).map(|broker| self.end(broker.into())).collect();
         Partition { acks: self.acks.clone(), ends, isr: self.isr(), min_isr: self.min_isr }

@@ -1,4 +1,5 @@
-//! Kafka's high watermark: which records are committed, readable and acknowledged, and which an election can lose.
+//! Exercises on Kafka's high watermark: which records are committed, readable or acknowledged, and which can
+//! be lost in an election.
 
 mod construct;
 mod kafka;
@@ -47,7 +48,7 @@ pub static KIND: Kind = Kind {
 
 fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exercise> {
     let plan = sketch(level, dice)?;
-    // Some plans are discarded before they have to be played.
+    // Play the run lazily, because some plans are discarded first.
     let kafka = LazyCell::new(|| Kafka::play(labs[0], &plan));
     let parts = match level {
         Level::Recognise => {
@@ -72,7 +73,8 @@ fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exer
     Some(Exercise { setting: setting(&kafka.partition(), level), figures: vec![kafka.figure()], parts })
 }
 
-/// A partition with records of both kinds above the high watermark, and with the followers outside the ISR further behind.
+/// Generates a partition that has both acks=1 and acks=all records above the high watermark, and whose
+/// out-of-sync followers are below it.
 fn sketch(level: Level, dice: &mut Dice) -> Option<Partition> {
     let (brokers, in_sync, records) = match level {
         Level::Recognise => (4, 2 + dice.index(3), 5 + dice.index(2)),

@@ -1,11 +1,12 @@
-//! A partition as the reader is shown it, and Kafka's rules for it (Kafka's documentation, Design, "Replication").
+//! A partition as shown to the reader, and the rules that Kafka applies to it (Kafka's documentation, Design,
+//! "Replication").
 
 use crate::kinds::selection::except;
 use std::fmt;
 
 pub const LEADER: Broker = Broker(0);
 
-/// A broker, by its row.
+/// A broker, identified by its row in the figure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Broker(pub usize);
 
@@ -15,7 +16,7 @@ impl fmt::Display for Broker {
     }
 }
 
-/// A record, by its offset. Its value is a letter.
+/// A record, identified by its offset. The record's value is a letter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Record(pub usize);
 
@@ -25,7 +26,7 @@ impl fmt::Display for Record {
     }
 }
 
-/// Which replicas a producer waits for. The numbers are those of the lab's setting.
+/// Which replicas a producer waits for. The discriminants match the values of the lab's setting.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Acks {
     One = 1,
@@ -34,7 +35,7 @@ pub enum Acks {
 
 #[derive(Clone)]
 pub struct Partition {
-    /// How each record was sent.
+    /// The acks setting that each record was sent with.
     pub acks: Vec<Acks>,
     /// Each broker's log end offset.
     pub ends: Vec<usize>,
@@ -64,12 +65,14 @@ impl Partition {
         self.isr.iter().copied().min_by_key(|broker| self.end(*broker)).unwrap_or(LEADER)
     }
 
-    /// The lowest log end offset in the ISR, provided that the ISR [can commit](Partition::can_commit).
+    /// Returns the lowest log end offset in the ISR. This is the high watermark as long as the ISR [can
+    /// commit](Partition::can_commit).
     pub fn high_watermark(&self) -> usize {
         self.end(self.slowest())
     }
 
-    /// KIP-966: the high watermark stands still while the ISR is smaller than `min.insync.replicas`.
+    /// Returns whether the high watermark can advance, which requires an ISR of at least
+    /// `min.insync.replicas` (KIP-966).
     pub fn can_commit(&self) -> bool {
         self.isr.len() >= self.min_isr
     }
@@ -84,7 +87,8 @@ impl Partition {
         self.records().into_iter().filter(is_acknowledged).collect()
     }
 
-    /// The acknowledged records that a new leader lacks. The other replicas truncate their logs to match its own.
+    /// Returns the acknowledged records that `successor` lacks. They are lost because the other replicas
+    /// truncate their logs to match the new leader's.
     pub fn lost_under(&self, successor: Broker) -> Vec<Record> {
         self.acknowledged().into_iter().filter(|record| record.0 >= self.end(successor)).collect()
     }

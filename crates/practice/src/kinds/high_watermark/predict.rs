@@ -1,4 +1,4 @@
-//! Questions about a partition as it stands, or after one failure.
+//! Questions about a partition's current state, or its state after one failure.
 
 use super::kafka::Kafka;
 use super::partition::{Acks, Broker, LEADER, Partition, Record};
@@ -99,7 +99,8 @@ fn explain_commit(partition: &Partition, record: Record) -> String {
     }
 }
 
-/// A part in which the reader chooses records. `explain` says why one of them does or doesn't belong to the answer.
+/// Builds a part in which the reader chooses records. `explain` gives the reason that a record does or
+/// doesn't belong in the answer.
 fn records_part(
     kafka: Kafka,
     (question, key): (String, &[Record]),

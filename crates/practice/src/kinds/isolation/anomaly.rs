@@ -20,14 +20,15 @@ use Anomaly::{DirtyRead, LostUpdate, NonRepeatableRead, Phantom, ReadSkew, Write
 impl Anomaly {
     pub const ALL: [Anomaly; 6] = [DirtyRead, NonRepeatableRead, Phantom, LostUpdate, ReadSkew, WriteSkew];
 
-    /// Two steps that show it, in a run in which no step waits, no commit fails and no value is written twice.
+    /// Finds two steps that exhibit the anomaly. Assumes that no step waits, no commit fails and no value is
+    /// written twice.
     pub fn find(self, steps: &[Step], effects: &[Effect]) -> Option<[Step; 2]> {
         let history = History { steps, effects };
         let mut pairs = (0..steps.len()).flat_map(|later| (0..later).map(move |earlier| (earlier, later)));
         pairs.find(|(a, b)| history.shows(self, *a, *b)).map(|(a, b)| [steps[a], steps[b]])
     }
 
-    /// The line with which the lab reports it.
+    /// Returns the id of the narration line with which the lab reports the anomaly.
     pub fn story_id(self) -> &'static str {
         match self {
             DirtyRead => "acid.dirty-read",
@@ -40,7 +41,7 @@ impl Anomaly {
     }
 }
 
-/// Its methods take the positions of steps.
+/// A schedule and its effects. The methods identify steps by index.
 struct History<'a> {
     steps: &'a [Step],
     effects: &'a [Effect],
@@ -72,7 +73,7 @@ impl History<'_> {
         }
     }
 
-    /// Where the other transaction writes the row that this step uses.
+    /// Returns the index at which the other transaction writes the row that step `at` uses.
     fn rival_write(&self, at: usize) -> Option<usize> {
         let (tx, row) = (self.steps[at].tx, self.steps[at].statement.row()?);
         self.steps.iter().position(|step| step.tx != tx && step.statement.written() == Some(row))
@@ -104,7 +105,7 @@ impl Anomaly {
         }
     }
 
-    /// How the two steps show it.
+    /// Explains how the two steps exhibit the anomaly.
     pub fn explain(self, [earlier, later]: [Step; 2]) -> String {
         let (a, b, one, tx) = (earlier.number, later.number, earlier.tx, later.tx);
         let [x, y] = [earlier, later].map(|step| step.statement.row().unwrap_or(NEW_ROW));
@@ -169,7 +170,7 @@ impl Anomaly {
         }
     }
 
-    /// What a run without it lacks.
+    /// Explains why a run doesn't exhibit the anomaly.
     pub fn deny(self) -> &'static str {
         match self {
             DirtyRead => {

@@ -37,7 +37,8 @@ pub fn exercise(lab: &'static Lab, balance: u32, dice: &mut Dice) -> Option<Exer
     })
 }
 
-/// Four reads and three writes. No transaction writes a row twice or reads it three times.
+/// Generates a schedule with four reads and three writes, in which no transaction writes a row twice or reads
+/// it three times.
 fn schedule(balance: u32, dice: &mut Dice) -> Option<Vec<Step>> {
     let values = [
         balance - 10 * dice.number(1..=9),
@@ -56,7 +57,8 @@ fn schedule(balance: u32, dice: &mut Dice) -> Option<Vec<Step>> {
     (!programs.iter().any(is_odd)).then(|| interleave(&programs.map(|it| [it, &[Commit]].concat()), dice))
 }
 
-/// Whether the reads depend on the level, at most one of them is trivial, and some snapshot is more than the initial state.
+/// Returns whether the schedule is worth asking about: the reads depend on the isolation level, at most one
+/// read is trivial, and some snapshot differs from the initial state.
 fn is_instructive(steps: &[Step], balance: u32, has_rollback: bool, dice: &mut Dice) -> bool {
     let (under, reads) = (|level| execute(steps, level, balance).effects, last_reads(steps));
     let snapshot = under(Isolation::SnapshotIsolation);
@@ -67,15 +69,15 @@ fn is_instructive(steps: &[Step], balance: u32, has_rollback: bool, dice: &mut D
     }
     let committed = under(Isolation::ReadCommitted);
     let is_untouched = |at: &&usize| [&committed, &snapshot].iter().all(|it| it[**at].value == Some(balance));
-    // With two steps waiting, the values could depend on which of them gets its lock first.
+    // If two steps were waiting, the values could depend on which step gets its lock first.
     committed.iter().filter(|effect| effect.blocked_by.is_some()).count() <= 1
         && reads.iter().any(|at| committed[*at].value != snapshot[*at].value)
         && reads.iter().filter(|at| reads_own_write(steps, **at) || is_untouched(at)).count() <= 1
-// Usually, the first wait is one that only repeatable read causes.
+// Prefer schedules whose first wait occurs only under repeatable read.
 && (first_blocked(&under(Isolation::RepeatableRead)) != first_blocked(&committed) || dice.chance(30))
 }
 
-/// The positions of the reads that the questions ask about.
+/// Returns the indices of the reads that the questions ask about.
 fn last_reads(steps: &[Step]) -> Vec<usize> {
     (0..steps.len()).filter(|at| matches!(steps[*at].statement, Read(_))).skip(1).collect()
 }
@@ -153,7 +155,7 @@ fn why_value(level: Isolation, steps: &[Step], effects: &[Effect], at: usize) ->
     }
 }
 
-/// Whether a transaction still has steps after the one with this number.
+/// Returns whether `tx` has any steps after step `number`.
 fn is_open(steps: &[Step], tx: Tx, number: u32) -> bool {
     steps.iter().any(|step| step.tx == tx && step.number > number)
 }

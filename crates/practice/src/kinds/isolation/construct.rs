@@ -1,4 +1,5 @@
-//! Level 3: interleave two transactions to cause an anomaly at a weak level, and to cause or avoid waiting at a stronger one.
+//! Level 3: the reader interleaves two transactions to cause an anomaly at a weak isolation level, and to
+//! cause or avoid waiting at a stronger level.
 
 use super::anomaly::Anomaly;
 use super::levels::{Execution, execute, first_blocked, is_undisturbed};
@@ -15,14 +16,14 @@ use netsplit_core::labs::Lab;
 use netsplit_kit::transactions::Level as Isolation;
 use netsplit_text::t;
 
-/// The orders that a reader tries without thinking: the transactions take turns.
+/// The two orders in which the transactions strictly alternate, which a reader would try without thinking.
 const ALTERNATING: [[u32; 6]; 2] = [[0, 3, 1, 4, 2, 5], [3, 0, 4, 1, 5, 2]];
 
 #[derive(Clone, Copy)]
 enum Aim {
     /// The anomaly occurs, and no step waits.
     Anomaly(Anomaly),
-    /// The transactions deadlock, and the step with this number waits first.
+    /// The transactions deadlock, and the step with the given number is the first to wait.
     Deadlock(u32),
     /// The transactions overlap, and no step waits.
     Overlap,
@@ -35,7 +36,7 @@ struct Task {
 }
 
 pub fn exercise(lab: &'static Lab, balance: u32, dice: &mut Dice) -> Option<Exercise> {
-    // With two rows, write skew is no challenge: it occurs as soon as the transactions take turns.
+    // With only two rows, write skew is too easy: it occurs as soon as the transactions alternate.
     let anomaly = dice.pick(&Anomaly::ALL).filter(|it| *it != Anomaly::WriteSkew)?;
     let (weak, strong) = match anomaly {
         Anomaly::DirtyRead => (Isolation::ReadUncommitted, Isolation::RepeatableRead),
@@ -72,7 +73,7 @@ pub fn exercise(lab: &'static Lab, balance: u32, dice: &mut Dice) -> Option<Exer
     })
 }
 
-/// The textbook case, with one more statement in each transaction to get in the way.
+/// Returns the textbook programs for the anomaly, with an extra statement in each transaction as an obstacle.
 fn programs(anomaly: Anomaly, balance: u32, dice: &mut Dice) -> Option<Vec<Step>> {
     let mut programs = prone_to(anomaly, balance, dice);
     for (program, value) in programs.iter_mut().zip([balance + 60, balance + 80]) {
@@ -98,7 +99,7 @@ impl Task {
         }
     }
 
-    /// `None` if no order achieves the aim.
+    /// Builds the question and its answer key. Returns `None` if no order achieves the aim.
     fn goal(self, steps: &[Step], orders: &[Answer]) -> Option<Goal> {
         let accepted: Vec<Answer> =
             orders.iter().filter(|order| self.is_met(steps, order)).cloned().collect();
@@ -160,7 +161,7 @@ impl Task {
         }
     }
 
-    /// How an order that achieves the aim does so.
+    /// Explains how a correct order achieves the aim.
     fn how(self, steps: &[Step], effects: &[Effect]) -> Vec<String> {
         match self.aim {
             Aim::Anomaly(anomaly) => {

@@ -16,9 +16,9 @@ pub const LEVELS: [Isolation; 5] = [
 /// The row that doesn't exist at the start.
 pub const NEW_ROW: Row = ROWS[2];
 
-/// What the rules make of a schedule.
+/// The result of executing a schedule under the textbook rules.
 pub struct Execution {
-    /// One for each step.
+    /// The effect of each step.
     pub effects: Vec<Effect>,
     /// Whether some steps are left waiting for each other.
     pub is_deadlocked: bool,
@@ -48,7 +48,7 @@ pub fn execute(steps: &[Step], level: Isolation, balance: u32) -> Execution {
     Execution { effects, is_deadlocked: !pending.is_empty() }
 }
 
-/// The position of the first step that has to wait.
+/// Returns the index of the first step that has to wait.
 pub fn first_blocked(effects: &[Effect]) -> Option<usize> {
     effects.iter().position(|effect| effect.blocked_by.is_some())
 }
@@ -58,7 +58,8 @@ pub fn is_undisturbed(effects: &[Effect]) -> bool {
     effects.iter().all(|effect| effect.blocked_by.is_none() && effect.loses_to.is_none())
 }
 
-/// Whether a transaction that has executed `held` and is still open makes another one wait with `wanted`.
+/// Returns whether an open transaction that has executed `held` blocks another transaction's `wanted`
+/// statement.
 pub fn blocks(level: Isolation, held: Statement, wanted: Statement) -> bool {
     match (held, wanted) {
         _ if level == Isolation::SnapshotIsolation => false,
@@ -75,7 +76,7 @@ pub fn blocks(level: Isolation, held: Statement, wanted: Statement) -> bool {
 struct Database {
     level: Isolation,
     balance: u32,
-    /// The steps so far. A commit that failed is recorded as an abort.
+    /// The steps executed so far. A failed commit is recorded as an abort.
     done: Vec<Step>,
 }
 
@@ -112,7 +113,7 @@ impl Database {
         })
     }
 
-    /// The steps before a transaction began, and those since.
+    /// Splits the executed steps at the point where `tx` began.
     fn around_start(&self, tx: Tx) -> (&[Step], &[Step]) {
         self.done.split_at(self.done.iter().take_while(|step| step.tx != tx).count())
     }

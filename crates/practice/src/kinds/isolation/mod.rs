@@ -1,4 +1,4 @@
-//! Isolation levels: what each of them does with a schedule, and which anomalies it lets through.
+//! Exercises on how each isolation level executes a schedule, and which anomalies it allows.
 
 mod anomaly;
 mod apply;

@@ -6,12 +6,13 @@ use crate::dice::Dice;
 use crate::kinds::schedule::Statement::{Read, Sum, Write};
 use crate::kinds::schedule::{ROWS, Row, Statement, is_sensible};
 
-/// One of the two rows that exist from the start.
+/// Picks one of the two rows that exist from the start.
 pub fn any_row(dice: &mut Dice) -> Row {
     ROWS[dice.index(2)]
 }
 
-/// Two programs of two statements each, without their commits. They change a balance by at most €50.
+/// Returns two programs that can exhibit the anomaly, each with two statements and no commit. A write changes
+/// a balance by at most €50.
 pub fn prone_to(anomaly: Anomaly, balance: u32, dice: &mut Dice) -> [Vec<Statement>; 2] {
     let first = dice.index(2);
     let (x, y) = (ROWS[first], ROWS[1 - first]);
@@ -35,7 +36,7 @@ pub fn prone_to(anomaly: Anomaly, balance: u32, dice: &mut Dice) -> [Vec<Stateme
     }
 }
 
-/// Inserts a statement at a random place, if it makes sense there.
+/// Inserts a statement at a random position. Returns `None` if the statement makes no sense there.
 pub fn insert(program: &mut Vec<Statement>, statement: Statement, dice: &mut Dice) -> Option<()> {
     let (before, after) = program.split_at(dice.index(program.len() + 1));
     let fits = before.iter().all(|it| is_sensible(&[*it, statement]))

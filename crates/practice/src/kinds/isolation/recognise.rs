@@ -1,4 +1,5 @@
-//! Level 1: a run with the values that were read. Which anomaly is it, and which levels allow it?
+//! Level 1: given a schedule and the values read, the reader names the anomaly and the isolation levels that
+//! allow it.
 
 use super::anomaly::Anomaly;
 use super::levels::{LEVELS, execute, is_undisturbed};
@@ -35,11 +36,13 @@ pub fn exercise(lab: &'static Lab, balance: u32, dice: &mut Dice) -> Option<Exer
     })
 }
 
-/// A schedule that shows this anomaly and no other, or one that only looks as if it might show one.
+/// Generates a schedule that exhibits only the given anomaly. For `None`, the schedule looks suspicious but
+/// has no anomaly.
 fn schedule(anomaly: Option<Anomaly>, setup: Setup, dice: &mut Dice) -> Option<Vec<Step>> {
     let mut programs = prone_to(anomaly.or_else(|| dice.pick(&Anomaly::ALL))?, setup.balance, dice);
     let is_read_only = programs[0].iter().all(|statement| statement.written().is_none());
-    // A dirty read of half a transfer that goes on to commit could also be called read skew.
+    // Abort the writer, because a dirty read of half a transfer that later commits could also be called read
+    // skew.
     let aborts = is_read_only && anomaly.map_or_else(|| dice.chance(30), |it| it == Anomaly::DirtyRead);
     for (program, end) in programs.iter_mut().zip([Commit, if aborts { Abort } else { Commit }]) {
         if dice.chance(30) {
@@ -129,7 +132,8 @@ fn first_difference(shown: &Played, effects: &[Effect]) -> Option<usize> {
     effects.iter().zip(&shown.effects).position(|(effect, shown)| effect != shown)
 }
 
-/// Where the effects at a level first differ from those that are shown, or that they don't.
+/// Describes the first difference between the effects at `level` and the effects shown, or states that there
+/// is none.
 fn compare(level: Isolation, shown: &Played, effects: &[Effect]) -> String {
     let difference = |at| {
         let disturbance = sentences::wait(level, &shown.steps, effects, at);

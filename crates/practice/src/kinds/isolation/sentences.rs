@@ -1,4 +1,4 @@
-//! What several of the questions say.
+//! Sentences shared by several questions.
 
 use super::levels::{NEW_ROW, blocks};
 use crate::kinds::schedule::Statement::{Sum, Write};
@@ -10,12 +10,12 @@ pub fn name(level: Isolation) -> &'static str {
     tr(level.name())
 }
 
-/// The other one of two transactions.
+/// Returns the other transaction in a schedule of two.
 pub fn other(tx: Tx) -> Tx {
     Tx(3 - tx.0)
 }
 
-/// The data, and what the locking levels mean.
+/// Describes the initial data and the lock-based isolation levels.
 pub fn setting(steps: &[Step], balance: u32) -> Vec<String> {
     let locks = t!("Read locks are shared. Write locks are exclusive and held until the transaction ends. \
         Read uncommitted takes no read locks, read committed releases them after each read, and \
@@ -43,7 +43,7 @@ pub fn waiting() -> String {
     .to_owned()
 }
 
-/// Why the step at this position has to wait, if it does.
+/// Explains why step `at` has to wait, or returns `None` if it doesn't wait.
 pub fn wait(level: Isolation, steps: &[Step], effects: &[Effect], at: usize) -> Option<String> {
     let (wanted, holder) = (steps[at].statement, effects[at].blocked_by?);
     let held = steps.iter().find(|held| held.tx == holder && blocks(level, held.statement, wanted))?;
@@ -78,7 +78,7 @@ pub fn wait(level: Isolation, steps: &[Step], effects: &[Effect], at: usize) -> 
     })
 }
 
-/// Why the commit at this position fails, if it does.
+/// Explains why the commit at index `at` fails, or returns `None` if it succeeds.
 pub fn rollback(steps: &[Step], effects: &[Effect], at: usize) -> Option<String> {
     let (tx, winner) = (steps[at].tx, effects[at].loses_to?);
     let written = |by: Tx| steps.iter().filter(move |it| it.tx == by).filter_map(|it| it.statement.written());

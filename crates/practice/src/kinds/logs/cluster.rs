@@ -1,4 +1,5 @@
-//! Five servers in the Raft lab. No timeout expires by itself, and partitions decide which followers a leader reaches.
+//! A cluster of five servers in the Raft lab. Timeouts never expire here, and partitions control which
+//! followers a leader reaches.
 
 use super::raft::{Logs, SERVERS, Server};
 use super::{DELAY, NEVER, cells, position, rows, settle, story, verdict};
@@ -12,7 +13,7 @@ use netsplit_kit::script::{cut, heal, kill, restart, run_command};
 use netsplit_sim::{Micros, NodeId};
 use netsplit_text::t;
 
-/// Long enough to repair any log between two heartbeats.
+/// The heartbeat interval, long enough to repair any log between two heartbeats.
 const HEARTBEAT: Micros = 20 * DELAY;
 
 #[derive(Clone)]
@@ -24,11 +25,11 @@ pub struct Cluster {
     writes: u32,
 }
 
-/// An election with a single candidate, at the moment when all replies have arrived.
+/// An election with a single candidate, paused once all replies have arrived.
 pub struct Election {
     pub cluster: Cluster,
     pub candidate: Server,
-    /// Including the candidate.
+    /// The servers that voted for the candidate, including the candidate itself.
     pub voters: Vec<Server>,
     pub is_won: bool,
 }
@@ -50,14 +51,14 @@ impl Cluster {
         Cluster { run: Run::new(lab, &settings, 1), cut_off: Vec::new(), down: Vec::new(), writes: 0 }
     }
 
-    /// Lets a server win an election and bring these followers up to date.
+    /// Makes `leader` win an election and bring the given followers up to date.
     pub fn elect(&mut self, leader: Server, followers: &[Server]) {
         self.request_votes(leader);
         self.connect(leader, followers);
         settle(&mut self.run);
     }
 
-    /// The leader appends an entry, and these followers get its whole log.
+    /// Makes the leader append an entry and replicate its whole log to the given followers.
     pub fn append(&mut self, leader: Server, followers: &[Server]) {
         self.connect(leader, followers);
         self.writes += 1;
@@ -66,7 +67,7 @@ impl Cluster {
         settle(&mut self.run);
     }
 
-    /// The leader's next heartbeat reaches these followers, and they get its whole log.
+    /// Delivers the leader's next heartbeat to the given followers, which then receive its whole log.
     pub fn replicate(&mut self, leader: Server, followers: &[Server]) {
         self.connect(leader, followers);
         let sent = self.run.world().message_count();
@@ -86,7 +87,7 @@ impl Cluster {
         self.down.retain(|down| *down != server);
     }
 
-    /// Holds an election in a branch of the run.
+    /// Holds an election in a copy of the run.
     pub fn election(&self, candidate: Server) -> Election {
         let (mut cluster, since) = (self.clone(), self.run.trace().story.len());
         cluster.request_votes(candidate);
@@ -121,12 +122,13 @@ impl Cluster {
         position(&self.run, node(server), "commitIndex")
     }
 
-    /// The commands in each log. No two entries have the same one, so they can be compared without looking at terms.
+    /// Returns the commands in each log. Every entry's command is unique, so entries can be compared without
+    /// looking at terms.
     pub fn commands(&self) -> Vec<Vec<String>> {
         cells(&self.run).into_iter().map(|log| log.into_iter().map(|cell| cell.value).collect()).collect()
     }
 
-    /// What the [figure](Cluster::figure) shows.
+    /// Returns the logs as shown in the [figure](Cluster::figure).
     pub fn logs(&self) -> Logs {
         let cells = cells(&self.run);
         Logs(SERVERS.map(|server| cells[server.0].iter().map(|cell| cell.epoch as u32).collect()))
@@ -145,7 +147,7 @@ impl Cluster {
 }
 
 impl Election {
-    /// A verdict that says how the election ended, and why.
+    /// Returns a verdict that explains the election's outcome.
     pub fn verdict(&self, is_right: bool) -> Verdict {
         self.cluster.verdict(is_right, self.explanation())
     }
@@ -164,7 +166,7 @@ impl Election {
         } else {
             t!("{candidate} needs three votes but gets only two, including its own.", candidate)
         };
-        // The refusal from the shortest log is the one that a reader is most likely to have missed.
+        // The reader is most likely to have overlooked the refusal from the server with the shortest log.
         let (logs, refusers) = (cluster.logs(), except(&except(&SERVERS, voters), &cluster.down));
         let reason = match refusers.into_iter().min_by_key(|refuser| logs.last_index(*refuser)) {
             Some(refuser) => logs.explain_vote(refuser, *candidate),

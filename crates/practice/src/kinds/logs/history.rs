@@ -1,12 +1,12 @@
-//! Leaders that come and go while the network falls apart. Most histories leave dull logs, so they are sketched on paper, and
-//! only a promising one is played in the lab.
+//! Random histories of successive leaders and network partitions. Most histories produce uninteresting logs,
+//! so each is first sketched without simulation, and only a promising one is played in the lab.
 
 use super::cluster::Cluster;
 use super::raft::{Logs, Server};
 use crate::dice::Dice;
 use netsplit_core::labs::Lab;
 
-/// The terms so far, and the logs that they should leave.
+/// The terms so far, and the logs that they are expected to produce.
 #[derive(Default)]
 pub struct History {
     terms: Vec<Term>,
@@ -15,14 +15,16 @@ pub struct History {
 
 struct Term {
     leader: Server,
-    /// Those that stay connected to the leader longest come first.
+    /// The followers, ordered by how long they stay connected to the leader, longest first.
     followers: Vec<Server>,
-    /// How many followers the leader reaches after its election, and then with each new entry.
+    /// The number of followers that the leader reaches right after its election, and then with each new
+    /// entry.
     reach: Vec<usize>,
 }
 
 impl History {
-    /// All servers get the first entry, and later entries seldom reach a majority.
+    /// Generates a history in which all servers get the first entry, and later entries seldom reach a
+    /// majority.
     pub fn random(dice: &mut Dice, terms: u32) -> History {
         let mut history = History::default();
         for term in 1..=terms {
@@ -36,7 +38,8 @@ impl History {
         history
     }
 
-    /// Adds a term with this [reach](Term::reach). Its leader usually lacks its predecessor's last entry, so that logs diverge.
+    /// Adds a term with the given [reach](Term::reach). The new leader usually lacks its predecessor's last
+    /// entry, so that the logs diverge.
     pub fn add_term(&mut self, dice: &mut Dice, reach: Vec<usize>) {
         let previous = self.terms.last().map(|term| term.leader);
         let mut candidates = dice.shuffled(self.logs.winners(&[]));
@@ -64,7 +67,8 @@ impl History {
         self.terms[self.terms.len() - 1].leader
     }
 
-    /// Also returns the commit index that the latest leader had when it was elected.
+    /// Plays the history in the lab. Returns the cluster and the commit index that the latest leader had when
+    /// it was elected.
     pub fn play(&self, lab: &Lab) -> (Cluster, usize) {
         let (mut cluster, mut inherited) = (Cluster::new(lab), 0);
         for Term { leader, followers, reach } in &self.terms {

@@ -1,5 +1,5 @@
-//! Raft's rules for votes and commits, applied to nothing but a table of terms. Sections are those of Ongaro and Ousterhout,
-//! *In Search of an Understandable Consensus Algorithm*, 2014.
+//! Raft's voting and commit rules, applied to a plain table of terms. Section numbers refer to Ongaro and
+//! Ousterhout, *In Search of an Understandable Consensus Algorithm*, 2014.
 
 use crate::kinds::selection::{except, names};
 use netsplit_text::t;
@@ -9,7 +9,7 @@ use std::fmt;
 pub const SERVERS: [Server; 5] = [Server(0), Server(1), Server(2), Server(3), Server(4)];
 pub const MAJORITY: usize = 3;
 
-/// A server, by its row.
+/// A server, identified by its row in the figure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Server(pub usize);
 
@@ -25,7 +25,7 @@ impl fmt::Display for Server {
     }
 }
 
-/// The term of every entry of every server. Indexes count from 1.
+/// The term of each entry in each server's log. Log indexes start at 1.
 #[derive(Clone, Default)]
 pub struct Logs(pub [Vec<u32>; 5]);
 
@@ -46,56 +46,58 @@ impl Logs {
         self.0.iter().map(Vec::len).max().unwrap_or(0)
     }
 
-    /// The logs as they seem to a reader who only compares lengths.
+    /// Returns the logs with all terms made equal, which models a reader who only compares lengths.
     pub fn without_terms(&self) -> Logs {
         Logs(self.0.each_ref().map(|log| vec![1; log.len()]))
     }
 
-    /// §5.4.1: the last term decides which log is more up to date, and the length only breaks a tie.
+    /// Returns a sort key for how up to date a log is (§5.4.1). The last term decides, and the length breaks
+    /// ties.
     fn recency(&self, server: Server) -> (u32, usize) {
         (self.last_term(server), self.last_index(server))
     }
 
-    /// The running servers that vote for a candidate, including itself.
+    /// Returns the running servers that would vote for `candidate`, including the candidate itself.
     pub fn voters(&self, candidate: Server, down: &[Server]) -> impl Iterator<Item = Server> {
         let grants = move |voter: &Server| self.recency(candidate) >= self.recency(*voter);
         SERVERS.into_iter().filter(|voter| !down.contains(voter)).filter(grants)
     }
 
-    /// The servers whose logs no other log beats.
+    /// Returns the servers whose logs are at least as up to date as every other log.
     pub fn most_up_to_date(&self) -> Vec<Server> {
         SERVERS.into_iter().filter(|server| self.voters(*server, &[]).count() == SERVERS.len()).collect()
     }
 
-    /// The servers that win if they are the only candidate.
+    /// Returns the servers that would win an election as the only candidate.
     pub fn winners(&self, down: &[Server]) -> Vec<Server> {
         let wins = |server: &Server| !down.contains(server) && self.voters(*server, down).count() >= MAJORITY;
         SERVERS.into_iter().filter(wins).collect()
     }
 
-    /// The index up to which two logs are the same.
+    /// Returns the index up to which two servers' logs match.
     pub fn match_index(&self, one: Server, other: Server) -> usize {
         self.0[one.0].iter().zip(&self.0[other.0]).take_while(|(a, b)| a == b).count()
     }
 
-    /// The servers that store the leader's entry at this index.
+    /// Returns the servers that store the leader's entry at `index`.
     pub fn replicas(&self, leader: Server, index: usize) -> Vec<Server> {
         SERVERS.into_iter().filter(|server| self.match_index(leader, *server) >= index).collect()
     }
 
-    /// The index up to which a majority stores the leader's log.
+    /// Returns the index up to which the leader's log is stored on a majority.
     pub fn majority_index(&self, leader: Server) -> usize {
         let mut matches = SERVERS.map(|server| self.match_index(leader, server));
         matches.sort_unstable_by_key(|index| Reverse(*index));
         matches[MAJORITY - 1]
     }
 
-    /// §5.4.2: the last entry that the leader of `term` commits by counting replicas, which has to be from that term.
+    /// Returns the index of the last entry that the leader of `term` commits by counting replicas. That entry
+    /// must be from `term` (§5.4.2).
     pub fn committed_in(&self, term: u32, leader: Server) -> Option<usize> {
         Some(self.majority_index(leader)).filter(|index| self.term(leader, *index) == Some(term))
     }
 
-    /// The index up to which every possible successor of a crashed leader has its log.
+    /// Returns the index up to which every possible successor's log matches the crashed leader's.
     pub fn safe_index(&self, leader: Server) -> usize {
         self.winners(&[leader]).into_iter().map(|next| self.match_index(leader, next)).min().unwrap_or(0)
     }
@@ -104,7 +106,8 @@ impl Logs {
         self.0[leader.0].push(term);
     }
 
-    /// §5.3: a follower deletes entries only if they conflict with the leader's.
+    /// Replicates the leader's log to the given followers. A follower deletes entries only if they conflict
+    /// with the leader's (§5.3).
     pub fn replicate(&mut self, leader: Server, followers: &[Server]) {
         let log = self.0[leader.0].clone();
         for follower in followers {
@@ -114,7 +117,7 @@ impl Logs {
         }
     }
 
-    /// From most to least up to date: `n2 > n1 = n4 > n5`.
+    /// Ranks the running servers from most to least up to date, as in `n2 > n1 = n4 > n5`.
     pub fn ranking(&self, down: &[Server]) -> String {
         let mut servers = except(&SERVERS, down);
         servers.sort_by_key(|server| Reverse(self.recency(*server)));

@@ -24,14 +24,15 @@ fn entries_form() -> Form {
     Form::Numbers { labels: DEVICES.map(String::from).into(), range: 0..=ENTRY_MAX }
 }
 
-/// Whether two states share some increments and each has others, so that neither adding their values nor
-/// taking the larger one gives the value of their merge.
+/// Returns whether two states share some increments and each also has its own. In that case, the merged value
+/// is neither the sum nor the maximum of their values.
 pub fn overlap(states: [Counter; 2]) -> bool {
     let ([one, other], merged) = (states.map(value), value(merge_counters(states[0], states[1])));
     one.max(other) < merged && merged < one + other
 }
 
-/// Whether two devices can have these states at the same time: each knows its own entry best.
+/// Returns whether two devices can have these states at the same time. A device is never behind on its own
+/// entry.
 fn can_coexist([one, other]: [Device; 2], states: [Counter; 2]) -> bool {
     states[0][one] >= states[1][one] && states[1][other] >= states[0][other]
 }
@@ -46,7 +47,7 @@ pub fn random_states(pair: [Device; 2], dice: &mut Dice) -> Option<[Counter; 2]>
     overlap(states).then_some(states)
 }
 
-/// A history that gives two devices these states, provided that they can coexist.
+/// Returns a history that leaves the two devices in the given states, provided that the states can coexist.
 pub fn history([one, other]: [Device; 2], [first, second]: [Counter; 2]) -> Vec<Step> {
     let third = DEVICES.len() - one - other;
     let shared = |device: Device| Step::At(device, Update::Increment(first[device].min(second[device])));
@@ -62,7 +63,7 @@ pub fn history([one, other]: [Device; 2], [first, second]: [Counter; 2]) -> Vec<
 /// A sync of two devices, played in the lab.
 pub struct Merge {
     pair: [Device; 2],
-    /// Their counters before it.
+    /// The two devices' counters before the sync.
     states: [Counter; 2],
     after: Played,
 }
@@ -185,8 +186,8 @@ impl Merge {
         self.after.verdict(is_right, why)
     }
 
-    /// Marks the claim that the `wanted` states are possible, and that the second of them and their merge
-    /// have the values in `goal`.
+    /// Marks the claim that the `wanted` states can coexist, and that `goal` holds the values of the second
+    /// state and of the merge.
     fn judge_state(&self, wanted: [Counter; 2], goal: [u32; 2]) -> Verdict {
         let (own, merged) = (value(wanted[1]), self.after.count(self.pair[0]));
         let stale =
@@ -225,7 +226,7 @@ fn sum_step(counter: Counter) -> String {
     t!("The value of the merged counter is {sum} = {value}.", sum, value = value(counter))
 }
 
-/// Asks for a second state, given the first and two values.
+/// Asks for a second state, given the first state, the second state's value and the merged value.
 pub fn construct(lab: &'static Lab, pair: [Device; 2], dice: &mut Dice) -> Option<Part> {
     let [given, example] = random_states(pair, dice).filter(|states| value(states[1]) <= ENTRY_MAX)?;
     let values = |state: Counter| [value(state), value(merge_counters(given, state))];
@@ -233,7 +234,7 @@ pub fn construct(lab: &'static Lab, pair: [Device; 2], dice: &mut Dice) -> Optio
     let is_right =
         |answer: &Answer| values(state(answer)) == goal && can_coexist(pair, [given, state(answer)]);
     let accepted: Vec<Answer> = entries_form().answers().filter(is_right).collect();
-    // All variants have to be about equally hard.
+    // Keep all variants about equally hard.
     if !(2..=10).contains(&accepted.len()) {
         return None;
     }

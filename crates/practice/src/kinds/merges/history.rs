@@ -1,4 +1,5 @@
-//! What three devices do, and the states that the textbook says they end up with.
+//! Histories of updates and syncs among three devices, and the resulting states according to the textbook
+//! rules.
 
 use netsplit_text::t;
 
@@ -13,7 +14,7 @@ pub type Device = usize;
 /// The entries of a G-counter.
 pub type Counter = [u32; DEVICES.len()];
 
-/// A set of tags. The tag of an addition is its step, and has the bit with that index.
+/// A bit set of tags. An addition's tag is the index of its step.
 pub type Tags = u32;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -27,11 +28,11 @@ pub enum Update {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Step {
     At(Device, Update),
-    /// Each merges the other's state into its own.
+    /// Each device merges the other's state into its own.
     Sync(Device, Device),
 }
 
-/// A write to the register. The greater of two wins.
+/// A write to the register. Of two writes, the one that compares greater wins.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Write {
     pub timestamp: u32,
@@ -72,7 +73,7 @@ pub fn merge_counters(one: Counter, other: Counter) -> Counter {
     std::array::from_fn(|entry| one[entry].max(other[entry]))
 }
 
-/// The state of each device after these steps.
+/// Returns each device's state after the given steps.
 pub fn replicas(steps: &[Step]) -> [Replica; DEVICES.len()] {
     let mut replicas = [Replica::default(); DEVICES.len()];
     for (index, step) in steps.iter().enumerate() {
@@ -108,7 +109,7 @@ pub fn tag_names(tags: Tags) -> Vec<String> {
     (0..Tags::BITS).filter(|index| tags >> index & 1 == 1).map(|index| format!("t{}", index + 1)).collect()
 }
 
-/// All writes to the register, in the order of their steps.
+/// Returns all writes to the register, in step order.
 pub fn writes(steps: &[Step]) -> Vec<Write> {
     let write = |(index, step): (usize, &Step)| match *step {
         Step::At(device, Update::Write(_)) => Some(replicas(&steps[..=index])[device].register),
@@ -118,7 +119,7 @@ pub fn writes(steps: &[Step]) -> Vec<Write> {
 }
 
 impl Step {
-    /// The device or devices that take part.
+    /// Returns the names of the devices involved in the step.
     pub fn who(self) -> String {
         match self {
             Step::At(device, _) => DEVICES[device].to_owned(),

@@ -1,4 +1,4 @@
-//! What replicas of a G-counter, an OR-set and an LWW register hold after they merge.
+//! Exercises on merging replicas of a G-counter, an OR-set and an LWW register.
 
 mod counter;
 mod history;
@@ -45,7 +45,7 @@ pub static KIND: Kind = Kind {
     generate,
 };
 
-/// How often a part is drawn again before the parts that are already good are discarded with it.
+/// The number of attempts to generate one part before the whole exercise is discarded.
 const REDRAWS: usize = 40;
 
 fn redraw<T>(mut draw: impl FnMut() -> Option<T>) -> Option<T> {
@@ -97,13 +97,14 @@ fn setting(scope: &str) -> Vec<String> {
     [devices, metadata, scope].map(String::from).into()
 }
 
-/// The three types share one outline of who acts when, but each is played in a run of its own.
+/// Builds an exercise in which the three data types share one outline of steps, but each is played in its own
+/// run.
 fn apply(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
     let pair = two_devices(dice);
     let (device, items) = (pair[0], &ITEMS[..3]);
     let counts = redraw(|| outline(pair, dice))?;
     let titles = register::fill(&counts, dice);
-    // The later write has to win sometimes, too, or readers would learn to bet against it.
+    // The later write must sometimes win, or readers would learn to always bet against it.
     if register::later_write_wins(&titles, pair) && dice.chance(85) {
         return None;
     }
@@ -121,8 +122,8 @@ fn apply(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
     })
 }
 
-/// Increments and syncs. In the last sync, each device of the `pair` has news for the other, and one passes
-/// on news of the third.
+/// Generates a sequence of increments and syncs. In the last sync, each device in `pair` has updates that the
+/// other lacks, and at least one has updates from the third device.
 fn outline(pair: [Device; 2], dice: &mut Dice) -> Option<Vec<Step>> {
     let mut steps = Vec::new();
     for _ in TITLES {

@@ -6,10 +6,11 @@ use crate::{Answer, Form, Part, Verdict};
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
-/// How many orders may be right, so that all variants are about equally hard.
+/// The allowed number of correct orderings, which keeps all variants about equally hard.
 const RIGHT_ORDERS: RangeInclusive<usize> = 3..=12;
 
-/// `None` if too few or too many orders are right, or if the steps are already in one.
+/// Builds an ordering question. Returns `None` if too few or too many orders are correct, or if the steps are
+/// already in a correct order.
 pub fn part(
     question: String,
     steps: Vec<Step>,

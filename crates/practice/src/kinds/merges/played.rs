@@ -1,5 +1,5 @@
 //! A history, played in the lab. Partitions keep the devices apart, and a sync is a round of anti-entropy
-//! during which two of them are connected.
+//! during which two devices are connected.
 
 use super::history::{Counter, DEVICES, Device, Step, Update};
 use crate::Verdict;
@@ -8,7 +8,7 @@ use netsplit_core::labs::Lab;
 use netsplit_kit::script::{cut, heal, run_command};
 use netsplit_sim::{MS, Micros, NodeId, Value};
 
-/// The time between two rounds of anti-entropy. The first is after half of it.
+/// The interval between rounds of anti-entropy. The first round happens after half an interval.
 const ROUND: Micros = 200 * MS;
 const DELAY: Micros = 10 * MS;
 const STATE_BASED: (&str, i64) = ("sends", 1);
@@ -77,8 +77,8 @@ impl Played {
         self.run.field(NodeId::from(device), name).expect("every device shows this field")
     }
 
-    /// How many updates of each device this one has seen. The lab doesn't show a counter's entries, but they
-    /// are these numbers if every update adds 1.
+    /// Returns the number of updates that `device` has seen from each device. The lab doesn't expose a
+    /// counter's entries, but they equal these numbers if every update adds 1.
     pub fn version_vector(&self, device: Device) -> Counter {
         let Value::Map(entries) = self.field(device, "version vector") else { return Counter::default() };
         std::array::from_fn(|author| {

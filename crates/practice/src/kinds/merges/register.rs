@@ -23,7 +23,7 @@ pub fn fill(outline: &[Step], dice: &mut Dice) -> Vec<Step> {
     outline.iter().map(step).collect()
 }
 
-/// Whether the two devices of the last sync end up with the later of their two titles.
+/// Returns whether the last sync keeps the more recently written of the two devices' titles.
 pub fn later_write_wins(steps: &[Step], pair: [Device; 2]) -> bool {
     let held = pair.map(|device| replicas(&steps[..steps.len() - 1])[device].register);
     writes(steps).into_iter().rfind(|write| held.contains(write)) == held.into_iter().max()
@@ -48,7 +48,7 @@ fn outcome(steps: &[Step], device: Device) -> String {
     )
 }
 
-/// Marks the claim that a device ends up with this title.
+/// Marks the claim that `device` ends up with `title`.
 fn judge_title(played: &Played, device: Device, title: &str) -> Verdict {
     if played.holds(device, title) {
         return played.verdict(true, outcome(&played.steps, device));
@@ -82,7 +82,7 @@ fn judge_title(played: &Played, device: Device, title: &str) -> Verdict {
     played.verdict(false, why)
 }
 
-/// Asks for the title at the end of a history that writes all of them.
+/// Asks for the register's final title, after a history in which every title is written.
 pub fn title(lab: &Lab, steps: &[Step], device: Device) -> Part {
     let (winner, played) = (replicas(steps)[device].register.title, Played::new(lab, steps));
     Part {
@@ -99,7 +99,7 @@ pub fn title(lab: &Lab, steps: &[Step], device: Device) -> Part {
     }
 }
 
-/// Asks for an order in which the `loser` writes last, yet ends up with a title of the `winner`.
+/// Asks for an order in which `loser` writes last, yet ends up with a title written by `winner`.
 pub fn construct(lab: &'static Lab, [loser, winner]: [Device; 2], dice: &mut Dice) -> Option<Part> {
     let titles = dice.shuffled(TITLES);
     let authors = [loser, winner, dice.index(DEVICES.len()), dice.index(DEVICES.len())];

@@ -12,8 +12,8 @@ use netsplit_core::labs::Lab;
 use netsplit_text::t;
 use std::rc::Rc;
 
-/// Two devices start with the same items and change them concurrently. Their merge drops an item that one of
-/// them has, and restores an item that one of them has removed.
+/// Generates a history in which two devices start with the same items and change them concurrently. The final
+/// merge drops an item that one device still has, and restores an item that one device has removed.
 pub fn diverge(pair: [Device; 2], dice: &mut Dice) -> Option<Vec<Step>> {
     let sync = Step::Sync(pair[0], pair[1]);
     let mut steps: Vec<Step> = ITEMS.map(|item| Step::At(pair[0], Update::Add(item))).into();
@@ -28,7 +28,7 @@ pub fn diverge(pair: [Device; 2], dice: &mut Dice) -> Option<Vec<Step>> {
     (ends_as(true) && ends_as(false)).then(|| [steps, vec![sync]].concat())
 }
 
-/// The states of two devices before the last step.
+/// Builds a table of the two devices' states before the last step.
 pub fn table(steps: &[Step], pair: [Device; 2]) -> Figure {
     let before = replicas(&steps[..steps.len() - 1]);
     let row = |item: &'static str| {
@@ -45,8 +45,8 @@ pub fn table(steps: &[Step], pair: [Device; 2]) -> Figure {
     })
 }
 
-/// Turns the updates of a history into additions and removals. Of the `items` whose last update to reach the
-/// `device` is a removal, one stays in its set and one doesn't.
+/// Turns the updates of a history into additions and removals. Among the `items` whose last update is a
+/// removal, at least one must stay in the set on `device` and at least one must not.
 pub fn fill(outline: &[Step], device: Device, items: &[&'static str], dice: &mut Dice) -> Option<Vec<Step>> {
     let mut steps = Vec::new();
     for step in outline {
@@ -71,7 +71,7 @@ pub fn fill(outline: &[Step], device: Device, items: &[&'static str], dice: &mut
     (ends_as(true) && ends_as(false) && items.iter().all(|item| tags(&steps, item) != 0)).then_some(steps)
 }
 
-/// Which tags each removal deletes.
+/// Explains which tags each removal deletes.
 pub fn removals(steps: &[Step]) -> Vec<String> {
     let removal = |(index, step): (usize, &Step)| {
         let Step::At(device, Update::Remove(item)) = *step else { return None };
@@ -87,7 +87,7 @@ pub fn removals(steps: &[Step]) -> Vec<String> {
     steps.iter().enumerate().filter_map(removal).collect()
 }
 
-/// Why an item is or isn't in a device's set in the end.
+/// Explains why an item is or isn't in a device's final set.
 fn fate(steps: &[Step], device: Device, item: &'static str) -> String {
     let end = replicas(steps)[device];
     let (live, known) = (tag_names(end.live_tags(steps, item)), tag_names(end.added & tags(steps, item)));
@@ -152,11 +152,12 @@ pub fn contents(
     }
 }
 
-/// Which devices have an item in the end.
+/// Whether each device has the item at the end of the run.
 type Holders = [bool; DEVICES.len()];
 
-/// Asks for an order in which an item is removed last, yet comes back to the device that removed it. Now and
-/// then, both devices that added it have to lose it instead. Other goals are met by too many orders.
+/// Asks for an order in which an item is removed last, yet comes back to the device that removed it.
+/// Sometimes the goal is instead that both devices that added the item lose it. Any other goal would have too
+/// many solutions.
 pub fn construct(lab: &'static Lab, adders: [Device; 2], dice: &mut Dice) -> Option<Part> {
     let (item, remover) = (dice.pick(&ITEMS)?, adders[0]);
     let removal = Step::At(remover, Update::Remove(item));

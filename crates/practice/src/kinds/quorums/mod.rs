@@ -1,4 +1,4 @@
-//! Quorum sizes, and what reads return from replicas that have missed writes.
+//! Exercises on quorum sizes, and on reading from replicas that have missed writes.
 
 mod reads;
 mod rule;
@@ -88,7 +88,8 @@ fn apply(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     let (quorum, versions) = (some_replicas(n, r, dice), plan.versions());
     let possible = |versions: &[u32]| rule::possible_versions(versions, r);
     let repaired = rule::repaired(&versions, &quorum);
-    // The formula N − W + 1 is too cautious here, and the repair usually changes what a read can return.
+    // Set two traps: the formula N − W + 1 is too cautious here, and the repair usually changes the possible
+    // read results.
     let has_traps = (1..n - w).contains(&plan.stale_count(&versions))
         && possible(&versions).len() > 1
         && (possible(&repaired) != possible(&versions) || dice.chance(30));
@@ -118,14 +119,15 @@ fn construct(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     let plan = plan(dice.number(5..=7), 4, dice.number(2..=3), dice);
     let (r, versions) = (plan.quorums.r, plan.versions());
     let holders = |order| versions.iter().filter(|version| plan.acknowledged().cmp(version) == order).count();
-    // A stale read is possible and one repair can end that, but most quorums would find a failed write instead.
+    // A stale read must be possible and a single repair must be able to rule it out, but most quorums should
+    // find a failed write instead.
     let is_repairable = (r..=2 * r - 2).contains(&plan.stale_count(&versions));
     if !is_repairable || !(1..=holders(Ordering::Less)).contains(&holders(Ordering::Equal)) {
         return None;
     }
     let store = Store::play(lab, &plan, dice.seed());
     let stale = reads::stale_quorum(&store);
-    // If more than one choice in 20 is stale, this variant is much easier to guess than the others.
+    // If more than one choice in 20 were stale, this variant would be much easier to guess than the others.
     if 20 * stale.accepted.len() as u64 > stale.form.answer_count() {
         return None;
     }
@@ -133,8 +135,9 @@ fn construct(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     Some(after_writes(&store, parts))
 }
 
-/// Version 1 reaches every replica, and each later one only some. The writes that fail come last: definitions of
-/// staleness disagree about a failed write that is followed by an acknowledged one.
+/// Plans a series of writes in which version 1 reaches every replica and each later version reaches only
+/// some. Failed writes come last, because definitions of staleness disagree about a failed write that is
+/// followed by an acknowledged write.
 fn plan(n: u32, versions: u32, acknowledged: u32, dice: &mut Dice) -> Situation {
     let (r, w) = (dice.number(2..=n - 1), dice.number(2..=n - 1));
     let reach = |version| if version <= acknowledged { w..=n - 1 } else { 1..=w - 1 };
@@ -146,7 +149,8 @@ fn some_replicas(n: u32, count: u32, dice: &mut Dice) -> Replicas {
     sample(&(0..n).collect::<Vec<_>>(), count, dice)
 }
 
-/// An exercise that shows where each write arrived, and leaves it to the reader to work out the rest.
+/// Builds an exercise that shows only which replicas stored each write, so the reader has to work out the
+/// rest.
 fn after_writes(store: &Store, parts: Vec<Part>) -> Exercise {
     let quorums = store.situation().quorums;
     let row = |(version, stored): (u32, &Replicas)| {

@@ -1,4 +1,4 @@
-//! Questions about single reads and their repair.
+//! Questions about individual reads and read repair.
 
 use super::rule::{self, Replicas};
 use super::store::{Read, Store};
@@ -7,7 +7,8 @@ use crate::{Answer, Form, Part, Verdict};
 use netsplit_text::t;
 use std::rc::Rc;
 
-/// Asks what a read can return from the store, whose replicas hold these `versions` as far as the reader can tell.
+/// Asks which versions a read can return. `versions` lists the version on each replica, as the reader can
+/// deduce it.
 pub fn possible_versions(store: &Store, versions: &[u32], question: &str) -> Part {
     let (r, written) = (store.situation().quorums.r, 1..=store.situation().writes.len() as u32);
     let possible = rule::possible_versions(versions, r);
@@ -34,7 +35,7 @@ pub fn possible_versions(store: &Store, versions: &[u32], question: &str) -> Par
     }
 }
 
-/// `reads` has the best attempt at returning each version.
+/// Marks a choice of versions. For each version, `reads` holds the read that is most likely to return it.
 fn judge_versions(reads: &[Read], answer: &Answer) -> Verdict {
     let is_mistake =
         |(version, read): &(u32, &Read)| (read.version == *version) != answer.contains(&(version - 1));
@@ -82,7 +83,7 @@ fn holdings(store: &Store, versions: &[u32]) -> String {
     )
 }
 
-/// The steps that find the stale replicas.
+/// Returns the solution steps that identify the stale replicas.
 pub fn staleness(store: &Store) -> [String; 2] {
     let situation = store.situation();
     let (version, w) = (situation.acknowledged(), situation.quorums.w);
@@ -222,7 +223,8 @@ pub fn repairing_quorum(store: &Store) -> Part {
     })
 }
 
-/// Asks for a read quorum. The key applies `is_right` to all of them, and `judge` gets the read with the reader's.
+/// Asks the reader to choose a read quorum. The answer key holds every quorum that satisfies `is_right`, and
+/// `judge` receives a read from the chosen quorum.
 fn choose_quorum(
     store: &Store,
     question: String,

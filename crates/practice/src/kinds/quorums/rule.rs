@@ -1,6 +1,6 @@
 //! The arithmetic of quorums (Gifford 1979; DeCandia et al. 2007, §4.5 and §5).
 
-/// Indices of replicas, ascending.
+/// Replica indices, in ascending order.
 pub type Replicas = Vec<u32>;
 
 #[derive(Clone, Copy)]
@@ -10,7 +10,7 @@ pub struct Quorums {
     pub w: u32,
 }
 
-/// The quorum sizes, and the replicas that stored each version, from version 1.
+/// The quorum sizes, and the replicas that stored each version, starting with version 1.
 #[derive(Clone)]
 pub struct Situation {
     pub quorums: Quorums,
@@ -32,7 +32,7 @@ impl Situation {
         self.writes.iter().rposition(counts).map_or(0, |index| index as u32 + 1)
     }
 
-    /// The replicas that are behind the newest acknowledged version, if they hold these versions.
+    /// Returns the replicas whose entry in `versions` is older than the newest acknowledged version.
     pub fn stale(&self, versions: &[u32]) -> Replicas {
         (0..self.quorums.n).filter(|replica| versions[*replica as usize] < self.acknowledged()).collect()
     }
@@ -42,19 +42,20 @@ impl Situation {
     }
 }
 
-/// A read can return a version if a replica holds it, and R replicas hold nothing newer.
+/// Returns the versions that a read can return. A version qualifies if some replica holds it and at least R
+/// replicas hold nothing newer.
 pub fn possible_versions(versions: &[u32], r: u32) -> Vec<u32> {
     let can_win = |version: &u32| versions.iter().filter(|other| *other <= version).count() as u32 >= r;
     let newest = versions.iter().copied().max().unwrap_or(0);
     (1..=newest).filter(|version| versions.contains(version) && can_win(version)).collect()
 }
 
-/// What a read returns if these replicas reply.
+/// Returns the version that a read from `quorum` yields.
 pub fn returned(versions: &[u32], quorum: &[u32]) -> u32 {
     quorum.iter().map(|replica| versions[*replica as usize]).max().unwrap_or(0)
 }
 
-/// What the replicas hold after that read's repair.
+/// Returns each replica's version after a read from `quorum` and its read repair.
 pub fn repaired(versions: &[u32], quorum: &[u32]) -> Vec<u32> {
     let newest = returned(versions, quorum);
     (0..).zip(versions).map(|(replica, old)| if quorum.contains(&replica) { newest } else { *old }).collect()
@@ -64,7 +65,8 @@ pub fn repaired(versions: &[u32], quorum: &[u32]) -> Vec<u32> {
 mod tests {
     use super::*;
 
-    /// Version 2 is acknowledged by three of five replicas, and the write of version 3 fails after one.
+    /// Three of five replicas acknowledge version 2, and the write of version 3 fails after reaching one
+    /// replica.
     fn partial_write() -> Situation {
         Situation {
             quorums: Quorums { n: 5, r: 3, w: 3 },

@@ -8,7 +8,8 @@ use crate::{Answer, Form, Part, Verdict};
 use netsplit_text::t;
 use std::rc::Rc;
 
-/// A new store whose second write has reached only W replicas. All such sets are alike, so one stands for them all.
+/// Returns a new store whose second write has reached only W replicas. By symmetry, it doesn't matter which W
+/// replicas.
 fn barely_acknowledged(store: &Store, quorums: Quorums) -> Store {
     store.another(quorums, vec![(0..quorums.n).collect(), (0..quorums.w).collect()])
 }
@@ -49,7 +50,8 @@ fn smallest_r(store: Store, question: String, smallest: u32, reasoning: Vec<Stri
     }
 }
 
-/// Some replica of the store is stale, so R = 1 never gets past the first read.
+/// Marks the claim that `r` is the smallest safe R. The store always has a stale replica, so R = 1 fails the
+/// first check and `r - 1` is never 0.
 fn judge_smallest_r(store: &Store, r: u32) -> Verdict {
     let read = store.oldest_read(r);
     if read.is_stale {
@@ -153,7 +155,7 @@ fn failed_read(store: &Store, down: u32) -> Option<(Store, String)> {
 
 pub fn design(store: &Store, dice: &mut Dice) -> Part {
     let (n, store) = (store.situation().quorums.n, store.clone());
-    // Overlapping quorums tolerate at most N − 1 crashes between them.
+    // With overlapping quorums, the crashes tolerated by reads and by writes add up to at most N − 1.
     let total = n - dice.number(1..=2);
     let for_reads = dice.number(1..=total - 1);
     let for_writes = total - for_reads;

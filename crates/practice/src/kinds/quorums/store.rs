@@ -1,4 +1,5 @@
-//! The lab's store. A network partition decides which replicas take part in a request.
+//! A replicated store simulated in the lab. Network partitions control which replicas take part in each
+//! request.
 
 use super::rule::{Quorums, Replicas, Situation};
 use crate::Verdict;
@@ -10,26 +11,27 @@ use netsplit_sim::{MS, Micros, NodeId, Outcome, Value};
 
 /// Long enough for a coordinator to give up on the replicas that it can't reach, and to repair the others.
 const SETTLING: Micros = 150 * MS;
-/// Longer than a client waits.
+/// How long to wait for a request to finish, which is longer than the client's own timeout.
 const TIMEOUT: Micros = 1_000 * MS;
 
-/// A run in which every node is a replica of x. The client c1 writes the versions 1, 2… as values, and c2 reads.
+/// A run in which every node is a replica of the key x. Client c1 writes the version numbers 1, 2, … as
+/// values, and client c2 reads.
 #[derive(Clone)]
 pub struct Store {
     lab: &'static Lab,
     seed: u64,
     run: Run,
-    /// What the run has shown so far.
+    /// The quorum sizes and the writes observed so far.
     situation: Situation,
     acknowledged: Vec<u32>,
 }
 
-/// A read, with the store as it is when the reply reaches the client.
+/// A completed read, with the store's state at the moment the reply reaches the client.
 pub struct Read {
     pub store: Store,
     pub quorum: Replicas,
     pub version: u32,
-    /// Whether the lab's monitor has reported it.
+    /// Whether the lab's monitor reported the read as stale.
     pub is_stale: bool,
 }
 
@@ -49,7 +51,7 @@ impl Store {
         store
     }
 
-    /// A new store with these quorum sizes, after these writes.
+    /// Creates a new store with the given quorum sizes and applies the given writes.
     pub fn another(&self, quorums: Quorums, writes: Vec<Replicas>) -> Self {
         Store::play(self.lab, &Situation { quorums, writes }, self.seed)
     }
@@ -58,12 +60,12 @@ impl Store {
         &self.situation
     }
 
-    /// The versions whose writes the client was told had succeeded.
+    /// Returns the versions whose writes were acknowledged to the client.
     pub fn acknowledged(&self) -> &[u32] {
         &self.acknowledged
     }
 
-    /// The version that each replica holds, or 0.
+    /// Returns the version that each replica holds, or 0 for a replica that holds none.
     pub fn versions(&self) -> Vec<u32> {
         let version = |replica| match self.run.field(node(replica), "store")? {
             Value::Map(entries) => match entries.first()? {
@@ -75,8 +77,8 @@ impl Store {
         self.replicas().map(|replica| version(replica).unwrap_or(0)).collect()
     }
 
-    /// The `r` replicas whose newest version comes closest to `version` from below, or else the `r` oldest. If any
-    /// quorum returns that version, this one does.
+    /// Returns the `r` most up-to-date replicas that hold nothing newer than `version`, or the `r` oldest if
+    /// there are too few. If any quorum returns `version`, this quorum does.
     pub fn quorum_for(&self, version: u32, r: u32) -> Replicas {
         let mut by_age: Vec<_> = self.versions().into_iter().zip(0..).collect();
         by_age.sort_unstable();
@@ -85,7 +87,7 @@ impl Store {
         self.replicas().filter(|replica| chosen.iter().any(|(_, other)| other == replica)).collect()
     }
 
-    /// Plays a read that exactly these replicas answer, on a copy of the store.
+    /// Plays a read on a copy of the store, with replies from exactly the replicas in `quorum`.
     pub fn read(&self, quorum: &[u32]) -> Read {
         let (mut store, told) = (self.clone(), self.run.trace().story.len());
         if quorum.len() as u32 != self.situation.quorums.r {
@@ -118,7 +120,7 @@ impl Store {
         is_acknowledged
     }
 
-    /// Reads x. `None` if the read fails.
+    /// Reads x. Returns `None` if the read fails.
     pub fn get(&mut self, coordinator: u32) -> Option<u32> {
         let Outcome::Ok(value) = self.request(1, "read", coordinator, &[])? else { return None };
         value?.parse().ok()
@@ -152,7 +154,7 @@ impl Store {
         }
     }
 
-    /// Lets a write finish, and notes where it has arrived.
+    /// Lets a write finish, and records which replicas stored it.
     fn settle(&mut self) {
         self.reconnect();
         let version = self.situation.writes.len() as u32 + 1;
@@ -181,14 +183,14 @@ impl Store {
         self.replicas().map(|replica| self.name(replica)).collect()
     }
 
-    /// A verdict that links to this moment.
+    /// Returns a verdict that links to the run's current moment.
     pub fn verdict(&self, is_right: bool, explanation: String) -> Verdict {
         Verdict { is_right, link: self.run.link(&explanation), explanation }
     }
 }
 
 impl Read {
-    /// The store after this read's repair.
+    /// Lets read repair finish and returns the resulting store.
     pub fn repair(mut self) -> Store {
         self.store.reconnect();
         self.store

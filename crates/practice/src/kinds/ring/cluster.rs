@@ -1,5 +1,5 @@
-//! The lab's cluster. Its positions are hashes, so an exercise varies by which of its nodes are members and
-//! which keys it shows.
+//! A cluster simulated in the lab. Ring positions are fixed hashes, so exercises differ only in which nodes
+//! are members and which keys are shown.
 
 use super::rule::{Key, Point, Ring, SIZE, name};
 use crate::run::Run;
@@ -8,18 +8,19 @@ use netsplit_kit::script::run_command;
 use netsplit_sim::{MS, Micros, NodeId, Value};
 use netsplit_text::t;
 
-/// The lab's first ten nodes are far enough apart to be drawn.
+/// The number of nodes. The lab's first ten nodes are far enough apart on the ring to be drawn.
 const NODES: u16 = 10;
 const KEEPER: NodeId = NodeId(0);
 const CLIENT: NodeId = NodeId(NODES + 1);
-/// Long enough for every node to fetch the new map, and to repeat a transfer that arrived before it.
+/// Long enough for every node to fetch the new map, and for any transfer that arrived before the map to be
+/// retried.
 const REBALANCING: Micros = 500 * MS;
 
 pub fn nodes() -> Vec<NodeId> {
     (1..=NODES).map(NodeId).collect()
 }
 
-/// A run in which every key is where it belongs.
+/// A run in which every key is stored on the correct nodes.
 #[derive(Clone)]
 pub struct Cluster {
     run: Run,
@@ -27,7 +28,7 @@ pub struct Cluster {
 }
 
 impl Cluster {
-    /// All the nodes, each with this number of points.
+    /// Creates a cluster in which every node is a member and has `points` points on the ring.
     pub fn new(lab: &Lab, points: u32, replicas: usize) -> Self {
         let settings = [
             ("nodes", NODES.into()),
@@ -60,7 +61,7 @@ impl Cluster {
         Ring { points: all.iter().map(point).collect(), members: self.members.clone(), keys }
     }
 
-    /// Adds and removes nodes until these are the members, and lets the keys move.
+    /// Returns a copy of the cluster after its membership has changed to `members` and the keys have moved.
     pub fn with_members(&self, members: &[NodeId]) -> Cluster {
         let mut run = self.run.clone();
         for node in nodes().into_iter().filter(|node| members.contains(node) != self.members.contains(node)) {
@@ -71,7 +72,7 @@ impl Cluster {
         Cluster { run, members: members.to_vec() }
     }
 
-    /// For each of the keys, the nodes that have it on disk.
+    /// Returns, for each key, the nodes that have it on disk.
     pub fn holders(&self, keys: &[Key]) -> Vec<Vec<NodeId>> {
         let disks: Vec<_> = nodes().into_iter().map(|node| (node, self.keys(node))).collect();
         let holders =
@@ -84,7 +85,7 @@ impl Cluster {
         keys.iter().map(|key| key.display_text(&[])).collect()
     }
 
-    /// The address of the moment at which a client asks the right node for the key, which marks the key on
+    /// Returns a link to the moment when a client requests the key from its node, which highlights the key on
     /// the lab's ring.
     pub fn link(&self, key: &Key, caption: &str) -> String {
         let mut run = self.run.clone();

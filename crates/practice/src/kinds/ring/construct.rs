@@ -1,4 +1,4 @@
-//! Questions in which the reader chooses two nodes that join.
+//! Questions in which the reader chooses two nodes to join the ring.
 
 use super::cluster::Cluster;
 use super::predict::{Change, first, load};
@@ -10,24 +10,24 @@ use netsplit_sim::NodeId;
 use netsplit_text::{t, tn};
 use std::rc::Rc;
 
-/// The largest number of pairs that solve a question.
+/// The maximum number of pairs that may solve a question.
 const SOLUTIONS_MAX: usize = 4;
 
-/// Two goals for a pair of spare nodes, and the pairs that reach each.
+/// Two goals for a pair of spare nodes, and the pairs that achieve each goal.
 pub struct Goals {
     ring: Ring,
     spares: Vec<NodeId>,
     /// The keys that are meant to move.
     moving: Vec<Key>,
     moving_pairs: Vec<Answer>,
-    /// The fewest keys that the busiest node can be left with.
+    /// The lowest achievable number of keys on the busiest node.
     limit: usize,
     balancing_pairs: Vec<Answer>,
 }
 
 impl Goals {
-    /// The keys to move are those that `example` takes over. `None` if a goal is too easy, or if a pair
-    /// reaches both.
+    /// Creates goals in which the keys to move are the keys that `example` takes over. Returns `None` if a
+    /// goal is too easy, or if one pair achieves both.
     pub fn new(ring: &Ring, spares: &[NodeId], example: &[NodeId]) -> Option<Self> {
         let moving = moved(ring, example);
         if moving.len() > 5 || spares.iter().any(|spare| moved(ring, &[*spare]) == moving) {
@@ -120,7 +120,8 @@ impl Goals {
         }
     }
 
-    /// The pairs that work, the steps towards them, and what the first pair does.
+    /// Returns the worked solution: the correct pairs, the steps to find them, and the effect of the first
+    /// pair.
     fn reasoning(&self, pairs: &[Answer], steps: Vec<String>) -> Vec<String> {
         let criterion = tn!(
             pairs.len() as u64,

@@ -1,4 +1,4 @@
-//! Which node of a hash ring stores a key, and which keys move when a node joins or leaves?
+//! Exercises on which node of a hash ring stores a key, and which keys move when a node joins or leaves.
 
 mod cluster;
 mod construct;
@@ -45,14 +45,14 @@ pub static KIND: Kind = Kind {
     generate,
 };
 
-/// How far apart two nodes or two keys have to be in the figure.
+/// The minimum distance between two nodes or two keys in the figure.
 const GAP: u32 = SIZE / 25;
 const REPLICAS: usize = 3;
 
 fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exercise> {
     let cluster = Cluster::new(labs[0], if level == Level::Apply { 2 } else { 1 }, 1);
     let whole = cluster.ring();
-    // Drawing another ring costs far less than starting another run.
+    // Retry here, because generating another ring is much cheaper than starting another run.
     (0..20).find_map(|_| match level {
         Level::Recognise => recognise(&cluster, &excerpt(&whole, 4, 7, dice)?, dice),
         Level::Apply => apply(labs[0], &cluster, &excerpt(&whole, 4, 7, dice)?, dice),
@@ -136,7 +136,8 @@ fn table(ring: &Ring, spares: &[NodeId]) -> Figure {
     })
 }
 
-/// Some members and keys, far enough apart to be drawn. No key shares its rounded position with any node.
+/// Picks members and keys that are far enough apart to be drawn. No key shares its rounded position with any
+/// node.
 fn excerpt(whole: &Ring, member_count: usize, key_count: usize, dice: &mut Dice) -> Option<Ring> {
     let mut members = Vec::new();
     for node in dice.shuffled(whole.members.clone()) {
@@ -160,7 +161,7 @@ fn excerpt(whole: &Ring, member_count: usize, key_count: usize, dice: &mut Dice)
     })
 }
 
-/// How close a node comes to any of the others.
+/// Returns the smallest distance between `node` and any of the `others`.
 fn gap(ring: &Ring, node: NodeId, others: &[NodeId]) -> u32 {
     let own = [node];
     let distances =
@@ -172,7 +173,8 @@ fn spares(ring: &Ring) -> Vec<NodeId> {
     cluster::nodes().into_iter().filter(|node| gap(ring, *node, &ring.members) > 0).collect()
 }
 
-/// A node that would take several keys, yet leave one of their owners with some.
+/// Picks a spare node that would take over several keys, but leave at least one of their previous owners with
+/// some keys.
 fn newcomer(ring: &Ring, dice: &mut Dice) -> Option<NodeId> {
     dice.shuffled(spares(ring)).into_iter().find(|node| {
         let after = ring.toggled(&[*node]);

@@ -1,4 +1,4 @@
-//! Questions about where keys are, and where they go.
+//! Questions about where keys are stored and where they move.
 
 use super::REPLICAS;
 use super::cluster::Cluster;
@@ -11,7 +11,7 @@ use netsplit_text::{t, tn};
 use std::rc::Rc;
 use std::slice::from_ref;
 
-/// Where the lab has put the keys of a ring, before and after a change of members.
+/// The locations of a ring's keys in the lab, before and after a membership change.
 pub struct Change {
     pub ring: Ring,
     pub cluster: Cluster,
@@ -20,7 +20,7 @@ pub struct Change {
 }
 
 impl Change {
-    /// These nodes join, or leave if they are members.
+    /// Plays a membership change in which each of `nodes` joins, or leaves if it is already a member.
     pub fn play(cluster: &Cluster, ring: &Ring, nodes: &[NodeId]) -> Self {
         let (before, ring) = (cluster.holders(&ring.keys), ring.toggled(nodes));
         let cluster = if nodes.is_empty() { cluster.clone() } else { cluster.with_members(&ring.members) };
@@ -36,7 +36,7 @@ impl Change {
         select(&self.after, |holders| holders.contains(&node))
     }
 
-    /// Explains why the key with this index has moved or stayed.
+    /// Explains why the key at `index` moved or stayed.
     pub fn explain(&self, index: usize) -> Verdict {
         let (key, [from, to]) =
             (&self.ring.keys[index], [&self.before, &self.after].map(|it| list(names(&it[index]))));
@@ -48,18 +48,18 @@ impl Change {
         self.verdict(false, &[self.ring.walk(key), conclusion], index)
     }
 
-    /// A verdict that links to the key with this index.
+    /// Returns a verdict that links to the key at `index`.
     pub fn verdict(&self, is_right: bool, sentences: &[String], index: usize) -> Verdict {
         verdict(is_right, sentences, |text| self.cluster.link(&self.ring.keys[index], text))
     }
 }
 
-/// The index of the first option in an answer, or 0.
+/// Returns the index of the first option in an answer, or 0 if the answer is empty.
 pub fn first(answer: &Answer) -> usize {
     answer.first().map_or(0, |index| *index as usize)
 }
 
-/// Which keys a node stores.
+/// Describes the keys that a node stores.
 pub fn load(node: NodeId, keys: &[String]) -> String {
     if keys.is_empty() {
         return t!("{node} stores none of the keys.", node = name(node));
@@ -73,7 +73,7 @@ pub fn load(node: NodeId, keys: &[String]) -> String {
     )
 }
 
-/// The arcs that belong to a node, a sentence each.
+/// Describes the arcs that a node owns, one sentence per arc.
 fn arcs(ring: &Ring, node: NodeId) -> Vec<String> {
     let points: Vec<_> = ring.points_of(&ring.members).collect();
     let with_previous = points.iter().zip(points.iter().cycle().skip(points.len() - 1));

@@ -5,10 +5,10 @@ use crate::figure::{self, Figure};
 use netsplit_sim::NodeId;
 use netsplit_text::t;
 
-/// The number of positions.
+/// The number of positions on the ring.
 pub const SIZE: u32 = 100;
 
-/// A node's position, or that of one of its virtual nodes.
+/// The position of a node or of one of its virtual nodes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Point {
     pub node: NodeId,
@@ -22,7 +22,7 @@ pub struct Key {
     pub at: u32,
 }
 
-/// The points of all nodes, the nodes that are on the ring, and the keys that the reader is shown.
+/// A hash ring: the points of all nodes, the current members, and the keys shown to the reader.
 #[derive(Clone, Debug)]
 pub struct Ring {
     pub points: Vec<Point>,
@@ -35,7 +35,7 @@ impl Ring {
         self.points.iter().filter(|point| nodes.contains(&point.node))
     }
 
-    /// The members' points in the order in which you reach them, going clockwise from a key.
+    /// Returns the members' points in clockwise order, starting from `key`.
     pub fn clockwise(&self, key: &Key) -> Vec<&Point> {
         let mut points: Vec<&Point> = self.points_of(&self.members).collect();
         points.sort_by_key(|point| (point.at + SIZE - key.at) % SIZE);
@@ -62,7 +62,7 @@ impl Ring {
         self.keys.iter().filter(|key| self.owner(key) == node).collect()
     }
 
-    /// The ring after these nodes have joined, or left if they were members.
+    /// Returns the ring after each of `nodes` has joined, or has left if it was already a member.
     pub fn toggled(&self, nodes: &[NodeId]) -> Ring {
         let all = self.members.iter().chain(nodes).copied();
         let mut members: Vec<NodeId> =
@@ -71,7 +71,7 @@ impl Ring {
         Ring { members, ..self.clone() }
     }
 
-    /// How to find a key's owner.
+    /// Explains how to find a key's owner.
     pub fn walk(&self, key: &Key) -> String {
         let (Point { name: point, at: to, .. }, Key { name: key, at: from }) = (self.clockwise(key)[0], key);
         if to < from {
@@ -96,7 +96,7 @@ impl Ring {
     }
 }
 
-/// The shorter way round between two positions.
+/// Returns the distance between two positions, going the shorter way round the ring.
 pub fn distance(one: u32, other: u32) -> u32 {
     one.abs_diff(other).min(SIZE - one.abs_diff(other))
 }
@@ -129,7 +129,7 @@ mod tests {
         }
     }
 
-    /// The exam question of the lesson *One more server*.
+    /// Uses the exam question from the lesson *One more server*.
     #[test]
     fn a_new_node_takes_over_the_arc_before_it() {
         let owners = |ring: &Ring| ring.keys.iter().map(|key| ring.owner(key).0).collect::<Vec<_>>();

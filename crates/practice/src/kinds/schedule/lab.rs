@@ -1,4 +1,4 @@
-//! Plays a schedule in the ACID lab, with a client for each transaction, and reads what happened.
+//! Plays a schedule in the ACID lab, with one client per transaction, and extracts the results.
 
 use super::{Statement, Step, Tx, transactions};
 use crate::exercise::Verdict;
@@ -8,7 +8,7 @@ use netsplit_kit::script::run_command;
 use netsplit_kit::transactions::Level as Isolation;
 use netsplit_sim::{Input, MS, Micros, NodeId, Operation, Outcome, Panel, StoryRecord, Value, When};
 
-/// How long every message takes.
+/// The delay of every message.
 const DELAY: Micros = 20 * MS;
 
 /// The database that a schedule runs on.
@@ -16,16 +16,16 @@ const DELAY: Micros = 20 * MS;
 pub struct Setup {
     pub lab: &'static Lab,
     pub level: Isolation,
-    /// What alice and bob each hold at the start.
+    /// The initial balance of the accounts alice and bob.
     pub balance: u32,
 }
 
-/// What became of a step.
+/// The outcome of a step.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Effect {
-    /// What a read or a sum returned.
+    /// The value that a read or a sum returned.
     pub value: Option<u32>,
-    /// The transaction whose lock it had to wait for.
+    /// The transaction whose lock the step had to wait for.
     pub blocked_by: Option<Tx>,
     /// For a commit that failed, the transaction that had committed first.
     pub loses_to: Option<Tx>,
@@ -35,17 +35,19 @@ pub struct Effect {
 pub struct Played {
     run: Run,
     pub steps: Vec<Step>,
-    /// One for each step.
+    /// The effect of each step.
     pub effects: Vec<Effect>,
 }
 
 impl Setup {
-    /// Types the steps in order. After a deadlock it stops, because the victim's next step would begin a new transaction.
+    /// Submits the steps in order. Stops after a deadlock, because the victim's next step would begin a new
+    /// transaction.
     pub fn play(self, steps: &[Step]) -> Played {
         let transactions = transactions(steps);
         let run = Run::new(self.lab, &self.settings(transactions.len()), 1);
         let mut played = Played { run, steps: steps.to_vec(), effects: Vec::new() };
-        // Beginning early makes no difference with locks, and gives each transaction its number whichever goes first.
+        // With locks, beginning early makes no difference, and it gives each transaction the right number
+        // regardless of which runs first.
         if self.level != Isolation::SnapshotIsolation {
             for tx in transactions {
                 played.enter(run_command(client(tx), "begin", &[]));
@@ -81,7 +83,7 @@ impl Setup {
 }
 
 impl Played {
-    /// Types a command and lets everything happen that follows from it.
+    /// Submits a command and advances the run until no message is in flight.
     fn enter(&mut self, command: Input) {
         self.run.apply(command);
         self.run.advance(2 * DELAY + 10 * MS);
@@ -113,7 +115,7 @@ impl Played {
         Some(Effect { value, blocked_by: opponent("acid.waits"), loses_to: opponent("acid.too-late") })
     }
 
-    /// The first line of the story with this id.
+    /// Returns the first narration line with the given id.
     pub fn told(&self, id: &str) -> Option<&StoryRecord> {
         self.run.trace().story.iter().find(|record| record.line.id == id)
     }
@@ -122,7 +124,8 @@ impl Played {
         self.told("acid.deadlock")
     }
 
-    /// The arrows of the lab's dependency graph, each with whether the lab marks it as part of a cycle.
+    /// Returns the arrows of the lab's dependency graph, each with a flag that is set if the lab marks the
+    /// arrow as part of a cycle.
     pub fn dependencies(&self) -> Vec<((Tx, Tx), bool)> {
         let mut arrows = Vec::new();
         for panel in self.run.world().panels() {
@@ -135,24 +138,24 @@ impl Played {
         arrows
     }
 
-    /// When the step at this position was answered.
+    /// Returns the time at which step `at` received its reply.
     pub fn answered(&self, at: usize) -> Option<When> {
         Some(When::after_all_events_at(self.operation(at)?.ended.as_ref()?.0))
     }
 
-    /// When a step first had to wait.
+    /// Returns the first time at which any step had to wait.
     pub fn first_wait(&self) -> Option<When> {
         self.told("acid.waits").map(|record| record.when)
     }
 
-    /// A verdict that links to a moment, or else to the end of the run.
+    /// Returns a verdict that links to `moment`, or to the end of the run if `moment` is `None`.
     pub fn verdict(&self, is_right: bool, explanation: String, moment: Option<When>) -> Verdict {
         let link = self.run.link_at(moment.unwrap_or(self.run.world().when()), &explanation);
         Verdict { is_right, explanation, link }
     }
 }
 
-/// The database is node 0.
+/// Returns the client node that runs `tx`. The ids line up because the database is node 0.
 fn client(tx: Tx) -> NodeId {
     NodeId::from(tx.0 as usize)
 }

@@ -1,4 +1,4 @@
-//! Schedules of transactions, which the exercises on isolation levels and on serializability share.
+//! Transaction schedules, shared by the exercises on isolation levels and serializability.
 
 mod lab;
 mod order;
@@ -15,7 +15,7 @@ use std::fmt;
 /// The name of a row in the lab.
 pub type Row = &'static str;
 
-/// The lab starts with the first two. The third is inserted when it's first written.
+/// The names of the rows. The first two exist from the start, and the third is inserted by its first write.
 pub const ROWS: [Row; 3] = ["alice", "bob", "carol"];
 
 /// A transaction, numbered from 1.
@@ -34,7 +34,7 @@ pub enum Statement {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Step {
-    /// Its name in the figure, which it keeps when the reader reorders the steps.
+    /// The step's number in the figure, which doesn't change when the reader reorders the steps.
     pub number: u32,
     pub tx: Tx,
     pub statement: Statement,
@@ -46,7 +46,7 @@ impl fmt::Display for Tx {
     }
 }
 
-/// As the lab's terminals show it, in every language.
+/// Formats the statement as the lab's terminals show it. The text is not translated.
 impl fmt::Display for Statement {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -60,7 +60,7 @@ impl fmt::Display for Statement {
 }
 
 impl Statement {
-    /// The one row that it names.
+    /// Returns the row that the statement reads or writes, if it accesses a single row.
     pub fn row(self) -> Option<Row> {
         match self {
             Statement::Read(row) | Statement::Write(row, _) => Some(row),
@@ -68,13 +68,13 @@ impl Statement {
         }
     }
 
-    /// The row that it writes.
+    /// Returns the row that the statement writes, if any.
     pub fn written(self) -> Option<Row> {
         self.row().filter(|_| matches!(self, Statement::Write(..)))
     }
 }
 
-/// Whether a transaction never repeats a statement, nor returns to a row that it has written.
+/// Returns whether a program never repeats a statement and never accesses a row after writing it.
 pub fn is_sensible(program: &[Statement]) -> bool {
     let is_needless = |earlier: &Statement, later: &Statement| {
         earlier == later || earlier.written().is_some_and(|row| later.row() == Some(row))
@@ -82,14 +82,15 @@ pub fn is_sensible(program: &[Statement]) -> bool {
     (0..program.len()).all(|at| !program[..at].iter().any(|earlier| is_needless(earlier, &program[at])))
 }
 
-/// The programs one after another.
+/// Returns the serial schedule that runs the programs one after another.
 pub fn serial(programs: &[Vec<Statement>]) -> Vec<Step> {
     let statements =
         (1..).zip(programs).flat_map(|(tx, program)| program.iter().map(move |it| (Tx(tx), *it)));
     (1..).zip(statements).map(|(number, (tx, statement))| Step { number, tx, statement }).collect()
 }
 
-/// A random interleaving. Its transactions are numbered as the lab numbers them: in the order in which they begin.
+/// Returns a random interleaving of the programs. As in the lab, transactions are numbered in the order in
+/// which they begin.
 pub fn interleave(programs: &[Vec<Statement>], dice: &mut Dice) -> Vec<Step> {
     let turns =
         dice.shuffled((0..programs.len()).flat_map(|index| programs[index].iter().map(move |_| index)));
@@ -106,7 +107,8 @@ pub fn interleave(programs: &[Vec<Statement>], dice: &mut Dice) -> Vec<Step> {
     (0..turns.len()).map(step).collect()
 }
 
-/// The steps, with a commit as part of each transaction's last one.
+/// Returns the steps with a commit inserted after each transaction's last step. The commit shares that step's
+/// number.
 pub fn with_commits(steps: &[Step]) -> Vec<Step> {
     let mut all = Vec::with_capacity(2 * steps.len());
     for (at, step) in steps.iter().enumerate() {
@@ -118,7 +120,7 @@ pub fn with_commits(steps: &[Step]) -> Vec<Step> {
     all
 }
 
-/// T1 up to the highest transaction that has a step.
+/// Returns the transactions from T1 up to the highest-numbered transaction in `steps`.
 pub fn transactions(steps: &[Step]) -> Vec<Tx> {
     (1..=steps.iter().map(|step| step.tx.0).max().unwrap_or(0)).map(Tx).collect()
 }
@@ -145,12 +147,13 @@ pub fn names(items: impl IntoIterator<Item = impl fmt::Display>) -> Vec<String> 
     items.into_iter().map(|item| item.to_string()).collect()
 }
 
-/// Draws schedules until one suits a case that was chosen beforehand, so that rare cases come up as often as common ones.
+/// Retries `draw` until it yields a schedule for the case that the caller has already chosen, so that rare
+/// cases come up as often as common ones.
 pub fn search<T>(dice: &mut Dice, mut draw: impl FnMut(&mut Dice) -> Option<T>) -> Option<T> {
     (0..1_000).find_map(|_| draw(dice))
 }
 
-/// Parses the notation of the literature: `r1x w2x=5 s1 c2 a1`, where x, y and z are the [`ROWS`].
+/// Parses the standard schedule notation, such as `r1x w2x=5 s1 c2 a1`, where x, y and z are the [`ROWS`].
 #[cfg(test)]
 pub fn parse(schedule: &str) -> Vec<Step> {
     let step = |(number, word): (u32, &str)| {

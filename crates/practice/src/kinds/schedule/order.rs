@@ -6,14 +6,14 @@ use crate::form::{Answer, Form};
 use netsplit_text::t;
 use std::rc::Rc;
 
-/// What an interleaving is to achieve, and its key.
+/// A question about an interleaving, with its answer key and worked solution.
 pub struct Goal {
     pub question: String,
     pub accepted: Vec<Answer>,
     pub reasoning: Vec<String>,
 }
 
-/// Every order of a serial schedule's steps that keeps the order within each transaction.
+/// Returns every order of a serial schedule's steps that preserves the order within each transaction.
 pub fn interleavings(steps: &[Step]) -> Vec<Answer> {
     let extend = |order: Answer| {
         let is_next = |at: &u32| {
@@ -29,7 +29,8 @@ pub fn reordered<T: Copy>(items: &[T], order: &[u32]) -> Vec<T> {
     order.iter().map(|at| items[*at as usize]).collect()
 }
 
-/// A part that plays the reader's order, with each transaction committing right after its last step.
+/// Builds a part whose judge plays the reader's order, with each transaction committing right after its last
+/// step.
 pub fn order_part(
     setup: Setup,
     steps: &[Step],

@@ -1,4 +1,4 @@
-//! Level 3: interleave three transactions so that their precedence graph has given arrows.
+//! Level 3: the reader interleaves three transactions so that their precedence graph has the given arrows.
 
 use super::precedence::{Arrow, arrow_name, cycle_name, graph, why};
 use super::{access, setting, text};
@@ -28,7 +28,8 @@ pub fn exercise(setup: Setup, dice: &mut Dice) -> Option<Exercise> {
     })
 }
 
-/// Three transactions of two steps. Every two of them share a row, which one reads and the other writes.
+/// Generates three transactions of two steps each. Each pair of transactions shares a row, which one reads
+/// and the other writes.
 fn ring(dice: &mut Dice) -> Vec<Step> {
     let mut programs = [const { Vec::new() }; 3];
     for (index, row) in dice.shuffled(ROWS).into_iter().enumerate() {
@@ -83,8 +84,8 @@ fn close_cycle(setup: Setup, steps: &[Step], orders: &[Answer], trip: &[Tx]) -> 
     }))
 }
 
-/// The orders that meet a goal. `None` unless there is exactly one, so that all variants are equally hard, or if it's enough
-/// to let the transactions take `turns`.
+/// Returns the orders that meet a goal. Returns `None` unless there is exactly one such order (to keep all
+/// variants equally hard), or if simple round robin in the order of `turns` meets the goal.
 fn solutions(
     steps: &[Step],
     orders: &[Answer],
@@ -115,7 +116,8 @@ fn reasoning(criterion: &str, model: &[Step], arrows: &[Arrow]) -> Vec<String> {
     [criterion.to_owned()].into_iter().chain(arrows.iter().map(|arrow| why(model, *arrow))).collect()
 }
 
-/// Every two transactions have one conflict, so an arrow that isn't wanted is the reverse of one that is.
+/// Checks that the schedule has the `wanted` arrows. Each pair of transactions has exactly one conflict, so
+/// if a wanted arrow is missing, its reverse is present.
 fn judge(played: &Played, wanted: &[Arrow], right: String) -> Verdict {
     let arrows = played.dependencies();
     match wanted.iter().find(|wanted| !arrows.iter().any(|(arrow, _)| arrow == *wanted)) {

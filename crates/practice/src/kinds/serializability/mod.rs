@@ -1,6 +1,7 @@
 //! Conflict serializability: conflicts, the precedence graph and equivalent serial orders.
 //!
-//! The lab plays each schedule under read uncommitted, and the dependency graph that it builds marks the answers.
+//! The lab plays each schedule under read uncommitted, and answers are marked against the dependency graph
+//! that the lab builds.
 
 mod apply;
 mod construct;
@@ -62,12 +63,13 @@ fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exer
     }
 }
 
-/// A read or a write. In the lab, the value tells which transaction wrote it.
+/// Returns a read or a write of `row`. The written value identifies the writing transaction in the lab.
 fn access(row: schedule::Row, is_write: bool, program: usize) -> Statement {
     if is_write { Statement::Write(row, 110 + 10 * program as u32) } else { Statement::Read(row) }
 }
 
-/// A random schedule of transactions with the given numbers of steps, if the lab can show its whole graph.
+/// Generates a random schedule of transactions with the given numbers of steps. Returns `None` if the lab
+/// couldn't show the whole precedence graph.
 fn random_schedule(lengths: &[usize], dice: &mut Dice) -> Option<Vec<Step>> {
     let mut program = |(index, length): (usize, &usize)| loop {
         let program: Vec<_> =
@@ -81,8 +83,9 @@ fn random_schedule(lengths: &[usize], dice: &mut Dice) -> Option<Vec<Step>> {
     (0..steps.len()).all(|at| suits_the_lab(&steps, at)).then_some(steps)
 }
 
-/// Even read uncommitted makes a write wait for an unfinished writer. And the lab draws an arrow to a read only from the last
-/// writer before it, whereas the precedence graph has one from each.
+/// Returns whether the lab handles step `at` as the textbook does. There are two differences to avoid: even
+/// read uncommitted makes a write wait for an unfinished writer, and the lab draws an arrow to a read only
+/// from the last earlier writer rather than from every earlier writer.
 fn suits_the_lab(steps: &[Step], at: usize) -> bool {
     let mut writers = steps[..at].iter().filter(|it| it.statement.written() == steps[at].statement.row());
     match steps[at].statement {
@@ -91,7 +94,7 @@ fn suits_the_lab(steps: &[Step], at: usize) -> bool {
     }
 }
 
-/// A step without its value, which doesn't matter here.
+/// Formats a step without its value, which is irrelevant to conflicts.
 fn text(step: &Step) -> String {
     match step.statement {
         Statement::Write(row, _) => format!("write {row}"),

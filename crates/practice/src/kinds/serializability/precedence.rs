@@ -3,7 +3,8 @@
 use crate::kinds::schedule::{Statement, Step, Tx};
 use netsplit_text::t;
 
-/// From the transaction that must come first to the one that must follow it.
+/// An edge of the precedence graph, from the transaction that must come first to the transaction that must
+/// follow it.
 pub type Arrow = (Tx, Tx);
 
 pub fn conflict(a: Step, b: Step) -> bool {
@@ -11,7 +12,7 @@ pub fn conflict(a: Step, b: Step) -> bool {
     a.tx != b.tx && one.row() == other.row() && one.written().or(other.written()).is_some()
 }
 
-/// Every two steps, the earlier one first.
+/// Returns all pairs of steps, with the earlier step first in each pair.
 fn pairs(steps: &[Step]) -> impl Iterator<Item = (Step, Step)> {
     steps.iter().enumerate().flat_map(|(at, a)| steps[at + 1..].iter().map(move |b| (*a, *b)))
 }
@@ -20,7 +21,8 @@ pub fn conflicts(steps: &[Step]) -> impl Iterator<Item = (Step, Step)> {
     pairs(steps).filter(|(a, b)| conflict(*a, *b))
 }
 
-/// Reads of one row by different transactions, which are easily mistaken for conflicts.
+/// Returns the pairs of steps in which different transactions read the same row. These are easily mistaken
+/// for conflicts.
 pub fn shared_reads(steps: &[Step]) -> impl Iterator<Item = (Step, Step)> {
     pairs(steps).filter(|(a, b)| {
         a.tx != b.tx && a.statement == b.statement && matches!(a.statement, Statement::Read(_))
@@ -60,14 +62,14 @@ pub fn arrow_name((from, to): Arrow) -> String {
     format!("{from} → {to}")
 }
 
-/// The arrows of one cycle as a round trip: `T1 → T3 → T1`.
+/// Formats the arrows of a cycle, as in `T1 → T3 → T1`.
 pub fn cycle_name(cycle: &[Arrow]) -> String {
     let next = |tx: &Tx| cycle.iter().find(|(from, _)| from == tx).map(|(_, to)| *to);
     let trip = std::iter::successors(cycle.first().map(|(from, _)| *from), next).take(cycle.len() + 1);
     trip.map(|tx| tx.to_string()).collect::<Vec<_>>().join(" → ")
 }
 
-/// Which conflict gives an arrow of the graph.
+/// Explains which conflict gives rise to an arrow.
 pub fn why(steps: &[Step], (from, to): Arrow) -> String {
     let sentence = |(a, b): (Step, Step)| {
         let (row, a, b) = (a.statement.row().unwrap_or_default(), a.number, b.number);
@@ -84,7 +86,7 @@ pub fn why(steps: &[Step], (from, to): Arrow) -> String {
     conflicts(steps).find(|(a, b)| (a.tx, b.tx) == (from, to)).map(sentence).unwrap_or_default()
 }
 
-/// Why the graph doesn't have an arrow.
+/// Explains why an arrow isn't in the graph.
 pub fn why_not(steps: &[Step], (from, to): Arrow) -> String {
     let none = t!("No step of {from} conflicts with a later step of {to}.", from, to);
     match shared_reads(steps).find(|(a, b)| (a.tx, b.tx) == (from, to)) {
@@ -93,7 +95,7 @@ pub fn why_not(steps: &[Step], (from, to): Arrow) -> String {
     }
 }
 
-/// Why two steps do or don't conflict.
+/// Explains why two steps do or don't conflict.
 pub fn whether_conflict(one: Step, other: Step) -> String {
     let (a, b, row) = (one.number, other.number, one.statement.row().unwrap_or_default());
     if conflict(one, other) {

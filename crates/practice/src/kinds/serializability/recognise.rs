@@ -13,7 +13,7 @@ use std::rc::Rc;
 const FORWARDS: Arrow = (Tx(1), Tx(2));
 const BACKWARDS: Arrow = (Tx(2), Tx(1));
 
-/// The graph that goes with each answer to the second question.
+/// The precedence graph that corresponds to each answer to the second question.
 const GRAPHS: [&[Arrow]; 3] = [&[FORWARDS], &[BACKWARDS], &[FORWARDS, BACKWARDS]];
 
 pub fn exercise(setup: Setup, dice: &mut Dice) -> Option<Exercise> {
@@ -31,13 +31,14 @@ pub fn exercise(setup: Setup, dice: &mut Dice) -> Option<Exercise> {
     })
 }
 
-/// Whether there is more than one conflict to check, and counting two reads as one would suggest a cycle.
+/// Returns whether there are at least two conflicts, and mistaking a pair of reads for a conflict would
+/// suggest a cycle.
 fn is_deceptive(steps: &[Step]) -> bool {
     let is_opposed = |(a, b): (Step, Step)| conflicts(steps).any(|(c, d)| (c.tx, d.tx) == (b.tx, a.tx));
     conflicts(steps).count() >= 2 && shared_reads(steps).any(is_opposed)
 }
 
-/// Whether some of the other steps on its row conflict with it, but not all.
+/// Returns whether some, but not all, of the other steps on the same row conflict with `focus`.
 fn is_worth_asking(steps: &[Step], focus: Step) -> bool {
     let on_row =
         || steps.iter().filter(|step| **step != focus && step.statement.row() == focus.statement.row());
@@ -55,7 +56,7 @@ fn which_conflict(setup: Setup, steps: &[Step], focus: Step) -> Part {
         row
     );
     let reasoning = [only].into_iter().chain(on_row.map(pair).map(|[a, b]| whether_conflict(a, b))).collect();
-    // Under two-phase locking, two steps conflict exactly if the second has to wait for the first.
+    // Under two-phase locking, two steps conflict if and only if the second has to wait for the first.
     let locking = Setup { level: Isolation::Serializable, ..setup };
     let runs: Vec<_> = others.iter().map(|step| locking.play(&pair(step))).collect();
     Part {

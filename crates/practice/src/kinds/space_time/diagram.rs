@@ -7,10 +7,11 @@ use std::ops::Range;
 /// The lab's names for its processes.
 pub const PROCESSES: [&str; 3] = ["A", "B", "C"];
 
-/// Longer arrows are too flat to follow.
+/// The maximum number of columns that a message may span. Longer arrows are too flat to follow.
 const MESSAGE_COLUMNS_MAX: usize = 5;
 
-/// An event, by its column. Each has a column of its own, so that no position hints at a Lamport timestamp.
+/// An event, identified by its column. Each event has its own column, so that positions don't hint at Lamport
+/// timestamps.
 pub type Event = usize;
 
 /// The events that send and receive a message.
@@ -36,7 +37,8 @@ impl Diagram {
         Some(diagram)
     }
 
-    /// An arrow between the outer lanes must not run through an event on the middle one.
+    /// Returns whether a message's arrow is easy to read. It must be short enough, and must not pass through
+    /// an event on the middle lane.
     fn is_legible(&self, (from, to): Message) -> bool {
         let crosses_lane = self.processes[from].abs_diff(self.processes[to]) == 2;
         let hits_event = (to - from).is_multiple_of(2) && self.processes[from.midpoint(to)] == 1;
@@ -51,7 +53,7 @@ impl Diagram {
         self.events().filter(move |event| self.processes[*event] == process)
     }
 
-    /// All events in the order of their names.
+    /// Returns all events, sorted by name.
     pub fn events_by_name(&self) -> impl Iterator<Item = Event> {
         (0..PROCESSES.len()).flat_map(|process| self.events_of(process))
     }
@@ -60,17 +62,17 @@ impl Diagram {
         (0..PROCESSES.len()).filter_map(|process| self.events_of(process).next_back()).collect()
     }
 
-    /// The event before this one on the same process.
+    /// Returns the preceding event on the same process.
     pub fn previous(&self, event: Event) -> Option<Event> {
         self.events_of(self.processes[event]).rfind(|other| *other < event)
     }
 
-    /// The event that sent the message which this one receives.
+    /// If `event` receives a message, returns the event that sent it.
     pub fn sender(&self, event: Event) -> Option<Event> {
         self.messages.iter().find(|message| message.1 == event).map(|message| message.0)
     }
 
-    /// The event that receives the message which this one sends.
+    /// If `event` sends a message, returns the event that receives it.
     pub fn receiver(&self, event: Event) -> Option<Event> {
         self.messages.iter().find(|message| message.0 == event).map(|message| message.1)
     }
@@ -79,7 +81,7 @@ impl Diagram {
         self.sender(event).or(self.receiver(event)).is_none()
     }
 
-    /// Every message that could join two internal events, from left to right.
+    /// Returns every message that could connect two internal events, going from left to right.
     pub fn possible_messages(&self) -> Vec<Message> {
         let internal: Vec<Event> = self.events().filter(|event| self.is_internal(*event)).collect();
         let pairs = internal.iter().flat_map(|from| internal.iter().map(|to| (*from, *to)));
@@ -90,7 +92,7 @@ impl Diagram {
         Diagram { processes: self.processes.clone(), messages: [&self.messages[..], &[message]].concat() }
     }
 
-    /// An order in which the events can occur, and in which those in `order` keep theirs. It ends early if
+    /// Returns an order in which the events can occur that also respects `order`. The result is incomplete if
     /// the remaining events wait for each other.
     pub fn schedule(&self, order: &[Event]) -> Vec<Event> {
         let causes = |event| {
@@ -108,7 +110,7 @@ impl Diagram {
         PROCESSES[self.processes[event]]
     }
 
-    /// As in the lab, `A3` is the third event of A.
+    /// Returns the event's name in the lab, such as `A3` for the third event of A.
     pub fn name(&self, event: Event) -> String {
         let number = self.events_of(self.processes[event]).filter(|other| *other <= event).count();
         format!("{}{number}", self.process_name(event))

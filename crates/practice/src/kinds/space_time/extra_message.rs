@@ -1,4 +1,5 @@
-//! Questions that ask for one more message. It joins two internal events, so that no event is renamed.
+//! Questions that ask the reader to add a message. The message connects two internal events, so that no event
+//! is renamed.
 
 use super::{Diagram, Event, Message, Played};
 use crate::kinds::selection::{select, selected};
@@ -21,13 +22,13 @@ pub fn form(diagram: &Diagram) -> Form {
     Form::Many(diagram.names(&options(diagram)))
 }
 
-/// The answers that stand for these messages.
+/// Converts each message to the answer that selects its two events.
 pub fn answers(diagram: &Diagram, messages: &[Message]) -> Vec<Answer> {
     let options = options(diagram);
     messages.iter().map(|&(from, to)| select(&options, |event| [from, to].contains(event))).collect()
 }
 
-/// The marking point that lists every right answer.
+/// Returns the marking criterion, which lists every correct answer.
 pub fn criterion(diagram: &Diagram, messages: &[Message]) -> String {
     tn!(
         messages.len() as u64,
@@ -37,7 +38,7 @@ pub fn criterion(diagram: &Diagram, messages: &[Message]) -> String {
     )
 }
 
-/// Plays the diagram with the reader's message, and lets `check` mark that run.
+/// Returns a judge that plays the diagram with the reader's message added, and passes the run to `check`.
 pub fn judge(lab: &'static Lab, diagram: &Diagram, check: impl Fn(&Played) -> Verdict + 'static) -> Judge {
     let (diagram, options) = (diagram.clone(), options(diagram));
     Rc::new(move |answer| {

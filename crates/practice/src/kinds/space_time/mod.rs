@@ -1,4 +1,4 @@
-//! Space-time diagrams, which the exercises on logical clocks and on concurrency share.
+//! Space-time diagrams, shared by the exercises on logical clocks and concurrency.
 
 mod diagram;
 pub mod extra_message;

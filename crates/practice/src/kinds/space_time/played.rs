@@ -7,13 +7,13 @@ use netsplit_core::labs::Lab;
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Causality, EventRecord, Input, MS, NodeId, When};
 
-/// No random events, messages wait to be delivered, and both clocks are shown.
+/// Turns off random events and automatic delivery, and shows both kinds of clock.
 const SETTINGS: [(&str, i64); 3] = [("rate", 0), ("by_hand", 1), ("shown", 2)];
 
 pub struct Played {
     pub diagram: Diagram,
     run: Run,
-    /// The moment after each event, unless it never occurred.
+    /// The moment after each event, or `None` if the event never occurred.
     moments: Vec<Option<When>>,
 }
 
@@ -22,13 +22,13 @@ impl Played {
         Played::in_order(lab, diagram, &[])
     }
 
-    /// Times the events so that those in `order` occur in that order.
+    /// Plays the diagram, timed so that the events in `order` occur in that order.
     pub fn in_order(lab: &Lab, diagram: Diagram, order: &[Event]) -> Self {
         let schedule = diagram.schedule(order);
         let moments = vec![None; diagram.processes.len()];
         let mut played = Played { diagram, run: Run::new(lab, &SETTINGS, 1), moments };
         for event in schedule {
-            // Far enough apart for the lab's diagram to have room for the timestamps.
+            // Space the events out so that the lab's diagram has room for the timestamps.
             played.run.advance(30 * MS);
             played.run.apply(played.input(event));
             played.run.advance(0);
@@ -62,18 +62,19 @@ impl Played {
         self.run.trace().event(self.moment(event).events).expect("the trace is complete")
     }
 
-    /// The timestamps that the process gave an event.
+    /// Returns the timestamps that the process assigned to `event`.
     pub fn clock(&self, event: Event) -> Clock {
         let clock = self.record(event).displayed_logical_clock();
         Clock { lamport: clock.lamport, vector: std::array::from_fn(|entry| clock.vector[entry]) }
     }
 
-    /// How two events are related according to the simulator, which doesn't rely on the processes' clocks.
+    /// Returns the causal relation between two events according to the simulator, which doesn't rely on the
+    /// processes' clocks.
     pub fn relation(&self, one: Event, other: Event) -> Causality {
         self.record(one).clock.compare(&self.record(other).clock)
     }
 
-    /// A verdict that links to the moment after the last of these events.
+    /// Returns a verdict that links to the moment after the last of `events`.
     pub fn verdict(&self, is_right: bool, explanation: String, events: &[Event]) -> Verdict {
         let last = events.iter().map(|event| self.moment(*event)).max_by_key(|when| when.events);
         let link = self.run.link_at(last.unwrap_or(self.run.world().when()), &explanation);

@@ -1,4 +1,4 @@
-//! What the textbook reads from a diagram: happened-before, and the two kinds of clock.
+//! The textbook rules for a space-time diagram: happened-before, Lamport clocks and vector clocks.
 
 use super::{Diagram, Event, PROCESSES};
 use netsplit_sim::{Causality, Value};
@@ -10,13 +10,13 @@ pub struct Clock {
     pub vector: [u32; PROCESSES.len()],
 }
 
-/// A vector as the lab writes it: `[1,2,0]`.
+/// Formats a vector as the lab does, for example `[1,2,0]`.
 pub fn vector_text(vector: &[u32]) -> String {
     Value::Clock(vector.to_vec()).display_text(&[])
 }
 
 impl Diagram {
-    /// The timestamps of all events: Lamport 1978, rules IR1 and IR2, and Mattern 1988, §7.
+    /// Computes the timestamps of all events (Lamport 1978, rules IR1 and IR2; Mattern 1988, §7).
     pub fn clocks(&self) -> Vec<Clock> {
         let mut clocks = vec![Clock::default(); self.processes.len()];
         for event in self.schedule(&[]) {
@@ -28,13 +28,14 @@ impl Diagram {
         clocks
     }
 
-    /// The clocks of an event's process just before it, and those on the message that it receives.
+    /// Returns the process's clocks just before `event`, and the timestamps on the message that `event`
+    /// receives, if any.
     pub fn inputs(&self, event: Event, clock: impl Fn(Event) -> Clock) -> [Clock; 2] {
         [self.previous(event), self.sender(event)].map(|cause| cause.map(&clock).unwrap_or_default())
     }
 
-    /// A shortest chain from one event to another, as its ends and those of its messages (Lamport 1978,
-    /// "The Partial Ordering").
+    /// Returns a shortest causal chain from `from` to `to` (Lamport 1978, "The Partial Ordering"). The chain
+    /// lists its two ends and each send and receive in between.
     pub fn chain(&self, from: Event, to: Event) -> Option<Vec<Event>> {
         let leads_to = |event: Event| self.processes[event] == self.processes[from] && from <= event;
         let mut chain = if leads_to(to) {
@@ -49,7 +50,7 @@ impl Diagram {
         Some(chain)
     }
 
-    /// The chain as `A1 → B2 → B3`.
+    /// Formats the chain between two events, as in `A1 → B2 → B3`.
     pub fn chain_text(&self, from: Event, to: Event) -> String {
         self.names(&self.chain(from, to).unwrap_or_default()).join(" → ")
     }

@@ -1,8 +1,9 @@
-//! Level 1: how many generals and rounds it takes.
+//! Level 1: the number of generals and rounds needed to tolerate traitors.
 //!
-//! A run can prove that an army is unsafe, but never that it is safe. So an army that withstands the attacks
-//! below is called safe on the strength of the theorem, and the explanation says so. Armies too large for the
-//! lab are judged by the arguments behind the bounds, and their links say that they show a smaller case.
+//! A run can prove that an army is unsafe, but never that it is safe. An army that withstands the attacks in
+//! this module is therefore called safe on the strength of the theorem, and the explanation says so. Armies
+//! that are too large for the lab are judged by the arguments behind the bounds, and their links state that
+//! the run shows a smaller case.
 
 use super::rule::{self, Army};
 use super::siege::{COMMANDER, Siege, Traitor, lieutenants};
@@ -15,7 +16,7 @@ use netsplit_sim::NodeId;
 use netsplit_text::t;
 use std::rc::Rc;
 
-/// The armies' names. C is the commander's.
+/// The armies' names, which avoid C because that is the commander's name.
 const NAMES: [&str; 4] = ["W", "X", "Y", "Z"];
 
 const TOO_SMALL: Army = Army { generals: 3, traitors: 1, is_signed: false, rounds: 2 };
@@ -34,12 +35,13 @@ pub fn exercise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
         most_traitors(lab, 3 * dice.number(3..=12) + dice.pick(&[0, 0, 1, 2])?),
         least_effort(lab, dice.number(3..=12)),
     ];
-    // The answer to either of the last two parts must not be printed in the other.
+    // Neither of the last two questions may contain the answer to the other.
     let are_apart = parts[1].model_answer()[0] + 1 != parts[2].model_answer()[1];
     are_apart.then(|| Exercise { setting: vec![setting.to_owned()], figures: vec![table(&armies)], parts })
 }
 
-/// Four different armies. One has a loyal majority but at most 3m generals, so it all depends on signatures.
+/// Generates four different armies. One army has a loyal majority but at most 3m generals, so its safety
+/// depends on whether messages are signed.
 fn armies(dice: &mut Dice) -> Option<Vec<Army>> {
     let (generals, traitors) = dice.pick(&[(3, 1), (5, 2), (6, 2)])?;
     let mut armies = vec![Army { generals, traitors, is_signed: dice.chance(40), rounds: traitors + 1 }];
@@ -70,21 +72,22 @@ fn table(armies: &[Army]) -> Figure {
     })
 }
 
-/// Plays the classic attack on too few generals and, if the army withstands it, the one on too few rounds.
+/// Plays the classic attack on an army with too few generals. If the army withstands it, plays the attack on
+/// too few rounds.
 fn attack(lab: &Lab, army: Army) -> Siege {
     let outvoted = Siege::play(lab, army, true, &lying_lieutenants(army));
     if outvoted.is_consistent() { Siege::play(lab, army, true, &lying_commander(army)) } else { outvoted }
 }
 
-/// The commander is loyal, and the traitors lie to all the other lieutenants.
+/// Returns traitors that lie to all loyal lieutenants while the commander stays loyal.
 fn lying_lieutenants(army: Army) -> Vec<Traitor> {
     let all = lieutenants(army.generals);
     let (loyal, traitors) = all.split_at(all.len() - army.traitors as usize);
     traitors.iter().map(|traitor| (*traitor, loyal.to_vec())).collect()
 }
 
-/// The commander gives different orders, so that its accomplice, if it has one, can tip the balance at L1
-/// alone.
+/// Returns a traitorous commander that gives conflicting orders, so that its accomplice (if any) can tip the
+/// balance at L1 alone.
 fn lying_commander(army: Army) -> Vec<Traitor> {
     let all = lieutenants(army.generals);
     let (last, minority) = (all[all.len() - 1], ((all.len() - 1) / 2).max(1));
@@ -272,8 +275,8 @@ fn judge_effort(lab: &Lab, traitors: u32, generals: u32, rounds: u32) -> Verdict
     }
 }
 
-/// The impossibility proof (§2): if the generals form three groups, each of which could consist of traitors,
-/// then a solution would let three generals tolerate one traitor.
+/// Returns whether the impossibility proof (§2) applies. If the generals split into three groups, any one of
+/// which could be the traitors, then a solution would let three generals tolerate one traitor.
 fn reduces_to_three(generals: u32, traitors: u32) -> bool {
     (0..3).all(|group| (group..generals).step_by(3).count() as u32 <= traitors)
 }

@@ -53,14 +53,16 @@ impl Conspiracy {
         })
     }
 
-    /// The traitors' messages that matter. With oral messages, what C tells its accomplice doesn't.
+    /// Returns the traitors' messages that affect the outcome. With oral messages, C's order to its
+    /// accomplice is irrelevant.
     fn messages(&self) -> Vec<Message> {
         let ordered = if self.army.is_signed { lieutenants(self.army.generals) } else { self.loyal.clone() };
         let orders = ordered.into_iter().map(|to| (COMMANDER, to));
         orders.chain(self.loyal.iter().map(|to| (self.accomplice, *to))).collect()
     }
 
-    /// The textbook's decision of a loyal lieutenant if these messages say “retreat”.
+    /// Returns whether, by the textbook rule, a loyal lieutenant retreats when the messages in `retreats` say
+    /// “retreat”.
     fn retreats(&self, lieutenant: NodeId, retreats: &[Message]) -> bool {
         let ordered = self.loyal.iter().filter(|to| retreats.contains(&(COMMANDER, **to))).count() as u32;
         let is_tipped = retreats.contains(&(self.accomplice, lieutenant));

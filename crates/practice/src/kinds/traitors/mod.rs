@@ -1,5 +1,5 @@
-//! How many traitors can the Byzantine generals tolerate, what does OM(1) decide, and how can two traitors
-//! defeat it?
+//! Exercises on how many traitors the Byzantine generals can tolerate, what OM(1) decides, and how two
+//! traitors can defeat it.
 
 mod bounds;
 mod collusion;

@@ -1,4 +1,4 @@
-//! Level 2: OM(1) by hand, from a table of what the commander and the traitors say.
+//! Level 2: working through OM(1) by hand, from a table of the commander's and the traitors' messages.
 
 use super::rule::{self, Army};
 use super::siege::{COMMANDER, Siege, Traitor, lieutenants, name, names, tally};
@@ -12,7 +12,7 @@ use netsplit_sim::NodeId;
 use netsplit_text::t;
 use std::rc::Rc;
 
-/// What the reader is shown.
+/// The messages shown to the reader.
 struct Messages {
     generals: u32,
     traitors: Vec<NodeId>,
@@ -34,7 +34,8 @@ impl Messages {
         lieutenants(self.generals).into_iter().filter(|general| !self.traitors.contains(general)).collect()
     }
 
-    /// A loyal lieutenant has no row, because it repeats what the commander has told it.
+    /// Returns whether `from` tells `to` to attack. A loyal lieutenant has no row, because it relays the
+    /// commander's order unchanged.
     fn says_attack(&self, from: NodeId, to: NodeId) -> bool {
         match self.rows.iter().find(|row| row.0 == from) {
             Some((_, told)) => told.contains(&to),
@@ -63,7 +64,8 @@ impl Messages {
         rule::consistency(&attacks, self.loyal_order())
     }
 
-    /// Whether a lieutenant goes against a traitor's order, or hears a lie about a loyal one.
+    /// Returns whether some loyal lieutenant goes against a traitorous commander's order, or is lied to about
+    /// a loyal commander's order.
     fn has_trap(&self) -> bool {
         self.loyal().into_iter().any(|to| match self.loyal_order() {
             Some(order) => self.traitors.iter().any(|traitor| self.says_attack(*traitor, to) != order),

@@ -1,6 +1,7 @@
 //! The textbook rules (Lamport, Shostak and Pease 1982).
 
-/// The generals that it takes to tolerate this many traitors with oral messages (§2 and Theorem 1).
+/// Returns the number of generals needed to tolerate `traitors` traitors with oral messages (§2 and Theorem
+/// 1).
 pub fn generals_needed(traitors: u32) -> u32 {
     3 * traitors + 1
 }
@@ -9,12 +10,13 @@ pub fn traitors_tolerated(generals: u32) -> u32 {
     (generals - 1) / 3
 }
 
-/// The rounds of OM(m) and SM(m). No deterministic algorithm needs fewer (Dolev and Strong 1983).
+/// Returns the number of rounds that OM(m) and SM(m) take. No deterministic algorithm needs fewer (Dolev and
+/// Strong 1983).
 pub fn rounds_needed(traitors: u32) -> u32 {
     traitors + 1
 }
 
-/// Who takes part, and which algorithm they run.
+/// The numbers of generals and traitors, and the algorithm that they run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Army {
     pub generals: u32,
@@ -37,14 +39,14 @@ impl Army {
     }
 }
 
-/// Step 3 of OM(1) (§3): a lieutenant holds one value for each lieutenant, and retreats unless most of them
-/// say “attack”.
+/// Step 3 of OM(1) (§3): a lieutenant holds one value per lieutenant, and attacks only if a majority of those
+/// values say “attack”.
 pub fn is_majority(attacks: u32, generals: u32) -> bool {
     2 * attacks > generals - 1
 }
 
-/// Whether IC1 and IC2 hold (§1), given which loyal lieutenants attack and, if the commander is loyal,
-/// whether it orders that.
+/// Returns whether IC1 and IC2 hold (§1). `attacks` has each loyal lieutenant's decision, and `loyal_order`
+/// is the commander's order if the commander is loyal.
 pub fn consistency(attacks: &[bool], loyal_order: Option<bool>) -> [bool; 2] {
     let all = |order: bool| attacks.iter().all(|attack| *attack == order);
     [all(true) || all(false), loyal_order.is_none_or(all)]

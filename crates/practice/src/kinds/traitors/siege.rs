@@ -1,4 +1,4 @@
-//! One order of the commander, played in the lab with traitors who lie as they're told.
+//! A single order from the commander, played in the lab with traitors that lie as instructed.
 
 use super::rule::Army;
 use crate::run::Run;
@@ -10,8 +10,8 @@ use netsplit_text::t;
 
 pub const COMMANDER: NodeId = NodeId(0);
 
-/// A traitor, and the lieutenants that it lies to. Where it would have to forge a signature, it stays silent
-/// instead.
+/// A traitor and the lieutenants that it lies to. If a lie would require forging a signature, the traitor
+/// stays silent instead.
 pub type Traitor = (NodeId, Vec<NodeId>);
 
 pub fn lieutenants(generals: u32) -> Vec<NodeId> {
@@ -54,8 +54,8 @@ impl Siege {
         Siege(run)
     }
 
-    /// Every message to a lieutenant: its sender, and whether it says “attack”, which the lab marks by its
-    /// tone.
+    /// Returns the sender of each message to a lieutenant, and whether the message says “attack”. The lab
+    /// encodes the order in the message's tone.
     pub fn heard(&self, lieutenant: NodeId) -> impl Iterator<Item = (NodeId, bool)> {
         let received = self.0.trace().messages.iter().filter(move |message| message.name.to == lieutenant);
         received.map(|message| (message.name.from, message.style.tone == Tone::Bad))
@@ -80,13 +80,13 @@ impl Siege {
         self.consistency() == [true, true]
     }
 
-    /// What a lieutenant has heard in OM(1).
+    /// Describes the messages that a lieutenant received in OM(1).
     pub fn tally(&self, lieutenant: NodeId) -> String {
         let senders: Vec<NodeId> = self.heard(lieutenant).filter(|told| told.1).map(|told| told.0).collect();
         tally(lieutenant, &senders, self.heard(lieutenant).count() as u32)
     }
 
-    /// What a lieutenant has heard in OM(1), and what it makes of that.
+    /// Describes the messages that a lieutenant received in OM(1), and its resulting decision.
     pub fn decision(&self, lieutenant: NodeId) -> Vec<String> {
         let conclusion = if self.attacks(lieutenant) {
             t!("With a majority for “attack”, {lieutenant} attacks.", lieutenant = name(lieutenant))
@@ -101,7 +101,7 @@ impl Siege {
     }
 }
 
-/// From which generals a lieutenant hears “attack”.
+/// Describes which generals told a lieutenant to attack.
 pub fn tally(lieutenant: NodeId, senders: &[NodeId], values: u32) -> String {
     let (lieutenant, count) = (name(lieutenant), senders.len());
     if senders.is_empty() {

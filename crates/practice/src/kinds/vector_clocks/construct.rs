@@ -23,12 +23,14 @@ pub fn exercise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     })
 }
 
-/// Whether two entries differ, so that the reader has to follow a chain through all three processes.
+/// Returns whether exactly two vector entries differ, which makes the reader follow a chain through all three
+/// processes.
 fn differs_twice(one: Clock, other: Clock) -> bool {
     one.vector.iter().zip(other.vector).filter(|(one, other)| *one != other).count() == 2
 }
 
-/// Why an event has this vector: the chain from the latest event that it counts on each other process.
+/// Explains an event's vector by giving, for each other process, the chain from the latest event that the
+/// vector counts.
 fn chains(diagram: &Diagram, event: Event) -> impl Iterator<Item = String> {
     let vector = diagram.clocks()[event].vector;
     (0..PROCESSES.len()).filter(move |entry| *entry != diagram.processes[event]).map(move |entry| {
@@ -98,7 +100,7 @@ fn verdict(played: &Played, target: Event, is_right: bool, outcome: String) -> V
 }
 
 fn reorder(lab: &'static Lab, diagram: &Diagram, dice: &mut Dice) -> Option<Part> {
-    // Two internal events couldn't be told apart.
+    // Require exactly one internal event, because the reader couldn't tell two apart.
     let is_busy =
         |process: &usize| diagram.events_of(*process).filter(|it| diagram.is_internal(*it)).count() == 1;
     let process = (0..PROCESSES.len()).find(is_busy)?;
@@ -115,7 +117,7 @@ fn reorder(lab: &'static Lab, diagram: &Diagram, dice: &mut Dice) -> Option<Part
     let drawn = diagram.clocks()[target];
     let goal = dice.shuffled(&outcomes).into_iter().find(|it| differs_twice(it.1, drawn))?.1;
     let accepted: Vec<Answer> = outcomes.into_iter().filter(|it| it.1 == goal).map(|it| it.0).collect();
-    // With more solutions, it's enough to move the send to one end.
+    // With more solutions, moving the send to one end would be enough.
     if accepted.len() > 2 {
         return None;
     }
@@ -149,7 +151,7 @@ fn action(diagram: &Diagram, event: Event) -> String {
     }
 }
 
-/// The diagram in which the events of a lane do in this order what they did before.
+/// Returns the diagram with the actions on one lane rearranged according to `order`.
 fn reordered(diagram: &Diagram, lane: &[Event], order: &Answer) -> Diagram {
     let moved =
         |event| order.iter().position(|old| lane[*old as usize] == event).map_or(event, |new| lane[new]);

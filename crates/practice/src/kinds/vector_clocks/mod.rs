@@ -1,4 +1,4 @@
-//! Stamp the events of a space-time diagram with Lamport and vector clocks.
+//! Exercises on assigning Lamport and vector timestamps to the events of a space-time diagram.
 
 mod construct;
 mod stamp;
@@ -53,7 +53,8 @@ fn setting() -> String {
     .to_owned()
 }
 
-/// Two receipts lack their timestamps. Both end their lanes, so that no later timestamp gives them away.
+/// Builds an exercise in which two receive events lack timestamps. Each is the last event on its lane, so no
+/// later timestamp gives the answer away.
 fn recognise(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
     let diagram = Diagram::random(dice, 3, 4)?;
     let mut asked = diagram.last_events();
@@ -97,7 +98,8 @@ fn apply(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
     })
 }
 
-/// Whether these receipts catch a reader who always copies the message's timestamp, and one who ignores it.
+/// Returns whether these receive events expose both common mistakes: always copying the message's timestamp,
+/// and always ignoring it.
 fn needs_both_maxima(diagram: &Diagram, receipts: &[Event]) -> bool {
     let clocks = diagram.clocks();
     let any = |holds: &dyn Fn(Event, Clock, Clock) -> bool| {

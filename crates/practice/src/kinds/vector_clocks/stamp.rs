@@ -6,7 +6,7 @@ use crate::{Answer, Form, Part};
 use netsplit_text::t;
 use std::rc::Rc;
 
-/// Asks for the Lamport timestamps of `events`, which are among the `receipts` that the solution works through.
+/// Asks for the Lamport timestamps of `events`, a subset of the `receipts` that the solution works through.
 pub fn lamport(played: &Rc<Played>, events: &[Event], receipts: &[Event], points: u32) -> Part {
     let (diagram, clocks) = (&played.diagram, played.diagram.clocks());
     let names = diagram.names(events);
@@ -78,7 +78,8 @@ fn lamport_flaw(played: &Played, receipt: Event, claim: u32) -> String {
     }
 }
 
-/// Asks for the vector timestamp of a receipt. The solution works through those `receipts` that lead to it.
+/// Asks for the vector timestamp of a receive event. The solution works through the `receipts` that lead to
+/// that event.
 pub fn vector(played: &Rc<Played>, event: Event, receipts: &[Event]) -> Part {
     let (diagram, clocks) = (&played.diagram, played.diagram.clocks());
     let step = |&receipt: &Event| {
@@ -116,7 +117,7 @@ pub fn vector(played: &Rc<Played>, event: Event, receipts: &[Event]) -> Part {
     }
 }
 
-/// Why the lab didn't give the event this vector, if it didn't.
+/// Explains why `vector` isn't the event's timestamp in the lab, or returns `None` if it is correct.
 fn vector_flaw(played: &Played, event: Event, vector: &[u32]) -> Option<String> {
     let (diagram, actual) = (&played.diagram, played.clock(event).vector);
     let entry = (0..PROCESSES.len()).find(|entry| vector[*entry] != actual[*entry])?;

@@ -1,37 +1,38 @@
-//! What processes say to each other.
+//! The messages that processes exchange.
 
 use serde::Serialize;
 
-/// What is to be decided: 0 (false) or 1 (true).
+/// A value to agree on: 0 (`false`) or 1 (`true`).
 pub type Value = bool;
 
-/// What a process says in a step: a value, or that it has heard of no majority (`?`).
+/// A process's vote in one step: a value, or `None` (written `?`) if the process saw no majority.
 pub type Vote = Option<Value>;
 
 /// A message: (1, r, x), (2, r, v, D) or (2, r, ?).
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Message {
-    /// Which step, counted through all rounds from 0: two make a round.
+    /// The step number, counted from 0 across all rounds. Each round has two steps.
     pub step: u64,
-    /// What is said in it.
+    /// The sender's vote in this step.
     pub vote: Vote,
-    /// Whether it is said again, because nobody has answered.
+    /// Whether this is a retransmission, which asks the receiver to resend its own vote for the step.
     pub again: bool,
 }
 
 impl Message {
-    /// Which round, from 1.
+    /// Returns the message's round, counted from 1.
     pub fn round(&self) -> u64 {
         self.step / 2 + 1
     }
 
-    /// Whether it is of the first kind: what a process has, and not what it has found out.
+    /// Returns whether this is a phase 1 message (a report of the sender's value) rather than a phase 2
+    /// message (a proposal or `?`).
     pub fn is_first(&self) -> bool {
         self.step.is_multiple_of(2)
     }
 }
 
-/// A value as it is written: 0 or 1.
+/// Converts a value to 0 or 1 for display.
 pub fn digit(value: Value) -> u64 {
     u64::from(value)
 }

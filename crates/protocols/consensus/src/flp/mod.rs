@@ -1,12 +1,17 @@
-//! Consensus where messages may take any time: nobody can promise that it ends, and a coin ends it all the same.
+//! Asynchronous consensus: no deterministic protocol can guarantee termination, but a randomized one
+//! terminates with probability 1.
 //!
-//! Sources: Michael Fischer, Nancy Lynch and Michael Paterson, *Impossibility of Distributed Consensus with One Faulty Process*, 1985, and Michael
-//! Ben-Or, *Another Advantage of Free Choice*, 1983. Read beside them `process`, which is Ben-Or's Protocol A step by step, and `valence`, which is
-//! §2 of the first paper: whether a configuration is still bivalent. `adversary` is its §3.
+//! Sources: Michael Fischer, Nancy Lynch and Michael Paterson, *Impossibility of Distributed Consensus with
+//! One Faulty Process*, 1985, and Michael Ben-Or, *Another Advantage of Free Choice*, 1983. `process` follows
+//! Ben-Or's Protocol A step by step. `valence` computes whether a configuration is still bivalent (§2 of the
+//! first paper), and `adversary` implements §3 of that paper.
 //!
-//! Without the coin the protocol is a deterministic one, of which Fischer, Lynch and Paterson speak: a process that has heard of no majority
-//! gives way, and takes what it has heard from another one, as people do who meet in a corridor. The paper's messages are never lost. Here they may be, so everybody says again what nobody answers; and a process writes
-//! everything down, so that one that has crashed is the same as one that is very slow.
+//! Without the coin the protocol is deterministic, so the impossibility result applies. A process that
+//! receives no proposal then adopts another process's value, and the processes can keep swapping values like
+//! two people dodging each other in a corridor.
+//!
+//! In the paper, messages are never lost. Here they can be, so a process resends its vote after a timeout.
+//! Each process also keeps its whole state on disk, so a crash and restart looks the same as a long delay.
 
 mod adversary;
 pub mod lab;
@@ -30,11 +35,11 @@ use serde::Serialize;
 /// A process's only timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
-    /// It says once more what it has said.
+    /// Fires when the process should resend its latest vote.
     Again,
 }
 
-/// What handlers are given.
+/// The context passed to every handler.
 pub type Context<'a> = netsplit_sim::Context<'a, Process>;
 
 impl Protocol for Process {

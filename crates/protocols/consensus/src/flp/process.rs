@@ -1,58 +1,60 @@
-//! Ben-Or's Protocol A, §2: the steps of a round. N processes, of which t may die.
+//! The steps of a round of Ben-Or's Protocol A (§2), for N processes of which up to t may crash.
 
 use super::message::digit;
 use super::{Config, Context, Message, Timer, Value, Vote, story};
 use netsplit_sim::{NodeId, SortedMap, narrate};
 use serde::Serialize;
 
-/// A process has nothing in memory that is not on its disk.
+/// A process. It has no volatile state: everything is stored on disk.
 #[derive(Clone, Debug, Serialize)]
 pub struct Process;
 
-/// What a process keeps.
+/// A process's persistent state.
 #[derive(Clone, Debug, Serialize)]
 pub struct Disk {
-    /// `x`: what it has.
+    /// The process's current value.
     pub x: Value,
-    /// What it gives way to: the value of the lowest-numbered other process that it has heard in this round.
+    /// The value to adopt if no proposal arrives and the coin is off: that of the lowest-numbered other
+    /// process heard from in this round.
     pub other: Value,
-    /// What it has said in each step, from the first on; the last one is where it is.
+    /// The process's own vote in each step so far. The last entry belongs to the current step.
     pub said: Vec<Vote>,
-    /// What it has heard in this step, its own vote included.
+    /// The votes received in the current step, including the process's own.
     pub heard: SortedMap<NodeId, Vote>,
-    /// What others have said in steps to which it has not come yet, in the order in which it came.
+    /// Votes for steps that the process hasn't reached yet, in order of arrival.
     early: Vec<(u64, NodeId, Vote)>,
-    /// What it has decided, and in which round.
+    /// The decided value and the round in which it was decided.
     pub decided: Option<(Value, u64)>,
 }
 
 impl Disk {
-    /// A process that begins with this value.
+    /// Creates the state of a process with initial value `x`.
     pub fn new(x: Value) -> Self {
         Disk { x, other: x, said: Vec::new(), heard: SortedMap::default(), early: Vec::new(), decided: None }
     }
 
-    /// Which step it is in, counted through all rounds from 0.
+    /// Returns the current step, counted from 0 across all rounds.
     pub fn step(&self) -> u64 {
         (self.said.len() as u64).saturating_sub(1)
     }
 
-    /// Which round it is in, from 1.
+    /// Returns the current round, counted from 1.
     pub fn round(&self) -> u64 {
         self.step() / 2 + 1
     }
 
-    /// Whether it has decided this value.
+    /// Returns whether the process has decided `value`.
     pub fn has_decided(&self, value: Value) -> bool {
         self.decided.is_some_and(|(decided, _)| decided == value)
     }
 
-    /// The value with which it started a round that it has reached.
+    /// Returns the value with which the process started `round`. The process must have reached that round.
     pub(super) fn value_in(&self, round: u64) -> Value {
         self.said.get(2 * (round as usize - 1)).copied().flatten().unwrap_or(self.x)
     }
 
-    /// Whose votes it has for this step and for later ones. Those for a later step are in the order of their arrival.
+    /// Returns the step and sender of every vote held for the current step or a later one. Votes for later
+    /// steps are in order of arrival.
     pub(super) fn senders(&self) -> impl Iterator<Item = (u64, NodeId)> {
         let heard = self.heard.iter().map(|(from, _)| (self.step(), *from));
         heard.chain(self.early.iter().map(|(step, from, _)| (*step, *from)))
@@ -60,37 +62,40 @@ impl Disk {
 }
 
 impl Config {
-    /// How many votes a process waits for, its own included: N − t.
+    /// Returns N − t, the number of votes that a process waits for, including its own.
     pub fn quorum(&self) -> u64 {
         self.processes - self.faults
     }
 
-    /// The processes as they start: the last ones have the value 1.
+    /// Returns the initial state of each process. The last `ones` processes start with the value 1.
     pub fn initial_disks(&self) -> impl Iterator<Item = Disk> {
         (0..self.processes).map(|place| Disk::new(place + self.ones >= self.processes))
     }
 }
 
-/// Step 2: a value that more than half of all N processes hold, if there is one. Any two majorities overlap, so no two processes can report
-/// different values in the same round.
+/// Step 2: returns the value that more than half of all N processes reported, if any. Any two majorities
+/// overlap, so two processes can't propose different values in the same round.
 pub fn majority(heard: &[Vote], config: &Config) -> Vote {
     let count = |value| heard.iter().filter(|vote| **vote == Some(value)).count() as u64;
     let all = if config.majority { config.processes } else { heard.len() as u64 };
     [false, true].into_iter().find(|value| 2 * count(*value) > all)
 }
 
-/// What a process makes of the messages of the second kind.
+/// The conclusion that a process draws from the phase 2 messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReportOutcome {
-    /// More than t processes report this majority, so every process hears at least one of these reports: it is safe to decide.
+    /// More than t processes proposed this value, so every process receives at least one of those proposals
+    /// and it is safe to decide.
     Decides(Value),
-    /// Only a few report this majority, and others might not hear of it: the process adopts the value without deciding.
+    /// At most t of the received messages propose this value, so other processes might miss it. The process
+    /// adopts the value without deciding.
     Takes(Value),
-    /// No report of a majority: a coin chooses the next value, or without one, what another process had.
+    /// There is no proposal to adopt. The process flips a coin for its next value or, with the coin off,
+    /// takes another process's value.
     Nothing,
 }
 
-/// Step 3: what the reports of a majority allow.
+/// Step 3: determines whether the proposals received allow the process to decide a value or only to adopt it.
 pub fn evaluate_reports(heard: &[Vote], config: &Config) -> ReportOutcome {
     let Some(value) = heard.iter().copied().flatten().next() else { return ReportOutcome::Nothing };
     let count = heard.iter().filter(|other| **other == Some(value)).count() as u64;
@@ -103,7 +108,7 @@ pub fn evaluate_reports(heard: &[Vote], config: &Config) -> ReportOutcome {
 }
 
 impl Process {
-    /// It goes on where it was.
+    /// Starts the first round, or resumes the current step after a restart.
     pub fn start(cx: &mut Context) -> Self {
         if cx.disk.said.is_empty() {
             say(Some(cx.disk.x), cx);
@@ -122,14 +127,16 @@ impl Process {
             hear(from, vote, cx);
             go_on(cx);
         }
-        // Whoever is behind says it again, and needs what others have said then.
+        // A resent vote may come from a process that has fallen behind, so reply with our own vote for that
+        // step.
         if again && step <= own {
             let vote = cx.disk.said[step as usize];
             cx.send(from, Message { step, vote, again: false });
         }
     }
 
-    /// Nobody has answered for a while.
+    /// Resends the latest vote to all other processes and restarts the timer, unless this process has
+    /// finished.
     pub fn repeat_vote(&mut self, cx: &mut Context) {
         if !is_done(cx) {
             let (step, vote) = (cx.disk.step(), cx.disk.said.last().copied().flatten());
@@ -139,7 +146,8 @@ impl Process {
     }
 }
 
-/// Whoever has decided takes part in one more round, in which all others decide.
+/// Returns whether the process can stop. After deciding, it takes part in one more round so that all the
+/// others can decide too.
 fn is_done(cx: &Context) -> bool {
     cx.disk.decided.is_some_and(|(_, round)| cx.disk.round() > round + 1)
 }
@@ -151,7 +159,7 @@ fn tell_all(message: Message, cx: &mut Context) {
     }
 }
 
-/// The next step begins: it says its vote, and hears it itself.
+/// Starts the next step: broadcasts `vote` and counts it as the first vote received.
 fn say(vote: Vote, cx: &mut Context) {
     cx.disk.said.push(vote);
     if is_done(cx) {
@@ -173,14 +181,14 @@ fn say(vote: Vote, cx: &mut Context) {
     go_on(cx);
 }
 
-/// Those who come first count; nobody waits for more, and what comes later changes nothing.
+/// Records a vote. Only the first N − t votes of a step count; later ones are ignored.
 fn hear(from: NodeId, vote: Vote, cx: &mut Context) {
     if (cx.disk.heard.len() as u64) < cx.config.quorum() {
         cx.disk.heard.insert(from, vote);
     }
 }
 
-/// Goes on to the next step when it has heard enough.
+/// Advances to the next step once N − t votes have arrived.
 fn go_on(cx: &mut Context) {
     if (cx.disk.heard.len() as u64) < cx.config.quorum() || is_done(cx) {
         return;

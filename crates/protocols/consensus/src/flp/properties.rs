@@ -1,4 +1,4 @@
-//! The two properties that hold whatever happens, and the third, which only the coin can promise.
+//! Agreement and validity, which always hold, and termination, which only the coin can guarantee.
 
 use super::message::digit;
 use super::{Config, Disk, Outcomes, Process, Value, only_value, story, valence};
@@ -6,17 +6,18 @@ use netsplit_sim::{
     MS, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription, PropertyReport,
 };
 
-/// So long after the last fault everybody has decided, but for once in many millions of runs, µs.
+/// The deadline for every process to decide, in µs after the last fault. Only one run in many millions misses
+/// it.
 const IN_THE_END: u64 = 20_000 * MS;
 
-/// Missing that deadline means something only if it leaves time to resend this many messages in a row.
+/// Termination is checked only if the deadline leaves time for this many consecutive retransmissions.
 const RESENDS_BY_THEN: u64 = 40;
 
-/// It must also leave time for this many message delays, two for each round.
+/// Termination is checked only if the deadline leaves time for this many message delays. A round takes two.
 const DELAYS_BY_THEN: u64 = 400;
 
-/// The work of finding the valence grows with the rounds between the slowest and the fastest process. With more than these, it is left to
-/// the panel.
+/// The largest gap, in rounds, between the slowest and the fastest process at which the monitor computes the
+/// valence. The cost grows with the gap, so beyond this only the panel computes it.
 const LAG_MAX: u64 = 4;
 
 netsplit_sim::properties! {
@@ -27,12 +28,12 @@ netsplit_sim::properties! {
          this: without it, an adversary can postpone the decision for ever.", eventually IN_THE_END;
 }
 
-/// What the monitors remember.
+/// The state that the property monitors keep between events.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
-    /// What was decided first, and by whom.
+    /// The first value decided, and the process that decided it.
     decided: Option<(Value, NodeId)>,
-    /// The slowest process's round, and what could be decided, when the story was last brought up to date.
+    /// The slowest process's round and the possible outcomes when the story was last updated.
     told: Option<(u64, Outcomes)>,
 }
 
@@ -70,7 +71,7 @@ impl Properties for Process {
         property != TERMINATION || config.coin && !config.by_hand && has_time
     }
 
-    /// Lost or slow messages leave time for too few coin tosses.
+    /// Requires a fast, lossless network, because lost or slow messages leave time for too few coin flips.
     fn do_liveness_assumptions_hold(_: &[NodeState<Self>], _: &Config, network: &NetworkConfig) -> bool {
         network.loss == 0 && DELAYS_BY_THEN * network.delay_max <= IN_THE_END
     }
@@ -81,7 +82,8 @@ impl Properties for Process {
 }
 
 impl Monitors {
-    /// Tells the valence at the start, after each round that leaves it bivalent, and when it becomes univalent.
+    /// Narrates the valence at the start, after each round that ends bivalent, and when the configuration
+    /// becomes univalent.
     fn tell_valence(&mut self, seen: &MonitorContext<Process>, report: &mut PropertyReport) {
         let disks: Vec<&Disk> = seen.nodes.iter().map(|slot| &slot.disk).collect();
         let round = disks.iter().map(|disk| disk.round()).min().unwrap_or(1);

@@ -1,4 +1,4 @@
-//! The story: what processes find out, and what can still come of it, in plain sentences.
+//! Story lines that narrate the processes' proposals and decisions, and the valence of the configuration.
 
 netsplit_sim::story! {
     all STORY;

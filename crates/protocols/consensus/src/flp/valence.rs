@@ -1,11 +1,14 @@
-//! What can still be decided from a configuration: Fischer, Lynch and Paterson 1985, §2. A configuration is *bivalent* while both values can
-//! still be the outcome, and 0-valent or 1-valent once only one of them can.
+//! Computes which values can still be decided from a configuration (Fischer, Lynch and Paterson 1985, §2). A
+//! configuration is *bivalent* while both values can still be decided, and 0-valent or 1-valent once only one
+//! of them can.
 //!
-//! This covers all runs without playing each of them. Steps of different processes commute (Lemma 1), so all that matters is which N − t
-//! messages each process hears first in each phase. A round therefore leads from one value per process to the next, and five processes can
-//! start a round in only 32 ways. Those form a small graph, which is searched once for each choice of settings.
+//! The search covers all runs without simulating each one. Steps of different processes commute (Lemma 1), so
+//! all that matters is which N − t messages each process receives first in each phase. A round therefore maps
+//! one value per process to another, and five processes can start a round in only 32 ways. These starts form
+//! a small graph, which is searched once for each choice of settings.
 //!
-//! With a rule off, a value can be reported as possible that only a process that has already decided and stopped could bring about.
+//! With a rule switched off, the result can include a value that is reachable only with the help of a process
+//! that has already decided and stopped.
 
 use super::process::{ReportOutcome, evaluate_reports, majority};
 use super::{Config, Disk, Value, Vote};
@@ -15,17 +18,17 @@ use smallvec::SmallVec;
 use std::cell::RefCell;
 use std::ops::RangeInclusive;
 
-/// A set of values: whether 0 is in it, and whether 1 is.
+/// A set of values, as two flags: whether it contains 0 and whether it contains 1.
 pub type Outcomes = [bool; 2];
 
-/// The values with which the processes start a round: bit i is that of process i.
+/// The values with which the processes start a round. Bit i is the value of process i.
 type Start = u32;
 /// A set of starts: bit s is set if it contains the start s.
 type Starts = u32;
 /// A short list, such as one item for each process.
 type Few<T> = SmallVec<[T; 8]>;
 
-/// What can still come of a configuration.
+/// The possible futures of a configuration.
 #[derive(Clone, Copy, Debug)]
 pub struct Valence {
     /// The values that have been decided, or still can be.
@@ -34,17 +37,19 @@ pub struct Valence {
     pub is_endless: bool,
 }
 
-/// The valence of a configuration. A process that has crashed counts as slow, because it can restart.
+/// Returns the valence of a configuration. A crashed process counts as slow, because it can restart.
 pub fn valence(disks: &[&Disk], config: &Config) -> Valence {
     search(disks, None, config)
 }
 
-/// The valence once a process has also received another's message for the step that it is in.
+/// Returns the valence that the configuration would have if `to` received the message from `from` for its
+/// current step.
 pub fn valence_after(from: NodeId, to: NodeId, disks: &[&Disk], config: &Config) -> Valence {
     search(disks, Some((from, to)), config)
 }
 
-/// Plays the rounds that some process has started, then looks up the rest.
+/// Explores the rounds that some process has already started, then looks up all later rounds in the cached
+/// graph.
 fn search(disks: &[&Disk], delivery: Option<(NodeId, NodeId)>, config: &Config) -> Valence {
     let decided = [false, true].map(|value| disks.iter().any(|disk| disk.has_decided(value)));
     if disks.iter().all(|disk| disk.decided.is_some()) {
@@ -80,25 +85,26 @@ fn search(disks: &[&Disk], delivery: Option<(NodeId, NodeId)>, config: &Config) 
     Valence { outcomes: union(outcomes, later), is_endless: graph.endless & undecided != 0 }
 }
 
-/// The only value that can be decided, if the configuration is univalent.
+/// Returns the only value that can be decided, or `None` if the configuration isn't univalent.
 pub fn only_value(outcomes: Outcomes) -> Option<Value> {
     (outcomes[0] != outcomes[1]).then_some(outcomes[1])
 }
 
-/// What has already happened to a process in a round, so that no order of messages can change it.
+/// The part of a round that a process has already completed, which no order of delivery can change.
 #[derive(Clone, Copy, Default)]
 struct Past {
-    /// The other processes that it has heard in each phase, including those whose messages came early.
+    /// The other processes heard from in each phase, including those whose messages arrived early.
     heard: [Tally; 2],
-    /// Its proposal, and the value that it falls back on if it receives none.
+    /// The process's proposal, and the value that it falls back on if it receives none.
     proposed: Option<(Vote, Value)>,
-    /// The value with which it started the next round.
+    /// The value with which the process started the next round.
     next: Option<Value>,
     has_decided: bool,
 }
 
 impl Past {
-    /// A process's past in each of these rounds, if it has heard these other processes in these steps.
+    /// Returns a process's past in each of `rounds`. `senders` lists the step and sender of each vote
+    /// received from another process.
     fn of(
         disk: &Disk,
         senders: impl Iterator<Item = (u64, NodeId)>,
@@ -117,7 +123,7 @@ impl Past {
         for (step, from) in senders {
             let Some(past) = pasts.get_mut((step / 2 + 1 - first) as usize) else { continue };
             let heard = &mut past.heard[(step % 2) as usize];
-            // One place in the quorum is always the process's own.
+            // One place in the quorum is reserved for the process's own vote.
             if heard.count() + 1 < config.quorum() {
                 heard.add(from);
             }
@@ -129,11 +135,11 @@ impl Past {
 /// The ways in which a round can end.
 #[derive(Default)]
 struct Ends {
-    /// What can be decided in it.
+    /// The values that can be decided in this round.
     decisions: Outcomes,
-    /// How the next round can start.
+    /// The possible starts of the next round.
     next: Starts,
-    /// How it can start if no process decides in this one.
+    /// The possible starts of the next round if no process decides in this one.
     undecided: Starts,
 }
 
@@ -170,7 +176,7 @@ fn play_round(start: Start, past: &[Past], config: &Config) -> Ends {
     ends
 }
 
-/// Phase 1: each proposal that a process can make, with the values that it can then fall back on.
+/// Phase 1: returns each proposal that a process can make, with the values that it can then fall back on.
 fn proposals(place: usize, past: &Past, reports: &[Vote], config: &Config) -> Few<(Vote, Outcomes)> {
     if let Some((vote, other)) = past.proposed {
         return Few::from_slice(&[(vote, just(other))]);
@@ -188,7 +194,8 @@ fn proposals(place: usize, past: &Past, reports: &[Vote], config: &Config) -> Fe
     options
 }
 
-/// Phase 2: the values that a process can decide, and those that it can go on with undecided.
+/// Phase 2: returns the values that a process can decide, and the values that it can carry into the next
+/// round without deciding.
 fn conclusions(
     quorums: &[u32],
     votes: &[Vote],
@@ -207,7 +214,7 @@ fn conclusions(
     (decided, kept)
 }
 
-/// The sets of N − t processes, as bits, that contain this one and all that it has heard.
+/// Returns every set of N − t processes that contains process `place` and all of `heard`, as bit masks.
 fn quorums(place: usize, heard: Tally, config: &Config) -> Few<u32> {
     let known = heard.iter().map(NodeId::index).fold(1_u32 << place, |set, other| set | 1 << other);
     let is_quorum = |set: &u32| set & known == known && u64::from(set.count_ones()) == config.quorum();
@@ -218,7 +225,7 @@ fn votes_of(quorum: u32, votes: &[Vote]) -> Few<Vote> {
     members(quorum).map(|place| votes[place as usize]).collect()
 }
 
-/// What can come of each start of a round, however many rounds it takes.
+/// The outcomes that are reachable from each start of a round, over any number of rounds.
 #[derive(Clone, Copy)]
 struct Graph {
     /// The starts from which 0 can be decided, and those from which 1 can.
@@ -231,7 +238,8 @@ struct Graph {
 type GraphKey = (u64, u64, [bool; 4]);
 
 impl Graph {
-    /// Searches only once for the same settings. The result depends on nothing else, so runs stay deterministic.
+    /// Returns the graph for `config`, cached per thread. The graph depends only on the cache key, so runs
+    /// stay deterministic.
     fn of(config: &Config) -> Graph {
         thread_local!(static KNOWN: RefCell<SortedMap<GraphKey, Graph>> = RefCell::default());
         let switches = [config.coin, config.majority, config.certain, config.adopt];
@@ -249,7 +257,8 @@ impl Graph {
         let past = vec![Past::default(); config.processes as usize];
         let rounds: Vec<Ends> =
             (0..1 << config.processes).map(|start| play_round(start, &past, config)).collect();
-        // Applies a condition again and again. No path without a cycle is longer than the graph has starts.
+        // Iterates to a fixed point. One pass per start is enough, because no acyclic path is longer than
+        // that.
         let fixed_point = |first: Starts, holds: &dyn Fn(&Ends, Starts) -> bool| {
             (0..rounds.len()).fold(first, |set, _| bits(rounds.iter().map(|ends| holds(ends, set))))
         };
@@ -261,12 +270,12 @@ impl Graph {
     }
 }
 
-/// Adds a process with any of these values to starts that cover the processes before it.
+/// Extends `starts`, which covers the processes before `place`, with each possible value of process `place`.
 fn extend(starts: Starts, place: usize, [zero, one]: Outcomes) -> Starts {
     (if zero { starts } else { 0 }) | (if one { starts << (1 << place) } else { 0 })
 }
 
-/// The number that has these bits, lowest first.
+/// Packs booleans into an integer, least significant bit first.
 fn bits(bits: impl Iterator<Item = bool>) -> u32 {
     bits.enumerate().fold(0, |number, (place, bit)| number | u32::from(bit) << place)
 }

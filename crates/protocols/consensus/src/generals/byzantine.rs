@@ -1,4 +1,5 @@
-//! What traitors do. They know the algorithm, and say what they like where others say what they have heard.
+//! The traitors' strategies. A traitor follows the algorithm's rounds, but can change or withhold the orders
+//! that it sends.
 
 use super::message::Plan;
 use super::{COMMANDER, Context, story};
@@ -7,7 +8,7 @@ use netsplit_text::msg;
 
 const GENERALS: &[&str] = &["commander", "lieutenant"];
 
-/// Says nothing.
+/// The traitor sends no messages.
 pub const SILENT: ByzantineFault = ByzantineFault {
     id: "silent",
     label: msg!("stays silent"),
@@ -15,7 +16,7 @@ pub const SILENT: ByzantineFault = ByzantineFault {
     at: GENERALS,
 };
 
-/// Tells some the truth and others the opposite.
+/// The traitor lies to odd-numbered lieutenants and tells the others the truth.
 pub const TWO_FACED: ByzantineFault = ByzantineFault {
     id: "two-faced",
     label: msg!("equivocates"),
@@ -23,7 +24,7 @@ pub const TWO_FACED: ByzantineFault = ByzantineFault {
     at: GENERALS,
 };
 
-/// Tells everybody the opposite.
+/// The traitor tells every lieutenant the opposite of the truth.
 pub const OPPOSITE: ByzantineFault = ByzantineFault {
     id: "opposite",
     label: msg!("says the opposite"),
@@ -31,7 +32,7 @@ pub const OPPOSITE: ByzantineFault = ByzantineFault {
     at: GENERALS,
 };
 
-/// Lies to whom a person chooses.
+/// The traitor lies to the generals that the user chooses.
 pub const AS_TOLD: ByzantineFault = ByzantineFault {
     id: "as-told",
     label: msg!("lies on command"),
@@ -42,16 +43,17 @@ pub const AS_TOLD: ByzantineFault = ByzantineFault {
     at: GENERALS,
 };
 
-/// All of them.
+/// Every strategy that a traitor can follow.
 pub const BYZANTINE_FAULTS: &[ByzantineFault] = &[TWO_FACED, OPPOSITE, SILENT, AS_TOLD];
 
-/// What a general says to this one who should say that.
+/// Returns the order that this general actually sends to `to` where a loyal general would send `plan`, or
+/// `None` if it sends nothing.
 pub(super) fn reported_plan(to: NodeId, plan: Plan, cx: &mut Context) -> Option<Plan> {
     let lies = cx.has_byzantine_fault(&OPPOSITE)
         || cx.has_byzantine_fault(&TWO_FACED) && to.0 % 2 == 1
         || cx.has_byzantine_fault(&AS_TOLD) && cx.disk.victims.contains(to);
-    // Assumption A4 (§4): a loyal general's signature can't be forged, nor what he signed be changed. So only the commander can give out two
-    // orders; the others can at most hold one back.
+    // Assumption A4 (§4): a loyal general's signature can't be forged, and a signed order can't be altered.
+    // So only the commander can issue two orders; a lieutenant can at most withhold one.
     let can_change = !cx.config.signed || !cx.config.signatures || cx.me == COMMANDER;
     match (cx.has_byzantine_fault(&SILENT), lies) {
         (true, _) => None,
@@ -71,7 +73,7 @@ pub(super) fn reported_plan(to: NodeId, plan: Plan, cx: &mut Context) -> Option<
     }
 }
 
-/// A person says to whom he is to lie, or no longer.
+/// Handles the user's command to start or stop lying to `victim`.
 pub(super) fn toggle_victim(victim: NodeId, cx: &mut Context) {
     if !cx.has_byzantine_fault(&AS_TOLD) {
         narrate!(cx, story::IS_LOYAL);

@@ -1,11 +1,11 @@
-//! What survives a crash: only what a person has told a traitor.
+//! The state that survives a crash: only the user's instructions to a traitor.
 
 use netsplit_kit::quorum::Tally;
 use serde::Serialize;
 
-/// What a general keeps.
+/// A general's persistent state.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Disk {
-    /// To whom he lies when he does as he is told.
+    /// The generals that this one lies to while it has the `AS_TOLD` fault.
     pub victims: Tally,
 }

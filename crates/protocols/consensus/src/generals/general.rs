@@ -1,4 +1,4 @@
-//! A general's day: rounds in which all tell each other what they have heard, and then a decision.
+//! A general's day: m + 1 rounds in which the order is sent and relayed, followed by a decision.
 
 use super::message::{Path, Plan, Report};
 use super::story;
@@ -6,30 +6,30 @@ use super::{COMMANDER, Context, Timer, byzantine, oral, signed};
 use netsplit_sim::{MS, Micros, NodeId, SortedMap, narrate};
 use serde::Serialize;
 
-/// When the first day begins.
+/// The time at which the first day begins.
 const FIRST: Micros = 50 * MS;
 
-/// What a general has in memory.
+/// A general's volatile state.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct General {
-    /// How many days there have been.
+    /// The current day, counted from 1.
     pub day: u64,
-    /// Which round it is, from 1; 0 = the day is over, or has not begun.
+    /// The current round, counted from 1, or 0 between days.
     pub round: u64,
-    /// What it has heard today, and through whom.
+    /// The orders received today, keyed by the path that each one took.
     pub heard: SortedMap<Path, Plan>,
-    /// Its decision: the commander's own order, or what a lieutenant concludes the order to be.
+    /// The general's decision: the commander's own order, or the order that a lieutenant has inferred.
     pub obeys: Option<Plan>,
 }
 
 impl General {
-    /// All begin together.
+    /// Schedules the first day, which starts at the same time for every general.
     pub fn start(cx: &mut Context) -> Self {
         cx.set_timer(Timer::Round, FIRST);
         General::default()
     }
 
-    /// A new day, the next round, or the decision.
+    /// Handles the round timer: starts a new day, starts the next round or, after the last round, decides.
     pub fn on_round(&mut self, cx: &mut Context) {
         if self.round == 0 {
             *self = General { day: self.day + 1, round: 1, ..General::default() };
@@ -67,7 +67,7 @@ impl General {
         }
     }
 
-    /// Passes on what it has heard in this round to the lieutenants who aren't on its path yet.
+    /// Relays each order received in this round to the lieutenants that aren't on its path yet.
     fn relay(&mut self, cx: &mut Context) {
         let told = if cx.config.signed {
             signed::new_orders(self)
@@ -82,7 +82,7 @@ impl General {
         }
     }
 
-    /// A report that arrives outside its round counts as missing.
+    /// Records a report. A report that arrives outside its round is dropped and counts as missing.
     pub fn on_report(&mut self, report: Report, cx: &Context) {
         let is_on_time = (report.day, report.path.len() as u64) == (self.day, self.round);
         if is_on_time && cx.me != COMMANDER && !report.path.contains(&cx.me) {
@@ -103,7 +103,7 @@ impl General {
         narrate!(cx, sentence);
     }
 
-    /// The order that follows from what it has heard so far.
+    /// Returns the order that this lieutenant would obey, given the reports received so far.
     pub fn perceived_order(&self, me: NodeId, config: &super::Config) -> Plan {
         if !config.compare {
             return self.heard.get(&Path::from_slice(&[COMMANDER])).copied().unwrap_or_default();
@@ -112,7 +112,7 @@ impl General {
     }
 }
 
-/// Says that the last one on this path was told so; a traitor perhaps something else, or nothing.
+/// Sends `plan` and its path to `to`. A traitor might send the opposite order instead, or nothing.
 fn say(to: NodeId, day: u64, path: &Path, plan: Plan, cx: &mut Context) {
     if let Some(plan) = byzantine::reported_plan(to, plan, cx) {
         cx.send(to, Report { path: path.clone(), plan, day });

@@ -1,22 +1,22 @@
-//! What generals say to each other: who says that who said what.
+//! The messages that generals exchange: an order and the path along which it was relayed.
 
 use netsplit_sim::NodeId;
 use netsplit_text::msg;
 use serde::Serialize;
 use smallvec::SmallVec;
 
-/// What can be ordered.
+/// An order that the commander can give.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub enum Plan {
-    /// To go home. It is also what counts when nothing was heard.
+    /// Retreat. This is also the default when no order arrives.
     #[default]
     Retreat,
-    /// To attack the city.
+    /// Attack the city.
     Attack,
 }
 
 impl Plan {
-    /// What a liar makes of it.
+    /// Returns the other plan, which is what a lying traitor reports.
     #[must_use]
     pub fn opposite(self) -> Self {
         match self {
@@ -25,7 +25,7 @@ impl Plan {
         }
     }
 
-    /// In a word.
+    /// Returns the plan's name for display.
     pub fn word(self) -> &'static str {
         match self {
             Plan::Retreat => msg!("retreat"),
@@ -34,18 +34,18 @@ impl Plan {
     }
 }
 
-/// Through whom an order has come, the commander first.
+/// The generals that an order has passed through, starting with the commander.
 pub type Path = SmallVec<[NodeId; 4]>;
 
 /// An order and the chain of generals who vouch for it, back to the commander. In SM(m) each of them has signed it.
 #[derive(Clone, Debug, Serialize)]
 pub struct Report {
-    /// Who says that who said it, the one that sends it last.
+    /// The generals that the order has passed through, from the commander to the sender.
     pub path: Path,
     /// What the commander is said to have ordered.
     pub plan: Plan,
-    /// The sequence number of §6, which stops a signed order from being used again on a later day. The digest leaves it out, so that
-    /// older links stay valid.
+    /// The sequence number of §6, which stops a signed order from being replayed on a later day. It is left
+    /// out of the digest so that older links stay valid.
     #[serde(skip)]
     pub day: u64,
 }

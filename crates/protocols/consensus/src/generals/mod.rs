@@ -1,10 +1,13 @@
-//! The Byzantine generals: a commander gives an order, and his lieutenants must agree on it although some of them are traitors.
+//! The Byzantine generals: a commander gives an order, and the lieutenants must agree on it even though some
+//! generals are traitors.
 //!
-//! Source: Leslie Lamport, Robert Shostak and Marshall Pease, *The Byzantine Generals Problem*, 1982. Read beside it `oral`, which is §3 (the
-//! algorithm OM(m)), and `signed`, which is §4 (SM(m)). `properties` are its conditions IC1 and IC2. What traitors can do is in `byzantine`.
+//! Source: Leslie Lamport, Robert Shostak and Marshall Pease, *The Byzantine Generals Problem*, 1982. `oral`
+//! implements OM(m) (§3), `signed` implements SM(m) (§4), and `properties` checks the conditions IC1 and IC2.
+//! The traitors' strategies are in `byzantine`.
 //!
-//! The paper's generals know when a message does not come (assumption A3). Here time does that: everybody says what he has to say at the
-//! beginning of a round, and what has not come by its end does not come. A new day brings a new order.
+//! The paper assumes that a missing message can be detected (assumption A3). Here, timed rounds provide that:
+//! every general sends its messages at the start of a round, and a message that hasn't arrived by the end
+//! counts as missing. The algorithm runs once per day, with a new order each time.
 
 pub mod byzantine;
 mod disk;
@@ -32,28 +35,28 @@ use serde::Serialize;
 pub enum Kind {
     /// Gives the order.
     Commander,
-    /// Has to obey it, if it was given.
+    /// Must obey the order if the commander is loyal.
     Lieutenant,
 }
 
 /// A general's only timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
-    /// A round is over, or a new day begins.
+    /// Fires at the end of each round and at the start of each day.
     Round,
 }
 
-/// What people can tell a general.
+/// A command that the user can give a general.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
-    /// Lie to this one from now on, or no longer.
+    /// Start or stop lying to the given general.
     LieTo(NodeId),
 }
 
-/// What handlers are given.
+/// The context passed to every handler.
 pub type Context<'a> = netsplit_sim::Context<'a, General>;
 
-/// The commander's place.
+/// The commander's node ID.
 pub const COMMANDER: NodeId = NodeId(0);
 
 impl Protocol for General {
@@ -105,7 +108,7 @@ impl Protocol for General {
 }
 
 impl Config {
-    /// Everybody but the commander.
+    /// Returns the IDs of all generals except the commander.
     pub fn lieutenants(&self) -> impl Iterator<Item = NodeId> + use<> {
         (1..self.generals).map(|place| NodeId(place as u16))
     }

@@ -1,12 +1,12 @@
-//! Oral messages, §3: the algorithm OM(m). Whoever passes something on can change it.
+//! Oral messages (§3): the algorithm OM(m). A traitor can change any order that it relays.
 
 use super::general::General;
 use super::message::{Path, Plan};
 use super::{COMMANDER, Config};
 use netsplit_sim::NodeId;
 
-/// Step 2 of OM(m): each lieutenant plays the commander for what he has just heard, in a round with m − 1, and passes it on to everyone it has
-/// not been through. An order that did not arrive counts as RETREAT.
+/// Step 2 of OM(m): returns the orders to relay. The lieutenant acts as the commander in OM(m − 1) for each
+/// order of this round. An order that didn't arrive counts as RETREAT.
 pub fn all_orders(general: &General, me: NodeId, config: &Config) -> Vec<(Path, Plan)> {
     let mut paths = vec![Path::from_slice(&[COMMANDER])];
     for _ in 1..general.round {
@@ -16,8 +16,8 @@ pub fn all_orders(general: &General, me: NodeId, config: &Config) -> Vec<(Path, 
     paths.into_iter().map(|path| (path.clone(), heard(general, &path))).collect()
 }
 
-/// Step 3 of OM(m): the majority of what he heard from the commander himself and of what the other lieutenants heard, each of which he finds by
-/// the same algorithm with m − 1.
+/// Step 3 of OM(m): returns the majority of the order received directly from the commander and the orders
+/// that the other lieutenants received, each of which is determined recursively by OM(m − 1).
 pub fn majority(general: &General, me: NodeId, config: &Config) -> Plan {
     resolve(general, &Path::from_slice(&[COMMANDER]), me, config)
 }
@@ -33,7 +33,7 @@ fn resolve(general: &General, path: &Path, me: NodeId, config: &Config) -> Plan 
     if 2 * attacks > all.len() { Plan::Attack } else { Plan::Retreat }
 }
 
-/// The lieutenants besides this one that an order has not gone through.
+/// Returns the lieutenants other than `me` that aren't on `path`.
 fn others<'a>(path: &'a Path, me: NodeId, config: &Config) -> impl Iterator<Item = NodeId> + 'a {
     config.lieutenants().filter(move |next| *next != me && !path.contains(next))
 }

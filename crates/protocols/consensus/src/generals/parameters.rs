@@ -4,7 +4,7 @@ use super::Plan;
 use netsplit_sim::Unit;
 
 netsplit_sim::choices! {
-    /// Who is a traitor at first.
+    /// Which general is a traitor from the start.
     pub enum Traitor {
         Nobody "nobody" => "none",
         Lieutenant "a lieutenant",

@@ -1,4 +1,4 @@
-//! The two conditions of §1, judged among the loyal generals as they decide.
+//! The conditions IC1 and IC2 (§1), checked among the loyal generals as they decide.
 
 use super::{COMMANDER, General, story};
 use netsplit_kit::quorum::Tally;
@@ -13,13 +13,15 @@ netsplit_sim::properties! {
         "Every loyal lieutenant carries out the order of a loyal commander.";
 }
 
-/// What the monitors remember.
+/// The state that the property monitors keep between events.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     day: u64,
-    /// Who has crashed, or was paused when a round ended. Such a general misses its rounds from then on, so it is one of the m faulty ones.
+    /// The generals that have crashed, or were paused when a round ended. They miss every later round, so
+    /// they count among the m traitors.
     stopped: Tally,
-    /// Those, and who has lied today.
+    /// The generals that count as traitors today: those in `stopped` and those that have had a Byzantine
+    /// fault today.
     traitors: Tally,
 }
 

@@ -1,11 +1,14 @@
-//! Signed messages, §4: the algorithm SM(m). Nobody can change what a loyal general has signed, so under a loyal commander a traitor can only
-//! keep quiet. A traitorous commander can sign two orders, and each accomplice can keep one of them from the loyal lieutenants for another
-//! round. That is why m traitors take m + 1 rounds: an order with m + 1 signatures has passed a loyal general, who has told all the others.
+//! Signed messages (§4): the algorithm SM(m). An order signed by a loyal general can't be altered, so under a
+//! loyal commander a traitor can only stay silent. A traitorous commander can sign two orders, and each
+//! accomplice can hide one of them from the loyal lieutenants for another round. That is why m traitors take
+//! m + 1 rounds: an order with m + 1 signatures has passed through a loyal general, who has relayed it to all
+//! the others.
 
 use super::general::General;
 use super::message::{Path, Plan};
 
-/// Step 2 of SM(m): a lieutenant signs and passes on only orders that are new to him, each once. Repeating one would tell the others nothing.
+/// Step 2 of SM(m): returns the orders to sign and relay. A lieutenant relays each order only the first time
+/// it arrives, because a repeat would add no information.
 pub fn new_orders(general: &General) -> Vec<(Path, Plan)> {
     let round = general.round as usize;
     let is_known = |plan| general.heard.iter().any(|(path, known)| path.len() < round && *known == plan);
@@ -19,13 +22,13 @@ pub fn new_orders(general: &General) -> Vec<(Path, Plan)> {
     new
 }
 
-/// Step 3 of SM(m): the order, if he has seen exactly one. Two different ones can only come from a treacherous commander; then all retreat, as
-/// they do when none has come.
+/// Step 3 of SM(m): returns the order if the lieutenant has seen exactly one, and otherwise retreat. Two
+/// different orders can only come from a traitorous commander.
 pub fn choice(general: &General) -> Plan {
     if has(general, Plan::Attack) && !has(general, Plan::Retreat) { Plan::Attack } else { Plan::Retreat }
 }
 
-/// Whether he holds both orders, each with the commander's signature.
+/// Returns whether the lieutenant holds both orders, each with the commander's signature.
 pub fn has_both(general: &General) -> bool {
     has(general, Plan::Attack) && has(general, Plan::Retreat)
 }

@@ -1,4 +1,4 @@
-//! The story: orders and what becomes of them, in plain sentences.
+//! Story lines that narrate the orders, lies and decisions.
 
 netsplit_sim::story! {
     all STORY;

@@ -1,4 +1,4 @@
-//! Acceptors: as in `paxos`, but that a promise holds for all slots at once (§3).
+//! The acceptor role. It works as in `paxos`, except that one promise covers all slots (§3).
 
 use super::disk::Entry;
 use super::message::{Message, Promise};
@@ -6,7 +6,8 @@ use super::server::Server;
 use super::{Context, replica, story};
 use netsplit_sim::{NodeId, SortedMap, narrate};
 
-/// A restarted server keeps its promise and what it has accepted (§2.2): if it forgot them, a slot could get a second command.
+/// A restarted server keeps its promise and its accepted proposals (§2.2). If it forgot them, a second
+/// command could be chosen for a slot.
 pub fn start(cx: &mut Context) {
     // At time 0, a promise on disk comes from a preset.
     if !cx.config.stable && cx.disk.promised > 0 && cx.now > 0 {
@@ -15,7 +16,8 @@ pub fn start(cx: &mut Context) {
     }
 }
 
-/// Phase 1b: one promise covers every slot from here on, and lists the few of them in which something has been accepted (§3).
+/// Phase 1b (§3): makes one promise for `slot` and all later slots, and reports the commands accepted or
+/// known to be chosen in them.
 pub fn promise(n: u64, slot: u64, cx: &mut Context) -> Promise {
     cx.disk.promised = n;
     let disk = &*cx.disk;
@@ -24,7 +26,7 @@ pub fn promise(n: u64, slot: u64, cx: &mut Context) -> Promise {
     Promise { n, slot, chosen: disk.log.from(slot).cloned().collect(), accepted }
 }
 
-/// Phase 2b: accepting is a promise as well.
+/// Phase 2b: accepts a proposal, which also counts as a promise for its number.
 pub fn accept(slot: u64, entry: Entry, cx: &mut Context) {
     cx.disk.promised = cx.disk.promised.max(entry.term);
     if cx.disk.chosen(slot).is_none() {
@@ -33,7 +35,7 @@ pub fn accept(slot: u64, entry: Entry, cx: &mut Context) {
 }
 
 impl Server {
-    /// Somebody wants to lead.
+    /// Handles a prepare request: promises `n` unless a higher number has already been promised.
     pub(super) fn on_prepare(&mut self, from: NodeId, n: u64, slot: u64, cx: &mut Context) {
         if n < cx.disk.promised {
             return refuse(from, n, cx);
@@ -47,7 +49,7 @@ impl Server {
         replica::request_missing_commands(from, slot, cx);
     }
 
-    /// The leader proposes something.
+    /// Handles an accept request: accepts the proposal unless a higher number has been promised.
     pub(super) fn on_accept(&mut self, from: NodeId, slot: u64, entry: Entry, cx: &mut Context) {
         let n = entry.term;
         if n < cx.disk.promised && cx.config.promise {
@@ -61,7 +63,8 @@ impl Server {
     }
 }
 
-/// Names the higher number that it has promised, so that the sender gives up early instead of waiting for its timeout (§2.2).
+/// Refuses a request and reports the higher number promised, so that the sender gives up without waiting for
+/// its timeout (§2.2).
 pub fn refuse(from: NodeId, n: u64, cx: &mut Context) {
     let promised = cx.disk.promised;
     narrate!(cx, story::REFUSES, n, from, promised);

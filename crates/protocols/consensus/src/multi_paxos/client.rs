@@ -1,5 +1,5 @@
-//! Clients: they send their requests to the leader, and look for it when it is silent. All of that is in `kit::client`; here is what they
-//! say to servers.
+//! Clients send their requests to the leader and try another server after a timeout. That logic is in
+//! `kit::client`; this module only adapts it to the protocol's messages.
 
 use super::message::Message;
 use super::{Context, MultiPaxos, Timer};
@@ -7,7 +7,6 @@ use netsplit_kit::client::{self, ClientBehaviour, KnownLeader, Workload};
 use netsplit_kit::kv::RequestId;
 use netsplit_sim::NodeId;
 
-/// A client.
 pub type Client = client::Client<MultiPaxos>;
 
 impl ClientBehaviour for MultiPaxos {

@@ -1,4 +1,4 @@
-//! What survives a crash, and what is on the disks at first.
+//! The state that survives a crash, and the initial contents of the disks.
 
 use super::parameters::Preset;
 use netsplit_kit::kv::{Op, RequestId};
@@ -9,30 +9,29 @@ use netsplit_text::t;
 use serde::Serialize;
 use std::fmt;
 
-/// A command, with the number of the proposal that brought it.
+/// A command and the number of the proposal that carried it.
 pub type Entry = log::Entry<Command>;
 
-/// Commands in the order of their slots.
+/// The chosen commands, in slot order.
 pub type Log = log::Log<Command>;
 
-/// What a slot can hold.
+/// A command that can be chosen for a slot.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Command {
     /// Fills a slot and changes nothing, so that later slots can be executed (§3).
     Noop,
     /// An operation on the store.
     Op {
-        /// The client's request that it answers, if a client asked.
+        /// The client request that this operation came from, if any.
         origin: Option<RequestId>,
-        /// The operation.
         op: Op,
     },
-    /// These are the members, some slots further on.
+    /// A reconfiguration: the new set of members, which takes effect α slots later.
     Members(Tally),
 }
 
 impl Command {
-    /// Which client's request it is, if it is one.
+    /// Returns the client request that this command came from, if any.
     pub fn origin(&self) -> Option<RequestId> {
         match self {
             Command::Op { origin, .. } => *origin,
@@ -51,31 +50,31 @@ impl fmt::Display for Command {
     }
 }
 
-/// What a server keeps.
+/// A server's persistent state.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Disk {
-    /// The highest number that it has promised, or accepted something with.
+    /// The highest proposal number that the server has promised or accepted.
     pub promised: u64,
-    /// What it has accepted, by slot, where it does not know what was chosen.
+    /// The latest proposal accepted for each slot whose chosen command the server hasn't learned yet.
     pub accepted: SortedMap<u64, Entry>,
-    /// What was chosen, from slot 1 on.
+    /// The chosen commands from slot 1 up to the first gap.
     pub log: Log,
-    /// What was chosen beyond the first gap.
+    /// The chosen commands after the first gap, by slot.
     pub beyond: SortedMap<u64, Entry>,
 }
 
 impl Disk {
-    /// The first slot of which it does not know what was chosen.
+    /// Returns the first slot whose chosen command the server hasn't learned.
     pub fn first_unknown_slot(&self) -> u64 {
         self.log.last_index() + 1
     }
 
-    /// What was chosen in a slot, if it knows.
+    /// Returns the entry chosen for `slot`, if the server has learned it.
     pub fn chosen(&self, slot: u64) -> Option<&Entry> {
         self.log.get(slot).or_else(|| self.beyond.get(&slot))
     }
 
-    /// Notes what was chosen in a slot; says whether that is new.
+    /// Records that `entry` was chosen for `slot`. Returns `false` if the slot was already known.
     pub fn learn(&mut self, slot: u64, entry: Entry) -> bool {
         if self.chosen(slot).is_some() {
             return false;
@@ -89,18 +88,18 @@ impl Disk {
     }
 }
 
-/// The number with which the last server of five led before.
+/// The proposal number of the previous leader, n5, in the preset with gaps.
 const OLD: u64 = 5;
 
-/// The example of §3: the new leader knows what was chosen up to slot 134, and in 138 and 139. One of the others has accepted something in
-/// slot 135, another in slot 140.
+/// Builds a disk for the example in §3. The new leader has learned slots 1 to 134, 138 and 139. One other
+/// server has accepted a command for slot 135, and another for slot 140.
 fn gaps(place: u64) -> Disk {
     let written = |slot: u64| Entry {
         term: OLD,
         command: Command::Op { origin: None, op: Op::write("x", &slot.to_string()) },
     };
     let mut disk = Disk { promised: OLD, log: (1..=134).map(written).collect(), ..Disk::default() };
-    // They can only have been chosen if the others have accepted them.
+    // Slots 138 and 139 can only have been chosen if the other servers accepted them.
     let later = if place == 0 { &mut disk.beyond } else { &mut disk.accepted };
     for slot in [138, 139] {
         later.insert(slot, written(slot));
@@ -113,7 +112,7 @@ fn gaps(place: u64) -> Disk {
     disk
 }
 
-/// The disk of the server at `place` when the run begins.
+/// Returns the initial disk of the server with index `place`.
 pub fn initial(preset: Preset, place: u64) -> Disk {
     if preset == Preset::WithGaps { gaps(place) } else { Disk::default() }
 }

@@ -1,4 +1,4 @@
-//! The leader: phase 1 once, for all slots; then phase 2 for one command after another (§3).
+//! The leader runs phase 1 once for all slots, then phase 2 for each command (§3).
 
 use super::disk::{Command, Entry};
 use super::message::{Message, Promise};
@@ -10,38 +10,39 @@ use netsplit_sim::{Micros, NodeId, SortedMap, Value, narrate};
 use serde::Serialize;
 use std::collections::VecDeque;
 
-/// What a server has in memory that leads, or wants to.
+/// The volatile state of a server that is the leader or is trying to become it.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Leader {
-    /// The number of all its proposals.
+    /// The proposal number that this leader uses for every slot.
     pub n: u64,
-    /// Who has promised it that number.
+    /// The servers that have promised `n`.
     pub promises: Tally,
-    /// Whether they were a majority, so that it leads.
+    /// Whether a majority has promised, which completes phase 1.
     pub leads: bool,
-    /// What they had accepted: the newest proposal for each slot.
+    /// The highest-numbered proposal that the promises reported for each slot.
     pub begun: SortedMap<u64, Entry>,
-    /// The next slot in which it proposes something.
+    /// The next slot in which to propose a command.
     pub next: u64,
-    /// What it has proposed and does not know to be chosen.
+    /// The proposals that have been sent but aren't yet known to be chosen, by slot.
     pub proposals: SortedMap<u64, Proposal>,
-    /// What has no slot yet.
+    /// The commands that are waiting for a slot.
     pub requests: VecDeque<Command>,
 }
 
-/// Phase 2 of a slot.
+/// The progress of phase 2 for one slot.
 #[derive(Clone, Debug, Serialize)]
 pub struct Proposal {
-    /// What is proposed.
+    /// The proposed command and its proposal number.
     pub entry: Entry,
-    /// Who has accepted it.
+    /// The servers that have accepted the proposal.
     pub accepted: Tally,
-    /// When it was last sent.
+    /// When the accept request was last sent.
     pub sent: Micros,
 }
 
 impl Leader {
-    /// Whether a request is on its way already, so that its client asks in vain again.
+    /// Returns whether the same client request is already queued or proposed, in which case a retry can be
+    /// ignored.
     pub(super) fn is_request_pending(&self, request: &Command) -> bool {
         let same = |command: &Command| command.origin().is_some() && command.origin() == request.origin();
         self.requests.iter().any(same)
@@ -51,7 +52,8 @@ impl Leader {
 
 /// Phase 1.
 impl Server {
-    /// Phase 1 for all slots at the same time (§3): a single number and the first open slot say all that there is to say.
+    /// Starts phase 1 for all slots together (§3). One prepare request with a number and the first open slot
+    /// covers them all.
     pub(super) fn prepare(&mut self, cx: &mut Context) {
         let n = ballot::next(cx.disk.promised, cx.me, cx.config.total_servers());
         let slot = cx.disk.first_unknown_slot();
@@ -66,7 +68,7 @@ impl Server {
         self.on_promise(cx.me, own, cx);
     }
 
-    /// A server promises.
+    /// Handles a promise: records the accepted proposals that it reports and learns its chosen commands.
     pub(super) fn on_promise(&mut self, from: NodeId, promise: Promise, cx: &mut Context) {
         let Role::Leader(leader) = &mut self.role else { return };
         if leader.n != promise.n {
@@ -85,7 +87,7 @@ impl Server {
         self.propose(cx);
     }
 
-    /// A majority has promised: from now on phase 2 is enough.
+    /// Becomes leader once a majority has promised. From then on, each command needs only phase 2.
     fn begin_to_lead(&mut self, cx: &mut Context) {
         let members = self.members.at(cx.disk.first_unknown_slot());
         let Role::Leader(leader) = &mut self.role else { return };
@@ -101,7 +103,8 @@ impl Server {
         cx.set_timer(Timer::Heartbeat, cx.config.heartbeat);
     }
 
-    /// Tells the others that it leads. Who has not promised yet is asked to: it may be a new member, or has been away.
+    /// Sends heartbeats. A server that hasn't promised yet gets a prepare request instead, because it might
+    /// be a new member or have been unreachable.
     pub(super) fn announce_leadership(&mut self, cx: &mut Context) {
         let Role::Leader(leader) = &self.role else { return };
         let (n, promises, slot) = (leader.n, leader.promises, cx.disk.first_unknown_slot());
@@ -117,7 +120,7 @@ impl Server {
 
 /// Phase 2.
 impl Server {
-    /// Proposes whatever there is for the next slots.
+    /// Proposes commands for the next slots until there are none left or the window is full.
     pub(super) fn propose(&mut self, cx: &mut Context) {
         while let Some(command) = self.next_command(cx) {
             let Role::Leader(leader) = &mut self.role else { return };
@@ -137,8 +140,8 @@ impl Server {
         }
     }
 
-    /// What to propose in the next slot, if the window allows: a leader may be at most α slots ahead of the first one that is still open
-    /// (§3).
+    /// Returns the command to propose in the next slot, if the window allows. A leader can propose at most α
+    /// slots beyond the end of its gap-free log (§3).
     fn next_command(&mut self, cx: &mut Context) -> Option<Command> {
         let (end, last) = (cx.disk.log.last_index() + cx.config.window, self.last_begun(cx));
         let Role::Leader(leader) = &mut self.role else { return None };
@@ -155,8 +158,8 @@ impl Server {
             narrate!(cx, story::TAKES_OVER, command.to_string(), slot);
             return Some(command);
         }
-        // A client's request could go into the gap, too. A no-op doesn't have to wait for one, and everything after the gap can be executed
-        // (§3).
+        // A client's command could fill the gap too, but a no-op is available immediately and lets the later
+        // slots be executed (§3).
         if slot < last && cx.config.fill {
             narrate!(cx, story::FILLS, slot);
             return Some(Command::Noop);
@@ -166,14 +169,16 @@ impl Server {
         Some(command)
     }
 
-    /// The last slot that has something to wait for: a command, or new members.
+    /// Returns the slot up to which gaps must be filled: the last one that holds an accepted or chosen
+    /// command, or at which new members take over.
     fn last_begun(&self, cx: &Context) -> u64 {
         let Role::Leader(leader) = &self.role else { return 0 };
         let last = |entries: &SortedMap<u64, Entry>| entries.iter().last().map_or(0, |(slot, _)| *slot);
         last(&leader.begun).max(last(&cx.disk.beyond)).max(self.members.newest_from_slot())
     }
 
-    /// A server has accepted what was proposed; a majority makes it chosen.
+    /// Records that `from` has accepted a proposal. Once a majority has, the command is chosen and the leader
+    /// announces it.
     pub(super) fn on_accepted(&mut self, from: NodeId, n: u64, slot: u64, cx: &mut Context) {
         let members = self.members.at(slot);
         let Role::Leader(leader) = &mut self.role else { return };
@@ -195,7 +200,8 @@ impl Server {
         self.propose(cx);
     }
 
-    /// Sends a heartbeat, and repeats proposals that no majority has accepted yet: the first message might have been lost (§3).
+    /// Sends heartbeats, and resends proposals that no majority has accepted yet in case a message was lost
+    /// (§3).
     pub(super) fn on_heartbeat(&mut self, cx: &mut Context) {
         if !self.members.from(cx.disk.first_unknown_slot()).contains(cx.me) {
             narrate!(cx, story::LEAVES);
@@ -216,7 +222,7 @@ impl Server {
         }
     }
 
-    /// Somebody else has come with a higher number.
+    /// Handles a refusal: steps down, because an acceptor has promised a higher number.
     pub(super) fn on_refusal(&mut self, n: u64, promised: u64, cx: &mut Context) {
         if matches!(&self.role, Role::Leader(leader) if leader.n == n && promised > n) {
             cx.disk.promised = cx.disk.promised.max(promised);
@@ -226,7 +232,7 @@ impl Server {
         }
     }
 
-    /// It leads no longer, or does not want to any more.
+    /// Stops leading, or trying to lead, after seeing the higher proposal number `other`.
     pub(super) fn step_down(&mut self, other: u64, cx: &mut Context) {
         let Role::Leader(leader) = &self.role else { return };
         let n = leader.n;

@@ -1,5 +1,5 @@
-//! Who the servers are, and how that changes (§3, at its end): a command in slot i names the members from slot i + α on. A leader is never
-//! further ahead, so it always knows whose majority a slot needs.
+//! Membership and reconfiguration (end of §3). A command in slot i sets the members from slot i + α on. A
+//! leader never runs further ahead than that, so it always knows which servers form a majority for a slot.
 
 use super::disk::Command;
 use super::message::Message;
@@ -9,28 +9,28 @@ use netsplit_kit::quorum::Tally;
 use netsplit_sim::{SortedMap, narrate};
 use serde::Serialize;
 
-/// Who the members are, by the slot from which on.
+/// The history of the membership: each set of members, keyed by the slot at which it takes effect.
 #[derive(Clone, Debug, Serialize)]
 pub struct Members(SortedMap<u64, Tally>);
 
 impl Members {
-    /// These, from the first slot on.
+    /// Creates a history in which `members` is in effect from slot 1.
     pub fn starting(members: Tally) -> Self {
         Members([(1, members)].into_iter().collect())
     }
 
-    /// Who chooses what a slot holds.
+    /// Returns the members that choose the command for `slot`.
     pub fn at(&self, slot: u64) -> Tally {
         let last = self.0.iter().rev().find(|(from, _)| *from <= slot);
         last.map_or_else(Tally::default, |(_, members)| *members)
     }
 
-    /// From which slot on the newest members are in force.
+    /// Returns the slot at which the newest set of members takes effect.
     pub fn newest_from_slot(&self) -> u64 {
         self.0.iter().last().map_or(0, |(from, _)| *from)
     }
 
-    /// Everybody who has a say in a slot from this one on.
+    /// Returns every server that is a member for `slot` or any later slot.
     pub fn from(&self, slot: u64) -> Tally {
         let later = self.0.iter().filter(|(from, _)| *from > slot);
         later.fold(self.at(slot), |all, (_, members)| all.union(*members))
@@ -38,7 +38,7 @@ impl Members {
 }
 
 impl Server {
-    /// Somebody wants other members.
+    /// Handles the user's request to change the members. Only the leader can propose the change.
     pub fn on_reconfigure(&mut self, members: Tally, cx: &mut Context) {
         if let Role::Leader(leader) = &mut self.role {
             leader.requests.push_back(Command::Members(members));
@@ -48,8 +48,8 @@ impl Server {
         }
     }
 
-    /// A server that isn't a member keeps asking what has been chosen. It might have become one and missed the news,
-    /// and if the old members have left, no leader will ever tell it.
+    /// Asks a random member for newly chosen commands. A non-member might have been added without hearing of
+    /// it, and if the old members have left, no leader will ever tell it.
     pub(super) fn poll_members(&self, cx: &mut Context) {
         let members: Vec<_> = self.others(cx).collect();
         if let Some(member) = cx.random_choice(&members) {
@@ -57,7 +57,7 @@ impl Server {
         }
     }
 
-    /// The command in this slot names other members.
+    /// Executes the reconfiguration that was chosen for `slot`.
     pub(super) fn change_members(&mut self, slot: u64, members: Tally, cx: &mut Context) {
         let from = slot + if cx.config.staged { cx.config.window } else { 1 };
         self.members.0.insert(from, members);

@@ -1,87 +1,86 @@
-//! What nodes say to each other.
+//! The messages that servers and clients exchange.
 
 use super::disk::Entry;
 use netsplit_kit::client::Answer;
 use netsplit_kit::kv::{Op, RequestId};
 use serde::Serialize;
 
-/// A message.
 #[derive(Clone, Debug, Serialize)]
 pub enum Message {
-    /// Phase 1a for all slots from this one on: promise me this number.
+    /// Phase 1a: asks for a promise that covers `slot` and all later slots.
     Prepare {
-        /// The number.
+        /// The proposal number.
         n: u64,
-        /// The first slot of which the sender does not know what was chosen.
+        /// The first slot whose chosen command the sender hasn't learned.
         slot: u64,
     },
-    /// Phase 1b: one answer for all those slots.
+    /// Phase 1b: a single reply that covers all the requested slots.
     Promise(Promise),
-    /// Phase 2a: accept this in that slot.
+    /// Phase 2a: asks the receiver to accept a proposal for one slot.
     Accept {
-        /// The slot.
+        /// The slot that the proposal is for.
         slot: u64,
-        /// The command, and the proposal's number.
+        /// The command and its proposal number.
         entry: Entry,
     },
-    /// Phase 2b: it has accepted it.
+    /// Phase 2b: the sender has accepted the proposal.
     Accepted {
-        /// The proposal's number.
+        /// The number of the accepted proposal.
         n: u64,
-        /// The slot.
+        /// The slot that the proposal is for.
         slot: u64,
     },
-    /// Neither: somebody else has come with a higher number.
+    /// Rejects a request because the sender has promised a higher number.
     Refusal {
-        /// What is refused.
+        /// The proposal number that is refused.
         n: u64,
-        /// What was promised.
+        /// The higher number that the sender has promised.
         promised: u64,
     },
-    /// These commands were chosen, for this slot and those after it.
+    /// Announces the commands chosen for one or more consecutive slots.
     Decision {
-        /// The slot of the first.
+        /// The slot of the first entry.
         slot: u64,
-        /// The commands.
+        /// The chosen commands, in slot order.
         entries: Vec<Entry>,
     },
-    /// The leader is there.
+    /// The leader's periodic heartbeat.
     Heartbeat {
-        /// Its number.
+        /// The leader's proposal number.
         n: u64,
-        /// The first slot of which it does not know what was chosen.
+        /// The first slot whose chosen command the leader hasn't learned.
         slot: u64,
     },
-    /// The sender does not know what was chosen from this slot on.
+    /// A catch-up request for the commands chosen from `slot` on.
     Lacks {
-        /// The slot.
+        /// The first slot that the sender is missing.
         slot: u64,
     },
     /// A client's request.
     ClientRequest {
-        /// Which of the client's requests.
+        /// Identifies the client and its request.
         origin: RequestId,
-        /// What is asked.
+        /// The operation to execute.
         op: Op,
     },
-    /// Answers it.
+    /// A server's reply to a client's request.
     ClientReply {
-        /// Which request is answered.
+        /// The request that this reply answers.
         origin: RequestId,
-        /// How.
+        /// The result, or a notice that the server isn't the leader.
         answer: Answer,
     },
 }
 
-/// An acceptor's promise, for all slots from one on.
+/// An acceptor's promise, which covers `slot` and all later slots.
 #[derive(Clone, Debug, Serialize)]
 pub struct Promise {
-    /// The number that it promises.
+    /// The promised proposal number.
     pub n: u64,
-    /// The slot that was asked from.
+    /// The first slot that the prepare request asked about.
     pub slot: u64,
-    /// What it knows to be chosen, from there on.
+    /// The commands that the acceptor has learned for consecutive slots, starting at `slot`.
     pub chosen: Vec<Entry>,
-    /// What it has accepted besides, by slot.
+    /// The acceptor's accepted or chosen proposals for the slots after those in `chosen`, each with its slot.
     pub accepted: Vec<(u64, Entry)>,
 }

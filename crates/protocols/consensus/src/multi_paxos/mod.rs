@@ -1,11 +1,14 @@
-//! Multi-Paxos: a log of which each slot is chosen by Paxos, with one leader for all slots.
+//! Multi-Paxos: a replicated log in which Paxos chooses the command for each slot, with one leader for all
+//! slots.
 //!
-//! Source: Leslie Lamport, *Paxos Made Simple*, 2001, §3, "Implementing a State Machine"; what a slot is to him is an *instance*. Read
-//! beside it `leader` and `acceptor`; `replica` executes what has been chosen. Robbert van Renesse and Deniz Altinbuken, *Paxos Made
-//! Moderately Complex*, 2015, have the same in pseudocode; from there are slots, and that each server is leader, acceptor and replica at once.
-//! `members` is the end of §3: how the servers change.
+//! Source: Leslie Lamport, *Paxos Made Simple*, 2001, §3, "Implementing a State Machine", where a slot is
+//! called an *instance*. `leader` and `acceptor` follow that section, `replica` executes the chosen commands,
+//! and `members` implements the reconfiguration described at its end. Robbert van Renesse and Deniz
+//! Altinbuken give the protocol as pseudocode in *Paxos Made Moderately Complex*, 2015. The term *slot* comes
+//! from there, as does the idea that each server is leader, acceptor and replica in one.
 //!
-//! What the papers leave open: who leads. Here a server that hears from no leader for a random time tries to, as in Raft.
+//! The papers leave leader election open. Here, as in Raft, a server tries to become leader when it hasn't
+//! heard from one for a random timeout.
 
 mod acceptor;
 mod client;
@@ -56,33 +59,32 @@ pub enum Kind {
 /// Timers of servers and clients.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
-    /// A server has waited for a leader long enough, or for promises.
+    /// A server's timeout while it waits for a leader or for promises.
     Patience,
-    /// A leader speaks again.
+    /// Fires when the leader's next heartbeat is due.
     Heartbeat,
-    /// A client has waited for an answer long enough.
+    /// A client's timeout while it waits for a reply.
     Retry,
-    /// A client considers a request of its own.
+    /// Fires when a client may generate its next request.
     Workload,
 }
 
-/// What people can tell a node to do.
+/// A command that the user can give a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum UserCommand {
-    /// Ask this server, or whichever the client chooses, for an operation.
+    /// Makes a client request an operation.
     Request {
-        /// The server, if one is named.
+        /// The server to ask, or `None` to let the client choose.
         to: Option<NodeId>,
-        /// The operation.
         op: Op,
     },
-    /// Act as if the patience had ended.
+    /// Makes a server act as if its timeout had expired.
     TimeOutNow,
-    /// Make these servers the members.
+    /// Makes the leader propose these servers as the new members.
     Reconfigure(Tally),
 }
 
-/// What handlers are given.
+/// The context passed to every handler.
 pub type Context<'a> = netsplit_sim::Context<'a, MultiPaxos>;
 
 impl Protocol for MultiPaxos {

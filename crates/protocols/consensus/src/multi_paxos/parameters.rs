@@ -1,13 +1,13 @@
-//! The parameters, and the rules that can be switched off. What Raft has, too, has the same name.
+//! The parameters, and the rules that can be switched off. Settings that Raft also has use the same names.
 
 use netsplit_sim::Unit;
 use netsplit_text::t;
 
 netsplit_sim::choices! {
-    /// What is on the disks when a run begins.
+    /// The initial contents of the disks.
     pub enum Preset {
         Empty "empty",
-        /// The example of Lamport's §3.
+        /// The example from §3 of Lamport's paper.
         WithGaps "with gaps" => "With gaps",
     }
 }
@@ -68,7 +68,7 @@ netsplit_sim::config! {
 }
 
 impl Config {
-    /// How many servers there are, members at first or not.
+    /// Returns the number of servers, including the spares.
     pub fn total_servers(&self) -> u64 {
         self.servers + self.spares
     }

@@ -1,4 +1,5 @@
-//! What the log promises, judged after every event: one command for each slot, and the same state everywhere once it is executed.
+//! The log's properties, checked after every event. Each slot has at most one chosen command, and servers
+//! that have executed the same slots have the same state.
 
 use super::disk::{Command, Entry};
 use super::server::Role;
@@ -13,7 +14,7 @@ use netsplit_sim::{
     PropertyReport, SharedVec, SortedMap, Value,
 };
 
-/// How clients see the servers.
+/// The sequential model that clients' operations are checked against.
 pub const MODEL: Model = Model::KeyValue;
 
 netsplit_sim::properties! {
@@ -27,27 +28,27 @@ netsplit_sim::properties! {
         liveness::ABOUT, eventually liveness::DEADLINE;
 }
 
-/// What a server knew when it was last looked at.
+/// A server's progress when the monitors last checked it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct Seen {
-    /// Up to where its log goes.
+    /// The last slot of the server's gap-free log.
     log: u64,
-    /// How much it knows beyond that.
+    /// The number of chosen commands that the server has learned after the first gap.
     beyond: usize,
     executed: u64,
 }
 
-/// What the monitors remember.
+/// The state that the property monitors keep between events.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     seen: Vec<Seen>,
-    /// What was chosen for each slot, and who knew it first.
+    /// The command chosen for each slot, and the server at which that was first observed.
     chosen: SharedVec<Option<(NodeId, Command)>>,
-    /// Who has accepted each proposal whose command isn't known to be chosen, with the slot that it is for.
+    /// Each proposal that isn't known to be chosen, with its slot and the servers that have accepted it.
     votes: Vec<(u64, Entry, Tally)>,
-    /// The data after each slot, and who had them first.
+    /// The store's contents after each slot, and the server that first reached that state.
     states: SharedVec<Option<(NodeId, Store)>>,
-    /// What clients were answered.
+    /// Checks that the replies to clients are linearizable.
     answers: LinearizabilityMonitor,
     waits: LivenessMonitor,
 }
@@ -89,7 +90,8 @@ impl Properties for MultiPaxos {
         property != LIVENESS || liveness::fits_deadline(config.timeout_max, config.client_timeout)
     }
 
-    /// If messages are lost, or too slow for the timeout, any number of elections can fail.
+    /// Requires a lossless network that is fast enough for the timeout. Otherwise any number of elections can
+    /// fail.
     fn do_liveness_assumptions_hold(_: &[NodeState<Self>], config: &Config, network: &NetworkConfig) -> bool {
         network.loss == 0 && config.heartbeat + 2 * network.delay_max < config.timeout_min
     }
@@ -100,7 +102,8 @@ impl Properties for MultiPaxos {
 }
 
 impl Monitors {
-    /// Clients can read what a preset has put on the disks. All logs start out the same, and only the last write in them is visible.
+    /// Registers the preset's writes with the linearizability monitor, because clients can read them. All
+    /// logs start out the same, and only their last write is visible.
     fn take_in_preset(&mut self, nodes: &[NodeState<MultiPaxos>], report: &mut PropertyReport) {
         let log = &nodes[0].disk.log;
         if let Some(Command::Op { op, .. }) = log.get(log.last_index()).map(|entry| &entry.command) {
@@ -118,7 +121,8 @@ impl Monitors {
         }
     }
 
-    /// A command is chosen once a majority has accepted it, even if no server ever learns that (§2.1).
+    /// Counts the servers that have accepted each proposal. A command is chosen once a majority has accepted
+    /// it, even if no server ever learns that (§2.1).
     fn count_votes(&mut self, seen: &MonitorContext<MultiPaxos>, report: &mut PropertyReport) {
         let node = &seen.nodes[seen.node.index()];
         let Some(server) = server_of(node) else { return };
@@ -159,7 +163,8 @@ impl Monitors {
         }
     }
 
-    /// Takes in that `entry` is chosen for `slot`, as has just been seen at `node`.
+    /// Records that `node` has just shown `entry` to be chosen for `slot`, and reports a violation if the
+    /// slot already has a different command.
     fn agreement(&mut self, node: NodeId, slot: u64, entry: &Entry, report: &mut PropertyReport) {
         match first(&mut self.chosen, slot) {
             Some((_, command)) if *command == entry.command => {}
@@ -207,7 +212,7 @@ fn is_chosen(chosen: &SharedVec<Option<(NodeId, Command)>>, slot: u64, entry: &E
     matches!(chosen.get(slot as usize - 1), Some(Some((_, command))) if *command == entry.command)
 }
 
-/// The place of a slot, from 1.
+/// Returns the element for `slot` (counted from 1), growing the list if necessary.
 fn first<T: Clone>(list: &mut SharedVec<Option<T>>, slot: u64) -> &mut Option<T> {
     while (list.len() as u64) < slot {
         list.push(None);

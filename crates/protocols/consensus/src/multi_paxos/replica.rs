@@ -1,4 +1,5 @@
-//! The replicated state machine: a server executes the chosen commands in the order of their slots, and only then (§3).
+//! The replicated state machine: a server executes commands only once they are chosen, and in slot order
+//! (§3).
 
 use super::disk::{Command, Entry};
 use super::message::Message;
@@ -7,11 +8,11 @@ use super::{Context, story};
 use netsplit_kit::client::Answer;
 use netsplit_sim::{NodeId, narrate};
 
-/// The most commands that one message brings.
+/// The maximum number of commands in one message.
 const BATCH_MAX: usize = 64;
 
 impl Server {
-    /// This command was chosen for that slot.
+    /// Records that `entry` was chosen for `slot`, and executes any commands that are now ready.
     pub(super) fn learn(&mut self, slot: u64, entry: Entry, cx: &mut Context) {
         let command = entry.command.clone();
         if !cx.disk.learn(slot, entry) {
@@ -28,8 +29,8 @@ impl Server {
         self.execute(cx);
     }
 
-    /// Executes what was chosen, up to the first gap (§3): all servers go through the same commands in the same order. Van Renesse and
-    /// Altinbuken call it `perform`.
+    /// Executes the chosen commands up to the first gap, so that all servers apply the same commands in the
+    /// same order (§3). Van Renesse and Altinbuken call this `perform`.
     pub(super) fn execute(&mut self, cx: &mut Context) {
         while let Some(Entry { command, .. }) = cx.disk.log.get(self.executed + 1).cloned() {
             self.executed += 1;
@@ -54,7 +55,7 @@ impl Server {
     }
 }
 
-/// The leader is further, and knows what was chosen.
+/// Asks the leader for the chosen commands before `slot` if this server is missing any.
 pub fn request_missing_commands(leader: NodeId, slot: u64, cx: &mut Context) {
     let gap = cx.disk.first_unknown_slot();
     if gap < slot {
@@ -63,7 +64,7 @@ pub fn request_missing_commands(leader: NodeId, slot: u64, cx: &mut Context) {
     }
 }
 
-/// A server lacks what was chosen from a slot on.
+/// Answers a catch-up request with a batch of chosen commands, starting at `slot`.
 pub fn on_missing_commands(from: NodeId, slot: u64, cx: &mut Context) {
     let entries: Vec<Entry> = cx.disk.log.from(slot).take(BATCH_MAX).cloned().collect();
     if !entries.is_empty() {

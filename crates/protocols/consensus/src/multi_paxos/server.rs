@@ -1,4 +1,4 @@
-//! A server: leader, acceptor and replica in one, and how it decides to lead.
+//! A server, which is leader, acceptor and replica in one, and the timeout that makes it try to lead.
 
 use super::disk::Command;
 use super::leader::Leader;
@@ -11,39 +11,40 @@ use netsplit_kit::quorum::Tally;
 use netsplit_sim::{Micros, NodeId, SortedSet, Value, narrate};
 use serde::Serialize;
 
-/// What a server has in memory.
+/// A server's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub struct Server {
-    /// Its own id.
+    /// The server's own ID.
     #[serde(skip)]
     pub me: NodeId,
-    /// Whether it leads, or wants to.
+    /// Whether the server is a follower, or is leading or trying to lead.
     pub role: Role,
-    /// Who leads, as far as it has heard.
+    /// The current leader, as far as this server knows.
     pub leader: Option<NodeId>,
-    /// How long it waits for a leader.
+    /// The current, randomly chosen timeout for hearing from a leader.
     pub patience: Micros,
-    /// Up to which slot it has executed the commands.
+    /// The slot up to which all commands have been executed.
     pub executed: u64,
-    /// Slots beyond that whose commands it has executed before their turn.
+    /// The slots after `executed` whose commands were executed out of order. Empty unless the `in_order` rule
+    /// is off.
     pub early: SortedSet<u64>,
     /// The state machine.
     pub store: Store,
-    /// Who the members are.
+    /// The members for each slot.
     pub members: Members,
 }
 
-/// What a server does besides accepting and executing.
+/// A server's role, in addition to being an acceptor and a replica.
 #[derive(Clone, Debug, Serialize)]
 pub enum Role {
-    /// Nothing.
+    /// The server only accepts and executes commands.
     Follower,
-    /// It leads, or wants to.
+    /// The server is the leader, or is running phase 1 to become it.
     Leader(Leader),
 }
 
 impl Server {
-    /// Boots: what was chosen is on disk, and is executed again.
+    /// Boots the server and rebuilds the state machine by executing the chosen commands on disk.
     pub fn start(cx: &mut Context) -> Self {
         acceptor::start(cx);
         let mut server = Server {
@@ -61,18 +62,18 @@ impl Server {
         server
     }
 
-    /// The others that have a say from here on.
+    /// Returns the other servers that are members for the first open slot or any later one.
     pub(super) fn others(&self, cx: &Context) -> impl Iterator<Item = NodeId> + use<> {
         self.members.from(cx.disk.first_unknown_slot()).without(cx.me).iter()
     }
 
-    /// Chooses a random time to wait for a leader.
+    /// Restarts the leader timeout with a new random duration.
     pub(super) fn draw_leader_timeout(&mut self, cx: &mut Context) {
         self.patience = cx.random(cx.config.timeout_min, cx.config.timeout_max);
         cx.set_timer(Timer::Patience, self.patience);
     }
 
-    /// A message has arrived.
+    /// Dispatches a message to its handler.
     pub fn on_message(&mut self, from: NodeId, message: Message, cx: &mut Context) {
         match message {
             Message::Prepare { n, slot } => self.on_prepare(from, n, slot, cx),
@@ -96,7 +97,7 @@ impl Server {
         }
     }
 
-    /// A timer has fired.
+    /// Dispatches a timer to its handler.
     pub fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
         match timer {
             Timer::Patience => self.on_patience(cx),
@@ -105,7 +106,8 @@ impl Server {
         }
     }
 
-    /// It has heard from no leader, or from too few who would follow it.
+    /// Handles the timeout after hearing from no leader, or receiving too few promises. A member starts phase
+    /// 1; a non-member polls the members.
     fn on_patience(&mut self, cx: &mut Context) {
         if self.members.from(cx.disk.first_unknown_slot()).contains(cx.me) {
             narrate!(cx, story::HEARS_NOBODY, Value::Time(self.patience));
@@ -116,14 +118,14 @@ impl Server {
         }
     }
 
-    /// Somebody wants it to lead here and now.
+    /// Handles the user's command to time out: starts phase 1 unless this server is already the leader.
     pub fn on_timeout_command(&mut self, cx: &mut Context) {
         if !matches!(&self.role, Role::Leader(leader) if leader.leads) {
             self.prepare(cx);
         }
     }
 
-    /// Whoever comes with a number that nobody has outbid is the leader, or about to be.
+    /// Follows `leader`, whose number `n` is the highest seen so far, and restarts the timeout.
     pub(super) fn follow(&mut self, leader: NodeId, n: u64, cx: &mut Context) {
         if matches!(&self.role, Role::Leader(own) if own.n < n) {
             self.step_down(n, cx);
@@ -133,7 +135,8 @@ impl Server {
         self.draw_leader_timeout(cx);
     }
 
-    /// A client wants something.
+    /// Handles a client's request. The leader queues it unless it is a duplicate; any other server redirects
+    /// the client.
     fn on_client_request(&mut self, origin: RequestId, op: Op, cx: &mut Context) {
         let client = origin.client;
         let Role::Leader(leader @ Leader { leads: true, .. }) = &mut self.role else {

@@ -1,4 +1,4 @@
-//! The story: who leads, and what becomes of commands, in plain sentences.
+//! Story lines that narrate changes of leader and the progress of each command.
 
 netsplit_sim::story! {
     all STORY;

@@ -1,10 +1,11 @@
-//! Acceptors: the second half of each phase (§2.2).
+//! The acceptor role: phases 1b and 2b (§2.2).
 
 use super::disk::Proposal;
 use super::{Context, Message, story};
 use netsplit_sim::{NodeId, narrate};
 
-/// A restarted acceptor keeps its promise and what it has accepted (§2.2): if it forgot them, a second value could be chosen.
+/// A restarted acceptor keeps its promise and its accepted proposal (§2.2). If it forgot them, a second value
+/// could be chosen.
 pub fn start(cx: &mut Context) {
     if !cx.config.stable && cx.disk.max_bal > 0 {
         (cx.disk.max_bal, cx.disk.accepted) = (0, None);
@@ -12,9 +13,10 @@ pub fn start(cx: &mut Context) {
     }
 }
 
-/// Phase 1b (§2.2): promises to ignore lower numbers, and reports the newest proposal that it has accepted.
+/// Phase 1b (§2.2): promises to ignore lower numbers, and reports the highest-numbered proposal accepted so
+/// far.
 ///
-/// The network may deliver the same request twice; answering it twice does no harm.
+/// The network can deliver the same request twice, and answering it twice is harmless.
 pub fn on_prepare(from: NodeId, n: u64, cx: &mut Context) {
     if n < cx.disk.max_bal {
         refuse(from, n, cx);
@@ -29,9 +31,9 @@ pub fn on_prepare(from: NodeId, n: u64, cx: &mut Context) {
     cx.send(from, Message::Promise { n, accepted });
 }
 
-/// Phase 2b (§2.2): accepts what is proposed, but not if it has promised a higher number meanwhile.
+/// Phase 2b (§2.2): accepts the proposal unless a higher number has been promised in the meantime.
 ///
-/// Accepting is a promise as well: in the TLA+ specification it raises `maxBal`, too.
+/// Accepting also counts as a promise: it raises `maxBal`, as in the TLA+ specification.
 pub fn on_accept(from: NodeId, proposal: &Proposal, cx: &mut Context) {
     if proposal.n < cx.disk.max_bal && cx.config.promise {
         refuse(from, proposal.n, cx);
@@ -39,8 +41,8 @@ pub fn on_accept(from: NodeId, proposal: &Proposal, cx: &mut Context) {
     }
     cx.disk.max_bal = cx.disk.max_bal.max(proposal.n);
     narrate!(cx, story::ACCEPTS, &*proposal.v, proposal.n);
-    // Every learner hears of it directly (§2.3): that costs more messages than one distinguished learner would, but no single crash can
-    // hide the result.
+    // The acceptor notifies every learner directly (§2.3). That takes more messages than using one
+    // distinguished learner, but no single crash can hide the result.
     cx.disk.accepted = Some(proposal.clone());
     cx.send(from, Message::Accepted(proposal.clone()));
     for learner in cx.config.learners() {

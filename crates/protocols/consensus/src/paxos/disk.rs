@@ -1,29 +1,30 @@
-//! What survives a crash (§2.5). An acceptor writes its promise and its vote here before it answers.
+//! The state that survives a crash (§2.5). An acceptor writes its promise and its vote here before it
+//! replies.
 
 use serde::Serialize;
 use std::rc::Rc;
 
-/// A value under a number. The number says which of two proposals is newer.
+/// A value with a proposal number. Of two proposals, the one with the higher number counts as newer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Proposal {
-    /// Its number, which no other proposal has.
+    /// The proposal number, which is unique to this proposal.
     pub n: u64,
-    /// Its value.
+    /// The proposed value.
     pub v: Rc<str>,
 }
 
-/// What a node keeps; of each kind of node only its own part is used.
+/// A node's persistent state. Each kind of node uses only its own fields.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Disk {
-    /// The highest number that an acceptor has promised or accepted; 0 = none (`maxBal`).
+    /// The highest number that an acceptor has promised or accepted, or 0 if there is none (`maxBal`).
     pub max_bal: u64,
     /// The newest proposal that an acceptor has accepted (`maxVBal` and `maxVal`).
     pub accepted: Option<Proposal>,
-    /// The highest number that a proposer has used or heard of. It must survive a crash, because the next attempt has to be higher
-    /// (§2.5).
+    /// The highest number that a proposer has used or seen. It must survive a crash, because the next attempt
+    /// needs a higher number (§2.5).
     pub highest: u64,
-    /// What a proposer would like to be chosen.
+    /// The value that a proposer wants to get chosen.
     pub wish: Rc<str>,
-    /// What a learner has found out to be chosen.
+    /// The proposal that a learner knows to be chosen.
     pub learned: Option<Proposal>,
 }

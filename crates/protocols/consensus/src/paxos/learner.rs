@@ -1,4 +1,4 @@
-//! Learners (§2.3): they count acceptances until a majority stands behind one proposal.
+//! The learner role (§2.3). A learner counts acceptances until a majority has accepted the same proposal.
 
 use super::disk::Proposal;
 use super::{Config, Context, Message, Timer, story};
@@ -6,15 +6,16 @@ use netsplit_kit::quorum::Tally;
 use netsplit_sim::{NodeId, SortedMap, Value, narrate};
 use serde::Serialize;
 
-/// What a learner has in memory.
+/// A learner's volatile state.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Learner {
-    /// Who has accepted the proposal of each number.
+    /// The acceptors that have accepted each proposal, by proposal number.
     pub accepted: SortedMap<u64, Tally>,
 }
 
 impl Learner {
-    /// A learner can't tell whether no value has been chosen or it has missed the news, so it doesn't wait for ever.
+    /// Boots a learner. Until it has learned a value it runs a timeout, because it can't tell whether nothing
+    /// has been chosen or it missed the messages.
     pub fn start(cx: &mut Context) -> Self {
         if cx.disk.learned.is_none() {
             cx.set_timer(Timer::Query, cx.config.learner_timeout);
@@ -22,12 +23,12 @@ impl Learner {
         Learner::default()
     }
 
-    /// Asks a proposer for a new proposal (§2.3), which the acceptors then report. Asking the acceptors themselves wouldn't do: with one of
-    /// them down, the rest might not show that a majority has accepted.
+    /// Asks a proposer to issue a new proposal (§2.3), which the acceptors then report. Asking the acceptors
+    /// directly isn't enough: with one of them down, the rest might not show that a majority has accepted.
     pub fn on_timeout(cx: &mut Context) {
         let timeout = cx.config.learner_timeout;
         if cx.config.query {
-            // The proposers take turns, because any of them might be down.
+            // Rotate through the proposers, because any of them might be down.
             let proposer = NodeId(((cx.now / timeout).saturating_sub(1) % cx.config.proposers) as u16);
             narrate!(cx, story::QUERIES, Value::Time(timeout), proposer);
             cx.send(proposer, Message::Query);
@@ -35,7 +36,7 @@ impl Learner {
         cx.set_timer(Timer::Query, timeout);
     }
 
-    /// An acceptor has accepted a proposal.
+    /// Records that `from` has accepted `proposal`, and learns the value once a quorum has.
     pub fn on_accepted(&mut self, from: NodeId, proposal: Proposal, cx: &mut Context) {
         self.accepted.get_or_insert_default(proposal.n).add(from);
         if cx.disk.learned.is_none()
@@ -47,7 +48,8 @@ impl Learner {
         }
     }
 
-    /// Who counts for a proposal: those that have accepted this one, not those that have accepted any.
+    /// Returns the acceptors that have accepted proposal `n`. With the `one_proposal` rule off, acceptances
+    /// of any proposal count.
     pub fn acceptors_of(&self, n: u64, config: &Config) -> Tally {
         if config.one_proposal {
             return self.accepted.get(&n).copied().unwrap_or_default();

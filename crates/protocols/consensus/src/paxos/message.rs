@@ -1,32 +1,33 @@
-//! What nodes say to each other.
+//! The messages that proposers, acceptors and learners exchange.
 
 use super::disk::Proposal;
 use serde::Serialize;
 
-/// A message.
 #[derive(Clone, Debug, Serialize)]
 pub enum Message {
     /// A prepare request (phase 1a).
     Prepare {
-        /// The number that the proposer would like to use.
+        /// The proposal number that the proposer wants to use.
         n: u64,
     },
-    /// The response to it (phase 1b).
+    /// The response to a prepare request (phase 1b).
     Promise {
-        /// The number of the request: nothing with a lower one will be accepted any more.
+        /// The number of the prepare request. The acceptor will no longer accept a proposal with a lower
+        /// number.
         n: u64,
-        /// The newest proposal that the acceptor has accepted.
+        /// The highest-numbered proposal that the acceptor has accepted, if any.
         accepted: Option<Proposal>,
     },
     /// An accept request (phase 2a).
     Accept(Proposal),
     /// The acceptor has accepted this proposal (phase 2b).
     Accepted(Proposal),
-    /// The acceptor has promised a higher number. Saying so is only an optimisation (§2.2): the proposer needn't wait for its timeout.
+    /// Rejects a request because the acceptor has promised a higher number. This is only an optimisation
+    /// (§2.2), which saves the proposer from waiting for its timeout.
     Refusal {
-        /// The number of the request.
+        /// The number of the refused request.
         n: u64,
-        /// What it has promised instead.
+        /// The higher number that the acceptor has promised.
         promised: u64,
     },
     /// A learner that has learned nothing asks a proposer to issue a proposal (§2.3).

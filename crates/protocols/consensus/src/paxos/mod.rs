@@ -1,12 +1,13 @@
-//! Paxos: several propose, one value is chosen, and it stays chosen. Here is the part that agrees on a single value, the synod.
+//! Single-decree Paxos, also called the synod protocol: several nodes propose values, one value is chosen,
+//! and it stays chosen.
 //!
-//! Source: Leslie Lamport, *Paxos Made Simple*, 2001. Read beside its §2.2 `proposer` and `acceptor`, whose headings are the steps of
-//! the algorithm, beside §2.3 `learner`, and beside §2.5 `disk`. §2.4, how two proposers can keep each other from ever coming to an
-//! end, is in `proposer`, too. `properties` is Lamport's TLA+ specification *Voting*, from which the names of an acceptor's variables
-//! come.
+//! Source: Leslie Lamport, *Paxos Made Simple*, 2001. `proposer` and `acceptor` follow §2.2 step by step,
+//! `learner` follows §2.3, and `disk` follows §2.5. `proposer` also covers §2.4, in which two proposers keep
+//! each other from ever finishing. `properties` follows Lamport's TLA+ specification *Voting*, which is also
+//! the source of the acceptor's variable names.
 //!
-//! What the paper leaves open: an acceptor tells whoever asked it, and not only the learners, that it has accepted, so that a
-//! proposer knows when to stop.
+//! The paper leaves open how a proposer knows when to stop. Here an acceptor reports its acceptance to the
+//! proposer as well as to the learners.
 
 mod acceptor;
 mod disk;
@@ -33,54 +34,54 @@ use std::rc::Rc;
 /// A node's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub enum Paxos {
-    /// Wants a value to be chosen.
+    /// Tries to get a value chosen.
     Proposer(Proposer),
-    /// Helps to choose. All that it knows is on its disk.
+    /// Votes on proposals. An acceptor keeps all its state on disk.
     Acceptor,
-    /// Finds out what has been chosen.
+    /// Finds out which value was chosen.
     Learner(Learner),
 }
 
 /// Kinds of node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// Wants a value to be chosen.
+    /// Tries to get a value chosen.
     Proposer,
-    /// Helps to choose.
+    /// Votes on proposals.
     Acceptor,
-    /// Finds out what has been chosen.
+    /// Finds out which value was chosen.
     Learner,
 }
 
 /// Timers of proposers and learners.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
-    /// It is time to propose.
+    /// Fires when a proposer should start its next attempt.
     Propose,
-    /// No majority has answered in time.
+    /// A proposer's timeout while it waits for a majority to reply.
     Patience,
-    /// A learner has learned nothing in time.
+    /// A learner's timeout while it waits to learn a value.
     Query,
 }
 
-/// What people can tell a proposer.
+/// A command that the user can give a proposer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
     /// Propose this value.
     Propose(Rc<str>),
-    /// Leave it to others.
+    /// Stop proposing, so that another proposer can finish.
     GiveWay,
 }
 
-/// What handlers are given.
+/// The context passed to every handler.
 pub type Context<'a> = netsplit_sim::Context<'a, Paxos>;
 
-/// The columns of the stage: a value goes from the left to the right.
+/// The first of the stage's three columns, which are ordered so that a value travels from left to right.
 const PROPOSERS: StagePosition = StagePosition::Column(0);
 const ACCEPTORS: StagePosition = StagePosition::Column(1);
 const LEARNERS: StagePosition = StagePosition::Column(2);
 
-/// What proposers would like to be chosen: each its own entry for the same line of an account's book.
+/// Each proposer's initial value: competing entries for the same line of an account's ledger.
 const WISHES: [&str; 5] = ["debit 500", "credit 80", "debit 20", "credit 300", "debit 7"];
 
 impl Protocol for Paxos {
@@ -144,23 +145,23 @@ impl Protocol for Paxos {
 }
 
 impl Config {
-    /// The proposers, which have the first ids.
+    /// Returns the IDs of the proposers, which come first.
     pub fn proposers(&self) -> impl Iterator<Item = NodeId> + use<> {
         ids(0, self.proposers)
     }
 
-    /// The acceptors.
+    /// Returns the IDs of the acceptors.
     pub fn acceptors(&self) -> impl Iterator<Item = NodeId> + use<> {
         ids(self.proposers, self.acceptors)
     }
 
-    /// The learners.
+    /// Returns the IDs of the learners.
     pub fn learners(&self) -> impl Iterator<Item = NodeId> + use<> {
         ids(self.proposers + self.acceptors, self.learners)
     }
 
-    /// How many acceptors must answer a proposer, or have accepted a proposal: a majority, because any two majorities have an acceptor
-    /// in common.
+    /// Returns how many acceptors must promise, or accept a proposal. This is normally a majority, because
+    /// any two majorities have an acceptor in common.
     pub fn quorum_size(&self) -> u64 {
         if self.majority {
             netsplit_kit::quorum::majority(self.acceptors)

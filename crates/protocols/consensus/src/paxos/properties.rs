@@ -1,5 +1,5 @@
-//! What has to hold, judged after every event: §2.1 of the paper, and the invariants of Lamport's TLA+ specification *Voting*, by which
-//! they are proved.
+//! The properties that are checked after every event: the requirements of §2.1, and the invariants of
+//! Lamport's TLA+ specification *Voting* from which they are proved.
 
 use super::disk::Proposal;
 use super::{Config, Paxos, Step, story};
@@ -10,7 +10,7 @@ use netsplit_sim::{
 };
 use std::rc::Rc;
 
-/// Long enough after the last fault for a learner to have asked every proposer.
+/// The liveness deadline after the last fault, long enough for a learner to have asked every proposer.
 const CALM: Micros = 12_000 * MS;
 
 netsplit_sim::properties! {
@@ -30,14 +30,15 @@ netsplit_sim::properties! {
          that value.", eventually CALM;
 }
 
-/// What the monitors remember.
+/// The state that the property monitors keep between events.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
-    /// Who has accepted each proposal, by its number and value; nothing is ever taken back.
+    /// The acceptors that have ever accepted each proposal, keyed by number and value. Votes are never
+    /// removed.
     pub ballots: Rc<SortedMap<(u64, Rc<str>), Tally>>,
     /// The first proposal that was chosen.
     pub chosen: Option<Proposal>,
-    /// What proposers have wanted.
+    /// Every value that a proposer has wanted to get chosen.
     wishes: Rc<Vec<Rc<str>>>,
 }
 
@@ -59,12 +60,13 @@ impl Properties for Paxos {
         }
     }
 
-    /// If messages are lost, a learner can have to ask any number of times.
+    /// Requires a lossless network, because otherwise a learner might have to ask any number of times.
     fn do_liveness_assumptions_hold(_: &[NodeState<Self>], _: &Config, network: &NetworkConfig) -> bool {
         network.loss == 0
     }
 
-    /// Eventual learning. Paxos can't promise that a value is ever chosen (§2.4), so this demands nothing until a proposer has finished.
+    /// Checks eventual learning. Paxos can't guarantee that a value is ever chosen (§2.4), so this holds
+    /// trivially until a proposer has finished.
     fn is_liveness_fulfilled(_: usize, slots: &[NodeState<Self>], config: &Config) -> bool {
         let is_done = |slot: &NodeState<Self>| matches!(&slot.state, Some(Paxos::Proposer(proposer)) if matches!(proposer.step, Step::Done(_)));
         !slots.iter().any(is_done) || config.learners().all(|node| slots[node.index()].disk.learned.is_some())
@@ -76,7 +78,8 @@ impl Monitors {
         self.ballots.get(&(*n, v.clone())).is_none_or(|votes| !votes.contains(acceptor))
     }
 
-    /// The values that have been accepted with this number, and by whom. With all rules on there is at most one.
+    /// Returns each value accepted with number `n`, and the acceptors that accepted it. With all rules on,
+    /// there is at most one such value.
     fn ballots_at(&self, n: u64) -> impl Iterator<Item = (&Rc<str>, Tally)> {
         let all = self.ballots.iter().as_slice();
         let later = &all[all.partition_point(|((number, _), _)| *number < n)..];
@@ -97,7 +100,7 @@ impl Monitors {
         let ballot = (*n, v.clone());
         let votes = self.ballots.get(&ballot).copied().unwrap_or_default().with(seen.node);
         Rc::make_mut(&mut self.ballots).insert(ballot, votes);
-        // That is what *chosen* means (§2.1).
+        // A value is *chosen* when a majority has accepted the same proposal (§2.1).
         if votes.is_majority(seen.config.acceptors) {
             self.choose(proposal, seen, report);
         }
@@ -121,8 +124,11 @@ impl Monitors {
         }
     }
 
-    /// The highest lower number at which another value may still be chosen, if there is one: the negation of *Voting*'s `SafeAt`.
-    /// Numbers begin at 1. Of those without a vote the highest will do, because whoever cannot vote there cannot vote at any below.
+    /// Returns the highest number below `n` at which a value other than `v` can still be chosen, if any: the
+    /// negation of *Voting*'s `SafeAt`.
+    ///
+    /// Numbers start at 1. Among the numbers without votes, only the highest needs checking, because an
+    /// acceptor that can no longer vote there can't vote at any lower number either.
     fn unsafe_at(
         &self,
         Proposal { n, v }: &Proposal,
@@ -134,7 +140,8 @@ impl Monitors {
         used.chain(unused).filter(|lower| !self.none_other_choosable_at(*lower, v, slots, config)).max()
     }
 
-    /// *Voting*'s `NoneOtherChoosableAt`: a majority has voted for this value there, or has not voted and no longer can.
+    /// *Voting*'s `NoneOtherChoosableAt`: returns whether every acceptor in some majority has either voted
+    /// for `v` at `n`, or hasn't voted at `n` and no longer can.
     fn none_other_choosable_at(
         &self,
         n: u64,

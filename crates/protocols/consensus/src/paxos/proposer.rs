@@ -1,4 +1,4 @@
-//! Proposers: the first half of each phase (§2.2), and how they get in each other's way (§2.4).
+//! The proposer role: phases 1a and 2a (§2.2), and how competing proposers block each other (§2.4).
 
 use super::disk::Proposal;
 use super::{Command, Context, Message, Timer, story};
@@ -7,45 +7,46 @@ use netsplit_kit::quorum::Tally;
 use netsplit_sim::{MS, Micros, NodeId, narrate};
 use serde::Serialize;
 
-/// When the first proposer begins.
+/// The time at which the first proposer starts.
 const FIRST: Micros = 50 * MS;
 
-/// What a proposer has in memory.
+/// A proposer's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub struct Proposer {
-    /// How far it has come.
+    /// The progress of the current attempt.
     pub step: Step,
 }
 
-/// How far a proposer has come.
+/// The progress of a proposer's current attempt.
 #[derive(Clone, Debug, Serialize)]
 pub enum Step {
-    /// It is not its time.
+    /// Waiting to start the next attempt.
     Waits,
-    /// Phase 1: it has asked for promises.
+    /// Phase 1: waiting for promises.
     Prepares {
-        /// The number of its proposal.
+        /// The proposal number of this attempt.
         n: u64,
-        /// Who has promised.
+        /// The acceptors that have promised.
         promises: Tally,
-        /// The newest proposal that one of them has accepted.
+        /// The highest-numbered accepted proposal that the promises have reported.
         highest: Option<Proposal>,
     },
-    /// Phase 2: it has asked to accept its proposal.
+    /// Phase 2: waiting for the acceptors to accept the proposal.
     Proposes {
-        /// The proposal.
+        /// The proposal that was sent to the acceptors.
         proposal: Proposal,
-        /// Who has accepted it.
+        /// The acceptors that have accepted the proposal.
         accepted: Tally,
     },
-    /// It has heard from a majority: its proposal is chosen.
+    /// A majority has accepted this proposal, so it is chosen.
     Done(Proposal),
-    /// It leaves it to others.
+    /// The user has told the proposer to stop proposing.
     GivesWay,
 }
 
 impl Proposer {
-    /// Each begins in its turn; one that has crashed goes on after a while.
+    /// Schedules the first attempt. Proposers start one after another; a proposer that crashed after an
+    /// attempt waits for one timeout instead.
     pub fn start(cx: &mut Context) -> Self {
         let begun = cx.disk.highest > 0;
         let turn = FIRST + Micros::from(cx.me.0) * cx.config.apart;
@@ -53,8 +54,8 @@ impl Proposer {
         Proposer { step: Step::Waits }
     }
 
-    /// Phase 1a (§2.2): asks for promises under a new number. A majority would be enough, but it asks all of them, because some might be
-    /// down.
+    /// Phase 1a (§2.2): sends a prepare request with a new number. A majority would be enough, but the
+    /// request goes to every acceptor because some might be down.
     fn prepare(&mut self, cx: &mut Context) {
         let highest = cx.disk.highest;
         let n = if cx.config.own_numbers {
@@ -82,8 +83,9 @@ impl Proposer {
         }
     }
 
-    /// A proposer that has finished proposes once more for a learner (§2.3). Phase 1 makes sure that it is the same value. One that hasn't
-    /// finished needn't do anything: the learner will hear of its proposal anyway.
+    /// Handles a learner's query (§2.3). A proposer that has finished proposes again, and phase 1 ensures
+    /// that the value is the same. Any other proposer ignores the query, because the learner will hear of its
+    /// next proposal anyway.
     fn on_query(&mut self, learner: NodeId, cx: &mut Context) {
         if matches!(self.step, Step::Done(_)) {
             narrate!(cx, story::PROPOSES_AGAIN, learner);
@@ -107,11 +109,11 @@ impl Proposer {
         }
     }
 
-    /// Phase 2a (§2.2): with promises from a majority it asks the acceptors to accept a value. It is free to choose its own only if none
-    /// of them has accepted anything; otherwise it must propose the newest value that they report, because that one may already be
-    /// chosen.
+    /// Phase 2a (§2.2): sends the accept request once a majority has promised. The proposer can use its own
+    /// value only if no promise reported an accepted proposal. Otherwise it must use the value of the
+    /// highest-numbered one, because that value might already be chosen.
     ///
-    /// It asks all acceptors, not only those that promised: any majority will do.
+    /// The request goes to all acceptors, not only those that promised, because any majority will do.
     fn propose(&mut self, n: u64, highest: Option<Proposal>, cx: &mut Context) {
         let wish = cx.disk.wish.clone();
         let v = match highest {
@@ -155,9 +157,9 @@ impl Proposer {
         }
     }
 
-    /// Another proposer has come with a higher number, so this attempt is pointless; dropping it is always safe (§2.2). It tries again
-    /// with a higher number still, after a random pause, because two proposers that retry immediately can outbid each other for ever
-    /// (§2.4).
+    /// Abandons the attempt because an acceptor has promised a higher number, which is always safe (§2.2).
+    /// The retry comes after a random pause, because two proposers that retry immediately can outbid each
+    /// other for ever (§2.4).
     fn on_refusal(&mut self, refused: u64, promised: u64, cx: &mut Context) {
         cx.disk.highest = cx.disk.highest.max(promised);
         if self.number() != Some(refused) {
@@ -170,7 +172,7 @@ impl Proposer {
         cx.set_timer(Timer::Propose, pause);
     }
 
-    /// The number that it is trying.
+    /// Returns the proposal number of the attempt in progress, if any.
     pub fn number(&self) -> Option<u64> {
         match &self.step {
             Step::Prepares { n, .. } => Some(*n),
@@ -179,7 +181,7 @@ impl Proposer {
         }
     }
 
-    /// It is time to propose, or no majority has answered: the next attempt has a higher number.
+    /// Starts a new attempt with a higher number, either on schedule or because no majority replied in time.
     pub fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
         if let (Timer::Patience, Some(n)) = (timer, self.number()) {
             narrate!(cx, story::HEARS_TOO_FEW, n);
@@ -187,7 +189,7 @@ impl Proposer {
         self.prepare(cx);
     }
 
-    /// Somebody tells it what to do.
+    /// Handles a command from the user.
     pub fn on_command(&mut self, order: Command, cx: &mut Context) {
         cx.cancel_timer(Timer::Patience);
         cx.cancel_timer(Timer::Propose);

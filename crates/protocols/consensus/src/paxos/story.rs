@@ -1,4 +1,4 @@
-//! The story: what becomes of proposals, in plain sentences.
+//! Story lines that narrate the progress of each proposal.
 
 netsplit_sim::story! {
     all STORY;

@@ -1,7 +1,7 @@
-//! How replicas and clients lie. Byzantine nodes can do anything (§2); here are the ways against which some rule of the protocol
-//! stands.
+//! The strategies of Byzantine replicas and clients. A Byzantine node can do anything (§2); these strategies
+//! are chosen to put the protocol's rules to the test.
 //!
-//! A liar keeps its own log as an honest replica does. It differs in what it says.
+//! A Byzantine replica keeps its log as an honest one does, and differs only in the messages that it sends.
 
 use super::message::{Message, NewView, Phase, Reply, Request, ViewChange, Vote};
 use super::replica::Replica;
@@ -16,7 +16,7 @@ use std::rc::Rc;
 
 const REPLICA: &[&str] = &["replica"];
 
-/// Says nothing.
+/// The replica sends no messages.
 pub const SILENT: ByzantineFault = ByzantineFault {
     id: "silent",
     label: msg!("silent"),
@@ -24,7 +24,7 @@ pub const SILENT: ByzantineFault = ByzantineFault {
     at: REPLICA,
 };
 
-/// Tells different replicas different things.
+/// The replica equivocates: it sends conflicting messages to different replicas.
 pub const TWO_FACED: ByzantineFault = ByzantineFault {
     id: "two-faced",
     label: msg!("equivocates"),
@@ -35,7 +35,7 @@ pub const TWO_FACED: ByzantineFault = ByzantineFault {
     at: REPLICA,
 };
 
-/// Votes for what nobody proposed.
+/// The replica votes for a digest that matches no request.
 pub const OTHER_DIGEST: ByzantineFault = ByzantineFault {
     id: "other-digest",
     label: msg!("wrong digest"),
@@ -43,7 +43,7 @@ pub const OTHER_DIGEST: ByzantineFault = ByzantineFault {
     at: REPLICA,
 };
 
-/// Tells clients a wrong result.
+/// The replica sends clients a wrong result.
 pub const FORGED_REPLY: ByzantineFault = ByzantineFault {
     id: "forged-reply",
     label: msg!("wrong result"),
@@ -51,7 +51,7 @@ pub const FORGED_REPLY: ByzantineFault = ByzantineFault {
     at: REPLICA,
 };
 
-/// Hides what has prepared.
+/// The replica hides prepared requests during a view change.
 pub const HIDES: ByzantineFault = ByzantineFault {
     id: "hides-votes",
     label: msg!("hides requests"),
@@ -62,9 +62,10 @@ pub const HIDES: ByzantineFault = ByzantineFault {
     at: REPLICA,
 };
 
-/// Orders requests as late as it can without being replaced. Amir, Coan, Kirsch and Lane describe this attack in *Byzantine
-/// Replication Under Attack*, 2008, and Clement et al. measure it in *Making Byzantine Fault Tolerant Systems Tolerate
-/// Byzantine Faults*, 2009. No rule of PBFT prevents it: liveness says nothing about speed.
+/// The primary orders requests as late as it can without being replaced. Amir, Coan, Kirsch and Lane describe
+/// this attack in *Byzantine Replication Under Attack*, 2008, and Clement et al. measure it in *Making
+/// Byzantine Fault Tolerant Systems Tolerate Byzantine Faults*, 2009. No rule of PBFT prevents it, because
+/// liveness says nothing about speed.
 pub const SLOW: ByzantineFault = ByzantineFault {
     id: "slow",
     label: msg!("stalls"),
@@ -86,14 +87,15 @@ pub const TWO_REQUESTS: ByzantineFault = ByzantineFault {
     at: &["client"],
 };
 
-/// All of them.
+/// Every Byzantine strategy of replicas and clients.
 pub const BYZANTINE_FAULTS: &[ByzantineFault] =
     &[SILENT, TWO_FACED, OTHER_DIGEST, FORGED_REPLY, HIDES, SLOW, TWO_REQUESTS];
 
-/// The wrong result.
+/// The result that a replica puts in a forged reply.
 const FORGED: &str = "0";
 
-/// What a replica really says that should say this.
+/// Returns the message that this replica actually sends where an honest one would send `message`, or `None`
+/// if it stays silent.
 pub(super) fn outgoing_message(message: Message, cx: &Context) -> Option<Message> {
     let own = |vote: &Signed<Vote>| vote.author() == cx.me && !vote.is_lie();
     Some(match message {
@@ -116,7 +118,8 @@ fn other_digest(vote: &Vote, cx: &Context) -> Signed<Vote> {
     Signed::new_lie(Vote { d: vote.d.forged(), ..vote.clone() }, cx)
 }
 
-/// What is told of a backup that accepts a request, and should say so.
+/// Returns the story line for a backup that accepts a PRE-PREPARE. The line depends on the backup's Byzantine
+/// fault, if any.
 pub(super) fn told_accepting(cx: &Context) -> &'static ArityCheckedTemplate<3> {
     if cx.has_byzantine_fault(&SILENT) {
         &story::ACCEPTS_SILENTLY
@@ -127,7 +130,7 @@ pub(super) fn told_accepting(cx: &Context) -> &'static ArityCheckedTemplate<3> {
     }
 }
 
-/// A VIEW-CHANGE as this replica sends it.
+/// Signs a VIEW-CHANGE. A replica that hides requests first removes its prepared certificates.
 pub(super) fn view_change(honest: ViewChange, cx: &Context) -> Signed<Rc<ViewChange>> {
     if cx.has_byzantine_fault(&HIDES) && !honest.prepared.is_empty() {
         return Signed::new_lie(Rc::new(ViewChange { prepared: Vec::new(), ..honest }), cx);
@@ -135,7 +138,7 @@ pub(super) fn view_change(honest: ViewChange, cx: &Context) -> Signed<Rc<ViewCha
     Signed::new(Rc::new(honest), cx)
 }
 
-/// A NEW-VIEW as this replica sends it.
+/// Signs a NEW-VIEW. A primary that hides requests first removes the PRE-PREPAREs.
 pub(super) fn new_view(honest: NewView, cx: &Context) -> Signed<Rc<NewView>> {
     if cx.has_byzantine_fault(&HIDES) && !honest.pre_prepares.is_empty() {
         return Signed::new_lie(Rc::new(NewView { pre_prepares: Vec::new(), ..honest }), cx);
@@ -143,19 +146,22 @@ pub(super) fn new_view(honest: NewView, cx: &Context) -> Signed<Rc<NewView>> {
     Signed::new(Rc::new(honest), cx)
 }
 
-/// A second write that a client has signed with the timestamp of its outstanding one.
+/// A second write that a Byzantine client has signed with the same timestamp as its outstanding write.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Twin {
-    /// Its number in the history. It belongs there, because honest clients can read its value.
+    /// The write's operation number in the history. It has to be recorded, because honest clients can read
+    /// its value.
     operation: u32,
-    /// Whether it took effect instead of the first write, once a reply has shown that. A ghost: no rule reads it.
+    /// Whether this write took effect instead of the first one, once a reply has revealed that. Ghost state,
+    /// which the protocol never reads.
     #[serde(skip)]
     pub took_effect: Option<bool>,
 }
 
 impl Twin {
-    /// Ends it in the history, and returns how the first write ended. Leaving both unknown would be true too, but the work of
-    /// judging linearizability grows exponentially with such writes.
+    /// Ends the twin in the history and returns the outcome of the first write. Marking both as unknown would
+    /// also be correct, but the cost of checking linearizability grows exponentially with the number of such
+    /// writes.
     pub(super) fn end(self, cx: &mut Context) -> Outcome {
         let outcome = |took_effect: Option<bool>| match took_effect {
             Some(true) => Outcome::Ok(None),
@@ -167,7 +173,8 @@ impl Twin {
     }
 }
 
-/// A client that equivocates is about to send a write to one replica: it sends all the others a different value.
+/// If the client equivocates, sends a write with a different value to every replica except the one that is
+/// about to get the real write.
 pub(super) fn send_twin(client: &Client, cx: &mut Context) -> Option<Twin> {
     let request = client.requests.outstanding().filter(|_| cx.has_byzantine_fault(&TWO_REQUESTS))?;
     let (op, first) = (&request.what.op, request.what.to.or_else(|| Pbft::prefers(client))?);
@@ -183,8 +190,9 @@ pub(super) fn send_twin(client: &Client, cx: &mut Context) -> Option<Twin> {
 }
 
 impl Replica {
-    /// A slow primary gets a request. Backups time only the requests that they know of, so it is safe until one of them
-    /// forwards it. Then it waits for half their timeout, and leaves the other half for the three phases.
+    /// Handles a request at a stalling primary. Backups only time requests that they know of, so the primary
+    /// can ignore a request until a backup forwards it. It then waits for half the view-change timeout,
+    /// leaving the other half for the three phases.
     pub(super) fn stall(&mut self, d: &Digest, is_forwarded: bool, cx: &mut Context) {
         if self.stalling {
             return;
@@ -199,7 +207,7 @@ impl Replica {
         }
     }
 
-    /// A slow primary orders everything that has been waiting.
+    /// Ends the stall and orders all waiting requests.
     pub(super) fn stop_stalling(&mut self, cx: &mut Context) {
         self.stalling = false;
         if Replica::is_primary(cx) && cx.disk.waiting().next().is_some() {
@@ -208,8 +216,9 @@ impl Replica {
         }
     }
 
-    /// A two-faced primary tells the first request with a number to every other backup only. Then it gives the number to
-    /// another request as well, and tells that to all. Returns whether it has done so.
+    /// If the primary equivocates, gives this request the latest sequence number a second time and sends the
+    /// PRE-PREPARE to all backups. (Only half of the backups received the first request with that number.)
+    /// Returns whether the number was reused.
     pub(super) fn assign_twice(d: &Digest, request: &Signed<Request>, cx: &mut Context) -> bool {
         let used = |entry: &Entry| entry.votes.iter().filter(|vote| vote.phase == Phase::PrePrepare).count();
         let newest = cx.disk.log.iter().rev().find(|(_, entry)| used(entry) > 0);
@@ -223,13 +232,15 @@ impl Replica {
         true
     }
 
-    /// Whether a primary tells this backup of a request at once: a two-faced one leaves out every other.
+    /// Returns whether the primary sends its PRE-PREPARE to the backup `to`. An equivocating primary skips
+    /// every second backup.
     pub(super) fn sends_request_to(to: NodeId, cx: &Context) -> bool {
         let after = (u64::from(to.0) + cx.config.replicas() - u64::from(cx.me.0)) % cx.config.replicas();
         !cx.has_byzantine_fault(&TWO_FACED) || after % 2 == 1
     }
 
-    /// Whoever is two-faced agrees with whoever votes for something else than itself.
+    /// If this replica equivocates, answers a PREPARE for a conflicting request with matching votes, sent
+    /// only to that PREPARE's author.
     pub(super) fn pretend_to_agree(with: &Signed<Vote>, cx: &mut Context) {
         let Vote { v, n, ref d, phase } = **with;
         let own = cx.disk.log.get(&n).and_then(Entry::pre_prepare);

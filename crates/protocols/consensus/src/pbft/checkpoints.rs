@@ -1,4 +1,4 @@
-//! §4.3 Garbage Collection: checkpoints, and the water marks that follow from them.
+//! Garbage collection (§4.3): checkpoints, and the water marks that are derived from them.
 
 use super::message::{Checkpoint, Message, Stable, State};
 use super::replica::Replica;
@@ -9,8 +9,8 @@ use netsplit_sim::{NodeId, narrate};
 use std::rc::Rc;
 
 impl Replica {
-    /// At regular intervals a replica signs a digest of its state and sends it to the others. After every request that
-    /// would cost too much.
+    /// Signs and multicasts a digest of the service state if `n` is a multiple of the checkpoint interval.
+    /// Doing this after every request would cost too much.
     pub(super) fn take_checkpoint(&mut self, n: u64, cx: &mut Context) {
         if !n.is_multiple_of(cx.config.checkpoint) || n <= cx.disk.low_water_mark() {
             return;
@@ -22,8 +22,8 @@ impl Replica {
         self.on_checkpoint(checkpoint, cx);
     }
 
-    /// A checkpoint is stable once 2f + 1 replicas have signed the same digest. At least f + 1 of them are honest and
-    /// have this state, so a replica that is behind can get it.
+    /// Records a CHECKPOINT. A checkpoint is stable once 2f + 1 replicas have signed the same digest. At
+    /// least f + 1 of them are honest and have the state, so a lagging replica can fetch it.
     pub(super) fn on_checkpoint(&mut self, checkpoint: Signed<Checkpoint>, cx: &mut Context) {
         let known =
             |known: &Signed<Checkpoint>| known.author() == checkpoint.author() && **known == *checkpoint;
@@ -40,8 +40,8 @@ impl Replica {
         }
     }
 
-    /// The messages before a stable checkpoint aren't needed any more, so they are discarded. The low water mark moves
-    /// up to it, and the primary can give out further numbers.
+    /// Discards the messages up to a stable checkpoint. The low water mark advances to the checkpoint, so the
+    /// primary can assign more sequence numbers.
     pub(super) fn discard_to(&mut self, stable: Stable, cx: &mut Context) {
         let n = stable.n;
         let disk = &mut *cx.disk;
@@ -57,8 +57,8 @@ impl Replica {
         self.assign_numbers(cx);
     }
 
-    /// Brings a replica up to date that has missed a stable checkpoint (§4.4). It can accept the state even from a
-    /// liar, because 2f + 1 replicas have signed its digest.
+    /// Installs the state of a stable checkpoint that this replica missed (§4.4). The sender needn't be
+    /// honest, because 2f + 1 replicas have signed the state's digest.
     pub(super) fn on_state(&mut self, from: NodeId, state: &State, cx: &mut Context) {
         let n = state.stable.n;
         let d = hash(&state.service);
@@ -80,7 +80,8 @@ impl Replica {
     }
 }
 
-/// Whether the proof of a checkpoint is one.
+/// Returns whether a checkpoint's proof is valid: a quorum of different replicas has signed the same digest
+/// for its sequence number.
 pub(super) fn is_stable(stable: &Stable) -> bool {
     let Some(first) = stable.proof.first() else { return stable.n == 0 };
     let equal = stable.proof.iter().filter(|other| other.n == stable.n && other.d == first.d);

@@ -1,7 +1,7 @@
-//! §4.1 The Client.
+//! The client (§4.1).
 //!
-//! When to ask and what to remember is the same for the clients of all labs (`kit::client`); here is what those of this
-//! protocol do their own way, and how replicas take their requests.
+//! The logic that the clients of all labs share is in `kit::client`. This module adds what is specific to
+//! this protocol, and the replicas' handling of client requests.
 
 use super::byzantine::{self, Twin};
 use super::message::{Message, Reply, Request};
@@ -14,29 +14,30 @@ use netsplit_kit::quorum::Tally;
 use netsplit_sim::{NodeId, Outcome, Value, narrate};
 use serde::Serialize;
 
-/// A client.
 pub type Client = client::Client<Pbft>;
 
-/// What a client remembers of replicas.
+/// A client's protocol-specific state: the replies received and the presumed primary.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Replies {
-    /// The primary of the view that replies have named; at first that of view 0.
+    /// The primary of the view named in the last accepted replies. While this is `None`, the client assumes
+    /// view 0.
     pub primary: Option<NodeId>,
-    /// The replies to its request.
+    /// The replies to the outstanding request, at most one per replica.
     pub replies: Vec<Signed<Reply>>,
-    /// How often it has waited for them in vain.
+    /// The number of times that the outstanding request has timed out.
     pub silences: u64,
-    /// Whether the last result that it has accepted was a lie. A ghost: only shown, no rule reads it.
+    /// Whether the last accepted result was forged. Ghost state for display, which the protocol never reads.
     #[serde(skip)]
     pub taken_in: bool,
-    /// The second request that a Byzantine client has signed with the same timestamp. Only then is it part of the digest.
+    /// The second request that a Byzantine client has signed with the same timestamp. It is part of the
+    /// digest only when present.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub twin: Option<Twin>,
 }
 
 impl Config {
-    /// How many equal replies a client needs before it believes them: with f + 1, at least one comes from an honest
-    /// replica.
+    /// Returns how many matching replies a client needs to accept a result. Among f + 1 replies, at least one
+    /// is from an honest replica.
     pub fn replies(&self) -> u64 {
         if self.equal_replies { self.f + 1 } else { 1 }
     }
@@ -60,20 +61,20 @@ impl ClientBehaviour for Pbft {
         client.memory.twin = byzantine::send_twin(client, cx);
     }
 
-    /// The signature tells replicas that the request is the client's own; the timestamp `t` lets them execute it only
-    /// once.
+    /// Builds the REQUEST. The signature proves that it comes from this client, and the timestamp `t` lets
+    /// replicas execute it only once.
     fn question(client: &mut Client, t: RequestId, cx: &mut Context) -> Option<Message> {
         let o = client.requests.outstanding()?.what.op.clone();
         Some(Message::Request(Signed::new(Request { o, t }, cx)))
     }
 
-    /// Asks the primary alone at first, as far as it knows who that is.
+    /// Returns the presumed primary, which is the only replica that a request goes to at first.
     fn prefers(client: &Client) -> Option<NodeId> {
         client.memory.primary.or(Some(NodeId(0)))
     }
 
-    /// The primary may be faulty, so it asks all replicas. They will notice if the primary goes on ignoring the
-    /// request.
+    /// Resends the request to all replicas, because the primary might be faulty. The backups will notice if
+    /// the primary keeps ignoring it.
     fn on_silence(client: &mut Client, cx: &mut Context) {
         let Some(request) = client.requests.outstanding() else { return };
         narrate!(cx, story::ASKS_ALL, Value::Time(cx.config.client_timeout), request.what.op.to_string());
@@ -86,7 +87,7 @@ impl ClientBehaviour for Pbft {
     }
 }
 
-/// A replica has replied.
+/// Records a REPLY, and accepts the result once enough replicas have sent the same one.
 pub fn on_reply(client: &mut Client, reply: Signed<Reply>, cx: &mut Context) {
     if client.outstanding_for(reply.t).is_none() {
         return;
@@ -130,8 +131,8 @@ fn accept(client: &mut Client, r: &Response, equal: Tally, cx: &mut Context) {
 }
 
 impl Replica {
-    /// A request that was executed before gets the same reply again. A backup passes a new one on to the primary, and
-    /// waits for it to be executed from then on.
+    /// Handles a REQUEST. If it has already been executed, the replica resends the reply. Otherwise a backup
+    /// forwards it to the primary and starts waiting for it to be executed.
     pub(super) fn on_request(&mut self, from: NodeId, request: Signed<Request>, cx: &mut Context) {
         if let Some(r) = cx.disk.service.answered(request.t) {
             Replica::reply(request.t, r, None, cx);
@@ -155,7 +156,8 @@ impl Replica {
         self.assign_numbers(cx);
     }
 
-    /// Every replica replies to the client itself, so that no single one can change the result.
+    /// Sends a REPLY. Every replica replies to the client directly, so that no single replica can change the
+    /// result.
     pub(super) fn reply(t: RequestId, r: Response, is_for_twin: Option<bool>, cx: &mut Context) {
         let reply = Signed::new(Reply { v: cx.disk.view, t, r, is_for_twin }, cx);
         Replica::send(t.client, Message::Reply(reply), cx);

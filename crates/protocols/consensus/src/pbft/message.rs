@@ -1,57 +1,57 @@
-//! What nodes say to each other, under the paper's names.
+//! The messages that replicas and clients exchange, named as in the paper.
 
 use super::signature::{Digest, Signed};
 use netsplit_kit::kv::{Op, RequestId, Response, Store};
 use serde::Serialize;
 use std::rc::Rc;
 
-/// A message.
 #[derive(Clone, Debug, Serialize)]
 pub enum Message {
     /// A client's request (§4.1).
     Request(Signed<Request>),
-    /// The primary gives a request its number (§4.2); with the request, unless its receiver must have it.
+    /// The primary assigns a sequence number to a request (§4.2). The request is attached if the sender has
+    /// it.
     PrePrepare(Signed<Vote>, Option<Signed<Request>>),
-    /// PREPARE and COMMIT (§4.2).
+    /// A PREPARE or a COMMIT (§4.2).
     Vote(Signed<Vote>),
-    /// The result, for the client (§4.1).
+    /// The result of a request, sent to the client (§4.1).
     Reply(Signed<Reply>),
-    /// Which state a replica has after a number (§4.3).
+    /// The digest of a replica's state after a given sequence number (§4.3).
     Checkpoint(Signed<Checkpoint>),
-    /// A replica wants another primary (§4.4).
+    /// A replica asks to move to a new view, and so to a new primary (§4.4).
     ViewChange(Signed<Rc<ViewChange>>),
-    /// The new primary begins its view (§4.4).
+    /// The new primary starts its view (§4.4).
     NewView(Signed<Rc<NewView>>),
-    /// How far a replica is that lacks something (*Proactive Recovery*, 2002).
+    /// A replica that is missing messages reports its progress (*Proactive Recovery*, 2002).
     Status(Status),
-    /// The state at a stable checkpoint, for a replica that lacks it (§4.4, end).
+    /// A state transfer to a replica that has missed a stable checkpoint (end of §4.4).
     State(Rc<State>),
 }
 
-/// ⟨REQUEST, o, t, c⟩. The client c is in the timestamp.
+/// ⟨REQUEST, o, t, c⟩. The client's identity c is part of the timestamp.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Request {
-    /// The operation.
+    /// The operation to execute.
     pub o: Op,
-    /// The timestamp: which of the client's requests it is. Later ones have higher numbers.
+    /// The timestamp, which identifies the request. A client's later requests have higher timestamps.
     pub t: RequestId,
 }
 
 /// The three phases of agreement on a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Phase {
-    /// The primary proposes it.
+    /// The primary proposes a sequence number for the request.
     PrePrepare,
-    /// A backup agrees.
+    /// A backup accepts the primary's proposal.
     Prepare,
-    /// A replica knows that enough agree.
+    /// A replica announces that it has prepared the request.
     Commit,
 }
 
-/// ⟨PRE-PREPARE, v, n, d⟩, ⟨PREPARE, v, n, d, i⟩ or ⟨COMMIT, v, n, D(m), i⟩; i is who signs it.
+/// ⟨PRE-PREPARE, v, n, d⟩, ⟨PREPARE, v, n, d, i⟩ or ⟨COMMIT, v, n, D(m), i⟩. The replica i is the signer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Vote {
-    /// Which of the three.
+    /// Whether this is a PRE-PREPARE, a PREPARE or a COMMIT.
     pub phase: Phase,
     /// The view.
     pub v: u64,
@@ -64,14 +64,14 @@ pub struct Vote {
 /// ⟨REPLY, v, t, c, i, r⟩.
 #[derive(Clone, Debug, Serialize)]
 pub struct Reply {
-    /// The current view, by which the client knows the primary.
+    /// The current view, from which the client derives the primary.
     pub v: u64,
     /// The timestamp of the request.
     pub t: RequestId,
     /// The result.
     pub r: Response,
-    /// In the first reply for a timestamp: whether the request that took effect was a Byzantine client's second one. A ghost:
-    /// it is for the history, and no rule reads it.
+    /// Set only in a replica's first reply for a timestamp: whether the executed request was a Byzantine
+    /// client's second one. Ghost state for the history, which the protocol never reads.
     #[serde(skip)]
     pub is_for_twin: Option<bool>,
 }
@@ -79,33 +79,34 @@ pub struct Reply {
 /// ⟨CHECKPOINT, n, d, i⟩.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Checkpoint {
-    /// The last number whose execution is in the state.
+    /// The sequence number of the last request that is reflected in the state.
     pub n: u64,
     /// The digest of the state.
     pub d: u64,
 }
 
-/// A stable checkpoint: one with its proof.
+/// A stable checkpoint and its proof.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Stable {
-    /// Its number; 0 is the beginning, which needs no proof.
+    /// The checkpoint's sequence number. Checkpoint 0 is the initial state, which needs no proof.
     pub n: u64,
-    /// CHECKPOINTs of enough replicas with the same digest: the paper's C.
+    /// Matching CHECKPOINTs from a quorum of replicas: the paper's C.
     pub proof: Rc<Vec<Signed<Checkpoint>>>,
-    /// The quorum in force when the proof was collected, as in a [`Certificate`].
+    /// The quorum size in force when the proof was collected, as in a [`Certificate`].
     #[serde(skip)]
     pub quorum: u64,
 }
 
-/// What proves that a request prepared: the paper's `P_m`.
+/// A prepared certificate, which proves that a request prepared: the paper's `P_m`.
 #[derive(Clone, Debug, Serialize)]
 pub struct Certificate {
-    /// The PRE-PREPARE.
+    /// The primary's PRE-PREPARE for the request.
     pub pre_prepare: Signed<Vote>,
-    /// Matching PREPAREs of different backups.
+    /// Matching PREPAREs from different backups.
     pub prepares: Vec<Signed<Vote>>,
-    /// The quorum in force when it was collected. If the reader switches the rule `quorums` back on, what prepared in
-    /// the meantime stays prepared; otherwise no VIEW-CHANGE that mentions it would ever be valid.
+    /// The quorum size in force when the certificate was collected. If the user switches the `quorums` rule
+    /// back on, requests that prepared while it was off must stay prepared, or no VIEW-CHANGE that includes
+    /// them would ever be valid.
     #[serde(skip)]
     pub quorum: u64,
 }
@@ -113,35 +114,35 @@ pub struct Certificate {
 /// ⟨VIEW-CHANGE, v + 1, n, C, P, i⟩.
 #[derive(Clone, Debug, Serialize)]
 pub struct ViewChange {
-    /// The view that is wanted.
+    /// The view that the sender wants to move to.
     pub v: u64,
-    /// The last stable checkpoint, n and C.
+    /// The sender's last stable checkpoint: the paper's n and C.
     pub stable: Stable,
-    /// P: a certificate for each request that prepared with a higher number than n.
+    /// P: a certificate for each request that prepared with a sequence number higher than n.
     pub prepared: Vec<Rc<Certificate>>,
 }
 
 /// ⟨NEW-VIEW, v + 1, V, O⟩.
 #[derive(Clone, Debug, Serialize)]
 pub struct NewView {
-    /// The view that begins.
+    /// The number of the new view.
     pub v: u64,
-    /// V: the VIEW-CHANGEs that allow it.
+    /// V: the VIEW-CHANGEs that justify the new view.
     pub view_changes: Vec<Signed<Rc<ViewChange>>>,
-    /// O: PRE-PREPAREs for all numbers that may have been committed before.
+    /// O: a PRE-PREPARE for every sequence number that might have committed in an earlier view.
     pub pre_prepares: Vec<Signed<Vote>>,
 }
 
-/// How far a replica is.
+/// A replica's progress, from which the others can tell which messages it is missing.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Status {
-    /// Its view, or the one that it wants.
+    /// The replica's current view, or the view that it is moving to.
     pub v: u64,
-    /// Whether it waits for that view to begin.
+    /// Whether the replica is still waiting for view `v` to start.
     pub changing: bool,
-    /// Its last stable checkpoint.
+    /// The sequence number of the replica's last stable checkpoint.
     pub h: u64,
-    /// The last number that it has executed.
+    /// The last sequence number that the replica has executed.
     pub executed: u64,
 }
 
@@ -150,6 +151,6 @@ pub struct Status {
 pub struct State {
     /// The checkpoint, with its proof.
     pub stable: Stable,
-    /// The service.
+    /// The service state at that checkpoint.
     pub service: Store,
 }

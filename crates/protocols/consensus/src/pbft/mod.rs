@@ -1,19 +1,21 @@
-//! Practical Byzantine Fault Tolerance: agreement among replicas of which some may lie.
+//! Practical Byzantine Fault Tolerance: agreement among replicas, some of which might lie.
 //!
-//! Source: Miguel Castro and Barbara Liskov, *Practical Byzantine Fault Tolerance*, OSDI 1999. Read these files beside
-//! its section 4: `client` is 4.1, `normal_case` 4.2, `checkpoints` 4.3 (Garbage Collection), `view_changes` and
-//! `new_view` 4.4, `timers` 4.5.2 (Liveness); `properties` is what 4.5 proves. How lost messages are made up for is from
-//! their *Practical Byzantine Fault Tolerance and Proactive Recovery*, 2002: `retransmission`.
+//! Source: Miguel Castro and Barbara Liskov, *Practical Byzantine Fault Tolerance*, OSDI 1999. The modules
+//! follow its §4: `client` is §4.1, `normal_case` is §4.2, `checkpoints` is §4.3 (Garbage Collection),
+//! `view_changes` and `new_view` are §4.4, and `timers` is §4.5.2 (Liveness). `properties` checks the claims
+//! of §4.5. `retransmission`, which recovers from message loss, follows the same authors' *Practical
+//! Byzantine Fault Tolerance and Proactive Recovery*, 2002.
 //!
-//! **Signatures** cannot be forged here by construction: only [`Signed::new`] and [`Signed::new_lie`] make a [`Signed`]
-//! statement, and both take its author from the context of the node that runs. Anybody can pass on what another has
-//! signed; nobody, whatever it lies, can say something in another's name. No bytes are encrypted for that.
+//! **Signatures** are unforgeable by construction and involve no cryptography. Only [`Signed::new`] and
+//! [`Signed::new_lie`] create a [`Signed`] statement, and both take the author from the running node's
+//! context. Any node can forward a statement that another has signed, but not even a Byzantine node can sign
+//! in another's name.
 //!
-//! **Lies** are data and a few functions in [`byzantine`]: what a liar says are messages like all others. That a message is a
-//! lie is written on it for those who watch ([`Signed::is_lie`]): no rule reads it.
+//! **Lies** are implemented in [`byzantine`] and sent as ordinary messages. Each lie is flagged for display
+//! ([`Signed::is_lie`]), but the protocol never acts on that flag.
 //!
-//! The paper counts a crash among the faults of which f are borne. Here a replica's view, log and state are on its disk,
-//! so that one that restarts has forgotten nothing, and has only been slow.
+//! The paper counts a crash as one of the f tolerated faults. Here a replica's view, log and state are on
+//! disk, so a replica that restarts has forgotten nothing and merely looks slow.
 
 pub mod byzantine;
 mod checkpoints;
@@ -52,7 +54,7 @@ use serde::Serialize;
 /// A node's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub enum Pbft {
-    /// Keeps a copy of the service.
+    /// Runs a copy of the service.
     Replica(Replica),
     /// Sends requests.
     Client(Client),
@@ -61,7 +63,7 @@ pub enum Pbft {
 /// Kinds of node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// Keeps a copy of the service.
+    /// Runs a copy of the service.
     Replica,
     /// Sends requests.
     Client,
@@ -70,33 +72,33 @@ pub enum Kind {
 /// Timers of replicas and clients.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
-    /// A replica has waited for a request to be executed, or for a new view, long enough.
+    /// A replica's view-change timeout, which runs while it waits for a request to be executed or for a new
+    /// view.
     View,
-    /// A replica that lacks something says how far it is.
+    /// Fires when a replica that is missing messages should send a STATUS.
     Status,
-    /// A client has waited for an answer long enough.
+    /// A client's timeout while it waits for replies.
     Retry,
-    /// A client considers a request of its own.
+    /// Fires when a client may generate its next request.
     Workload,
-    /// A slow primary can't safely stall any longer.
+    /// Fires when a slow primary must stop stalling to avoid a view change.
     Stall,
 }
 
-/// What people can tell a node to do.
+/// A command that the user can give a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
-    /// Ask this replica, or the one that the client believes to be the primary, for an operation.
+    /// Makes a client request an operation.
     Request {
-        /// The replica, if one is named.
+        /// The replica to ask, or `None` for the client's presumed primary.
         to: Option<NodeId>,
-        /// The operation.
         op: Op,
     },
-    /// Act as if the timer of the view had expired.
+    /// Makes a replica act as if its view-change timer had expired.
     TimeOutNow,
 }
 
-/// What handlers are given.
+/// The context passed to every handler.
 pub type Context<'a> = netsplit_sim::Context<'a, Pbft>;
 
 impl Protocol for Pbft {
@@ -109,7 +111,7 @@ impl Protocol for Pbft {
 
     const BYZANTINE_FAULTS: &'static [ByzantineFault] = byzantine::BYZANTINE_FAULTS;
 
-    /// Replicas are numbered from 0, so that the view number says who is the primary (§4).
+    /// Numbers the replicas from 0, so that the primary follows directly from the view number (§4).
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
         let replica = |place: u64| NodeSpec {
             name: format!("r{place}"),
@@ -154,7 +156,7 @@ impl Protocol for Pbft {
         match (self, order) {
             (Pbft::Client(client), Command::Request { to, op }) => client.on_command(to, op, cx),
             (Pbft::Replica(replica), Command::TimeOutNow) => replica.on_timeout_command(cx),
-            // Nobody but a client can sign a request.
+            // Only a client can sign a request.
             (Pbft::Replica(_), Command::Request { .. }) | (Pbft::Client(_), Command::TimeOutNow) => {}
         }
     }

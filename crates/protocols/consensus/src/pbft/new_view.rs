@@ -1,4 +1,5 @@
-//! §4.4 View Changes, from the NEW-VIEW message on: how the new primary carries over what may have been committed.
+//! View changes (§4.4), second half: how the NEW-VIEW message carries over requests that might have
+//! committed.
 
 use super::message::{Message, NewView, Phase, Stable, ViewChange, Vote};
 use super::replica::Replica;
@@ -13,8 +14,8 @@ use std::rc::Rc;
 type ViewChanges = [Signed<Rc<ViewChange>>];
 
 impl Replica {
-    /// The next primary begins its view as soon as 2f + 1 replicas, itself included, want it. Their VIEW-CHANGEs are
-    /// the proof.
+    /// Sends the NEW-VIEW if this replica is the next primary and holds VIEW-CHANGEs from 2f + 1 replicas,
+    /// including itself. They are enclosed as proof.
     pub(super) fn begin_view(&mut self, cx: &mut Context) {
         let v = cx.disk.view;
         let enough = self.supporters(v..=v).count() >= cx.config.quorum();
@@ -30,8 +31,8 @@ impl Replica {
         self.enter(new_view, cx);
     }
 
-    /// A backup doesn't take the new primary's word for it: from the enclosed VIEW-CHANGEs it works out itself what
-    /// must be carried over, and compares.
+    /// Handles a NEW-VIEW. Rather than trust the new primary, a backup recomputes O from the enclosed
+    /// VIEW-CHANGEs and checks that it matches.
     pub(super) fn on_new_view(&mut self, new_view: Signed<Rc<NewView>>, cx: &mut Context) {
         let v = new_view.v;
         let primary = cx.config.primary(v);
@@ -49,8 +50,8 @@ impl Replica {
         self.enter(new_view, cx);
     }
 
-    /// Enters the view. Whatever is carried over goes through the three phases again, under its old number; what a
-    /// replica has executed already, it doesn't execute again.
+    /// Enters the new view. Each request that is carried over goes through the three phases again with its
+    /// old sequence number, but isn't executed a second time.
     fn enter(&mut self, new_view: Signed<Rc<NewView>>, cx: &mut Context) {
         let v = new_view.v;
         let carried = new_view.pre_prepares.iter().filter(|vote| !vote.d.is_null()).count() as u64;
@@ -88,13 +89,13 @@ impl Replica {
     }
 }
 
-/// The newest stable checkpoint that is proved in V. The paper calls its number min-s.
+/// Returns the latest stable checkpoint in V. The paper calls its sequence number min-s.
 fn newest(view_changes: &ViewChanges) -> Option<&Stable> {
     view_changes.iter().map(|view_change| &view_change.stable).max_by_key(|stable| stable.n)
 }
 
-/// What O must propose: for each number after the checkpoint the request that prepared there last, because it may have
-/// been executed. Gaps are filled with requests that do nothing.
+/// Computes the contents of O. Each sequence number after min-s gets the request that prepared with it in the
+/// highest view, because that request might have been executed. Gaps get the null request.
 fn carried_over(view_changes: &ViewChanges) -> Vec<(u64, Digest)> {
     let min_s = newest(view_changes).map_or(0, |stable| stable.n);
     let prepared = || {
@@ -109,7 +110,7 @@ fn carried_over(view_changes: &ViewChanges) -> Vec<(u64, Digest)> {
     (min_s + 1..=max_s).map(chosen).collect()
 }
 
-/// Whether V allows the view, and O follows from V.
+/// Returns whether V is a quorum of valid VIEW-CHANGEs for this view and O follows from V.
 fn is_correct(new_view: &Signed<Rc<NewView>>, cx: &Context) -> bool {
     let NewView { v, ref view_changes, ref pre_prepares } = ***new_view;
     let valid = view_changes.iter().filter(|view_change| view_change.v == v && is_valid(view_change, cx));

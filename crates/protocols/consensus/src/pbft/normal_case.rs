@@ -1,4 +1,4 @@
-//! §4.2 Normal-Case Operation: pre-prepare, prepare, commit, execute.
+//! Normal-case operation (§4.2): pre-prepare, prepare, commit and execute.
 
 use super::message::{Certificate, Message, Phase, Request, Vote};
 use super::replica::Replica;
@@ -8,15 +8,15 @@ use netsplit_sim::narrate;
 use std::rc::Rc;
 
 impl Replica {
-    /// Pre-prepare: the primary gives each waiting request the next number and tells the backups. When it reaches the
-    /// high water mark, requests wait for the next stable checkpoint.
+    /// Pre-prepare: the primary assigns the next sequence number to each waiting request and sends it to the
+    /// backups. Once the high water mark is reached, requests wait for the next stable checkpoint.
     pub(super) fn assign_numbers(&mut self, cx: &mut Context) {
         if !cx.has_byzantine_fault(&byzantine::SLOW) {
             self.assign_numbers_now(cx);
         }
     }
 
-    /// The same for a slow primary too, which does it only when it has stalled long enough.
+    /// Assigns the sequence numbers unconditionally. A slow primary calls this only when it stops stalling.
     pub(super) fn assign_numbers_now(&mut self, cx: &mut Context) {
         if !Replica::is_primary(cx) {
             return;
@@ -50,8 +50,9 @@ impl Replica {
         }
     }
 
-    /// A backup accepts one request for each number of a view, and only with the right digest and between the water
-    /// marks. A second request with the same number shows that the primary is lying.
+    /// Handles a PRE-PREPARE. A backup accepts one request per view and sequence number, and only if the
+    /// digest matches and the number is between the water marks. A second request with the same number proves
+    /// that the primary is faulty.
     pub(super) fn on_pre_prepare(
         &mut self,
         vote: Signed<Vote>,
@@ -89,7 +90,7 @@ impl Replica {
         self.commit_if_prepared(n, cx);
     }
 
-    /// It gets to know a request: if votes for it have come before, they count now.
+    /// Stores a request, and rechecks any sequence numbers whose votes arrived before the request itself.
     pub(super) fn on_request_known(&mut self, d: Digest, m: Signed<Request>, cx: &mut Context) {
         let accepted =
             cx.disk.log.iter().filter(|(_, entry)| entry.pre_prepare().is_some_and(|vote| vote.d == d));
@@ -100,21 +101,22 @@ impl Replica {
         }
     }
 
-    /// Prepare: a backup tells all others which request it has accepted with this number, so that they notice if the
-    /// primary told them something else.
+    /// Prepare: a backup accepts a PRE-PREPARE and multicasts a PREPARE, so that the others notice if the
+    /// primary sent them a different request.
     pub(super) fn accept(pre_prepare: Signed<Vote>, cx: &mut Context) {
         let Vote { v, n, ref d, .. } = *pre_prepare;
         narrate!(cx, byzantine::told_accepting(cx), d.to_string(), n);
         let prepare = Signed::new(Vote { phase: Phase::Prepare, v, n, d: d.clone() }, cx);
         let votes = &mut cx.disk.log.get_or_insert_default(n).votes;
-        // There is another one only if the rule that there is one is off.
+        // There can be an earlier PRE-PREPARE only if the rule of one request per sequence number is off.
         votes.retain(|vote| vote.phase != Phase::PrePrepare);
         votes.insert(0, pre_prepare);
         votes.push(prepare.clone());
         Replica::multicast(&Message::Vote(prepare), cx);
     }
 
-    /// Collects PREPAREs and COMMITs of its own view. The primary sends no PREPARE: its PRE-PREPARE is its vote.
+    /// Logs a PREPARE or COMMIT for the current view. The primary sends no PREPARE, because its PRE-PREPARE
+    /// is its vote.
     pub(super) fn on_vote(&mut self, vote: Signed<Vote>, cx: &mut Context) {
         let Vote { v, n, phase, .. } = *vote;
         let of_primary = vote.author() == cx.config.primary(v);
@@ -129,8 +131,8 @@ impl Replica {
         }
     }
 
-    /// Commit: once a request is prepared here, the replica says so. It must not execute it yet, because it may be the
-    /// only one that knows.
+    /// Commit: multicasts a COMMIT once the request is prepared at this replica. Being prepared isn't enough
+    /// to execute it, because it might not be prepared anywhere else.
     pub(super) fn commit_if_prepared(&mut self, n: u64, cx: &mut Context) {
         if cx.disk.changing {
             return;
@@ -152,8 +154,9 @@ impl Replica {
         self.execute(cx);
     }
 
-    /// Executes what is committed, strictly in the order of the numbers, and sends each client its reply. Of a client's
-    /// requests with the same timestamp, only the first takes effect (§4.1). All replicas agree on which one that is.
+    /// Executes committed requests strictly in sequence order and replies to their clients. Of a client's
+    /// requests with the same timestamp, only the first takes effect (§4.1), and all replicas agree on which
+    /// that is.
     pub(super) fn execute(&mut self, cx: &mut Context) {
         while let Some(pre_prepare) = committed_local(cx.disk.last_executed + 1, cx) {
             let Vote { v, n, ref d, .. } = *pre_prepare;
@@ -178,7 +181,7 @@ impl Replica {
     }
 }
 
-/// The next request that waits for a number.
+/// Returns the next waiting request that has no sequence number yet.
 fn next_request(cx: &Context) -> Option<(Digest, Signed<Request>)> {
     let has_number = |d: &Digest| {
         let mut entries = cx.disk.log.iter();
@@ -188,13 +191,14 @@ fn next_request(cx: &Context) -> Option<(Digest, Signed<Request>)> {
     Some((d.clone(), request.clone()))
 }
 
-/// Whether it accepts messages of this view and with this number.
+/// Returns whether the replica currently accepts messages with view `v` and sequence number `n`.
 fn in_view(v: u64, n: u64, cx: &Context) -> bool {
     v == cx.disk.view && !cx.disk.changing && cx.disk.is_between_marks(n, cx.config)
 }
 
-/// *Prepared*: it has the request, the primary's PRE-PREPARE, and PREPAREs from 2f backups that agree with it. No other
-/// request can get as far with this number in this view.
+/// The *prepared* predicate: returns a certificate if the replica has the request, its PRE-PREPARE and
+/// matching PREPAREs from 2f backups. No other request can then prepare with this sequence number in this
+/// view.
 fn prepared(n: u64, cx: &Context) -> Option<(Digest, Certificate)> {
     let entry = cx.disk.log.get(&n)?;
     let pre_prepare = entry.pre_prepare()?.clone();
@@ -205,8 +209,8 @@ fn prepared(n: u64, cx: &Context) -> Option<(Digest, Certificate)> {
     (has_2f && cx.disk.has_request(&d)).then_some((d, certificate))
 }
 
-/// *Committed locally*: 2f + 1 replicas say that the request is prepared. So it survives any view change, and can be
-/// executed.
+/// The *committed-local* predicate: returns the PRE-PREPARE if the request is prepared and has matching
+/// COMMITs from 2f + 1 replicas. The request then survives any view change, so it can be executed.
 fn committed_local(n: u64, cx: &Context) -> Option<Signed<Vote>> {
     let (d, Certificate { pre_prepare, .. }) = prepared(n, cx)?;
     let has_2f_plus_1 = cx.disk.log.get(&n)?.voters(Phase::Commit, &d).count() >= cx.config.quorum();

@@ -1,4 +1,4 @@
-//! What §4.5 proves, judged after every event among the replicas that have never lied.
+//! The properties of §4.5, checked after every event among the replicas that have never been Byzantine.
 
 use super::client::Client;
 use super::disk::{Disk, Executed};
@@ -12,15 +12,15 @@ use netsplit_sim::{
     PropertyReport, SharedVec,
 };
 
-/// How long after everything is mended clients have to be answered.
+/// The time after the last fault has healed at which liveness is checked.
 const CALM: Micros = 15_000 * MS;
-/// The longest that a client then waits.
+/// The longest that a client may have been waiting when liveness is checked.
 const WAIT_MAX: Micros = 10_000 * MS;
 
-/// How clients see the service.
+/// The sequential model that clients' operations are checked against.
 pub const MODEL: Model = Model::KeyValue;
 
-// §4.5.1, §4.2, §3, §4.5.2.
+// These properties come from §4.5.1, §4.2, §3 and §4.5.2 respectively.
 netsplit_sim::properties! {
     SAFETY "Safety":
         "No two honest replicas execute different requests with the same sequence number.";
@@ -33,18 +33,18 @@ netsplit_sim::properties! {
          if at most f replicas are faulty.", eventually CALM;
 }
 
-/// What the monitors remember.
+/// The state that the property monitors keep between events.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
-    /// Who has ever lied.
+    /// The replicas that have been Byzantine at any time.
     liars: Tally,
     /// The latest view that an honest backup has entered.
     view: u64,
-    /// How many numbers each replica has executed.
+    /// How many sequence numbers each replica had executed when it was last checked.
     seen: Vec<usize>,
-    /// What was executed at each number, and by which honest replica first.
+    /// The request executed at each sequence number, and the honest replica that executed it first.
     executed: SharedVec<Option<(NodeId, Digest)>>,
-    /// What clients were answered.
+    /// Checks that the results that clients accept are linearizable.
     answers: LinearizabilityMonitor,
 }
 
@@ -81,20 +81,22 @@ impl Properties for Pbft {
 
     fn is_property_enabled(property: usize, config: &Config) -> bool {
         match property {
-            // Without the third phase, a replica doesn't claim that others know of what it executes.
+            // Without the commit phase, executing a request doesn't imply that it is prepared at other
+            // replicas.
             CERTIFICATE => config.commit_phase,
-            // With longer timeouts, a long wait means nothing.
+            // With longer timeouts, a long wait wouldn't indicate a liveness failure.
             LIVENESS => 4 * (config.client_timeout + config.view_timeout + config.resend) <= WAIT_MAX,
             _ => true,
         }
     }
 
-    /// Message loss, or a timeout that has to double many times before it suffices, can outlast any deadline.
+    /// Requires a lossless, timely network. Message loss, or a timeout that has to double many times, can
+    /// outlast any deadline.
     fn do_liveness_assumptions_hold(_: &[NodeState<Self>], config: &Config, network: &NetworkConfig) -> bool {
         network.loss == 0 && network.delay_max < config.view_timeout
     }
 
-    /// Liveness: no client has waited for long.
+    /// Checks liveness: no client has been waiting for longer than `WAIT_MAX`.
     fn is_liveness_fulfilled(_property: usize, slots: &[NodeState<Self>], config: &Config) -> bool {
         let waited = |client: &Client| client.memory.silences * config.client_timeout;
         let clients = slots.iter().filter_map(|slot| match &slot.state {
@@ -108,7 +110,8 @@ impl Properties for Pbft {
 }
 
 impl Monitors {
-    /// A view begins when an honest backup accepts its NEW-VIEW (§4.4), not when its primary believes so.
+    /// Narrates the start of a new view, which is when an honest backup accepts the NEW-VIEW (§4.4), not when
+    /// the primary sends it.
     fn tell_view(&mut self, disk: &Disk, seen: &MonitorContext<Pbft>, report: &mut PropertyReport) {
         let primary = seen.config.primary(disk.view);
         if disk.view > self.view && !disk.changing && primary != seen.node && !self.liars.contains(seen.node)
@@ -118,7 +121,8 @@ impl Monitors {
         }
     }
 
-    /// Only clients ask. One that has crashed will never know how its requests ended.
+    /// Passes a client's operations to the linearizability monitor. If the client has crashed, its
+    /// outstanding requests have unknown outcomes.
     fn linearizability(&mut self, seen: &MonitorContext<Pbft>, report: &mut PropertyReport) {
         if seen.nodes[seen.node.index()].state.is_none() {
             self.answers.give_up(seen.node, None);
@@ -148,8 +152,8 @@ impl Monitors {
         }
     }
 
-    /// What one honest replica executes must have prepared at f + 1 honest ones (§4.2): any 2f + 1 VIEW-CHANGEs then
-    /// include one of them.
+    /// Checks that a request executed by an honest replica has prepared at f + 1 honest replicas (§4.2), so
+    /// that any 2f + 1 VIEW-CHANGEs include one from those replicas.
     fn certificate(
         &self,
         n: u64,
@@ -168,7 +172,8 @@ impl Monitors {
     }
 }
 
-/// Whether this request has prepared with this number at a replica.
+/// Returns whether request `d` has prepared with sequence number `n` at a replica, or a stable checkpoint
+/// already covers `n`.
 fn has_prepared(disk: &Disk, n: u64, d: &Digest) -> bool {
     let entry = disk.log.get(&n).and_then(|entry| entry.prepared.as_ref());
     n <= disk.low_water_mark() || entry.is_some_and(|certificate| certificate.pre_prepare.d == *d)

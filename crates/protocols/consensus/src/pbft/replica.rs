@@ -1,4 +1,4 @@
-//! A replica: what it remembers only while it runs, and what all replicas do.
+//! A replica's volatile state, its event dispatch and the helpers that all parts of the protocol share.
 
 use super::message::{Message, ViewChange, Vote};
 use super::signature::Signed;
@@ -8,57 +8,62 @@ use netsplit_sim::{NodeId, SortedMap};
 use serde::Serialize;
 use std::rc::Rc;
 
-/// Volatile state. What a replica must not forget is on its disk.
+/// A replica's volatile state. Anything that must survive a crash is on its disk.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Replica {
-    /// The VIEW-CHANGEs for the view that it wants and for later ones, by view and author.
+    /// The VIEW-CHANGEs for the view that the replica is moving to and for later views, keyed by view and
+    /// author.
     pub view_changes: SortedMap<(u64, NodeId), Signed<Rc<ViewChange>>>,
-    /// What it waits for, if its timer runs.
+    /// The reason why the view-change timer is running, or `None` if it is stopped.
     pub awaits: Option<TimerReason>,
-    /// How often its timer has expired since it last executed a request.
+    /// How many times the view-change timer has expired since the replica last executed a request.
     pub expired: u32,
-    /// The last view that it has refused to enter. Only told once: no rule reads it.
+    /// The last view whose NEW-VIEW the replica refused. Used only to narrate each refusal once.
     #[serde(skip)]
     pub refused: u64,
-    /// Whether it will say how far it is.
+    /// Whether the timer for sending a STATUS is running.
     pub asking: bool,
-    /// Messages of a view that has not begun here, and who sent them.
+    /// Buffered messages for a view that this replica hasn't entered yet, with their senders.
     pub early: Vec<(NodeId, Message)>,
-    /// Whether it is a slow primary whose timer is running. Only then is it part of the digest.
+    /// Whether this is a slow primary whose stall timer is running. It is part of the digest only when
+    /// `true`.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub stalling: bool,
 }
 
 impl Config {
-    /// |R| = 3f + 1: the fewest with which f liars can be borne (§3).
+    /// Returns |R| = 3f + 1, the fewest replicas that can tolerate f Byzantine ones (§3).
     pub fn replicas(&self) -> u64 {
         3 * self.f + 1
     }
 
-    /// Each view has the next replica as its primary (§4). So a faulty one can't stay, and no election is needed.
+    /// Returns the primary of `view`. The role rotates through the replicas (§4), so a faulty primary can be
+    /// replaced without an election.
     pub fn primary(&self, view: u64) -> NodeId {
         NodeId((view % self.replicas()) as u16)
     }
 
-    /// How many replicas make a certificate: 2f + 1. Any two such sets have f + 1 replicas in common, and so an honest one.
+    /// Returns the size of a certificate, normally 2f + 1. Any two such sets share f + 1 replicas, at least
+    /// one of which is honest.
     pub fn quorum(&self) -> u64 {
         if self.quorums { 2 * self.f + 1 } else { self.f + 1 }
     }
 
-    /// 2f: how many prepares make a request prepared, with the primary's pre-prepare.
+    /// Returns 2f, the number of PREPAREs that make a request prepared, together with the primary's
+    /// PRE-PREPARE.
     pub fn two_f(&self) -> u64 {
         self.quorum() - 1
     }
 
-    /// How far the high water mark is above the low one (§4.3): two checkpoints, so that requests needn't wait while
-    /// one of them becomes stable.
+    /// Returns the distance between the low and high water marks (§4.3). It is two checkpoint intervals, so
+    /// that requests needn't wait while a checkpoint becomes stable.
     pub fn water_mark_distance(&self) -> u64 {
         2 * self.checkpoint
     }
 }
 
 impl Replica {
-    /// Boots: the disk says what it was about.
+    /// Boots the replica, resuming any view change that was in progress.
     pub fn start(cx: &mut Context) -> Self {
         let mut replica = Replica::default();
         if cx.disk.changing {
@@ -68,7 +73,8 @@ impl Replica {
         replica
     }
 
-    /// A message has arrived. One of a view that has not begun here waits for it, as if it had been slower on its way.
+    /// Dispatches a message to its handler. A vote for a view that this replica hasn't entered yet is
+    /// buffered, as if the network had delayed it.
     pub fn on_message(&mut self, from: NodeId, message: Message, cx: &mut Context) {
         match message {
             Message::PrePrepare(ref vote, _) | Message::Vote(ref vote) if is_early(vote, cx) => {
@@ -87,7 +93,7 @@ impl Replica {
         self.update_view_timer(cx);
     }
 
-    /// A timer has fired.
+    /// Dispatches a timer to its handler.
     pub fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
         match timer {
             Timer::View => self.on_view_timeout(cx),
@@ -98,32 +104,32 @@ impl Replica {
         self.update_view_timer(cx);
     }
 
-    /// A view has begun: what has waited for it arrives now.
+    /// Handles the buffered messages after entering a new view.
     pub(super) fn deliver_early_messages(&mut self, cx: &mut Context) {
         for (from, message) in std::mem::take(&mut self.early) {
             self.on_message(from, message, cx);
         }
     }
 
-    /// Whether it is the primary of a view that it has entered.
+    /// Returns whether this replica is the primary of its current view, with no view change in progress.
     pub(super) fn is_primary(cx: &Context) -> bool {
         !cx.disk.changing && cx.config.primary(cx.disk.view) == cx.me
     }
 
-    /// The other replicas.
+    /// Returns the IDs of the other replicas.
     pub(super) fn others(cx: &Context) -> impl Iterator<Item = NodeId> + use<> {
         let me = cx.me;
         (0..cx.config.replicas()).map(|place| NodeId(place as u16)).filter(move |other| *other != me)
     }
 
-    /// Says something to somebody; a liar says something else, or nothing.
+    /// Sends `message` to `to`. A Byzantine replica might alter or drop it.
     pub(super) fn send(to: NodeId, message: Message, cx: &mut Context) {
         if let Some(said) = byzantine::outgoing_message(message, cx) {
             cx.send(to, said);
         }
     }
 
-    /// Says something to all other replicas.
+    /// Sends `message` to all other replicas.
     pub(super) fn multicast(message: &Message, cx: &mut Context) {
         for other in Replica::others(cx) {
             Replica::send(other, message.clone(), cx);
@@ -131,7 +137,8 @@ impl Replica {
     }
 }
 
-/// Whether a message is of a view that has not begun here, and its number is one that could be accepted.
+/// Returns whether `vote` is for a view that this replica hasn't entered yet and has a sequence number
+/// between the water marks.
 fn is_early(vote: &Vote, cx: &Context) -> bool {
     (vote.v, true) > (cx.disk.view, !cx.disk.changing) && cx.disk.is_between_marks(vote.n, cx.config)
 }

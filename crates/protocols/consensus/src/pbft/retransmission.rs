@@ -1,6 +1,6 @@
-//! What makes up for lost messages (*Practical Byzantine Fault Tolerance and Proactive Recovery*, 2002): a replica that
-//! lacks something says how far it is, and the others send it again what it needs. The paper of 1999 assumes that lost
-//! messages are repeated (§3), but not how.
+//! Recovery from message loss, as in *Practical Byzantine Fault Tolerance and Proactive Recovery*, 2002. A
+//! replica that is missing messages reports its progress, and the others resend what it needs. The 1999 paper
+//! assumes that lost messages are retransmitted (§3), but doesn't say how.
 
 use super::message::{Message, Phase, State, Status};
 use super::replica::Replica;
@@ -9,7 +9,7 @@ use netsplit_sim::NodeId;
 use std::rc::Rc;
 
 impl Replica {
-    /// Sets the timer while it lacks something.
+    /// Keeps the status timer running for as long as the replica might be missing messages.
     pub(super) fn update_status_timer(&mut self, cx: &mut Context) {
         let lacks = !self.early.is_empty() || lacks_something(cx);
         if lacks && !self.asking {
@@ -20,13 +20,15 @@ impl Replica {
         self.asking = lacks;
     }
 
-    /// It has got on: what it lacks now, it has not lacked for long.
+    /// Resets the status timer after the replica has made progress, so that the wait for any missing message
+    /// starts again.
     pub(super) fn restart_status_timer(&mut self, cx: &mut Context) {
         self.asking = false;
         cx.cancel_timer(Timer::Status);
     }
 
-    /// It still lacks something. If that is a view, others may have missed that it wants one.
+    /// Multicasts a STATUS. Also resends this replica's VIEW-CHANGE, or forwards its waiting requests to the
+    /// primary, in case those were lost.
     pub(super) fn on_status_timeout(&mut self, cx: &mut Context) {
         self.asking = false;
         let (v, changing) = (cx.disk.view, cx.disk.changing);
@@ -44,7 +46,8 @@ impl Replica {
         }
     }
 
-    /// Another replica lacks something.
+    /// Answers a STATUS by resending whatever its sender is missing: state, CHECKPOINTs, the NEW-VIEW or
+    /// votes.
     pub(super) fn on_status(from: NodeId, status: Status, cx: &mut Context) {
         let (v, changing, h) = (cx.disk.view, cx.disk.changing, cx.disk.low_water_mark());
         if let Some(service) = cx.disk.states.get(&h).filter(|_| status.h.min(status.executed) < h).cloned() {
@@ -64,8 +67,9 @@ impl Replica {
         }
     }
 
-    /// Sends again what it has said in that replica's view of numbers that it has not executed, and what the primary has.
-    /// So does one that has left the view: the others may still need its votes.
+    /// Resends the PRE-PREPAREs and this replica's own votes for the sequence numbers that `to` hasn't
+    /// executed in its view. A replica does this even after leaving that view, because the others might still
+    /// need its votes.
     fn send_votes(to: NodeId, status: Status, cx: &mut Context) {
         let entries = cx.disk.log.iter().filter(|(n, _)| *n > status.executed);
         let votes = entries.flat_map(|(_, entry)| {
@@ -84,7 +88,7 @@ impl Replica {
     }
 }
 
-/// Whether it waits for something that others may have sent already.
+/// Returns whether the replica is waiting for messages that the others might already have sent.
 fn lacks_something(cx: &Context) -> bool {
     let disk = &*cx.disk;
     let proposed = disk.log.iter().any(|(n, entry)| *n > disk.last_executed && entry.pre_prepare().is_some());

@@ -1,4 +1,5 @@
-//! Signatures and digests (§2). The paper writes ⟨m⟩σi for what node i has signed, and D(m) for a digest.
+//! Signatures and digests (§2). The paper writes ⟨m⟩σi for a message m signed by node i, and D(m) for its
+//! digest.
 
 use super::Context;
 use super::message::Request;
@@ -10,33 +11,36 @@ use std::fmt;
 use std::ops::Deref;
 use std::rc::Rc;
 
-/// A statement with its author's signature. Its fields are private to this file, and whoever signs is `cx.me`.
+/// A statement with its author's signature. It can't be forged, because the fields are private and the author
+/// is always `cx.me`.
 #[derive(Clone, Debug, Serialize)]
 pub struct Signed<T> {
     by: NodeId,
     what: T,
-    /// Whether the author knows better. A ghost: it is only shown, no rule reads it.
+    /// Whether the author knows the statement to be false. Ghost state for display, which the protocol never
+    /// reads.
     #[serde(skip)]
     lie: bool,
 }
 
 impl<T> Signed<T> {
-    /// This node says so.
+    /// Signs a statement in the name of the running node.
     pub fn new(what: T, cx: &Context) -> Self {
         Signed { by: cx.me, what, lie: false }
     }
 
-    /// This node says so, and knows better.
+    /// Signs a statement that the running node knows to be false.
     pub fn new_lie(what: T, cx: &Context) -> Self {
         Signed { by: cx.me, what, lie: true }
     }
 
-    /// Who has said it.
+    /// Returns the node that signed the statement.
     pub fn author(&self) -> NodeId {
         self.by
     }
 
-    /// Whether its author knew better: to be shown.
+    /// Returns whether the author knew the statement to be false. The protocol's rules must not depend on
+    /// this.
     pub fn is_lie(&self) -> bool {
         self.lie
     }
@@ -50,38 +54,39 @@ impl<T> Deref for Signed<T> {
     }
 }
 
-/// The digest of a request: two requests with the same digest are the same.
+/// The digest of a request. Requests with equal digests are assumed to be identical.
 #[derive(Clone, Debug, Serialize)]
 pub struct Digest {
     hash: u64,
-    /// What it is the digest of, for people. A ghost: who has a digest cannot tell by it what was asked.
+    /// A description of the request, for display. Ghost state: a node can't recover a request from its
+    /// digest.
     #[serde(skip)]
     about: Option<Rc<str>>,
 }
 
 impl Digest {
-    /// D(m).
+    /// Returns D(m), the digest of `request`.
     pub fn of(request: &Request) -> Self {
         Digest { hash: hash(request), about: Some(request.o.to_string().into()) }
     }
 
-    /// The digest of the request that does nothing, with which a new primary fills gaps (§4.4).
+    /// Returns the digest of the null request, which a new primary uses to fill gaps (§4.4).
     pub fn null() -> Self {
         Digest { hash: 0, about: None }
     }
 
-    /// A digest of nothing that anybody has asked for.
+    /// Returns a digest that matches no request.
     #[must_use]
     pub fn forged(&self) -> Self {
         Digest { hash: !self.hash, about: None }
     }
 
-    /// Whether it is that of the null request.
+    /// Returns whether this is the digest of the null request.
     pub fn is_null(&self) -> bool {
         self.hash == 0
     }
 
-    /// Its first digits, as they are mostly written.
+    /// Returns the first four hex digits, for display.
     pub fn digits(&self) -> String {
         digits(self.hash)
     }
@@ -107,7 +112,7 @@ impl Ord for Digest {
     }
 }
 
-/// What it is the digest of: `x←1`.
+/// Displays the request that the digest belongs to, such as `x←1`.
 impl fmt::Display for Digest {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &self.about {
@@ -118,13 +123,13 @@ impl fmt::Display for Digest {
     }
 }
 
-/// The hash of a request, or of the service's state.
+/// Hashes a request or the service state.
 pub fn hash(what: &impl Serialize) -> u64 {
     let bytes = postcard::to_allocvec(what).expect("it is plain data, which postcard can always write");
     twox_hash::XxHash64::oneshot(0, &bytes)
 }
 
-/// The first digits of a hash.
+/// Returns the first four hex digits of a hash.
 pub fn digits(hash: u64) -> String {
     format!("{:04x}", hash >> 48)
 }

@@ -1,4 +1,4 @@
-//! The story: what PBFT's events mean, in plain sentences.
+//! Story lines that narrate PBFT's events.
 
 netsplit_sim::story! {
     all STORY;
@@ -38,7 +38,7 @@ netsplit_sim::story! {
     STOPS_STALLING "pbft.stops-stalling" "{0} stops stalling, just in time to avoid a view change." => "just in time";
 }
 
-// What is said of a violated property.
+// Story lines for property violations.
 netsplit_sim::story! {
     EXECUTED_OTHER "pbft.executed-other" "Two honest replicas disagree: {0} executed {2} as request {1}, but {3} executed {4}.";
     UNPREPARED "pbft.unprepared" "{0} executed {2} as request {1}, although only {3} of the required {4} honest replicas had prepared it. The request could be lost in a view change.";

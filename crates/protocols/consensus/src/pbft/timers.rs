@@ -1,4 +1,5 @@
-//! When replicas replace the primary (§4.4, §4.5.2): without timeouts a silent one could stop everything.
+//! The timers that decide when to replace the primary (§4.4, §4.5.2). Without them, a silent primary could
+//! block all progress.
 
 use super::replica::Replica;
 use super::signature::Digest;
@@ -6,25 +7,25 @@ use super::{Context, Timer, story};
 use netsplit_sim::{Micros, Value, narrate};
 use serde::Serialize;
 
-/// What a replica's timer runs for.
+/// The event that a replica's view-change timer is waiting for.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum TimerReason {
-    /// That this request is executed.
+    /// The execution of the request with this digest.
     Request(Digest),
-    /// That the view of this number begins.
+    /// The start of the view with this number.
     View(u64),
 }
 
-/// The time doubles at most so often.
+/// The maximum number of times that the timeout doubles.
 const DOUBLINGS_MAX: u32 = 10;
 
 impl Replica {
-    /// After each event: starts and stops what has to run.
+    /// Starts or stops the view-change and status timers as needed. Called after each event.
     pub(super) fn update_view_timer(&mut self, cx: &mut Context) {
         let awaits = self.to_await(cx);
         if awaits != self.awaits {
-            // The timer runs on: a new primary has to begin its view and get a request executed within the same time,
-            // or else it is replaced, too.
+            // Keep the timer running: a new primary must start its view and get a request executed within a
+            // single timeout, or it is replaced too.
             let runs = matches!(
                 (&self.awaits, &awaits),
                 (Some(TimerReason::View(_)), Some(TimerReason::Request(_)))
@@ -39,13 +40,13 @@ impl Replica {
         self.update_status_timer(cx);
     }
 
-    /// A backup that has a request times how long the primary needs for it, one request after the other (§4.4). During
-    /// a view change it first waits until 2f + 1 replicas want this view or a later one (§4.5.2); otherwise a slow
-    /// network would use up one view after the other.
+    /// Returns the event that the view-change timer should wait for, if any. A backup times its waiting
+    /// requests one at a time (§4.4). During a view change, the timer starts only once 2f + 1 replicas want
+    /// this view or a later one (§4.5.2); otherwise a slow network would use up one view after another.
     ///
-    /// Here the primary starts a timer too, for what has prepared. It may lack the COMMIT of a liar which has told it
-    /// to others: they have executed the request and wait no more, and one backup that does is not enough for a view
-    /// change.
+    /// Here the primary also times requests that it has prepared. A Byzantine replica might have sent its
+    /// COMMIT only to some replicas, which have then executed the request and stopped waiting, and a single
+    /// waiting backup can't force a view change.
     fn to_await(&self, cx: &Context) -> Option<TimerReason> {
         let v = cx.disk.view;
         if !cx.config.new_primary {
@@ -62,13 +63,13 @@ impl Replica {
         waiting().find(same).or_else(|| waiting().next()).cloned().map(TimerReason::Request)
     }
 
-    /// How long it waits. Each further view change doubles the time until a request is executed, so eventually it is
-    /// longer than the network's delays.
+    /// Returns the current view-change timeout. It doubles with each further view change until a request is
+    /// executed, so it eventually exceeds the network's delays.
     fn patience(&self, cx: &Context) -> Micros {
         cx.config.view_timeout << self.expired.saturating_sub(1).min(DOUBLINGS_MAX)
     }
 
-    /// It has waited long enough.
+    /// Starts a change to the next view when the view-change timer expires.
     pub(super) fn on_view_timeout(&mut self, cx: &mut Context) {
         let (v, patience) = (cx.disk.view, Value::Time(self.patience(cx)));
         match &self.awaits {
@@ -79,7 +80,7 @@ impl Replica {
         self.start_view_change(v + 1, cx);
     }
 
-    /// Somebody wants it to lose patience here and now.
+    /// Handles the user's command to time out: starts a view change immediately.
     pub fn on_timeout_command(&mut self, cx: &mut Context) {
         let v = cx.disk.view + 1;
         narrate!(cx, story::TOLD, v);

@@ -1,4 +1,4 @@
-//! §4.4 View Changes, up to the VIEW-CHANGE messages: how replicas agree that another is to be the primary.
+//! View changes (§4.4), first half: how replicas use VIEW-CHANGE messages to agree on replacing the primary.
 
 use super::checkpoints::is_stable;
 use super::message::{Certificate, Message, Phase, ViewChange};
@@ -11,14 +11,15 @@ use std::ops::RangeBounds;
 use std::rc::Rc;
 
 impl Replica {
-    /// Gives up the current primary. From now on it takes no part in the old view, and tells all others what it has
-    /// prepared there, with proofs.
+    /// Starts a change to view `v`. The replica stops taking part in the old view and multicasts a
+    /// VIEW-CHANGE with its prepared certificates.
     pub(super) fn start_view_change(&mut self, v: u64, cx: &mut Context) {
         (cx.disk.view, cx.disk.changing) = (v, true);
         self.awaits = None;
         cx.cancel_timer(Timer::View);
         self.view_changes.retain(|(view, _), _| *view >= v);
-        // P: what has prepared here since the last stable checkpoint, and may have been executed somewhere.
+        // P: the requests that have prepared here since the last stable checkpoint, and so might have been
+        // executed somewhere.
         let prepared = cx.disk.log.iter().filter_map(|(_, entry)| entry.prepared.clone()).collect();
         let view_change =
             byzantine::view_change(ViewChange { v, stable: cx.disk.stable.clone(), prepared }, cx);
@@ -27,7 +28,7 @@ impl Replica {
         self.begin_view(cx);
     }
 
-    /// Another replica wants a view.
+    /// Records a valid VIEW-CHANGE, then checks whether to join the view change or to start the new view.
     pub(super) fn on_view_change(&mut self, view_change: Signed<Rc<ViewChange>>, cx: &mut Context) {
         let v = view_change.v;
         let late = v < cx.disk.view || v == cx.disk.view && !cx.disk.changing;
@@ -39,8 +40,8 @@ impl Replica {
         self.begin_view(cx);
     }
 
-    /// Joins f + 1 others that want a later view (§4.5.2): one of them is honest, so there is a reason. It chooses the
-    /// lowest of their views, so as not to skip any.
+    /// Joins a view change once f + 1 other replicas want a later view (§4.5.2), because at least one of them
+    /// is honest. Picks the lowest of their views, so as not to skip any.
     fn join(&mut self, cx: &mut Context) {
         let later = self.view_changes.iter().filter(|((v, by), _)| *v > cx.disk.view && *by != cx.me);
         let later: Vec<_> = later.map(|(key, _)| *key).collect();
@@ -51,15 +52,15 @@ impl Replica {
         }
     }
 
-    /// Who wants one of these views.
+    /// Returns the replicas that have sent a VIEW-CHANGE for any of `views`.
     pub(super) fn supporters(&self, views: impl RangeBounds<u64>) -> Tally {
         let those = self.view_changes.iter().filter(|((v, _), _)| views.contains(v));
         those.fold(Tally::default(), |who, ((_, by), _)| who.with(*by))
     }
 }
 
-/// Whether a VIEW-CHANGE proves what it says: the checkpoint by C, and each prepared request by the PRE-PREPARE and 2f
-/// matching PREPAREs, all of them signed.
+/// Returns whether a VIEW-CHANGE proves its claims: the checkpoint with C, and each prepared request with a
+/// signed PRE-PREPARE and 2f matching PREPAREs.
 pub(super) fn is_valid(view_change: &ViewChange, cx: &Context) -> bool {
     let h = view_change.stable.n;
     let within = |n: u64| n > h && n <= h + cx.config.water_mark_distance();

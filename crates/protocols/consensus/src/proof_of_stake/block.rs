@@ -1,4 +1,4 @@
-//! Blocks, and votes on some of them.
+//! Blocks, and the votes that validators cast on checkpoints.
 
 use netsplit_kit::blockchain;
 use netsplit_kit::sha256::Hash;
@@ -6,23 +6,24 @@ use netsplit_sim::{NodeId, SortedMap, format_decimal};
 use serde::Serialize;
 use std::fmt::Write;
 
-/// A signed vote to link two checkpoints: from one that is justified to a later one (§2). The paper writes ⟨ν, s, t, h(s), h(t)⟩.
+/// A signed vote for a link from a justified checkpoint to a later one (§2). The paper writes ⟨ν, s, t, h(s),
+/// h(t)⟩.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Vote {
-    /// ν: who votes.
+    /// ν: the validator that casts the vote.
     pub by: NodeId,
-    /// h(t): which checkpoint it is for, counted from the first block.
+    /// h(t): the height of the target, counted in checkpoints from the genesis block.
     pub target_height: u64,
-    /// h(s).
+    /// h(s): the height of the source, counted in checkpoints from the genesis block.
     pub source_height: u64,
-    /// s: a justified checkpoint.
+    /// s: the source, a justified checkpoint.
     pub source: Hash,
-    /// t: a checkpoint that comes after it.
+    /// t: the target, a descendant of the source.
     pub target: Hash,
 }
 
 impl Vote {
-    /// How a block writes it.
+    /// Formats the vote as it appears in a block's text.
     fn text(&self) -> String {
         let Vote { by, source, target, source_height, target_height } = self;
         format!("v{}:{source_height}/{}>{target_height}/{}", by.0 + 1, source.short(), target.short())
@@ -34,43 +35,43 @@ impl Vote {
 pub struct Evidence(pub Vote, pub Vote);
 
 impl Evidence {
-    /// Who has signed them.
+    /// Returns the validator that signed both votes.
     pub fn culprit(&self) -> NodeId {
         self.0.by
     }
 }
 
-/// A block.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Block {
-    /// The hash of the block before it.
+    /// The hash of the parent block.
     pub prev: Hash,
-    /// How many blocks are before it.
+    /// The number of blocks before this one in its chain.
     pub height: u64,
-    /// In which slot it was proposed.
+    /// The slot in which the block was proposed.
     pub slot: u64,
-    /// Who proposed it.
+    /// The validator that proposed the block.
     pub proposer: NodeId,
-    /// Whom it was made for: 0 = everybody; a two-faced proposer makes another one for each half.
+    /// The block's audience: 0 for all validators, or 1 or 2 for the half that an equivocating proposer made
+    /// it for.
     pub made_for: u8,
-    /// Votes that no block before it has.
+    /// Votes that aren't included in any ancestor of this block.
     pub votes: Vec<Vote>,
     /// Evidence against the validators that this block slashes.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub evidence: Vec<Evidence>,
-    /// How much stake each validator has lost in this block and all before it, in millionths of a coin.
+    /// The stake that each validator has lost in this block and its ancestors, in millionths of a coin.
     #[serde(skip_serializing_if = "SortedMap::is_empty")]
     pub penalties: SortedMap<NodeId, u64>,
-    /// The SHA-256 of its text.
+    /// The SHA-256 hash of the block's text.
     #[serde(skip)]
     pub hash: Hash,
 }
 
-/// All blocks that a validator knows.
+/// The tree of all blocks that a validator knows.
 pub type Chain = blockchain::Chain<Block>;
 
 impl Block {
-    /// The block that everybody has.
+    /// Returns the genesis block, which every validator starts with.
     pub fn first() -> Self {
         let none = Hash::default();
         Block {
@@ -87,7 +88,7 @@ impl Block {
         .hashed()
     }
 
-    /// What is hashed.
+    /// Returns the text from which the block's hash is computed.
     pub fn text(&self) -> String {
         let Block { prev, height, slot, proposer, .. } = self;
         let mut text = format!("prev={prev} height={height} slot={slot} proposer=v{}", proposer.0 + 1);
@@ -111,7 +112,7 @@ impl Block {
         text
     }
 
-    /// The same with the hash that belongs to it.
+    /// Returns the block with its `hash` field filled in.
     #[must_use]
     pub fn hashed(self) -> Self {
         let hash = Hash::of(&self.text());
@@ -132,7 +133,7 @@ impl blockchain::Block for Block {
         self.height
     }
 
-    /// The longest chain is the one with the most blocks.
+    /// Gives every block the same weight, so the heaviest chain is the one with the most blocks.
     fn weight(&self) -> u64 {
         1
     }

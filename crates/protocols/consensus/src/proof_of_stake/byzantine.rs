@@ -1,4 +1,4 @@
-//! What attackers do.
+//! The strategies of Byzantine validators.
 
 use super::votes::last_justified;
 use super::{Context, Disk, Validator};
@@ -8,7 +8,7 @@ use netsplit_text::msg;
 
 const VALIDATORS: &[&str] = &["validator"];
 
-/// Shows each half of the others another face.
+/// The validator equivocates: it sends different blocks and votes to each half of the others.
 pub const TWO_FACED: ByzantineFault = ByzantineFault {
     id: "two-faced",
     label: msg!("equivocates"),
@@ -18,7 +18,7 @@ pub const TWO_FACED: ByzantineFault = ByzantineFault {
     at: VALIDATORS,
 };
 
-/// Votes for all sides.
+/// The validator votes for every branch.
 pub const BOTH: ByzantineFault = ByzantineFault {
     id: "both",
     label: msg!("votes for every branch"),
@@ -28,7 +28,7 @@ pub const BOTH: ByzantineFault = ByzantineFault {
     at: VALIDATORS,
 };
 
-/// Breaks the second commandment, but never the first.
+/// The validator casts surround votes, which break the second commandment but never the first.
 pub const SURROUND: ByzantineFault = ByzantineFault {
     id: "surround",
     label: msg!("casts surround votes"),
@@ -39,28 +39,31 @@ pub const SURROUND: ByzantineFault = ByzantineFault {
     at: VALIDATORS,
 };
 
-/// All of them.
+/// Every strategy that a Byzantine validator can follow.
 pub const BYZANTINE_FAULTS: &[ByzantineFault] = &[TWO_FACED, BOTH, SURROUND];
 
-/// The source of a surround vote: a justified checkpoint before the source of the validator's last vote, if there is one.
+/// Returns the source for a surround vote: a justified checkpoint before the source of the validator's last
+/// vote. Returns `None` if there is none, or if the validator doesn't cast surround votes.
 pub(super) fn older_source(cx: &Context) -> Option<(Hash, u64)> {
     let last = cx.disk.last.filter(|_| cx.has_byzantine_fault(&SURROUND))?;
     last_justified(cx.disk.chain.get(last.source)?.block.prev, cx)
 }
 
-/// Which half of the others somebody is in: 1 or 2.
+/// Returns which half of the other validators `of` belongs to: 1 or 2.
 fn half(of: NodeId, cx: &Context) -> u8 {
     let place = of.0 - u16::from(of.0 > cx.me.0);
     1 + u8::from(2 * u64::from(place) + 1 >= cx.config.validators)
 }
 
-/// Those who are to hear what is said now.
+/// Returns the recipients of a broadcast: all other validators or, for an equivocating validator, the half
+/// that sees its current face.
 pub(super) fn listeners(cx: &Context) -> Vec<NodeId> {
     let others = (0..cx.config.validators).map(|place| NodeId(place as u16)).filter(|to| *to != cx.me);
     others.filter(|to| cx.disk.face == 0 || cx.disk.face == half(*to, cx)).collect()
 }
 
-/// Lets a validator do something: a two-faced one with the face that it shows this one, or with both.
+/// Runs `act` on a validator. An equivocating validator runs it on the face that it shows to `toward`, or on
+/// both faces if `toward` is `None`.
 pub(super) fn with_each_face(
     validator: &mut Validator,
     toward: Option<NodeId>,

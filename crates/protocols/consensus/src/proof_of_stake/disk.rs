@@ -1,4 +1,4 @@
-//! What survives a crash.
+//! The state that survives a crash.
 
 use super::{Block, Chain, Evidence, Vote};
 use netsplit_kit::blockchain::OrphanBlocks;
@@ -6,33 +6,33 @@ use netsplit_kit::sha256::Hash;
 use netsplit_sim::{NodeId, SharedMap, SortedMap, SortedSet};
 use serde::Serialize;
 
-/// What a validator keeps.
+/// A validator's persistent state.
 #[derive(Clone, Debug, Serialize)]
 pub struct Disk {
-    /// All blocks that it knows.
+    /// All blocks that the validator knows.
     pub chain: Chain,
-    /// The end of the chain that it goes on from.
+    /// The tip of the chain that the validator builds on.
     pub head: Hash,
-    /// Blocks that follow one that it does not know yet.
+    /// Blocks whose parent hasn't arrived yet.
     pub waiting: OrphanBlocks<Block>,
-    /// All votes that it knows.
+    /// All votes that the validator knows.
     pub votes: SortedSet<Vote>,
-    /// Its own last vote.
+    /// The validator's own latest vote.
     pub last: Option<Vote>,
-    /// Which checkpoints are justified, with their heights.
+    /// The justified checkpoints and their heights.
     pub justified: SharedMap<Hash, u64>,
-    /// The last final one, and its height.
+    /// The latest finalized checkpoint and its height.
     pub finalized: (Hash, u64),
-    /// Whom it shows this face: 0 = everybody, 1 and 2 = one half of the others each.
+    /// The audience of this state: 0 for all validators, or 1 or 2 for one half of the others.
     pub face: u8,
-    /// Its other face, if it is two-faced: another validator, with another history.
+    /// An equivocating validator's second face: a separate state with its own history.
     pub twin: Option<Box<Disk>>,
-    /// The evidence that it has against other validators. It costs them nothing until it's in the chain.
+    /// The evidence collected against other validators. They aren't slashed until it is included in a block.
     pub evidence: SortedMap<NodeId, Evidence>,
 }
 
 impl Default for Disk {
-    /// Every validator has the first block, which is justified and final without a vote.
+    /// Starts with only the genesis block, which is justified and finalized without any votes.
     fn default() -> Self {
         let first = Block::first();
         let root = first.hash;
@@ -52,12 +52,12 @@ impl Default for Disk {
 }
 
 impl Disk {
-    /// The last block of its chain.
+    /// Returns the block at the tip of the validator's chain.
     pub fn head_block(&self) -> &Block {
         &self.chain.get(self.head).expect("a validator goes on from a block that it knows").block
     }
 
-    /// The height of its chain.
+    /// Returns the height of the validator's chain.
     pub fn height(&self) -> u64 {
         self.head_block().height
     }

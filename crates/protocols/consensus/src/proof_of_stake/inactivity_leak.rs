@@ -1,17 +1,19 @@
-//! The inactivity leak (§4.2). Without the votes of more than a third of the stake, nothing is ever finalized again. So validators that don't vote
-//! lose stake, until those that do hold two thirds of what is left.
+//! The inactivity leak (§4.2). If more than a third of the stake stops voting, nothing can be finalized. So
+//! validators that don't vote lose stake, until those that do vote hold two thirds of what is left.
 //!
-//! A chain can't tell a crashed validator from one beyond a network partition. There, each side drains the other and finalizes its own branch.
+//! A chain can't tell a crashed validator from one on the other side of a network partition. During a
+//! partition, each side drains the other's stake and finalizes its own branch.
 
 use super::stake::COIN;
 use super::{Block, Context, story};
 use netsplit_sim::{NodeId, SortedSet, narrate};
 
-/// An epoch ends with each checkpoint. A validator whose vote for the previous checkpoint hasn't reached the chain by then loses a fixed fraction of
-/// its stake, which is the simplest of the paper's formulas.
+/// Applies the leak to `block` if it is a checkpoint, which ends an epoch. A validator whose vote for the
+/// previous checkpoint isn't in the chain by then loses a fixed fraction of its stake (the simplest of the
+/// paper's formulas).
 pub fn drain_inactive(block: &mut Block, cx: &mut Context) {
     let config = cx.config;
-    // The first block needs no votes.
+    // The first epoch is exempt, because the genesis block needs no votes.
     if !config.leak || !config.is_checkpoint(block.height) || block.height == config.spacing {
         return;
     }

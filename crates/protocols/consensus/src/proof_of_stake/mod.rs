@@ -1,12 +1,15 @@
-//! Proof of stake: whoever has a deposit takes part in turns, votes make a chain final, and whoever votes for two sides loses the deposit.
+//! Proof of stake: validators with a deposit take turns proposing blocks, their votes finalize the chain, and
+//! a validator that votes for two conflicting branches loses its deposit.
 //!
-//! Source: Vitalik Buterin and Virgil Griffith, *Casper the Friendly Finality Gadget*, 2017. Read beside it `stake` (§2: deposits), `votes` (§2:
-//! checkpoints, links, what is justified and final), `slashing` (§2: the two commandments), `fork_choice` (§2.2: the chain with the highest justified
-//! checkpoint) and `inactivity_leak` (§4.2). `properties` has its theorem on safety (§2.1).
+//! Source: Vitalik Buterin and Virgil Griffith, *Casper the Friendly Finality Gadget*, 2017. §2 is
+//! implemented in `stake` (deposits), `votes` (checkpoints, links, justification and finalization) and
+//! `slashing` (the two commandments). `fork_choice` follows §2.2, `inactivity_leak` follows §4.2, and
+//! `properties` checks the safety theorem of §2.1.
 //!
-//! Casper votes on a chain that something else proposes: here validators take turns, drawn by their stakes, one in each slot. Votes are written
-//! into blocks as well, so that whoever has the chain has the votes. Validators never join or leave (§3), so there are no long-range attacks (§4.1),
-//! and they earn no rewards.
+//! Casper votes on a chain that a separate mechanism proposes. Here each slot has one proposer, drawn at
+//! random in proportion to stake. Votes are also included in blocks, so a validator that has the chain has
+//! the votes. Validators never join or leave (§3), so there are no long-range attacks (§4.1), and they earn
+//! no rewards.
 
 mod block;
 pub mod byzantine;
@@ -37,11 +40,11 @@ use serde::Serialize;
 /// A validator's only timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
-    /// The next slot begins.
+    /// Fires at the start of each slot.
     Slot,
 }
 
-/// What handlers are given.
+/// The context passed to every handler.
 pub type Context<'a> = netsplit_sim::Context<'a, Validator>;
 
 impl Protocol for Validator {

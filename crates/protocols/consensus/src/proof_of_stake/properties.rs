@@ -1,4 +1,5 @@
-//! Accountable safety (§2.1), what an honest validator relies on, and whether finalization goes on.
+//! The properties: accountable safety (§2.1), that no honest validator is slashed, and that finalization
+//! continues.
 
 use super::slashing::is_slashable;
 use super::validator::KEPT;
@@ -9,7 +10,7 @@ use netsplit_sim::{
     PropertyReport, SortedSet,
 };
 
-/// So long after the last fault something new is final, µs.
+/// The deadline for finalizing a new checkpoint, in µs after the last fault.
 const IN_THE_END: u64 = 10_000 * MS;
 
 netsplit_sim::properties! {
@@ -23,43 +24,43 @@ netsplit_sim::properties! {
          finalizing always remains possible without anybody being slashed.", eventually IN_THE_END;
 }
 
-/// Missing that deadline means something only if it leaves time for this many checkpoints.
+/// Liveness is checked only if the deadline leaves time for this many checkpoints.
 const CHECKPOINTS_BY_THEN: u64 = 25;
 
-/// So many checkpoints before the last final one a vote may be new to somebody.
+/// The monitors look for new votes only this many checkpoints back from a validator's finalized one.
 const RECENT: u64 = 2;
 
-/// What the monitors remember.
+/// The state that the property monitors keep between events.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
-    /// All blocks that anybody has had.
+    /// Every block that any validator has had.
     pub blocks: Chain,
-    /// How many blocks each validator had.
+    /// How many blocks each validator had when it was last checked.
     seen: Vec<usize>,
-    /// How many votes each validator knew.
+    /// How many votes each validator had when it was last checked.
     heard: Vec<usize>,
-    /// What was final last for each validator.
+    /// Each validator's finalized checkpoint when it was last checked.
     last: Vec<Hash>,
-    /// Checkpoints that were final for anybody.
+    /// The checkpoints that any validator has finalized.
     pub finalized: SortedSet<Hash>,
-    /// When the latest of them became final.
+    /// When a new checkpoint was last finalized.
     finalized_at: Micros,
-    /// The highest of them, and for whom it was final first.
+    /// The highest finalized checkpoint, and the validator that finalized it first.
     highest: Option<(Hash, NodeId)>,
-    /// Whether some of them are on different branches; that is said once.
+    /// Whether conflicting checkpoints have been finalized. The conflict is reported only once.
     has_split: bool,
-    /// All votes that anybody has made, and who is guilty.
+    /// The recent votes of all validators.
     votes: SortedSet<Vote>,
     /// Votes for checkpoints below this height have been dropped from `votes`.
     oldest: u64,
-    /// Who has broken a commandment.
+    /// The validators that have broken a commandment.
     pub guilty: SortedSet<NodeId>,
-    /// Who has ever lied.
+    /// The validators that have been Byzantine at any time.
     liars: SortedSet<NodeId>,
 }
 
 impl Monitors {
-    /// Looks at the blocks that a validator has got, and at the votes that it has heard.
+    /// Records a validator's new blocks and votes, and checks the votes against the commandments.
     fn learn(&mut self, node: NodeId, slot: &NodeState<Validator>) {
         for entry in slot.disk.chain.since(self.seen[node.index()]) {
             if self.blocks.is_empty() {
@@ -71,7 +72,7 @@ impl Monitors {
         if std::mem::replace(&mut self.heard[node.index()], slot.disk.votes.len()) == slot.disk.votes.len() {
             return;
         }
-        // Votes on what has long been final were looked at when they were new.
+        // Skip votes for checkpoints that were finalized long ago; they were checked when they were new.
         let recent = |vote: &&Vote| vote.target_height + RECENT > slot.disk.finalized.1;
         for vote in slot.disk.votes.iter().map(|(vote, ())| vote).filter(recent) {
             if self.votes.contains(vote) {
@@ -87,8 +88,9 @@ impl Monitors {
         self.oldest = self.oldest.max(oldest);
     }
 
-    /// Takes in a newly finalized checkpoint. At the first conflict, returns who finalized the rival and the height of the fork. Until then
-    /// all finalized checkpoints are on one chain, so only the highest has to be compared.
+    /// Records a newly finalized checkpoint. At the first conflict, returns the validator that finalized the
+    /// rival checkpoint and the height of the fork. Until then all finalized checkpoints are on one chain, so
+    /// only the highest needs comparing.
     fn finalize(&mut self, new: Hash, by: NodeId) -> Option<(NodeId, u64)> {
         self.finalized.insert(new, ());
         let Some((highest, first)) = self.highest else {
@@ -139,7 +141,7 @@ impl Properties for Validator {
                 if 3 * lost >= seen.config.deposits() {
                     report.add_story_line(story::TWO_FINAL.fill_placeholders(args));
                 } else if fork < monitors.oldest * seen.config.spacing {
-                    // The votes that prove somebody guilty might be among those that were dropped.
+                    // The votes that prove a validator guilty might have been dropped already.
                     report.mark_undecided(SAFETY);
                 } else {
                     let line = story::TWO_FINAL_FOR_NOTHING.fill_placeholders(args);
@@ -164,7 +166,7 @@ impl Properties for Validator {
     ) -> bool {
         let honest = slots.iter().enumerate().filter(|(_, slot)| slot.fault == 0);
         let stake: u64 = honest.map(|(place, _)| config.deposit(NodeId::from(place))).sum();
-        // Votes are never sent again, so any loss can cost any number of checkpoints.
+        // Votes are never resent, so message loss can delay finality by any number of checkpoints.
         network.loss == 0 && network.delay_max < config.slot && 3 * stake >= 2 * config.deposits()
     }
 
@@ -173,7 +175,7 @@ impl Properties for Validator {
     }
 
     fn is_liveness_fulfilled(_: usize, slots: &[NodeState<Self>], config: &Config) -> bool {
-        // The last final checkpoint is not far behind the end of the chain, for all who have kept to the rules.
+        // Every honest validator's finalized checkpoint must be close to the tip of its chain.
         let is_close = |slot: &NodeState<Validator>| {
             slot.disk.finalized.1 > 0 && slot.disk.height() / config.spacing <= slot.disk.finalized.1 + BEHIND
         };
@@ -184,5 +186,6 @@ impl Properties for Validator {
     }
 }
 
-/// Where votes are lost, a validator may have to wait for the turn of somebody who has them and writes them into a block.
+/// How many checkpoints finality may lag behind the tip. After losing votes, a validator might have to wait
+/// until a proposer that has them includes them in a block.
 const BEHIND: u64 = 30;

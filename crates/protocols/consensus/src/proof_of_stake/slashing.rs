@@ -1,10 +1,11 @@
-//! The two commandments (§2, Figure 2). A validator must not cast two different votes for the same height, nor a vote whose span lies within that of
-//! another of its votes. Two conflicting checkpoints can't both become final unless a third of the deposits breaks one of them.
+//! The two commandments (§2, Figure 2). A validator must not cast two different votes for the same target
+//! height, nor a vote whose span lies strictly within that of another of its votes. Two conflicting
+//! checkpoints can't both be finalized unless validators with a third of the deposits break a commandment.
 
 use super::{Block, Context, Evidence, Vote, story};
 use netsplit_sim::narrate;
 
-/// Whether two votes show that their validator has broken a commandment.
+/// Returns whether two votes prove that their validator has broken a commandment.
 pub fn is_slashable(one: &Vote, other: &Vote) -> bool {
     one.by == other.by
         && one != other
@@ -15,7 +16,8 @@ fn surrounds(outer: &Vote, inner: &Vote) -> bool {
     outer.source_height < inner.source_height && inner.target_height < outer.target_height
 }
 
-/// Compares a new vote with the known ones, and keeps the pair if it breaks a commandment. No validator informs on itself.
+/// Compares a new vote with the known ones, and keeps any pair that breaks a commandment as evidence. A
+/// validator never collects evidence against itself.
 pub fn collect_evidence(vote: Vote, cx: &mut Context) {
     if !cx.config.slashing || vote.by == cx.me || cx.disk.evidence.contains(&vote.by) {
         return;
@@ -32,7 +34,7 @@ pub fn collect_evidence(vote: Vote, cx: &mut Context) {
     }
 }
 
-/// Puts the proposer's evidence into its new block, which takes away the whole stake of each culprit (§2).
+/// Adds the proposer's evidence to its new block, which slashes each culprit's whole stake (§2).
 pub fn slash(block: &mut Block, cx: &mut Context) {
     for (culprit, evidence) in cx.disk.evidence.clone() {
         let stake = block.stake(culprit, cx.config);

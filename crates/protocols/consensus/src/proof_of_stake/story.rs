@@ -1,4 +1,4 @@
-//! The story: what is proposed, voted for, final and lost, in plain sentences.
+//! Story lines that narrate proposals, votes, finalization and lost stake.
 
 netsplit_sim::story! {
     all STORY;

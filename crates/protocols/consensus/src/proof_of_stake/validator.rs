@@ -1,4 +1,4 @@
-//! A validator: it proposes a block when it is its turn, and votes for checkpoints.
+//! A validator, which proposes a block when it is its turn and votes for checkpoints.
 
 use super::byzantine::listeners;
 use super::fork_choice::{choose_best_chain, switch_if_better};
@@ -11,26 +11,27 @@ use netsplit_sim::{MS, NodeId, narrate};
 use serde::Serialize;
 use std::rc::Rc;
 
-/// So many blocks are sent at once to whoever has missed some.
+/// The maximum number of blocks in a reply to a request for a missing block.
 const BLOCKS_MAX: usize = 20;
 
-/// Votes are kept, and written into blocks, until so many further checkpoints are final: somebody may have missed them for as long.
+/// Votes are kept, and included in blocks, until this many later checkpoints have been finalized, because a
+/// validator might have been missing them for that long.
 pub(super) const KEPT: u64 = 100;
 
-/// A validator has nothing in memory that is not on its disk.
+/// A validator. It has no volatile state: everything is stored on disk.
 #[derive(Clone, Debug, Serialize)]
 pub struct Validator;
 
 impl Validator {
-    /// It waits for the next slot.
+    /// Boots the validator and sets the timer for the next slot.
     pub fn start(cx: &mut Context) -> Self {
         wait_for(cx.now / cx.config.slot + 1, cx);
         Validator
     }
 
-    /// A slot begins.
+    /// Starts a slot, and proposes a block if it is this validator's turn.
     pub fn on_slot(&mut self, cx: &mut Context) {
-        // A clock that drifts may be a µs short of the slot that its timer was set to.
+        // With clock drift, the timer can fire a microsecond before the slot that it was set for.
         let slot = (cx.now + MS) / cx.config.slot;
         if slot > 0 && cx.disk.head_block().next_proposer(slot, cx.config) == cx.me {
             propose(slot, cx);
@@ -38,7 +39,8 @@ impl Validator {
         wait_for(slot + 1, cx);
     }
 
-    /// Somebody sends blocks, the oldest first.
+    /// Handles received blocks, oldest first. If a block's parent is unknown, holds the block back and asks
+    /// the sender for the missing ancestor.
     pub fn on_blocks(&mut self, from: NodeId, blocks: &[Rc<Block>], cx: &mut Context) {
         let mut missing = None;
         for block in blocks.iter().cloned() {
@@ -61,7 +63,7 @@ impl Validator {
         }
     }
 
-    /// Somebody votes.
+    /// Records a vote. If that justifies a checkpoint, reruns the fork choice and votes if possible.
     pub fn on_vote(&mut self, heard: Vote, cx: &mut Context) {
         if note(heard, cx) && count(cx) {
             choose_best_chain(cx);
@@ -69,7 +71,7 @@ impl Validator {
         }
     }
 
-    /// Somebody has missed a block.
+    /// Replies to a request for a missing block with that block and some of its ancestors.
     pub fn send_missing_blocks(to: NodeId, wanted: Hash, cx: &mut Context) {
         let blocks = cx.disk.chain.blocks_up_to(wanted, BLOCKS_MAX);
         if !blocks.is_empty() {
@@ -78,7 +80,8 @@ impl Validator {
     }
 }
 
-/// Takes a block whose predecessor is known, with its votes, and those that have waited for it. It must have been its proposer's turn.
+/// Adds a block whose parent is known, then its votes and any blocks that were waiting for it. A block
+/// proposed out of turn is ignored.
 fn take(block: &Rc<Block>, cx: &mut Context) {
     let before = &cx.disk.chain.get(block.prev).expect("the block before it is known").block;
     if before.next_proposer(block.slot, cx.config) != block.proposer {
@@ -130,7 +133,7 @@ fn wait_for(slot: u64, cx: &mut Context) {
     cx.set_timer(Timer::Slot, slot * cx.config.slot - cx.now);
 }
 
-/// Keeps a vote, and looks whether it convicts somebody. Whether it is new.
+/// Stores a vote and checks whether it is slashable. Returns whether the vote is new.
 fn note(vote: Vote, cx: &mut Context) -> bool {
     if cx.disk.votes.contains(&vote) {
         return false;
@@ -142,7 +145,7 @@ fn note(vote: Vote, cx: &mut Context) -> bool {
     true
 }
 
-/// Votes that it knows and that are in no block of its chain yet.
+/// Returns the known votes that aren't included in this validator's chain yet.
 fn new_votes(cx: &Context) -> Vec<Vote> {
     let first = cx.disk.finalized.1.saturating_sub(KEPT) * cx.config.spacing;
     let back = cx.disk.chain.ancestors(cx.disk.head).take_while(|entry| entry.block.height >= first);
@@ -152,7 +155,7 @@ fn new_votes(cx: &Context) -> Vec<Vote> {
     votes.filter(|vote| told.binary_search(vote).is_err()).collect()
 }
 
-/// Votes for the last checkpoint of its chain, if it may.
+/// Votes for the latest checkpoint in this validator's chain, unless that could break a commandment.
 fn vote(cx: &mut Context) {
     let Some((_, target)) = last_checkpoint(&cx.disk.chain, cx.disk.head, cx.config) else { return };
     let Some((_, source)) = last_justified(cx.disk.head, cx) else { return };
@@ -165,7 +168,8 @@ fn vote(cx: &mut Context) {
     }
 }
 
-/// Votes for the last checkpoint of this chain, with the last one that is justified as its source.
+/// Votes for the latest checkpoint in the chain that ends at `end`, with that chain's highest justified
+/// checkpoint as the source.
 fn vote_for(end: Hash, cx: &mut Context) {
     let source = byzantine::older_source(cx).or_else(|| last_justified(end, cx));
     let target = last_checkpoint(&cx.disk.chain, end, cx.config);

@@ -1,11 +1,11 @@
-//! Votes (§2): when a checkpoint is justified, and when it is final.
+//! Counting votes (§2): when a checkpoint is justified, and when it is finalized.
 
 use super::fork_choice::extends_finalized;
 use super::{Chain, Config, Context, Vote, story};
 use netsplit_kit::sha256::Hash;
 use netsplit_sim::{SortedMap, narrate};
 
-/// What votes have in common when they are counted together. Links to lower targets come first.
+/// The source and target shared by votes that are counted together. Links sort by target height first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Link {
     target_height: u64,
@@ -15,25 +15,26 @@ struct Link {
 }
 
 impl Config {
-    /// Whether this much of the total stake is enough for a link: two thirds. Any two such groups have a third in common.
+    /// Returns whether `stake` is enough for a supermajority link: two thirds of `total`. Any two such groups
+    /// share a third of the stake.
     fn is_supermajority(&self, stake: u64, total: u64) -> bool {
         if self.two_thirds { 3 * stake >= 2 * total } else { 2 * stake > total }
     }
 
-    /// Whether a block of this height is a checkpoint: every so many blocks there is one.
+    /// Returns whether the block at `height` is a checkpoint.
     pub fn is_checkpoint(&self, height: u64) -> bool {
         height.is_multiple_of(self.spacing)
     }
 }
 
-/// The last checkpoint of the chain that ends here, and which one it is, counted from the first block.
+/// Returns the latest checkpoint in the chain that ends at `end`, and its height counted in checkpoints.
 pub fn last_checkpoint(chain: &Chain, end: Hash, config: &Config) -> Option<(Hash, u64)> {
     let mut back = chain.ancestors(end).map(|entry| &entry.block);
     back.find(|block| config.is_checkpoint(block.height))
         .map(|block| (block.hash, block.height / config.spacing))
 }
 
-/// The highest justified checkpoint of the chain that ends here.
+/// Returns the highest justified checkpoint in the chain that ends at `end`, and its height.
 pub fn last_justified(end: Hash, cx: &Context) -> Option<(Hash, u64)> {
     let checkpoints =
         cx.disk.chain.ancestors(end).filter(|entry| cx.config.is_checkpoint(entry.block.height));
@@ -43,8 +44,8 @@ pub fn last_justified(end: Hash, cx: &Context) -> Option<(Hash, u64)> {
     })
 }
 
-/// Counts the votes (§2). Two thirds that link a justified checkpoint to a later one justify that one, too; if it is the very next checkpoint, the
-/// first of the two becomes final. Says whether anything has changed.
+/// Counts the votes (§2). A supermajority link from a justified checkpoint justifies its target. If the
+/// target is the very next checkpoint, the link also finalizes its source. Returns whether anything changed.
 pub fn count(cx: &mut Context) -> bool {
     let mut has_changed = false;
     while let Some(link) = next_link(cx) {
@@ -65,11 +66,12 @@ pub fn count(cx: &mut Context) -> bool {
     has_changed
 }
 
-/// A supermajority link from a justified checkpoint to a descendant that is not justified yet. Votes are weighed by the stakes at the target, so a
-/// validator that has been slashed by then counts neither for the link nor in the total.
+/// Finds a supermajority link from a justified checkpoint to a descendant that isn't justified yet. Votes are
+/// weighted by the stakes at the target, so a validator that has been slashed by then counts neither for the
+/// link nor in the total.
 fn next_link(cx: &Context) -> Option<Link> {
     let (disk, config) = (&*cx.disk, cx.config);
-    // What is before the last final one is decided.
+    // Votes for targets up to the finalized checkpoint no longer matter.
     let recent =
         disk.votes.iter().map(|(vote, ())| vote).filter(|vote| vote.target_height > disk.finalized.1);
     let open = recent.filter(|vote| {

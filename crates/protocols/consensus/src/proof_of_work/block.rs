@@ -1,4 +1,5 @@
-//! What a block says, and its hash (§2 and 3): whoever has one block knows that nothing before it has been changed.
+//! Blocks and their hashes (§2 and §3). Each block contains its parent's hash, so no earlier block can be
+//! changed unnoticed.
 
 use super::SHOP;
 use netsplit_kit::sha256::Hash;
@@ -6,66 +7,67 @@ use netsplit_sim::{Micros, NodeId};
 use serde::Serialize;
 use std::fmt::Write;
 
-/// A coin: whose it was at first, and its number among theirs.
+/// A coin, identified by its original owner and its number among that owner's coins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Coin {
-    /// Who had it at first.
+    /// The coin's original owner.
     pub of: NodeId,
-    /// From 1.
+    /// The coin's number, counted from 1.
     pub number: u32,
 }
 
-/// A coin changes hands: its owner signs who gets it next (§2).
+/// A transfer of one coin, in which the current owner signs it over to the next (§2).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Payment {
-    /// Which coin.
+    /// The coin that is transferred.
     pub coin: Coin,
-    /// How often the coin had changed hands before. It is part of what is signed, so that an old signature can't be used again.
+    /// How many times the coin has changed hands before. The signature covers this number, so an old payment
+    /// can't be replayed.
     pub after: u32,
-    /// Who has signed it; nobody can sign in another's name.
+    /// The node that signed the payment. Signatures can't be forged.
     pub by: NodeId,
-    /// Who is to have it.
+    /// The coin's new owner.
     pub to: NodeId,
 }
 
-/// A block. What it is made of never changes; another text is another block.
+/// A block. Blocks are immutable: different contents give a different hash, and so a different block.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Block {
-    /// The hash of the block before it.
+    /// The hash of the parent block.
     pub prev: Hash,
-    /// How many blocks are before it.
+    /// The number of blocks before this one in its chain.
     pub height: u64,
-    /// Its timestamp: when its miner began to search for it, by the miner's own clock, µs.
+    /// The timestamp, in µs: when the miner started searching for this block, by its own clock.
     pub time: Micros,
-    /// Who found it, and gets its reward and fees.
+    /// The miner that found the block and earns its reward and fees.
     pub miner: NodeId,
-    /// The first eight digits of its hash must be lower than this.
+    /// The first eight hex digits of the block's hash must be lower than this value.
     pub target: u32,
-    /// Coins that change hands.
+    /// The payments that the block confirms.
     pub payments: Vec<Payment>,
-    /// What somebody wanted to write into it.
+    /// Optional free text, such as the words that the user has written into an altered block.
     pub note: Option<Box<str>>,
-    /// What makes its hash low enough.
+    /// The number that the miner varies until the hash is below the target.
     pub nonce: u64,
-    /// The SHA-256 of its text.
+    /// The SHA-256 hash of the block's text.
     #[serde(skip)]
     pub hash: Hash,
 }
 
 impl Coin {
-    /// What it is called: `m2.1`.
+    /// Returns the coin's name, such as `m2.1`.
     pub fn name(self) -> String {
         format!("{}.{}", name(self.of), self.number)
     }
 }
 
-/// What a node is called in blocks.
+/// Returns a node's name as it appears in a block's text.
 pub fn name(node: NodeId) -> String {
     if node == SHOP { "shop".to_owned() } else { format!("m{}", node.0) }
 }
 
 impl Block {
-    /// Its text up to the nonce.
+    /// Returns the block's text up to, but not including, the value of the nonce.
     pub fn head(&self) -> String {
         let Block { prev, height, time, target, .. } = self;
         let mut text = format!("prev={prev} height={height} time={time} miner={}", name(self.miner));
@@ -85,19 +87,19 @@ impl Block {
         text
     }
 
-    /// All of its text: what is hashed.
+    /// Returns the full text from which the block's hash is computed.
     pub fn text(&self) -> String {
         format!("{}{}", self.head(), self.nonce)
     }
 
-    /// The same with the hash that belongs to it.
+    /// Returns the block with its `hash` field filled in.
     #[must_use]
     pub fn hashed(self) -> Self {
         let hash = Hash::of(&self.text());
         Block { hash, ..self }
     }
 
-    /// Whether somebody has worked for it.
+    /// Returns whether the block's hash is below its target.
     pub fn has_work(&self) -> bool {
         self.hash.begins_below(self.target)
     }

@@ -1,4 +1,5 @@
-//! What attackers do. How much they can bring about depends on their share of all hashes: the setting `share`.
+//! The strategies of Byzantine miners. How much an attacker can achieve depends on its share of the hash
+//! rate, the `share` setting.
 
 use super::{Coin, Context, Payment};
 use netsplit_sim::{ByzantineFault, NodeId};
@@ -6,7 +7,7 @@ use netsplit_text::msg;
 
 const MINERS: &[&str] = &["miner"];
 
-/// Spends a coin twice.
+/// The miner double-spends a coin.
 pub const TWICE: ByzantineFault = ByzantineFault {
     id: "twice",
     label: msg!("double-spends a coin"),
@@ -14,7 +15,7 @@ pub const TWICE: ByzantineFault = ByzantineFault {
     at: MINERS,
 };
 
-/// Keeps its blocks secret.
+/// The miner withholds its blocks to waste the others' work.
 pub const SELFISH: ByzantineFault = ByzantineFault {
     id: "selfish",
     label: msg!("mines selfishly"),
@@ -25,7 +26,7 @@ pub const SELFISH: ByzantineFault = ByzantineFault {
     at: MINERS,
 };
 
-/// Takes coins of others.
+/// The miner takes other miners' coins without their signatures.
 pub const THIEF: ByzantineFault = ByzantineFault {
     id: "thief",
     label: msg!("steals coins"),
@@ -35,7 +36,7 @@ pub const THIEF: ByzantineFault = ByzantineFault {
     at: MINERS,
 };
 
-/// Does no work.
+/// The miner publishes blocks without a proof of work.
 pub const IDLE: ByzantineFault = ByzantineFault {
     id: "idle",
     label: msg!("skips the work"),
@@ -43,7 +44,7 @@ pub const IDLE: ByzantineFault = ByzantineFault {
     at: MINERS,
 };
 
-/// Lies about the time.
+/// The miner puts false timestamps in its blocks.
 pub const BACKDATES: ByzantineFault = ByzantineFault {
     id: "backdates",
     label: msg!("backdates its blocks"),
@@ -51,10 +52,11 @@ pub const BACKDATES: ByzantineFault = ByzantineFault {
     at: MINERS,
 };
 
-/// All of them.
+/// Every strategy that a Byzantine miner can follow.
 pub const BYZANTINE_FAULTS: &[ByzantineFault] = &[TWICE, SELFISH, THIEF, IDLE, BACKDATES];
 
-/// What a thief writes into its next block: the next miner's coin is now its own. It can sign that only in its own name.
+/// If this miner is a thief, returns a payment that gives it one of the next miner's coins. A thief can only
+/// sign that payment in its own name.
 pub(super) fn theft(height: u64, cx: &Context) -> Option<Payment> {
     let victim = NodeId(cx.me.0 % cx.config.miners as u16 + 1);
     let coin = Coin { of: victim, number: height as u32 };

@@ -1,4 +1,4 @@
-//! Whose the coins are (§2): what follows from the payments in a chain.
+//! Coin ownership (§2), as derived from the payments in a chain.
 
 use super::work::{difficulty, first_target};
 use super::{Block, Coin, Config, Payment, SHOP};
@@ -6,7 +6,7 @@ use netsplit_kit::blockchain;
 use netsplit_kit::sha256::Hash;
 use netsplit_sim::NodeId;
 
-/// All blocks that a node knows. The branch with the most work in it is the longest.
+/// The tree of all blocks that a node knows. The longest chain is the branch with the most work.
 pub type Chain = blockchain::Chain<Block>;
 
 impl blockchain::Block for Block {
@@ -22,13 +22,13 @@ impl blockchain::Block for Block {
         self.height
     }
 
-    /// How many hashes it has taken on average.
+    /// Returns the expected number of hashes needed to find this block.
     fn weight(&self) -> u64 {
         difficulty(self.target)
     }
 }
 
-/// The block that everybody has, with what its maker wrote into Bitcoin's.
+/// Returns the genesis block, which carries the same headline as Bitcoin's.
 pub fn first(config: &Config) -> Block {
     let first = Block {
         prev: Hash::default(),
@@ -44,25 +44,27 @@ pub fn first(config: &Config) -> Block {
     first.hashed()
 }
 
-/// Who owns a coin after this payment, and how often it has changed hands by then.
+/// Returns the coin's owner after `payment`, and how many times the coin has changed hands by then.
 fn after(payment: &Payment) -> (NodeId, u32) {
     (payment.to, payment.after + 1)
 }
 
-/// Who owns a coin where the chain ends here, and how often it has changed hands.
+/// Returns the owner of `coin` in the chain that ends at `end`, and how many times the coin has changed
+/// hands.
 pub fn owner(chain: &Chain, end: Hash, coin: Coin) -> (NodeId, u32) {
     let mut payments = chain.ancestors(end).flat_map(|entry| entry.block.payments.iter().rev());
     payments.find(|payment| payment.coin == coin).map_or((coin.of, 0), after)
 }
 
-/// How deep a payment is in the chain that ends here: 1 in its last block, 0 where it isn't in it.
+/// Returns a payment's number of confirmations in the chain that ends at `end`: 1 if it is in the last block,
+/// and 0 if it isn't in the chain.
 pub fn depth(chain: &Chain, end: Hash, payment: &Payment) -> u64 {
     let mut back = chain.ancestors(end);
     back.position(|entry| entry.block.payments.contains(payment)).map_or(0, |above| above as u64 + 1)
 }
 
-/// Whether a block may follow here: each payment is signed by the coin's owner, and no coin is spent twice. Of two payments with the same coin
-/// the earlier one is valid (§2).
+/// Returns whether the payments in `block` are valid: each is signed by the coin's owner, and no coin is
+/// spent twice. Of two conflicting payments, the earlier one counts (§2).
 pub fn allows(chain: &Chain, block: &Block) -> bool {
     block.payments.iter().enumerate().all(|(place, payment)| {
         let before = block.payments[..place].iter().rev().find(|before| before.coin == payment.coin);

@@ -1,6 +1,8 @@
-//! Spending a coin twice (§11): pay the shop, wait for the goods, and come up with a longer chain in which the coin was never the shop's.
+//! The double-spending attack (§11): pay the shop, wait for the goods, then publish a longer chain in which
+//! the shop was never paid.
 //!
-//! As Rosenfeld's analysis has it, the attacker pays when he has one block in hand, and publishes when his chain is strictly longer.
+//! As in Rosenfeld's analysis, the attacker mines one secret block before paying, and publishes when its
+//! chain is strictly longer.
 
 use super::chain::depth;
 use super::miner::tell_everybody;
@@ -9,34 +11,36 @@ use super::{Block, Coin, Context, Message, Miner, Payment, Peer, SHOP, byzantine
 use netsplit_sim::narrate;
 use serde::Serialize;
 
-/// When the others are so many blocks ahead he gives up.
+/// The attacker gives up when the public chain is this many blocks ahead.
 const HOPELESS: u64 = 20;
 
-/// How far he is.
+/// The stage that a double-spending attack has reached.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub enum DoubleSpend {
-    /// He looks for a first block of his own, in which he keeps his coin.
+    /// The attacker is mining its first secret block, in which it pays the coin to itself.
     #[default]
     Prepares,
-    /// He has paid the shop with it, and hopes to be faster than all others.
+    /// The attacker has made this payment to the shop and is racing the honest miners.
     Races(Payment),
 }
 
 impl DoubleSpend {
-    /// What he writes into his own blocks: the coin goes to himself.
+    /// Returns the payment for the attacker's first secret block, which pays the coin to the attacker itself.
     pub fn payment(self, cx: &Context) -> Option<Payment> {
         let is_first = self == DoubleSpend::Prepares && cx.has_byzantine_fault(&byzantine::TWICE);
         let coin = Coin { of: cx.me, number: cx.disk.spent + 1 };
         is_first.then_some(Payment { coin, after: 0, by: cx.me, to: cx.me })
     }
 
-    /// Whether he keeps this block of his secret: the first must have the coin in it.
+    /// Returns whether the attacker should keep `block` secret. The first secret block must contain the
+    /// attacker's payment to itself.
     pub fn needs(self, block: &Block) -> bool {
         let is_own = |payment: &Payment| payment.by == block.miner && payment.to == block.miner;
         self != DoubleSpend::Prepares || block.payments.iter().any(is_own)
     }
 
-    /// He has found a block that he keeps secret.
+    /// Handles a new secret block: pays the shop if it is the first, and publishes the chain if the attack
+    /// has succeeded.
     pub fn on_found(miner: &mut Miner, peer: &mut Peer, cx: &mut Context) {
         if miner.heist == DoubleSpend::Prepares {
             cx.disk.spent += 1;
@@ -49,7 +53,8 @@ impl DoubleSpend {
         DoubleSpend::strike(miner, peer, cx);
     }
 
-    /// The others have a longer chain.
+    /// Handles growth of the public chain: the attacker gives up if it is too far behind, and publishes if
+    /// the attack has succeeded.
     pub fn on_others(miner: &mut Miner, peer: &mut Peer, cx: &mut Context) {
         let public = cx.disk.chain.get(peer.public).expect("it knows the public chain").block.height;
         let is_behind = public >= cx.disk.height();
@@ -65,7 +70,8 @@ impl DoubleSpend {
         DoubleSpend::strike(miner, peer, cx);
     }
 
-    /// Publishes his chain once he has the goods and it is longer.
+    /// Publishes the secret chain once the payment has enough confirmations and the secret chain is longer
+    /// than the public one.
     fn strike(miner: &mut Miner, peer: &mut Peer, cx: &mut Context) {
         let DoubleSpend::Races(payment) = miner.heist else { return };
         let public = cx.disk.chain.get(peer.public).expect("it knows the public chain").block.height;

@@ -1,21 +1,20 @@
-//! What nodes say to each other (§5).
+//! The messages that nodes exchange (§5).
 
 use super::{Block, Payment};
 use netsplit_kit::sha256::Hash;
 use serde::Serialize;
 use std::rc::Rc;
 
-/// A message.
 #[derive(Clone, Debug, Serialize)]
 pub enum Message {
-    /// A payment. The miner that finds the next block puts it in.
+    /// A new payment, for miners to include in their next block.
     Payment(Payment),
-    /// A new block. Accepting it means building on it; there is no other vote (§5).
+    /// A new block. A node accepts it by building on it; there is no other form of voting (§5).
     Block(Rc<Block>),
-    /// The receiver has a block whose predecessor it has never seen, and asks for that one by its hash.
+    /// Requests a block by its hash. A node sends this when it receives a block with an unknown ancestor.
     Request(Hash),
-    /// What was requested, with some of the blocks before it, the oldest first.
+    /// The requested block and some of its ancestors, oldest first.
     Blocks(Vec<Rc<Block>>),
-    /// What somebody has paid for.
+    /// The goods that the shop delivers in return for a payment.
     Goods,
 }

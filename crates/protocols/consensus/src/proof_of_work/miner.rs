@@ -1,4 +1,4 @@
-//! A miner (§5): it collects payments into a block, looks for its proof of work, and tells everybody.
+//! A miner (§5), which collects payments into a block, searches for a proof of work and broadcasts the block.
 
 use super::chain::allows;
 use super::peer::switch_to_chain;
@@ -10,35 +10,39 @@ use netsplit_sim::{NodeId, narrate};
 use serde::Serialize;
 use std::rc::Rc;
 
-/// Where a search begins at most: nobody is to look where another one does.
+/// The highest nonce at which a search can start. Each search starts at a random nonce, so that searches
+/// don't repeat each other's work.
 const NONCE_MAX: u64 = 999_999;
 
-/// What only miners have in memory.
+/// The volatile state that only miners have.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Miner {
-    /// The block that it will have found when its timer fires, if it finds one by then: a search is done at once, and then takes its time.
+    /// The block that the current search will yield when the timer fires, if any. The hashes are computed up
+    /// front, and the timer simulates the time that they take.
     pub finds: Option<Rc<Block>>,
-    /// Blocks that it has found and told nobody, the oldest first.
+    /// The blocks that the miner has found but not published, oldest first.
     pub secret: Vec<Hash>,
-    /// How far it is with spending a coin twice.
+    /// The progress of the miner's double-spending attack.
     pub heist: DoubleSpend,
 }
 
 impl Miner {
-    /// Looks for the next block, from now on.
+    /// Starts a new search for the next block, replacing any search in progress.
     pub fn mine(&mut self, peer: &Peer, cx: &mut Context) {
         let block = Block { nonce: cx.random(0, NONCE_MAX), ..self.next_block(peer, cx) };
         let (first, tries) = (block.nonce, cx.config.tries(cx.me));
         let found =
             if cx.has_byzantine_fault(&byzantine::IDLE) { Some(block.hashed()) } else { find(block, tries) };
         let tried = found.as_ref().map_or(tries, |block| block.nonce - first + 1);
-        // A miner has many machines: the one with the right nonce is ready at any time while the others still try theirs.
+        // A miner has many machines working in parallel, so the winning hash can complete at any point within
+        // the time for one try.
         let early = if found.is_some() { cx.random(0, cx.config.duration(cx.me, 1)) } else { 0 };
         self.finds = found.map(Rc::new);
         cx.set_timer(Timer::Search, cx.config.duration(cx.me, tried).saturating_sub(early));
     }
 
-    /// The block to search for: the payments that are not in the chain yet, on top of the last block.
+    /// Builds the next block to mine: a child of the current head, with the valid payments that aren't in the
+    /// chain yet.
     fn next_block(&self, peer: &Peer, cx: &Context) -> Block {
         let last = cx.disk.last();
         let mut block = Block {
@@ -65,7 +69,7 @@ impl Miner {
         block
     }
 
-    /// The hashes are tried.
+    /// Finishes a search: handles the block that it found, if any, and starts the next search.
     pub fn on_mining_timer(&mut self, peer: &mut Peer, cx: &mut Context) {
         if let Some(block) = self.finds.take() {
             self.find(block, peer, cx);
@@ -104,7 +108,7 @@ impl Miner {
         tell_everybody(&Message::Block(block), cx);
     }
 
-    /// Other miners have made the public chain longer.
+    /// Reacts to a longer public chain. An honest miner switches to it, and an attacker follows its strategy.
     pub fn on_longer_chain(&mut self, peer: &mut Peer, cx: &mut Context) {
         if cx.has_byzantine_fault(&byzantine::SELFISH) {
             selfish::on_others(self, peer, cx);
@@ -117,7 +121,7 @@ impl Miner {
         self.mine(peer, cx);
     }
 
-    /// Tells everybody the first `count` blocks that it has kept to itself.
+    /// Broadcasts the oldest `count` of the miner's secret blocks.
     pub fn publish(&mut self, count: usize, peer: &mut Peer, cx: &mut Context) {
         let blocks: Vec<Hash> = self.secret.drain(..count.min(self.secret.len())).collect();
         for hash in blocks {
@@ -131,7 +135,7 @@ impl Miner {
         }
     }
 
-    /// Pays with the next coin that it has not paid with.
+    /// Pays the miner's next unspent coin to `to`.
     pub fn pay(&mut self, to: NodeId, peer: &mut Peer, cx: &mut Context) {
         cx.disk.spent += 1;
         let coin = Coin { of: cx.me, number: cx.disk.spent };
@@ -142,8 +146,8 @@ impl Miner {
         self.mine(peer, cx);
     }
 
-    /// Writes something else into a block that it has (§4). The hash changes, so the blocks after it no longer fit, and the miner has to find
-    /// all of them again, faster than all others extend the real chain.
+    /// Rewrites the block at `height` in this miner's chain (§4). Its hash changes, which invalidates all
+    /// later blocks, so the miner has to mine them again faster than the others extend the real chain.
     pub fn alter_block(&mut self, height: u64, words: &str, peer: &mut Peer, cx: &mut Context) {
         let old = cx.disk.chain.block_at_height(cx.disk.head, height).cloned();
         let Some(old) = old.filter(|_| height > 0) else {
@@ -163,12 +167,13 @@ impl Miner {
     }
 }
 
-/// A miner that is rewriting history keeps at it if it has most of the hash rate, because it is sure to catch up (§11).
+/// Returns whether a miner that is rewriting history should carry on. With a majority of the hash rate, it is
+/// certain to catch up eventually (§11).
 fn can_outrun_the_others(peer: &Peer, cx: &Context) -> bool {
     cx.disk.is_alteration_missing_from(peer.public) && cx.config.hash_share(cx.me) > 5_000
 }
 
-/// Says something to everybody else.
+/// Sends `message` to all other nodes.
 pub fn tell_everybody(message: &Message, cx: &mut Context) {
     let me = cx.me;
     for to in (0..=cx.config.miners).map(|place| NodeId(place as u16)).filter(|to| *to != me) {

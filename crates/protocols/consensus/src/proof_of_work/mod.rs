@@ -1,16 +1,18 @@
-//! Proof of work: a chain of blocks that anybody may prolong who has worked for it, and that nobody can change afterwards without doing
-//! all that work again.
+//! Proof of work: a chain of blocks that anyone can extend by doing work, and that can't be changed
+//! afterwards without redoing that work.
 //!
-//! Source: Satoshi Nakamoto, *Bitcoin: A Peer-to-Peer Electronic Cash System*, 2008. Read beside it `block` (§2 and 3), `work` (§4),
-//! `timestamps` (Bitcoin's own checks), `chain`, `peer` and `miner` (§5), `rewards` (§6), `shop` (the recipient in §11) and
-//! `odds` (§11, with Meni Rosenfeld's exact numbers, *Analysis of Hashrate-Based Double Spending*, 2014).
-//! `selfish` is Algorithm 1 of Ittay Eyal and Emin Gün Sirer, *Majority Is Not Enough*, 2014.
-//! `properties` has the common prefix of Juan Garay, Aggelos Kiayias and Nikos Leonardos, *The Bitcoin Backbone Protocol*, 2015.
+//! Source: Satoshi Nakamoto, *Bitcoin: A Peer-to-Peer Electronic Cash System*, 2008. The modules that follow
+//! it are `block` (§2 and §3), `work` (§4), `chain`, `peer` and `miner` (§5), `rewards` (§6), `shop` (the
+//! recipient in §11) and `odds` (§11). `odds` also has the exact figures from Meni Rosenfeld, *Analysis of
+//! Hashrate-Based Double Spending*, 2014, and `timestamps` has Bitcoin's own checks. `selfish` is Algorithm 1
+//! of Ittay Eyal and Emin Gün Sirer, *Majority Is Not Enough*, 2014. `properties` checks the common prefix
+//! property of Juan Garay, Aggelos Kiayias and Nikos Leonardos, *The Bitcoin Backbone Protocol*, 2015.
 //!
-//! The work is real: a block's hash is the SHA-256 of its text, and miners look for a nonce that makes it low enough. How long a search
-//! takes follows from how many hashes it took. A block holds its payments themselves; the Merkle tree of §7, which only saves space, is left
-//! out. Every miner has coins from the start; what it earns is added up, but never spent. Nodes send their own blocks to all others and
-//! don't relay those of others.
+//! The work is real: a block's hash is the SHA-256 of its text, and miners search for a nonce that makes it
+//! low enough. The simulated duration of a search follows from the number of hashes tried. A block lists its
+//! payments directly; the Merkle tree of §7, which only saves space, is left out. Every miner starts with
+//! coins, and its earnings are tallied but never spent. Nodes send their own blocks to all other nodes and
+//! don't relay blocks.
 
 mod block;
 pub mod byzantine;
@@ -47,51 +49,51 @@ use serde::Serialize;
 /// Kinds of node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// Is paid, and hands goods over.
+    /// Accepts payments and delivers goods.
     Shop,
-    /// Looks for blocks.
+    /// Mines blocks.
     Miner,
 }
 
 /// A node's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub enum Node {
-    /// Is paid.
+    /// The shop, which accepts payments and delivers goods.
     Shop(Peer, Shop),
-    /// Looks for blocks.
+    /// A miner, which searches for blocks.
     Miner(Peer, Miner),
 }
 
 /// A miner's only timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
-    /// So many hashes have been tried.
+    /// Fires when the miner has found a block or finished a batch of hashes.
     Search,
 }
 
-/// What people can tell a miner.
+/// A command that the user can give a miner.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
-    /// Pay this one.
+    /// Pay a coin to the given node.
     Pay(NodeId),
-    /// Write something else into the block of this height.
+    /// Rewrite the block at the given height with the given note.
     Alter(u64, Box<str>),
 }
 
-/// What a node can learn from a message.
+/// New information from a message that a node has to react to.
 enum News {
     Payment(Payment),
     LongerChain,
 }
 
-/// What handlers are given.
+/// The context passed to every handler.
 pub type Context<'a> = netsplit_sim::Context<'a, Node>;
 
-/// The shop's place.
+/// The shop's node ID.
 pub const SHOP: NodeId = NodeId(0);
 
 impl Node {
-    /// What all nodes have: who knows which blocks.
+    /// Returns the state that shops and miners have in common.
     pub fn peer(&self) -> &Peer {
         match self {
             Node::Shop(peer, _) | Node::Miner(peer, _) => peer,
@@ -149,7 +151,7 @@ impl Protocol for Node {
                 shop.on_news(peer, cx);
             }
             (Node::Shop(peer, shop), News::LongerChain) => shop.on_news(peer, cx),
-            // A payment changes what goes into the next block, but not which block that follows.
+            // A payment changes the contents of the next block, but not its parent.
             (Node::Miner(peer, miner), News::Payment(_)) => miner.mine(peer, cx),
             (Node::Miner(peer, miner), News::LongerChain) => miner.on_longer_chain(peer, cx),
         }

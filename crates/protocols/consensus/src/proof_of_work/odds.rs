@@ -1,9 +1,11 @@
-//! What the papers calculate: how likely it is that a payment is undone, and what selfish mining brings in.
+//! The papers' formulas for the probability of a double spend, the revenue from selfish mining and the fork
+//! rate.
 
 use libm::{exp, pow};
 
-/// How likely an attacker with this share `q` of all hashes catches up from `z` blocks behind: Nakamoto 2008, §11, with his approximation
-/// of the attacker's progress by a Poisson distribution.
+/// Returns the probability that an attacker with a share `q` of the hash rate reverses a payment with `z`
+/// confirmations. Follows Nakamoto 2008, §11, which approximates the attacker's progress by a Poisson
+/// distribution.
 pub fn nakamoto(q: f64, z: u64) -> f64 {
     let p = 1.0 - q;
     if q >= p {
@@ -21,14 +23,14 @@ pub fn nakamoto(q: f64, z: u64) -> f64 {
     sum
 }
 
-/// The same exactly, for an attacker who has one block in hand when he pays and must be strictly longer: Rosenfeld 2014, §4. His progress has a
-/// negative binomial distribution.
+/// Returns the exact probability of a double spend (Rosenfeld 2014, §4). The attacker mines one block before
+/// paying and needs a strictly longer chain; its progress has a negative binomial distribution.
 pub fn rosenfeld(q: f64, z: u64) -> f64 {
     let p = 1.0 - q;
     if q >= p {
         return 1.0;
     }
-    // C(m + z − 1, m), times p^z q^m − p^m q^z.
+    // Each term is C(m + z − 1, m) × (p^z q^m − p^m q^z).
     let mut ways = 1.0;
     let mut sum = 1.0;
     for m in 0..=z {
@@ -41,16 +43,17 @@ pub fn rosenfeld(q: f64, z: u64) -> f64 {
     if z == 0 { 1.0 } else { sum }
 }
 
-/// A selfish pool's share of the blocks that count, when it has this share `alpha` of all hashes and this part `gamma` of the others works on
-/// its block in a race: Eyal and Sirer 2014, equation 8.
+/// Returns a selfish pool's share of the blocks in the longest chain (Eyal and Sirer 2014, equation 8).
+/// `alpha` is the pool's share of the hash rate, and `gamma` is the share of honest miners that build on the
+/// pool's block in a tie.
 pub fn selfish_revenue(alpha: f64, gamma: f64) -> f64 {
     let honest = 1.0 - alpha;
     let above = alpha * honest * honest * (4.0 * alpha + gamma * (1.0 - 2.0 * alpha)) - alpha * alpha * alpha;
     above / (1.0 - alpha * (1.0 + (2.0 - alpha) * alpha))
 }
 
-/// How likely a block is found while another one is on its way, which takes this part of the time between two blocks: they come as a Poisson
-/// process.
+/// Returns the probability that a block is found while another is still propagating, given the `delay` as a
+/// fraction of the block interval. Blocks are found as a Poisson process.
 pub fn fork_rate(delay: f64) -> f64 {
     1.0 - exp(-delay)
 }
@@ -83,7 +86,7 @@ mod tests {
         }
     }
 
-    /// Rosenfeld 2014, Table 1 (in per cent, for q = 10 %).
+    /// Rosenfeld 2014, Table 1, for q = 10%. The paper gives the values as percentages.
     #[test]
     fn the_exact_numbers_come_out() {
         for (z, known) in [(1, 0.2), (2, 0.056), (3, 0.017_12), (4, 0.005_46), (5, 0.001_78), (6, 0.000_59)] {
@@ -91,7 +94,8 @@ mod tests {
         }
     }
 
-    /// Eyal and Sirer 2014, §4: it pays from a third of all hashes on, or from a quarter when half of the others help.
+    /// Eyal and Sirer 2014, §4: selfish mining pays above a third of the hash rate, or above a quarter if
+    /// half of the honest miners back the pool.
     #[test]
     fn selfish_mining_pays_from_the_threshold_on() {
         for (alpha, gamma) in [(1.0 / 3.0, 0.0), (0.25, 0.5)] {

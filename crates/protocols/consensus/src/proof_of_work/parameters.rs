@@ -14,7 +14,8 @@ netsplit_sim::config! {
         rate: u64 = 64, 1..=1_000, Unit::Count, live, "Hash rate",
             "Average number of hashes a miner tries per block interval. If you raise it, miners find blocks \
              faster until the difficulty is adjusted.";
-        // Old blocks are checked against it too, so changing it during a run would make them invalid.
+        // Old blocks are validated against this setting too, so changing it during a run would make them
+        // invalid.
         retarget: u64 = 0, 0..=2_016, Unit::Count, restart, "Difficulty adjustment interval",
             "Number of blocks between difficulty adjustments. At 0, the difficulty never changes. Bitcoin: \
              2,016 blocks, about two weeks.";

@@ -1,4 +1,5 @@
-//! What every node does with what it hears (§5): it keeps the blocks that are valid, and asks for those that it has missed.
+//! The behaviour that all nodes share (§5): validating and storing blocks, and requesting any that are
+//! missing.
 
 use super::chain::{allows, first};
 use super::timestamps::{is_backdated, is_in_the_future};
@@ -10,41 +11,41 @@ use netsplit_sim::{NodeId, narrate};
 use serde::Serialize;
 use std::rc::Rc;
 
-/// So many blocks are sent at once to whoever has missed some.
+/// The maximum number of blocks in a reply to a request for a missing block.
 const BLOCKS_MAX: usize = 20;
 
-/// What a node keeps.
+/// A node's persistent state.
 #[derive(Clone, Debug, Serialize)]
 pub struct Disk {
-    /// All blocks that it knows and holds to be valid.
+    /// All blocks that the node has accepted as valid.
     pub chain: Chain,
-    /// The end of the chain that it works on.
+    /// The tip of the chain that the node builds on.
     pub head: Hash,
-    /// How many coins it has paid with.
+    /// How many of its own coins the node has spent.
     pub spent: u32,
-    /// What it wants to have written into the block of this height.
+    /// The alteration that the user has requested: a block height and the note to write into that block.
     pub note: Option<(u64, Box<str>)>,
 }
 
 impl Disk {
-    /// Everybody has the first block.
+    /// Creates a disk that holds only the genesis block.
     pub fn new(config: &Config) -> Self {
         let chain = Chain::new(first(config));
         let head = chain.entry(0).block.hash;
         Disk { chain, head, spent: 0, note: None }
     }
 
-    /// The last block of the chain that it works on.
+    /// Returns the block at the tip of the node's chain.
     pub fn last(&self) -> &Rc<Block> {
         &self.chain.get(self.head).expect("a node works on a block that it knows").block
     }
 
-    /// How long that chain is.
+    /// Returns the height of the node's chain.
     pub fn height(&self) -> u64 {
         self.last().height
     }
 
-    /// Whether it has altered a block, and the chain that ends at `head` lacks the alteration.
+    /// Returns whether the node has altered a block and the chain that ends at `head` lacks that alteration.
     pub fn is_alteration_missing_from(&self, head: Hash) -> bool {
         self.note.as_ref().is_some_and(|(height, note)| {
             self.chain.block_at_height(head, *height).is_none_or(|block| block.note.as_ref() != Some(note))
@@ -52,26 +53,26 @@ impl Disk {
     }
 }
 
-/// What a node has in memory about the others' blocks.
+/// The volatile state that every node keeps about the blocks and payments it receives.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Peer {
-    /// The end of the longest chain that everybody can know.
+    /// The tip of the longest published chain that this node knows.
     pub public: Hash,
-    /// Payments that it has heard of.
+    /// The payments that the node has received.
     pub payments: Vec<Payment>,
-    /// Blocks that follow one that it does not know yet.
+    /// Blocks whose parent hasn't arrived yet.
     waiting: OrphanBlocks<Block>,
-    /// Blocks that it has refused; what follows them is refused as well.
+    /// The blocks that the node has rejected. Their descendants are rejected too.
     refused: Vec<Hash>,
 }
 
 impl Peer {
-    /// What it knows is on its disk.
+    /// Boots from the chain stored on disk.
     pub fn start(cx: &Context) -> Self {
         Peer { public: cx.disk.head, ..Peer::default() }
     }
 
-    /// Somebody pays. Whether that is new.
+    /// Records a payment. Returns whether it is new.
     pub fn on_payment(&mut self, payment: Payment) -> bool {
         let is_new = !self.payments.contains(&payment);
         if is_new {
@@ -80,7 +81,7 @@ impl Peer {
         is_new
     }
 
-    /// Somebody sends blocks, the oldest first. Whether there is a longer chain now.
+    /// Handles received blocks, oldest first. Returns whether the longest public chain has changed.
     pub fn on_blocks(&mut self, from: NodeId, blocks: Vec<Rc<Block>>, cx: &mut Context) -> bool {
         let before = self.public;
         let mut missing = None;
@@ -89,7 +90,8 @@ impl Peer {
             if knows(block.hash) {
                 continue;
             }
-            // It isn't remembered as refused, because it becomes valid later. The blocks after it have to wait until then.
+            // Don't record the block as rejected, because it can become valid later. Its descendants have to
+            // wait until then.
             if cx.config.timestamps && is_in_the_future(&block, cx.now, cx.config) {
                 narrate!(cx, story::REFUSES_FUTURE, block.height, block.miner);
                 break;
@@ -110,7 +112,7 @@ impl Peer {
         self.public != before
     }
 
-    /// Takes a block whose predecessor is known, and those that have waited for it.
+    /// Validates and adds a block whose parent is known, then any blocks that were waiting for it.
     fn take(&mut self, block: Rc<Block>, cx: &mut Context) {
         let hash = block.hash;
         if self.accepts(&block, cx) {
@@ -124,8 +126,8 @@ impl Peer {
         }
     }
 
-    /// Whether a block is valid: it has its proof of work, spends only coins that are there to be spent (§5) and isn't backdated. Honest miners
-    /// don't build on an invalid one.
+    /// Returns whether a block is valid: it has a proof of work, contains only valid payments (§5) and isn't
+    /// backdated. Honest miners don't build on an invalid block.
     fn accepts(&self, block: &Block, cx: &mut Context) -> bool {
         if self.refused.contains(&block.prev) {
             return false;
@@ -147,7 +149,8 @@ impl Peer {
         true
     }
 
-    /// The chain with the most work counts (§5). In a tie a node stays with the branch that it heard of first, until the next block decides.
+    /// Makes `new` the public tip if its chain has more work (§5). In a tie, the node keeps the branch that
+    /// it saw first, until the next block breaks the tie.
     fn prefer(&mut self, new: Hash, cx: &Context) {
         let work = |hash| cx.disk.chain.get(hash).map_or(0, |entry| entry.weight);
         let follows = || cx.disk.chain.get(new).is_some_and(|entry| entry.block.prev == self.public);
@@ -156,7 +159,7 @@ impl Peer {
         }
     }
 
-    /// Somebody has missed a block.
+    /// Replies to a request for a missing block with that block and some of its ancestors.
     pub fn send_missing_blocks(&self, to: NodeId, wanted: Hash, cx: &mut Context) {
         let blocks = cx.disk.chain.blocks_up_to(wanted, BLOCKS_MAX);
         if !blocks.is_empty() {
@@ -164,13 +167,13 @@ impl Peer {
         }
     }
 
-    /// Forgets what it has heard of blocks that are not in its chain.
+    /// Discards the blocks that are waiting for their parent.
     pub fn forget(&mut self) {
         self.waiting = OrphanBlocks::default();
     }
 }
 
-/// Works on another chain, or on the same one grown. What was only in the old one has been for nothing.
+/// Moves the node's head to `head`, which either extends its chain or abandons its current branch.
 pub fn switch_to_chain(head: Hash, cx: &mut Context) {
     let fork = cx.disk.chain.common_ancestor(cx.disk.head, head).block.clone();
     let (lost, height) = (cx.disk.height() - fork.height, fork.height);

@@ -1,4 +1,4 @@
-//! What the chain promises, judged among those who follow the rules.
+//! The chain's properties, checked among the honest nodes.
 
 use super::chain::allows;
 use super::timestamps::{is_backdated, is_in_the_future};
@@ -10,7 +10,7 @@ use netsplit_sim::{
     Value,
 };
 
-/// So many blocks at the end of a chain may still change.
+/// The number of blocks at the end of a chain that the common prefix property allows to differ.
 pub const DEPTH: u64 = 6;
 
 netsplit_sim::properties! {
@@ -28,21 +28,21 @@ netsplit_sim::properties! {
          the node's own clock.";
 }
 
-/// Two blocks that follow the same one are found within so many.
+/// How many of the most recent blocks are searched for a sibling when detecting a fork.
 const LATEST: usize = 30;
 
-/// What is known of a node.
+/// The monitors' record of one node.
 #[derive(Clone, Debug, Default)]
 struct Watched {
-    /// How many of its blocks have been looked at.
+    /// How many of the node's blocks have been checked.
     seen: usize,
-    /// The most work behind a valid block that it knows.
+    /// The most work in any valid chain that the node knows.
     best: u64,
-    /// What it works on.
+    /// The node's head when it was last checked.
     head: Hash,
 }
 
-/// Which checks a block and all before it pass.
+/// The checks that a block and all its ancestors pass.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Validity {
     has_work: bool,
@@ -53,24 +53,24 @@ pub struct Validity {
 }
 
 impl Validity {
-    /// All of them.
+    /// The validity of a chain that passes every check.
     pub const VALID: Validity = Validity { has_work: true, is_fair: true, is_in_order: true };
 }
 
-/// What the monitors remember.
+/// The state that the property monitors keep between events.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
-    /// All blocks that anybody has ever had.
+    /// Every block that any node has had.
     pub blocks: Chain,
-    /// How valid each of them is.
+    /// The validity of each block in `blocks`, at the same index.
     pub judged: Vec<Validity>,
     nodes: Vec<Watched>,
-    /// Who has ever lied.
+    /// The nodes that have been Byzantine at any time.
     liars: SortedSet<NodeId>,
 }
 
 impl Monitors {
-    /// Looks at the blocks that a node has got.
+    /// Records the blocks that a node has added since it was last checked.
     fn learn(&mut self, node: NodeId, slot: &NodeState<Node>, report: &mut PropertyReport) {
         let chain = &slot.disk.chain;
         if self.nodes[node.index()].seen > chain.len() {
@@ -89,7 +89,7 @@ impl Monitors {
         self.nodes[node.index()].seen = chain.len();
     }
 
-    /// Judges a block that nobody has had before.
+    /// Validates and records a block that no node has had before. Returns its index.
     fn judge(&mut self, entry: &Entry<Block>, report: &mut PropertyReport) -> u32 {
         let block = &entry.block;
         if self.blocks.is_empty() {
@@ -116,14 +116,14 @@ impl Monitors {
         self.judged.len() as u32 - 1
     }
 
-    /// Who else has found a block that follows the same one.
+    /// Returns another miner that has recently found a block with the same parent, if any.
     fn twin(&self, block: &Block) -> Option<NodeId> {
         let mut latest =
             self.blocks.since(self.blocks.len().saturating_sub(LATEST)).map(|entry| &entry.block);
         latest.find(|other| other.prev == block.prev && other.miner != block.miner).map(|twin| twin.miner)
     }
 
-    /// Whether two chains are the same but for the last blocks of the shorter one.
+    /// Returns whether two chains agree up to the last `DEPTH` blocks of the shorter one.
     fn agree(&self, one: Hash, other: Hash) -> bool {
         let height = |hash| self.blocks.get(hash).map_or(0, |entry| entry.block.height);
         one == other

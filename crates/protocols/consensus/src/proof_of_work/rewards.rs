@@ -1,24 +1,25 @@
-//! Why anybody mines (§6): a block pays its miner newly created coins and a fee for each payment in it. Only blocks in the longest chain pay.
+//! The incentive to mine (§6): a block earns its miner newly created coins and a fee for each payment in it.
+//! Only blocks in the longest chain count.
 
 use super::{Chain, Config};
 use netsplit_kit::sha256::Hash;
 use netsplit_sim::{NodeId, SortedMap};
 
-/// Amounts and shares are counted in ten-thousandths, of a coin or of the whole.
+/// One coin, or a share of 100%. Amounts and shares are counted in ten-thousandths.
 const WHOLE: u64 = 10_000;
 
-/// What a miner has earned in a chain.
+/// One miner's earnings in a chain.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Earnings {
-    /// How many of the chain's blocks are its own.
+    /// How many of the chain's blocks the miner found.
     pub blocks: u64,
-    /// Their block rewards, in ten-thousandths of a coin.
+    /// The rewards for the miner's blocks, in ten-thousandths of a coin.
     pub rewards: u64,
-    /// The fees of their payments, in ten-thousandths of a coin.
+    /// The fees for the payments in the miner's blocks, in ten-thousandths of a coin.
     pub fees: u64,
 }
 
-/// What all miners have earned in a chain.
+/// The earnings of all miners in a chain.
 #[derive(Debug)]
 pub struct Revenue {
     miners: SortedMap<NodeId, Earnings>,
@@ -26,7 +27,7 @@ pub struct Revenue {
 }
 
 impl Revenue {
-    /// Adds up the chain that ends here.
+    /// Adds up the earnings in the chain that ends at `end`.
     pub fn of(chain: &Chain, end: Hash, config: &Config) -> Self {
         let mut miners: SortedMap<NodeId, Earnings> = SortedMap::default();
         for block in chain.ancestors(end).map(|entry| &entry.block).take_while(|block| block.height > 0) {
@@ -39,19 +40,20 @@ impl Revenue {
         Revenue { miners, total }
     }
 
-    /// What one miner has earned.
+    /// Returns the earnings of `miner`.
     pub fn earnings(&self, miner: NodeId) -> Earnings {
         self.miners.get(&miner).copied().unwrap_or_default()
     }
 
-    /// A miner's share of the whole, in ten-thousandths. Eyal and Sirer call it relative revenue.
+    /// Returns a miner's share of all earnings, in ten-thousandths. Eyal and Sirer call this its relative
+    /// revenue.
     pub fn share(&self, miner: NodeId) -> u64 {
         let earned = self.earnings(miner);
         (earned.rewards + earned.fees) * WHOLE / self.total.max(1)
     }
 }
 
-/// A share in ten-thousandths, rounded to whole per cent.
+/// Converts a share in ten-thousandths to the nearest whole percentage.
 pub fn percent(share: u64) -> u64 {
     (share + 50) / 100
 }

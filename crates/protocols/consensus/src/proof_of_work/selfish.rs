@@ -6,8 +6,8 @@ use super::rewards::{Revenue, percent};
 use super::{Block, Context, Miner, Peer, story};
 use netsplit_sim::narrate;
 
-/// The pool finds a block and keeps it secret. Only if both branches were equally long does it publish immediately: with this block it wins the
-/// race.
+/// Handles a block that the pool has found. The block stays secret unless the two branches were tied, in
+/// which case publishing it wins the race.
 pub fn on_found(miner: &mut Miner, before: &Block, peer: &mut Peer, cx: &mut Context) {
     let public = &cx.disk.chain.get(peer.public).expect("it knows the public chain").block;
     let was_race = before.height == public.height && before.hash != public.hash;
@@ -16,23 +16,24 @@ pub fn on_found(miner: &mut Miner, before: &Block, peer: &mut Peer, cx: &mut Con
     }
 }
 
-/// Others find a block: how the pool reacts depends on how far it was ahead.
+/// Handles a block that the honest miners have found. The pool's reaction depends on its remaining lead.
 pub fn on_others(miner: &mut Miner, peer: &mut Peer, cx: &mut Context) {
     let public = cx.disk.chain.get(peer.public).expect("it knows the public chain").block.height;
     match cx.disk.height().checked_sub(public) {
-        // The others are ahead: it works on their chain.
+        // The honest miners are ahead, so the pool adopts their chain.
         None => {
             miner.secret.clear();
             switch_to_chain(peer.public, cx);
         }
-        // One block ahead: it publishes while that still wins.
+        // The lead is down to one block, so the pool publishes while its branch still wins.
         Some(1) => overtake(miner, peer, cx),
-        // Otherwise it matches the others' blocks and keeps its lead secret. With no lead left, that starts a race.
+        // Otherwise the pool publishes just enough to match the public chain. With no lead left, that starts
+        // a race.
         Some(lead) => miner.publish(miner.secret.len().saturating_sub(lead as usize), peer, cx),
     }
 }
 
-/// Publishes a branch that is longer than the others', who lose the rewards for theirs.
+/// Publishes the pool's longer branch, so that the honest miners lose the rewards for theirs.
 fn overtake(miner: &mut Miner, peer: &mut Peer, cx: &mut Context) {
     miner.publish(usize::MAX, peer, cx);
     narrate!(

@@ -1,4 +1,4 @@
-//! Whoever is paid (§11): it waits until the payment is so many blocks deep, and hands over the goods.
+//! The shop, which is the recipient in §11. It delivers the goods once a payment has enough confirmations.
 
 use super::chain::{depth, owner};
 use super::peer::switch_to_chain;
@@ -6,39 +6,40 @@ use super::{Coin, Context, Message, Payment, Peer, SHOP, story};
 use netsplit_sim::{SortedMap, narrate};
 use serde::Serialize;
 
-/// How an order stands.
+/// The status of an order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum OrderStatus {
-    /// The payment is not deep enough yet.
+    /// The payment doesn't have enough confirmations yet.
     Waits,
-    /// The goods are handed over.
+    /// The goods have been delivered.
     Delivered,
-    /// The goods are handed over, and the payment is in no block any more. It may come into another one.
+    /// The goods have been delivered, but the payment has dropped out of the chain. It might still be
+    /// included in a later block.
     Unpaid,
-    /// The goods are handed over, and the coin has gone elsewhere.
+    /// The goods have been delivered, but the coin has been spent elsewhere.
     Cheated,
 }
 
-/// What somebody wants to buy.
+/// A purchase from the shop.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Order {
-    /// What is paid for it.
+    /// The buyer's payment.
     pub payment: Payment,
-    /// In how many blocks it is buried, the one that it is in included.
+    /// The payment's number of confirmations, counting the block that contains it.
     pub depth: u64,
-    /// How it stands.
+    /// The order's current status.
     pub stands: OrderStatus,
 }
 
-/// What only a shop has in memory.
+/// The volatile state that only the shop has.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Shop {
-    /// Orders, by the coin.
+    /// The orders, keyed by the coin that pays for them.
     pub orders: SortedMap<Coin, Order>,
 }
 
 impl Shop {
-    /// Somebody says that he pays.
+    /// Opens an order for `payment` if it is addressed to the shop and its coin has no order yet.
     pub fn expect(&mut self, payment: &Payment) {
         if payment.to == SHOP && !self.orders.contains(&payment.coin) {
             let order = Order { payment: *payment, depth: 0, stands: OrderStatus::Waits };
@@ -46,10 +47,11 @@ impl Shop {
         }
     }
 
-    /// There is news: it looks at its orders in the chain that is the longest now.
+    /// Switches to the longest chain and updates the status of each order against it.
     pub fn on_news(&mut self, peer: &Peer, cx: &mut Context) {
         if peer.public != cx.disk.head {
-            // The message that announced a payment might have been lost.
+            // Look for payments in the new blocks too, because the message that announced one might have been
+            // lost.
             let known = cx.disk.chain.common_ancestor(cx.disk.head, peer.public).block.hash;
             let new = cx.disk.chain.ancestors(peer.public).take_while(|entry| entry.block.hash != known);
             new.flat_map(|entry| &entry.block.payments).for_each(|payment| self.expect(payment));
@@ -65,7 +67,7 @@ impl Shop {
                     order.stands = OrderStatus::Delivered;
                     cx.send(buyer, Message::Goods);
                 }
-                // The coin has changed hands, but not as the shop was told.
+                // A conflicting payment has spent the coin instead.
                 _ if has_goods && order.depth == 0 && is_spent(&order.payment, cx) => {
                     narrate!(cx, story::IS_CHEATED, buyer);
                     order.stands = OrderStatus::Cheated;

@@ -1,4 +1,4 @@
-//! The story: what is found, kept, refused and given up, in plain sentences.
+//! Story lines that narrate blocks being found, withheld, rejected and abandoned.
 
 netsplit_sim::story! {
     all STORY;

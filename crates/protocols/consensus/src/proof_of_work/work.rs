@@ -1,30 +1,31 @@
-//! The work (§4): trying one nonce after the other until the block's hash is low enough, and how low that is.
+//! The proof of work (§4): searching for a nonce that puts a block's hash below the target, and adjusting
+//! that target.
 
 use super::{Block, Chain, Config};
 use netsplit_kit::sha256::{Hash, NonceSearch};
 use netsplit_sim::{Micros, NodeId};
 
-/// A difficulty changes by no more than this at once, as in Bitcoin.
+/// The largest factor by which one adjustment can change the difficulty, as in Bitcoin.
 const STEP_MAX: u64 = 4;
 
-/// All that the first eight digits of a hash can be.
+/// The number of values that the first eight hex digits of a hash can take.
 const ALL: u64 = 1 << 32;
 
-/// The lowest target: so hard that no lab gets there.
+/// The lowest allowed target, which is too hard for any run to reach.
 const TARGET_MIN: u64 = 1 << 8;
 
-/// How many hashes a block with this target takes on average.
+/// Returns the expected number of hashes needed to find a block with this target.
 pub fn difficulty(target: u32) -> u64 {
     ALL / u64::from(target.max(1))
 }
 
-/// The target of the first blocks: all miners together find one in an interval.
+/// Returns the initial target, at which all miners together find one block per interval on average.
 pub fn first_target(config: &Config) -> u32 {
     (ALL / (config.miners * config.rate)).min(ALL - 1) as u32
 }
 
-/// The target of the block after this one (§4). When blocks have come too quickly it gets lower, and finding one gets harder. As in Bitcoin it
-/// changes only after a fixed number of blocks.
+/// Returns the target for the block after `last` (§4). If blocks have come too quickly, the target drops and
+/// mining gets harder. As in Bitcoin, it changes only after a fixed number of blocks.
 pub fn next_target(chain: &Chain, last: &Block, config: &Config) -> u32 {
     let span = config.retarget;
     if span == 0 || !(last.height + 1).is_multiple_of(span) {
@@ -41,7 +42,8 @@ pub fn next_target(chain: &Chain, last: &Block, config: &Config) -> u32 {
     (target as u64).clamp(TARGET_MIN, ALL - 1) as u32
 }
 
-/// Tries so many nonces from the block's own on. The block with the one that does, if there is one.
+/// Tries `tries` consecutive nonces, starting with the block's own. Returns the block with the first nonce
+/// that meets the target, if any.
 pub fn find(block: Block, tries: u64) -> Option<Block> {
     let search = NonceSearch::new(&block.head());
     let tried = (block.nonce..block.nonce + tries).map(|nonce| (nonce, search.with(nonce)));
@@ -51,19 +53,20 @@ pub fn find(block: Block, tries: u64) -> Option<Block> {
 }
 
 impl Config {
-    /// How many hashes a miner tries in an interval, in ten-thousandths: all together `miners × rate`, of which the first one may have more.
+    /// Returns a miner's hash rate, in ten-thousandths of a hash per interval. The total is `miners × rate`,
+    /// of which the first miner can have a different share from the rest.
     fn power(&self, miner: NodeId) -> u64 {
         let all = self.miners * self.rate;
         let share = self.first_share();
         if miner.0 == 1 { all * share } else { all * (10_000 - share) / (self.miners - 1).max(1) }
     }
 
-    /// A miner's share of all hashes, in ten-thousandths.
+    /// Returns a miner's share of the total hash rate, in ten-thousandths.
     pub fn hash_share(&self, miner: NodeId) -> u64 {
         self.power(miner) / (self.miners * self.rate)
     }
 
-    /// The first miner's share of all hashes, in ten-thousandths.
+    /// Returns the first miner's share of the total hash rate, in ten-thousandths.
     pub fn first_share(&self) -> u64 {
         match (self.miners, self.share) {
             (1, _) => 10_000,
@@ -72,13 +75,13 @@ impl Config {
         }
     }
 
-    /// How long a miner takes to try so many hashes, µs.
+    /// Returns how long `miner` takes to try `hashes` hashes, in µs.
     pub fn duration(&self, miner: NodeId, hashes: u64) -> Micros {
         (u128::from(hashes) * u128::from(self.interval) * 10_000 / u128::from(self.power(miner).max(1)))
             as u64
     }
 
-    /// How many hashes a miner tries with one header: about as many as it can in an interval.
+    /// Returns how many hashes a miner tries with one header: about one block interval's worth.
     pub fn tries(&self, miner: NodeId) -> u64 {
         (self.power(miner) / 10_000).max(1)
     }

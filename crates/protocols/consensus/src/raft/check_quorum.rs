@@ -1,7 +1,8 @@
-//! `CheckQuorum`, as etcd calls it (dissertation, §6.2): a leader that no longer hears from a majority steps down.
+//! `CheckQuorum`, as etcd calls it (dissertation, §6.2): a leader that no longer hears from a majority steps
+//! down.
 //!
-//! Such a leader can't commit anything, but its heartbeats still keep some followers from electing another one. With
-//! pre-vote or leases, a single such follower can be enough to block every election.
+//! Such a leader can't commit anything, but its heartbeats still keep some followers from electing a new
+//! leader. With pre-vote or leases, a single such follower can be enough to block every election.
 
 use super::election::is_leader_stickiness_on;
 use super::parameters::CheckQuorum;
@@ -18,7 +19,7 @@ fn checks_quorum(config: &Config) -> bool {
 }
 
 impl LeaderState {
-    /// Whether a whole election timeout has passed without answers from a majority.
+    /// Returns whether the maximum election timeout has passed without replies from a majority.
     fn has_lost_quorum(&self, cx: &Context) -> bool {
         let answered = self.majority_value(cx.now, cx, |peer| peer.answered);
         cx.now.saturating_sub(answered) > cx.config.timeout_max
@@ -26,7 +27,8 @@ impl LeaderState {
 }
 
 impl Server {
-    /// A leader without a majority steps down. It stays in its term: only an election begins a new one.
+    /// Steps down if this leader has lost contact with a majority. The term stays the same, because only an
+    /// election starts a new one.
     pub(super) fn check_quorum(&mut self, cx: &mut Context) {
         let Role::Leader(leader) = &self.role else { return };
         if checks_quorum(cx.config) && leader.has_lost_quorum(cx) {
@@ -37,7 +39,8 @@ impl Server {
         }
     }
 
-    /// Without the rule, it remains leader, and the story says that it is cut off.
+    /// Narrates that this leader has lost contact with a majority, which is all that happens when
+    /// `CheckQuorum` is off.
     pub(super) fn notice_whether_cut_off(&mut self, cx: &mut Context) {
         let Role::Leader(leader) = &mut self.role else { return };
         let cut_off = leader.has_lost_quorum(cx);

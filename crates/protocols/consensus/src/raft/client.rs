@@ -1,5 +1,5 @@
-//! Clients (§8): they find the leader, ask again when they get no answer, and number their requests so that each takes
-//! effect once. All of that is in `kit::client`; here is what they say to servers.
+//! Clients (§8) find the leader, retry after a timeout, and number their requests so that each takes effect
+//! only once. That logic is in `kit::client`; this module only adapts it to the protocol's messages.
 
 use super::message::Message;
 use super::{Context, Raft, Timer};
@@ -7,7 +7,6 @@ use netsplit_kit::client::{self, ClientBehaviour, KnownLeader, Workload};
 use netsplit_kit::kv::RequestId;
 use netsplit_sim::NodeId;
 
-/// A client.
 pub type Client = client::Client<Raft>;
 
 impl ClientBehaviour for Raft {
@@ -27,7 +26,8 @@ impl ClientBehaviour for Raft {
         Some(Message::ClientRequest { origin, op })
     }
 
-    /// The leader may be gone, so it asks another server, which knows who leads or will soon know (§8).
+    /// Retries with another server, because the leader might have crashed. That server can redirect the
+    /// client once it knows the leader (§8).
     fn on_silence(client: &mut Client, cx: &mut Context) {
         client.ask_another(cx);
     }

@@ -1,4 +1,4 @@
-//! Who is counted: configurations, and those that stand in a server's log (dissertation, ch. 4).
+//! Cluster configurations, and the history of those in a server's log (dissertation, ch. 4).
 
 use netsplit_kit::quorum::{Tally, reached_by_majority};
 use netsplit_sim::NodeId;
@@ -6,38 +6,40 @@ use netsplit_text::t;
 use serde::Serialize;
 use std::fmt;
 
-/// A set of servers whose majorities decide; in joint consensus (§4.3) two sets.
+/// The set of servers from which majorities are formed, or two such sets during joint consensus (§4.3).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Configuration {
-    /// The members: C, or `C_old` while it is joint.
+    /// The members, or `C_old` during joint consensus.
     pub members: Tally,
-    /// `C_new`, while it is joint.
+    /// `C_new` during joint consensus, otherwise `None`.
     pub next: Option<Tally>,
 }
 
 impl Configuration {
-    /// One set of members.
+    /// Creates a configuration with a single set of members.
     pub fn from_members(members: Tally) -> Self {
         Configuration { members, next: None }
     }
 
-    /// All members, old and new.
+    /// Returns all members, old and new.
     pub fn all_members(self) -> Tally {
         self.next.map_or(self.members, |next| next.union(self.members))
     }
 
-    /// Whether the server is a member.
+    /// Returns whether `server` is a member of either set.
     pub fn contains(self, server: NodeId) -> bool {
         self.all_members().contains(server)
     }
 
-    /// Whether these make an agreement: a majority, of both sets in joint consensus.
+    /// Returns whether `yes` contains a majority of the members. Joint consensus requires a majority of each
+    /// set.
     pub fn is_majority(self, yes: Tally) -> bool {
         let of = |members: Tally| yes.among(members).is_majority(members.count());
         of(self.members) && self.next.is_none_or(of)
     }
 
-    /// The highest value that a majority has reached, of both sets in joint consensus.
+    /// Returns the highest value that a majority of the members has reached. Joint consensus requires a
+    /// majority of each set.
     pub fn majority_value(self, value: impl Fn(NodeId) -> u64) -> u64 {
         let by = |members: Tally| reached_by_majority(members.iter().map(&value));
         let old = by(self.members);
@@ -45,7 +47,7 @@ impl Configuration {
     }
 }
 
-/// `n1 n2 n3`, or `n1 n2 n3 and n3 n4 n5` while it is joint.
+/// Formats as `n1 n2 n3`, or as `n1 n2 n3 and n3 n4 n5` during joint consensus.
 impl fmt::Display for Configuration {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let names = |members: Tally| {
@@ -60,9 +62,9 @@ impl fmt::Display for Configuration {
     }
 }
 
-/// The configurations of one server: each comes into force when it is appended to the log, committed or not, and
-/// goes out of force when the log is cut off before it. Read off the log and the snapshot, so it is no state of its
-/// own.
+/// The configurations in one server's log. Each takes effect as soon as it is appended, committed or not, and
+/// is dropped if its entry is deleted. This is derived from the log and the snapshot, so it isn't separate
+/// state.
 #[derive(Clone, Debug, Default)]
 pub struct ConfigurationHistory {
     first: Configuration,
@@ -70,38 +72,39 @@ pub struct ConfigurationHistory {
 }
 
 impl ConfigurationHistory {
-    /// Before anything was changed.
+    /// Creates a history that holds only the initial configuration.
     pub fn new(first: Configuration) -> Self {
         ConfigurationHistory { first, later: Vec::new() }
     }
 
-    /// The latest: the one in force.
+    /// Returns the latest configuration, which is the one in effect.
     pub fn latest(&self) -> Configuration {
         self.later.last().map_or(self.first, |(_, latest)| *latest)
     }
 
-    /// The index of the entry that it stands in; 0 when it was there from the beginning.
+    /// Returns the log index of the latest configuration, or 0 if it is the initial one or comes from a
+    /// snapshot.
     pub fn latest_log_index(&self) -> u64 {
         self.later.last().map_or(0, |(index, _)| *index)
     }
 
-    /// The one in force at `index`.
+    /// Returns the configuration in effect at `index`.
     pub fn at_log_index(&self, index: u64) -> Configuration {
         let earlier = self.later.iter().rev().find(|(other, _)| *other <= index);
         earlier.map_or(self.first, |(_, configuration)| *configuration)
     }
 
-    /// An entry with a configuration was appended.
+    /// Records a configuration entry that was appended at `index`.
     pub fn push(&mut self, index: u64, configuration: Configuration) {
         self.later.push((index, configuration));
     }
 
-    /// The log was cut off before `index`.
+    /// Drops the configurations at `index` and later, after the log has been truncated.
     pub fn delete_from(&mut self, index: u64) {
         self.later.retain(|(other, _)| *other < index);
     }
 
-    /// A snapshot took the place of the log up to `index`.
+    /// Drops the history up to `index`, after a snapshot has replaced that part of the log.
     pub fn compact_up_to(&mut self, index: u64) {
         self.first = self.at_log_index(index);
         self.later.retain(|(other, _)| *other > index);

@@ -1,4 +1,4 @@
-//! What survives a crash (Figure 2), and what is on the disks at first.
+//! The state that survives a crash (Figure 2), and the initial contents of the disks.
 
 use super::configuration::{Configuration, ConfigurationHistory};
 use super::parameters::InitialLogsPreset;
@@ -12,25 +12,24 @@ use serde::Serialize;
 use std::fmt;
 use std::rc::Rc;
 
-/// An entry of the log.
+/// A log entry: a command and the term in which it was created.
 pub type Entry = log::Entry<LogCommand>;
 
-/// The log.
+/// A server's log of commands.
 pub type Log = log::Log<LogCommand>;
 
-/// What an entry asks of the state machine.
+/// The command in a log entry.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum LogCommand {
-    /// Nothing: with it a new leader finds out what is committed (§8).
+    /// A no-op, which a new leader commits to find out which earlier entries are committed (§8).
     Noop,
     /// An operation on the store.
     Op {
-        /// The client's request that it answers, if a client asked.
+        /// The client request that this operation came from, if any.
         origin: Option<RequestId>,
-        /// The operation.
         op: Op,
     },
-    /// Other members, from when it is appended on (dissertation, ch. 4).
+    /// A new configuration, which takes effect as soon as it is appended (dissertation, ch. 4).
     Configuration(Configuration),
 }
 
@@ -46,17 +45,17 @@ impl fmt::Display for LogCommand {
     }
 }
 
-/// Persistent state. A server updates it before it answers.
+/// A server's persistent state, which it updates before replying to any request.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Disk {
-    /// The latest term that it knows of; 0 before the first election.
+    /// The latest term that the server has seen, or 0 before the first election.
     pub current_term: u64,
-    /// Whom it has voted for in this term.
+    /// The candidate that the server voted for in the current term, if any.
     pub voted_for: Option<NodeId>,
-    /// The log; its first index is 1.
+    /// The log entries, indexed from 1.
     pub log: Log,
-    /// What stands for the entries that were discarded. Left out of the digest while there is none, as before there
-    /// were snapshots.
+    /// The snapshot that replaces the discarded entries. It is left out of the digest while it is `None`, so
+    /// that runs without snapshots keep their old digests.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub snapshot: Option<Rc<Snapshot>>,
     /// The configurations in the log.
@@ -65,7 +64,7 @@ pub struct Disk {
 }
 
 impl Disk {
-    /// Appends an entry; a configuration comes into force.
+    /// Appends an entry. A configuration entry takes effect immediately.
     pub fn append(&mut self, entry: Entry) {
         if let LogCommand::Configuration(configuration) = entry.command {
             self.configurations.push(self.log.last_index() + 1, configuration);
@@ -73,20 +72,20 @@ impl Disk {
         self.log.push(entry);
     }
 
-    /// Deletes the entry at `index` and all that follow it, and falls back to the configuration before.
+    /// Deletes the entry at `index` and all later ones, and reverts to the last remaining configuration.
     pub fn delete_from(&mut self, index: u64) {
         self.log.delete_from(index);
         self.configurations.delete_from(index);
     }
 
-    /// A snapshot takes the place of the log up to `index`.
+    /// Discards the entries up to `index`, which a snapshot has replaced.
     pub fn compact_up_to(&mut self, index: u64) {
         self.log.discard_to(index);
         self.configurations.compact_up_to(index);
     }
 }
 
-/// Figure 7: terms of the entries of the leader of term 8, then of the followers a to f.
+/// The terms of the log entries in Figure 7: first for the leader of term 8, then for followers (a) to (f).
 const FIGURE_7: [&[u64]; 7] = [
     &[1, 1, 1, 4, 4, 5, 5, 6, 6, 6],
     &[1, 1, 1, 4, 4, 5, 5, 6, 6],
@@ -97,16 +96,19 @@ const FIGURE_7: [&[u64]; 7] = [
     &[1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],
 ];
 
-/// The term of every server of Figure 7. A server with a lower one could win an election for a term that has had its leader.
+/// The initial term of every server in Figure 7. With a lower term, a server could win an election for a term
+/// that has already had a leader.
 const FIGURE_7_TERM: u64 = 7;
 
-/// Figure 8 between (b) and (c): S1 led term 2 and reached only S2; S5 led term 3 and reached nobody.
+/// The terms of the log entries in Figure 8, between (b) and (c). S1 led term 2 and replicated only to S2; S5
+/// led term 3 and replicated to no other server.
 const FIGURE_8: [&[u64]; 5] = [&[1, 2], &[1, 2], &[1], &[1], &[1, 3]];
 
-/// The term of every server of Figure 8 by then.
+/// The initial term of every server in the Figure 8 preset.
 const FIGURE_8_TERM: u64 = 3;
 
-/// The disk of the server at `place`, of so many, when the run begins. A spare one knows no members.
+/// Returns the initial disk of the server with index `place`, in a cluster of `servers` members. A spare
+/// server starts with an empty configuration.
 pub fn initial_disk(preset: InitialLogsPreset, place: usize, servers: u64) -> Disk {
     if place as u64 >= servers {
         return Disk::default();
@@ -123,7 +125,7 @@ fn preset_disk(preset: InitialLogsPreset, place: usize, servers: u64) -> Disk {
         }
         InitialLogsPreset::Figure8 => {
             let log = log_with_terms(FIGURE_8.get(place).copied().unwrap_or(&[1]));
-            // S3, S4 and S5 made S5 leader of term 3; S1 was down and S2 refused.
+            // S3, S4 and S5 elected S5 in term 3; S1 was down and S2 refused its vote.
             let voted_for = (place >= 2 && servers >= 5).then_some(NodeId(4));
             Disk { current_term: FIGURE_8_TERM, voted_for, log, ..Disk::default() }
         }
@@ -131,7 +133,8 @@ fn preset_disk(preset: InitialLogsPreset, place: usize, servers: u64) -> Disk {
     }
 }
 
-/// A log whose entries have these terms; entries of the same index and term are the same.
+/// Builds a log whose entries have the given terms. Entries with the same index and term get the same
+/// command.
 fn log_with_terms(terms: &[u64]) -> Log {
     let entry = |(place, term): (usize, &u64)| {
         let op = Op::write("x", &format!("{term}.{}", place + 1));

@@ -1,5 +1,5 @@
-//! Leader election: §5.2 and §5.4.1. From the dissertation: pre-vote (§9.6), and when servers disregard candidates
-//! (§4.2.3).
+//! Leader election (§5.2 and §5.4.1), with two additions from the dissertation: pre-vote (§9.6) and ignoring
+//! disruptive candidates (§4.2.3).
 
 use super::disk::LogCommand;
 use super::leases::uses_leases;
@@ -10,7 +10,7 @@ use super::{Config, Context, Timer, story};
 use netsplit_kit::quorum::Tally;
 use netsplit_sim::{Micros, NodeId, Value, narrate};
 
-/// Standing for election.
+/// Starting an election.
 impl Server {
     /// Chooses a new random election timeout and starts waiting (§5.2).
     pub(super) fn reset_election_timer(&mut self, cx: &mut Context) {
@@ -18,7 +18,8 @@ impl Server {
         cx.set_timer(Timer::Election, self.timeout);
     }
 
-    /// The leader has been silent for too long, or the election had no winner: it becomes a candidate (§5.2).
+    /// Handles the election timeout: no leader has been heard from, or the last election had no winner, so
+    /// the server tries to get elected (§5.2).
     pub(super) fn on_election_timeout(&mut self, cx: &mut Context) {
         let leads = matches!(self.role, Role::Leader(_));
         if !leads && self.can_start_election(cx) && !self.must_wait_for_lease_expiry(cx) {
@@ -27,7 +28,7 @@ impl Server {
         }
     }
 
-    /// Begins an election, or first asks whether it could be won.
+    /// Starts an election or, with pre-vote, first checks whether this server could win one.
     pub(super) fn start_pre_vote_or_election(&mut self, cx: &mut Context) {
         if cx.config.prevote {
             self.ask_for_pre_votes(cx);
@@ -57,7 +58,8 @@ impl Server {
         }
     }
 
-    /// Becomes a candidate for the next term, and votes for itself (§5.2). `transfer`: the leader has told it to.
+    /// Becomes a candidate for the next term, votes for itself and requests votes (§5.2). `transfer` is set
+    /// if the leader asked for this election.
     pub(super) fn start_election(&mut self, transfer: bool, cx: &mut Context) {
         cx.disk.current_term += 1;
         cx.disk.voted_for = Some(cx.me);
@@ -74,7 +76,7 @@ impl Server {
     }
 }
 
-/// This server's vote request for `term`.
+/// Builds this server's vote request for `term`.
 fn vote_request(term: u64, cx: &Context) -> VoteRequest {
     let (last_log_index, last_log_term) = (cx.disk.log.last_index(), cx.disk.log.last_term());
     VoteRequest { term, candidate_id: cx.me, last_log_index, last_log_term, transfer: false }
@@ -82,7 +84,8 @@ fn vote_request(term: u64, cx: &Context) -> VoteRequest {
 
 /// Voting.
 impl Server {
-    /// Decides on a vote and answers. A vote also restarts the election timer, so that the candidate gets time to win.
+    /// Handles a vote request and replies. Granting the vote also restarts the election timer, which gives
+    /// the candidate time to win.
     pub(super) fn on_request_vote(&mut self, candidacy: VoteRequest, cx: &mut Context) {
         let vote_granted = should_grant_vote(&candidacy, cx);
         if vote_granted {
@@ -98,22 +101,23 @@ impl Server {
     }
 }
 
-/// Whether this server gives a candidate its vote.
+/// Returns whether this server should vote for the candidate.
 fn should_grant_vote(candidacy: &VoteRequest, cx: &mut Context) -> bool {
     let (candidate, term) = (candidacy.candidate_id, cx.disk.current_term);
-    // The candidate's term is over (§5.1).
+    // Reject a request with a stale term (§5.1).
     if candidacy.term < term {
         narrate!(cx, story::REFUSES_TERM, candidate, candidacy.term, term);
         return false;
     }
-    // One vote a term, or two candidates could win it. The same candidate gets it again, because the first reply may
-    // have been lost.
+    // Vote at most once per term, or two candidates could both win. The same candidate gets the vote again,
+    // because the first reply might have been lost.
     let voted_for = cx.disk.voted_for;
     if cx.config.vote_once && voted_for.is_some_and(|other| other != candidate) {
         narrate!(cx, story::REFUSES_VOTED, candidate, term, voted_for);
         return false;
     }
-    // The new leader must have every committed entry, so a voter turns down a log that is behind its own (§5.4.1).
+    // The new leader must have every committed entry, so reject a candidate whose log is less up to date than
+    // ours (§5.4.1).
     if cx.config.vote_log_check && !is_up_to_date(candidacy, cx) {
         narrate!(
             cx,
@@ -129,8 +133,9 @@ fn should_grant_vote(candidacy: &VoteRequest, cx: &mut Context) -> bool {
     true
 }
 
-/// Whether the candidate's log reaches at least as far as this server's (§5.4.1). The term of the last entry decides,
-/// and only between equal terms the length: a long log may be full of entries that were never committed.
+/// Returns whether the candidate's log is at least as up to date as this server's (§5.4.1). The last entry's
+/// term is compared first and the length only breaks ties, because a long log can be full of entries that
+/// were never committed.
 fn is_up_to_date(candidacy: &VoteRequest, cx: &Context) -> bool {
     let log = &cx.disk.log;
     (candidacy.last_log_term, candidacy.last_log_index) >= (log.last_term(), log.last_index())
@@ -138,7 +143,7 @@ fn is_up_to_date(candidacy: &VoteRequest, cx: &Context) -> bool {
 
 /// Counting votes.
 impl Server {
-    /// A candidate counts a vote.
+    /// Records a reply to this candidate's vote request.
     pub(super) fn on_request_vote_reply(
         &mut self,
         from: NodeId,
@@ -157,7 +162,8 @@ impl Server {
         }
     }
 
-    /// A majority makes it leader: no other candidate can have one in the same term.
+    /// Becomes leader if a majority has voted for this candidate. No other candidate can get a majority in
+    /// the same term.
     fn count_votes(&mut self, cx: &mut Context) {
         if let Role::Candidate { votes, .. } = self.role
             && Server::configuration(cx).is_majority(votes)
@@ -169,8 +175,8 @@ impl Server {
         }
     }
 
-    /// Leads, and says so immediately, before others start elections (§5.2). With the no-op of §8 this first message
-    /// brings an entry.
+    /// Becomes leader and immediately sends `AppendEntries`, before other servers start elections (§5.2). If
+    /// the no-op of §8 is enabled, that first message carries it.
     fn become_leader(&mut self, cx: &mut Context) {
         let next_index = cx.disk.log.last_index() + 1;
         let peer = FollowerProgress {
@@ -200,7 +206,8 @@ impl Server {
 
 /// Pre-vote (dissertation, §9.6).
 impl Server {
-    /// Pre-vote: asks the others whether they would vote for it in the next term, and changes nothing yet.
+    /// Asks the other members whether they would vote for this server in the next term, without incrementing
+    /// its term.
     fn ask_for_pre_votes(&mut self, cx: &mut Context) {
         let mut votes = Tally::default();
         votes.add(cx.me);
@@ -214,8 +221,8 @@ impl Server {
         self.count_pre_votes(cx);
     }
 
-    /// Answers whether it would vote: yes, if the log is good enough and it hasn't heard from a leader lately. It
-    /// changes nothing, and remembers nothing.
+    /// Grants a pre-vote if the candidate's log is up to date and this server hasn't heard from a leader
+    /// recently. A pre-vote changes none of the server's state.
     pub(super) fn on_pre_vote(&mut self, candidacy: VoteRequest, cx: &mut Context) {
         let (candidate, for_term) = (candidacy.candidate_id, candidacy.term);
         let least = cx.config.timeout_min;
@@ -233,7 +240,7 @@ impl Server {
         cx.send(candidate, Message::PreVoteReply { term, for_term, vote_granted });
     }
 
-    /// A pre-candidate counts who would vote for it.
+    /// Records a reply to this server's pre-vote request.
     pub(super) fn on_pre_vote_reply(&mut self, from: NodeId, for_term: u64, granted: bool, cx: &mut Context) {
         let Role::PreCandidate { votes } = &mut self.role else { return };
         if granted && for_term == cx.disk.current_term + 1 {
@@ -251,10 +258,10 @@ impl Server {
     }
 }
 
-/// Disregarding candidates (dissertation, §4.2.3).
+/// Ignoring disruptive candidates (dissertation, §4.2.3).
 impl Server {
-    /// Ignores candidates while it hears from a leader, so that they don't disrupt a leader that works, and leases
-    /// hold. If the leader itself wants the election, the request says so and counts.
+    /// Returns whether to ignore a vote request because a leader is still active, which protects both that
+    /// leader and its lease. A request that is part of a leadership transfer is never ignored.
     pub(super) fn should_ignore_vote_request(&mut self, message: &Message, cx: &mut Context) -> bool {
         let Message::RequestVote(candidacy) = message else { return false };
         if candidacy.transfer
@@ -269,8 +276,8 @@ impl Server {
         true
     }
 
-    /// Whether a leader was heard from within the minimum election timeout; a leader counts as one as long as it hears
-    /// from a majority.
+    /// Returns whether this server has heard from a leader within the minimum election timeout. For the
+    /// leader itself, this means hearing from a majority.
     pub(super) fn has_heard_from_leader_recently(&self, cx: &Context) -> bool {
         let recent = |at: Micros| cx.now.saturating_sub(at) < cx.config.timeout_min;
         match &self.role {
@@ -280,7 +287,8 @@ impl Server {
     }
 }
 
-/// Whether servers ignore candidates while they hear from a leader: leases don't work without.
+/// Returns whether servers ignore candidates while they hear from a leader. Leases depend on this, so they
+/// turn it on.
 pub(super) fn is_leader_stickiness_on(config: &Config) -> bool {
     config.heed_leader || uses_leases(config)
 }

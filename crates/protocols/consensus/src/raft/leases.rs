@@ -1,8 +1,9 @@
-//! Leases (dissertation, §6.4.1): while a leader has one it answers reads at once, without the round of heartbeats that
-//! `reads` waits for.
+//! Leases (dissertation, §6.4.1). A leader that holds a lease answers reads immediately, without the round of
+//! heartbeats that `reads` waits for.
 //!
-//! Each round that a majority answers extends the lease. No other server can be elected before it expires,
-//! because a server that has answered neither votes for another (see `election`) nor starts an election.
+//! Each round that a majority acknowledges extends the lease. No other server can be elected before the lease
+//! expires, because until then a server that has acknowledged the round neither votes for another (see
+//! `election`) nor starts an election.
 
 use super::reads::{LeaderReadState, ReadMode};
 use super::server::{Role, Server};
@@ -10,16 +11,16 @@ use super::{Config, Context, story};
 use netsplit_kit::kv::{Op, RequestId};
 use netsplit_sim::{Micros, Value, narrate};
 
-/// A bound of 100 %.
+/// A clock drift bound of 100%, in hundredths of a per cent.
 pub const HUNDRED_PERCENT: u64 = 10_000;
 
-/// Whether reads are answered under leases.
+/// Returns whether reads are answered under leases.
 pub fn uses_leases(config: &Config) -> bool {
     config.reads == ReadMode::Lease
 }
 
-/// How long a lease is: shorter than the shortest election timeout, because the others' clocks may run faster than this
-/// leader's, at most by the clock drift bound.
+/// Returns the length of a lease: the minimum election timeout, shortened by the clock drift bound because
+/// the followers' clocks might run faster than the leader's.
 pub fn lease_duration(config: &Config) -> Micros {
     lease_within(config.timeout_min, config)
 }
@@ -30,13 +31,14 @@ fn lease_within(timeout: Micros, config: &Config) -> Micros {
 }
 
 impl LeaderReadState {
-    /// No lease any more in this term.
+    /// Gives up the lease for the rest of this term.
     pub(super) fn give_up_lease(&mut self) {
         self.lease_over = true;
         self.lease_start = None;
     }
 
-    /// Begins a round of heartbeats, and notes when: the lease starts there if a majority answers.
+    /// Starts a round of heartbeats and records its start time, from which the lease will run if a majority
+    /// acknowledges the round.
     pub(super) fn begin_heartbeat_round(&mut self, now: Micros, config: &Config) {
         self.round += 1;
         if !uses_leases(config) || self.lease_over {
@@ -54,7 +56,8 @@ impl LeaderReadState {
         self.shortest_timeout.map_or(config.timeout_min, |timeout| timeout.min(config.timeout_min))
     }
 
-    /// A majority has answered `round`: the lease starts anew, when that round began.
+    /// Records that a majority has acknowledged `round`, and renews the lease from the time when that round
+    /// started.
     pub(super) fn confirm_heartbeat_round(&mut self, round: u64) {
         self.answered = round;
         while let Some((_, begun)) = self.begun.pop_front_if(|(begun, _)| *begun <= round) {
@@ -62,7 +65,7 @@ impl LeaderReadState {
         }
     }
 
-    /// When the lease ends, on this leader's clock.
+    /// Returns when the lease expires on this leader's clock, or `None` if there is no lease.
     pub fn lease_end(&self, config: &Config) -> Option<Micros> {
         let start = self.lease_start.filter(|_| uses_leases(config))?;
         Some(start + lease_within(self.timeout(config), config))
@@ -70,7 +73,8 @@ impl LeaderReadState {
 }
 
 impl Server {
-    /// The leader relies on its lease instead of a round of heartbeats.
+    /// Answers a read without a round of heartbeats if the lease is valid and the leader has committed an
+    /// entry in its term. Returns whether the read was answered.
     pub(super) fn try_answer_read_under_lease(
         &mut self,
         origin: RequestId,
@@ -86,7 +90,8 @@ impl Server {
         true
     }
 
-    /// A server that must not vote for another during a lease must not start an election either.
+    /// Returns whether the leader's lease might still be valid, and if so restarts the election timer. A
+    /// server that must not vote for another during a lease must not start an election either.
     pub(super) fn must_wait_for_lease_expiry(&mut self, cx: &mut Context) -> bool {
         let promised = uses_leases(cx.config) && self.has_heard_from_leader_recently(cx);
         if promised {
@@ -97,8 +102,8 @@ impl Server {
     }
 }
 
-/// Whether a server that boots may have answered heartbeats on which a lease rests, and forgotten it. It then waits as
-/// if it had just heard from that leader. Before the first term nobody led.
+/// Returns whether a booting server might have acknowledged a lease before it crashed. If so, it must wait as
+/// if it had just heard from the leader. In term 0 there has never been a leader.
 pub(super) fn may_have_granted_lease_before_restart(cx: &Context) -> bool {
     uses_leases(cx.config) && cx.disk.current_term > 0
 }

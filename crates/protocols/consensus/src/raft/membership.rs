@@ -1,4 +1,5 @@
-//! Changing the members of the cluster (dissertation, ch. 4): a server at a time (§4.1), or by joint consensus (§4.3).
+//! Cluster membership changes (dissertation, ch. 4): one server at a time (§4.1), or by joint consensus
+//! (§4.3).
 
 use super::configuration::Configuration;
 use super::disk::LogCommand;
@@ -8,48 +9,50 @@ use netsplit_kit::quorum::Tally;
 use netsplit_sim::{Micros, NodeId, narrate};
 use serde::Serialize;
 
-/// A new server is caught up in so many rounds.
+/// The number of rounds in which a new server is caught up.
 const ROUNDS: u64 = 10;
 
-/// Who people want to be members.
+/// A membership change that the user requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MembershipRequest {
-    /// This one too (`AddServer`).
+    /// Add this server (`AddServer`).
     Add(NodeId),
-    /// This one no longer (`RemoveServer`).
+    /// Remove this server (`RemoveServer`).
     Remove(NodeId),
-    /// Just these.
+    /// Replace the members with exactly this set.
     Members(Tally),
 }
 
-/// A change of members that a leader has been asked for and has not yet appended.
+/// A membership change that the leader has accepted but not yet appended to its log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct PendingMembershipChange {
-    /// The members to be.
+    /// The members after the change.
     pub members: Tally,
-    /// Whether by joint consensus.
+    /// Whether the change uses joint consensus.
     pub joint: bool,
-    /// What new servers still lack.
+    /// The new servers' progress in catching up, or `None` if no server needs to catch up.
     pub catch_up: Option<NewServerCatchUp>,
 }
 
-/// New servers receive the log before they count (§4.2.1).
+/// The progress of new servers, which receive the log before they count towards a majority (§4.2.1).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct NewServerCatchUp {
-    /// The new servers.
+    /// The servers that are being added.
     pub servers: Tally,
-    /// Those that have answered.
+    /// The new servers that have replied so far.
     pub heard: Tally,
-    /// The round: each replicates all that was in the leader's log when the round began.
+    /// The current round, counted from 1. Each round replicates all entries that the leader had when the
+    /// round started.
     pub round: u64,
-    /// Where the leader's log ended then.
+    /// The leader's last log index when the round started.
     pub end: u64,
-    /// When that was, on the leader's clock.
+    /// When the round started, on the leader's clock.
     pub began: Micros,
 }
 
 impl Server {
-    /// A person asks for other members. Only a leader can change them, one change at a time.
+    /// Handles the user's request to change the members. Only the leader can do so, and only one change at a
+    /// time.
     pub fn on_reconfigure(&mut self, wanted: MembershipRequest, cx: &mut Context) {
         let current = cx.disk.configurations.latest();
         let Role::Leader(leader) = &mut self.role else {
@@ -77,9 +80,9 @@ impl Server {
         }
     }
 
-    /// Brings new servers up to date in rounds, each for what was added during the one before. If the last round takes
-    /// less than an election timeout, they are close enough; if not, or if one makes no progress for that long, the
-    /// change is given up (§4.2.1).
+    /// Advances the catch-up of new servers (§4.2.1). Each round replicates the entries added during the
+    /// previous one. If the last round takes less than an election timeout, the servers are close enough;
+    /// otherwise the change is aborted.
     pub(super) fn advance_new_server_catch_up(&mut self, from: NodeId, cx: &mut Context) {
         let Role::Leader(leader) = &mut self.role else { return };
         let Some(PendingMembershipChange { catch_up: Some(catch_up), .. }) = &mut leader.change else {
@@ -108,7 +111,7 @@ impl Server {
         self.try_append_membership_change(cx);
     }
 
-    /// Gives a change up when a new server has not answered for an election timeout.
+    /// Aborts the pending change if a new server hasn't replied for an election timeout.
     pub(super) fn abort_change_if_new_server_silent(&mut self, cx: &mut Context) {
         let Role::Leader(leader) = &mut self.role else { return };
         let Some(PendingMembershipChange { catch_up: Some(catch_up), .. }) = &leader.change else { return };
@@ -128,8 +131,9 @@ impl Server {
         narrate!(cx, story::CHANGE_ABORTED, catch_up.servers);
     }
 
-    /// Appends the new configuration entry, once the previous one in the log is committed, and an entry of the leader's
-    /// term (the latter after Ongaro, *bug in single-server membership changes*, raft-dev, 2015).
+    /// Appends the new configuration once both the previous configuration and an entry from the leader's own
+    /// term are committed. The second condition is from Ongaro, *bug in single-server membership changes*,
+    /// raft-dev, 2015.
     pub(super) fn try_append_membership_change(&mut self, cx: &mut Context) {
         let Role::Leader(leader) = &self.role else { return };
         let Some(PendingMembershipChange { members, joint, catch_up: None }) = leader.change else { return };
@@ -148,8 +152,9 @@ impl Server {
         self.append_and_replicate(LogCommand::Configuration(new), cx);
     }
 
-    /// The leader's commitIndex has advanced from `before`. When `C_old,new` is committed it appends `C_new`; when a
-    /// configuration without it is committed it steps down (§4.2.2).
+    /// Continues a membership change after the leader's `commitIndex` has advanced from `before`. Once
+    /// `C_old,new` is committed, the leader appends `C_new`. Once a configuration that excludes the leader is
+    /// committed, it steps down (§4.2.2).
     pub(super) fn on_committed_configuration(&mut self, before: u64, cx: &mut Context) {
         let (index, current) = (cx.disk.configurations.latest_log_index(), cx.disk.configurations.latest());
         if index > self.commit_index || !matches!(self.role, Role::Leader(_)) {
@@ -174,8 +179,8 @@ impl Server {
         self.step_down(cx);
     }
 
-    /// A change that is still waiting ends with its leader. One that is in the log but not committed depends on who is
-    /// elected next (§4.1). The administrator has to hear of both.
+    /// Tells the user about any unfinished change when the leader steps down. A change that hasn't been
+    /// appended is dropped; the fate of an uncommitted one depends on the next leader (§4.1).
     pub(super) fn report_unfinished_change(&self, cx: &mut Context) {
         let (index, latest) = (cx.disk.configurations.latest_log_index(), cx.disk.configurations.latest());
         if index > self.commit_index && cx.disk.log.term(index) == Some(cx.disk.current_term) {
@@ -186,8 +191,8 @@ impl Server {
         }
     }
 
-    /// Members can start an election. So can a server that is being removed, until it knows that its removal
-    /// is committed, because it might still be needed (§4.2.2).
+    /// Returns whether this server may start an election. Members may, and so may a server whose removal
+    /// isn't known to be committed, because it might still be needed (§4.2.2).
     pub(super) fn can_start_election(&self, cx: &Context) -> bool {
         let all = &cx.disk.configurations;
         all.latest().contains(cx.me)
@@ -197,7 +202,7 @@ impl Server {
 }
 
 impl LeaderState {
-    /// The new servers' logs may be empty.
+    /// Starts catching up `servers` from index 1, because their logs might be empty.
     fn begin_to_catch_up(&mut self, servers: Tally, cx: &Context) -> NewServerCatchUp {
         for server in servers.iter() {
             let peer = &mut self.peers[server.index()];
@@ -212,7 +217,8 @@ impl LeaderState {
         }
     }
 
-    /// Whom the leader sends its log to: the members, and who is to become one.
+    /// Returns the servers that the leader replicates to: the other members and any servers that are catching
+    /// up.
     pub(super) fn replication_targets(&self, cx: &Context) -> Tally {
         let members = cx.disk.configurations.latest().all_members();
         let new = self.change.as_ref().and_then(|change| change.catch_up.as_ref());

@@ -1,6 +1,7 @@
-//! What nodes say to each other: the RPCs of Figure 2, each as a request and a reply.
+//! The messages that nodes exchange: the RPCs of Figure 2, each as a request and a reply.
 //!
-//! An RPC knows which request a reply answers. A datagram does not, so a reply here says it itself.
+//! An RPC layer matches each reply to its request. These messages are datagrams, so a reply has to identify
+//! its request itself.
 
 use super::disk::{Entry, LogCommand};
 use super::snapshot::Snapshot;
@@ -10,63 +11,64 @@ use netsplit_sim::NodeId;
 use serde::Serialize;
 use std::rc::Rc;
 
-/// A message.
 #[derive(Clone, Debug, Serialize)]
 pub enum Message {
     /// Asks for a vote (§5.2, §5.4.1).
     RequestVote(VoteRequest),
-    /// Answers it.
+    /// The reply to `RequestVote`.
     RequestVoteReply {
-        /// The voter's term. If it is higher, the candidate gives up.
+        /// The voter's current term. A candidate with a lower term reverts to follower.
         term: u64,
-        /// Whether the candidate has its vote.
+        /// Whether the candidate has received the vote.
         vote_granted: bool,
     },
-    /// Asks whether a vote would be given (dissertation, §9.6); `term` is the term that would be stood in.
+    /// Asks whether the receiver would grant a vote (dissertation, §9.6). `term` is the term in which the
+    /// sender would be a candidate.
     PreVote(VoteRequest),
-    /// Answers it.
+    /// The reply to `PreVote`.
     PreVoteReply {
-        /// The voter's term. If it is higher, the candidate gives up.
+        /// The voter's current term. A candidate with a lower term reverts to follower.
         term: u64,
-        /// The term that was asked about.
+        /// The term that the pre-vote request asked about.
         for_term: u64,
-        /// Whether it would vote for the candidate.
+        /// Whether the sender would vote for the candidate.
         vote_granted: bool,
     },
-    /// Replicates entries (§5.3); also used as heartbeat (§5.2).
+    /// Replicates log entries (§5.3), and doubles as the heartbeat (§5.2).
     AppendEntries(AppendEntriesRequest),
-    /// Answers it.
+    /// The reply to `AppendEntries`.
     AppendEntriesReply(AppendEntriesResponse),
     /// A client's request (§8).
     ClientRequest {
-        /// Which of the client's requests.
+        /// Identifies the client and its request.
         origin: RequestId,
-        /// What is asked.
+        /// The operation to execute.
         op: Op,
     },
-    /// Answers it.
+    /// A server's reply to a client's request.
     ClientReply {
-        /// Which request is answered.
+        /// The request that this reply answers.
         origin: RequestId,
-        /// How.
+        /// The result, or a notice that the server isn't the leader.
         answer: Answer,
     },
-    /// Leadership transfer: the receiver stands at once (dissertation, §3.10).
+    /// Leadership transfer: tells the receiver to start an election immediately (dissertation, §3.10).
     TimeoutNow {
-        /// Leader's term.
+        /// The leader's term.
         term: u64,
-        /// The leader that hands over.
+        /// The leader that is handing over.
         leader_id: NodeId,
     },
-    /// Replaces the log of a follower that lags too far behind (dissertation, Figure 5.3).
+    /// Sends a snapshot to a follower that needs entries that the leader has discarded (dissertation, Figure
+    /// 5.3).
     InstallSnapshot(InstallSnapshot),
-    /// Answers it.
+    /// The reply to `InstallSnapshot`.
     InstallSnapshotReply {
-        /// The follower's term. If it is higher, the leader steps down.
+        /// The follower's current term. A leader with a lower term steps down.
         term: u64,
-        /// Which snapshot is answered.
+        /// The last index of the snapshot that this reply acknowledges.
         last_included_index: u64,
-        /// The request's round.
+        /// The heartbeat round of the request.
         round: u64,
     },
 }
@@ -76,14 +78,14 @@ pub enum Message {
 pub struct VoteRequest {
     /// The term that the candidate wants to lead.
     pub term: u64,
-    /// The candidate.
+    /// The candidate that is requesting the vote.
     pub candidate_id: NodeId,
-    /// Where the candidate's log ends (§5.4.1).
+    /// The index of the candidate's last log entry (§5.4.1).
     pub last_log_index: u64,
-    /// The term of its last entry (§5.4.1).
+    /// The term of the candidate's last log entry (§5.4.1).
     pub last_log_term: u64,
-    /// Whether the leader itself wants this election: then voters heed it although they hear from that leader
-    /// (dissertation, §4.2.3).
+    /// Whether the leader asked for this election. If so, voters consider the request even though they have
+    /// recently heard from that leader (dissertation, §4.2.3).
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub transfer: bool,
 }
@@ -91,25 +93,27 @@ pub struct VoteRequest {
 /// The arguments of `AppendEntries`.
 #[derive(Clone, Debug, Serialize)]
 pub struct AppendEntriesRequest {
-    /// Leader's term.
+    /// The leader's term.
     pub term: u64,
-    /// Who leads: followers send clients there.
+    /// The leader's ID, so that followers can redirect clients.
     pub leader_id: NodeId,
-    /// The index just before the new entries, where both logs must agree.
+    /// The index of the entry just before the new ones, at which both logs must match.
     pub prev_log_index: u64,
-    /// Term of that entry.
+    /// The term of the entry at `prev_log_index`.
     pub prev_log_term: u64,
-    /// The new entries; none in a heartbeat.
+    /// The entries to append. Empty in a heartbeat.
     pub entries: Vec<Entry>,
-    /// Up to where the leader has committed.
+    /// The leader's commit index.
     pub leader_commit: u64,
-    /// The round of heartbeats that it belongs to, for reads (dissertation, §6.4); 0 = none.
+    /// The heartbeat round that this request belongs to, which is used for reads (dissertation, §6.4), or 0
+    /// if there is none.
     #[serde(skip_serializing_if = "is_zero")]
     pub round: u64,
 }
 
 impl AppendEntriesRequest {
-    /// The index of the last entry that the receiver's log shares with the leader's when it has obeyed.
+    /// Returns the index up to which the follower's log matches the leader's once it has accepted this
+    /// request.
     pub fn last_index(&self) -> u64 {
         self.prev_log_index + self.entries.len() as u64
     }
@@ -118,17 +122,19 @@ impl AppendEntriesRequest {
 /// The results of `AppendEntries`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct AppendEntriesResponse {
-    /// The follower's term. If it is higher, the leader steps down.
+    /// The follower's current term. A leader with a lower term steps down.
     pub term: u64,
-    /// Whether the follower has the entry before the new ones, so that it could take them.
+    /// Whether the follower accepted the request, which requires a current term and a matching entry at
+    /// `prev_log_index`.
     pub success: bool,
-    /// The request's prevLogIndex: which request is answered.
+    /// The request's `prevLogIndex`, which identifies the request that this reply answers.
     pub prev_log_index: u64,
-    /// On success, the last index that is now the same in both logs.
+    /// On success, the index up to which both logs are now known to match.
     pub match_index: u64,
-    /// On a mismatch, the first index of the term in conflict (§5.3, the optimisation on its last page).
+    /// On a mismatch, the first index of the conflicting term, or the index after the follower's last entry
+    /// if its log is too short (the optimisation at the end of §5.3).
     pub conflict_index: u64,
-    /// The request's round.
+    /// The heartbeat round of the request.
     #[serde(skip_serializing_if = "is_zero")]
     pub round: u64,
 }
@@ -136,18 +142,18 @@ pub struct AppendEntriesResponse {
 /// The arguments of `InstallSnapshot`.
 #[derive(Clone, Debug, Serialize)]
 pub struct InstallSnapshot {
-    /// Leader's term.
+    /// The leader's term.
     pub term: u64,
-    /// Who leads: followers send clients there.
+    /// The leader's ID, so that followers can redirect clients.
     pub leader_id: NodeId,
-    /// The snapshot, whole.
+    /// The whole snapshot, which isn't split into chunks.
     pub snapshot: Rc<Snapshot>,
-    /// The round of heartbeats that it belongs to.
+    /// The heartbeat round that this request belongs to.
     pub round: u64,
 }
 
 impl Message {
-    /// The sender's term, which the receiver compares with its own.
+    /// Returns the sender's current term, if the message carries one.
     pub fn term(&self) -> Option<u64> {
         match self {
             Message::RequestVote(candidacy) => Some(candidacy.term),
@@ -158,13 +164,14 @@ impl Message {
             | Message::InstallSnapshotReply { term, .. }
             | Message::TimeoutNow { term, .. } => Some(*term),
             Message::InstallSnapshot(install) => Some(install.term),
-            // A PreVote names a term that nobody stands in yet; clients have none.
+            // A `PreVote` carries a proposed term rather than the sender's current one, and clients have no
+            // term.
             Message::PreVote(_) | Message::ClientRequest { .. } | Message::ClientReply { .. } => None,
         }
     }
 }
 
-/// What is 0 is left out of the digest: so runs that don't use it keep the digest that they always had.
+/// Used to leave zero fields out of the digest, so that runs that don't use them keep their old digests.
 #[cfg_attr(
     target_pointer_width = "64",
     expect(clippy::trivially_copy_pass_by_ref, reason = "serde asks like this")

@@ -1,11 +1,13 @@
-//! Raft: consensus by an elected leader and a replicated log.
+//! Raft: consensus through an elected leader and a replicated log.
 //!
-//! Source: Diego Ongaro and John Ousterhout, *In Search of an Understandable Consensus Algorithm*, 2014 (extended
-//! version). Read these files beside its Figure 2: `disk` is its box "State", `election` and `replication` are
-//! "`RequestVote` RPC", "`AppendEntries` RPC" and "Rules for Servers", `properties` is Figure 3. Pre-vote is from
-//! Ongaro's dissertation (2014), §9.6; clients are the paper's §8. Also from the dissertation: `transfer` is §3.10,
-//! `reads` §6.4, then `leases` §6.4.1, `snapshot` chapter 5, `configuration` and `membership` chapter 4. When voters
-//! disregard a candidate (§4.2.3) is in `election`, too, and `check_quorum` is §6.2.
+//! Source: Diego Ongaro and John Ousterhout, *In Search of an Understandable Consensus Algorithm*, 2014
+//! (extended version). Read these modules beside its Figure 2: `disk` is the persistent part of "State", and
+//! `election` and `replication` are "`RequestVote` RPC", "`AppendEntries` RPC" and "Rules for Servers".
+//! `properties` is Figure 3, and `client` is §8.
+//!
+//! The rest follows Ongaro's dissertation (2014): `transfer` (§3.10), `configuration` and `membership`
+//! (chapter 4), `snapshot` (chapter 5), `check_quorum` (§6.2), `reads` (§6.4) and `leases` (§6.4.1).
+//! `election` also covers pre-vote (§9.6) and ignoring disruptive candidates (§4.2.3).
 
 mod check_quorum;
 mod client;
@@ -63,37 +65,36 @@ pub enum NodeKind {
 /// Timers of servers and clients.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
-    /// A follower or candidate has waited for a leader long enough.
+    /// The election timeout of a follower or candidate.
     Election,
-    /// A leader speaks again.
+    /// Fires when the leader's next heartbeat is due.
     Heartbeat,
-    /// A client has waited for an answer long enough.
+    /// A client's timeout while it waits for a reply.
     Retry,
-    /// A client considers a request of its own.
+    /// Fires when a client may generate its next request.
     Workload,
-    /// A leader has waited for its successor long enough.
+    /// The leader's timeout for a leadership transfer.
     Transfer,
 }
 
-/// What people can tell a node to do.
+/// A command that the user can give a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum UserCommand {
-    /// Ask this server, or whichever the client chooses, for an operation.
+    /// Requests an operation on the store.
     Request {
-        /// The server, if one is named.
+        /// The server to ask, or `None` to let the client choose.
         to: Option<NodeId>,
-        /// The operation.
         op: Op,
     },
-    /// Act as if the election timeout had passed.
+    /// Makes a server act as if its election timeout had expired.
     TimeOutNow,
-    /// Hand leadership over to this server, or to the most up-to-date one.
+    /// Transfers leadership to the given server or, if `None`, to the most up-to-date follower.
     Transfer(Option<NodeId>),
-    /// Change the members.
+    /// Changes the cluster's membership.
     Reconfigure(MembershipRequest),
 }
 
-/// What handlers are given.
+/// The context passed to every handler.
 pub type Context<'a> = netsplit_sim::Context<'a, Raft>;
 
 impl Protocol for Raft {

@@ -5,12 +5,12 @@ use netsplit_sim::Unit;
 use netsplit_text::t;
 
 netsplit_sim::choices! {
-    /// What is on the disks when a run begins.
+    /// The initial contents of the servers' logs.
     pub enum InitialLogsPreset {
         Empty "empty",
         /// The logs of the paper's Figure 7.
         Figure7 "figure-7" => "Figure 7",
-        /// Those of Figure 8.
+        /// The logs of the paper's Figure 8.
         Figure8 "figure-8" => "Figure 8",
     }
 }
@@ -18,7 +18,7 @@ netsplit_sim::choices! {
 netsplit_sim::choices! {
     /// Whether a leader steps down when it no longer hears from a majority (dissertation, §6.2).
     pub enum CheckQuorum {
-        /// Whenever another setting makes servers stick to their leader.
+        /// On whenever pre-vote, leases or `heed_leader` make servers stick to their leader.
         Auto "auto",
         On "on",
         Off "off",
@@ -115,7 +115,7 @@ netsplit_sim::config! {
 }
 
 impl Config {
-    /// How many servers there are, members at first or not.
+    /// Returns the number of servers, including the spares.
     pub fn total_servers(&self) -> u64 {
         self.servers + self.spares
     }

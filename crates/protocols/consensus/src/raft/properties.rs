@@ -1,7 +1,7 @@
-//! The five properties of Figure 3, judged after every event, and what they are for: linearizability (§8).
+//! The five properties of Figure 3 and the linearizability that they provide (§8), checked after every event.
 //!
-//! Each looks only at what has changed at the node where the event was. Prefixes of logs are compared by their
-//! fingerprints, so that an event that changes nothing costs a few comparisons.
+//! Each check looks only at what has changed on the node that handled the event. Log prefixes are compared by
+//! fingerprint, so an event that changes nothing costs only a few comparisons.
 
 use super::disk::{Disk, Entry, Log, LogCommand};
 use super::election::is_leader_stickiness_on;
@@ -18,10 +18,10 @@ use netsplit_sim::{
 use netsplit_text::t;
 use std::rc::Rc;
 
-/// How clients see the servers.
+/// The sequential model that clients' operations are checked against.
 pub const MODEL: Model = Model::KeyValue;
 
-// Figure 3, §8 and §5.6.
+// The first five properties are from Figure 3, linearizability is from §8, and liveness is from §5.6.
 netsplit_sim::properties! {
     ELECTION_SAFETY "Election Safety":
         "At most one leader is elected per term.";
@@ -41,7 +41,7 @@ netsplit_sim::properties! {
          from a leader.", eventually liveness::DEADLINE;
 }
 
-/// A server as it was when it was last looked at.
+/// The parts of a server's state that the monitors compare from one event to the next.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct ServerSummary {
     leads: Option<u64>,
@@ -51,7 +51,7 @@ struct ServerSummary {
     last_applied: u64,
 }
 
-/// An entry when a leader committed it.
+/// A committed entry, with the term in which it was committed and the log's fingerprint up to it.
 #[derive(Clone, Debug)]
 struct Committed {
     term: u64,
@@ -59,24 +59,24 @@ struct Committed {
     entry: Entry,
 }
 
-/// What the monitors remember.
+/// The state that the property monitors keep between events.
 #[derive(Clone, Debug, Default)]
 pub struct PropertyMonitors {
     seen: Vec<ServerSummary>,
-    /// Who led each term first.
+    /// The first leader elected in each term.
     leaders: Rc<SortedMap<u64, NodeId>>,
     /// The committed entries, by index.
     committed: SharedVec<Committed>,
-    /// What was applied at each index, and by whom first.
+    /// The entry applied at each index, and the server that applied it first.
     applied: SharedVec<(NodeId, Entry)>,
-    /// What clients were answered.
+    /// Checks that the replies to clients are linearizable.
     answers: LinearizabilityMonitor,
     waits: LivenessMonitor,
     /// Every server that a leader has counted as a member.
     members: Tally,
 }
 
-/// One look at one server.
+/// A server's state before and after one event.
 struct ServerTransition<'a> {
     node: NodeId,
     disk: &'a Disk,
@@ -124,7 +124,8 @@ impl Properties for Raft {
         property != LIVENESS || liveness::fits_deadline(config.timeout_max, config.client_timeout)
     }
 
-    /// If messages are lost, or too slow for the timeout, any number of elections can fail.
+    /// Requires a lossless network that is fast enough for the election timeout. Otherwise any number of
+    /// elections can fail.
     fn do_liveness_assumptions_hold(_: &[NodeState<Self>], config: &Config, network: &NetworkConfig) -> bool {
         network.loss == 0 && config.heartbeat + 2 * network.delay_max < config.timeout_min
     }
@@ -135,7 +136,8 @@ impl Properties for Raft {
 }
 
 impl PropertyMonitors {
-    /// Basic Raft promises no progress once a server has been removed: it can depose every leader (dissertation, §4.2.3).
+    /// Updates the liveness monitor. Basic Raft doesn't guarantee progress once a server has been removed,
+    /// because that server can depose every leader (dissertation, §4.2.3).
     fn liveness(&mut self, seen: &MonitorContext<Raft>, leads: bool, report: &mut PropertyReport) {
         self.waits.observe_server(seen, leads);
         if leads {
@@ -147,7 +149,8 @@ impl PropertyMonitors {
         }
     }
 
-    /// Only clients ask. One that has crashed will never know how its requests ended.
+    /// Passes a client's operations to the linearizability monitor. If the client has crashed, its
+    /// outstanding requests have unknown outcomes.
     fn linearizability(&mut self, seen: &MonitorContext<Raft>, report: &mut PropertyReport) {
         if seen.nodes[seen.node.index()].state.is_none() {
             self.answers.give_up(seen.node, None);
@@ -157,7 +160,7 @@ impl PropertyMonitors {
         }
     }
 
-    /// The logs that servers begin with are given, not written by anybody.
+    /// Records the servers' initial logs as the baseline, so that preset entries don't count as changes.
     fn seen_at_first(&mut self, seen: &MonitorContext<Raft>) {
         let first = |slot: &NodeState<Raft>| ServerSummary {
             last_index: slot.disk.log.last_index(),
@@ -185,8 +188,9 @@ impl PropertyMonitors {
         }
     }
 
-    /// An entry is committed in the term of the leader that first says so. It must be there when a later leader
-    /// begins, and in every later leader's log when it is committed.
+    /// Checks Leader Completeness. An entry counts as committed in the term of the first leader to commit it,
+    /// and must be in the log of every leader of a later term. This is checked both when a leader is elected
+    /// and when an entry is committed.
     fn leader_completeness(&mut self, look: &ServerTransition, report: &mut PropertyReport) {
         let Some(term) = look.after.leads else { return };
         if look.before.leads != look.after.leads {
@@ -210,7 +214,7 @@ impl PropertyMonitors {
         }
     }
 
-    /// Up to which index entries were committed before `term`.
+    /// Returns the highest index that was committed in a term before `term`.
     fn committed_before(&self, term: u64) -> u64 {
         let mut index = self.committed.len();
         while index > 0 && self.committed.get(index - 1).is_some_and(|committed| committed.term >= term) {
@@ -291,12 +295,13 @@ fn server_of(slot: &NodeState<Raft>) -> Option<&Server> {
     }
 }
 
-/// The term that the server leads, if it does.
+/// Returns the server's current term if it is a leader.
 fn leads(slot: &NodeState<Raft>) -> Option<u64> {
     matches!(server_of(slot)?.role, Role::Leader(_)).then_some(slot.disk.current_term)
 }
 
-/// Two leaders of different terms are no violation, but worth telling: only one of them can commit anything.
+/// Narrates when two servers are leaders in different terms. That isn't a violation, because only one of them
+/// can commit anything.
 fn two_leaders(look: &ServerTransition, report: &mut PropertyReport) {
     let Some(term) = look.after.leads.filter(|_| look.before.leads != look.after.leads) else { return };
     for (place, slot) in look.slots.iter().enumerate() {
@@ -316,13 +321,13 @@ fn leader_append_only(look: &ServerTransition, report: &mut PropertyReport) {
     }
 }
 
-/// Compares what is new in this server's log with the others' logs.
+/// Checks Log Matching by comparing this server's new entries with the other servers' logs.
 fn log_matching(look: &ServerTransition, servers: usize, report: &mut PropertyReport) {
     let (before, after, mine) = (look.before, look.after, &look.disk.log);
     if (before.last_index, before.fingerprint) == (after.last_index, after.fingerprint) {
         return;
     }
-    // What it had before and still has was compared before.
+    // Skip the unchanged prefix, which has already been compared.
     let kept = if mine.fingerprint(before.last_index) == before.fingerprint { before.last_index } else { 0 };
     for (place, slot) in look.slots.iter().enumerate().take(servers) {
         let theirs = &slot.disk.log;
@@ -352,7 +357,7 @@ fn describe(entry: &Entry) -> Value {
     Value::Text(t!("{entry} from term {term}", entry = entry.command, term = entry.term))
 }
 
-/// The term of an entry, even of one that was discarded.
+/// Returns the term of the entry at `index`, even if the entry has been discarded.
 fn term(log: &Log, index: u64) -> Option<u64> {
     log.recorded(index).map(|entry| entry.term)
 }

@@ -1,8 +1,9 @@
-//! Reads that do not go through the log: `ReadIndex` (dissertation, §6.4), step by step. A leader that has a lease
-//! answers at once: `leases` (§6.4.1).
+//! Reads that bypass the log: `ReadIndex` (dissertation, §6.4), step by step. A leader that holds a lease can
+//! answer immediately instead; see `leases` (§6.4.1).
 //!
-//! Both rest on *rounds*: each `AppendEntries` says in which round of heartbeats it was sent, and each reply to which
-//! round it answers. When a majority has answered a round, nobody else led when it began.
+//! Both rely on numbered *rounds* of heartbeats. Each `AppendEntries` carries its round, and each reply
+//! echoes it. Once a majority has acknowledged a round, the leader knows that there was no newer leader when
+//! the round started.
 
 use super::leases::uses_leases;
 use super::message::Message;
@@ -17,7 +18,7 @@ use std::collections::VecDeque;
 netsplit_sim::choices! {
     /// How a leader answers reads.
     pub enum ReadMode {
-        /// As an entry of the log.
+        /// By appending each read to the log.
         Log "log",
         /// From the state machine, after a round of heartbeats (dissertation, §6.4).
         ReadIndex "read-index" => "ReadIndex",
@@ -29,54 +30,58 @@ netsplit_sim::choices! {
 }
 
 impl ReadMode {
-    /// Whether a read can have to wait for a round of heartbeats.
+    /// Returns whether a read in this mode might have to wait for a round of heartbeats.
     pub fn uses_rounds(self) -> bool {
         matches!(self, ReadMode::ReadIndex | ReadMode::Lease)
     }
 }
 
-/// A read that waits.
+/// A read that the leader can't answer yet.
 #[derive(Clone, Debug, Serialize)]
 pub struct PendingRead {
-    /// Who asks.
+    /// The client request to reply to.
     pub origin: RequestId,
-    /// For what.
+    /// The read operation.
     pub op: Op,
-    /// Its readIndex and the round that must be answered first; none while the leader has committed nothing of its
-    /// term.
+    /// The read's `readIndex` and the round that a majority must acknowledge first. `None` until the leader
+    /// has committed an entry from its own term.
     pub index: Option<(u64, u64)>,
 }
 
-/// What a leader keeps for reads. Rounds are begun and confirmed in `leases`, which goes by when they began.
+/// A leader's state for reads that bypass the log. The methods that start and confirm rounds are in `leases`,
+/// which needs their start times.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct LeaderReadState {
     /// The latest round of heartbeats.
     pub round: u64,
-    /// The latest that a majority has answered.
+    /// The latest round that a majority has acknowledged.
     pub answered: u64,
-    /// Rounds since then that may still give a lease, with the time at which they began.
+    /// The unacknowledged rounds that could still extend the lease, each with its start time.
     pub begun: VecDeque<(u64, Micros)>,
-    /// When the latest round began that a majority has answered: where the lease starts, on this leader's clock.
+    /// The start of the lease on this leader's clock: the time when the latest acknowledged round started.
     pub lease_start: Option<Micros>,
-    /// The shortest election timeout with which it has begun a round. Raising that setting must not extend a lease afterwards.
-    /// The digest leaves it out, so that older links stay valid.
+    /// The lowest minimum election timeout under which this leader has started a round, so that raising the
+    /// setting can't extend a lease retroactively. It is left out of the digest so that older links stay
+    /// valid.
     #[serde(skip)]
     pub shortest_timeout: Option<Micros>,
-    /// Whether it gave its lease up for the rest of its term.
+    /// Whether the leader has given up its lease for the rest of its term.
     pub lease_over: bool,
-    /// What waits, in the order of arrival.
+    /// The pending reads, in order of arrival.
     pub waiting: Vec<PendingRead>,
 }
 
 impl LeaderReadState {
-    /// Whether it was never used. Left out of the digest then, as before there were reads outside the log.
+    /// Returns whether this state has never been used. It is then left out of the digest, so that runs
+    /// without such reads keep their old digests.
     pub(super) fn is_unused(&self) -> bool {
         self.round == 0 && self.waiting.is_empty() && !self.lease_over
     }
 }
 
 impl Server {
-    /// A client asks the leader for a read that need not go through the log.
+    /// Handles a read that bypasses the log: answers it immediately if the read mode allows, and otherwise
+    /// queues it.
     pub(super) fn on_read(&mut self, origin: RequestId, op: Op, cx: &mut Context) {
         if cx.config.reads == ReadMode::Local {
             narrate!(cx, story::READS_LOCALLY, op.to_string());
@@ -97,14 +102,15 @@ impl Server {
         self.assign_read_index_to_pending_reads(cx);
     }
 
-    /// Step 1: a new leader can't know what is committed before it has committed an entry of its own term. Until then
-    /// reads wait.
+    /// Step 1: returns whether this leader has committed an entry from its own term. Until then it can't know
+    /// which entries are committed, so reads must wait.
     pub(super) fn has_committed_in_its_term(&self, cx: &Context) -> bool {
         cx.disk.log.term(self.commit_index) == Some(cx.disk.current_term)
     }
 
-    /// Step 2: the read must see everything that is committed now, so the leader notes up to where that is (readIndex).
-    /// Step 3: it asks the others whether it still leads, because a newer leader may have committed more.
+    /// Step 2: saves the commit index as the `readIndex` of each new read, which must see everything
+    /// committed so far. Step 3: starts a round of heartbeats to confirm leadership, because a newer leader
+    /// might have committed more.
     pub(super) fn assign_read_index_to_pending_reads(&mut self, cx: &mut Context) {
         let Role::Leader(leader) = &self.role else { return };
         let is_new = |read: &PendingRead| read.index.is_none();
@@ -125,7 +131,8 @@ impl Server {
         self.confirm_round_and_answer_reads(cx);
     }
 
-    /// A round counts when a majority has answered it or a later one.
+    /// Confirms the latest round that a majority has acknowledged, and answers the reads that were waiting
+    /// for it. A reply to a later round also counts for earlier ones.
     pub(super) fn confirm_round_and_answer_reads(&mut self, cx: &mut Context) {
         let Role::Leader(leader) = &mut self.role else { return };
         let round = leader.majority_value(leader.reads.round, cx, |peer| peer.round);
@@ -135,8 +142,8 @@ impl Server {
         }
     }
 
-    /// Steps 4 and 5: once a majority has answered and the state machine has caught up with the readIndex, the read is
-    /// answered from there.
+    /// Steps 4 and 5: answers each read from the state machine once its round is confirmed and the state
+    /// machine has reached its `readIndex`.
     fn answer_reads(&mut self, cx: &mut Context) {
         let Role::Leader(LeaderState { reads, .. }) = &mut self.role else { return };
         let (answered, applied) = (reads.answered, self.last_applied);

@@ -1,4 +1,4 @@
-//! Log replication: §5.3, and which entries are committed: §5.4.2.
+//! Log replication (§5.3) and the rule for committing entries (§5.4.2).
 
 use super::disk::{Entry, LogCommand};
 use super::leases::uses_leases;
@@ -13,7 +13,7 @@ use netsplit_text::{t, tn};
 const BATCH_MAX: usize = 64;
 
 impl Server {
-    /// A leader writes a command into its own log first, then sends it to the others (§5.3).
+    /// Appends a command to the leader's own log, then replicates it to the other servers (§5.3).
     pub(super) fn append_and_replicate(&mut self, command: LogCommand, cx: &mut Context) {
         let (term, index) = (cx.disk.current_term, cx.disk.log.last_index() + 1);
         narrate!(cx, story::APPENDS, command.to_string(), index, term);
@@ -22,7 +22,7 @@ impl Server {
         self.advance_commit_index(cx);
     }
 
-    /// An idle leader sends heartbeats, so that no follower starts an election (§5.2).
+    /// Sends heartbeats when the leader has been idle, so that no follower starts an election (§5.2).
     pub(super) fn on_heartbeat_timer(&mut self, cx: &mut Context) {
         self.check_quorum(cx);
         self.notice_whether_cut_off(cx);
@@ -34,7 +34,7 @@ impl Server {
         }
     }
 
-    /// Sends every other server what it lacks, which may be nothing.
+    /// Sends each follower the entries that it is missing, or a heartbeat if there are none.
     pub(super) fn broadcast_append_entries(&mut self, cx: &mut Context) {
         let Role::Leader(leader) = &mut self.role else { return };
         if uses_leases(cx.config) {
@@ -46,26 +46,27 @@ impl Server {
         cx.set_timer(Timer::Heartbeat, cx.config.heartbeat);
     }
 
-    /// Takes entries from the leader, or a heartbeat. The numbers are the steps in Figure 2.
+    /// Handles an `AppendEntries` request. The numbered comments are the receiver's steps in Figure 2.
     pub(super) fn on_append_entries(&mut self, append: &AppendEntriesRequest, cx: &mut Context) {
         let (leader, prev) = (append.leader_id, append.prev_log_index);
         let term = cx.disk.current_term;
-        // 1. The sender no longer leads: it hears of the new term from the reply (§5.1).
+        // 1. Reject a stale term. The deposed leader learns the new term from the reply (§5.1).
         if append.term < term {
             narrate!(cx, story::REFUSES_STALE, leader, append.term, term);
             return reply(append, false, cx);
         }
         self.follow_leader(leader, cx);
-        // 2. The logs must agree just before the new entries; then they agree everywhere before (§5.3). What this
-        // server has discarded was committed, so every leader has the same there.
+        // 2. The logs must match at the entry just before the new ones, which implies that they match at all
+        //    earlier entries (§5.3). Discarded entries were committed, so they match every current leader's
+        //    log.
         let discarded = prev < cx.disk.log.last_discarded();
         if cx.config.append_check && !discarded && cx.disk.log.term(prev) != Some(append.prev_log_term) {
             narrate!(cx, story::REFUSES_GAP, leader, prev, append.prev_log_term);
             return reply(append, false, cx);
         }
         store_entries(append, cx);
-        // 5. Commits what the leader has committed, but not beyond the entries of this message: what follows them here
-        // may differ from the leader's log.
+        // 5. Advance to the leader's commit index, but not beyond the entries in this request: any later
+        //    entries here might differ from the leader's.
         let commit_index = append.leader_commit.min(append.last_index()).min(cx.disk.log.last_index());
         if commit_index > self.commit_index {
             self.commit_index = commit_index;
@@ -75,8 +76,8 @@ impl Server {
         reply(append, true, cx);
     }
 
-    /// Follows the leader of this term, and is no longer a candidate. (A leader never hears another of its own term,
-    /// unless servers vote twice.)
+    /// Recognises `leader` as the leader of this term, and restarts the election timer. (A leader only hears
+    /// from another leader of the same term if servers can vote twice.)
     pub(super) fn follow_leader(&mut self, leader: NodeId, cx: &mut Context) {
         self.heard = Some(cx.now);
         if matches!(self.role, Role::Leader(_)) {
@@ -91,7 +92,7 @@ impl Server {
         self.reset_election_timer(cx);
     }
 
-    /// A follower has answered.
+    /// Handles a follower's reply to `AppendEntries`.
     pub(super) fn on_append_reply(&mut self, from: NodeId, reply: AppendEntriesResponse, cx: &mut Context) {
         if reply.term < cx.disk.current_term {
             return; // An answer to a leader that this server was in an earlier term.
@@ -108,7 +109,7 @@ impl Server {
         }
     }
 
-    /// Notes that a follower answers; says whether it answers a round of heartbeats that it had not answered before.
+    /// Records that a follower has replied. Returns whether the reply acknowledges a new round of heartbeats.
     pub(super) fn record_follower_reply(&mut self, from: NodeId, round: u64, cx: &Context) -> bool {
         let Role::Leader(leader) = &mut self.role else { return false };
         let Some(peer) = leader.peers.get_mut(from.index()) else { return false };
@@ -118,7 +119,8 @@ impl Server {
         new_round
     }
 
-    /// The follower's log differs just before what was sent: tries again from further back (§5.3).
+    /// Handles a failed consistency check by retrying from an earlier index (§5.3). Replies to outdated
+    /// requests are ignored.
     fn on_mismatch(&mut self, from: NodeId, reply: AppendEntriesResponse, cx: &mut Context) {
         let Role::Leader(leader) = &mut self.role else { return };
         let Some(peer) = leader.peers.get_mut(from.index()) else { return };
@@ -128,7 +130,8 @@ impl Server {
         }
     }
 
-    /// The follower's log is now the leader's up to here (§5.3).
+    /// Records that a follower's log matches the leader's up to `index` (§5.3), which might commit more
+    /// entries.
     pub(super) fn advance_match_index(&mut self, from: NodeId, index: u64, cx: &mut Context) {
         let Role::Leader(leader) = &mut self.role else { return };
         let Some(peer) = leader.peers.get_mut(from.index()).filter(|peer| index > peer.match_index) else {
@@ -136,7 +139,7 @@ impl Server {
         };
         peer.match_index = index;
         peer.next_index = index + 1;
-        // Sends what it still lacks, unless a later batch is on its way.
+        // Send the follower's remaining entries, unless a later batch is already in flight.
         if peer.sent_index <= peer.match_index && cx.disk.log.last_index() >= peer.next_index {
             send_append_entries(from, leader, self.commit_index, cx);
         }
@@ -144,7 +147,8 @@ impl Server {
         self.send_timeout_now_if_caught_up(cx);
     }
 
-    /// Commits what a majority has stored, if the last of it is of the leader's own term (§5.3, §5.4.2).
+    /// Commits up to the highest index that a majority has stored, provided that its entry is from the
+    /// leader's own term (§5.3, §5.4.2).
     pub(super) fn advance_commit_index(&mut self, cx: &mut Context) {
         let Role::Leader(leader) = &self.role else { return };
         let (me, members, log) = (cx.me, Server::configuration(cx).all_members(), &cx.disk.log);
@@ -157,9 +161,9 @@ impl Server {
         let stored = |server: &NodeId| *server == me || leader.peers[server.index()].match_index >= n;
         let count = members.iter().filter(stored).count() as u64;
         let term = log.term(n).unwrap_or(0);
-        // An entry of an older term can still be overwritten although a majority has stored it (§5.4.2, Figure 8). To
-        // look at the highest index is enough: terms never fall along a log, so if this entry is too old, all before it
-        // are.
+        // An entry from an earlier term can still be overwritten even though a majority has stored it
+        // (§5.4.2, Figure 8). Checking the highest index is enough: terms never decrease along a log, so if
+        // this entry is too old, so are all earlier ones.
         if cx.config.commit_own_term && term != cx.disk.current_term {
             narrate!(cx, story::NOT_OWN_TERM, count, servers, n, term);
             return;
@@ -174,7 +178,8 @@ impl Server {
     }
 }
 
-/// Sends `to` the log from nextIndex on.
+/// Sends `to` a batch of entries starting at its `nextIndex`, or a snapshot if those entries have been
+/// discarded.
 fn send_append_entries(to: NodeId, leader: &mut LeaderState, leader_commit: u64, cx: &mut Context) {
     if send_snapshot_if_needed(to, leader, cx) {
         return;
@@ -199,7 +204,8 @@ fn send_append_entries(to: NodeId, leader: &mut LeaderState, leader_commit: u64,
     cx.send(to, Message::AppendEntries(append));
 }
 
-/// The follower's log differs at the entry before nextIndex: go back.
+/// Lowers a follower's `nextIndex` after a mismatch: by one entry or, with `skip_terms`, past the whole
+/// conflicting term.
 fn step_back(from: NodeId, peer: &mut FollowerProgress, reply: AppendEntriesResponse, cx: &mut Context) {
     peer.next_index -= 1;
     let told = if cx.config.skip_terms && reply.conflict_index < peer.next_index {
@@ -212,7 +218,7 @@ fn step_back(from: NodeId, peer: &mut FollowerProgress, reply: AppendEntriesResp
     narrate!(cx, told, from, next_index);
 }
 
-/// Steps 3 and 4: makes the log the leader's, as far as the new entries go.
+/// Steps 3 and 4: deletes any conflicting entries and appends the new ones.
 fn store_entries(append: &AppendEntriesRequest, cx: &mut Context) {
     let mut stored = 0_u64;
     let base = cx.disk.log.last_discarded();
@@ -221,7 +227,8 @@ fn store_entries(append: &AppendEntriesRequest, cx: &mut Context) {
         match cx.disk.log.term(index) {
             // Already in the log.
             Some(term) if term == entry.term => continue,
-            // 3. The log differs from here on. What it has is not committed, or the leader would have it, too (§5.3).
+            // 3. Delete the conflicting entry and all later ones. They can't be committed, or the leader
+            //    would have them too (§5.3).
             Some(_) if cx.config.truncate_conflicts => {
                 narrate!(cx, story::REPAIRED, append.leader_id, deleted(&cx.disk.log, index));
                 cx.disk.delete_from(index);
@@ -229,7 +236,7 @@ fn store_entries(append: &AppendEntriesRequest, cx: &mut Context) {
             Some(_) => continue,
             None => {}
         }
-        // 4. What is new is appended.
+        // 4. Append the new entry.
         cx.disk.append(entry.clone());
         stored += 1;
     }
@@ -239,7 +246,7 @@ fn store_entries(append: &AppendEntriesRequest, cx: &mut Context) {
     }
 }
 
-/// What a log loses from `index` on, in words.
+/// Describes the entries from `index` on, for the story line about their deletion.
 fn deleted(log: &Log, index: u64) -> String {
     match log.get(index) {
         Some(Entry { command, term }) if index == log.last_index() => {
@@ -254,7 +261,7 @@ fn deleted(log: &Log, index: u64) -> String {
     }
 }
 
-/// Answers an `AppendEntries`.
+/// Replies to an `AppendEntries` request.
 fn reply(append: &AppendEntriesRequest, success: bool, cx: &mut Context) {
     let reply = AppendEntriesResponse {
         term: cx.disk.current_term,
@@ -262,13 +269,15 @@ fn reply(append: &AppendEntriesRequest, success: bool, cx: &mut Context) {
         prev_log_index: append.prev_log_index,
         match_index: if success { append.last_index() } else { 0 },
         conflict_index: if success { 0 } else { conflict_index(append.prev_log_index, cx) },
-        // The sender might lead again by now, and must not take a round of an earlier term for one of this term.
+        // The sender might be leader again by now, and must not mistake a round from an earlier term for one
+        // from the current term.
         round: if append.term == cx.disk.current_term { append.round } else { 0 },
     };
     cx.send(append.leader_id, Message::AppendEntriesReply(reply));
 }
 
-/// The first index of the term that stands at `index`, or the end of a log that is too short (§5.3).
+/// Returns the first index of the term of the entry at `index`, or the index after the last entry if the log
+/// is too short (§5.3).
 fn conflict_index(index: u64, cx: &Context) -> u64 {
     let log = &cx.disk.log;
     let Some(term) = log.term(index) else { return log.last_index() + 1 };

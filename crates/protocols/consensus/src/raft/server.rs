@@ -1,4 +1,4 @@
-//! A server: what it keeps in memory (Figure 2), and what all servers do, whatever their role.
+//! A server's volatile state (Figure 2), and the rules that apply to all servers regardless of role.
 
 use super::configuration::Configuration;
 use super::disk::{Entry, LogCommand};
@@ -14,24 +14,24 @@ use netsplit_kit::quorum::Tally;
 use netsplit_sim::{Micros, NodeId, narrate};
 use serde::Serialize;
 
-/// What every server has in memory.
+/// The volatile state of a server.
 #[derive(Clone, Debug, Serialize)]
 pub struct Server {
-    /// Its own id.
+    /// This server's id.
     #[serde(skip)]
     pub me: NodeId,
-    /// What it is at the moment, with what only that role has.
+    /// The current role, with any state specific to that role.
     pub role: Role,
-    /// Up to where it knows the log to be committed. A crash loses this; the next leader says it again.
+    /// The highest index known to be committed. It is lost in a crash and learnt again from the leader.
     pub commit_index: u64,
-    /// Up to where the state machine has executed the log. After a crash it executes it again, from the last snapshot
-    /// on.
+    /// The highest index applied to the state machine. After a crash, the log is applied again from the last
+    /// snapshot.
     pub last_applied: u64,
-    /// The leader of this term, as far as it has been heard from: clients are sent there.
+    /// The leader of the current term, if known. Clients are redirected to it.
     pub leader_id: Option<NodeId>,
-    /// When a leader of the current term was last heard from, on this server's clock.
+    /// When this server last heard from a leader of the current term, by its local clock.
     pub heard: Option<Micros>,
-    /// The election timeout drawn last.
+    /// The most recently chosen random election timeout.
     pub timeout: Micros,
     /// The state machine.
     pub store: Store,
@@ -40,61 +40,63 @@ pub struct Server {
 /// The three roles of §5.1, and the one that pre-vote adds.
 #[derive(Clone, Debug, Serialize)]
 pub enum Role {
-    /// Answers leaders and candidates.
+    /// Responds to requests from leaders and candidates.
     Follower,
-    /// Asks whether it could win the next term (dissertation, §9.6).
+    /// Checks whether it could win an election for the next term before starting one (dissertation, §9.6).
     PreCandidate {
-        /// Who would vote for it.
+        /// The servers that have granted a pre-vote.
         votes: Tally,
     },
-    /// Stands for election.
+    /// Requests votes in order to become leader.
     Candidate {
-        /// Who voted for it.
+        /// The servers that have granted their vote.
         votes: Tally,
-        /// Who answered at all.
+        /// The servers that have replied, whether or not they granted their vote.
         answers: Tally,
     },
-    /// Decides what comes into the log, and in which order.
+    /// Appends commands to the log, which fixes their order, and replicates them.
     Leader(LeaderState),
 }
 
-/// What only a leader has in memory. After each election it begins anew.
+/// The volatile state of a leader, reinitialised after each election.
 #[derive(Clone, Debug, Serialize)]
 pub struct LeaderState {
-    /// What it knows of each server, by id; its own place is not used.
+    /// Each server's replication progress, indexed by id. The leader's own slot is unused.
     pub peers: Vec<FollowerProgress>,
-    /// Whether it has lately heard from too few servers to commit anything. Only shown: no rule looks at it.
+    /// Whether too few servers have replied recently for the leader to commit anything. For display only; no
+    /// rule depends on it.
     pub cut_off: bool,
-    /// What it needs for reads that do not go through the log.
+    /// State for serving reads that bypass the log.
     #[serde(skip_serializing_if = "LeaderReadState::is_unused")]
     pub reads: LeaderReadState,
-    /// Whom it hands leadership over to.
+    /// The leadership transfer in progress, if any.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub transfer: Option<LeadershipTransfer>,
-    /// The change of members that waits.
+    /// The pending membership change, if any.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub change: Option<PendingMembershipChange>,
 }
 
-/// What a leader knows of another server.
+/// The leader's record of one follower's replication progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct FollowerProgress {
-    /// Which entry it gets next: at first the one after the leader's last, in the hope that it lacks nothing.
+    /// The index of the next entry to send. Optimistically initialised to the leader's last index plus one.
     pub next_index: u64,
-    /// Up to where its log is known to be the leader's; 0 until it has answered.
+    /// The highest index at which the follower's log is known to match the leader's; 0 until the first
+    /// successful reply.
     pub match_index: u64,
-    /// The end of the longest batch sent to it.
+    /// The last index covered by the most recent batch or snapshot sent to the follower.
     pub sent_index: u64,
-    /// When it last answered.
+    /// When the follower last replied.
     pub answered: Micros,
-    /// The latest round of heartbeats that it answered.
+    /// The latest heartbeat round that the follower has acknowledged.
     #[serde(skip_serializing_if = "is_zero")]
     pub round: u64,
 }
 
 impl LeaderState {
-    /// The highest value that a majority has reached, when this leader itself is at `mine`. It counts itself only if
-    /// it is a member.
+    /// Returns the highest value that a majority has reached, using `mine` as the leader's own value. The
+    /// leader counts only if it is a member.
     pub(super) fn majority_value(
         &self,
         mine: u64,
@@ -108,7 +110,7 @@ impl LeaderState {
 }
 
 impl Server {
-    /// Boots. The disk says what survived; everything else is as at first.
+    /// Starts a server from the state on its disk. All other state takes its initial value.
     pub fn start(cx: &mut Context) -> Self {
         if !cx.config.persist {
             (cx.disk.current_term, cx.disk.voted_for) = (0, None);
@@ -130,22 +132,23 @@ impl Server {
         server
     }
 
-    /// The configuration that this server uses: the latest in its log, whether committed or not (dissertation, §4.1).
+    /// Returns the configuration in effect: the latest in the log, whether committed or not (dissertation,
+    /// §4.1).
     pub(super) fn configuration(cx: &Context) -> Configuration {
         cx.disk.configurations.latest()
     }
 
-    /// The other members.
+    /// Returns the members of the current configuration, excluding this server.
     pub(super) fn other_members(cx: &Context) -> impl Iterator<Item = NodeId> + use<> {
         Server::configuration(cx).all_members().without(cx.me).iter()
     }
 
-    /// A message has arrived.
+    /// Handles an incoming message.
     pub fn on_message(&mut self, from: NodeId, message: Message, cx: &mut Context) {
         if self.should_ignore_vote_request(&message, cx) {
             return;
         }
-        // A server that hears of a higher term follows in it, even if it leads: its own term is over (§5.1).
+        // On seeing a higher term, any server adopts that term and becomes a follower, even a leader (§5.1).
         if let Some(term) = message.term().filter(|term| *term > cx.disk.current_term) {
             self.adopt_term(term, from, cx);
         }
@@ -170,7 +173,6 @@ impl Server {
         }
     }
 
-    /// A timer has fired.
     pub fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
         match timer {
             Timer::Election => self.on_election_timeout(cx),
@@ -180,7 +182,7 @@ impl Server {
         }
     }
 
-    /// Somebody wants an election here and now.
+    /// Handles the user's command to start an election immediately.
     pub fn on_forced_election_timeout(&mut self, cx: &mut Context) {
         if !self.can_start_election(cx) {
             narrate!(cx, story::NO_MEMBER);
@@ -191,7 +193,7 @@ impl Server {
         }
     }
 
-    /// A higher term has begun: this server follows in it, and has not voted in it.
+    /// Moves to a higher term as a follower that has not yet voted.
     fn adopt_term(&mut self, term: u64, from: NodeId, cx: &mut Context) {
         let old = cx.disk.current_term;
         match self.role {
@@ -209,7 +211,7 @@ impl Server {
         (self.role, self.leader_id) = (Role::Follower, None);
     }
 
-    /// A leader becomes a follower, and drops what it had begun.
+    /// Turns a leader into a follower, abandoning any work in progress.
     pub(super) fn step_down(&mut self, cx: &mut Context) {
         self.report_unfinished_change(cx);
         (self.role, self.leader_id) = (Role::Follower, None);
@@ -217,19 +219,19 @@ impl Server {
         cx.cancel_timer(Timer::Transfer);
     }
 
-    /// A client wants something (§5.3, §8).
+    /// Handles a client request (§5.3, §8).
     fn on_client_request(&mut self, origin: RequestId, op: Op, cx: &mut Context) {
-        // A busy leader's heartbeat timer never fires.
+        // Run these checks here too, because a busy leader's heartbeat timer never fires.
         self.check_quorum(cx);
         self.abort_change_if_new_server_silent(cx);
         let client = origin.client;
         let Role::Leader(leader) = &self.role else {
-            // A follower names the leader, and the client asks there.
+            // Redirect the client to the leader, if one is known.
             let answer = client::not_leader(client, self.leader_id, cx);
             return cx.send(client, Message::ClientReply { origin, answer });
         };
         if let Some(response) = self.store.answered(origin) {
-            // Done before: the client gets the same response again, and the command isn't executed twice (§8).
+            // A duplicate request: resend the stored response instead of executing the command twice (§8).
             narrate!(cx, client::TWICE, client);
             cx.send(client, Message::ClientReply { origin, answer: Answer::Done(response) });
         } else if let Some(transfer) = leader.transfer {
@@ -242,7 +244,7 @@ impl Server {
         }
     }
 
-    /// Somebody wants something of this very server, without a client.
+    /// Handles an operation submitted directly to this server rather than through a client.
     pub fn on_request_without_client(&mut self, op: Op, cx: &mut Context) {
         if matches!(self.role, Role::Leader(_)) {
             self.append_and_replicate(LogCommand::Op { origin: None, op }, cx);
@@ -251,15 +253,15 @@ impl Server {
         }
     }
 
-    /// Executes what is committed, in the order of the log, so that all state machines go through the same states
-    /// (§5.3).
+    /// Applies committed entries in log order, so that all state machines go through the same states (§5.3).
     pub(super) fn apply_committed(&mut self, cx: &mut Context) {
         while self.last_applied < self.commit_index {
             let Some(Entry { term, command }) = cx.disk.log.get(self.last_applied + 1) else { break };
             self.last_applied += 1;
             let LogCommand::Op { origin, op } = command else { continue };
             let response = self.store.apply(*origin, op);
-            // The leader answers after the entry is applied: its own entries are those that it was asked for.
+            // The leader replies once the entry is applied, but only for entries from its own term, whose
+            // requests it received itself.
             let asked_here = matches!(self.role, Role::Leader(_)) && *term == cx.disk.current_term;
             if let Some(origin) = origin.filter(|_| asked_here) {
                 let answer = Answer::Done(response);

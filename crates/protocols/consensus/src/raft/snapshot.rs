@@ -1,6 +1,8 @@
-//! Log compaction (dissertation, ch. 5): snapshots of the state machine, and the `InstallSnapshot` RPC of Figure 5.3.
+//! Log compaction (dissertation, ch. 5): snapshots of the state machine, and the `InstallSnapshot` RPC of
+//! Figure 5.3.
 //!
-//! A snapshot here is small, so it is sent whole: without the figure's `offset` and `done`, and its steps 2 to 4.
+//! Snapshots here are small enough to send in one message, so the figure's `offset` and `done` fields and its
+//! steps 2 to 4 are omitted.
 
 use super::configuration::{Configuration, ConfigurationHistory};
 use super::disk::Log;
@@ -12,24 +14,25 @@ use netsplit_sim::{NodeId, narrate};
 use serde::Serialize;
 use std::rc::Rc;
 
-/// What replaces the beginning of the log.
+/// A snapshot of the state machine, which replaces a prefix of the log.
 #[derive(Clone, Debug, Serialize)]
 pub struct Snapshot {
-    /// Index of the last entry that it covers.
+    /// The index of the last entry that the snapshot covers.
     pub last_included_index: u64,
-    /// Term of that entry.
+    /// The term of the last entry that the snapshot covers.
     pub last_included_term: u64,
-    /// The members from that entry on.
+    /// The cluster configuration as of the last included entry.
     pub configuration: Configuration,
-    /// The state machine after that entry, with what it answered in each client's session.
+    /// The state machine after applying the last included entry, including the responses stored in client
+    /// sessions.
     pub store: Store,
-    /// The entries that it covers, discarded: for those who judge a run.
+    /// The discarded entries that the snapshot covers, kept for the property checks.
     #[serde(skip)]
     pub past: Log,
 }
 
 impl Server {
-    /// A server boots from its snapshot, if it has one.
+    /// Restores the state machine from the snapshot on disk, if there is one.
     pub(super) fn restore_from_snapshot(&mut self, cx: &Context) {
         if let Some(snapshot) = &cx.disk.snapshot {
             self.store = snapshot.store.clone();
@@ -38,8 +41,8 @@ impl Server {
         }
     }
 
-    /// Replaces the committed beginning of the log by the state that it has led to. Every server does so by itself; the
-    /// leader needn't know.
+    /// Replaces the applied prefix of the log with a snapshot once it is long enough. Each server does this
+    /// independently of the leader.
     pub(super) fn compact_log_if_due(&mut self, cx: &mut Context) {
         let (every, last) = (cx.config.snapshot_after, self.last_applied);
         if every == 0 || last < cx.disk.log.last_discarded() + every {
@@ -58,17 +61,18 @@ impl Server {
         narrate!(cx, story::SNAPSHOT, last);
     }
 
-    /// Takes the leader's snapshot. The numbers are the steps in Figure 5.3.
+    /// Handles `InstallSnapshot`. The numbered comments refer to the steps in Figure 5.3.
     pub(super) fn on_install_snapshot(&mut self, install: InstallSnapshot, cx: &mut Context) {
         let (leader, term) = (install.leader_id, cx.disk.current_term);
         let (index, round) = (install.snapshot.last_included_index, install.round);
-        // 1. The sender's term is over. It might lead again by now, so the reply must not confirm anything.
+        // 1. The request is from an old term. Its sender might be leader again by now, so the reply must not
+        //    confirm anything.
         if install.term < term {
             narrate!(cx, story::REFUSES_STALE, leader, install.term, term);
             return cx.send(leader, Message::InstallSnapshotReply { term, last_included_index: 0, round: 0 });
         }
         self.follow_leader(leader, cx);
-        // 5. An older snapshot than its own tells it nothing new.
+        // 5. Ignore the snapshot unless it is newer than the local one.
         if index > cx.disk.log.last_discarded() {
             self.install(leader, install.snapshot, cx);
         }
@@ -80,15 +84,15 @@ impl Server {
         let index = snapshot.last_included_index;
         narrate!(cx, story::INSTALLS, leader, index);
         if cx.disk.log.term(index) == Some(snapshot.last_included_term) {
-            // 6. The log agrees with the snapshot at its end, so what follows there is still good.
+            // 6. The log contains the snapshot's last entry, so keep the entries that follow it.
             cx.disk.compact_up_to(index);
         } else {
-            // 7. Otherwise none of the log can be relied on.
+            // 7. Otherwise, discard the entire log.
             cx.disk.log = snapshot.past.clone();
-            // 8. The members stand in the snapshot, too.
+            // 8. Load the cluster configuration from the snapshot.
             cx.disk.configurations = ConfigurationHistory::new(snapshot.configuration);
         }
-        // 8. The state machine begins from the snapshot, unless it is already further.
+        // 8. Reset the state machine from the snapshot, unless it has already applied that far.
         if self.last_applied < index {
             self.store = snapshot.store.clone();
             self.last_applied = index;
@@ -97,7 +101,7 @@ impl Server {
         cx.disk.snapshot = Some(snapshot);
     }
 
-    /// A follower has answered: it has now what the snapshot covers.
+    /// Handles a follower's reply to `InstallSnapshot`, which acknowledges all entries up to `index`.
     pub(super) fn on_install_snapshot_reply(
         &mut self,
         from: NodeId,
@@ -115,7 +119,8 @@ impl Server {
     }
 }
 
-/// Sends `to` the snapshot, because the log no longer has the entry at its nextIndex. False when there is none to send.
+/// Sends the snapshot to `to` if the entry at its `nextIndex` has been discarded. Returns whether a snapshot
+/// was sent.
 pub(super) fn send_snapshot_if_needed(to: NodeId, leader: &mut LeaderState, cx: &mut Context) -> bool {
     let peer = &mut leader.peers[to.index()];
     let next_index = peer.next_index;

@@ -1,4 +1,4 @@
-//! The story: what Raft's events mean, in plain sentences.
+//! The sentences that narrate Raft's events.
 
 netsplit_sim::story! {
     all STORY;
@@ -65,7 +65,7 @@ netsplit_sim::story! {
     BOTH_LEAD "raft.both-lead" "{0} and {2} both believe that they are the leader: {0} in term {1}, {2} in term {3}." => "two leaders at once" => "two leaders";
 }
 
-// What is said of a violated property.
+// Descriptions of property violations.
 netsplit_sim::story! {
     TWO_LEADERS "raft.two-leaders" "{0} becomes leader of term {1}, but {2} has already been elected for that term.";
     LEADER_REWROTE "raft.leader-rewrote" "{0}, the leader of term {1}, has rewritten its own log. The log used to end at index {2}, and now it ends at index {3}.";

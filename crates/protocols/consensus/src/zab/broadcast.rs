@@ -1,4 +1,5 @@
-//! Phase 3, broadcast: the leader makes changes and proposes them in order; a quorum accepts; everybody delivers them in order.
+//! Phase 3, broadcast: the leader proposes transactions in order, a quorum accepts them, and every server
+//! delivers them in the same order.
 
 use super::disk::{Change, Transaction, zxid};
 use super::message::Message;
@@ -9,11 +10,12 @@ use netsplit_kit::quorum::reached_by_majority;
 use netsplit_sim::{NodeId, narrate};
 
 impl Server {
-    /// Step ℓ.3.1: the leader gives each change the next zxid of its epoch and sends it to its followers in that order.
+    /// Step ℓ.3.1: the leader assigns each change the next zxid in its epoch and proposes changes to its
+    /// followers in zxid order.
     pub(super) fn broadcast(&mut self, origin: RequestId, op: Option<Op>, cx: &mut Context) {
         let Phase::Leading(leading) = &mut self.phase else { return };
         let Some(epoch) = leading.epoch.filter(|_| leading.step == Step::Broadcast) else { return };
-        // A client that asks again does not want it twice.
+        // Don't propose a retried request twice.
         let is_pending = cx.disk.history.from(self.delivered + 1).any(|other| other.command.origin == origin);
         if is_pending || self.store.answered(origin).is_some() {
             return;
@@ -33,7 +35,8 @@ impl Server {
         self.commit(cx);
     }
 
-    /// Step f.3.1: a follower writes proposals into its history as they come, without gaps, and acknowledges each.
+    /// Step f.3.1: a follower appends proposals to its history in order, without gaps, and acknowledges each
+    /// one.
     pub(super) fn on_propose(
         &mut self,
         from: NodeId,
@@ -50,7 +53,7 @@ impl Server {
         cx.send(from, Message::Ack { epoch, index });
     }
 
-    /// A follower has accepted everything up to here.
+    /// Records that a follower has accepted all transactions up to `index`.
     pub(super) fn on_ack(&mut self, from: NodeId, epoch: u64, index: u64, cx: &mut Context) {
         let Phase::Leading(leading) = &mut self.phase else { return };
         if leading.epoch != Some(epoch) {
@@ -62,7 +65,8 @@ impl Server {
         }
     }
 
-    /// Step ℓ.3.2: what a majority has in its history is committed, and the leader tells its followers.
+    /// Step ℓ.3.2: the leader commits the transactions that a majority has accepted, and notifies its
+    /// followers.
     pub(super) fn commit(&mut self, cx: &mut Context) {
         let Phase::Leading(leading) = &self.phase else { return };
         let Some(epoch) = leading.epoch.filter(|_| leading.step == Step::Broadcast) else { return };
@@ -81,7 +85,7 @@ impl Server {
         self.end_syncs(cx);
     }
 
-    /// Step f.3.2: a follower delivers what is committed, and everything before it first.
+    /// Step f.3.2: a follower delivers a committed transaction, after delivering all earlier ones.
     pub(super) fn on_commit(&mut self, from: NodeId, epoch: u64, index: u64, cx: &mut Context) {
         let is_led =
             matches!(self.phase, Phase::Following { leader, step: Step::Broadcast } if leader == from);

@@ -1,4 +1,5 @@
-//! Clients: each stays with one server as long as that one answers. All of that is in `kit::client`; here is what they say to servers.
+//! The client, which sticks to one server for as long as that server replies. The generic logic is in
+//! `kit::client`; this module builds the requests.
 
 use super::disk::Zxid;
 use super::message::Message;
@@ -9,15 +10,14 @@ use netsplit_sim::NodeId;
 use serde::Serialize;
 use std::borrow::{Borrow, BorrowMut};
 
-/// A client.
 pub type Client = client::Client<Zab>;
 
-/// What a client remembers.
+/// A client's session state.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Session {
-    /// The server that answered last.
+    /// The server that replied most recently.
     pub server: KnownLeader,
-    /// The last transaction that any reply has reflected (Hunt 2010, §4.4).
+    /// The highest zxid seen in any reply (Hunt 2010, §4.4).
     pub last_zxid: Zxid,
 }
 

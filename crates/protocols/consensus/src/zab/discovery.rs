@@ -1,4 +1,5 @@
-//! Phase 1, discovery: the followers of a prospective leader agree to a new epoch, and it learns who has the newest history.
+//! Phase 1, discovery: a prospective leader gets its followers to agree to a new epoch, and finds the newest
+//! history among them.
 
 use super::disk::{History, zxid};
 use super::message::Message;
@@ -9,7 +10,8 @@ use netsplit_sim::{NodeId, SortedMap, narrate};
 use netsplit_text::tn;
 
 impl Server {
-    /// Step f.1.1: tells its leader which epoch it has promised to follow (`f.p`), so that the leader can choose a later one.
+    /// Step f.1.1: sends the prospective leader the last epoch that this server promised (`f.p`), so that the
+    /// leader can choose a later one.
     pub(super) fn follow(&mut self, leader: NodeId, cx: &mut Context) {
         if !matches!(self.phase, Phase::Following { leader: other, .. } if other == leader) {
             narrate!(cx, story::FOLLOWS, leader);
@@ -22,7 +24,7 @@ impl Server {
         cx.send(leader, Message::CEpoch { accepted_epoch: cx.disk.accepted_epoch });
     }
 
-    /// A quorum wants it to lead.
+    /// Becomes the prospective leader after winning the election, and starts discovery.
     pub(super) fn lead(&mut self, followers: Vec<(NodeId, u64)>, cx: &mut Context) {
         let own = FollowerState {
             accepted_epoch: cx.disk.accepted_epoch,
@@ -39,7 +41,7 @@ impl Server {
         self.choose_epoch(cx);
     }
 
-    /// Somebody wants to follow it; perhaps earlier than it knows that it is to lead.
+    /// Handles a follower's `CEPOCH`, which can arrive before this server knows that it has been elected.
     pub(super) fn on_cepoch(&mut self, from: NodeId, accepted_epoch: u64, cx: &mut Context) {
         match &mut self.phase {
             Phase::Election(election) => {
@@ -51,9 +53,10 @@ impl Server {
                 leading.backups.insert(from, backup);
                 match leading.epoch {
                     None => self.choose_epoch(cx),
-                    // A follower that comes late joins the epoch that has begun already.
+                    // A late follower joins the epoch that has already been chosen.
                     Some(epoch) if accepted_epoch <= epoch => cx.send(from, Message::NewEpoch { epoch }),
-                    // He has agreed to a later epoch, which came to nothing. Only a still later one can have him again.
+                    // The follower has promised a later epoch and can't join this one. Start a new election
+                    // to get a higher epoch.
                     Some(_) => self.look_for_leader(cx),
                 }
             }
@@ -61,8 +64,8 @@ impl Server {
         }
     }
 
-    /// Step ℓ.1.1: as soon as a majority follows it, the new leader opens an epoch later than any that they have promised. Leaders of earlier
-    /// epochs can then commit nothing any more.
+    /// Step ℓ.1.1: once a majority follows it, the prospective leader proposes an epoch later than any they
+    /// have promised. After a majority promises that epoch, earlier leaders can't get new proposals accepted.
     fn choose_epoch(&mut self, cx: &mut Context) {
         let Phase::Leading(leading) = &mut self.phase else { return };
         if leading.epoch.is_some() || (leading.backups.len() as u64) < majority(cx.config.servers) {
@@ -80,10 +83,11 @@ impl Server {
         self.on_ack_epoch(cx.me, epoch, Some(had), cx);
     }
 
-    /// Step f.1.2: promises the new epoch, unless it has promised a later one, and sends its history along, because the newest of all is to be
-    /// kept.
+    /// Step f.1.2: promises the new epoch, unless this server has promised a later one, and sends its history
+    /// so that the leader can pick the newest.
     ///
-    /// One that has lost its leader for a moment has agreed to its epoch before: it may follow again, but does not count (as in ZooKeeper).
+    /// A follower that briefly lost its leader has already promised this epoch. It can rejoin, but doesn't
+    /// count towards the majority (as in ZooKeeper).
     pub(super) fn on_new_epoch(&mut self, from: NodeId, epoch: u64, cx: &mut Context) {
         if !matches!(self.phase, Phase::Following { leader, .. } if leader == from) {
             return;
@@ -98,8 +102,8 @@ impl Server {
         cx.send(from, Message::AckEpoch { epoch, again, current_epoch, history });
     }
 
-    /// Step ℓ.1.2: the epoch begins with the newest history that a majority has sent: the one whose last leader is the latest, and of those the
-    /// longest. Nothing that was committed is missing there.
+    /// Step ℓ.1.2: once a majority has replied, picks the epoch's initial history: the one with the highest
+    /// current epoch, then the highest zxid. That history contains every committed transaction.
     pub(super) fn on_ack_epoch(
         &mut self,
         from: NodeId,
@@ -129,7 +133,8 @@ impl Server {
         let last = |history: &History| history.get(history.last_index()).map(zxid);
         let newest = agreed.into_iter().max_by_key(|(server, (current_epoch, history))| {
             let is_own = *server == cx.me;
-            // Of equal ones its own; with the rule off it does not look at the others.
+            // On a tie, the leader prefers its own history. With the rule off, it ignores the other
+            // histories.
             if cx.config.newest { (*current_epoch, last(history), is_own) } else { (0, None, is_own) }
         });
         let Some((whose, (_, history))) = newest else { return };

@@ -1,5 +1,5 @@
-//! Who is to lead: ZooKeeper's fast leader election (Medeiros 2012, §3.1). Everybody names the server with the newest history that he has
-//! heard of, until a quorum names the same one.
+//! ZooKeeper's fast leader election (Medeiros 2012, §3.1). Each server votes for the candidate with the
+//! newest history that it has heard of, until a quorum votes for the same candidate.
 
 use super::disk::Zxid;
 use super::message::Message;
@@ -9,25 +9,26 @@ use netsplit_kit::quorum::majority;
 use netsplit_sim::{NodeId, SortedMap, narrate};
 use serde::Serialize;
 
-/// Whom a server would have lead. Of two votes the greater one counts: first by epoch, then by the last transaction, then by the id.
+/// A vote for a candidate. Votes are compared by epoch, then by last zxid, then by server id, and the greater
+/// vote wins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Vote {
-    /// The last epoch whose leader it has followed.
+    /// The candidate's current epoch.
     pub epoch: u64,
-    /// Its last transaction.
+    /// The zxid of the candidate's last transaction.
     pub zxid: Zxid,
-    /// Who it is.
+    /// The candidate's id.
     pub leader: NodeId,
 }
 
-/// What a server has in memory while it looks for a leader.
+/// A server's volatile state during an election.
 #[derive(Clone, Debug, Serialize)]
 pub struct Election {
-    /// Its vote.
+    /// This server's current vote.
     pub vote: Vote,
-    /// The votes of this round, its own among them.
+    /// The votes cast in this round, including this server's own.
     pub votes: SortedMap<NodeId, Vote>,
-    /// Who follows it already, and the last epoch that he has agreed to.
+    /// The servers that already follow this one, each with the last epoch it promised.
     pub followers: Vec<(NodeId, u64)>,
 }
 
@@ -38,7 +39,7 @@ fn own_vote(cx: &Context) -> Vote {
 }
 
 impl Server {
-    /// Looks for a leader: at first for itself.
+    /// Starts a new election round, in which this server initially votes for itself.
     pub fn look_for_leader(&mut self, cx: &mut Context) {
         self.round += 1;
         self.begin_to_look(cx);
@@ -72,7 +73,7 @@ impl Server {
         self.count(cx);
     }
 
-    /// Another one says whom he would have lead.
+    /// Handles another server's vote.
     pub(super) fn on_notification(&mut self, from: NodeId, round: u64, vote: Vote, cx: &mut Context) {
         // A follower joins the election if it has lost its leader, or if that leader has started a new one.
         let joins = matches!(self.phase, Phase::Following { leader, step }
@@ -82,7 +83,7 @@ impl Server {
         }
         let Phase::Election(election) = &mut self.phase else { return };
         if round < self.round && !joins {
-            // He is late: he hears in which round the others are.
+            // The sender is in an old round, so reply with the current round and vote.
             return cx.send(from, Message::Notification { round: self.round, vote: election.vote });
         }
         let mut votes = std::mem::take(&mut election.votes);
@@ -105,7 +106,8 @@ impl Server {
         }
     }
 
-    /// Once a majority names the same server, it waits a moment, in case a better one is named.
+    /// Counts the votes. Once a majority agrees with this server's vote, starts a short wait in case a better
+    /// candidate appears.
     fn count(&mut self, cx: &mut Context) {
         let Phase::Election(election) = &self.phase else { return };
         let same = election.votes.iter().filter(|(_, vote)| *vote == election.vote).count() as u64;
@@ -116,7 +118,7 @@ impl Server {
         }
     }
 
-    /// Nobody has named a better one: that is the leader.
+    /// Ends the election once no better candidate has appeared, and starts leading or following.
     pub(super) fn on_election_settled(&mut self, cx: &mut Context) {
         let Phase::Election(election) = &mut self.phase else { return };
         let (leader, followers) = (election.vote.leader, std::mem::take(&mut election.followers));

@@ -1,4 +1,4 @@
-//! What nodes say to each other, under the paper's names.
+//! The protocol's messages, named as in the paper.
 
 use super::disk::{History, Transaction, Zxid};
 use super::election::Vote;
@@ -6,121 +6,120 @@ use netsplit_kit::client::Answer;
 use netsplit_kit::kv::{Op, RequestId};
 use serde::Serialize;
 
-/// A message.
 #[derive(Clone, Debug, Serialize)]
 pub enum Message {
-    /// Election: whom the sender would have lead.
+    /// Election: announces the sender's vote.
     Notification {
-        /// How often it has looked for a leader.
+        /// The sender's election round.
         round: u64,
-        /// Its vote.
         vote: Vote,
     },
-    /// Phase 1: a follower says which epoch it has agreed to last.
+    /// Phase 1: a follower reports the last epoch that it promised.
     CEpoch {
-        /// `f.p`.
+        /// The follower's last promised epoch, `f.p`.
         accepted_epoch: u64,
     },
-    /// Phase 1: the leader proposes a later one.
+    /// Phase 1: the prospective leader proposes a new epoch.
     NewEpoch {
-        /// `e′`.
+        /// The proposed epoch, `e′`.
         epoch: u64,
     },
-    /// Phase 1: the follower agrees, and says what it has.
+    /// Phase 1: the follower promises the new epoch and reports its history.
     AckEpoch {
-        /// The epoch that it agrees to.
+        /// The epoch being promised.
         epoch: u64,
-        /// Whether it had agreed to it before, so that it does not count.
+        /// Whether the follower had already promised this epoch, in which case it doesn't count towards the
+        /// majority.
         again: bool,
-        /// `f.a`.
+        /// The follower's current epoch, `f.a`.
         current_epoch: u64,
-        /// `h_f`.
+        /// The follower's history, `h_f`.
         history: History,
     },
-    /// Phase 2: with this history the epoch begins.
+    /// Phase 2: the prospective leader proposes the new epoch's initial history.
     NewLeader {
-        /// `e′`.
+        /// The new epoch, `e′`.
         epoch: u64,
-        /// `I_e′`.
+        /// The initial history, `I_e′`.
         history: History,
     },
-    /// Phase 2: the follower has it.
+    /// Phase 2: the follower has accepted the initial history.
     AckLeader {
-        /// `e′`.
+        /// The new epoch, `e′`.
         epoch: u64,
-        /// How many transactions there were.
+        /// The length of the accepted history.
         length: u64,
     },
-    /// Phase 2: a quorum has it, and it can be delivered.
+    /// Phase 2: a quorum has accepted the initial history, so the follower can deliver it.
     CommitLeader {
-        /// `e′`.
+        /// The new epoch, `e′`.
         epoch: u64,
         /// How many transactions can be delivered.
         length: u64,
     },
-    /// Phase 3: accept this transaction.
+    /// Phase 3: the leader proposes a transaction.
     Propose {
-        /// Its place in the history.
+        /// The transaction's index in the history.
         index: u64,
-        /// The transaction.
         transaction: Transaction,
     },
-    /// Phase 3: it is accepted.
+    /// Phase 3: the follower has accepted a transaction.
     Ack {
-        /// `e′`.
+        /// The leader's epoch, `e′`.
         epoch: u64,
-        /// Its place in the history.
+        /// The accepted transaction's index in the history.
         index: u64,
     },
-    /// Phase 3: deliver everything up to this transaction.
+    /// Phase 3: the follower can deliver all transactions up to `index`.
     Commit {
-        /// `e′`.
+        /// The leader's epoch, `e′`.
         epoch: u64,
-        /// Its place in the history.
+        /// The committed transaction's index in the history.
         index: u64,
     },
-    /// The leader is there.
+    /// The leader's heartbeat.
     Ping {
-        /// `e′`.
+        /// The leader's epoch, `e′`.
         epoch: u64,
-        /// Whether it knows the receiver as its follower. If it does not, the channel broke.
+        /// Whether the leader regards the receiver as a follower. If not, the channel between them has
+        /// broken.
         is_known: bool,
     },
-    /// A follower is there.
+    /// A follower's reply to a heartbeat.
     Pong,
-    /// A follower passes a client's request on.
+    /// A follower forwards a client's request to the leader.
     Forward {
-        /// Which of the client's requests.
+        /// The id of the client's request.
         origin: RequestId,
-        /// What is asked.
+        /// The requested operation.
         op: Op,
     },
-    /// Tell me when I have everything that you have proposed so far.
+    /// A follower asks the leader how far it must catch up before answering a read.
     Sync {
-        /// For which read.
+        /// The id of the read that is waiting.
         origin: RequestId,
     },
-    /// Now you have.
+    /// The leader's reply to `Sync`.
     Synced {
-        /// For which read.
+        /// The id of the read that is waiting.
         origin: RequestId,
-        /// Up to which place the follower must have delivered the history.
+        /// The index up to which the follower must deliver the history before answering.
         index: u64,
     },
     /// A client's request.
     ClientRequest {
-        /// Which of the client's requests.
+        /// The id of the request.
         origin: RequestId,
-        /// What is asked.
+        /// The requested operation.
         op: Op,
         /// The last transaction that the client has seen.
         last_zxid: Zxid,
     },
-    /// Answers it.
+    /// A server's reply to a client.
     ClientReply {
-        /// Which request is answered.
+        /// The id of the request being answered.
         origin: RequestId,
-        /// How.
+        /// The outcome of the request.
         answer: Answer,
         /// The last transaction that the server has delivered.
         zxid: Zxid,

@@ -1,12 +1,16 @@
-//! Zab, the broadcast under ZooKeeper: a primary changes the data, and backups take over its changes in exactly its order.
+//! Zab, ZooKeeper's atomic broadcast protocol: a primary generates state changes, and the backups apply them
+//! in exactly the same order.
 //!
-//! Source: Flavio Junqueira, Benjamin Reed and Marco Serafini, *Zab: High-performance broadcast for primary-backup systems*, 2011. Read
-//! beside its §IV-B `discovery`, `synchronization` and `broadcast`: its three phases, whose headings are the steps. `properties` is §II-B and §III. The
-//! paper leaves open who is to lead; `election` is ZooKeeper's, as André Medeiros describes it (*ZooKeeper's atomic broadcast protocol: Theory
-//! and practice*, 2012, §3.1). `reads`, with sessions and `sync`, is from Hunt and others, *ZooKeeper: Wait-free coordination for
-//! Internet-scale systems*, 2010, §2.3 and §4.4.
+//! Source: Flavio Junqueira, Benjamin Reed and Marco Serafini, *Zab: High-performance broadcast for
+//! primary-backup systems*, 2011. The modules `discovery`, `synchronization` and `broadcast` implement the
+//! three phases of §IV-B, and their comments give the step numbers. `properties` covers §II-B and §III. The
+//! paper leaves leader election open, so `election` follows ZooKeeper's algorithm as described by André
+//! Medeiros (*ZooKeeper's atomic broadcast protocol: Theory and practice*, 2012, §3.1). `reads`, which covers
+//! sessions and `sync`, follows Hunt and others, *ZooKeeper: Wait-free coordination for Internet-scale
+//! systems*, 2010, §2.3 and §4.4.
 //!
-//! Channels are as in the paper: what one sends to another arrives in order, or the channel breaks and both know.
+//! As in the paper, a channel either delivers messages in order or breaks, in which case both ends are
+//! notified.
 
 mod broadcast;
 mod client;
@@ -38,51 +42,50 @@ use serde::Serialize;
 /// A node's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub enum Zab {
-    /// Keeps the data.
+    /// A server, which holds a replica of the data.
     Server(Server),
-    /// Sends requests.
+    /// A client, which sends requests.
     Client(Client),
 }
 
 /// Kinds of node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// Keeps the data.
+    /// A server, which holds a replica of the data.
     Server,
-    /// Sends requests.
+    /// A client, which sends requests.
     Client,
 }
 
 /// Timers of servers and clients.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
-    /// A server has waited long enough: for a leader, for backups, or for votes.
+    /// A server's timeout while waiting for its leader, for its followers or for votes.
     Patience,
-    /// No better candidate has been named for a while.
+    /// Ends the wait for a better candidate.
     Settled,
-    /// A leader speaks again.
+    /// The leader's next heartbeat is due.
     Ping,
-    /// A client has waited for an answer long enough.
+    /// A client's request has timed out.
     Retry,
-    /// A client considers a request of its own.
+    /// A client may generate its next request.
     Workload,
 }
 
-/// What people can tell a node to do.
+/// A command that the user can give to a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
-    /// Ask this server, or whichever the client chooses, for an operation.
+    /// Makes a client send a request.
     Request {
-        /// The server, if one is named.
+        /// The server to send the request to, or `None` to let the client choose.
         to: Option<NodeId>,
-        /// The operation.
         op: Op,
     },
-    /// Act as if the patience had ended.
+    /// Makes a server act as if its timeout had expired.
     TimeOutNow,
 }
 
-/// What handlers are given.
+/// The context passed to event handlers.
 pub type Context<'a> = netsplit_sim::Context<'a, Zab>;
 
 impl Protocol for Zab {

@@ -1,4 +1,4 @@
-//! The parameters, and the rules that can be switched off. What Raft has, too, has the same name.
+//! The parameters, and the rules that can be switched off. Parameters shared with Raft have the same names.
 
 use netsplit_sim::Unit;
 use netsplit_text::t;

@@ -1,7 +1,9 @@
-//! What an atomic broadcast for primary–backup systems promises: §II-B and §III of the paper, judged at every delivery; and, from ZooKeeper's
-//! TLA+ specification, that all histories begin alike. What clients are promised is from Hunt 2010, §2.3.
+//! The properties of atomic broadcast for primary–backup systems (§II-B and §III of the paper), checked at
+//! every delivery. Prefix consistency comes from ZooKeeper's TLA+ specification, and the client guarantees
+//! from Hunt 2010, §2.3.
 //!
-//! What was delivered first at each place is the order. As long as every server delivers just that, nothing else has to be looked at.
+//! The first transaction delivered at each index defines the reference order. As long as every server follows
+//! that order, no further comparison is needed.
 
 use super::disk::{History, Transaction, zxid};
 use super::{Config, LeaderState, Phase, Server, Step, Zab, story};
@@ -13,7 +15,7 @@ use netsplit_sim::{
     PropertyDescription, PropertyReport, SharedVec, SortedMap, Value,
 };
 
-/// How clients see the servers. Their reads are linearizable only after a sync.
+/// The data model that clients see. Reads are linearizable only after a sync.
 pub const MODEL: Model = Model::KeyValue;
 
 netsplit_sim::properties! {
@@ -43,7 +45,7 @@ netsplit_sim::properties! {
         liveness::ABOUT, eventually liveness::DEADLINE;
 }
 
-/// What a server had done when it was last looked at.
+/// A server's progress as of the previous check.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct Seen {
     delivered: u64,
@@ -52,33 +54,34 @@ struct Seen {
     fingerprint: u64,
 }
 
-/// A primary that has broadcast something.
+/// A primary that has broadcast at least one transaction.
 #[derive(Clone, Debug)]
 struct Primary {
     epoch: u64,
     server: NodeId,
-    /// What it had delivered before.
+    /// The transactions that the primary had delivered before its first broadcast.
     delivered: History,
 }
 
-/// What the monitors remember.
+/// The state of the property monitors.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     seen: Vec<Seen>,
-    /// Everything that was delivered, in the order in which it was first.
+    /// The reference order: at each index, the first transaction that any server delivered there.
     order: History,
-    /// Whether two servers have delivered different transactions at the same place. There is then no single order to judge replies by.
+    /// Whether two servers have delivered different transactions at the same index. If so, there is no single
+    /// order to check replies against.
     has_forked: bool,
-    /// Who was first.
+    /// For each index of `order`, the server that delivered it first.
     first: SharedVec<NodeId>,
     primaries: Vec<Primary>,
-    /// What primaries have broadcast.
+    /// Every transaction that a primary has broadcast.
     broadcast: SharedVec<Transaction>,
-    /// What clients were answered.
+    /// Checks the replies to clients for linearizability.
     answers: LinearizabilityMonitor,
-    /// Whether a client has read without a sync. From then on, the run needn't be linearizable.
+    /// Whether a client has read without a sync, after which the run needn't be linearizable.
     has_plain_reads: bool,
-    /// Up to which place each client has seen the order, at least.
+    /// For each client, a lower bound on the index in `order` that it has observed.
     views: SortedMap<NodeId, u64>,
     waits: LivenessMonitor,
 }
@@ -138,7 +141,7 @@ impl Properties for Zab {
 }
 
 impl Monitors {
-    /// Judges what a client was told. One that restarts begins a new session.
+    /// Checks the replies that a client has received. A client that restarts begins a new session.
     fn replies(&mut self, seen: &MonitorContext<Zab>, report: &mut PropertyReport) {
         if seen.nodes[seen.node.index()].state.is_none() {
             self.answers.give_up(seen.node, None);
@@ -163,7 +166,7 @@ impl Monitors {
         self.linearizability(seen, report);
     }
 
-    /// Without a sync, a stale read is no violation, but worth telling.
+    /// Checks linearizability. Without a sync, a stale read is not a violation, but it is still narrated.
     fn linearizability(&mut self, seen: &MonitorContext<Zab>, report: &mut PropertyReport) {
         let mut found = PropertyReport::default();
         self.answers.observe(MODEL, &seen.operations, 0, &mut found);
@@ -181,8 +184,8 @@ impl Monitors {
         }
     }
 
-    /// Moves the client's view to the first place in the order that explains its reply. It must never have to move
-    /// back. Only values count here, not the zxids that servers claim.
+    /// Advances the client's view to the first index in the order that explains the reply; having to move it
+    /// back is a violation. The check relies on values only, not on the zxids that servers report.
     fn fifo_client_order(&mut self, operation: &Operation, report: &mut PropertyReport) {
         let Some((_, Outcome::Ok(result))) = &operation.ended else { return };
         let (client, is_read) = (operation.client, operation.value.is_none());
@@ -210,7 +213,7 @@ impl Monitors {
         }
     }
 
-    /// What a leader has added to its history it has broadcast.
+    /// Records the transactions that a leader has just appended to its history as broadcast.
     fn note_broadcasts(
         &mut self,
         node: NodeId,
@@ -243,7 +246,8 @@ impl Monitors {
         self.primaries.push(primary);
     }
 
-    /// Whether a primary had delivered the first so many of all that were delivered.
+    /// Checks that `primary` had delivered the first `earlier` transactions of the reference order before it
+    /// began to broadcast.
     fn primary_integrity(&self, primary: &Primary, earlier: u64, report: &mut PropertyReport) {
         let had = primary.delivered.common_prefix(&self.order);
         if had >= earlier {
@@ -255,7 +259,8 @@ impl Monitors {
         }
     }
 
-    /// Judges what a server has just delivered: the places of its history after `before`, up to `delivered`.
+    /// Checks the transactions that a server has just delivered: those after index `before`, up to and
+    /// including `delivered`.
     fn deliveries(
         &mut self,
         node: NodeId,
@@ -276,7 +281,7 @@ impl Monitors {
         }
         if common < delivered.min(known) {
             self.has_forked = true;
-            // Only the first order is kept, so later deliveries can't be compared with all that came before.
+            // Only the first order is stored, so later deliveries can't be compared with every earlier one.
             report.mark_undecided(TOTAL_ORDER);
             return self.disagreement(node, history, common + 1, report);
         }
@@ -290,7 +295,8 @@ impl Monitors {
         }
     }
 
-    /// Two servers have delivered different transactions at this place: reports which properties that violates.
+    /// Reports the properties that are violated when two servers deliver different transactions at index
+    /// `at`.
     fn disagreement(&self, node: NodeId, history: &History, at: u64, report: &mut PropertyReport) {
         let (Some(mine), Some(theirs)) = (history.get(at), self.order.get(at)) else { return };
         let Some(other) = self.first.get(at as usize - 1) else { return };
@@ -303,7 +309,8 @@ impl Monitors {
     }
 }
 
-/// A transaction comes after the one before it in its epoch, and after all of earlier epochs.
+/// Checks primary order: a transaction must directly follow its predecessor in the same epoch, and must not
+/// follow a transaction from a later epoch.
 fn order_of_primaries(
     node: NodeId,
     before: Option<&Transaction>,

@@ -1,5 +1,5 @@
-//! Reads (Hunt 2010, §4.4): any server answers from its own data, but never with less than the client has seen. After a
-//! `sync`, it answers with everything that was committed before.
+//! Reads (Hunt 2010, §4.4): any server answers from its own data, but never with data older than the client
+//! has already seen. After a `sync`, the answer reflects all previously committed writes.
 
 use super::disk::Zxid;
 use super::message::Message;
@@ -10,8 +10,9 @@ use netsplit_kit::kv::RequestId;
 use netsplit_sim::{NodeId, narrate};
 
 impl Server {
-    /// A client wants to read. If it comes from a server that was further ahead, it has to wait until this one has
-    /// caught up. A write needn't: its reply waits until this server has delivered it, and so everything before it.
+    /// Handles a read. If the client has seen a later zxid on another server, the read waits until this
+    /// server has caught up. Writes need no such check: a write is answered only once this server has
+    /// delivered it, and hence all earlier transactions.
     pub(super) fn on_read(&mut self, origin: RequestId, last_zxid: Zxid, cx: &mut Context) {
         if cx.config.session_zxid && cx.disk.zxid_at(self.delivered) < last_zxid {
             narrate!(cx, story::IS_BEHIND, origin.client, last_zxid.to_string());
@@ -21,7 +22,7 @@ impl Server {
         }
     }
 
-    /// Goes on with the reads whose clients it has caught up with.
+    /// Resumes the deferred reads for which this server has now caught up.
     pub(super) fn resume_reads(&mut self, cx: &mut Context) {
         let delivered = cx.disk.zxid_at(self.delivered);
         while let Some(&(origin, _)) = self.early_reads.iter().find(|(_, seen)| *seen <= delivered) {
@@ -41,9 +42,10 @@ impl Server {
         }
     }
 
-    /// The leader answers a sync once everything that it has proposed so far is committed. That is all there is only
-    /// if it still leads, which it proves by committing a no-op, the paper's null transaction. A proposal that is
-    /// already under way wouldn't prove it: the followers might have accepted that one before they left.
+    /// Handles a sync at the leader, which replies once all its proposals so far are committed. A deposed
+    /// leader could miss newer commits, so the leader proves that it still leads by committing a no-op (the
+    /// paper's null transaction). A proposal already in flight would prove nothing, because the followers
+    /// might have accepted it before they left.
     pub(super) fn on_sync(&mut self, from: NodeId, origin: RequestId, cx: &mut Context) {
         if !matches!(self.phase, Phase::Leading(LeaderState { step: Step::Broadcast, .. })) {
             return;
@@ -73,8 +75,8 @@ impl Server {
         }
     }
 
-    /// The leader's answer follows its commits, so by now this server has delivered them, unless the channel broke in
-    /// between. Then the client has to ask again.
+    /// Answers a read after its sync. `Synced` is sent after the leader's commits, so this server has already
+    /// delivered them unless the channel broke in between, in which case the client has to retry.
     pub(super) fn on_synced(&mut self, origin: RequestId, index: u64, cx: &mut Context) {
         if index <= self.delivered && self.waiting.iter().any(|(other, _)| *other == origin) {
             narrate!(cx, story::SYNCED, origin.client);

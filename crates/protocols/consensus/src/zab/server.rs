@@ -1,4 +1,4 @@
-//! A server, and which phase it is in.
+//! A server and its phases.
 
 use super::disk::{Change, History, Transaction, Zxid};
 use super::election::Election;
@@ -10,90 +10,92 @@ use netsplit_kit::quorum::majority;
 use netsplit_sim::{Micros, NodeId, SortedMap, narrate};
 use serde::Serialize;
 
-/// What a server has in memory.
+/// A server's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub struct Server {
-    /// Its own id.
+    /// This server's id.
     #[serde(skip)]
     pub me: NodeId,
-    /// How often it has looked for a leader.
+    /// The current election round.
     pub round: u64,
-    /// What it is doing.
     pub phase: Phase,
-    /// How long it waits before it looks for a leader.
+    /// The current random timeout, after which the server starts an election.
     pub patience: Micros,
-    /// How many transactions of its history it has delivered, that is, carried out.
+    /// The number of transactions in the history that have been delivered, that is, applied to the store.
     pub delivered: u64,
-    /// The data.
+    /// The replicated key-value store.
     pub store: Store,
-    /// The requests that it will answer.
+    /// The client requests that this server has yet to answer.
     pub waiting: Vec<(RequestId, Op)>,
-    /// The reads among them whose clients have seen a transaction that it hasn't delivered yet.
+    /// The waiting reads whose clients have seen a transaction that this server hasn't delivered yet, each
+    /// with that transaction's zxid.
     pub early_reads: SortedMap<RequestId, Zxid>,
 }
 
-/// What a server is doing.
+/// A server's current role.
 #[derive(Clone, Debug, Serialize)]
 pub enum Phase {
-    /// It looks for a leader.
+    /// Looking for a leader.
     Election(Election),
-    /// It follows one.
+    /// Following a leader or a prospective leader.
     Following {
-        /// Whom.
+        /// The server being followed.
         leader: NodeId,
-        /// How far it has come.
+        /// The protocol phase that this follower has reached.
         step: Step,
     },
-    /// It leads, or is about to.
+    /// Leading, or preparing to lead after winning an election.
     Leading(LeaderState),
 }
 
-/// How far a server has come with its leader: the phases of §IV-B.
+/// A server's progress through the phases of §IV-B.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub enum Step {
     /// The channel to the leader broke.
     Lost,
-    /// Phase 1: which epoch it will be, and who has the newest history.
+    /// Phase 1: agree on a new epoch and find the newest history.
     Discovery,
-    /// Phase 2: everybody takes that history over.
+    /// Phase 2: the followers adopt the epoch's initial history.
     Synchronization,
-    /// Phase 3: new transactions.
+    /// Phase 3: the leader broadcasts new transactions.
     Broadcast,
 }
 
-/// What a leader has in memory.
+/// A leader's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub struct LeaderState {
-    /// Its epoch, once a quorum has said which ones it has agreed to.
+    /// The leader's epoch, chosen once a quorum has reported the epochs it last promised.
     pub epoch: Option<u64>,
-    /// How far it has come.
+    /// The protocol phase that the leader has reached.
     pub step: Step,
-    /// Those that follow it, and itself.
+    /// The state of each follower, plus an entry for the leader itself.
     pub backups: SortedMap<NodeId, FollowerState>,
-    /// When a majority was with it last.
+    /// When the leader was last in contact with a majority.
     pub with_majority: Micros,
-    /// Reads of others that wait until this many transactions are delivered.
+    /// The pending syncs: the index that must be delivered first, the server that asked, and the read's id.
     pub syncs: Vec<(u64, NodeId, RequestId)>,
 }
 
-/// What a leader knows of somebody who follows it.
+/// The leader's record of one follower.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct FollowerState {
-    /// The last epoch that he had agreed to.
+    /// The last epoch that the follower had promised when it connected.
     pub accepted_epoch: u64,
-    /// Whether he has agreed to the leader's.
+    /// Whether the follower has promised the leader's epoch.
     pub agreed: bool,
-    /// What he had then, if he counts: the last epoch that he had followed, and his history. Of no use after discovery.
+    /// The current epoch and history that the follower reported, if it counts towards the majority. Used only
+    /// during discovery.
     pub had: Option<(u64, History)>,
 
-    /// How many transactions he has accepted of it; none before he has all with which the epoch began.
+    /// The number of transactions that the follower has accepted, or `None` until it has acknowledged the
+    /// initial history.
     pub accepted: Option<u64>,
-    /// When he was last heard from.
+    /// When the leader last heard from the follower.
     pub heard: Micros,
 }
 
 impl LeaderState {
-    /// The others of whom this is true.
+    /// Returns the followers, excluding `me`, that satisfy the predicate `which`.
     pub(super) fn followers(&self, me: NodeId, which: fn(&FollowerState) -> bool) -> Vec<NodeId> {
         let others = self.backups.iter().filter(|(server, backup)| *server != me && which(backup));
         others.map(|(server, _)| *server).collect()
@@ -101,14 +103,14 @@ impl LeaderState {
 }
 
 impl Config {
-    /// All servers but this one.
+    /// Returns all servers except `me`.
     pub fn others(&self, me: NodeId) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.servers).map(|place| NodeId(place as u16)).filter(move |server| *server != me)
     }
 }
 
 impl Server {
-    /// Boots, and looks for a leader.
+    /// Starts a server, which begins by looking for a leader.
     pub fn start(cx: &mut Context) -> Self {
         if !cx.config.persist {
             (cx.disk.accepted_epoch, cx.disk.current_epoch) = (0, 0);
@@ -121,15 +123,16 @@ impl Server {
         server
     }
 
-    /// Chooses a random time after which it looks for a leader.
+    /// Restarts the leader timeout with a new random duration.
     pub(super) fn draw_leader_timeout(&mut self, cx: &mut Context) {
         self.patience = cx.random(cx.config.timeout_min, cx.config.timeout_max);
         cx.set_timer(Timer::Patience, self.patience);
     }
 
-    /// A message has arrived.
+    /// Handles an incoming message.
     pub fn on_message(&mut self, from: NodeId, message: Message, cx: &mut Context) {
-        // A server that sends its vote is looking for a leader, so that is no sign that it still leads or follows.
+        // A vote means that the sender is looking for a leader, so it doesn't show that the sender still
+        // leads or follows.
         if !matches!(message, Message::Notification { .. }) {
             self.hear(from, cx);
         }
@@ -158,7 +161,7 @@ impl Server {
         self.resume_reads(cx);
     }
 
-    /// A follower's patience starts again whenever it hears from its leader.
+    /// Records contact with `from`. A follower restarts its timeout whenever it hears from its leader.
     fn hear(&mut self, from: NodeId, cx: &mut Context) {
         match &mut self.phase {
             Phase::Following { leader, .. } if *leader == from => self.draw_leader_timeout(cx),
@@ -171,7 +174,6 @@ impl Server {
         }
     }
 
-    /// A timer has fired.
     pub fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
         match timer {
             Timer::Patience => self.look_for_leader(cx),
@@ -181,8 +183,8 @@ impl Server {
         }
     }
 
-    /// A channel broke, and what was on its way is lost. Whoever followed, or was followed, has to begin anew with the other; whether the
-    /// other is still there only time will tell.
+    /// Handles a broken channel, which loses any messages in flight. A leader and its follower must then
+    /// repeat the handshake. Only a timeout can show whether the peer has crashed.
     pub fn on_disconnect(&mut self, peer: NodeId, cx: &mut Context) {
         match &mut self.phase {
             Phase::Following { leader, step } if *leader == peer => *step = Step::Lost,
@@ -193,7 +195,8 @@ impl Server {
         }
     }
 
-    /// A leader says that it is there. Who does not follow it properly begins to.
+    /// Handles a leader's heartbeat. An established follower replies; a server that has no connected leader,
+    /// or is in an older epoch, starts following the sender.
     fn on_ping(&mut self, from: NodeId, epoch: u64, is_known: bool, cx: &mut Context) {
         let is_newer = epoch > cx.disk.current_epoch;
         match self.phase {
@@ -206,7 +209,8 @@ impl Server {
         }
     }
 
-    /// Leaders say that they are there, and look for a leader when too few have been with them for too long.
+    /// Sends heartbeats, or starts an election if this leader has been out of contact with a majority for too
+    /// long.
     fn on_ping_timer(&mut self, cx: &mut Context) {
         let Phase::Leading(leading) = &mut self.phase else { return };
         let recent = |backup: &FollowerState| cx.now.saturating_sub(backup.heard) <= cx.config.timeout_max;
@@ -225,7 +229,7 @@ impl Server {
         cx.set_timer(Timer::Ping, cx.config.heartbeat);
     }
 
-    /// Delivers the transactions of its history up to this place, in order.
+    /// Delivers the transactions in the history up to index `up_to`, in order.
     pub(super) fn deliver(&mut self, up_to: u64, cx: &mut Context) {
         while self.delivered < up_to {
             let Some(Transaction { command, .. }) = cx.disk.history.get(self.delivered + 1).cloned() else {
@@ -240,7 +244,7 @@ impl Server {
         }
     }
 
-    /// A client wants something. Any server that follows a leader, or leads, serves it.
+    /// Handles a client request. Any leader or follower in the broadcast phase can serve it.
     fn on_client_request(&mut self, origin: RequestId, op: Op, last_zxid: Zxid, cx: &mut Context) {
         let leader = match &self.phase {
             Phase::Following { leader, step: Step::Broadcast } => *leader,
@@ -266,7 +270,7 @@ impl Server {
         }
     }
 
-    /// Answers a client, and tells it how far this server has come.
+    /// Replies to a client, including the zxid of the last delivered transaction.
     pub(super) fn answer(&mut self, origin: RequestId, answer: Answer, cx: &mut Context) {
         self.waiting.retain(|(other, _)| *other != origin);
         self.early_reads.remove(&origin);
@@ -274,7 +278,8 @@ impl Server {
         cx.send(origin.client, Message::ClientReply { origin, answer, zxid });
     }
 
-    /// It no longer knows whether what they asked for will be done: they have to ask again.
+    /// Tells all waiting clients to retry, because this server can no longer know the outcome of their
+    /// requests.
     pub(super) fn send_clients_away(&mut self, cx: &mut Context) {
         for (origin, _) in std::mem::take(&mut self.waiting) {
             self.answer(origin, Answer::NotLeader(None), cx);

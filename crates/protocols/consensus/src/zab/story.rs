@@ -1,4 +1,4 @@
-//! The story: who leads, and what becomes of changes, in plain sentences.
+//! The sentences that narrate elections and the fate of transactions.
 
 netsplit_sim::story! {
     all STORY;
@@ -24,7 +24,7 @@ netsplit_sim::story! {
     PAST "zab.past" "{0} sent {1} and got a stale reply: {2}." => "read the past" => "stale read";
 }
 
-// What is said of a violated property.
+// Descriptions of property violations.
 netsplit_sim::story! {
     UNHEARD_OF "zab.unheard-of" "{0} delivers {1}, which no primary has broadcast.";
     OUT_OF_ORDER "zab.out-of-order" "{0} delivers {1} out of order, right after {2}.";

@@ -1,4 +1,5 @@
-//! Phase 2, synchronisation: every server adopts the history with which the epoch begins, before anything new.
+//! Phase 2, synchronisation: servers adopt the epoch's initial history before any new transaction is
+//! proposed.
 
 use super::disk::History;
 use super::message::Message;
@@ -10,7 +11,7 @@ use netsplit_sim::{NodeId, narrate};
 use netsplit_text::tn;
 
 impl Server {
-    /// Step ℓ.2.1: every follower gets the history with which the epoch begins.
+    /// Step ℓ.2.1: sends the epoch's initial history to every follower that has promised the epoch.
     pub(super) fn synchronize(&mut self, epoch: u64, history: History, cx: &mut Context) {
         self.adopt_history(epoch, history, cx);
         let Phase::Leading(leading) = &mut self.phase else { return };
@@ -26,7 +27,7 @@ impl Server {
         }
     }
 
-    /// Sends a follower the leader's history. From here on, it also gets every new proposal.
+    /// Sends the leader's history to a follower, which from then on also receives every new proposal.
     pub(super) fn send_history(&mut self, to: NodeId, cx: &mut Context) {
         let Phase::Leading(LeaderState { epoch: Some(epoch), .. }) = self.phase else { return };
         let history = cx.disk.history.clone();
@@ -37,8 +38,9 @@ impl Server {
         }
     }
 
-    /// Step f.2.1: replaces its own history by the leader's, and notes the epoch in the same write: a crash in between would leave the history
-    /// of one epoch under the name of another. What only this server had was never committed.
+    /// Step f.2.1: replaces the follower's history with the leader's and records the epoch in the same write,
+    /// since a crash in between would label one epoch's history with another epoch. Any transactions
+    /// discarded here were never committed.
     pub(super) fn on_new_leader(&mut self, from: NodeId, epoch: u64, history: History, cx: &mut Context) {
         let Phase::Following { leader, step } = &mut self.phase else { return };
         if *leader != from || cx.disk.accepted_epoch != epoch {
@@ -59,7 +61,8 @@ impl Server {
         cx.send(from, Message::AckLeader { epoch, length });
     }
 
-    /// Step ℓ.2.2: with the history on a majority of the disks the epoch has begun, and the leader can take new requests.
+    /// Step ℓ.2.2: once a majority has stored the initial history, the epoch is established and the leader
+    /// can accept new requests.
     pub(super) fn on_ack_leader(&mut self, from: NodeId, epoch: u64, length: u64, cx: &mut Context) {
         let Phase::Leading(leading) = &mut self.phase else { return };
         if leading.epoch != Some(epoch) {
@@ -68,7 +71,7 @@ impl Server {
         let Some(backup) = leading.backups.get_mut(&from) else { return };
         backup.accepted = Some(length);
         if leading.step == Step::Broadcast {
-            // Not the acknowledged length: more might have been committed since.
+            // Don't use the acknowledged length: more transactions might have been committed since.
             let length = self.delivered;
             cx.send(from, Message::CommitLeader { epoch, length });
             return self.commit(cx);
@@ -79,7 +82,7 @@ impl Server {
         }
     }
 
-    /// The epoch begins.
+    /// Establishes the epoch: commits the initial history and enters the broadcast phase.
     fn establish(&mut self, cx: &mut Context) {
         let Phase::Leading(leading) = &mut self.phase else { return };
         let Some(epoch) = leading.epoch.filter(|_| leading.step < Step::Broadcast) else { return };
@@ -95,7 +98,7 @@ impl Server {
         self.deliver(length, cx);
     }
 
-    /// Step f.2.2: now the history is committed, and the follower delivers all of it.
+    /// Step f.2.2: the initial history is committed, so the follower delivers it.
     pub(super) fn on_commit_leader(&mut self, from: NodeId, epoch: u64, length: u64, cx: &mut Context) {
         let Phase::Following { leader, step } = &mut self.phase else { return };
         if *leader == from && *step == Step::Synchronization && cx.disk.current_epoch == epoch {
@@ -104,8 +107,9 @@ impl Server {
         }
     }
 
-    /// With a rule off, the new history can lack what this server has delivered. It then starts again from an empty store, as after a
-    /// restart, just as ZooKeeper reloads its database after truncating the log.
+    /// Adopts `history` for `epoch`. With a rule off, the new history can lack transactions that this server
+    /// has delivered. The server then rebuilds its store from scratch, just as ZooKeeper reloads its database
+    /// after truncating the log.
     fn adopt_history(&mut self, epoch: u64, history: History, cx: &mut Context) {
         if history.common_prefix(&cx.disk.history) < self.delivered {
             (self.delivered, self.store) = (0, Store::default());

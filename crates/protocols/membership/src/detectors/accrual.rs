@@ -11,7 +11,8 @@ use std::collections::VecDeque;
 
 /// The size of the sampling window, in intervals.
 const WINDOW: usize = 32;
-/// An interval of more than this many periods was an outage, and would distort the estimate.
+/// An interval longer than this many periods counts as an outage and is ignored, because it would distort the
+/// estimate.
 const OUTAGE_PERIODS: u64 = 4;
 /// How many standard deviations late a heartbeat is when φ reaches 1, 2, 3…, in thousandths.
 const LATENESS: [u64; 12] =
@@ -37,7 +38,8 @@ impl SamplingWindow {
         }
     }
 
-    /// The distribution of the intervals. Until there are three of them, it's a guess based on the period.
+    /// Estimates the distribution of the intervals. With fewer than three samples, returns a guess based on
+    /// the period.
     pub fn estimate(&self, config: &Config) -> Estimate {
         let count = self.intervals.len() as u64;
         if count < 3 {
@@ -60,21 +62,22 @@ pub struct Estimate {
 }
 
 impl Estimate {
-    /// φ after this much silence. It stops growing at about 300, where the probability underflows.
+    /// Returns φ after the given silence. The value stops growing at about 300, where the probability
+    /// underflows.
     pub fn phi(self, silence: Micros) -> f64 {
         let lateness = (silence as f64 - self.mean as f64) / self.deviation.max(1) as f64;
         let later = 0.5 * libm::erfc(lateness / std::f64::consts::SQRT_2);
         libm::fabs(libm::log10(later.max(f64::MIN_POSITIVE)))
     }
 
-    /// The silence after which φ reaches this threshold, µs.
+    /// Returns the length of silence after which φ reaches `threshold`, in µs.
     pub fn timeout(self, threshold: u64) -> Micros {
         let index = (threshold as usize).clamp(1, LATENESS.len()) - 1;
         self.mean + self.deviation * LATENESS[index] / 1_000
     }
 }
 
-/// The longest timeout that any window and threshold can lead to, µs.
+/// Returns an upper bound on the timeout for any window and threshold, in µs.
 pub fn max_timeout(config: &Config) -> Micros {
     let longest = OUTAGE_PERIODS * config.every;
     Estimate { mean: longest, deviation: longest / 2 }.timeout(LATENESS.len() as u64)

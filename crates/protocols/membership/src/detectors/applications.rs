@@ -10,17 +10,16 @@ use serde::Serialize;
 /// An application that runs on every member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub enum Application {
-    /// If it avoids a running member, the others get a few more requests.
+    /// Avoiding a running member by mistake is cheap: the other members get a few more requests.
     LoadBalancer,
-    /// If it gives up on a running member, that member's work is done twice.
+    /// Giving up on a running member by mistake is costly: that member's work is done twice.
     Scheduler,
 }
 
 impl Application {
-    /// Every application.
     pub const ALL: [Application; 2] = [Application::LoadBalancer, Application::Scheduler];
 
-    /// The value of φ at which it stops using a member.
+    /// Returns the value of φ at which this application stops using a member.
     pub fn threshold(self, config: &Config) -> u64 {
         match self {
             Application::LoadBalancer => config.balancer_threshold,

@@ -14,11 +14,11 @@ const PIGGYBACKED_MAX: usize = 6;
 /// A claim about a member's state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Update {
-    /// The member that it is about.
+    /// The member that the update is about.
     pub member: NodeId,
-    /// The state that it claims.
+    /// The member's claimed state.
     pub opinion: Opinion,
-    /// The incarnation that it applies to.
+    /// The incarnation that the claim applies to.
     pub incarnation: u32,
     /// The member that first made the claim.
     pub by: NodeId,
@@ -29,7 +29,7 @@ pub struct Update {
 pub struct UpdateBuffer(pub Vec<(Update, u32)>);
 
 impl UpdateBuffer {
-    /// Replaces any older update about the same member.
+    /// Adds an update, replacing any older one about the same member.
     pub(super) fn add(&mut self, update: Update) {
         self.0.retain(|(old, _)| old.member != update.member);
         self.0.push((update, 0));
@@ -61,8 +61,8 @@ impl Member {
         cx.set_timer(Timer::Period, cx.config.every / 4);
     }
 
-    /// The updates for a message to this member. If it was declared dead, it is always told, so that it can refute that.
-    /// Lifeguard does the same for a suspected member.
+    /// Returns the updates to piggyback on a message to `to`. A member that has been declared dead is always
+    /// told so, which lets it refute the claim. Lifeguard does the same for a suspected member.
     pub fn news_for(&mut self, to: NodeId, cx: &mut Context) -> Vec<Update> {
         let mut news = self.news.take(cx.config.members);
         let must_hear =
@@ -86,7 +86,8 @@ impl Member {
         }
     }
 
-    /// A member that hears it is suspected announces that it's alive, with a higher incarnation number (§4.2).
+    /// Refutes a suspicion of this member by announcing that it is alive, with a higher incarnation number
+    /// (§4.2).
     fn refute(&mut self, update: Update, cx: &mut Context) {
         if update.opinion == Opinion::Trusted || !cx.config.refute {
             return;
@@ -162,7 +163,7 @@ impl Member {
         );
     }
 
-    /// The suspicion timeout has expired without a refutation.
+    /// Declares a member dead after its suspicion timeout has expired without a refutation.
     pub fn declare_dead(&mut self, member: NodeId, cx: &mut Context) {
         let Some(peer) = self.peers.get(&member).filter(|peer| peer.opinion == Opinion::Suspected) else {
             return;

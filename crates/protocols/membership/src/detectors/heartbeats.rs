@@ -6,7 +6,7 @@ use super::{Config, Context, Member, Message, Method, Opinion, Peer, Timer, stor
 use netsplit_sim::{Micros, NodeId, Value, narrate};
 
 impl Peer {
-    /// The silence after which it is suspected, µs.
+    /// Returns how long the peer can stay silent before it is suspected, in µs.
     pub fn timeout(&self, config: &Config) -> Micros {
         match config.method {
             Method::Accrual => self.estimate.timeout(config.threshold),
@@ -14,14 +14,14 @@ impl Peer {
         }
     }
 
-    /// Its φ at this local time, for the story.
+    /// Returns the peer's φ at local time `now`, rounded for the story.
     pub(super) fn rounded_phi(&self, now: Micros) -> i64 {
         libm::round(self.estimate.phi(now.saturating_sub(self.heard))) as i64
     }
 }
 
 impl Member {
-    /// Starts to send heartbeats and to expect them from all the others.
+    /// Starts sending heartbeats and expecting them from all other members.
     pub fn start_heartbeats(&mut self, cx: &mut Context) {
         // Staggered, so that the members don't all send at the same instant.
         cx.set_timer(Timer::Period, cx.config.every * (u64::from(cx.me.0) + 1) / (cx.config.members + 1));
@@ -40,7 +40,7 @@ impl Member {
         }
     }
 
-    /// A heartbeat ends any suspicion of its sender.
+    /// Handles a heartbeat, which ends any suspicion of its sender.
     pub fn on_heartbeat(&mut self, from: NodeId, nth: u32, cx: &mut Context) {
         let Some(peer) = self.peers.get_mut(&from) else { return };
         // A duplicated or overtaken heartbeat is a sign of life, but would distort the intervals.
@@ -68,7 +68,7 @@ impl Member {
         }
     }
 
-    /// A member's heartbeat is overdue, so it is suspected.
+    /// Suspects a member whose heartbeat is overdue.
     pub fn on_silence(&mut self, silent: NodeId, cx: &mut Context) {
         let Some(peer) = self.peers.get_mut(&silent).filter(|peer| peer.opinion == Opinion::Trusted) else {
             return;

@@ -24,12 +24,12 @@ impl Member {
         self.health = (self.health + 1).min(HEALTH_MAX);
     }
 
-    /// Stretches a time by the local health score.
+    /// Scales a duration by the local health score.
     pub fn scale_timeout(&self, time: Micros, cx: &Context) -> Micros {
         if cx.config.lifeguard { time * Micros::from(self.health + 1) } else { time }
     }
 
-    /// How long a suspected member has to refute the suspicion.
+    /// Returns how long a suspected member has to refute the suspicion.
     pub fn suspicion_timeout(&self, member: NodeId, config: &Config) -> Micros {
         if !config.lifeguard {
             return config.suspicion;
@@ -38,7 +38,7 @@ impl Member {
         config.suspicion * SUSPICION_TENTHS[accusers.clamp(1, SUSPICION_TENTHS.len()) - 1] / 10
     }
 
-    /// An independent confirmation shortens the suspicion timeout.
+    /// Shortens the suspicion timeout if `update` is an independent confirmation of the suspicion.
     pub fn on_second_accuser(&mut self, update: Update, cx: &mut Context) {
         let Some(peer) = self.peers.get_mut(&update.member) else { return };
         let agrees = update.opinion == Opinion::Suspected
@@ -46,7 +46,7 @@ impl Member {
             && update.incarnation == peer.incarnation;
         if cx.config.lifeguard && agrees && !peer.accusers.contains(&update.by) {
             peer.accusers.insert(update.by, ());
-            // The others need the confirmation too, until it can't shorten the timeout any further.
+            // Spread the confirmation to the other members, unless it can no longer shorten the timeout.
             if peer.accusers.len() <= SUSPICION_TENTHS.len() {
                 self.news.add(update);
             }

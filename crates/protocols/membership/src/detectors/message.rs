@@ -4,12 +4,11 @@ use super::dissemination::Update;
 use netsplit_sim::NodeId;
 use serde::Serialize;
 
-/// A message.
 #[derive(Clone, Debug, Serialize)]
 pub enum Message {
     /// A sign of life.
     Heartbeat {
-        /// Its sequence number.
+        /// The heartbeat's sequence number.
         nth: u32,
     },
     /// SWIM: asks for an ack.

@@ -36,40 +36,40 @@ use netsplit_sim::{Micros, NodeId, NodeSpec, Protocol, SortedMap, SortedSet, Sta
 use netsplit_text::noun;
 use serde::Serialize;
 
-/// What a member thinks of another.
+/// One member's opinion of another.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub enum Opinion {
-    /// It is believed to be running.
+    /// The member is believed to be running.
     #[default]
     Trusted,
-    /// It might have crashed.
+    /// The member might have crashed.
     Suspected,
-    /// SWIM: it has been declared dead.
+    /// SWIM: the member has been declared dead.
     Failed,
 }
 
-/// What a member knows about another. All times are by the member's own clock, µs.
+/// A member's record of another member. All times are in µs, by the local clock.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Peer {
     /// Whether the peer is trusted.
     pub opinion: Opinion,
-    /// When it stopped being trusted, unless it is trusted now.
+    /// When the peer stopped being trusted, or `None` if it is trusted now.
     pub distrusted: Option<Micros>,
-    /// When its last sign of life arrived.
+    /// When the peer's last sign of life arrived.
     pub heard: Micros,
-    /// The highest sequence number among its heartbeats.
+    /// The highest heartbeat sequence number received from the peer.
     pub latest_heartbeat: u32,
-    /// φ accrual: the latest intervals between its heartbeats.
+    /// φ accrual: the latest intervals between the peer's heartbeats.
     pub window: SamplingWindow,
-    /// φ accrual: their distribution, as of its last heartbeat.
+    /// φ accrual: the estimated distribution of heartbeat intervals, as of the last heartbeat.
     pub estimate: Estimate,
-    /// φ accrual: the applications whose thresholds its φ has reached.
+    /// φ accrual: the applications whose thresholds the peer's φ has reached.
     pub avoided_by: SortedSet<Application>,
-    /// SWIM: when its suspicion timeout last started.
+    /// SWIM: when the peer's suspicion timeout last started.
     pub suspected: Micros,
-    /// SWIM: its highest known incarnation number.
+    /// SWIM: the peer's highest known incarnation number.
     pub incarnation: u32,
-    /// Lifeguard: the members that suspect it independently.
+    /// Lifeguard: the members that independently suspect the peer.
     pub accusers: SortedSet<NodeId>,
 }
 
@@ -87,20 +87,21 @@ pub struct Member {
     pub peers: SortedMap<NodeId, Peer>,
     /// SWIM: the current probe and the next targets.
     pub prober: Prober,
-    /// SWIM: the updates that wait to be piggybacked.
+    /// SWIM: the updates waiting to be piggybacked.
     pub news: UpdateBuffer,
-    /// Lifeguard: the local health score. The higher it is, the likelier this member is slow itself.
+    /// Lifeguard: the local health score. The higher it is, the more likely it is that this member is itself
+    /// slow.
     pub health: u32,
-    /// The last member that it suspected on its own evidence, and when.
+    /// The last peer that this member suspected on its own evidence, and when.
     pub accused: Option<(NodeId, Micros)>,
 }
 
-/// What survives a crash.
+/// A member's persistent state.
 #[derive(Clone, Copy, Debug, Default, Serialize)]
 pub struct Disk {
-    /// SWIM: its incarnation number, which no other member can raise (§4.2).
+    /// SWIM: this member's incarnation number, which no other member can raise (§4.2).
     pub incarnation: u32,
-    /// The sequence number of its last heartbeat.
+    /// The sequence number of the last heartbeat sent.
     pub heartbeats: u32,
 }
 
@@ -109,17 +110,17 @@ pub struct Disk {
 pub enum Timer {
     /// The next heartbeat or probe is due.
     Period,
-    /// This member's heartbeat is overdue.
+    /// The given member's heartbeat is overdue.
     Silent(NodeId),
     /// SWIM: the ack is overdue.
     NoAnswer,
-    /// SWIM: this member's time to refute a suspicion is up.
+    /// SWIM: the given member's suspicion timeout has expired.
     Confirmed(NodeId),
-    /// φ accrual: this member's φ reaches this application's threshold.
+    /// φ accrual: the given member's φ has reached the given application's threshold.
     Threshold(NodeId, Application),
 }
 
-/// What handlers are given.
+/// The context passed to event handlers.
 pub type Context<'a> = netsplit_sim::Context<'a, Member>;
 
 impl Protocol for Member {

@@ -4,13 +4,13 @@ use netsplit_sim::{FormattedMs, Unit};
 use netsplit_text::t;
 
 netsplit_sim::choices! {
-    /// How members find out that another one has failed.
+    /// How members detect that another member has failed.
     pub enum Method {
         /// Heartbeats and a fixed timeout.
         Timeout "heartbeats" => "fixed timeout",
-        /// Heartbeats and a timeout that adapts to how they arrived so far.
+        /// Heartbeats and a timeout that adapts to past arrival times.
         Accrual "heartbeats and φ" => "φ accrual",
-        /// One ping in each period.
+        /// One ping per period.
         Swim "SWIM",
     }
 }
@@ -61,7 +61,7 @@ netsplit_sim::config! {
 }
 
 impl Config {
-    /// Warnings about these settings on a network whose longest delay is `slowest`, µs.
+    /// Returns warnings about these settings for a network whose longest delay is `slowest` µs.
     pub fn warnings(&self, slowest: u64) -> Vec<String> {
         let least = self.every + slowest;
         let too_short = (self.method == Method::Timeout && self.timeout <= least).then(|| {

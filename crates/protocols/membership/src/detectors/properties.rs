@@ -1,4 +1,4 @@
-//! Completeness and accuracy (Chandra and Toueg 1996), judged with the knowledge of which members have really crashed.
+//! Completeness and accuracy (Chandra and Toueg 1996), checked against which members have actually crashed.
 
 use super::suspicion_log::SuspicionLog;
 use super::{Config, Member, Method, Opinion, accrual, story};
@@ -7,14 +7,14 @@ use netsplit_sim::{
     PropertyReport, SortedMap, Value,
 };
 
-/// How long a suspicion can last once all faults are over, µs.
+/// How long a suspicion can last after all faults have ended, in µs.
 const WITHIN: Micros = 12_000_000;
 
-/// Random probing has no deadline, but the chance that it misses a member for this many times the deadline of
-/// round-robin probing is below e⁻³⁰.
+/// Random probing has no deadline, so it is allowed this multiple of the round-robin deadline. The
+/// probability that it misses a member for that long is below e⁻³⁰.
 const RANDOM_PROBING_FACTOR: u64 = 15;
 
-/// The periods that Lifeguard loses while acks lower its health score from the maximum: 4 + 3 + 2 + 1.
+/// The extra periods that Lifeguard needs while acks lower the health score from its maximum: 4 + 3 + 2 + 1.
 const LIFEGUARD_EXTRA_PERIODS: u64 = 10;
 
 netsplit_sim::properties! {
@@ -28,14 +28,14 @@ netsplit_sim::properties! {
          probing also finds every crash eventually, but it can't guarantee a deadline. (§4.3)";
 }
 
-/// What the monitors remember.
+/// The state of the property monitors.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     /// When each crashed member went down, µs.
     down: SortedMap<NodeId, Micros>,
     /// When each running member last started or resumed, and the time of its latest event, µs.
     runs: SortedMap<NodeId, (Micros, Micros)>,
-    /// Each member's latest suspicion that has been checked.
+    /// For each member, the most recent suspicion that the monitors have checked.
     accused: SortedMap<NodeId, (NodeId, Micros)>,
     /// The crashed members that all the others already suspect.
     known: Vec<NodeId>,
@@ -43,7 +43,7 @@ pub struct Monitors {
     oldest_suspicion: SortedMap<NodeId, Micros>,
     /// The longest detection time that the settings have ever allowed, µs. Timers keep running when a setting changes.
     detection_time: Micros,
-    /// What the chart shows.
+    /// The data for the suspicion chart.
     pub(super) log: SuspicionLog,
 }
 
@@ -116,15 +116,16 @@ impl Properties for Member {
         }
     }
 
-    /// With long periods or many members, a correct detector can need longer than `WITHIN` to end a suspicion. With
-    /// lost messages, it has no deadline at all.
+    /// With long periods or many members, a correct detector can need longer than `WITHIN` to end a
+    /// suspicion. With message loss, there is no deadline at all.
     fn do_liveness_assumptions_hold(_: &[NodeState<Self>], config: &Config, network: &NetworkConfig) -> bool {
         let round_trip = 2 * network.delay_max;
         let needed = match config.method {
             Method::Swim if round_trip >= config.every => return false,
             Method::Swim => {
-                // If gossip misses it, a member hears of a suspicion only once it's declared dead. Lifeguard tells it
-                // immediately, but has longer periods until its health score is back to zero.
+                // If gossip misses the suspected member, it learns of the suspicion only once it is declared
+                // dead. Lifeguard tells it immediately, but uses longer periods until the health score is
+                // back to zero.
                 let wait =
                     if config.lifeguard { LIFEGUARD_EXTRA_PERIODS * config.every } else { config.suspicion };
                 wait + 2 * config.members * config.every
@@ -150,7 +151,8 @@ impl Monitors {
         }
     }
 
-    /// When this member last started or resumed. A running member has an event in every period, so a gap means a pause.
+    /// Returns when `node` last started or resumed. A running member has an event in every period, so a gap
+    /// indicates a pause.
     fn running_since(&mut self, node: NodeId, now: Micros, config: &Config) -> Micros {
         let pause = 2 * config.every * slowest(config);
         let known = self.runs.get(&node).copied().filter(|(_, last)| now - last < pause);

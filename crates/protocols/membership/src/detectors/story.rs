@@ -1,4 +1,4 @@
-//! The story: who suspects whom, in plain sentences.
+//! The sentences that narrate who suspects whom.
 
 netsplit_sim::story! {
     all STORY;
@@ -31,7 +31,7 @@ netsplit_sim::story! {
         "{0}'s suspicion of {1} has reached φ = {2}, so {0}'s job scheduler gives up on \
          {1}." => "scheduler reacts";
     USES_AGAIN "detectors.uses-again" "{0} gets a heartbeat from {1}. φ drops, so {0}'s applications can use {1} again.";
-    // The monitors tell these, because no member can know them.
+    // The monitors report these events, because no member can observe them.
     WRONGLY "detectors.wrongly" "{0} wrongly suspects {1}: {1} is still running." => "wrongly suspected" => "false suspicion";
     ALL_KNOW "detectors.all-know" "{0} has crashed, and every running member now suspects it." => "all know" => "known to all";
 }

@@ -1,6 +1,6 @@
-//! How one member's suspicion of another has risen and fallen lately: what the lab's chart shows.
+//! The recent history of one member's suspicion of another, for the lab's chart.
 //!
-//! The level between two changes follows from a formula, so only the changes are stored.
+//! Between two changes, the suspicion level follows a formula, so only the changes are stored.
 
 use super::{Config, Estimate, Member, Method, Opinion, Peer};
 use netsplit_sim::{Health, MS, Micros, MonitorContext, NodeId};
@@ -12,11 +12,11 @@ pub const SPAN: Micros = 8_000 * MS;
 /// How the level of suspicion grows. Times are by the observer's clock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Growth {
-    /// It stays at zero.
+    /// The level stays at zero.
     None,
-    /// It is the number of seconds since this time.
+    /// The level is the number of seconds since the given time.
     Linear(Micros),
-    /// It is φ, with the last heartbeat at this time.
+    /// The level is φ, given the time of the last heartbeat and the estimated distribution.
     Phi(Micros, Estimate),
 }
 
@@ -31,12 +31,12 @@ impl Growth {
     }
 }
 
-/// A stretch of time in which one formula gives the level.
+/// A time interval in which a single formula gives the suspicion level.
 #[derive(Clone, Copy, Debug)]
 pub struct Segment {
-    /// When it begins, µs.
+    /// When the segment begins, in µs.
     pub start: Micros,
-    /// The same instant by the observer's clock.
+    /// When the segment begins, by the observer's clock.
     local_start: Micros,
     growth: Growth,
 }
@@ -53,7 +53,8 @@ impl Segment {
     }
 }
 
-/// The recent past of one pair of members. The log moves to whichever member crashes or comes under suspicion.
+/// The recent suspicion history for one pair of members. The log switches to whichever member crashes or
+/// comes under suspicion.
 #[derive(Clone, Debug)]
 pub struct SuspicionLog {
     /// The monitoring member: the first one that hasn't crashed.
@@ -68,7 +69,7 @@ pub struct SuspicionLog {
 
 impl Default for SuspicionLog {
     fn default() -> Self {
-        // The scenarios make n3 fail, and the chart should show the time before that, too.
+        // The scenarios make n3 fail, so watch n3 from the start to chart the time before the failure too.
         SuspicionLog { observer: NodeId(0), target: NodeId(2), segments: VecDeque::new(), now: 0 }
     }
 }

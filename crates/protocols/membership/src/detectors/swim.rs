@@ -1,7 +1,8 @@
-//! SWIM (§3.1): in each period a member pings one other. If no ack comes, it has some others ping that member, too.
+//! SWIM (§3.1): in each period, a member pings one other member. If no ack arrives, it asks a few others to
+//! ping the target too.
 //!
-//! If there is still no ack at the end of the period, the target is suspected (§4.2). How a suspicion spreads and is
-//! refuted or confirmed is in `dissemination`.
+//! If there is still no ack at the end of the period, the target is suspected (§4.2). See `dissemination` for
+//! how a suspicion spreads and is refuted or confirmed.
 
 use super::{Context, Member, Message, Opinion, Timer, story};
 use netsplit_sim::{NodeId, narrate};
@@ -19,7 +20,7 @@ pub struct Probe {
 /// The state of a member's probing.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Prober {
-    /// The remaining targets of this round; the next one is last.
+    /// The remaining targets of this round, in reverse order.
     pub order: Vec<NodeId>,
     /// This period's probe, until its ack arrives.
     pub open: Option<Probe>,
@@ -28,7 +29,7 @@ pub struct Prober {
 }
 
 impl Member {
-    /// Suspects the last period's target if no ack has come, and pings the next one.
+    /// Suspects the previous period's target if it never acked, then pings the next target.
     pub fn on_period(&mut self, cx: &mut Context) {
         if let Some(Probe { target, .. }) = self.prober.open.take() {
             // No ack is expected from a dead member, so its silence says nothing about this member's health.
@@ -63,8 +64,8 @@ impl Member {
         self.prober.order.pop()
     }
 
-    /// No ack so far: asks a few others, drawn at random, to ping the target. Perhaps only the link between the two is
-    /// bad.
+    /// Asks a few random members to ping a target that hasn't acked, in case only the direct link is at
+    /// fault.
     pub fn probe_indirectly(&mut self, cx: &mut Context) {
         let Some(Probe { target, serial }) = self.prober.open else { return };
         let helps =
@@ -100,7 +101,7 @@ impl Member {
             Message::Ack { serial, of, behalf, news } => {
                 self.apply_updates(news, cx);
                 match behalf.filter(|asker| *asker != cx.me) {
-                    // This member only relayed the ping, so the ack goes back to the one that asked.
+                    // This member only relayed the ping, so forward the ack to the member that requested it.
                     Some(asker) if of != cx.me => {
                         let news = self.news_for(asker, cx);
                         cx.send(asker, Message::Ack { serial, of, behalf, news });

@@ -8,9 +8,9 @@ use super::{Context, Gossip, Phase, Timer, anti_entropy};
 use netsplit_sim::{MS, Micros, NodeId};
 
 impl Gossip {
-    /// One cycle ends and the next begins.
+    /// Ends the current cycle and begins the next.
     pub(super) fn on_cycle(&mut self, cx: &mut Context) {
-        // A clock that drifts may be a µs short of the cycle that its timer was set to.
+        // A drifting clock can fire the timer a microsecond before the cycle starts.
         let cycle = (cx.now + MS) / cx.config.period;
         self.judge_contacts(cx);
         if !self.is_busy(cx) {
@@ -25,7 +25,7 @@ impl Gossip {
         }
     }
 
-    /// Waits for the next cycle, if there is anything to do in it.
+    /// Sets the timer for the next cycle, if the node has anything to do in it.
     pub(super) fn schedule_next_cycle(&self, cx: &mut Context) {
         if self.is_busy(cx) {
             let left = cx.config.period - cx.now % cx.config.period;
@@ -46,7 +46,7 @@ pub fn learned_in_this_cycle(cx: &Context) -> bool {
     cx.disk.held.is_some_and(|held| cycle(held.learned) == cycle(cx.now))
 }
 
-/// The partners of this cycle: different nodes, drawn at random from all others (§1.3).
+/// Picks this cycle's partners: distinct nodes, chosen at random from all the others (§1.3).
 pub fn partners(cx: &mut Context) -> Vec<NodeId> {
     let count = cx.config.nodes - u64::from(!cx.config.choose_all);
     let mut partners = Vec::new();

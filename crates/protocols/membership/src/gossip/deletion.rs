@@ -7,14 +7,14 @@
 use super::{Context, Gossip, Phase, Timer, Update, story};
 use netsplit_sim::{Micros, narrate};
 
-/// How much longer a death certificate is kept, µs. Its age counts from its timestamp, so all nodes discard it together.
-/// Ordinary updates, and certificates that are kept for ever, have no such time.
+/// Returns how much longer a death certificate is kept, in µs, or `None` if `update` never expires. Age is
+/// measured from the timestamp, so all nodes discard a certificate at the same time.
 pub fn time_to_live(update: Update, cx: &Context) -> Option<Micros> {
     let expires = update.is_certificate && cx.config.retention > 0;
     expires.then(|| (update.stamp + cx.config.retention).saturating_sub(cx.now))
 }
 
-/// Sets or cancels the timer for discarding what the node holds.
+/// Sets or cancels the timer that discards the node's death certificate.
 pub fn schedule_expiry(cx: &mut Context) {
     match cx.disk.update().and_then(|update| time_to_live(update, cx)) {
         Some(left) => cx.set_timer(Timer::Expiry, left),
@@ -23,7 +23,7 @@ pub fn schedule_expiry(cx: &mut Context) {
 }
 
 impl Gossip {
-    /// A client deletes the item at this node.
+    /// Handles a client's deletion of the item at this node.
     pub(super) fn delete(&mut self, cx: &mut Context) {
         if cx.config.certificates {
             let certificate = Update { is_certificate: true, ..Update::next(cx) };
@@ -37,13 +37,13 @@ impl Gossip {
         }
     }
 
-    /// The retention time of the node's death certificate is over.
+    /// Discards the node's death certificate once its retention time has expired.
     pub(super) fn discard_certificate(&mut self, cx: &mut Context) {
         self.forget(cx);
         narrate!(cx, story::DISCARDS);
     }
 
-    /// Leaves no trace of the item, so the node is susceptible to any version of it.
+    /// Removes every trace of the item, leaving the node susceptible to any version of it.
     fn forget(&mut self, cx: &mut Context) {
         cx.disk.held = None;
         *self = Gossip::new(Phase::Susceptible);

@@ -1,4 +1,4 @@
-//! What survives a crash: the database, `s.ValueOf` (§1.1).
+//! The persistent state: the database, `s.ValueOf` in the paper (§1.1).
 
 use super::update::Update;
 use netsplit_sim::Micros;
@@ -7,9 +7,8 @@ use serde::Serialize;
 /// An update in a node's database.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct HeldUpdate {
-    /// The update.
     pub update: Update,
-    /// When it arrived, by this node's clock, µs.
+    /// When the update arrived, in µs by this node's clock.
     pub learned: Micros,
 }
 
@@ -21,7 +20,7 @@ pub struct Disk {
 }
 
 impl Disk {
-    /// The update that is held.
+    /// Returns the stored update, if any.
     pub fn update(&self) -> Option<Update> {
         self.held.map(|held| held.update)
     }

@@ -1,7 +1,7 @@
-//! The course of an epidemic, and what it is judged by: residue, traffic and delay (§1.4).
+//! The progress of an epidemic and its metrics: residue, traffic and delay (§1.4).
 //!
-//! No node knows these figures. The monitors update them after each event, looking only at the node where it happened,
-//! so an event costs the same with ten nodes as with ten thousand.
+//! No node knows these figures. The monitors update them after each event by looking only at the node where
+//! it happened, so an event costs the same with ten nodes as with ten thousand.
 
 use super::update::Update;
 use super::{Config, Gossip, Phase, story};
@@ -17,71 +17,74 @@ pub fn pittel(nodes: u64) -> f64 {
 /// The epidemic of the newest update.
 #[derive(Clone, Debug, Default)]
 pub struct Epidemic {
-    /// The update; none before there is any.
+    /// The update being spread, or `None` before the first update.
     pub update: Option<Update>,
-    /// When it began, µs.
+    /// When the epidemic began, in µs.
     pub began: Micros,
-    /// The current counts. The residue s is the share of nodes still susceptible when none is infective.
+    /// The current number of nodes in each phase. The residue s is the fraction still susceptible when no
+    /// node is infective.
     pub counts: Counts,
-    /// The counts at the end of each cycle in which they changed, by the number of cycles since it began.
+    /// The counts at the end of each cycle in which they changed, keyed by the number of cycles since the
+    /// epidemic began.
     pub course: SharedVec<(u32, Counts)>,
-    /// How often the update was sent: per node this is the traffic m.
+    /// The number of times the update was sent. Divided by the number of nodes, this is the traffic m.
     pub sent: u64,
-    /// How many nodes it has reached, and the sum of their delays in cycles. The average is the delay
-    /// `t_ave`.
+    /// The number of nodes that the update has reached, and the sum of their delays in cycles. The average
+    /// delay is `t_ave`.
     pub reached: (u32, u64),
-    /// The cycle in which it reached the last of them: the delay `t_last`.
+    /// The cycle in which the update last reached a new node: the delay `t_last`.
     pub last: u32,
 }
 
-/// The number of running nodes.
+/// The number of running nodes in each phase.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Counts {
-    /// Nodes that don't have it.
+    /// Nodes that don't have the update.
     pub susceptible: u32,
-    /// Nodes that spread it.
+    /// Nodes that are spreading the update.
     pub infective: u32,
-    /// Nodes that no longer spread it.
+    /// Nodes that no longer spread the update.
     pub removed: u32,
 }
 
-/// What the monitors last saw of a node.
+/// A node's state as last observed by the monitors.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Seen {
-    /// What it holds.
+    /// The update that the node holds.
     pub update: Option<Update>,
-    /// Its phase, unless it has crashed.
+    /// The node's phase, or `None` if it has crashed.
     pub phase: Option<Phase>,
-    /// How often it has sent that.
+    /// The number of times the node has sent its update.
     pub sent: u32,
-    /// The newest death certificate that it has held or version that it has erased. The node itself might have forgotten.
+    /// The newest death certificate that the node has held, or the newest version that it has erased. The
+    /// node itself might have no record of either.
     pub deleted: Option<Update>,
 }
 
 impl Seen {
-    /// A node as it is now.
+    /// Captures a node's current state.
     pub fn of(slot: &NodeState<Gossip>) -> Self {
-        // A paused node still counts: it will go on.
+        // A paused node still counts, because it will resume.
         let node = slot.state.as_ref().filter(|_| slot.health != Health::Crashed);
         let (phase, sent) = node.map_or((None, 0), |node| (Some(node.phase), node.sent));
         let update = slot.disk.update();
         Seen { update, phase, sent, deleted: update.filter(|update| update.is_certificate) }
     }
 
-    /// The same node after an event.
+    /// Captures the node's state after an event, carrying over its record of deletions.
     pub fn next(&self, slot: &NodeState<Gossip>) -> Self {
         let now = Seen::of(slot);
         let erased = self.update.filter(|_| now.update.is_none());
         Seen { deleted: self.deleted.max(now.deleted).max(erased), ..now }
     }
 
-    /// Its phase in the epidemic of `newest`, unless it has crashed.
+    /// Returns the node's phase in the epidemic of `newest`, or `None` if it has crashed.
     fn phase_in(&self, newest: Option<Update>) -> Option<Phase> {
         let phase = self.phase?;
         if self.update == newest {
             return Some(phase);
         }
-        // A node that has discarded the death certificate isn't part of its residue.
+        // A node that has discarded the death certificate doesn't count towards the residue.
         let has_discarded = self.deleted == newest && newest.is_some_and(|update| update.is_certificate);
         Some(if has_discarded { Phase::Removed } else { Phase::Susceptible })
     }
@@ -105,14 +108,14 @@ impl Counts {
         }
     }
 
-    /// How many run.
+    /// Returns the number of running nodes.
     pub fn total(self) -> u32 {
         self.susceptible + self.infective + self.removed
     }
 }
 
 impl Epidemic {
-    /// Before there is any update.
+    /// Returns the initial state, before any update has been made.
     pub fn none(nodes: &[Seen]) -> Self {
         Epidemic { counts: Counts::all(nodes, None), ..Epidemic::default() }
     }
@@ -125,7 +128,7 @@ impl Epidemic {
         epidemic
     }
 
-    /// Counts a change of one node.
+    /// Updates the statistics after one node's state has changed.
     pub fn count(
         &mut self,
         before: &Seen,
@@ -160,12 +163,12 @@ impl Epidemic {
         self.narrate(counts, cycle, seen.config, report);
     }
 
-    /// The number of whole cycles since it began, counted as the nodes count them.
+    /// Returns the number of cycle boundaries passed since the epidemic began.
     fn cycle(&self, seen: &MonitorContext<Gossip>) -> u32 {
         (seen.when.at / seen.config.period - self.began / seen.config.period) as u32
     }
 
-    /// Records the counts for this cycle, replacing any earlier record of it.
+    /// Records the counts for `cycle`, replacing any earlier record for the same cycle.
     fn note(&mut self, cycle: u32) {
         let last = self.course.len().saturating_sub(1);
         if self.course.get(last).is_none_or(|(noted, _)| *noted != cycle) {
@@ -175,7 +178,8 @@ impl Epidemic {
         }
     }
 
-    /// Reports what no node can know: that all nodes have the update, or that the rumour has died out.
+    /// Narrates the events that no node can observe: the update has reached all nodes, or the rumour has died
+    /// out.
     fn narrate(&self, before: Counts, cycle: u32, config: &Config, report: &mut PropertyReport) {
         let Counts { susceptible, infective, .. } = self.counts;
         let total = self.counts.total();

@@ -10,16 +10,16 @@ pub enum Message {
     Rumour(Update),
     /// Rumour mongering: asks for a hot rumour.
     Pull,
-    /// Answers a rumour.
+    /// The reply to a rumour.
     Feedback {
-        /// Which update it is about.
+        /// The update that the rumour carried.
         update: Update,
-        /// Whether the receiver lacked it when the cycle began.
+        /// Whether the rumour's receiver lacked the update when the cycle began.
         needed: bool,
     },
     /// Anti-entropy: the timestamp of the sender's update, if it has one.
     Digest(Option<Update>),
-    /// Answers a digest that is newer: asks for the update.
+    /// Anti-entropy: requests the update, in reply to a newer digest.
     Want,
     /// Anti-entropy: the update that the receiver lacks.
     Update(Update),

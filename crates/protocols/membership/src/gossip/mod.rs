@@ -42,22 +42,23 @@ use serde::Serialize;
 /// A node's state in the epidemic of the update that it holds (§1.4).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Phase {
-    /// It holds no update.
+    /// The node holds no update.
     Susceptible,
-    /// It holds the update and spreads it.
+    /// The node holds the update and is spreading it.
     Infective,
-    /// It holds the update but has lost interest.
+    /// The node holds the update but has lost interest in spreading it.
     Removed,
 }
 
-/// The outcome of a node's contacts in this cycle. The most useful one counts.
+/// The outcome of a node's contacts in the current cycle. With several contacts, the most useful outcome
+/// counts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub enum Contact {
-    /// It had none.
+    /// The node made no contacts.
     None,
-    /// It sent the update and has had no feedback.
+    /// The node sent the update but has received no feedback.
     Silent,
-    /// Its partners already knew the update.
+    /// The node's partners already knew the update.
     Unnecessary,
     /// A partner needed the update.
     Needed,
@@ -66,17 +67,17 @@ pub enum Contact {
 /// A node's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub struct Gossip {
-    /// Its state in the epidemic.
+    /// The node's state in the epidemic.
     pub phase: Phase,
-    /// The outcome of its contacts in this cycle.
+    /// The outcome of the node's contacts in the current cycle.
     pub contact: Contact,
-    /// The number of consecutive cycles in which its contacts were unnecessary.
+    /// The number of consecutive cycles in which the node's contacts were unnecessary.
     pub counter: u32,
-    /// How often it has sent the update: its part of the traffic m.
+    /// The number of times the node has sent the update, which counts towards the traffic m.
     pub sent: u32,
 }
 
-/// Timers.
+/// A node's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
     /// A cycle begins.
@@ -87,7 +88,7 @@ pub enum Timer {
     Expiry,
 }
 
-/// What a client can do at a node.
+/// An operation that a client can perform at a node.
 #[derive(Clone, Copy, Debug)]
 pub enum Command {
     /// Changes the item.
@@ -96,14 +97,14 @@ pub enum Command {
     Delete,
 }
 
-/// What handlers are given.
+/// The context passed to event handlers.
 pub type Context<'a> = netsplit_sim::Context<'a, Gossip>;
 
 /// The node that makes the first update.
 const FIRST: NodeId = NodeId(0);
 
 impl Gossip {
-    /// A node that hasn't sent anything yet.
+    /// Creates a node that hasn't sent anything yet.
     fn new(phase: Phase) -> Self {
         Gossip { phase, contact: Contact::None, counter: 0, sent: 0 }
     }

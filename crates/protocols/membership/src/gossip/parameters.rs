@@ -12,7 +12,7 @@ netsplit_sim::choices! {
 }
 
 netsplit_sim::choices! {
-    /// Which way updates go when two nodes talk.
+    /// The direction in which updates flow during a contact.
     pub enum Mode {
         Push "push",
         Pull "pull",
@@ -21,11 +21,11 @@ netsplit_sim::choices! {
 }
 
 netsplit_sim::choices! {
-    /// After which contacts a node can lose interest.
+    /// Which contacts can make a node lose interest.
     pub enum Feedback {
-        /// After those with a node that already knew.
+        /// Only contacts with a node that already knew the rumour.
         Feedback "feedback",
-        /// After any.
+        /// Any contact.
         Blind "blind",
     }
 }
@@ -96,7 +96,7 @@ impl Config {
         self.spread != Spread::AntiEntropy
     }
 
-    /// Whether nodes compare what they have.
+    /// Whether nodes compare their databases.
     pub fn anti_entropy(&self) -> bool {
         self.spread != Spread::RumourMongering
     }

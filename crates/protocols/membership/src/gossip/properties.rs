@@ -8,9 +8,10 @@ use netsplit_sim::{
     PropertyReport, Value,
 };
 
-/// The time after the last fault by which all nodes must agree and all rumours have ended: at least 300 cycles, µs.
+/// The deadline after the last fault by which all nodes must agree and all rumours must have ended, in µs.
+/// This is at least 300 cycles.
 const WITHIN: Micros = 30_000 * MS;
-/// How many rounds more than the average an unlucky epidemic is given.
+/// The extra rounds, beyond the average, allowed for an unlucky epidemic.
 const SPARE_ROUNDS: f64 = 10.0;
 
 netsplit_sim::properties! {
@@ -26,10 +27,10 @@ netsplit_sim::properties! {
          guaranteed if death certificates are kept until they have reached every node.";
 }
 
-/// What the monitors remember.
+/// The state of the property monitors.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
-    /// What the monitors last saw of each node.
+    /// The last observed state of each node.
     nodes: Vec<Seen>,
     /// The epidemic of the newest update.
     pub epidemic: Epidemic,
@@ -106,10 +107,12 @@ fn time_to_settle(config: &Config, network: &NetworkConfig) -> f64 {
     if config.anti_entropy() {
         round *= config.compare_every as f64;
     } else if config.feedback == Feedback::Blind {
-        // If each node tells only one other, the rumour wanders until it meets its own trail: the birthday problem.
+        // If each node tells only one other node, the rumour travels until it hits a node that already knows
+        // it, as in the birthday problem.
         rounds = rounds.max(5.0 * libm::sqrt(nodes));
     }
-    // Only cycles with a useful contact make a node lose interest, and the last of all nodes takes longest.
+    // A node can lose interest only in cycles in which it reaches a running partner, and the bound must cover
+    // the slowest node.
     let cycles_per_contact = 1.0 + 1.0 / (useful * config.fanout as f64);
     let dying = config.k as f64 * (libm::log(nodes) + SPARE_ROUNDS) * cycles_per_contact * period;
     rounds * (round / useful + exchange) + dying

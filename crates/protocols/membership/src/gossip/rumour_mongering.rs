@@ -1,7 +1,7 @@
-//! Rumour mongering, a complex epidemic (§1.4). Where the paper has variations, `variations` decides.
+//! Rumour mongering, a complex epidemic (§1.4). The paper's variants are implemented in `variations`.
 //!
-//! A node is susceptible until it hears of an update, infective while it passes it on, and removed once it has lost
-//! interest.
+//! A node is susceptible until it hears of an update, infective while it passes the update on, and removed
+//! once it has lost interest.
 
 use super::cycle::{learned_in_this_cycle, partners};
 use super::parameters::Feedback;
@@ -11,7 +11,7 @@ use super::{Contact, Context, Gossip, Message, Phase, story};
 use netsplit_sim::{NodeId, narrate};
 
 impl Gossip {
-    /// In each cycle a node calls random partners, to tell them its rumour or to ask for theirs.
+    /// Contacts this cycle's random partners, to push the node's rumour or to pull theirs.
     pub(super) fn share_rumour(&mut self, cx: &mut Context) {
         for partner in partners(cx) {
             self.push_or_pull(partner, cx);
@@ -25,8 +25,8 @@ impl Gossip {
         cx.send(to, Message::Rumour(update));
     }
 
-    /// A rumour has come. A node to which it is new becomes infective, too; one that has lost interest in it stays
-    /// removed.
+    /// Handles a rumour. A node that hasn't heard it becomes infective; a node that has lost interest in it
+    /// stays removed.
     pub(super) fn on_rumour(&mut self, from: NodeId, update: Update, cx: &mut Context) {
         let known = cx.disk.update() == Some(update);
         let news = is_news(update, cx);
@@ -39,15 +39,16 @@ impl Gossip {
             self.schedule_next_cycle(cx);
             narrate!(cx, story::AGAIN, from);
         }
-        // A node that first heard it earlier in the same cycle still needed it when the cycle began.
+        // A node that first heard the rumour earlier in this cycle still needed it when the cycle began.
         let needed = news || (known && learned_in_this_cycle(cx));
         feed_back(from, update, needed, cx);
     }
 
-    /// A node whose contacts were unnecessary might lose interest and become removed.
+    /// Evaluates the node's contacts at the end of a cycle. If they were unnecessary, the node might lose
+    /// interest and become removed.
     ///
-    /// All calls of a cycle are judged together at its end: one partner that needed the update makes up for the others
-    /// (note to Table 3). With feedback, calls that were not answered change nothing.
+    /// All contacts in a cycle count together: one partner that needed the update outweighs the others (note
+    /// to Table 3). With feedback, unanswered contacts have no effect.
     pub(super) fn judge_contacts(&mut self, cx: &mut Context) {
         let contact = std::mem::replace(&mut self.contact, Contact::None);
         if self.phase != Phase::Infective || !cx.config.rumours() {
@@ -62,7 +63,8 @@ impl Gossip {
                 narrate!(cx, why);
             }
         } else if contact == Contact::Needed {
-            // So interest is lost only after k useless cycles in a row (note to Table 3).
+            // Reset the counter, so that it takes k consecutive unnecessary cycles to lose interest (note to
+            // Table 3).
             self.counter = 0;
         }
     }

@@ -1,4 +1,4 @@
-//! The story: what happens to an update, in plain sentences.
+//! The sentences that narrate the spread of an update.
 
 netsplit_sim::story! {
     all STORY;

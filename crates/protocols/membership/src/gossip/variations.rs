@@ -1,4 +1,4 @@
-//! The variations of rumour mongering, under the paper's names: §1.4.
+//! The variants of rumour mongering, named as in the paper (§1.4).
 
 use super::cycle::learned_in_this_cycle;
 use super::parameters::{Feedback, Loss};
@@ -8,7 +8,8 @@ use netsplit_sim::NodeId;
 
 // Blind vs. Feedback.
 
-/// Whether a contact counts against the rumour. Feedback: only if the partner knew it already. Blind: always.
+/// Whether a contact counts towards losing interest. With feedback, it counts only if the partner already
+/// knew the rumour; in the blind variant, it always counts.
 pub fn is_unnecessary(contact: Contact, config: &Config) -> bool {
     if config.feedback == Feedback::Blind {
         contact >= Contact::Silent
@@ -17,7 +18,7 @@ pub fn is_unnecessary(contact: Contact, config: &Config) -> bool {
     }
 }
 
-/// Feedback: the recipient says whether it needed the rumour. Blind: it says nothing.
+/// Tells a rumour's sender whether the rumour was needed. Does nothing in the blind variant.
 pub fn feed_back(to: NodeId, update: Update, needed: bool, cx: &mut Context) {
     if cx.config.feedback != Feedback::Blind {
         cx.send(to, Message::Feedback { update, needed });
@@ -25,7 +26,7 @@ pub fn feed_back(to: NodeId, update: Update, needed: bool, cx: &mut Context) {
 }
 
 impl Gossip {
-    /// The sender hears whether the recipient needed the rumour.
+    /// Records whether a recipient needed the rumour.
     pub(super) fn on_feedback(&mut self, update: Update, needed: bool, cx: &Context) {
         if cx.disk.update() == Some(update) {
             let answer = if needed { Contact::Needed } else { Contact::Unnecessary };
@@ -37,7 +38,8 @@ impl Gossip {
 // Counter vs. Coin.
 
 impl Gossip {
-    /// Coin: a node loses interest with probability 1/k. Counter: it does so after k unnecessary cycles in a row.
+    /// Decides whether the node loses interest: with probability 1/k (coin), or after k consecutive
+    /// unnecessary cycles (counter).
     pub(super) fn loses_interest(&self, cx: &mut Context) -> bool {
         let k = cx.config.k;
         if cx.config.counter == Loss::Coin { cx.random(1, k) == 1 } else { u64::from(self.counter) >= k }
@@ -58,7 +60,7 @@ impl Gossip {
         }
     }
 
-    /// Pull: a node replies only if it was infective when the cycle began.
+    /// Handles a `Pull` message. The node replies only if it was infective when the cycle began.
     pub(super) fn on_pull(&mut self, from: NodeId, cx: &mut Context) {
         let hot = self.phase == Phase::Infective && !learned_in_this_cycle(cx);
         if let Some(update) = cx.disk.update().filter(|_| hot) {

@@ -8,15 +8,14 @@ use netsplit_kit::kv::RequestId;
 use netsplit_sim::NodeId;
 use serde::Serialize;
 
-/// A client.
 pub type Client = client::Client<ChainReplication>;
 
-/// The ends of the chain, as a node knows them.
+/// A node's view of the two ends of the chain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct ChainEnds {
-    /// Where updates go.
+    /// The server that receives updates.
     pub head: Option<NodeId>,
-    /// Where reads go.
+    /// The server that answers reads.
     pub tail: Option<NodeId>,
 }
 
@@ -49,7 +48,7 @@ impl ClientBehaviour for ChainReplication {
         Some(Message::ClientRequest { origin, op, passed: 0 })
     }
 
-    /// The chain might have changed.
+    /// Asks the master for the current ends, since the chain might have changed.
     fn on_silence(client: &mut Client, cx: &mut Context) {
         client.why = RequestReason::Silence;
         cx.send(master(cx.config), Message::Where);
@@ -62,7 +61,6 @@ impl ClientBehaviour for ChainReplication {
     }
 }
 
-/// Handles a message.
 pub fn on_message(client: &mut Client, from: NodeId, message: Message, cx: &mut Context) {
     match message {
         Message::ClientReply { origin, response } if client.outstanding_for(origin).is_some() => {

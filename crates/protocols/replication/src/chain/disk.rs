@@ -1,4 +1,4 @@
-//! What survives a crash.
+//! The persistent state, which survives a crash.
 
 use super::master::Chain;
 use netsplit_kit::kv::Update;
@@ -13,9 +13,9 @@ pub type Log = log::Log<Update>;
 pub struct Disk {
     /// How many times this server has started.
     pub incarnation: u64,
-    /// Its history.
+    /// The server's history of updates.
     pub log: Log,
-    /// The last update that the tail is known to have. The later ones are the paper's Sent.
+    /// The index of the last update that the tail is known to have. Later updates form the paper's Sent list.
     pub stable: u64,
     /// The configuration. Only the master uses this.
     pub chain: Chain,

@@ -14,15 +14,14 @@ use serde::Serialize;
 /// A member of the chain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Member {
-    /// The server.
     pub node: NodeId,
     /// The server's incarnation.
     pub incarnation: u64,
-    /// The number of the link to its predecessor.
+    /// The number of the link from the server's predecessor.
     pub link: u64,
-    /// The length of its history when it got that link, once it has reported it.
+    /// The length of the server's history when it was given that link, or `None` until it has reported it.
     pub has: Option<u64>,
-    /// Whether it has caught up. Until then, it can't be the tail.
+    /// Whether the server has caught up. Until it has, it can't be the tail.
     pub current: bool,
 }
 
@@ -31,9 +30,9 @@ pub struct Member {
 pub struct Chain {
     /// The number of the newest link.
     pub newest: u64,
-    /// From head to tail. Only the last can still be catching up.
+    /// The members, from head to tail. Only the last one can still be catching up.
     pub members: Vec<Member>,
-    /// The link number with which the last server was told that it has no successor.
+    /// The link number used to tell the last server that it has no successor.
     pub end: u64,
     /// When the last lease of each server expires, by the master's clock.
     pub leases: Vec<Micros>,
@@ -42,12 +41,12 @@ pub struct Chain {
 /// The master's volatile state. The configuration is on its disk.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Master {
-    /// When it last sent a server its neighbours. That message might still be on its way.
+    /// When the master last told a server about a neighbour. That message might still be in flight.
     pub last_sent: Micros,
 }
 
 impl Chain {
-    /// At first, the servers are chained in the order of their names.
+    /// Creates the initial chain, with the servers in name order.
     pub fn new(servers: u64) -> Self {
         let member = |nth: u64| Member {
             node: NodeId(nth as u16),
@@ -64,7 +63,7 @@ impl Chain {
         }
     }
 
-    /// The first server, and the last one that has caught up.
+    /// Returns the head and the tail, which is the last server that has caught up.
     pub fn ends(&self) -> ChainEnds {
         let tail = self.members.iter().rev().find(|member| member.current);
         ChainEnds {
@@ -77,14 +76,14 @@ impl Chain {
         self.members.iter().position(|member| member.node == node)
     }
 
-    /// Whether this is the only member that has all the data.
+    /// Whether the member at `place` is the only one that has all the data.
     fn is_only_replica(&self, place: usize) -> bool {
         self.members[place].current && self.members.iter().filter(|member| member.current).count() == 1
     }
 }
 
 impl Master {
-    /// Gives every server a full timeout to send a heartbeat.
+    /// Starts the master, giving every server a full timeout to send a heartbeat.
     pub fn start(cx: &mut Context) -> Self {
         for member in cx.disk.chain.members.clone() {
             // Servers begin with a lease.
@@ -94,7 +93,6 @@ impl Master {
         Master { last_sent: cx.now }
     }
 
-    /// Handles a message.
     pub fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context) {
         match message {
             _ if !cx.config.master => {}
@@ -112,14 +110,15 @@ impl Master {
         let Timer::Silence(node) = timer else { return };
         let Some(place) = cx.disk.chain.place(node) else { return };
         if !cx.config.master || cx.disk.chain.is_only_replica(place) {
-            // The last server with the data can't be removed. That can change, so the master checks again.
+            // The only server that has the data can't be removed. Another might catch up, so check again
+            // later.
             return expect_heartbeat(node, cx);
         }
         narrate!(cx, story::DECLARES_DEAD, node);
         self.remove(place, cx);
     }
 
-    /// A heartbeat arrives.
+    /// Handles a server's heartbeat.
     fn on_status(&mut self, from: NodeId, status: &Status, cx: &mut Context) {
         let Some(place) = cx.disk.chain.place(from) else { return self.admit(from, status.incarnation, cx) };
         let member = cx.disk.chain.members[place];
@@ -127,7 +126,7 @@ impl Master {
             return;
         }
         if status.incarnation > member.incarnation {
-            // It has crashed and restarted.
+            // The server has crashed and restarted.
             if cx.disk.chain.is_only_replica(place) {
                 return self.reinstate(place, status, cx);
             }
@@ -161,7 +160,7 @@ impl Master {
         }
     }
 
-    /// Resends a server's neighbour, at most once per heartbeat interval.
+    /// Repeats the message that tells a server its neighbour, at most once per heartbeat interval.
     fn remind(&mut self, send: fn(usize, &mut Context), place: usize, cx: &mut Context) {
         if cx.now.abs_diff(self.last_sent) >= cx.config.heartbeat {
             self.last_sent = cx.now;
@@ -209,7 +208,8 @@ impl Master {
         send_predecessor(place, cx);
     }
 
-    /// The only server with the data has restarted, and continues from its disk.
+    /// Reinstates the only server that has the data after a restart. It continues from the history on its
+    /// disk.
     fn reinstate(&mut self, place: usize, status: &Status, cx: &mut Context) {
         self.last_sent = cx.now;
         let chain = &mut cx.disk.chain;
@@ -234,7 +234,8 @@ fn note_lease(server: NodeId, cx: &mut Context) {
     *expiry = (*expiry).max(cx.now + cx.config.lease);
 }
 
-/// Restarts a server's timeout. If the settings have been lowered, an earlier lease can outlast it.
+/// Restarts a server's timeout, extending it if necessary to cover a lease granted before the settings were
+/// lowered.
 fn expect_heartbeat(server: NodeId, cx: &mut Context) {
     let lease_left = cx.disk.chain.leases[server.index()].saturating_sub(cx.now);
     cx.set_timer(Timer::Silence(server), cx.config.patience.max(lease_left));
@@ -260,7 +261,7 @@ fn send_successor(place: usize, cx: &mut Context) {
     cx.send(server, Message::Successor { incarnation, link, node, has });
 }
 
-/// Tells all clients the head and the tail.
+/// Announces the current head and tail to all clients.
 fn publish(cx: &mut Context) {
     let (servers, clients) = (cx.config.servers, cx.config.clients);
     let ends = cx.disk.chain.ends();

@@ -13,18 +13,17 @@ pub enum Message {
     Updates {
         /// The link's number.
         link: u64,
-        /// The index of the first of them in the history.
+        /// The history index of the first update in `entries`.
         first: u64,
-        /// The last update that the tail is known to have.
+        /// The index of the last update that the tail is known to have.
         stable: u64,
-        /// The updates.
         entries: Vec<Entry<Update>>,
     },
-    /// The tail has every update up to this one. The message travels back to the head.
+    /// Confirms that the tail has every update up to `index`. Acks travel back along the chain to the head.
     Ack {
         /// The link's number.
         link: u64,
-        /// The index of that update.
+        /// The index of the last update that has reached the tail.
         index: u64,
         /// The length of the sender's history.
         has: u64,
@@ -38,62 +37,61 @@ pub enum Message {
     },
     /// The master gives a server a new predecessor.
     Predecessor {
-        /// The incarnation of the server that this is meant for.
+        /// The incarnation of the server that this message is meant for.
         incarnation: u64,
         /// The new link's number.
         link: u64,
-        /// The predecessor; none for the head.
+        /// The predecessor, or `None` for the head.
         node: Option<NodeId>,
         /// Whether the server is rejoining at the end of the chain, with an empty history.
         anew: bool,
     },
     /// The master gives a server a new successor.
     Successor {
-        /// The incarnation of the server that this is meant for.
+        /// The incarnation of the server that this message is meant for.
         incarnation: u64,
         /// The new link's number.
         link: u64,
-        /// The successor; none for the tail.
+        /// The successor, or `None` for the tail.
         node: Option<NodeId>,
-        /// The length of its history.
+        /// The length of the successor's history.
         has: u64,
     },
     /// A client asks the master for the ends of the chain.
     Where,
-    /// The master names the head and the tail.
+    /// The master tells a client the current head and tail.
     Ends(ChainEnds),
     /// A client's request.
     ClientRequest {
-        /// Which of the client's requests.
+        /// The id of the request.
         origin: RequestId,
-        /// The operation.
         op: Op,
-        /// How many times it has been forwarded. Without a limit, servers that disagree about the chain could
-        /// forward it for ever.
+        /// How many times the request has been forwarded. Without a limit, servers that disagree about the
+        /// chain could forward it for ever.
         passed: u64,
     },
     /// The reply to a client's request.
     ClientReply {
-        /// Which request is answered.
+        /// The id of the request being answered.
         origin: RequestId,
-        /// What a read found.
+        /// The value that was read, if any.
         response: Response,
     },
 }
 
-/// What a heartbeat reports.
+/// The contents of a server's heartbeat.
 #[derive(Clone, Debug, Serialize)]
 pub struct Status {
-    /// When it was sent, by the server's clock.
+    /// When the heartbeat was sent, by the server's clock.
     pub at: Micros,
     /// The server's incarnation.
     pub incarnation: u64,
-    /// The number of the link to its predecessor; 0 if it isn't in the chain.
+    /// The number of the link from the server's predecessor, or 0 if the server isn't in the chain.
     pub before: u64,
-    /// The number of the link to its successor.
+    /// The number of the link to the server's successor.
     pub after: u64,
-    /// The length of its history.
+    /// The length of the server's history.
     pub has: u64,
-    /// Whether it has caught up since it joined.
+    /// Whether the server has caught up since it joined.
     pub current: bool,
 }

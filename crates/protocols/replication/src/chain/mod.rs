@@ -74,22 +74,21 @@ pub enum Timer {
     Work,
 }
 
-/// What people can tell a node to do.
+/// A command that the user can give to a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
-    /// Send a request to this server, or else to the head or the tail.
+    /// Makes a client send a request.
     Request {
-        /// The server, if one is named.
+        /// The server to send the request to. Defaults to the head for updates and the tail for reads.
         to: Option<NodeId>,
-        /// The operation.
         op: Op,
     },
 }
 
-/// The context that handlers get.
+/// The context passed to event handlers.
 pub type Context<'a> = netsplit_sim::Context<'a, ChainReplication>;
 
-/// The master: the last of all nodes.
+/// Returns the master's id, which comes after all servers and clients.
 pub fn master(config: &Config) -> NodeId {
     NodeId((config.servers + config.clients) as u16)
 }

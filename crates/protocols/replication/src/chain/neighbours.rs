@@ -5,8 +5,8 @@ use super::{Context, story};
 use netsplit_sim::{NodeId, narrate};
 
 impl Server {
-    /// It has a new predecessor, or becomes the head. It reports the length of its history, so that the
-    /// predecessor knows what to send.
+    /// Switches to a new predecessor, or becomes the head. Reports the length of the history to the master,
+    /// so that the predecessor knows which updates to send.
     pub(super) fn on_predecessor(&mut self, link: u64, node: Option<NodeId>, anew: bool, cx: &mut Context) {
         (self.link, self.predecessor) = (link, node);
         if anew {
@@ -26,7 +26,8 @@ impl Server {
         self.report(cx);
     }
 
-    /// It sends a new successor the missing updates, or becomes the tail and acknowledges all that it has.
+    /// Sends a new successor the updates that it is missing, or becomes the tail and acknowledges all stored
+    /// updates.
     pub(super) fn on_successor(&mut self, successor: Successor, cx: &mut Context) {
         self.successor = successor;
         match successor.node {
@@ -36,7 +37,8 @@ impl Server {
         self.pass_on(successor.has + 1, cx);
     }
 
-    /// Without a master, each server decides alone, although it can't tell a crash from a network partition.
+    /// Drops an unresponsive successor and becomes the tail. Without a master, each server decides this
+    /// alone, although it can't tell a crash from a network partition.
     pub(super) fn skip_successor(&mut self, after: NodeId, cx: &mut Context) {
         narrate!(cx, story::DECIDES_ALONE, after);
         self.successor.node = None;

@@ -5,7 +5,7 @@ use netsplit_kit::linearizability_monitor::LinearizabilityMonitor;
 use netsplit_kit::model::Model;
 use netsplit_sim::{MonitorContext, NodeId, NodeState, Properties, PropertyDescription, PropertyReport};
 
-/// How clients see the servers.
+/// The data model that clients see.
 pub const MODEL: Model = Model::KeyValue;
 
 netsplit_sim::properties! {
@@ -17,10 +17,10 @@ netsplit_sim::properties! {
          acknowledged, or returned by another read, before the read began, or else a newer one.";
 }
 
-/// What the monitors remember.
+/// The state of the property monitors.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
-    /// Judges what clients saw. A server that lags behind does no harm until a read shows it.
+    /// Checks the replies to clients. A lagging server causes no violation until a read exposes it.
     answers: LinearizabilityMonitor,
 }
 
@@ -54,7 +54,8 @@ fn server(slot: &NodeState<ChainReplication>) -> Option<&Server> {
     }
 }
 
-/// Compares two servers if both agree that they are neighbours.
+/// Checks the update propagation invariant for two servers, provided that both agree that they are
+/// neighbours.
 fn propagation(
     servers: &[NodeState<ChainReplication>],
     before: NodeId,

@@ -1,8 +1,8 @@
 //! Queries (§3): the tail answers them from its own data. Every server has the tail's updates, and no other
 //! update has been acknowledged.
 //!
-//! That is only safe with one tail at a time. In the paper, a replaced tail has stopped. Here it might only
-//! be cut off from the master, so its lease expires before the master replaces it.
+//! This is safe only if there is one tail at a time. The paper assumes that a replaced tail has stopped. Here
+//! it might only be cut off from the master, so the master waits for its lease to expire before replacing it.
 
 use super::message::Message;
 use super::server::Server;
@@ -11,7 +11,7 @@ use netsplit_kit::kv::{Op, RequestId};
 use netsplit_sim::narrate;
 
 impl Server {
-    /// A query reaches the end of the chain.
+    /// Handles a query that has reached the end of the chain.
     pub(super) fn on_query(&mut self, origin: RequestId, op: &Op, cx: &mut Context) {
         if !self.is_tail() {
             return;

@@ -8,45 +8,46 @@ use netsplit_sim::{Micros, NodeId, narrate};
 use serde::Serialize;
 use std::collections::VecDeque;
 
-/// What a server has in memory.
+/// A server's volatile state.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Server {
-    /// Its predecessor; none for the head.
+    /// The server's predecessor, or `None` for the head.
     pub predecessor: Option<NodeId>,
-    /// The number of that link; 0 while it isn't in the chain.
+    /// The number of the link from the predecessor, or 0 while the server isn't in the chain.
     pub link: u64,
-    /// Its successor.
     pub successor: Successor,
-    /// Whether it has caught up since it joined. Until then, it doesn't act as the tail.
+    /// Whether the server has caught up since it joined. Until it has, it doesn't act as the tail.
     pub current: bool,
-    /// When its lease expires, by its own clock.
+    /// When the server's lease expires, by its own clock.
     pub lease_end: Micros,
-    /// The result of applying its whole history.
+    /// The result of applying the whole history.
     pub store: Store,
-    /// The length of its history at the last heartbeat. Updates that are still unconfirmed at the next one
-    /// are resent.
+    /// The length of the history at the last heartbeat. Any of those updates still unconfirmed at the next
+    /// heartbeat are resent.
     pub last_beat: u64,
-    /// For how many heartbeats in a row the successor has been behind.
+    /// The number of consecutive heartbeats at which the successor was behind.
     pub repeats: u64,
-    /// Messages that take time to process, with their senders. The first is being processed.
+    /// The queue of messages that take time to process, with their senders. The front message is being
+    /// processed.
     pub work: VecDeque<(NodeId, Message)>,
 }
 
-/// What a server knows about its successor.
+/// A server's record of its successor.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Successor {
-    /// The successor; none for the tail.
+    /// The successor, or `None` for the tail.
     pub node: Option<NodeId>,
     /// The number of the link.
     pub link: u64,
-    /// The last update that it has confirmed.
+    /// The index of the last update that the successor has confirmed.
     pub has: u64,
-    /// Whether it has replied over this link yet.
+    /// Whether the successor has replied over this link yet.
     pub heard: bool,
 }
 
 impl Server {
-    /// At first, the servers are chained in the order of their names. One that restarts has to rejoin.
+    /// Starts a server. Initially, the servers are chained in name order; a server that restarts has to
+    /// rejoin.
     pub fn start(cx: &mut Context) -> Self {
         cx.disk.incarnation += 1;
         let mut server = Server::default();
@@ -66,12 +67,12 @@ impl Server {
         server
     }
 
-    /// Whether it orders the updates.
+    /// Whether this server is the head, which orders the updates.
     pub fn is_head(&self) -> bool {
         self.link > 0 && self.predecessor.is_none()
     }
 
-    /// Whether it replies to clients.
+    /// Whether this server is the tail, which replies to clients.
     pub fn is_tail(&self) -> bool {
         self.link > 0 && self.successor.node.is_none() && self.current
     }
@@ -116,7 +117,6 @@ impl Server {
         }
     }
 
-    /// Handles a timer.
     pub fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
         match timer {
             Timer::Heartbeat => {
@@ -137,8 +137,8 @@ impl Server {
         cx.send(master(cx.config), Message::Status(status));
     }
 
-    /// The head takes updates, and the tail takes queries. Any other server forwards the request towards the
-    /// right end.
+    /// Handles a client request. The head accepts updates and the tail answers queries; any other server
+    /// forwards the request towards the correct end.
     fn on_client_request(&mut self, origin: RequestId, op: Op, passed: u64, cx: &mut Context) {
         if self.link == 0 {
             return narrate!(cx, story::NOT_IN_CHAIN, op.to_string());

@@ -13,7 +13,7 @@ use netsplit_kit::log::Entry;
 use netsplit_sim::narrate;
 
 impl Server {
-    /// The head receives an update.
+    /// Handles a client's update at the head.
     pub(super) fn on_update(&mut self, update: Update, cx: &mut Context) {
         let origin = update.origin;
         if self.store.answered(origin).is_some() {
@@ -39,15 +39,16 @@ impl Server {
         cx.disk.log.push(entry);
     }
 
-    /// Sends its history from `first` onwards to its successor. The tail replies to the clients instead.
+    /// Sends the history from index `first` onwards to the successor. The tail replies to the clients
+    /// instead.
     pub(super) fn pass_on(&mut self, first: u64, cx: &mut Context) {
         let Some(next) = self.successor.node else { return self.answer_as_tail(cx) };
         let entries = cx.disk.log.from(first).cloned().collect();
         cx.send(next, Message::Updates { link: self.successor.link, first, stable: cx.disk.stable, entries });
     }
 
-    /// Resends what the successor hasn't confirmed since the last heartbeat. A new successor gets one more
-    /// interval.
+    /// Resends the updates that the successor has failed to confirm since the last heartbeat. A new successor
+    /// gets one extra interval.
     pub(super) fn resend_unconfirmed(&mut self, cx: &mut Context) {
         let Some(next) = self.successor.node else { return };
         let behind = !self.successor.heard || self.successor.has < self.last_beat;
@@ -60,7 +61,7 @@ impl Server {
         }
     }
 
-    /// Updates arrive from the predecessor.
+    /// Handles updates from the predecessor.
     pub(super) fn on_updates(
         &mut self,
         first: u64,
@@ -91,7 +92,7 @@ impl Server {
         }
     }
 
-    /// The tail acknowledges every update that it has.
+    /// Acknowledges all stored updates, if this server is the tail.
     pub(super) fn answer_as_tail(&mut self, cx: &mut Context) {
         if !self.is_tail() {
             return;
@@ -122,7 +123,7 @@ impl Server {
         }
     }
 
-    /// More updates have reached the tail.
+    /// Handles the successor's confirmation that the updates up to `index` have reached the tail.
     pub(super) fn on_ack(&mut self, index: u64, has: u64, cx: &mut Context) {
         self.successor.heard = true;
         self.successor.has = self.successor.has.max(has);

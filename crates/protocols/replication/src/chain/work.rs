@@ -8,7 +8,7 @@ use super::server::Server;
 use super::{Context, Timer, story};
 use netsplit_sim::{Micros, NodeId, Value, narrate};
 
-/// An overloaded server drops what doesn't fit in its queue. The sender will retry.
+/// The capacity of a server's queue. Further messages are dropped, and their senders retry.
 const QUEUE_MAX: usize = 100;
 
 impl Server {
@@ -48,7 +48,8 @@ impl Server {
         cx.set_timer(Timer::Work, cost);
     }
 
-    /// Forwarding a request or recognising a duplicate takes no time.
+    /// Returns the time needed to process `message`. Forwarding a request or recognising a duplicate takes no
+    /// time.
     fn cost(&self, message: &Message, cx: &Context) -> Micros {
         match message {
             Message::ClientRequest { op, .. } if op.value.is_none() && self.is_tail() => cx.config.query_time,

@@ -22,7 +22,8 @@ impl Server {
             narrate!(cx, story::ACCEPTS, op.to_string(), origin.client);
             cx.disk.made += 1;
             let dot = Dot { node: cx.me, count: cx.disk.made };
-            // Later than every update seen here (Lamport 1978), even if this clock is slow.
+            // The timestamp is later than that of every update seen here (Lamport 1978), even if this
+            // server's clock is slow.
             let stamp = cx.now.max(cx.disk.latest + 1);
             let past = cx.disk.known.clone();
             let update = Rc::new(Update { origin, op, dot, past, stamp, made: cx.now });

@@ -1,5 +1,5 @@
-//! Clients. Each one sticks to the server next to it, because another server might not have what it has seen there.
-//! The rest of their behaviour is in `kit::client`.
+//! Clients. Each client sticks to its nearest server, because another server might lack updates that the
+//! client has already seen. The rest of their behaviour is in `kit::client`.
 
 use super::message::{Message, Reply};
 use super::{Config, Context, SharedMemory, Timer, story};
@@ -9,22 +9,21 @@ use netsplit_kit::kv::RequestId;
 use netsplit_sim::{NodeId, narrate};
 use serde::Serialize;
 
-/// A client.
 pub type Client = client::Client<SharedMemory>;
 
-/// What a client remembers during a session.
+/// A client's session state.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Memory {
-    /// Where its requests go; none if a load balancer picks a server at random.
+    /// The server that the client sends requests to, or `None` if a load balancer picks one at random.
     pub server: Option<NodeId>,
-    /// Its causal token: all updates that the servers had applied when they replied to it.
+    /// The client's causal token: all the updates that servers had applied when they replied to this client.
     pub token: VersionSet,
-    /// The last reply. Only the monitors look at it.
+    /// The last reply, which only the monitors read.
     #[serde(skip)]
     pub reply: Option<Reply>,
 }
 
-/// The server next to a client.
+/// Returns the server nearest to `client`.
 pub fn usual_server(client: NodeId, config: &Config) -> NodeId {
     NodeId(client.0 % config.servers as u16)
 }

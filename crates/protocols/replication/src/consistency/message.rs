@@ -6,25 +6,22 @@ use netsplit_kit::kv::{Op, RequestId, Response};
 use serde::Serialize;
 use std::rc::Rc;
 
-/// A message.
 #[derive(Clone, Debug, Serialize)]
 pub enum Message {
     /// Asks the sequencer to number an operation.
     Order {
-        /// The client's request.
+        /// The id of the client's request.
         origin: RequestId,
-        /// The operation.
         op: Op,
     },
     /// Updates that the receiver might not have.
     Updates(Vec<Rc<Update>>),
-    /// Lists the sender's updates and asks for any others.
+    /// Lists the updates that the sender has, and requests any that are missing.
     Have(VersionSet),
     /// A client's read or write.
     ClientRequest {
-        /// Identifies the request, also when it is retried.
+        /// The id of the request, which stays the same across retries.
         origin: RequestId,
-        /// The operation.
         op: Op,
         /// The updates that the server must apply first, if the client uses causal tokens.
         token: Option<VersionSet>,
@@ -36,18 +33,18 @@ pub enum Message {
 /// A server's reply to a client.
 #[derive(Clone, Debug, Serialize)]
 pub struct Reply {
-    /// The request that it answers.
+    /// The id of the request being answered.
     pub origin: RequestId,
-    /// Whether that request is a read.
+    /// Whether the request was a read.
     pub is_read: bool,
-    /// The write that a read has found.
+    /// For a read, the write whose value is returned.
     pub found: Option<Rc<Update>>,
     /// The updates that the server has applied.
     pub token: VersionSet,
 }
 
 impl Reply {
-    /// The value that a read has found.
+    /// Returns the value that was read, if any.
     pub fn value(&self) -> Response {
         self.found.as_ref().and_then(|update| update.op.value.clone())
     }

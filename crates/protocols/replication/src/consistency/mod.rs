@@ -1,11 +1,11 @@
-//! Shared memory under four consistency models: linearizable, sequential, causal and eventual. Every server is a full
-//! replica, and the model determines when it can reply.
+//! Shared memory under four consistency models: linearizable, sequential, causal and eventual. Every server
+//! is a full replica, and the model determines when it can reply.
 //!
 //! - `ordered`: Hagit Attiya and Jennifer Welch, *Sequential Consistency versus Linearizability*, 1994.
-//! - `causal`: Mustaque Ahamad et al., *Causal Memory: Definitions, Implementation, and Programming*, 1995. Convergent
-//!   conflict handling is from Wyatt Lloyd et al., *Don't Settle for Eventual* (COPS), 2011.
+//! - `causal`: Mustaque Ahamad et al., *Causal Memory: Definitions, Implementation, and Programming*, 1995.
+//!   Convergent conflict handling is from Wyatt Lloyd et al., *Don't Settle for Eventual* (COPS), 2011.
 //! - `tokens`: Douglas Terry et al., *Session Guarantees for Weakly Consistent Replicated Data*, 1994.
-//! - `server`: what all models share, which is how updates reach every replica.
+//! - `server`: the propagation of updates to every replica, which is common to all models.
 
 mod causal;
 mod client;
@@ -64,14 +64,14 @@ pub enum Timer {
     Workload,
 }
 
-/// What handlers are given.
+/// The context passed to event handlers.
 pub type Context<'a> = netsplit_sim::Context<'a, SharedMemory>;
 
 impl Protocol for SharedMemory {
     type Kind = Kind;
     type Message = Message;
     type Timer = Timer;
-    /// The server to ask, if one is named, and the operation.
+    /// The server to send the request to, if specified, and the operation.
     type Command = (Option<NodeId>, Op);
     type Config = Config;
     type Disk = Disk;

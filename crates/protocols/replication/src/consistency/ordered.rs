@@ -40,7 +40,7 @@ impl Server {
         }
     }
 
-    /// The sequencer gives an update the next number and broadcasts it.
+    /// Gives an update the next sequence number and broadcasts it. Runs at the sequencer.
     pub(super) fn assign_number(&mut self, origin: RequestId, op: Op, cx: &mut Context) {
         if op.value.is_some() && is_written(origin, cx) {
             return;

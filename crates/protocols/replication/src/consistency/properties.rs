@@ -12,12 +12,12 @@ use netsplit_sim::{
 };
 use std::rc::Rc;
 
-/// How clients see the servers.
+/// The data model that clients see.
 pub const MODEL: Model = Model::KeyValue;
 
-/// How long after the last fault all updates must be everywhere, µs.
+/// The deadline after the last fault by which every update must have reached every server, in µs.
 const EVERYWHERE_WITHIN: Micros = 5_000_000;
-/// Updates that are younger than this might still be on their way, µs.
+/// Updates younger than this might still be in flight, in µs.
 const IN_TRANSIT: Micros = 2_000_000;
 
 netsplit_sim::properties! {
@@ -37,7 +37,7 @@ netsplit_sim::properties! {
          client has to stay with one server or use causal tokens.";
 }
 
-/// What the monitors remember.
+/// The state of the property monitors.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     answers: LinearizabilityMonitor,
@@ -46,7 +46,8 @@ pub struct Monitors {
     sessions: Sessions,
     /// The newest acknowledged write to each key.
     acknowledged: SortedMap<Rc<str>, Rc<Update>>,
-    /// What that write was when each client's current request began.
+    /// For each client, the newest acknowledged write to the requested key at the time its current request
+    /// began.
     expected: SortedMap<NodeId, Option<Rc<Update>>>,
 }
 
@@ -55,7 +56,7 @@ impl Properties for SharedMemory {
 
     const PROPERTIES: &'static [PropertyDescription] = PROPERTIES;
 
-    /// Judges what clients are told, and compares a server's new updates with those of the other servers.
+    /// Checks the replies to clients, and compares a server's new updates with those of the other servers.
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         let (node, config) = (seen.node, seen.config);
         if Self::is_property_enabled(LINEARIZABLE, config) {
@@ -131,7 +132,7 @@ impl Properties for SharedMemory {
 }
 
 impl Monitors {
-    /// Judges the reply that a client has just got, and notes what its next read should see.
+    /// Checks the reply that a client has just received, and records which write its next read should see.
     fn observe_client(
         &mut self,
         seen: &MonitorContext<SharedMemory>,
@@ -160,7 +161,7 @@ impl Monitors {
     }
 
     fn check_read(&mut self, seen: &MonitorContext<SharedMemory>, read: &Read, report: &mut PropertyReport) {
-        // Most models allow a stale read, so it only goes into the story.
+        // Most models allow a stale read, so it is narrated but not reported as a violation.
         if let Some(Some(expected)) = self.expected.get(&seen.node)
             && read.misses(expected)
         {

@@ -1,4 +1,4 @@
-//! A server: its replica, and how updates reach all the others.
+//! A server's replica, and the propagation of updates to the other servers.
 
 use super::message::{Message, Reply};
 use super::tokens::Deferred;
@@ -16,22 +16,21 @@ use std::rc::Rc;
 pub struct Server {
     /// Updates that are held back until an earlier one arrives.
     pub early: Vec<Rc<Update>>,
-    /// The requests that it has sent to the sequencer, by client.
+    /// The requests waiting for their turn in the sequencer's order, by client.
     pub waiting: SortedMap<NodeId, RequestId>,
-    /// Requests that wait until this server has caught up with their tokens.
+    /// Requests that are deferred until this server has caught up with their tokens.
     pub deferred: Vec<Deferred>,
-    /// When it last asked for missed updates, by its own clock, µs.
+    /// When this server last asked for missed updates, in µs by its own clock.
     pub asked: Micros,
 }
 
 impl Server {
-    /// Starts, and soon asks for updates that it has missed.
+    /// Starts a server and schedules its first request for missed updates.
     pub fn start(cx: &mut Context) -> Self {
         cx.set_timer(Timer::CatchUp, cx.config.catch_up / 2);
         Server { asked: cx.now, ..Server::default() }
     }
 
-    /// Handles a message.
     pub fn on_message(&mut self, from: NodeId, message: Message, cx: &mut Context) {
         match message {
             Message::ClientRequest { origin, op, token } => self.on_request(origin, op, token, cx),
@@ -78,7 +77,7 @@ impl Server {
         self.resume_deferred(cx);
     }
 
-    /// Anti-entropy: asks the others for updates that it has missed.
+    /// Runs anti-entropy: asks the other servers for any updates that this server has missed.
     pub fn catch_up(&mut self, cx: &mut Context) {
         self.asked = cx.now;
         cx.set_timer(Timer::CatchUp, cx.config.catch_up);
@@ -125,7 +124,7 @@ pub fn acknowledge(origin: RequestId, cx: &mut Context) {
     cx.send(origin.client, Message::ClientReply(Reply { origin, is_read: false, found: None, token }));
 }
 
-/// Sends a client what the local replica has under a key.
+/// Sends a client the local replica's value for `key`.
 fn send_value(origin: RequestId, key: &str, cx: &mut Context) {
     let (found, token) = (cx.disk.store.get(key).cloned(), cx.disk.known.clone());
     cx.send(origin.client, Message::ClientReply(Reply { origin, is_read: true, found, token }));
@@ -140,7 +139,7 @@ pub fn read(origin: RequestId, key: &str, cx: &mut Context) {
     send_value(origin, key, cx);
 }
 
-/// Whether this write has already been applied, so that the request is a duplicate.
+/// Whether this write has already been applied, which makes the request a duplicate.
 pub fn is_written(RequestId { client, session, serial }: RequestId, cx: &Context) -> bool {
     cx.disk.written.get(&(client, session)).is_some_and(|last| serial <= *last)
 }

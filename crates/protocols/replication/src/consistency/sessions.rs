@@ -1,4 +1,5 @@
-//! Judges every read by what its client has written and read before, whichever servers it used.
+//! Checks every read against what its client has previously written and read, regardless of which servers it
+//! used.
 
 use super::message::Reply;
 use super::update::Update;
@@ -7,17 +8,18 @@ use netsplit_kit::kv::{Op, RequestId};
 use netsplit_sim::{ArityCheckedTemplate, NodeId, SharedVec, SortedMap, StoryLine};
 use std::rc::Rc;
 
-/// A client, from one start to its next crash.
+/// Identifies a client session, which lasts from a start to the next crash.
 type SessionId = (NodeId, u32);
 
-/// A causal past, as a vector clock: the serial number of each session's latest write in it.
+/// A causal past, represented as a vector clock: for each session, the serial number of its latest included
+/// write.
 type Past = SortedMap<SessionId, u32>;
 
 fn session_of(origin: RequestId) -> SessionId {
     (origin.client, origin.session)
 }
 
-/// A write, and the causal past of its client when it was made.
+/// A write, with its client's causal past at the time of writing.
 #[derive(Clone, Debug)]
 struct Write {
     update: Rc<Update>,
@@ -27,13 +29,14 @@ struct Write {
 #[derive(Clone, Debug, Default)]
 struct Session {
     past: Past,
-    /// The highest number that the sequencer has given to a write that this client has made or read.
+    /// The highest sequence number of any write that this client has made or read.
     position: u32,
-    /// Its writes to each key, oldest first.
+    /// The client's writes to each key, oldest first.
     writes: SortedMap<Rc<str>, SharedVec<Write>>,
-    /// Its last acknowledged write to each key. A faulty server acknowledges a write before there is an update.
+    /// The client's last acknowledged write to each key. With a rule off, a server can acknowledge a write
+    /// before its update exists.
     acknowledged: SortedMap<Rc<str>, (u32, Op)>,
-    /// The write that it has last read under each key.
+    /// For each key, the write that the client read most recently.
     read: SortedMap<Rc<str>, Rc<Update>>,
 }
 
@@ -48,13 +51,13 @@ pub struct Read<'a> {
 }
 
 impl Read<'_> {
-    /// Whether the read would have returned another value if its server had had this write.
+    /// Whether the read would have returned a different value if its server had applied `write`.
     pub fn misses(&self, write: &Update) -> bool {
         let is_older = |found: &Rc<Update>| found.rank() < write.rank() && found.op != write.op;
         !self.reply.token.contains(write.dot) && self.reply.found.as_ref().is_none_or(is_older)
     }
 
-    /// A sentence about this read and a write that it has missed.
+    /// Builds a story line about this read and a write that it missed.
     pub fn sentence(&self, template: &'static ArityCheckedTemplate<3>, missed: &Op) -> StoryLine {
         template.fill_placeholders([
             self.reply.origin.client.into(),
@@ -75,7 +78,8 @@ impl Sessions {
         session.writes.get_or_insert_default(update.op.key.clone()).push(write);
     }
 
-    /// Records that a client has got an acknowledgement, and returns the write's update if it exists yet.
+    /// Records that a client has received an acknowledgement, and returns the write's update if it already
+    /// exists.
     pub fn add_acknowledgement(&mut self, origin: RequestId, op: Op) -> Option<Rc<Update>> {
         let update =
             self.latest_write(session_of(origin), &op.key, origin.serial).map(|write| write.update.clone());
@@ -84,7 +88,7 @@ impl Sessions {
         update
     }
 
-    /// Records a read: what it has found, and the causes of that, join the client's causal past.
+    /// Records a read, adding the write that it returned and that write's causes to the client's causal past.
     pub fn add_read(&mut self, read: &Read) {
         let Some(found) = &read.reply.found else { return };
         let write = self.latest_write(session_of(found.origin), read.key, found.origin.serial);
@@ -98,7 +102,7 @@ impl Sessions {
         session.read.insert(found.op.key.clone(), found.clone());
     }
 
-    /// Read your writes (Terry et al. 1994, §3.1).
+    /// Checks the read-your-writes guarantee (Terry et al. 1994, §3.1).
     pub fn check_own_writes(&self, read: &Read) -> Option<StoryLine> {
         let id = session_of(read.reply.origin);
         let (serial, op) = self.0.get(&id)?.acknowledged.get(read.key)?;
@@ -108,13 +112,14 @@ impl Sessions {
         missed.then(|| read.sentence(&story::MISSES_OWN, op))
     }
 
-    /// Monotonic reads (§3.2).
+    /// Checks the monotonic reads guarantee (§3.2).
     pub fn check_monotonic_reads(&self, read: &Read) -> Option<StoryLine> {
         let earlier = self.0.get(&session_of(read.reply.origin))?.read.get(read.key)?;
         read.misses(earlier).then(|| read.sentence(&story::GOES_BACK, &earlier.op))
     }
 
-    /// Causal consistency: a write in the client's causal past must not be missing, or lose to one of its own causes.
+    /// Checks causal consistency: a write in the client's causal past must not be missed, or be overridden by
+    /// one of its own causes.
     pub fn check_causes(&self, read: &Read) -> Option<StoryLine> {
         let found_a_cause_of = |write: &Write| {
             read.reply.found.as_ref().is_some_and(|found| {
@@ -129,7 +134,8 @@ impl Sessions {
         Some(read.sentence(&story::MISSES_CAUSE, &missed.update.op))
     }
 
-    /// Sequential consistency in the sequencer's order: a client never returns to an earlier point of it.
+    /// Checks sequential consistency: a client must never go back to an earlier point in the sequencer's
+    /// order.
     pub fn check_order(&self, read: &Read, sequencer: &Disk) -> Option<StoryLine> {
         let position = self.0.get(&session_of(read.reply.origin))?.position;
         let applied = read.reply.token.parts().next().map_or(0, |(_, up_to, _)| up_to);
@@ -139,10 +145,10 @@ impl Sessions {
         Some(read.sentence(&story::OUT_OF_ORDER, &missed.op))
     }
 
-    /// A session's latest write to a key, up to this serial number.
+    /// Returns a session's latest write to `key` whose serial number is at most `serial`.
     fn latest_write(&self, session: SessionId, key: &str, serial: u32) -> Option<&Write> {
         let writes = self.0.get(&session)?.writes.get(key)?;
-        // A binary search, because a long partition leaves many newer writes.
+        // Use binary search, because a long partition can leave many newer writes.
         let (mut low, mut high) = (0, writes.len());
         while low < high {
             let middle = low.midpoint(high);

@@ -1,4 +1,4 @@
-//! The story: what servers and clients do, in plain sentences.
+//! The sentences that narrate what servers and clients do.
 
 netsplit_sim::story! {
     all STORY;

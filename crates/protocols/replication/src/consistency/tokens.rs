@@ -13,11 +13,10 @@ use serde::Serialize;
 /// A request whose token is ahead of the server.
 #[derive(Clone, Debug, Serialize)]
 pub struct Deferred {
-    /// The client's request.
+    /// The id of the client's request.
     pub origin: RequestId,
-    /// The operation.
     pub op: Op,
-    /// The updates that it waits for.
+    /// The updates that the request is waiting for.
     pub token: VersionSet,
 }
 
@@ -30,7 +29,7 @@ impl Server {
         token: Option<VersionSet>,
         cx: &mut Context,
     ) {
-        // A client has one request at a time, so this one replaces any other.
+        // A client has only one request outstanding, so this request replaces any earlier one.
         self.deferred.retain(|request| request.origin.client != origin.client);
         match token {
             Some(token) if !cx.disk.known.covers(&token) => {

@@ -6,31 +6,30 @@ use netsplit_sim::Micros;
 use serde::Serialize;
 use std::fmt;
 
-/// A write or, in a linearizable store, also a read.
+/// A replicated operation: a write or, in a linearizable store, a read or a write.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Update {
-    /// The client's request.
+    /// The id of the client's request.
     pub origin: RequestId,
-    /// The operation.
     pub op: Op,
-    /// The server that created it, and its number there.
+    /// The server that created the update, and the update's sequence number on that server.
     pub dot: Dot,
-    /// Its dependencies: the updates that this server had applied.
+    /// The update's dependencies: all updates that its server had applied when creating it.
     pub past: VersionSet,
-    /// Its timestamp for last write wins, µs; 0 if the sequencer has numbered it.
+    /// The last-write-wins timestamp in µs, or 0 if the sequencer numbered the update.
     pub stamp: Micros,
-    /// When it was created, by its server's clock, µs.
+    /// When the update was created, in µs by its server's clock.
     pub made: Micros,
 }
 
 impl Update {
-    /// Of two writes to a key, the one with the higher rank prevails, in every model.
+    /// Returns the rank that orders writes to the same key. In every model, the higher rank wins.
     pub fn rank(&self) -> (Micros, Dot) {
         (self.stamp, self.dot)
     }
 }
 
-/// `x←5`.
+/// Formats the update as, for example, `x←5`.
 impl fmt::Display for Update {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.op.fmt(f)

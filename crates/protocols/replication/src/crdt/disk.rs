@@ -1,4 +1,5 @@
-//! What survives a device's crash: everything but its undo history and the operations that it's holding back.
+//! A device's persistent state. Everything survives a crash except the undo history and any held-back
+//! operations.
 
 use super::{Note, Operation};
 use netsplit_kit::dotted_versions::VersionSet;
@@ -9,9 +10,9 @@ use std::rc::Rc;
 /// Persistent state.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Disk {
-    /// Its replica of the note.
+    /// The device's replica of the note.
     pub note: Note,
-    /// The version vector of that replica.
+    /// The replica's version vector.
     pub known: VersionSet,
     /// The operations in the order in which they were applied. A state-based replica logs only its own.
     pub log: SharedVec<Rc<Operation>>,

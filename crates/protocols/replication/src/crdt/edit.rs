@@ -1,4 +1,4 @@
-//! What a user can do to the note.
+//! The edits that a user can make to the note.
 
 use std::rc::Rc;
 

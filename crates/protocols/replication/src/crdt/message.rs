@@ -5,14 +5,13 @@ use netsplit_kit::dotted_versions::VersionSet;
 use serde::Serialize;
 use std::rc::Rc;
 
-/// A message.
 #[derive(Clone, Debug, Serialize)]
 pub enum Message {
     /// New operations from the sender.
     Operations(Vec<Rc<Operation>>),
-    /// The operations that the receiver's version vector lacked.
+    /// The reply to `Have`: the operations missing from the receiver's version vector.
     Missing(Vec<Rc<Operation>>),
-    /// The sender's version vector, which asks for any operations that it doesn't cover.
+    /// The sender's version vector, sent to request any operations that it doesn't cover.
     Have(VersionSet),
     /// The sender's whole state, with its version vector.
     State(Rc<Note>, VersionSet),

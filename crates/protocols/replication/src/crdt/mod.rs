@@ -48,12 +48,12 @@ use serde::Serialize;
 /// The devices' names.
 const NAMES: [&str; 4] = ["laptop", "phone", "tablet", "desktop"];
 
-/// Timers of a device.
+/// A device's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
-    /// It starts a round of anti-entropy.
+    /// The device starts a round of anti-entropy.
     CatchUp,
-    /// It might make a random edit.
+    /// The device might make a random edit.
     Work,
 }
 

@@ -1,4 +1,4 @@
-//! Operations, as devices send them to each other.
+//! The operations that devices send to each other.
 
 use super::text::{Run, Stamp};
 use netsplit_kit::dotted_versions::{Dot, VersionSet};
@@ -10,31 +10,31 @@ use std::rc::Rc;
 /// An update with the metadata needed to deliver it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Operation {
-    /// Its unique id: its device and its sequence number there.
+    /// The operation's unique id: its device and its sequence number on that device.
     pub dot: Dot,
-    /// Its device's version vector just before it.
+    /// The originating device's version vector just before this operation.
     pub past: VersionSet,
-    /// Its Lamport timestamp. A text update uses one count per letter, starting with this one.
+    /// The operation's Lamport timestamp. A text update uses one count per letter, starting with this one.
     pub stamp: Stamp,
-    /// When it was created, by its device's clock, µs. Only the liveness check uses this.
+    /// When the operation was created, in µs by its device's clock. Only the liveness check uses this.
     pub made: Micros,
-    /// Its effect.
+    /// The change that the operation makes.
     pub update: Update,
 }
 
-/// An edit in a form that means the same on every replica.
+/// An edit in a form that has the same meaning on every replica.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Update {
     /// Inserts letters.
     Insert {
-        /// The letter to their left, or none at the start of the text.
+        /// The letter to insert after, or `None` to insert at the start of the text.
         after: Option<Stamp>,
-        /// The letters.
+        /// The text to insert.
         text: Rc<str>,
     },
     /// Deletes letters.
     Delete {
-        /// Their ids.
+        /// The ids of the letters to delete.
         letters: Vec<Run>,
         /// The deleted text, for display.
         text: Rc<str>,
@@ -43,7 +43,7 @@ pub enum Update {
     Restore {
         /// The deletion's id.
         deletion: Dot,
-        /// The letters.
+        /// The ids of the letters to restore.
         letters: Vec<Run>,
         /// The restored text, for display.
         text: Rc<str>,
@@ -56,7 +56,6 @@ pub enum Update {
     Add(Rc<str>),
     /// Removes an item from the list.
     Remove {
-        /// The item.
         element: Rc<str>,
         /// The item's tags that the removing device had observed.
         seen: Vec<Dot>,
@@ -64,7 +63,7 @@ pub enum Update {
 }
 
 impl Update {
-    /// The number of Lamport clock ticks that it uses.
+    /// Returns the number of Lamport clock ticks that this update uses.
     pub fn length(&self) -> u32 {
         match self {
             Update::Insert { text, .. } => text.chars().count() as u32,
@@ -73,24 +72,24 @@ impl Update {
         }
     }
 
-    /// Whether it changes the text.
+    /// Whether this update changes the text.
     pub fn is_text(&self) -> bool {
         matches!(self, Update::Insert { .. } | Update::Delete { .. } | Update::Restore { .. })
     }
 
-    /// Whether it inserts text directly after one of these letters.
+    /// Whether this update inserts text directly after one of `letters`.
     pub fn is_within(&self, letters: &[Run]) -> bool {
         let Update::Insert { after: Some(after), .. } = self else { return false };
         letters.iter().any(|run| run.contains(*after))
     }
 
-    /// Whether it assigns this title.
+    /// Whether this update assigns the given title.
     pub fn is_title(&self, title: Option<&str>) -> bool {
         matches!(self, Update::Assign(mine) if Some(&**mine) == title)
     }
 }
 
-/// The label on the stage: `+“cake”`, `guests +1`.
+/// Formats the update as a label for the stage, such as `+“cake”` or `guests +1`.
 impl fmt::Display for Update {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

@@ -3,11 +3,11 @@
 use netsplit_sim::Unit;
 
 netsplit_sim::choices! {
-    /// What devices send each other.
+    /// How devices replicate their edits.
     pub enum ReplicationMethod {
-        /// Each operation.
+        /// Devices send each operation.
         Operations "each change" => "operation-based",
-        /// The whole state.
+        /// Devices send their whole state.
         State "the whole copy" => "state-based",
     }
 }

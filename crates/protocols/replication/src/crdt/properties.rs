@@ -7,7 +7,7 @@ use netsplit_sim::{
     PropertyReport, SharedVec,
 };
 
-/// How soon after the last fault all updates must be delivered, µs.
+/// The deadline after the last fault by which all updates must be delivered, in µs.
 const EVERYWHERE_WITHIN: Micros = 5_000_000;
 /// Updates more recent than this might still be in flight, µs.
 const RECENT: Micros = 2_000_000;
@@ -27,20 +27,20 @@ netsplit_sim::properties! {
          invariant like this.";
 }
 
-/// What the monitors remember.
+/// The state of the property monitors.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     devices: Vec<Device>,
 }
 
-/// What the monitors remember about one device.
+/// The monitors' record of one device.
 #[derive(Clone, Debug, Default)]
 struct Device {
-    /// How many entries of its log have been read.
+    /// The number of entries in the device's log that have been processed.
     read: u64,
-    /// The running total of its guest changes after each of its operations.
+    /// The running total of the device's changes to the guest count, after each of its operations.
     guests: SharedVec<i64>,
-    /// Its version vector when it was last compared with the others.
+    /// The device's version vector when it was last compared with the other devices.
     known: VersionSet,
 }
 
@@ -88,7 +88,7 @@ impl Properties for Replica {
         !config.repair || (network.loss == 0 && config.catch_up <= RECENT)
     }
 
-    /// Every update that isn't recent has reached all devices.
+    /// Whether every update, except recent ones, has reached all devices.
     fn is_liveness_fulfilled(_: usize, slots: &[NodeState<Self>], _: &Config) -> bool {
         slots.iter().enumerate().all(|(i, slot)| {
             let Some(replica) = &slot.state else { return true };
@@ -111,7 +111,7 @@ impl Device {
         self.read = disk.log.len() as u64;
     }
 
-    /// The net number of guests that its first `changes` operations added.
+    /// Returns the net number of guests added by the device's first `changes` operations.
     fn after(&self, changes: u32) -> i64 {
         changes.checked_sub(1).and_then(|last| self.guests.get(last as usize)).copied().unwrap_or(0)
     }

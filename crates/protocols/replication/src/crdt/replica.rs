@@ -18,12 +18,12 @@ pub struct Replica {
     pub held_back: Vec<Rc<Operation>>,
     /// This device's undo history.
     pub undo: Undo,
-    /// When it last started anti-entropy, by its own clock, µs.
+    /// When this device last started anti-entropy, in µs by its own clock.
     pub last_catch_up: Micros,
 }
 
 impl Replica {
-    /// Starts, and schedules the first round of anti-entropy.
+    /// Starts the device and schedules its first round of anti-entropy.
     pub(super) fn start(cx: &mut Context) -> Self {
         cx.set_timer(Timer::CatchUp, cx.config.catch_up / 2);
         set_wake_timer(cx.config.rate, Timer::Work, cx);
@@ -64,7 +64,7 @@ impl Replica {
         publish(vec![operation], cx);
     }
 
-    /// Undoes this device's last step, or redoes it.
+    /// Undoes this device's last step, or redoes the last undone step if `again` is true.
     fn undo(&mut self, again: bool, cx: &mut Context) {
         let Some(step) = self.undo.take(again) else {
             narrate!(cx, story::NOTHING);
@@ -87,7 +87,8 @@ impl Replica {
         publish(changes, cx);
     }
 
-    /// Applies other devices' operations in causal order. `asked` says whether they come from anti-entropy.
+    /// Applies other devices' operations in causal order. `asked` is true if they were requested through
+    /// anti-entropy.
     pub(super) fn on_operations(
         &mut self,
         from: NodeId,
@@ -112,7 +113,8 @@ impl Replica {
         }
     }
 
-    /// Anti-entropy: sends its version vector or, if replication is state-based, its whole state.
+    /// Runs anti-entropy: sends this device's version vector or, with state-based replication, its whole
+    /// state.
     pub(super) fn catch_up(&mut self, cx: &mut Context) {
         self.last_catch_up = cx.now;
         cx.set_timer(Timer::CatchUp, cx.config.catch_up);
@@ -189,7 +191,8 @@ fn narrate_edit(update: &Update, cx: &mut Context) {
     }
 }
 
-/// Duplicates are normal in anti-entropy, where several devices reply, so those aren't narrated.
+/// Handles a duplicate operation. Duplicates from anti-entropy aren't narrated, since they are normal when
+/// several devices reply.
 fn on_duplicate(from: NodeId, operation: &Rc<Operation>, asked: bool, cx: &mut Context) {
     let words = operation.update.to_string();
     if !cx.config.once && matches!(operation.update, Update::Increment(_)) {

@@ -8,8 +8,9 @@
 use super::{Config, Context, Update, story};
 use netsplit_sim::{NodeId, narrate};
 
-/// Decides whether this device can add `guests`, and narrates a rejection. It can remove as many guests as it
-/// counts, and the freed seats go to it. Concurrent removals can still take the count below zero.
+/// Decides whether this device can add `guests`, and narrates any rejection. A device can remove up to as
+/// many guests as it counts, and the freed seats join its share. Concurrent removals can still take the count
+/// below zero.
 pub fn admit(guests: i64, cx: &mut Context) -> bool {
     let (seats, share) = (cx.config.seats, share(cx.me, cx.config));
     let counter = &cx.disk.note.guests;

@@ -13,7 +13,7 @@ use std::rc::Rc;
 pub struct Set(SortedMap<Rc<str>, Vec<Dot>>);
 
 impl Set {
-    /// The elements.
+    /// Iterates over the elements.
     pub fn elements(&self) -> impl Iterator<Item = &str> {
         self.0.iter().map(|(element, _)| &**element)
     }

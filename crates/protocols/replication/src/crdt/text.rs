@@ -17,7 +17,7 @@ const CHUNK: usize = 64;
 pub struct Stamp {
     /// Higher than any count that the device had seen.
     pub count: u32,
-    /// The device.
+    /// The device that issued the timestamp, which breaks ties.
     pub node: NodeId,
 }
 
@@ -31,7 +31,7 @@ pub struct Run {
 }
 
 impl Run {
-    /// Whether this letter is one of them.
+    /// Whether the run includes the letter with this id.
     pub fn contains(self, stamp: Stamp) -> bool {
         let after = stamp.count.checked_sub(self.first.count);
         stamp.node == self.first.node && after.is_some_and(|after| after < self.length)
@@ -41,11 +41,10 @@ impl Run {
 /// A letter or a tombstone.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Letter {
-    /// Its id.
+    /// The letter's permanent id.
     pub stamp: Stamp,
-    /// The character.
     pub letter: char,
-    /// The sorted ids of the operations that deleted it.
+    /// The sorted ids of the operations that deleted this letter.
     deletions: SmallVec<[Dot; 1]>,
 }
 
@@ -53,7 +52,7 @@ pub struct Letter {
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Text {
     letters: Vec<Rc<Vec<Letter>>>,
-    /// The count of the newest letter received from each device.
+    /// For each device, the timestamp count of the newest letter received from it.
     newest: SortedMap<NodeId, u32>,
     /// Deletions that have been undone.
     restored: VersionSet,
@@ -101,8 +100,8 @@ impl Text {
         (runs, text)
     }
 
-    /// Inserts letters after another one, or at the start. Concurrent insertions at the same place are
-    /// ordered newest first on every replica. With `by_stamp` off, the last to arrive comes first.
+    /// Inserts `text` after the letter `after`, or at the start. Concurrent insertions at the same position
+    /// are ordered newest first on every replica. With `by_stamp` off, the last to arrive comes first.
     pub fn insert(&mut self, after: Option<Stamp>, first: Stamp, text: &str, by_stamp: bool) {
         let behind = |after: Stamp| self.letters().position(|letter| letter.stamp == after);
         // If the reference letter is missing, the new ones go at the end.
@@ -175,8 +174,8 @@ impl Text {
                 (Some(_), None) => Ordering::Less,
                 (None, Some(_)) => Ordering::Greater,
                 (Some(one), Some(two)) if one.stamp == two.stamp => Ordering::Equal,
-                // A letter that only one replica has comes first. If both letters are like that, the newer
-                // one does.
+                // A letter that only one replica has received comes first. If that is true of both letters,
+                // the newer one comes first.
                 (Some(one), Some(two)) => match (theirs.has_had(one.stamp), self.has_had(two.stamp)) {
                     (false, false) if by_stamp && two.stamp > one.stamp => Ordering::Greater,
                     (true, false) => Ordering::Greater,
@@ -191,7 +190,8 @@ impl Text {
                     two.deletions.iter().for_each(|deletion| add(&mut both.deletions, *deletion));
                     merged.push(both);
                 }
-                // A replica that once had a letter and no longer has it deleted it without a tombstone.
+                // If a replica has received a letter but no longer has it, the letter was deleted without a
+                // tombstone.
                 (Some(one), None) if !theirs.has_had(one.stamp) => merged.push(one.clone()),
                 (None, Some(two)) if !self.has_had(two.stamp) => merged.push(two.clone()),
                 _ => {}

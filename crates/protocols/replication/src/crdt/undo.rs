@@ -1,5 +1,5 @@
-//! Local undo: reverses this device's edits and leaves the others' alone. An undo is replicated like any
-//! other operation.
+//! Local undo, which reverses this device's edits and leaves other devices' edits alone. An undo is
+//! replicated like any other operation.
 
 use super::{Operation, Update};
 use serde::Serialize;
@@ -27,7 +27,7 @@ impl Undo {
         }
     }
 
-    /// Pops the step to undo, or to redo.
+    /// Pops the next step to undo, or to redo if `again` is true.
     pub fn take(&mut self, again: bool) -> Option<Step> {
         if again { self.undone.pop() } else { self.done.pop() }
     }

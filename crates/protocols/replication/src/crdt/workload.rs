@@ -28,7 +28,7 @@ pub fn random_edit(cx: &mut Context) -> Edit {
     }
 }
 
-/// Deletes the word that begins at `start`.
+/// Returns an edit that deletes the word beginning at `start`.
 fn word_at(text: &str, start: usize) -> Edit {
     let rest = text.chars().skip(start);
     let length = rest.take_while(|letter| *letter != ' ').count() + 1;

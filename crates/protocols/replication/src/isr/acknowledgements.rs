@@ -1,4 +1,5 @@
-//! Monitors what producers were told: which acknowledged records are missing from the latest leader's log.
+//! Tracks the records acknowledged to producers, and detects any that are missing from the latest leader's
+//! log.
 
 use super::disk::Log;
 use super::producer::Acknowledged;
@@ -10,15 +11,15 @@ use netsplit_sim::{MonitorContext, NodeId, PropertyReport, SharedVec, Value};
 #[derive(Clone, Debug, Default)]
 pub struct Acknowledgements {
     kept: SharedVec<Acknowledged>,
-    /// Each with the brokers that have yet to delete it.
+    /// The lost records, each with the brokers that have yet to delete it.
     lost: SharedVec<(Acknowledged, Tally)>,
-    /// The latest leader epoch, and its leader for as long as it leads.
+    /// The latest leader epoch, and its leader while that broker still leads.
     latest: (u64, Option<NodeId>),
 }
 
 impl Acknowledgements {
-    /// A former leader can still acknowledge records that its successor will never get. Returns the successor
-    /// and the record if that has just happened.
+    /// Records an acknowledgement. A former leader can still acknowledge a record that its successor will
+    /// never receive; in that case, returns the successor and the record.
     pub fn on_acknowledged(
         &mut self,
         new: &Acknowledged,
@@ -32,7 +33,8 @@ impl Acknowledgements {
         None
     }
 
-    /// A broker has begun to lead an epoch, or has stopped. Returns it and the first record that it lacks.
+    /// Records that a broker has started leading `epoch`, or has stopped leading. If a new leader lacks
+    /// acknowledged records, returns the leader and the first of those records.
     pub fn on_leadership(
         &mut self,
         epoch: Option<u64>,
@@ -50,7 +52,8 @@ impl Acknowledgements {
         self.lose(seen.node, &lost, seen, report)
     }
 
-    /// A broker's log has been cut back to `end`. Returns the acknowledged records that went with it.
+    /// Records that a broker's log has been truncated to `end`, and returns the acknowledged records that
+    /// were deleted.
     pub fn on_truncated(&mut self, broker: NodeId, end: u64) -> Vec<Value> {
         let mut deleted = Vec::new();
         let remaining = self.lost.iter().cloned().filter_map(|(known, mut holders)| {
@@ -83,7 +86,8 @@ impl Acknowledgements {
     }
 }
 
-/// After a producer's retry, the record might be at a different offset from the acknowledged one.
+/// Whether `log` contains the record. After a producer's retry, the record might not be at the acknowledged
+/// offset.
 fn has(log: &Log, known: &Acknowledged) -> bool {
     is_at(log, known.offset, known) || (0..log.last_index()).rev().any(|offset| is_at(log, offset, known))
 }

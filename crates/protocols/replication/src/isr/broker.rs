@@ -13,25 +13,24 @@ use serde::Serialize;
 /// A broker's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub struct Broker {
-    /// The partition's state, as last heard from the controller. It's empty after a restart.
+    /// The partition's state, as last received from the controller. Empty after a restart.
     pub partition: Partition,
-    /// What it's currently doing.
     pub role: Role,
 }
 
 /// A broker's role.
 #[derive(Clone, Debug, Serialize)]
 pub enum Role {
-    /// It knows of no leader.
+    /// The broker knows of no leader.
     Waits,
-    /// It leads.
+    /// The broker leads the partition.
     Leader(Leader),
-    /// It copies the leader's log.
+    /// The broker replicates the leader's log.
     Follower(Fetcher),
 }
 
 impl Broker {
-    /// Starts from its disk.
+    /// Starts a broker from the state on its disk.
     pub fn start(cx: &mut Context) -> Self {
         cx.disk.boots += 1;
         if cx.config.flush_interval > 0 {
@@ -44,7 +43,6 @@ impl Broker {
         broker
     }
 
-    /// Handles a message.
     pub fn on_message(&mut self, from: NodeId, message: Message, cx: &mut Context) {
         match message {
             Message::LeaderAndIsr { incarnation, partition, .. } => {
@@ -62,8 +60,8 @@ impl Broker {
                 self.on_fetch_response(correlation_id, result, cx);
             }
             Message::OffsetsForLeaderEpoch { correlation_id, current_leader_epoch, leader_epoch } => {
-                // Finding out where to truncate is fenced, too (KIP-320): a leader of another epoch might still change
-                // its log.
+                // This request is fenced too (KIP-320), because a leader in a different epoch might still
+                // change its log.
                 let leads = self.check_leader_epoch(current_leader_epoch, cx);
                 let result = leads.map(|()| end_of_epoch(&cx.disk.log, leader_epoch));
                 cx.send(from, Message::OffsetsForLeaderEpochResponse { correlation_id, result });
@@ -79,7 +77,6 @@ impl Broker {
         }
     }
 
-    /// Handles a timer.
     pub fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
         match timer {
             Timer::Heartbeat => self.heartbeat(cx),
@@ -94,15 +91,15 @@ impl Broker {
         }
     }
 
-    /// Heartbeats keep the broker's session with the controller open (§4.8).
+    /// Sends a heartbeat, which keeps the broker's session with the controller alive (§4.8).
     fn heartbeat(&self, cx: &mut Context) {
         let (incarnation, partition_epoch) = (cx.disk.boots, self.partition.partition_epoch);
         cx.send(cx.config.controller(), Message::BrokerHeartbeat { incarnation, partition_epoch });
         cx.set_timer(Timer::Heartbeat, cx.config.heartbeat);
     }
 
-    /// Adopts the controller's state unless it's an old one. A message for an earlier incarnation is ignored
-    /// too, because it could revive a leadership that is long over (KIP-380).
+    /// Adopts the controller's partition state, unless it is stale. A message for an earlier incarnation is
+    /// also ignored, because it could revive a leadership that ended long ago (KIP-380).
     fn on_leader_and_isr(&mut self, incarnation: u32, partition: Partition, cx: &mut Context) {
         if incarnation != cx.disk.boots || partition.partition_epoch <= self.partition.partition_epoch {
             return;
@@ -121,8 +118,8 @@ impl Broker {
         }
     }
 
-    /// Checks that this broker leads the epoch that a request names (KIP-320). Either side might be out of
-    /// date.
+    /// Checks that this broker is the leader of the epoch given in a request (KIP-320). Either side might be
+    /// out of date.
     pub(super) fn check_leader_epoch(&self, epoch: u64, cx: &Context) -> Result<(), Refusal> {
         let own = self.partition.leader_epoch;
         match self.role {
@@ -134,8 +131,8 @@ impl Broker {
     }
 }
 
-/// A crash loses whatever the operating system had not written to disk yet. That can be more on one broker than on
-/// another (KIP-101).
+/// Discards the records that the operating system hadn't flushed before the crash. Some brokers can lose more
+/// than others (KIP-101).
 fn lose_unflushed(cx: &mut Context) {
     let Disk { flushed, .. } = *cx.disk;
     let lost = cx.disk.log_end_offset() - flushed;

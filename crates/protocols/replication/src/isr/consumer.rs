@@ -13,28 +13,29 @@ use serde::Serialize;
 /// A consumer's volatile state.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Consumer {
-    /// What it knows of the leader.
+    /// The consumer's cached information about the leader.
     pub metadata: Metadata,
-    /// Fetches from the leader, once that is known.
+    /// Fetches from the leader, once the leader is known.
     pub fetcher: Option<Fetcher>,
 }
 
 impl Consumer {
-    /// Starts by looking for the leader.
+    /// Starts a consumer, which begins by looking up the leader.
     pub fn start(cx: &mut Context) -> Self {
         let mut consumer = Consumer { metadata: Metadata::default(), fetcher: None };
         consumer.find_leader(cx);
         consumer
     }
 
-    /// Looks for the leader.
+    /// Stops fetching and looks up the current leader.
     fn find_leader(&mut self, cx: &mut Context) {
         self.fetcher = None;
         cx.cancel_timer(Timer::Fetch);
         self.metadata.ask(cx);
     }
 
-    /// A message has arrived. With every new leader a consumer asks first whether what it has read is still there (KIP-320).
+    /// Handles a message. After each leader change, the consumer first checks that the records it has read
+    /// are still in the log (KIP-320).
     pub fn on_message(&mut self, message: Message, cx: &mut Context) {
         match message {
             Message::MetadataResponse { leader, leader_epoch } => {
@@ -69,12 +70,13 @@ impl Consumer {
         }
     }
 
-    /// Its fetcher, if it's waiting for the response with this correlation id.
+    /// Returns the fetcher if it is waiting for the response with this correlation id.
     fn awaits(&mut self, number: u32) -> Option<&mut Fetcher> {
         self.fetcher.as_mut().filter(|fetcher| fetcher.correlation_id == number)
     }
 
-    /// The broker isn't the leader, or doesn't know yet that it is.
+    /// Handles a refusal. Backs off if the broker hasn't learnt of the epoch yet; otherwise, looks up the
+    /// leader again.
     fn on_refused(&mut self, refusal: Refusal, cx: &mut Context) {
         if refusal == Refusal::Unknown {
             cx.set_timer(Timer::Fetch, cx.config.retry_backoff);
@@ -83,14 +85,14 @@ impl Consumer {
         }
     }
 
-    /// After a timeout or a backoff, it looks for the leader again.
+    /// Looks up the leader again after a timeout or a backoff.
     pub fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
         if matches!(timer, Timer::Fetch | Timer::Metadata) {
             self.find_leader(cx);
         }
     }
 
-    /// Kafka's `seek`: reads again from this offset.
+    /// Rewinds the consumer to `offset`, like Kafka's `seek`.
     pub fn on_seek(&mut self, offset: u64, cx: &mut Context) {
         let offset = offset.min(cx.disk.log_end_offset());
         narrate!(cx, story::SEEKS, offset);

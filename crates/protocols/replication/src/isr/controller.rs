@@ -15,19 +15,19 @@ pub struct Cluster {
     pub partition: Partition,
     /// The latest known incarnation of each broker.
     pub incarnations: Vec<u32>,
-    /// The broker that was elected last.
+    /// The most recently elected leader.
     pub last_leader: Option<NodeId>,
 }
 
 /// The controller's volatile state.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Controller {
-    /// When it last sent the partition's state to all brokers, µs.
+    /// When the controller last sent the partition's state to all brokers, in µs.
     pub last_sent: Micros,
 }
 
 impl Cluster {
-    /// At first all brokers are in sync, and the first leads.
+    /// Creates the initial state, in which all brokers are in sync and the first broker leads.
     pub fn new(config: &Config) -> Self {
         let (all, leader) = (Tally::first(config.brokers), Some(NodeId(0)));
         let partition = Partition {
@@ -48,7 +48,7 @@ impl Cluster {
 }
 
 impl Controller {
-    /// Gives every live broker a full session to send a heartbeat.
+    /// Starts the controller, giving every live broker a full session timeout to send a heartbeat.
     pub fn start(cx: &mut Context) -> Self {
         for broker in cx.disk.cluster.partition.live.iter() {
             cx.set_timer(Timer::Session(broker), cx.config.session_timeout);
@@ -56,7 +56,6 @@ impl Controller {
         Controller { last_sent: cx.now }
     }
 
-    /// Handles a message.
     pub fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context) {
         match message {
             Message::BrokerHeartbeat { incarnation, partition_epoch } => {
@@ -69,7 +68,7 @@ impl Controller {
         }
     }
 
-    /// No heartbeat has come for `broker.session.timeout.ms`: the broker counts as dead (§4.8).
+    /// Declares a broker dead after `broker.session.timeout.ms` without a heartbeat (§4.8).
     pub fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
         let Timer::Session(broker) = timer else { return };
         narrate!(cx, story::SESSION_EXPIRES, broker, Value::Time(cx.config.session_timeout));
@@ -107,7 +106,7 @@ impl Controller {
         if self.publish(before, None, cx) {
             return;
         }
-        // The broker's state is out of date. Resend it, unless the last message might still be on its way.
+        // If the broker's state is out of date, resend it, unless the last message might still be in flight.
         let partition = cx.disk.cluster.partition;
         let due = partition_epoch == 0 || cx.now.abs_diff(self.last_sent) >= cx.config.heartbeat;
         if partition_epoch < partition.partition_epoch && due {
@@ -115,9 +114,9 @@ impl Controller {
         }
     }
 
-    /// A leader asks to change the ISR. It must still be the leader and know the current state, which stops a
-    /// former leader that hasn't heard of its successor. A new member must not have restarted since it caught up,
-    /// because the crash might have cost it records (KIP-903).
+    /// Handles a leader's request to change the ISR. The sender must still be the leader and know the current
+    /// state, which fences a former leader that hasn't heard of its successor. A new member must not have
+    /// restarted since it caught up, because it might have lost records in the crash (KIP-903).
     fn on_alter_partition(
         &mut self,
         from: NodeId,
@@ -152,7 +151,7 @@ impl Controller {
         cx.send(from, Message::AlterPartitionResponse { refusal, incarnation, partition });
     }
 
-    /// An operator asks for this broker to become the leader.
+    /// Handles an operator's request to make `broker` the leader.
     pub fn on_elect(&mut self, broker: NodeId, cx: &mut Context) {
         let before = cx.disk.cluster.partition;
         let in_sync = before.isr.among(before.live).contains(broker);
@@ -165,7 +164,8 @@ impl Controller {
         self.publish(before, None, cx);
     }
 
-    /// Sends the state to all brokers except `but` if it has changed, and returns whether it has.
+    /// If the partition's state has changed, sends it to all brokers except `but`. Returns whether it had
+    /// changed.
     fn publish(&mut self, before: Partition, but: Option<NodeId>, cx: &mut Context) -> bool {
         if cx.disk.cluster.partition == before {
             return false;
@@ -186,8 +186,8 @@ impl Controller {
     }
 }
 
-/// Ends a broker's session: it is no longer the leader, nor in the ISR. Without KIP-966, the ISR keeps its last
-/// member, so that the controller knows which broker to wait for.
+/// Ends a broker's session, removing it from the leadership and the ISR. Without KIP-966, the ISR keeps its
+/// last member, so that the controller knows which broker to wait for.
 fn fence(broker: NodeId, cx: &mut Context) {
     let partition = &mut cx.disk.cluster.partition;
     partition.live = partition.live.without(broker);

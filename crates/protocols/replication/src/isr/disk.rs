@@ -1,4 +1,4 @@
-//! What survives a crash.
+//! The persistent state, which survives a crash.
 
 use super::controller::Cluster;
 use netsplit_kit::log;
@@ -7,32 +7,32 @@ use serde::Serialize;
 use std::fmt;
 use std::rc::Rc;
 
-/// An entry of the log: a record and the leader epoch in which a leader appended it.
+/// A log entry: a record and the leader epoch in which it was appended.
 pub type Entry = log::Entry<Record>;
 
-/// The log. The record at offset 0 is its entry 1, so its last index is its log end offset.
+/// The log. Entries are indexed from 1 and offsets from 0, so the last index equals the log end offset.
 pub type Log = log::Log<Record>;
 
-/// A record.
+/// A record sent by a producer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Record {
-    /// Its producer.
+    /// The producer that sent the record.
     pub producer: NodeId,
     /// The producer's session, which changes with each restart.
     pub session: u32,
-    /// Its number among the producer's records, from 1.
+    /// The record's sequence number among its producer's records, starting at 1.
     pub sequence: u32,
-    /// Its contents.
+    /// The record's payload.
     pub value: Rc<str>,
 }
 
 impl Record {
-    /// Whether this is the same record, sent again or not.
+    /// Whether `other` is the same record, possibly resent.
     pub fn is(&self, other: &Record) -> bool {
         self.is_of_session(other) && self.sequence == other.sequence
     }
 
-    /// Whether both come from the same session of the same producer.
+    /// Whether both records come from the same session of the same producer.
     pub fn is_of_session(&self, other: &Record) -> bool {
         (self.producer, self.session) == (other.producer, other.session)
     }
@@ -44,19 +44,19 @@ impl fmt::Display for Record {
     }
 }
 
-/// Persistent state, of whatever kind of node.
+/// The persistent state of any kind of node.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Disk {
-    /// A broker's log; what a consumer has read, from offset 0 on.
+    /// A broker's log, or the records that a consumer has read, starting at offset 0.
     pub log: Log,
-    /// A broker's high watermark: every record before this offset is committed, as far as it knows. (Kafka writes it to disk
-    /// every few seconds.)
+    /// A broker's high watermark: the broker knows every record before this offset to be committed. Kafka
+    /// writes it to disk every few seconds.
     pub high_watermark: u64,
     /// The offset up to which a broker's log is on disk. Unused if every record is flushed immediately.
     pub flushed: u64,
     /// How many times a broker has started.
     pub boots: u32,
-    /// What the controller knows.
+    /// The controller's persistent state.
     pub cluster: Cluster,
 }
 

@@ -9,7 +9,7 @@ use super::{Context, story};
 use netsplit_kit::quorum::Tally;
 use netsplit_sim::{NodeId, narrate};
 
-/// Why a broker becomes the leader, from the safest reason to the least safe.
+/// The grounds on which a broker is elected leader, from safest to least safe.
 #[derive(Clone, Copy)]
 pub enum Grounds {
     InSync,
@@ -61,14 +61,14 @@ pub fn install(broker: NodeId, grounds: Grounds, cx: &mut Context) {
             narrate!(cx, story::ELECTS_LAST_LEADER, broker, epoch);
         }
         Grounds::Unclean => {
-            // Its log is the one that counts now, and no other replica is known to match it.
+            // The new leader's log is now authoritative, and no other replica is known to match it.
             (partition.isr, partition.elr) = (alone, Tally::default());
             narrate!(cx, story::ELECTS_UNCLEANLY, broker, epoch);
         }
     }
 }
 
-/// A broker that has crashed might have lost records that it hadn't flushed, so it is no longer eligible.
+/// Removes a crashed broker from the ELR, because it might have lost records that it hadn't flushed.
 pub fn on_unclean_shutdown(broker: NodeId, cx: &mut Context) {
     let elr = &mut cx.disk.cluster.partition.elr;
     if elr.contains(broker) {
@@ -77,7 +77,8 @@ pub fn on_unclean_shutdown(broker: NodeId, cx: &mut Context) {
     }
 }
 
-/// A change of `min.insync.replicas` clears the ELR, because the high watermark might now move without them.
+/// Applies a change to `min.insync.replicas`. This clears the ELR, because the high watermark might now
+/// advance without its members.
 pub fn adopt_min_isr(cx: &mut Context) {
     let Cluster { partition, last_leader, .. } = &mut cx.disk.cluster;
     if partition.strict_min_isr == cx.config.strict_min_isr() {

@@ -9,17 +9,19 @@ use serde::Serialize;
 /// Where an epoch ends in a log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct EpochEnd {
-    /// The epoch; 0 = none.
+    /// The leader epoch, or 0 if there is none.
     pub leader_epoch: u64,
-    /// The offset after its last record.
+    /// The offset after the epoch's last record.
     pub end_offset: u64,
 }
 
-/// What a leader answers to `OffsetsForLeaderEpoch` (KIP-101): the latest epoch in its log that is not above the one
-/// asked for, and where it ends, which is where the next one begins or at the end of the log.
+/// Computes a leader's response to `OffsetsForLeaderEpoch` (KIP-101): the latest epoch in `log` that is at
+/// most `leader_epoch`, and its end offset. An epoch ends where the next one begins, or at the end of the
+/// log.
 pub fn end_of_epoch(log: &Log, leader_epoch: u64) -> EpochEnd {
     let (mut low, mut high) = (0, log.last_index());
-    // The entry at `low` is not of a later epoch; those after `high` are.
+    // Invariant: the entry at `low` has an epoch of at most `leader_epoch`, and all entries after `high` have
+    // a later one.
     while low < high {
         let middle = (low + high).div_ceil(2);
         if log.term(middle).is_some_and(|epoch| epoch <= leader_epoch) {
@@ -31,8 +33,9 @@ pub fn end_of_epoch(log: &Log, leader_epoch: u64) -> EpochEnd {
     EpochEnd { leader_epoch: log.term(low).unwrap_or(0), end_offset: low }
 }
 
-/// The offset to truncate to, and whether the logs are known to match before it. A follower without records
-/// from the leader's epoch goes back to the end of its own previous epoch and asks again (KIP-279).
+/// Returns the offset to truncate to, and whether the logs are known to match before it. A follower with no
+/// records from the epoch in the leader's response truncates to the end of its own previous epoch and asks
+/// again (KIP-279).
 pub fn truncation(log: &Log, leader: EpochEnd) -> (u64, bool) {
     let own = end_of_epoch(log, leader.leader_epoch);
     if own.leader_epoch == leader.leader_epoch {
@@ -53,7 +56,8 @@ mod tests {
         epochs.iter().map(|term| Entry { term: *term, command: record.clone() }).collect()
     }
 
-    /// Asks until the logs are known to agree, as a follower does.
+    /// Queries and truncates until the logs are known to match, as a follower does, and returns the resulting
+    /// length.
     fn truncated(follower: &[u64], leader: &[u64]) -> u64 {
         let (mut own, leader) = (log(follower), log(leader));
         while own.last_index() > 0 {

@@ -1,4 +1,4 @@
-//! Copies a leader's log by fetching from it. Followers and consumers do it in the same way (§4.8).
+//! Copies a leader's log by fetching from it. Followers and consumers use the same mechanism (§4.8).
 
 use super::epochs::{EpochEnd, truncation};
 use super::message::{Batch, Fetch, Message};
@@ -10,36 +10,38 @@ use std::rc::Rc;
 /// Fetches from a leader, one request at a time.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Fetcher {
-    /// The broker that it fetches from.
+    /// The broker to fetch from.
     pub leader: NodeId,
-    /// The epoch that it believes this broker leads.
+    /// The epoch that `leader` is believed to lead.
     pub leader_epoch: u64,
-    /// The number of its last request.
+    /// The id of the most recent request.
     pub correlation_id: u32,
-    /// What it's currently doing.
+    /// The current phase.
     pub step: Step,
 }
 
 /// The two phases of following a leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Step {
-    /// It looks for the offset at which its log diverges from the leader's. Until then it fetches no records (KIP-320).
+    /// Looking for the offset at which the local log diverges from the leader's. No records are fetched in
+    /// this phase (KIP-320).
     Truncating,
-    /// It fetches.
+    /// Fetching records.
     Fetching,
 }
 
 impl Fetcher {
     /// Starts fetching from a leader.
     pub fn begin(leader: NodeId, leader_epoch: u64, step: Step, cx: &mut Context) -> Self {
-        // A random start keeps responses from before a restart from matching.
+        // Start at a random id, so that responses to requests from before a restart don't match.
         let correlation_id = cx.random(0, u32::MAX.into()) as u32;
         let mut fetcher = Fetcher { leader, leader_epoch, correlation_id, step };
         fetcher.ask(None, cx);
         fetcher
     }
 
-    /// Asks for what it needs next; `confirms` is the record that it has just stored.
+    /// Sends the next request for the current phase. `confirms` is the value of the record that was just
+    /// stored, if any.
     pub fn ask(&mut self, confirms: Option<Rc<str>>, cx: &mut Context) {
         self.correlation_id = self.correlation_id.wrapping_add(1);
         if cx.disk.log_end_offset() == 0 {

@@ -1,4 +1,4 @@
-//! How a leader answers fetches, of followers and consumers alike.
+//! How a leader answers fetch requests from followers and consumers.
 
 use super::broker::{Broker, Role};
 use super::leader::Leader;
@@ -7,8 +7,9 @@ use super::{Context, Timer, story};
 use netsplit_sim::{NodeId, narrate};
 
 impl Broker {
-    /// A follower or a consumer fetches. A follower's offset says how far it has copied the log. It counts for the high
-    /// watermark only if the follower knows of this leader's epoch (KIP-320).
+    /// Handles a fetch from a follower or a consumer. A follower's fetch offset shows how much of the log it
+    /// has replicated, but counts towards the high watermark only if the request carries this leader's epoch
+    /// (KIP-320).
     pub(super) fn on_fetch(&mut self, from: NodeId, fetch: Fetch, cx: &mut Context) {
         if let Err(refusal) = self.check_leader_epoch(fetch.current_leader_epoch, cx) {
             if refusal == Refusal::Fenced {
@@ -39,8 +40,8 @@ impl Broker {
         self.advance_high_watermark(cx);
     }
 
-    /// Answers the fetch requests that have records to read. The others are held, so that a new record goes
-    /// out immediately.
+    /// Answers the fetch requests for which records are available. The rest are held, so that a new record
+    /// can be sent as soon as it arrives.
     pub(super) fn answer_fetches(&mut self, cx: &mut Context) {
         let Role::Leader(leader) = &mut self.role else { return };
         leader.held.retain(|(from, fetch)| {
@@ -53,7 +54,8 @@ impl Broker {
         });
     }
 
-    /// A fetch has waited long enough: it is answered without records, and its sender learns the high watermark.
+    /// Answers a held fetch whose wait has expired. The response has no records, but carries the high
+    /// watermark.
     pub(super) fn on_waited(&mut self, fetcher: NodeId, cx: &mut Context) {
         let Role::Leader(leader) = &mut self.role else { return };
         let Some(place) = leader.held.iter().position(|(from, _)| *from == fetcher) else { return };
@@ -63,8 +65,8 @@ impl Broker {
 }
 
 impl Leader {
-    /// Records a replica's progress. It counts as caught up now if it has the whole log, or as of its
-    /// previous fetch if it has everything that the log held then.
+    /// Records a replica's progress. The replica counts as caught up now if it has the whole log, or as of
+    /// its previous fetch if it has everything that the log held then.
     fn note(&mut self, broker: NodeId, incarnation: u32, fetch_offset: u64, cx: &Context) {
         let (end, now) = (cx.disk.log_end_offset(), cx.now);
         let Some(replica) = self.replicas.get_mut(broker.index()) else { return };

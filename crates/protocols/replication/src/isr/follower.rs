@@ -8,11 +8,11 @@ use super::{Context, Timer, story};
 use netsplit_sim::{NodeId, narrate};
 
 impl Broker {
-    /// Another broker leads. In every new epoch a follower asks the leader where their logs diverge, before it copies
-    /// anything (KIP-320).
+    /// Starts following `leader`. In every new epoch, a follower asks the leader where their logs diverge
+    /// before it fetches any records (KIP-320).
     ///
-    /// Before KIP-101 it deleted everything after its own high watermark instead. That can lag: what it deletes
-    /// might be committed, and what it keeps might not be in the leader's log.
+    /// Before KIP-101, a follower truncated to its own high watermark instead. That watermark can lag, so the
+    /// follower might delete committed records, or keep records that aren't in the leader's log.
     pub(super) fn become_follower(&mut self, leader: NodeId, cx: &mut Context) {
         self.resign(cx);
         let epoch = self.partition.leader_epoch;
@@ -29,7 +29,7 @@ impl Broker {
         self.role = Role::Follower(Fetcher::begin(leader, epoch, step, cx));
     }
 
-    /// The leader has said where an epoch ends in its log.
+    /// Handles the leader's response to `OffsetsForLeaderEpoch`.
     pub(super) fn on_epoch_end(&mut self, number: u32, result: Result<EpochEnd, Refusal>, cx: &mut Context) {
         let Some(fetcher) = self.awaits(number) else { return };
         let leader = fetcher.leader;
@@ -43,7 +43,7 @@ impl Broker {
         }
     }
 
-    /// The leader has answered a fetch.
+    /// Handles the leader's response to a fetch.
     pub(super) fn on_fetch_response(
         &mut self,
         number: u32,
@@ -59,7 +59,7 @@ impl Broker {
                 }
                 fetcher.on_batch(batch, cx);
             }
-            // It retries until the controller names a new leader.
+            // Keep retrying until the controller announces a new leader.
             Err(_) => cx.set_timer(Timer::Fetch, cx.config.retry_backoff),
         }
     }
@@ -71,7 +71,7 @@ impl Broker {
         }
     }
 
-    /// Its fetcher, if it's waiting for the response with this correlation id.
+    /// Returns the fetcher if it is waiting for the response with this correlation id.
     fn awaits(&mut self, number: u32) -> Option<&mut Fetcher> {
         match &mut self.role {
             Role::Follower(fetcher) if fetcher.correlation_id == number => Some(fetcher),

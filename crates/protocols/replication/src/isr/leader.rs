@@ -12,56 +12,56 @@ use serde::Serialize;
 /// A leader's state, which lasts for one epoch.
 #[derive(Clone, Debug, Serialize)]
 pub struct Leader {
-    /// Its log end offset when its epoch began.
+    /// The leader's log end offset at the start of its epoch.
     pub start_offset: u64,
     /// Each broker's progress, by id.
     pub replicas: Vec<Replica>,
-    /// The ISR that it has requested from the controller.
+    /// The ISR that the leader has requested from the controller, while the request is pending.
     pub asked_isr: Option<Tally>,
-    /// The replica that this request adds, if any.
+    /// The replica that the pending ISR request adds, if any.
     pub joiner: Option<Joiner>,
-    /// Records whose producers wait until they are committed.
+    /// Records whose producers are waiting for them to be committed.
     pub pending: Vec<Pending>,
     /// Fetch requests that are waiting for new records.
     pub held: Vec<(NodeId, Fetch)>,
-    /// Whether the ISR is too small to commit records that all its members have.
+    /// Whether the high watermark is held back only because the ISR is too small.
     pub is_stalled: bool,
 }
 
-/// A replica, as the leader knows it.
+/// The leader's record of one replica's progress.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Replica {
     /// The latest incarnation that has fetched in this epoch, or 0.
     pub incarnation: u32,
-    /// The offset of its last fetch request in this epoch, if any. It has every record before that.
+    /// The offset in the replica's last fetch request in this epoch, if any. The replica has every record
+    /// before that offset.
     pub log_end_offset: Option<u64>,
-    /// When it last had the leader's whole log, by the leader's clock, µs.
+    /// When the replica last had the leader's whole log, in µs by the leader's clock.
     pub caught_up: Micros,
-    /// When it last fetched, µs, and the leader's log end offset at that time.
+    /// When the replica last fetched, in µs, and the leader's log end offset at that time.
     pub last_fetch: (Micros, u64),
 }
 
 /// A record whose producer is waiting for it to be committed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Pending {
-    /// The record.
     pub record: Record,
-    /// Its offset.
+    /// The record's offset in the log.
     pub offset: u64,
 }
 
-/// What a leader finds in its log about a record that comes in.
+/// The result of looking up an incoming record in the leader's log.
 enum Known {
-    /// Nothing: it is new.
+    /// The record is new.
     No,
-    /// It's already at this offset: the request is a retry.
+    /// The record is already at this offset, so the request is a retry.
     At(u64),
-    /// It isn't there, but later records from its producer are: the request was delayed.
+    /// The record isn't in the log, but later records from its producer are, so the request was delayed.
     Late,
 }
 
 impl Broker {
-    /// The controller has made it the leader.
+    /// Becomes the leader after being elected by the controller.
     pub(super) fn become_leader(&mut self, cx: &mut Context) {
         self.resign(cx);
         let (end, now) = (cx.disk.log_end_offset(), cx.now);
@@ -82,7 +82,7 @@ impl Broker {
         self.advance_high_watermark(cx);
     }
 
-    /// Steps down. Clients and followers that are waiting for it have to find the new leader.
+    /// Steps down as leader, refusing all pending requests so that their senders look for the new leader.
     pub(super) fn resign(&mut self, cx: &mut Context) {
         let Role::Leader(leader) = std::mem::replace(&mut self.role, Role::Waits) else { return };
         cx.cancel_timer(Timer::Lag);
@@ -96,11 +96,11 @@ impl Broker {
         }
     }
 
-    /// A producer sends a record.
+    /// Handles a produce request.
     pub(super) fn on_produce(&mut self, acks: Acks, record: Record, cx: &mut Context) {
         let stored = match &self.role {
-            // No epoch is compared here. If another broker leads by now, no replica copies the record, and it is never
-            // committed.
+            // Produce requests aren't fenced by epoch. If another broker has become the leader, no replica
+            // copies the record, so it is never committed.
             Role::Leader(_) => self.store(&record, acks, cx),
             Role::Waits | Role::Follower(_) => Err(Refusal::NotLeader),
         };
@@ -120,7 +120,8 @@ impl Broker {
         self.advance_high_watermark(cx);
     }
 
-    /// Appends a record unless it's a duplicate. Returns its offset, or none if it has been overtaken.
+    /// Appends a record unless it's a duplicate. Returns its offset, or `None` if a later record from the
+    /// same producer has overtaken it.
     fn store(&self, record: &Record, acks: Acks, cx: &mut Context) -> Result<Option<u64>, Refusal> {
         // Only records with acks=all are refused (§4.8). Others are appended, but might not be committed.
         let in_sync = self.partition.isr.count();
@@ -185,24 +186,24 @@ impl Broker {
         });
     }
 
-    /// The partition's state has changed, so the controller will refuse any request that was based on the old
-    /// one.
+    /// Forgets any pending ISR request after a state change, since the controller will refuse a request based
+    /// on the old state.
     pub(super) fn on_new_isr(&mut self, cx: &mut Context) {
         let Role::Leader(leader) = &mut self.role else { return };
         (leader.asked_isr, leader.joiner) = (None, None);
         self.advance_high_watermark(cx);
     }
 
-    /// The controller will never add this incarnation, so the leader stops waiting for it. A late refusal must not
-    /// cancel a newer request, which might still succeed.
+    /// Stops waiting for `joiner`, because the controller will never add that incarnation to the ISR. A late
+    /// refusal must not cancel a newer request, which might still succeed.
     pub(super) fn on_ineligible(&mut self, joiner: Joiner, cx: &mut Context) {
         if matches!(&self.role, Role::Leader(leader) if leader.joiner == Some(joiner)) {
             self.on_new_isr(cx);
         }
     }
 
-    /// Asks for a smaller in-sync set if a follower has not had the whole log for `replica.lag.time.max.ms` (§4.8). The
-    /// leader checks twice in that time.
+    /// Requests a smaller ISR if a follower hasn't caught up for `replica.lag.time.max.ms` (§4.8). The leader
+    /// checks twice per interval.
     pub(super) fn on_lag_check(&mut self, cx: &mut Context) {
         let Role::Leader(leader) = &self.role else { return };
         cx.set_timer(Timer::Lag, cx.config.lag_time_max / 2);
@@ -219,8 +220,9 @@ impl Broker {
         }
     }
 
-    /// A replica has fetched: is it in sync again? It must have reached the high watermark and the start of this
-    /// leader's epoch, because a new leader's high watermark can be lower than its predecessor's was (KIP-320).
+    /// Asks the controller to add a replica to the ISR if it has caught up. The replica must have reached
+    /// both the high watermark and the start of this leader's epoch, because a new leader's high watermark
+    /// can be lower than its predecessor's (KIP-320).
     pub(super) fn add_to_isr_if_caught_up(&mut self, broker: NodeId, cx: &mut Context) {
         let Role::Leader(leader) = &self.role else { return };
         let may_join = self.partition.live.except(self.partition.isr).contains(broker);
@@ -243,12 +245,12 @@ impl Broker {
 }
 
 impl Leader {
-    /// A replica's incarnation, as far as the leader knows; 0 for a consumer.
+    /// Returns a replica's last known incarnation, or 0 for a consumer.
     pub(super) fn incarnation_of(&self, node: NodeId) -> u32 {
         self.replicas.get(node.index()).map_or(0, |replica| replica.incarnation)
     }
 
-    /// A replica's log end offset, as far as the leader knows.
+    /// Returns a replica's last known log end offset.
     fn end_of(&self, broker: NodeId) -> u64 {
         self.replicas.get(broker.index()).and_then(|replica| replica.log_end_offset).unwrap_or(0)
     }
@@ -262,8 +264,8 @@ impl Leader {
     }
 }
 
-/// Looks for a record among those of its producer, newest first. Kafka does this only with
-/// `enable.idempotence`, which needs `acks=all`. Here it's always done, because this network duplicates
+/// Searches the log for `record` among its producer's records, newest first. Kafka deduplicates only with
+/// `enable.idempotence`, which needs `acks=all`. This lab always does, because its network duplicates
 /// messages and TCP doesn't.
 fn known(log: &Log, record: &Record) -> Known {
     let mut later = false;

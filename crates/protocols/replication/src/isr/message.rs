@@ -9,18 +9,19 @@ use netsplit_sim::NodeId;
 use serde::Serialize;
 use std::rc::Rc;
 
-/// Why a broker refuses something: Kafka's error codes.
+/// The reason why a request was refused. Each variant corresponds to a Kafka error code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Refusal {
-    /// `NOT_LEADER_OR_FOLLOWER`.
+    /// `NOT_LEADER_OR_FOLLOWER`: the broker isn't the leader.
     NotLeader,
-    /// `FENCED_LEADER_EPOCH`: a later epoch has begun than the one that the request names.
+    /// `FENCED_LEADER_EPOCH`: the request's epoch is out of date.
     Fenced,
-    /// `UNKNOWN_LEADER_EPOCH`: the broker has not heard of that epoch yet.
+    /// `UNKNOWN_LEADER_EPOCH`: the request's epoch is newer than any that the broker has seen.
     Unknown,
-    /// `NOT_ENOUGH_REPLICAS`: fewer are in sync than `min.insync.replicas`.
+    /// `NOT_ENOUGH_REPLICAS`: fewer than `min.insync.replicas` replicas are in sync.
     NotEnough,
-    /// `NOT_ENOUGH_REPLICAS_AFTER_APPEND`: the same, but the record is in the log by now.
+    /// `NOT_ENOUGH_REPLICAS_AFTER_APPEND`: too few replicas are in sync, but the record has already been
+    /// appended.
     NotEnoughAfter,
     /// `INELIGIBLE_REPLICA`: this replica has restarted since it caught up.
     Ineligible(Joiner),
@@ -29,22 +30,21 @@ pub enum Refusal {
 /// A replica that a leader wants to add to the ISR.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Joiner {
-    /// The replica.
     pub broker: NodeId,
     /// The incarnation that has caught up.
     pub incarnation: u32,
 }
 
-/// Asks a leader for records.
+/// A request for records from the leader.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Fetch {
-    /// The number of the request; its answer has the same.
+    /// The request's id, which the response echoes.
     pub correlation_id: u32,
-    /// The epoch of the leader that it is meant for.
+    /// The epoch that the sender believes the leader to be in.
     pub current_leader_epoch: u64,
-    /// A follower's incarnation, which stands for Kafka's broker epoch (KIP-903); 0 from a consumer.
+    /// The follower's incarnation, equivalent to Kafka's broker epoch (KIP-903), or 0 for a consumer.
     pub incarnation: u32,
-    /// From which offset on. So a follower also says that it has everything before it.
+    /// The first offset to fetch. A follower thereby confirms that it has all earlier records.
     pub fetch_offset: u64,
     /// The record that the fetcher has just stored. It's only used in the message's label.
     #[serde(skip)]
@@ -60,31 +60,30 @@ pub struct Batch {
     pub records: Vec<Entry>,
 }
 
-/// A message.
 #[derive(Clone, Debug, Serialize)]
 pub enum Message {
-    /// A broker is still running.
+    /// A broker's heartbeat to the controller.
     BrokerHeartbeat {
-        /// Its incarnation.
+        /// The broker's incarnation.
         incarnation: u32,
-        /// The latest partition epoch that it has seen since it started.
+        /// The latest partition epoch that the broker has seen since it started.
         partition_epoch: u64,
     },
     /// The controller sends the partition's state.
     LeaderAndIsr {
-        /// The incarnation of the broker that this is meant for.
+        /// The incarnation of the broker that this message is meant for.
         incarnation: u32,
         /// The state of the partition.
         partition: Partition,
-        /// Whether the leader has changed. It only affects how the message is drawn.
+        /// Whether the leader has changed. This only affects how the message is drawn.
         #[serde(skip)]
         elected: bool,
     },
     /// A leader asks to change the ISR.
     AlterPartition {
-        /// Its epoch.
+        /// The sender's leader epoch.
         leader_epoch: u64,
-        /// The state that it wants to change.
+        /// The partition epoch on which the change is based.
         partition_epoch: u64,
         /// The new ISR.
         isr: Tally,
@@ -95,57 +94,56 @@ pub enum Message {
     AlterPartitionResponse {
         /// The error, if the change was refused.
         refusal: Option<Refusal>,
-        /// The incarnation of the broker that this is meant for.
+        /// The incarnation of the broker that this message is meant for.
         incarnation: u32,
         /// The state of the partition.
         partition: Partition,
     },
-    /// A producer's record.
+    /// A producer's request to append a record.
     Produce {
         /// Which replicas the producer waits for.
         acks: Acks,
-        /// The record.
         record: Record,
     },
     /// The response to a produce request.
     ProduceResponse {
-        /// Which record. (Kafka's answer has the number of the request instead.)
+        /// The record being answered. Kafka's response carries the request's id instead.
         record: Record,
-        /// Its offset.
+        /// The record's offset, or the reason for refusing it.
         result: Result<u64, Refusal>,
     },
-    /// Asks for records.
+    /// A request for records.
     Fetch(Fetch),
     /// The response to a fetch request.
     FetchResponse {
-        /// The request's number.
+        /// The id of the request being answered.
         correlation_id: u32,
-        /// The records.
+        /// The fetched records, or the reason for refusing the request.
         result: Result<Batch, Refusal>,
     },
     /// Asks where an epoch ends in the leader's log.
     OffsetsForLeaderEpoch {
-        /// The number of the request.
+        /// The request's id, which the response echoes.
         correlation_id: u32,
-        /// The epoch of the leader that it is meant for.
+        /// The epoch that the sender believes the leader to be in.
         current_leader_epoch: u64,
         /// The last epoch in the sender's log.
         leader_epoch: u64,
     },
-    /// The response to that request.
+    /// The response to `OffsetsForLeaderEpoch`.
     OffsetsForLeaderEpochResponse {
-        /// The request's number.
+        /// The id of the request being answered.
         correlation_id: u32,
-        /// Where the epoch ends.
+        /// Where the epoch ends, or the reason for refusing the request.
         result: Result<EpochEnd, Refusal>,
     },
-    /// A client asks any broker who leads.
+    /// A client asks any broker for the current leader.
     Metadata,
-    /// The leader, as far as that broker knows.
+    /// A broker's response to `Metadata`, which might be out of date.
     MetadataResponse {
-        /// The leader.
+        /// The leader, if the broker knows of one.
         leader: Option<NodeId>,
-        /// Its epoch.
+        /// The leader's epoch.
         leader_epoch: u64,
     },
 }

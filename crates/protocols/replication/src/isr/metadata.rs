@@ -5,21 +5,21 @@ use super::{Context, Timer};
 use netsplit_sim::{Micros, NodeId};
 use serde::Serialize;
 
-/// What a client knows of the partition.
+/// A client's cached information about the partition's leader.
 #[derive(Clone, Copy, Debug, Default, Serialize)]
 pub struct Metadata {
-    /// The leader; none while it looks for it.
+    /// The leader, or `None` while the client is looking it up.
     pub leader: Option<NodeId>,
-    /// The latest epoch that it has heard of.
+    /// The latest leader epoch that the client has seen.
     pub leader_epoch: u64,
-    /// The broker that it asked last.
+    /// The broker that the client asked most recently.
     pub asked: Option<NodeId>,
-    /// When it learned of the leader, µs.
+    /// When the client learned of the leader, in µs.
     pub learned: Micros,
 }
 
 impl Metadata {
-    /// Asks a different broker from last time.
+    /// Requests metadata from a random broker other than the one asked last time.
     pub fn ask(&mut self, cx: &mut Context) {
         let broker = cx.random_node(cx.config.brokers, self.asked);
         (self.leader, self.asked) = (None, Some(broker));
@@ -32,8 +32,8 @@ impl Metadata {
         cx.now.abs_diff(self.learned) > cx.config.request_timeout
     }
 
-    /// Returns the leader and its epoch if the client was waiting for them. A response without a leader, or
-    /// from an earlier epoch (KIP-320), leads to a retry.
+    /// Handles a metadata response, returning the leader and its epoch if the client was waiting for them. A
+    /// response with no leader, or from an earlier epoch (KIP-320), schedules a retry.
     pub fn on_response(
         &mut self,
         leader: Option<NodeId>,

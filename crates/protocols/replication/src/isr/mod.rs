@@ -1,20 +1,21 @@
 //! In-sync replicas: how Kafka replicates one partition's log on several brokers.
 //!
-//! A partition has a leader, which takes all writes, and followers, which fetch from it. A record is committed
-//! once all *in-sync replicas* (the ISR) have it. That set shrinks and grows. Read each file beside its source:
+//! A partition has a leader, which takes all writes, and followers, which fetch from it. A record is
+//! committed once all *in-sync replicas* (the ISR) have it. The ISR shrinks and grows as followers fall
+//! behind and catch up. Each module has its own sources:
 //!
-//! - `leader`, `fetching`, `follower`: Kafka's documentation, *Design*, §4.8 (Replication): the high watermark,
-//!   the ISR, acks and `min.insync.replicas`.
+//! - `leader`, `fetching`, `follower`: Kafka's documentation, *Design*, §4.8 (Replication): the high
+//!   watermark, the ISR, acks and `min.insync.replicas`.
 //! - `epochs`: KIP-101 and KIP-279: a follower truncates its log by leader epoch, not by its high watermark.
-//!   KIP-320 fences requests from other epochs; that is in `broker` and `controller`.
-//! - `controller`: sessions and `AlterPartition`. KIP-380: messages for a broker's earlier incarnation are ignored.
-//!   KIP-903: what an earlier incarnation has fetched doesn't get a broker into the ISR.
+//!   KIP-320's fencing of requests from other epochs is in `broker` and `controller`.
+//! - `controller`: sessions and `AlterPartition`. KIP-380: messages for a broker's earlier incarnation are
+//!   ignored. KIP-903: records fetched by an earlier incarnation don't qualify a broker for the ISR.
 //! - `election`: the choice of a leader, with KIP-966's eligible leader replicas.
 //! - `properties`: the invariants of Jason Gustafson's TLA+ specification `kafka-specification`, and of Jack
 //!   Vanlightly's `kafka-tlaplus`, whose `maximal_isr` is in `leader`.
 //!
-//! The controller pushes the partition's state in `LeaderAndIsr`, whereas `KRaft`'s brokers fetch it as a log.
-//! Offsets count from 0, as in Kafka. Leader epochs count from 1, so that 0 can mean none.
+//! The controller pushes the partition's state in `LeaderAndIsr`, whereas `KRaft`'s brokers fetch it as a
+//! log. Offsets count from 0, as in Kafka. Leader epochs count from 1, so that 0 can mean none.
 
 mod acknowledgements;
 mod broker;
@@ -90,11 +91,11 @@ pub enum Timer {
     Flush,
     /// A leader checks for lagging followers.
     Lag,
-    /// A leader has held this node's fetch request for long enough.
+    /// The wait for this node's held fetch request has expired.
     Wait(NodeId),
     /// A fetch request has timed out, or its retry is due.
     Fetch,
-    /// The controller has not heard from this broker.
+    /// This broker's session with the controller has expired.
     Session(NodeId),
     /// A produce request has timed out, or its retry is due.
     Request,
@@ -104,7 +105,7 @@ pub enum Timer {
     Workload,
 }
 
-/// What people can tell a node to do.
+/// A command that the user can give to a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
     /// Write a record with this value.
@@ -115,10 +116,10 @@ pub enum Command {
     Elect(NodeId),
 }
 
-/// The context that handlers get.
+/// The context passed to event handlers.
 pub type Context<'a> = netsplit_sim::Context<'a, Isr>;
 
-/// The columns of the stage: records go from the left to the right.
+/// The stage's columns are ordered so that records flow from left to right.
 const PRODUCERS: StagePosition = StagePosition::Column(0);
 const BROKERS: StagePosition = StagePosition::Column(1);
 /// The controller is drawn below the consumers, where its messages cross no other node.

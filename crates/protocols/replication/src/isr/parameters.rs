@@ -5,11 +5,11 @@ use netsplit_sim::{NodeId, Unit};
 netsplit_sim::choices! {
     /// Kafka's `acks`: how many replicas must have a record before the producer counts it as stored.
     pub enum Acks {
-        /// None: the producer doesn't wait for a response.
+        /// No replicas: the producer doesn't wait for a response.
         Zero "0",
-        /// The leader.
+        /// Only the leader.
         One "1",
-        /// All that are in sync.
+        /// All in-sync replicas.
         All "all",
     }
 }
@@ -83,7 +83,7 @@ impl Config {
         self.eligible_leaders.then(|| self.effective_min_isr())
     }
 
-    /// The brokers.
+    /// Returns the ids of all brokers.
     pub fn broker_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.brokers).map(|nth| NodeId(nth as u16))
     }
@@ -93,7 +93,7 @@ impl Config {
         u64::from(node.0) < self.brokers
     }
 
-    /// The controller: the last node.
+    /// Returns the controller's id, which comes after all other nodes.
     pub fn controller(&self) -> NodeId {
         NodeId((self.brokers + self.producers + self.consumers) as u16)
     }

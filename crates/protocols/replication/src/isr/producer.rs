@@ -1,4 +1,4 @@
-//! A producer sends one record at a time, and waits for the replicas that `acks` asks for.
+//! A producer sends one record at a time, and waits for as many replicas as `acks` requires.
 
 use super::disk::Record;
 use super::message::{Message, Refusal};
@@ -10,7 +10,7 @@ use netsplit_sim::{NodeId, Outcome, narrate};
 use serde::Serialize;
 use std::rc::Rc;
 
-/// The key under which the clients' history lists every record.
+/// The key used for every record in the clients' operation history.
 const PARTITION: &str = "partition";
 
 /// The values of generated records: letters that no node's name begins with.
@@ -19,13 +19,13 @@ const LETTERS: &[u8] = b"xyzadefghijlmnoqrstuvw";
 /// A producer's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub struct Producer {
-    /// Changes with each restart, when sequence numbers begin again.
+    /// The session id. It changes on each restart, when sequence numbers start again.
     pub session: u32,
-    /// The values that it has yet to write.
+    /// The values that the producer has yet to write.
     pub requests: Requests<Rc<str>>,
-    /// What it knows of the leader.
+    /// The producer's cached information about the leader.
     pub metadata: Metadata,
-    /// How many values it has generated.
+    /// The number of values generated so far.
     pub made: u32,
     /// The last record that was acknowledged.
     pub acknowledged: Option<Acknowledged>,
@@ -34,14 +34,13 @@ pub struct Producer {
 /// A record that was acknowledged.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Acknowledged {
-    /// Its offset.
+    /// The offset given in the acknowledgement.
     pub offset: u64,
-    /// The record.
     pub record: Record,
 }
 
 impl Producer {
-    /// Starts by looking for the leader.
+    /// Starts a producer, which begins by looking up the leader.
     pub fn start(cx: &mut Context) -> Self {
         let session = cx.random(1, u32::MAX.into()) as u32;
         set_wake_timer(cx.config.rate, Timer::Workload, cx);
@@ -58,7 +57,6 @@ impl Producer {
         }
     }
 
-    /// Handles a message.
     pub fn on_message(&mut self, message: Message, cx: &mut Context) {
         match message {
             Message::MetadataResponse { leader, leader_epoch } => {
@@ -72,7 +70,6 @@ impl Producer {
         }
     }
 
-    /// Handles a timer.
     pub fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
         match timer {
             // The request timed out or was refused, so the leader might have changed.
@@ -88,7 +85,7 @@ impl Producer {
         }
     }
 
-    /// Sends the next record, or the current one again, if it knows the leader.
+    /// Sends the next record, or resends the current one, if the leader is known.
     fn send_next(&mut self, cx: &mut Context) {
         let acks = cx.config.acks;
         loop {
@@ -96,7 +93,7 @@ impl Producer {
             let Some(record) = self.record(cx) else { return };
             let Some(leader) = self.metadata.leader else { return };
             if acks == Acks::Zero && self.metadata.is_old(cx) {
-                // With acks=0, no response would tell it that the leader has changed.
+                // With acks=0, no response ever reveals a leader change, so refresh old metadata first.
                 return self.metadata.ask(cx);
             }
             narrate!(cx, story::PRODUCES, &*record.value, leader);
@@ -104,12 +101,12 @@ impl Producer {
             if acks != Acks::Zero {
                 return cx.set_timer(Timer::Request, cx.config.request_timeout);
             }
-            // With acks=0 there is no answer to wait for.
+            // With acks=0, there is no response to wait for.
             self.finish(Outcome::Ok(None), cx);
         }
     }
 
-    /// The record that it's currently sending.
+    /// Returns the record that is currently being sent.
     fn record(&self, cx: &Context) -> Option<Record> {
         let request = self.requests.outstanding()?;
         let (session, sequence, value) = (self.session, request.serial, request.what.clone());

@@ -1,6 +1,6 @@
-//! The guarantees. The first three are invariants of Jason Gustafson's TLA+ specification and have its names.
-//! The next three follow Jack Vanlightly's. The last two are about what producers were told, and about
-//! KIP-966.
+//! The protocol's properties. The first three are invariants from Jason Gustafson's TLA+ specification, under
+//! the same names. The next three follow Jack Vanlightly's specification. The last two cover acknowledgements
+//! to producers, and KIP-966.
 //!
 //! Logs are compared by the fingerprints of their prefixes, so an event that changes nothing is cheap.
 
@@ -49,15 +49,16 @@ struct Seen {
     high_watermark: u64,
 }
 
-/// What the monitors remember.
+/// The state of the property monitors.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     brokers: Vec<Seen>,
     /// The controller's state after its last event.
     partition: Partition,
-    /// In which epoch each record was committed, and the log's fingerprint there.
+    /// For each committed record, the epoch in which it was committed and the log's fingerprint up to that
+    /// record.
     committed: SharedVec<(u64, u64)>,
-    /// The fingerprints of what was read, by offset.
+    /// The fingerprints of the records that consumers have read, by offset.
     read: SharedVec<u64>,
     /// Each consumer's position after its last event.
     positions: Vec<u64>,
@@ -114,7 +115,7 @@ impl Monitors {
         }
         if after.log.0 < before.log.0 {
             let deleted = self.acknowledgements.on_truncated(node, after.log.0);
-            // A log also shrinks in a crash, which has a sentence of its own.
+            // A crash also shortens the log, but that is narrated separately.
             let follows = matches!(slot.state, Some(Isr::Broker(Broker { role: Role::Follower(_), .. })));
             if follows && !deleted.is_empty() {
                 let args = [node.into(), Value::List(deleted)];
@@ -146,7 +147,7 @@ impl Monitors {
         self.isr_has_committed(slots, report);
     }
 
-    /// `WeakIsr` and `StrongIsr`, for all that believe that they lead.
+    /// Checks `WeakIsr` and `StrongIsr` for every broker that believes it is the leader.
     fn isr_has_committed(&self, slots: &[NodeState<Isr>], report: &mut PropertyReport) {
         for (place, leader) in self.brokers.iter().enumerate() {
             let Some(epoch) = leader.leads else { continue };
@@ -168,7 +169,8 @@ impl Monitors {
         }
     }
 
-    /// Remembers newly committed records, and checks them against any later leader that already exists.
+    /// Remembers newly committed records, and checks them against any leader of a later epoch that already
+    /// exists.
     fn commit(&mut self, epoch: u64, leader: &Disk, slots: &[NodeState<Isr>], report: &mut PropertyReport) {
         let known = self.committed.len() as u64;
         if leader.high_watermark <= known {
@@ -183,7 +185,7 @@ impl Monitors {
         }
     }
 
-    /// Whether a leader has all that was committed in earlier epochs.
+    /// Checks that a leader has every record committed in earlier epochs.
     fn has_committed(&self, leader: NodeId, epoch: u64, log: &Log, report: &mut PropertyReport) {
         let earlier = self.committed.iter().rev().skip_while(|(committed_in, _)| *committed_in >= epoch);
         let count = earlier.count() as u64;
@@ -269,12 +271,12 @@ fn report_loss(loss: Option<(NodeId, Acknowledged)>, report: &mut PropertyReport
     report.add_violation(NO_ACKNOWLEDGED_RECORD_LOST, &[leader, record.producer], line);
 }
 
-/// Counts the copies of the last record that a leader has just committed.
+/// Checks that the last record that a leader has just committed is stored on enough brokers.
 fn enough_copies(seen: &MonitorContext<Isr>, report: &mut PropertyReport) {
     let NodeState { state: Some(Isr::Broker(leader)), disk, .. } = &seen.nodes[seen.node.index()] else {
         return;
     };
-    // A leader can't follow a change of settings before the controller has passed it on.
+    // A leader can't apply a changed setting until the controller has passed it on.
     let required = if seen.config.eligible_leaders {
         leader.partition.strict_min_isr.unwrap_or(1)
     } else {

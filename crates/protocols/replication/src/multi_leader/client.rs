@@ -6,7 +6,6 @@ use netsplit_kit::client::{self, ClientBehaviour, KnownLeader, Workload};
 use netsplit_kit::kv::RequestId;
 use netsplit_sim::NodeId;
 
-/// A client.
 pub type Client = client::Client<MultiLeader>;
 
 impl ClientBehaviour for MultiLeader {

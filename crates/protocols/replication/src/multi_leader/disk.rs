@@ -1,4 +1,4 @@
-//! A leader's data, which survives a crash but not a fire.
+//! A leader's persistent data, which survives a crash but not the destruction of its data centre.
 
 use super::write::Write;
 use netsplit_kit::dotted_versions::{Siblings, VersionSet};
@@ -6,10 +6,10 @@ use netsplit_sim::{Micros, NodeId, SharedVec, SortedMap};
 use serde::Serialize;
 use std::rc::Rc;
 
-/// Persistent state.
+/// A leader's persistent state.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Disk {
-    /// All writes, in the order in which they were applied here.
+    /// Every write that this leader has applied, in the order applied.
     pub log: SharedVec<Rc<Write>>,
     /// The version vector of the log.
     pub known: VersionSet,
@@ -17,7 +17,7 @@ pub struct Disk {
     pub store: SortedMap<Rc<str>, Siblings>,
     /// The number of writes that this leader has accepted from clients.
     pub made: u32,
-    /// The highest timestamp seen, µs.
+    /// The highest write timestamp seen so far, in µs.
     pub latest: Micros,
     /// For each client session, the last request that any leader is known to have executed.
     pub answered: SortedMap<(NodeId, u32), u32>,

@@ -1,20 +1,21 @@
-//! Finds acknowledged writes that no running leader has: the price of asynchronous replication.
+//! Detects acknowledged writes that no running leader has, a risk inherent in asynchronous replication.
 //!
-//! The story reports such a write straight away. It might still be in flight, though, so the property is only
-//! violated once a client's read has missed it.
+//! The story reports such a write immediately. The write might still be in flight, though, so the property is
+//! only violated once a client's read has missed it.
 
 use super::{MultiLeader, Write, story};
 use netsplit_kit::conflicts::Conflicts;
 use netsplit_sim::{MonitorContext, NodeId, NodeState, Operation, Outcome, PropertyReport, SortedMap};
 use std::rc::Rc;
 
-/// Remembers what clients have been told.
+/// Tracks the writes that have been acknowledged to clients.
 #[derive(Clone, Debug, Default)]
 pub struct DurabilityMonitor {
     /// Each client's newest write at each leader. An acknowledgement can arrive after its leader's log has
     /// been destroyed, so the write can't be looked up there.
     newest: SortedMap<(NodeId, NodeId), Rc<Write>>,
-    /// The acknowledged writes that no later one replaces, by key and by the leader that accepted them.
+    /// The acknowledged writes that haven't been superseded, indexed by key and by the leader that accepted
+    /// them.
     acknowledged: SortedMap<(Rc<str>, NodeId), Acknowledged>,
 }
 
@@ -23,12 +24,12 @@ struct Acknowledged {
     write: Rc<Write>,
     /// The event in which the client got the acknowledgement.
     event: u64,
-    /// Whether the story has reported that no running leader has it.
+    /// Whether the story has already reported that no running leader has this write.
     is_reported: bool,
 }
 
 impl DurabilityMonitor {
-    /// Notes that a leader has applied a write.
+    /// Records that `leader` has applied `write`.
     pub fn on_applied(&mut self, leader: NodeId, write: &Rc<Write>) {
         let (origin, key) = (write.origin, (write.origin.client, leader));
         let is_newer = |known: &Rc<Write>| known.origin.session == origin.session && known.origin > origin;
@@ -60,7 +61,8 @@ impl DurabilityMonitor {
         }
     }
 
-    /// Narrates each acknowledged write that no running leader has, once.
+    /// Adds a story line for each acknowledged write that no running leader has. Each write is reported only
+    /// once.
     pub fn report_losses(&mut self, nodes: &[NodeState<MultiLeader>], report: &mut PropertyReport) {
         for Acknowledged { write, is_reported, .. } in self.acknowledged.values_mut() {
             if !*is_reported && !survives(write, nodes) {
@@ -75,7 +77,8 @@ impl DurabilityMonitor {
         let Some(write) = self.newest.get(&(operation.client, leader)) else { return };
         if *write.key == operation.key && operation.value.as_deref() == Some(&*write.version.value) {
             let entry = Acknowledged { write: write.clone(), event: operation.events.1, is_reported: false };
-            // Only last write wins lets a write replace one that its leader hasn't seen.
+            // A write normally supersedes only the writes that its leader had seen. Under last write wins, it
+            // supersedes concurrent writes too.
             let replaces = |old: &Write| {
                 conflicts == Conflicts::LastWins || write.version.past.contains(old.version.dot)
             };
@@ -84,7 +87,8 @@ impl DurabilityMonitor {
         }
     }
 
-    /// A write that was acknowledged before this read began, if no running leader has it.
+    /// Returns a write to the same key that was acknowledged before `read` began but that no running leader
+    /// has.
     fn missed_by(
         &self,
         read: &Operation,
@@ -102,12 +106,13 @@ impl DurabilityMonitor {
     }
 }
 
-/// Whether this is a leader that has neither crashed nor been destroyed.
+/// Returns whether `node` is a leader that is neither crashed nor destroyed.
 pub fn is_running(node: &NodeState<MultiLeader>) -> bool {
     matches!(node.state, Some(MultiLeader::Leader(_)))
 }
 
-/// Whether a running leader has the write, or has the same value because the client retried there.
+/// Returns whether a running leader has `write`, or has the same value because the client retried at that
+/// leader.
 fn survives(write: &Write, nodes: &[NodeState<MultiLeader>]) -> bool {
     nodes.iter().filter(|node| is_running(node)).any(|node| {
         let stored = node.disk.store.get(&write.key);

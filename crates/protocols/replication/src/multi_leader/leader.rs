@@ -20,12 +20,12 @@ use std::rc::Rc;
 pub struct Leader {
     /// Writes that are waiting for their causal predecessors.
     pub held_back: Vec<Rc<Write>>,
-    /// When it last started anti-entropy, by its own clock, µs.
+    /// When this leader last started a round of anti-entropy, in µs on its local clock.
     pub last_catch_up: Micros,
 }
 
 impl Leader {
-    /// Starts, and schedules the first round of anti-entropy.
+    /// Creates the leader's state and schedules the first round of anti-entropy.
     pub fn start(cx: &mut Context) -> Self {
         cx.set_timer(Timer::CatchUp, cx.config.catch_up / 2);
         Leader { held_back: Vec::new(), last_catch_up: cx.now }
@@ -60,7 +60,8 @@ impl Leader {
         }
     }
 
-    /// Anti-entropy: sends its version vector, so that the others can reply with what it's missing.
+    /// Runs a round of anti-entropy: sends this leader's version vector to its peers, which reply with the
+    /// writes that it lacks.
     pub fn catch_up(&mut self, cx: &mut Context) {
         self.last_catch_up = cx.now;
         cx.set_timer(Timer::CatchUp, cx.config.catch_up);
@@ -102,7 +103,8 @@ fn on_request(origin: RequestId, op: Op, cx: &mut Context) {
     cx.send(client, Message::ClientReply { origin, answer: Answer::Done(None) });
 }
 
-/// The timestamp is higher than any seen so far, even if the clock is behind (Lamport 1978).
+/// Creates a write whose timestamp is higher than any seen so far, even if the local clock is behind (Lamport
+/// 1978).
 fn new_write(origin: RequestId, key: Rc<str>, value: Rc<str>, cx: &mut Context) -> Rc<Write> {
     let Disk { known, made, latest, .. } = &mut *cx.disk;
     *made += 1;
@@ -126,7 +128,7 @@ fn apply(write: &Rc<Write>, cx: &mut Context) {
     known.add(new.dot);
     *latest = new.stamp.max(*latest);
     let stored = store.get_or_insert_default(write.key.clone());
-    // A retry at another leader writes the same value twice, and nothing is lost.
+    // A retry at another leader writes the same value twice. That isn't a conflict, since no data is lost.
     let rival = rival(stored, new).filter(|old| *old != new.value);
     if cx.config.by_stamp {
         how.add_version(stored, new);
@@ -142,12 +144,13 @@ fn apply(write: &Rc<Write>, cx: &mut Context) {
     }
 }
 
-/// Whether every write that happened before this one has been applied.
+/// Returns whether every write that happened before `write` has been applied.
 fn is_deliverable(write: &Write, cx: &Context) -> bool {
     !cx.config.causal || cx.disk.known.covers(&write.version.past)
 }
 
-/// All-to-all, only a write's origin sends it. In a ring, each leader forwards it until it has gone round.
+/// Sends a write to other leaders. In the all-to-all topology, only the leader that accepted the write sends
+/// it. In a ring, each leader forwards it until every leader has it.
 fn replicate(write: &Rc<Write>, cx: &mut Context) {
     let maker = write.version.dot.node;
     let to = if cx.config.links == Topology::Ring {
@@ -166,12 +169,12 @@ fn others(cx: &Context) -> Tally {
     Tally::first(cx.config.servers).without(cx.me)
 }
 
-/// The leader `places` steps further round the ring.
+/// Returns the leader that is `places` steps further round the ring.
 fn neighbour(places: u64, cx: &Context) -> NodeId {
     NodeId(((u64::from(cx.me.0) + places) % cx.config.servers) as u16)
 }
 
-/// Replies to a version vector with the writes that it lacks.
+/// Replies to a peer's version vector with the writes that the peer lacks.
 fn on_have(from: NodeId, history: &VersionSet, cx: &mut Context) {
     if history.covers(&cx.disk.known) {
         return;

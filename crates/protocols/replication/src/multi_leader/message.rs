@@ -1,4 +1,4 @@
-//! The messages of leaders and clients.
+//! The messages that leaders and clients exchange.
 
 use super::write::Write;
 use netsplit_kit::client::Answer;
@@ -7,25 +7,22 @@ use netsplit_kit::kv::{Op, RequestId};
 use serde::Serialize;
 use std::rc::Rc;
 
-/// A message.
 #[derive(Clone, Debug, Serialize)]
 pub enum Message {
     /// Writes that the receiver might not have yet.
     Writes(Vec<Rc<Write>>),
-    /// The sender's version vector, which asks for any writes that it doesn't cover.
+    /// An anti-entropy request: asks for any writes that the sender's version vector doesn't cover.
     Have(VersionSet),
     /// A client's read or write.
     ClientRequest {
         /// Identifies the request across retries.
         origin: RequestId,
-        /// The operation.
         op: Op,
     },
     /// The leader's reply.
     ClientReply {
-        /// The request that this replies to.
+        /// The ID of the request being answered.
         origin: RequestId,
-        /// The result.
         answer: Answer,
     },
 }

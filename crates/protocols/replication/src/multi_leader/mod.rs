@@ -35,44 +35,44 @@ use serde::Serialize;
 /// A node's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub enum MultiLeader {
-    /// Accepts writes in its data centre.
+    /// A leader, which accepts writes in its data centre.
     Leader(Leader),
-    /// Sends requests.
+    /// A client, which sends reads and writes.
     Client(Client),
-    /// A data centre that is gone for good.
+    /// A data centre that has been permanently destroyed.
     Destroyed,
 }
 
-/// What the user can make a node do.
+/// A command that the user can give to a node.
 #[derive(Clone, Debug)]
 pub enum Command {
-    /// A client sends an operation, to the given leader or else to its usual one.
+    /// Makes a client send an operation to the given leader or, if none is given, to its usual leader.
     Request(Option<NodeId>, Op),
-    /// A data centre burns down. Unlike a crash, this erases its disk.
+    /// Destroys a data centre. Unlike a crash, this erases the leader's disk.
     Destroy,
 }
 
-/// Kinds of node.
+/// The kind of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// Accepts writes.
+    /// A data centre's leader, which accepts writes.
     Leader,
-    /// Sends requests.
+    /// A client, which sends reads and writes.
     Client,
 }
 
-/// Timers of leaders and clients.
+/// The timers that leaders and clients set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
     /// A leader starts a round of anti-entropy.
     CatchUp,
     /// A client's request times out.
     Retry,
-    /// A client might generate a request.
+    /// Drives a client's random workload.
     Workload,
 }
 
-/// The context of this protocol's handlers.
+/// The context passed to this protocol's handlers.
 pub type Context<'a> = netsplit_sim::Context<'a, MultiLeader>;
 
 impl Protocol for MultiLeader {

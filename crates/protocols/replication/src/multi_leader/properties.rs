@@ -6,9 +6,9 @@ use netsplit_sim::{
     Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription, PropertyReport,
 };
 
-/// How soon after the last fault all writes must be replicated, µs.
+/// The deadline for all writes to be replicated, in µs after the last fault.
 const EVERYWHERE_WITHIN: Micros = 5_000_000;
-/// Writes more recent than this might still be in flight, µs.
+/// The age, in µs, below which a write might still be in flight.
 const RECENT: Micros = 2_000_000;
 
 netsplit_sim::properties! {
@@ -31,7 +31,7 @@ netsplit_sim::properties! {
          has been acknowledged, whatever their timestamps.";
 }
 
-/// What the monitors remember.
+/// The state that the property checks keep between events.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     /// How many entries of each leader's log have been checked.
@@ -73,7 +73,8 @@ impl Properties for MultiLeader {
         }
     }
 
-    /// Anti-entropy has no deadline if its messages can be lost, it runs rarely, or the ring has a permanent gap.
+    /// Anti-entropy can't guarantee a deadline if messages can be lost, if rounds are too infrequent, or if a
+    /// destroyed data centre has broken the ring.
     fn do_liveness_assumptions_hold(
         slots: &[NodeState<Self>],
         config: &Config,
@@ -83,7 +84,7 @@ impl Properties for MultiLeader {
         !config.repair || (network.loss == 0 && config.catch_up <= RECENT && !has_gap)
     }
 
-    /// Every write that isn't recent has reached all leaders that still exist.
+    /// Returns whether every write older than `RECENT` has reached all leaders that haven't been destroyed.
     fn is_liveness_fulfilled(_: usize, slots: &[NodeState<Self>], config: &Config) -> bool {
         let servers = &slots[..config.servers as usize];
         servers.iter().enumerate().all(|(i, slot)| {

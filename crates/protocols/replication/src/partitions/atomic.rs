@@ -1,9 +1,9 @@
-//! The consistent strategies: the ABD algorithm (Attiya, Bar-Noy and Dolev 1995). A server that can't reach a
-//! quorum refuses the request.
+//! The consistent strategies, which use the ABD algorithm (Attiya, Bar-Noy and Dolev 1995). A server that
+//! can't reach a quorum refuses the request.
 //!
-//! Every operation has two phases. The server first queries a quorum for the latest version, then stores on a
-//! quorum the version that it's writing or about to return. Any two quorums overlap, so later operations find
-//! it.
+//! Every operation has two phases. The server first queries a quorum for the latest version. It then takes
+//! the version that it's writing, or is about to return, and stores it on a quorum. Any two quorums overlap,
+//! so later operations will find that version or a newer one.
 
 use super::message::{Answer, Message};
 use super::server::{Server, merge_versions};
@@ -19,9 +19,8 @@ use serde::Serialize;
 pub struct Round {
     /// Identifies the round in messages and timers.
     pub number: u32,
-    /// The client's request.
+    /// The ID of the client's request.
     pub origin: RequestId,
-    /// The operation.
     pub op: Op,
     /// The number of servers needed in each phase, including this one.
     pub quorum: u64,
@@ -29,7 +28,7 @@ pub struct Round {
     pub replied: Tally,
     /// In phase 1, the latest version found so far; in phase 2, the version being stored.
     pub found: Siblings,
-    /// Whether it's in phase 2.
+    /// Whether the round is in phase 2.
     pub storing: bool,
 }
 
@@ -51,7 +50,7 @@ impl Server {
         self.rounds.push(round);
     }
 
-    /// Counts a reply to the query.
+    /// Records a phase 1 reply, and starts phase 2 once a quorum has replied.
     pub(super) fn on_found(&mut self, from: NodeId, number: u32, stored: &Siblings, cx: &mut Context) {
         let asks = |round: &Round| round.number == number && !round.storing;
         let Some(place) = self.rounds.iter().position(asks) else { return };
@@ -84,7 +83,7 @@ impl Server {
         self.rounds.push(round);
     }
 
-    /// Counts an acknowledgement of phase 2.
+    /// Records a phase 2 acknowledgement, and finishes the round once a quorum has replied.
     pub(super) fn on_stored(&mut self, from: NodeId, number: u32, cx: &mut Context) {
         let Some(place) = self.rounds.iter().position(|round| round.number == number && round.storing) else {
             return;
@@ -96,7 +95,7 @@ impl Server {
         }
     }
 
-    /// No quorum has replied in time, so the server gives up availability to stay consistent.
+    /// Refuses a request for which no quorum has replied in time, giving up availability to stay consistent.
     pub(super) fn on_timeout(&mut self, number: u32, cx: &mut Context) {
         let Some(place) = self.rounds.iter().position(|round| round.number == number) else { return };
         let Round { origin, op, replied, quorum, storing, .. } = self.rounds.remove(place);
@@ -110,7 +109,7 @@ impl Server {
     }
 }
 
-/// Replies to the client.
+/// Completes a round by cancelling its timeout and replying to the client.
 fn finish(round: &Round, cx: &mut Context) {
     let Round { number, origin, op, quorum, .. } = round;
     cx.cancel_timer(Timer::Timeout(*number));

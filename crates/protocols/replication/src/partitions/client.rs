@@ -7,7 +7,6 @@ use netsplit_kit::kv::RequestId;
 use netsplit_sim::{NodeId, Outcome, narrate};
 use netsplit_text::msg;
 
-/// A client.
 pub type Client = client::Client<Register>;
 
 impl ClientBehaviour for Register {
@@ -35,14 +34,14 @@ impl ClientBehaviour for Register {
         Some(Message::ClientRequest { origin, op: request.op.clone(), level: request.with })
     }
 
-    /// The server might have executed a write even though no reply came.
+    /// Gives up on a request that has timed out. If it was a write, the server might still have executed it.
     fn on_silence(client: &mut Client, cx: &mut Context) {
         let writes = client.requests.outstanding().is_some_and(|request| request.what.op.value.is_some());
         give_up(client, writes, cx);
     }
 }
 
-/// Sends a request at its consistency level, or queues it behind the outstanding one.
+/// Sends a request at its consistency level, or queues it if another request is outstanding.
 pub fn on_command(client: &mut Client, request: PendingRequest<Level>, cx: &mut Context) {
     if client.requests.outstanding().is_some() {
         narrate!(cx, client::QUEUES, request.op.to_string());
@@ -50,7 +49,7 @@ pub fn on_command(client: &mut Client, request: PendingRequest<Level>, cx: &mut 
     client.enqueue(request, cx);
 }
 
-/// Handles a result or a refusal.
+/// Handles a server's reply, which is either a result or a refusal.
 pub fn on_answer(client: &mut Client, from: NodeId, origin: RequestId, answer: &Answer, cx: &mut Context) {
     match answer {
         _ if client.outstanding_for(origin).is_none() => {}
@@ -59,7 +58,7 @@ pub fn on_answer(client: &mut Client, from: NodeId, origin: RequestId, answer: &
     }
 }
 
-/// Ends the request without a result. `might_apply` says whether it can still take effect.
+/// Abandons the outstanding request. `might_apply` is true if the request can still take effect.
 fn give_up(client: &mut Client, might_apply: bool, cx: &mut Context) {
     let outcome =
         if might_apply { Outcome::Unknown } else { Outcome::Fail(msg!("too few replies").to_owned()) };

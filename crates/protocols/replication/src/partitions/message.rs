@@ -1,39 +1,36 @@
-//! The messages of servers and clients.
+//! The messages that servers and clients exchange.
 
 use netsplit_kit::dotted_versions::Siblings;
 use netsplit_kit::kv::{Op, RequestId, Response};
 use serde::Serialize;
 use std::rc::Rc;
 
-/// A message.
 #[derive(Clone, Debug, Serialize)]
 pub enum Message {
     /// Phase 1: asks for the receiver's version of a key.
     Query {
-        /// The sender's round.
+        /// The sender's round number.
         round: u32,
-        /// The key.
         key: Rc<str>,
     },
     /// The reply to a query.
     Found {
-        /// The round that this replies to.
+        /// The round number from the query.
         round: u32,
         /// The sender's version, if it has one.
         stored: Siblings,
     },
     /// Phase 2: asks the receiver to store a version, unless it has a later one.
     Store {
-        /// The sender's round.
+        /// The sender's round number.
         round: u32,
-        /// The key.
         key: Rc<str>,
         /// The version to store.
         stored: Siblings,
     },
     /// Acknowledges a `Store`.
     Stored {
-        /// The round that this replies to.
+        /// The round number from the `Store`.
         round: u32,
     },
     /// A write that the sender has accepted without coordination.
@@ -44,16 +41,14 @@ pub enum Message {
     ClientRequest {
         /// Identifies the request.
         origin: RequestId,
-        /// The operation.
         op: Op,
         /// The guarantee that the client asks for.
         level: Level,
     },
     /// The server's reply.
     ClientReply {
-        /// The request that this replies to.
+        /// The ID of the request being answered.
         origin: RequestId,
-        /// The result.
         answer: Answer,
     },
 }
@@ -61,17 +56,18 @@ pub enum Message {
 /// The consistency level of a single request.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub enum Level {
-    /// Whatever the store's strategy guarantees.
+    /// The level that the store's strategy provides.
     #[default]
     Default,
-    /// A read from one replica, whatever the strategy: Cassandra's `ONE`, or a serializable read in etcd.
+    /// A read from a single replica, regardless of the strategy, like Cassandra's `ONE` or a serializable
+    /// read in etcd.
     Local,
 }
 
 /// The result of a request.
 #[derive(Clone, Debug, Serialize)]
 pub enum Answer {
-    /// It succeeded, with this response.
+    /// The request succeeded with this response.
     Done(Response),
     /// The server couldn't reach a quorum.
     Refused {

@@ -35,22 +35,22 @@ use serde::Serialize;
 /// A node's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub enum Register {
-    /// Holds a replica.
+    /// A server, which holds a replica of the data.
     Server(Server),
-    /// Sends requests.
+    /// A client, which sends reads and writes.
     Client(Client),
 }
 
-/// Kinds of node.
+/// The kind of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// Holds a replica.
+    /// A server, which holds a replica of the data.
     Server,
-    /// Sends requests.
+    /// A client, which sends reads and writes.
     Client,
 }
 
-/// Timers of servers and clients.
+/// The timers that servers and clients set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
     /// The round with this number times out.
@@ -59,11 +59,11 @@ pub enum Timer {
     Spread,
     /// A client's request times out.
     Retry,
-    /// A client might generate a request.
+    /// Drives a client's random workload.
     Workload,
 }
 
-/// The context of this protocol's handlers.
+/// The context passed to this protocol's handlers.
 pub type Context<'a> = netsplit_sim::Context<'a, Register>;
 
 impl Protocol for Register {

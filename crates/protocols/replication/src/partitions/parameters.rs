@@ -17,17 +17,17 @@ netsplit_sim::choices! {
     }
 }
 
-/// What a server does before it answers.
+/// How a server coordinates with the other servers before it replies to a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Coordination {
-    /// It waits for this many servers, including itself.
+    /// The server waits for a quorum of this size, which includes itself.
     Ask(u64),
-    /// Nothing: conflicting writes are settled later.
+    /// The server replies immediately, and conflicting writes are resolved later.
     Alone(Conflicts),
 }
 
 netsplit_sim::config! {
-    /// The settings and rules.
+    /// The settings and rules of the CAP lab.
     pub struct Config {
         strategy: Strategy = Strategy::AskMajority, restart, "Strategy",
             "The first two strategies are consistent (CP): a server waits for all replicas, or for a \
@@ -60,7 +60,7 @@ netsplit_sim::config! {
 }
 
 impl Config {
-    /// What a read of these versions returns.
+    /// Returns the value that a client sees when it reads these versions.
     pub fn value_of(&self, stored: &Siblings) -> Option<String> {
         match self.coordination() {
             Coordination::Ask(_) => stored.text(),
@@ -68,7 +68,7 @@ impl Config {
         }
     }
 
-    /// What a server does before it answers.
+    /// Returns the coordination that the chosen strategy requires.
     pub fn coordination(&self) -> Coordination {
         match self.strategy {
             Strategy::WaitForAll => Coordination::Ask(self.servers),

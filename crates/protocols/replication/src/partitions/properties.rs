@@ -11,11 +11,11 @@ use netsplit_sim::{
 /// The specification that clients' histories are checked against.
 pub const MODEL: Model = Model::KeyValue;
 
-/// How soon after the last fault the replicas must converge, µs.
+/// The deadline for the replicas to converge, in µs after the last fault.
 const CONVERGES_WITHIN: Micros = 7_000_000;
-/// How long the replicas can differ after a write, µs.
+/// How long the replicas are allowed to differ after a write, in µs.
 const RECENT: Micros = 1_500_000;
-/// How far back in the history to look for a write that a read has missed, in operations.
+/// The number of recent operations to search for a write that a read has missed.
 const LOOK_BACK: usize = 100;
 
 netsplit_sim::properties! {
@@ -26,7 +26,7 @@ netsplit_sim::properties! {
         "Once clients stop writing, all replicas eventually hold the same data.", eventually CONVERGES_WITHIN;
 }
 
-/// What the monitors remember.
+/// The state that the property checks keep between events.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     answers: LinearizabilityMonitor,
@@ -37,7 +37,7 @@ impl Properties for Register {
 
     const PROPERTIES: &'static [PropertyDescription] = PROPERTIES;
 
-    /// Checks the replies that clients get.
+    /// Checks the replies that clients receive for stale reads and for linearizability.
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         for read in
             seen.operations.ended.iter().filter_map(|number| seen.operations.operation_by_number(*number))
@@ -55,7 +55,8 @@ impl Properties for Register {
         }
         if !seen.operations.is_empty() {
             monitors.answers.observe(MODEL, &seen.operations, ATOMIC, report);
-            // A local read promises nothing, so the monitor forgets it as soon as it has begun.
+            // Local reads aren't guaranteed to be linearizable, so the monitor drops each one as soon as it
+            // begins.
             if let Some(Register::Client(client)) = state
                 && let Some(request) = client.requests.outstanding()
                 && request.what.with == Level::Local
@@ -70,7 +71,7 @@ impl Properties for Register {
         property != ATOMIC || matches!(config.coordination(), Coordination::Ask(_))
     }
 
-    /// Anti-entropy has no deadline if its messages can be lost.
+    /// Anti-entropy can't guarantee a deadline if messages can be lost.
     fn do_liveness_assumptions_hold(_: &[NodeState<Self>], config: &Config, network: &NetworkConfig) -> bool {
         !config.repair || network.loss == 0
     }
@@ -86,7 +87,8 @@ impl Properties for Register {
     }
 }
 
-/// Narrates a read whose result had definitely been overwritten before the read began.
+/// Returns a story line if the value that `read` returned had definitely been overwritten before the read
+/// began.
 fn stale_read(read: &Operation, history: &SharedVec<Operation>) -> Option<StoryLine> {
     let (None, Some((_, Outcome::Ok(found)))) = (&read.value, &read.ended) else { return None };
     let writes =

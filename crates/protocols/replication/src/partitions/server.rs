@@ -1,4 +1,4 @@
-//! A server dispatches requests to its strategy and runs anti-entropy.
+//! A server, which dispatches requests to the chosen strategy and runs anti-entropy.
 
 use super::atomic::Round;
 use super::message::{Level, Message};
@@ -15,22 +15,22 @@ use std::rc::Rc;
 /// A server's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub struct Server {
-    /// The requests that it's coordinating.
+    /// The requests that this server is coordinating.
     pub rounds: Vec<Round>,
-    /// When it last ran anti-entropy, by its own clock, µs.
+    /// When this server last ran anti-entropy, in µs on its local clock.
     pub last_sync: Micros,
-    /// The server that it sent its data to then.
+    /// The peer chosen in the last round of anti-entropy.
     pub last: NodeId,
 }
 
 impl Server {
-    /// Starts, and schedules the first round of anti-entropy.
+    /// Creates the server's state and schedules the first round of anti-entropy.
     pub fn start(cx: &mut Context) -> Self {
         cx.set_timer(Timer::Spread, cx.config.spread);
         Server { rounds: Vec::new(), last_sync: cx.now, last: cx.me }
     }
 
-    /// The other servers.
+    /// Returns all servers except this one.
     pub fn others(cx: &Context) -> impl Iterator<Item = NodeId> + use<> {
         Tally::first(cx.config.servers).without(cx.me).iter()
     }
@@ -76,7 +76,7 @@ impl Server {
         }
     }
 
-    /// Anti-entropy: sends all its data to each of the other servers in turn.
+    /// Runs a round of anti-entropy: sends all of this server's data to the next peer, in round-robin order.
     pub fn send_all_to_next(&mut self, cx: &mut Context) {
         self.last_sync = cx.now;
         cx.set_timer(Timer::Spread, cx.config.spread);
@@ -107,7 +107,7 @@ pub fn merge_versions(key: &Rc<str>, versions: &Siblings, cx: &mut Context) {
             continue;
         }
         seen.join(&new.history());
-        // Equal values leave nothing to resolve.
+        // Concurrent writes of the same value don't count as a conflict.
         let rival = rival(stored, new).filter(|old| *old != new.value);
         how.add_version(stored, new);
         if let Some(old) = rival {

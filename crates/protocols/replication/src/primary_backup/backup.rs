@@ -8,8 +8,8 @@ use netsplit_kit::log::Entry;
 use netsplit_sim::{NodeId, narrate};
 
 impl Server {
-    /// Follows the sender, unless its view is an old one. In that case, the sender is told about the newer
-    /// view.
+    /// Follows `from` as the primary and returns true, unless its view is out of date. In that case, replies
+    /// with the newer view and returns false.
     pub(super) fn accepts_primary(&mut self, from: NodeId, view: u64, cx: &mut Context) -> bool {
         if view < cx.disk.view && cx.config.fence {
             cx.send(from, Message::Refusal { view: cx.disk.view });
@@ -30,7 +30,7 @@ impl Server {
         self.set_primary_timer(cx);
     }
 
-    /// A newer view has begun without this server.
+    /// Handles a refusal, which means that a newer view has begun without this server.
     pub(super) fn on_refusal(&mut self, view: u64, cx: &mut Context) {
         if view > cx.disk.view {
             cx.disk.view = view;
@@ -43,7 +43,7 @@ impl Server {
     }
 }
 
-/// Appends an update to the log. If earlier ones are missing, it asks for the primary's log instead.
+/// Appends an update to the log. If earlier updates are missing, requests the primary's log instead.
 pub fn copy(server: &mut Server, primary: NodeId, index: u64, entry: Entry<Update>, cx: &mut Context) {
     let (view, last) = (cx.disk.view, cx.disk.log.last_index());
     let is_copy = cx.disk.copied == view;
@@ -63,7 +63,7 @@ pub fn copy(server: &mut Server, primary: NodeId, index: u64, entry: Entry<Updat
 /// Replaces the log with the primary's, discarding any updates that the primary lacks.
 pub fn adopt_state(server: &mut Server, primary: NodeId, state: State, cx: &mut Context) {
     let State { view, log, .. } = state;
-    // The message is late or duplicated: the backup already has all of this.
+    // The message is late or duplicated: the backup already has every entry in it.
     if cx.disk.copied == view && log.last_index() <= cx.disk.log.last_index() {
         return;
     }

@@ -7,7 +7,6 @@ use netsplit_kit::client::{self, ClientBehaviour, KnownLeader, Workload};
 use netsplit_kit::kv::RequestId;
 use netsplit_sim::NodeId;
 
-/// A client.
 pub type Client = client::Client<PrimaryBackup>;
 
 impl ClientBehaviour for PrimaryBackup {

@@ -1,4 +1,4 @@
-//! What survives a crash.
+//! The state that survives a server's crash.
 
 use netsplit_kit::kv::Update;
 use netsplit_kit::log;
@@ -9,7 +9,7 @@ use serde::Serialize;
 /// Updates in the primary's order, each with the view in which it was logged.
 pub type Log = log::Log<Update>;
 
-/// A view: a period with one primary.
+/// Returns view `number` as an epoch, for display. A view is a period with a single primary.
 pub fn view(number: u64) -> Epoch {
     Epoch { word: msg!("view"), mark: "V", number }
 }
@@ -17,19 +17,20 @@ pub fn view(number: u64) -> Epoch {
 /// A server's persistent state.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Disk {
-    /// The highest view that it knows of. It takes no part in earlier ones.
+    /// The highest view that this server has seen. The server takes no part in earlier views.
     pub view: u64,
-    /// The last view in which its log matched the primary's.
+    /// The last view in which this server's log matched the primary's.
     pub copied: u64,
-    /// The updates.
     pub log: Log,
-    /// The last update that this server treats as permanent. A primary waits for its backups first. A backup
-    /// needn't wait: what it copies is on two servers, and every view change hears from one of them.
+    /// The index of the last update that this server treats as committed. A primary waits for its backups
+    /// before committing. A backup needn't wait: an update that it has copied is on two servers, and every
+    /// view change includes at least one of them.
     pub committed: u64,
 }
 
 impl Disk {
-    /// The log's *viewstamp*. The newest log of a quorum has every acknowledged update.
+    /// Returns the log's *viewstamp*. In any quorum, the log with the highest viewstamp has every
+    /// acknowledged update.
     pub fn viewstamp(&self) -> (u64, u64) {
         (self.copied, self.log.last_index())
     }

@@ -1,13 +1,16 @@
-//! `MySQL`'s `rpl_semi_sync_source_timeout`: a primary that has waited too long for its backups stops waiting.
+//! The fallback to asynchronous replication when a primary has waited too long for its backups, like
+//! `MySQL`'s `rpl_semi_sync_source_timeout`.
 //!
-//! Its acknowledgements look the same as before, so clients can't tell that their writes are now on one server.
+//! The acknowledgements look the same as before, so clients can't tell that their writes might now be on only
+//! one server.
 
 use super::primary::Primary;
 use super::{Context, Timer, story};
 use netsplit_sim::{Micros, Value, narrate};
 
 impl Primary {
-    /// Falls back when a write has timed out, and waits again once the backups have the whole log.
+    /// Falls back to asynchronous replication when a write has timed out, and ends the fallback once the
+    /// backups have caught up.
     pub(super) fn check_fallback(&mut self, replicated: u64, cx: &mut Context) {
         let has_caught_up = replicated >= cx.disk.log.last_index();
         if self.has_fallen_back && (has_caught_up || cx.config.fallback == 0) {
@@ -26,7 +29,8 @@ impl Primary {
         }
     }
 
-    /// How much longer the oldest write will wait, if there is a limit.
+    /// Returns the time until the oldest waiting write times out, or `None` if no write is waiting or the
+    /// timeout is disabled.
     fn time_left(&self, cx: &Context) -> Option<Micros> {
         let since = self.waiting.iter().map(|(_, since)| *since).min()?;
         (cx.config.fallback > 0).then(|| (since + cx.config.fallback).saturating_sub(cx.now))

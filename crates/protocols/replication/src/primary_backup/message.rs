@@ -6,73 +6,69 @@ use netsplit_kit::kv::{Op, RequestId, Update};
 use netsplit_kit::log::Entry;
 use serde::Serialize;
 
-/// A message.
 #[derive(Clone, Debug, Serialize)]
 pub enum Message {
     /// The primary sends a new update to a backup.
     Copy {
-        /// The sender's view.
+        /// The sender's view number.
         view: u64,
         /// The update's index in the log.
         index: u64,
-        /// The update.
         entry: Entry<Update>,
     },
-    /// A backup has every update up to this one.
+    /// A backup confirms that it has every update up to `index`.
     Copied {
-        /// The view.
+        /// The sender's view number.
         view: u64,
-        /// The index of that update.
+        /// The index of the last update confirmed.
         index: u64,
     },
-    /// The primary is still running.
+    /// A heartbeat from the primary, which stops the backups from starting a view change.
     Heartbeat {
-        /// The view.
+        /// The sender's view number.
         view: u64,
     },
-    /// A backup has found a gap in its log and asks for the primary's.
+    /// A backup has found a gap in its log and requests the primary's log.
     Missed {
-        /// The view.
+        /// The sender's view number.
         view: u64,
     },
     /// A candidate starts a view change and asks for the receiver's log.
     TakeOver {
-        /// The view.
+        /// The view that the candidate is trying to start.
         view: u64,
     },
-    /// A whole log, sent to a candidate or by a primary.
+    /// A server's whole log, sent either to a candidate or from the primary to a backup.
     State(State),
-    /// The receiver's view has been superseded.
+    /// Rejects a message whose view has been superseded.
     Refusal {
-        /// The newer view.
+        /// The sender's view number, which is higher than that of the rejected message.
         view: u64,
     },
     /// A client's request.
     ClientRequest {
-        /// Which of the client's requests.
+        /// Identifies the request across retries.
         origin: RequestId,
-        /// The operation.
         op: Op,
     },
     /// The reply to a client's request.
     ClientReply {
-        /// Which request is answered.
+        /// The ID of the request being answered.
         origin: RequestId,
-        /// The result, or a redirection.
+        /// The result, or a redirect to the primary.
         answer: Answer,
-        /// The write whose value a read returns. It's only there for the monitors.
+        /// For a read, the write that produced the returned value. Only the monitors use this.
         #[serde(skip)]
         source: Option<RequestId>,
     },
 }
 
-/// A server's log.
+/// A server's log, as sent in a view change or a state transfer.
 #[derive(Clone, Debug, Serialize)]
 pub struct State {
-    /// The view that it is sent in.
+    /// The sender's current view.
     pub view: u64,
     /// The last view in which the log matched the primary's.
     pub copied: u64,
-    /// The updates.
     pub log: Log,
 }

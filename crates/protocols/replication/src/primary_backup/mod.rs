@@ -40,23 +40,23 @@ use serde::Serialize;
 /// A node's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub enum PrimaryBackup {
-    /// Stores a replica of the data.
+    /// A server, which stores a replica of the data.
     Server(Server),
-    /// Sends requests. For the monitors, it notes who sent the last reply, and which write it acknowledged or
-    /// returned.
+    /// A client. For the monitors, the second field records which server sent the last reply, and which write
+    /// that reply acknowledged or returned.
     Client(Client, #[serde(skip)] Option<(NodeId, RequestId)>),
 }
 
-/// Kinds of node.
+/// The kind of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// Stores a replica of the data.
+    /// A server, which stores a replica of the data.
     Server,
-    /// Sends requests.
+    /// A client, which sends reads and writes.
     Client,
 }
 
-/// Timers of servers and clients.
+/// The timers that servers and clients set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
     /// A backup has had no heartbeat for too long, or a view change has stalled.
@@ -65,7 +65,7 @@ pub enum Timer {
     Heartbeat,
     /// A client's request has timed out.
     Retry,
-    /// A client might send a new request.
+    /// Drives a client's random workload.
     Workload,
     /// A write has waited too long for the backups.
     Fallback,
@@ -73,21 +73,20 @@ pub enum Timer {
     Work,
 }
 
-/// What people can tell a node to do.
+/// A command that the user can give to a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
-    /// Send a request to this server, or to one that the client chooses.
+    /// Makes a client send a request.
     Request {
-        /// The server, if one is named.
+        /// The server to send the request to, or `None` to let the client choose.
         to: Option<NodeId>,
-        /// The operation.
         op: Op,
     },
-    /// Become the primary.
+    /// Makes a server start a view change to become the primary.
     TakeOver,
 }
 
-/// The context that handlers get.
+/// The context passed to this protocol's handlers.
 pub type Context<'a> = netsplit_sim::Context<'a, PrimaryBackup>;
 
 impl Protocol for PrimaryBackup {

@@ -6,15 +6,15 @@ use netsplit_text::t;
 netsplit_sim::choices! {
     /// How many backups must have an update before the client gets its response.
     pub enum Synchrony {
-        /// Semi-synchronous.
+        /// Semi-synchronous replication.
         OneBackup "one copy" => "One backup",
-        /// Synchronous.
+        /// Synchronous replication.
         AllBackups "all copies" => "All backups",
     }
 }
 
 netsplit_sim::choices! {
-    /// Who answers reads.
+    /// Which servers answer reads.
     pub enum Readers {
         Primary "the primary" => "The primary",
         AnyServer "any copy" => "Any server",
@@ -22,7 +22,7 @@ netsplit_sim::choices! {
 }
 
 netsplit_sim::config! {
-    /// The settings and rules.
+    /// The settings and rules of primary-backup replication.
     pub struct Config {
         servers: u64 = 3, 2..=9, Unit::Count, restart, "Servers",
             "Number of servers. One is the primary, the others are backups.";
@@ -85,13 +85,14 @@ impl Config {
         }
     }
 
-    /// How many logs a new primary must collect, including its own. It can't know what `copies` was when a
-    /// write was acknowledged, so it assumes the minimum, two servers: only one log can be missing.
+    /// Returns how many logs a new primary must collect, including its own. The new primary can't know what
+    /// `copies` was when a write was acknowledged, so it assumes the minimum of two servers, which allows
+    /// only one log to be missing.
     pub fn take_over_quorum(&self) -> u64 {
         if self.overlap { self.servers - 1 } else { 1 }
     }
 
-    /// Whether backups answer reads, too.
+    /// Returns whether backups also answer reads.
     pub fn reads_anywhere(&self) -> bool {
         self.reads == Readers::AnyServer
     }

@@ -1,4 +1,4 @@
-//! The primary: it puts all updates in order, and acknowledges one only when n servers have it (*n-host
+//! The primary, which orders all updates and acknowledges each one only when n servers have it (*n-host
 //! resiliency*, Alsberg and Day 1976).
 
 use super::message::{Message, State};
@@ -11,20 +11,20 @@ use netsplit_sim::{Micros, NodeId, SortedMap, narrate};
 use serde::Serialize;
 use std::rc::Rc;
 
-/// What a primary has in memory.
+/// A primary's volatile state.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Primary {
-    /// The last update that each backup has confirmed.
+    /// The index of the last update that each backup has confirmed.
     pub copied: SortedMap<NodeId, u64>,
-    /// The last update that it has committed in this view.
+    /// The index of the last update that this primary has committed in the current view.
     pub acknowledged: u64,
-    /// The writes that are waiting for the backups, and since when.
+    /// The writes that are waiting for the backups, each with the time at which it began waiting.
     pub waiting: SortedMap<RequestId, Micros>,
-    /// The length of its log when the view began.
+    /// The length of the primary's log when the view began.
     pub inherited: u64,
     /// The reads that are waiting until the inherited log is committed, with their keys.
     pub reads: SortedMap<RequestId, Rc<str>>,
-    /// Whether it has stopped waiting for its backups after a timeout.
+    /// Whether the primary has fallen back to asynchronous replication after a timeout.
     pub has_fallen_back: bool,
 }
 
@@ -61,7 +61,8 @@ impl Server {
         self.commit(cx);
     }
 
-    /// A backup confirms every update up to `index`.
+    /// Records that a backup has every update up to `index`, and commits any updates that now have enough
+    /// copies.
     pub(super) fn on_copied(&mut self, from: NodeId, view: u64, index: u64, cx: &mut Context) {
         let is_current = view == cx.disk.view;
         if let (Role::Primary(primary), true) = (&mut self.role, is_current) {
@@ -104,7 +105,7 @@ impl Server {
 
     /// Sends heartbeats. A backup that hasn't confirmed the last update gets that update instead.
     pub(super) fn on_heartbeat(&mut self, cx: &mut Context) {
-        // A setting might have changed what the waiting writes need.
+        // A changed setting might allow waiting writes to commit.
         self.commit(cx);
         let Role::Primary(primary) = &self.role else { return };
         let (view, index) = (cx.disk.view, cx.disk.log.last_index());
@@ -122,7 +123,7 @@ impl Server {
         cx.set_timer(Timer::Heartbeat, cx.config.heartbeat);
     }
 
-    /// A backup that has missed an update gets the whole log.
+    /// Sends the whole log to a backup that has missed an update.
     pub(super) fn on_missed(&mut self, from: NodeId, view: u64, cx: &mut Context) {
         if matches!(self.role, Role::Primary(_)) && view == cx.disk.view {
             cx.send(from, Message::State(state(cx)));
@@ -130,7 +131,7 @@ impl Server {
     }
 }
 
-/// This server's log, ready to be sent.
+/// Returns this server's log and view numbers for a `State` message.
 pub fn state(cx: &Context) -> State {
     State { view: cx.disk.view, copied: cx.disk.copied, log: cx.disk.log.clone() }
 }

@@ -8,7 +8,7 @@ use netsplit_sim::{
     SharedVec, Value,
 };
 
-/// How clients see the servers.
+/// The specification of the service as clients see it: a key-value store.
 pub const MODEL: Model = Model::KeyValue;
 
 netsplit_sim::properties! {
@@ -21,7 +21,7 @@ netsplit_sim::properties! {
          Setting a replication timeout gives up this guarantee.";
 }
 
-/// A server's log at some moment.
+/// A snapshot of a server's log.
 #[derive(Clone, Debug)]
 struct Snapshot {
     view: u64,
@@ -30,27 +30,27 @@ struct Snapshot {
 }
 
 impl Default for Snapshot {
-    /// n1's empty log.
+    /// Returns the empty log that n1 starts with.
     fn default() -> Self {
         Snapshot { view: 0, node: NodeId(0), log: Log::default() }
     }
 }
 
-/// What clients have been told about a write.
+/// Records whether a write has been acknowledged to a client or read by one.
 #[derive(Clone, Copy, Debug, Default)]
 struct Told {
     /// The server whose acknowledgement has reached the writer.
     acknowledged_by: Option<NodeId>,
-    /// A client that has read it.
+    /// A client that has read the write.
     reader: Option<NodeId>,
 }
 
-/// What the monitors remember.
+/// The state that the property checks keep between events.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     /// The log of the latest primary.
     current: Snapshot,
-    /// What clients know about each entry of that log.
+    /// For each entry of `current`, whether it has been acknowledged or read.
     told: SharedVec<Told>,
     /// The longest log of the latest view.
     longest: Snapshot,
@@ -72,7 +72,7 @@ impl Properties for PrimaryBackup {
             return;
         }
         monitors.same_order(seen.node, slot, report);
-        // Without stable storage, all servers can forget the latest view and start counting again.
+        // Without stable storage, every server can forget the latest view, so view numbers can restart.
         let servers = &seen.nodes[..seen.config.servers as usize];
         if servers.iter().all(|server| server.disk.view < monitors.current.view) {
             monitors.current.view = 0;
@@ -84,8 +84,8 @@ impl Properties for PrimaryBackup {
 }
 
 impl Monitors {
-    /// Keeps up with the latest primary's log. If entries have been replaced, those that clients know about must
-    /// still be in it somewhere.
+    /// Tracks the latest primary's log. If entries have been replaced, checks that every write that was
+    /// acknowledged or read is still somewhere in the log.
     fn follow_primary(&mut self, node: NodeId, slot: &NodeState<PrimaryBackup>, report: &mut PropertyReport) {
         let (view, log) = (slot.disk.view, &slot.disk.log);
         if view < self.current.view {
@@ -122,8 +122,8 @@ impl Monitors {
         self.require(&Update { origin, op: Op::write(&operation.key, value) }, told, report);
     }
 
-    /// Finds the write in the latest primary's log and notes what clients know about it. Searches backwards, because
-    /// replies are mostly about recent writes.
+    /// Finds `write` in the latest primary's log and records `told` for it, or reports a violation if it's
+    /// missing. Searches backwards, because most replies concern recent writes.
     fn require(&mut self, write: &Update, told: Told, report: &mut PropertyReport) {
         let Snapshot { node: primary, ref log, .. } = self.current;
         let is_write = |index: &u64| log.get(*index).is_some_and(|entry| entry.command == *write);
@@ -158,7 +158,7 @@ impl Monitors {
         }
         let both = log.last_index().min(self.longest.log.last_index());
         let op = |log: &Log, index| log.get(index).map(|entry| entry.command.op.clone());
-        // Entries can differ in nothing but their view, which doesn't change the data.
+        // Compare only the operations: entries that differ just in their view produce the same data.
         let mut unequal = log.common_prefix(&self.longest.log) + 1..=both;
         if let Some(index) = unequal.find(|index| op(log, *index) != op(&self.longest.log, *index)) {
             let update =

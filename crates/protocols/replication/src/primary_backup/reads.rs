@@ -1,6 +1,7 @@
-//! Reads see only committed updates, because a failover can roll back any other.
+//! Reads, which see only committed updates because a failover can roll back uncommitted ones.
 //!
-//! They can still be stale: a backup lags behind, and a primary doesn't check whether it has been replaced.
+//! Reads can still be stale: a backup can lag behind, and a primary doesn't check whether it has been
+//! replaced.
 
 use super::message::Message;
 use super::server::{Role, Server};
@@ -11,7 +12,7 @@ use netsplit_sim::narrate;
 use std::rc::Rc;
 
 impl Server {
-    /// Brings the data up to date with the part of the log that reads can see.
+    /// Applies the log to the store, up to the last update that reads are allowed to see.
     pub(super) fn apply_log(&mut self, cx: &Context) {
         let visible = if cx.config.committed_reads { cx.disk.committed } else { cx.disk.log.last_index() };
         if visible < self.applied {
@@ -23,7 +24,7 @@ impl Server {
         self.applied = visible;
     }
 
-    /// Rebuilds the data from scratch.
+    /// Rebuilds the store by replaying the log from the start.
     pub(super) fn replay_log(&mut self, cx: &Context) {
         (self.store, self.applied) = (Store::default(), 0);
         self.apply_log(cx);
@@ -35,7 +36,8 @@ impl Server {
         let uncommitted = cx.disk.log.from(cx.disk.committed + 1).filter(|entry| entry.command.op.key == key);
         let uncommitted = uncommitted.last().map(|entry| entry.command.to_string());
         match (&mut self.role, uncommitted) {
-            // Its predecessor might have acknowledged any of the inherited updates.
+            // The previous primary might have acknowledged any of the inherited updates, so the read waits
+            // until they are all applied.
             (Role::Primary(primary), _) if self.applied < primary.inherited => {
                 narrate!(cx, story::HOLDS_READ, client);
                 return primary.reads.insert(origin, key);
@@ -51,7 +53,8 @@ impl Server {
         cx.send(client, Message::ClientReply { origin, answer: Answer::Done(value), source });
     }
 
-    /// The last applied request that made this write. Several requests can write the same value.
+    /// Returns the ID of the last applied request that performed `write`. Several requests can write the same
+    /// value.
     fn source_of(&self, write: &Op, cx: &Context) -> Option<RequestId> {
         let mut applied = (1..=self.applied).rev().filter_map(|index| cx.disk.log.get(index));
         applied.find(|entry| entry.command.op == *write).map(|entry| entry.command.origin)

@@ -10,34 +10,35 @@ use netsplit_sim::{NodeId, narrate};
 use serde::Serialize;
 use std::collections::VecDeque;
 
-/// What a server has in memory.
+/// A server's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub struct Server {
-    /// Its current role.
     pub role: Role,
     /// The primary, as far as this server knows.
     pub primary: Option<NodeId>,
     /// The data that reads see.
     pub store: Store,
-    /// The last update that has been applied to `store`.
+    /// The index of the last update that has been applied to `store`.
     pub applied: u64,
-    /// Messages that take time to process, with their senders. The first is being processed.
+    /// The queue of messages that take time to process, with their senders. The message at the front is being
+    /// processed.
     pub work: VecDeque<(NodeId, Message)>,
 }
 
 /// A server's role.
 #[derive(Clone, Debug, Serialize)]
 pub enum Role {
-    /// Copies the primary's updates.
+    /// A backup, which copies the primary's updates.
     Backup,
-    /// Collects logs in order to take over.
+    /// A candidate, which is collecting logs in order to become the primary.
     Candidate(Candidate),
-    /// Orders the updates.
+    /// The primary, which orders the updates.
     Primary(Primary),
 }
 
 impl Server {
-    /// n1 is the first primary. A server that restarts is always a backup.
+    /// Starts or restarts a server. n1 is the first primary; a server that restarts with its disk intact is
+    /// always a backup.
     pub fn start(cx: &mut Context) -> Self {
         if !cx.config.stable && cx.disk.view > 0 {
             *cx.disk = super::Disk::default();
@@ -62,13 +63,14 @@ impl Server {
         server
     }
 
-    /// All servers but itself.
+    /// Returns all servers except this one.
     pub fn others(cx: &Context) -> impl Iterator<Item = NodeId> + use<> {
         let me = cx.me;
         (0..cx.config.servers).map(|place| NodeId(place as u16)).filter(move |other| *other != me)
     }
 
-    /// Processes a message now, or queues it if that takes time.
+    /// Processes a message immediately, or queues it if it needs processing time or must wait behind other
+    /// work.
     pub fn on_message(&mut self, from: NodeId, message: Message, cx: &mut Context) {
         if self.must_queue(&message, cx) {
             self.enqueue(from, message, cx);
@@ -97,7 +99,6 @@ impl Server {
         }
     }
 
-    /// Handles a timer.
     pub fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
         match timer {
             Timer::Timeout => self.on_timeout(cx),
@@ -108,7 +109,7 @@ impl Server {
         }
     }
 
-    /// Whether it serves this operation itself, rather than redirecting the client.
+    /// Returns whether this server executes `op` itself, rather than redirecting the client.
     pub(super) fn serves(&self, op: &Op, cx: &Context) -> bool {
         matches!(self.role, Role::Primary(_)) || op.value.is_none() && cx.config.reads_anywhere()
     }

@@ -19,12 +19,13 @@ use serde::Serialize;
 pub struct Candidate {
     /// The servers that have sent their logs.
     pub heard: Tally,
-    /// The newest log among them, and whose it is.
+    /// The newest log received so far, and the server that sent it.
     newest: Option<(NodeId, State)>,
 }
 
 impl Server {
-    /// Restarts the timeout. The next server in line has the shortest, so that it's the first to take over.
+    /// Restarts the failover timer. The next server in line has the shortest timeout, so that it's the first
+    /// to take over.
     pub(super) fn set_primary_timer(&self, cx: &mut Context) {
         let servers = cx.config.servers;
         let before = self.primary.map_or(0, |primary| u64::from(primary.0));
@@ -32,7 +33,8 @@ impl Server {
         cx.set_timer(Timer::Timeout, cx.config.patience + in_line.max(1) * cx.config.patience / 2);
     }
 
-    /// The primary has gone quiet, or too few servers have sent their logs.
+    /// Starts a view change, because the primary's heartbeats have stopped or the last attempt collected too
+    /// few logs.
     pub(super) fn on_timeout(&mut self, cx: &mut Context) {
         match &self.role {
             Role::Primary(_) => {}
@@ -44,7 +46,7 @@ impl Server {
         }
     }
 
-    /// An operator asks for a switchover.
+    /// Handles an operator's request for a switchover to this server.
     pub fn on_switchover(&mut self, cx: &mut Context) {
         if !matches!(self.role, Role::Primary(_)) {
             self.take_over(cx);
@@ -66,7 +68,8 @@ impl Server {
         self.finish_view_change(cx);
     }
 
-    /// A candidate asks for this server's log.
+    /// Handles a candidate's request: joins the new view and replies with this server's log, or refuses if
+    /// the view is out of date.
     pub(super) fn on_take_over(&mut self, from: NodeId, view: u64, cx: &mut Context) {
         if view < cx.disk.view {
             return cx.send(from, Message::Refusal { view: cx.disk.view });
@@ -81,7 +84,8 @@ impl Server {
         cx.send(from, Message::State(state));
     }
 
-    /// A log arrives, either for a view change or from the primary.
+    /// Handles a log that is either a reply to this server's view change or a state transfer from the
+    /// primary.
     pub(super) fn on_state(&mut self, from: NodeId, state: State, cx: &mut Context) {
         let view = state.view;
         if let (Role::Candidate(candidate), true) = (&mut self.role, view == cx.disk.view) {
@@ -98,7 +102,7 @@ impl Server {
         }
     }
 
-    /// Becomes the primary once it has enough logs.
+    /// Makes the candidate the primary once it has collected enough logs.
     fn finish_view_change(&mut self, cx: &mut Context) {
         let Role::Candidate(candidate) = &mut self.role else { return };
         let (heard, needed) = (candidate.heard.count(), cx.config.take_over_quorum());

@@ -1,13 +1,14 @@
-//! Processing time, as van Renesse and Schneider (2004, §5) model it to compare this protocol with a chain.
+//! Processing time, modelled as in van Renesse and Schneider (2004, §5), who compare this protocol with chain
+//! replication.
 //!
-//! A server does one thing at a time, and the primary has both the reads and the updates to do.
+//! A server processes one message at a time, and the primary has to handle both reads and updates.
 
 use super::message::Message;
 use super::server::Server;
 use super::{Context, Timer, story};
 use netsplit_sim::{Micros, NodeId, narrate};
 
-/// An overloaded server drops what doesn't fit in its queue. The sender will retry.
+/// The capacity of the work queue. An overloaded server drops any further messages, and their senders retry.
 const QUEUE_MAX: usize = 100;
 
 impl Server {
@@ -44,7 +45,8 @@ impl Server {
         }
     }
 
-    /// Redirecting a client or recognising a duplicate takes no time.
+    /// Returns the time needed to process `message`. Redirecting a client or recognising a duplicate takes no
+    /// time.
     fn cost(&self, message: &Message, cx: &Context) -> Micros {
         match message {
             Message::ClientRequest { op, .. } if !self.serves(op, cx) => 0,

@@ -1,5 +1,5 @@
-//! Anti-entropy (§4.7): replicas compare Merkle trees of the ranges that they share, and exchange what differs. The
-//! trees themselves are in [`netsplit_kit::merkle`].
+//! Anti-entropy (§4.7): replicas compare Merkle trees of the key ranges that they share, and exchange the
+//! entries that differ. The trees themselves are in [`netsplit_kit::merkle`].
 
 use super::disk::Disk;
 use super::message::{Entry, Message};
@@ -12,7 +12,7 @@ use netsplit_kit::merkle::{ROOT, Tree, TreeIndex, children, is_leaf, leaf};
 use netsplit_sim::{NodeId, SortedMap, narrate};
 
 impl Disk {
-    /// The Merkle tree of a range of keys. A node has one for each range that it replicates.
+    /// Builds the Merkle tree for a key range. A node has one tree for each range that it replicates.
     pub fn tree(&self, range: NodeId, config: &Config) -> Tree {
         let there = self.store.iter().filter(|(key, _)| home(key, config) == range);
         Tree::of(there.map(|(key, kept)| (&**key, kept.fingerprint())))
@@ -39,14 +39,14 @@ impl Replica {
     }
 }
 
-/// The ranges that both of these nodes replicate, by their homes.
+/// Returns the key ranges that both nodes replicate. Each range is identified by its home node.
 fn in_common(nodes: [NodeId; 2], config: &Config) -> impl Iterator<Item = NodeId> {
     let ranges = (0..config.nodes as u16).map(NodeId);
     ranges.filter(move |range| nodes.iter().all(|node| is_replica(*node, *range, config)))
 }
 
-/// Compares another node's hashes with its own. Equal hashes mean equal data. Where they differ,
-/// it replies with the hashes one level down, until it reaches the leaves.
+/// Compares a peer's hashes with the local ones. Equal hashes mean equal data. For each hash that differs,
+/// replies with the hashes of its children or, at a leaf, with the leaf's entries.
 pub(super) fn on_hashes(from: NodeId, hashes: &[(NodeId, TreeIndex, u64)], cx: &mut Context) {
     let mut trees: SortedMap<NodeId, Tree> = SortedMap::default();
     let (mut below, mut leaves) = (Vec::new(), Vec::new());
@@ -74,7 +74,8 @@ pub(super) fn on_hashes(from: NodeId, hashes: &[(NodeId, TreeIndex, u64)], cx: &
     }
 }
 
-/// The two nodes differ under these leaves: each sends the other everything that it has there.
+/// Merges a peer's entries for leaves whose hashes differ. If `mutual` is set, replies with this node's
+/// entries for the same leaves.
 pub(super) fn on_leaves(
     from: NodeId,
     leaves: Vec<(NodeId, TreeIndex)>,
@@ -93,7 +94,7 @@ pub(super) fn on_leaves(
     }
 }
 
-/// This node's entries under these leaves.
+/// Returns this node's entries whose keys fall under `leaves`.
 fn under(leaves: &[(NodeId, TreeIndex)], cx: &Context) -> Vec<Entry> {
     let there = |key: &str| leaves.contains(&(home(key, cx.config), leaf(key)));
     cx.disk.store.iter().filter(|(key, _)| there(key)).cloned().collect()

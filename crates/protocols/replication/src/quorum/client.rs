@@ -1,5 +1,5 @@
-//! A client (§4.1): it passes what it has seen of a key with each of its writes, and reconciles what nodes cannot
-//! (§4.4).
+//! The client (§4.1). With each write it passes a context, the versions of the key that it has seen. It also
+//! reconciles the conflicting versions that nodes can't (§4.4).
 
 use super::message::{AcknowledgedVersion, Answer, Message};
 use super::session::OwnWrites;
@@ -13,38 +13,37 @@ use netsplit_text::msg;
 use serde::Serialize;
 use std::rc::Rc;
 
-/// Separates the parts of a merged value.
+/// The separator between the parts of a merged value.
 const AND: &str = "+";
 
-/// A client.
 pub type Client = client::Client<Quorum>;
 
-/// What a client of this store remembers.
+/// The client state that is specific to this store.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Memory {
-    /// Whether it is still reading the versions that its write will replace.
+    /// Whether the client is still reading the versions that its write will replace.
     pub reads_first: bool,
-    /// What it has seen of each key: the contexts of §4.1.
+    /// The context (§4.1) for each key: the versions that the client has seen.
     pub contexts: SortedMap<Rc<str>, VersionSet>,
-    /// What it has written itself.
+    /// The client's own writes, by key.
     pub own: SortedMap<Rc<str>, OwnWrites>,
-    /// The writes that its current read must include.
+    /// The client's own writes that its current read must include.
     pub required: OwnWrites,
-    /// The last reply. Only the monitors look at it.
+    /// The outcome of the last request. Only the monitors use this.
     #[serde(skip)]
     pub told: Option<ClientOutcome>,
 }
 
-/// What a client was told.
+/// The outcome of a request, as reported to the client.
 #[derive(Clone, Debug)]
 pub struct ClientOutcome {
-    /// The versions that a read has shown it, or that its write has replaced.
+    /// The version history of the read's result or, for a write, of the new version.
     pub seen: VersionSet,
     /// The versions that a read has returned, including tombstones.
     pub found: Siblings,
-    /// The version that a write became.
+    /// For a write, the version that it created.
     pub stored: Option<AcknowledgedVersion>,
-    /// Its own writes, if it asked to read them.
+    /// The client's own writes, if the read had to include them.
     pub own: OwnWrites,
 }
 
@@ -57,7 +56,7 @@ impl ClientBehaviour for Quorum {
     const WORKLOAD: Timer = Timer::Workload;
 
     fn workload(config: &Self::Config) -> Workload {
-        // A load balancer knows nothing of keys: any node will do.
+        // Clients act as if behind a load balancer that ignores keys, so a request can go to any node.
         let (servers, rate, patience) = (config.nodes, config.rate, config.client_timeout);
         Workload { servers, rate, patience, keys: &["x", "y"], reads: 2 }
     }
@@ -104,7 +103,8 @@ impl ClientBehaviour for Quorum {
         give_up(client, cx);
     }
 
-    /// `a1`, `a2`… of the first client, `b1`… of the second.
+    /// Returns the `nth` value that a client writes: `a1`, `a2`… for the first client, `b1`, `b2`… for the
+    /// second.
     fn value(client: u64, nth: u32) -> String {
         format!("{}{nth}", char::from(b'a' + client as u8))
     }
@@ -114,7 +114,7 @@ fn is_delete(op: &Op) -> bool {
     op.value.as_deref() == Some(TOMBSTONE)
 }
 
-/// Queues a request that was made by hand or by a script.
+/// Queues a request issued by the user or by a script.
 pub fn on_command(client: &mut Client, to: Option<NodeId>, op: Op, cx: &mut Context) {
     if client.requests.outstanding().is_some() {
         narrate!(cx, client::QUEUES, op.to_string());
@@ -152,13 +152,13 @@ pub fn on_message(client: &mut Client, from: NodeId, message: Message, cx: &mut 
         Answer::Found(found) if !writes => on_found(client, from, &found, cx),
         Answer::Stored(version) if writes && !reads_first => on_stored(client, from, &version, cx),
         Answer::Failed => give_up(client, cx),
-        // A duplicate.
+        // Ignore duplicate replies.
         Answer::Found(_) | Answer::Stored(_) => {}
     }
 }
 
-/// A read has its answer. If it contains siblings, the client merges them and writes the result back (semantic
-/// reconciliation, §4.4).
+/// Completes a read. If the result contains siblings, the client merges them and writes the merged value back
+/// (semantic reconciliation, §4.4).
 fn on_found(client: &mut Client, from: NodeId, found: &Siblings, cx: &mut Context) {
     let Some(PendingRequest { op, .. }) = client.finish(Outcome::Ok(live(found).text()), cx) else { return };
     let own = client.memory.required.clone();
@@ -193,7 +193,7 @@ fn on_stored(client: &mut Client, from: NodeId, version: &Rc<Version>, cx: &mut 
     send_next(client, cx);
 }
 
-/// The request has failed or timed out. A write might have been stored on some nodes nevertheless.
+/// Abandons a request that has failed or timed out. A write might still have been stored on some nodes.
 fn give_up(client: &mut Client, cx: &mut Context) {
     let Some(request) = client.requests.outstanding() else { return };
     let writing = request.what.op.value.is_some() && !client.memory.reads_first;
@@ -205,8 +205,8 @@ fn give_up(client: &mut Client, cx: &mut Context) {
     send_next(client, cx);
 }
 
-/// The union of all siblings, like a shopping cart with every item from any of its versions. No item
-/// that was added gets lost, but a deleted one can come back (§4.4).
+/// Merges siblings by taking their union, like a shopping cart that keeps every item from any of its
+/// versions. An added item is never lost, but a deleted item can reappear (§4.4).
 fn merged(found: &Siblings) -> String {
     let mut parts: Vec<&str> = Vec::new();
     for part in found.iter().flat_map(|version| version.value.split(AND)) {

@@ -1,5 +1,5 @@
-//! The coordinator of a request: the state that it keeps until enough nodes have answered (§5), and how long it waits.
-//! What it does is in `get_and_put`, `hinted_handoff` and `read_repair`.
+//! The coordinator of a request: the state that it keeps until enough nodes have replied (§5), and its
+//! timeouts. The steps of the protocol are in `get_and_put`, `hinted_handoff` and `read_repair`.
 
 use super::message::{Answer, Message, RequestId};
 use super::partitioning::home;
@@ -16,44 +16,43 @@ use std::rc::Rc;
 /// A request that is being coordinated.
 #[derive(Clone, Debug, Serialize)]
 pub struct ActiveRequest {
-    /// Its number at this coordinator.
+    /// The operation number that this coordinator has assigned to the request.
     pub op: u64,
-    /// The client's request.
+    /// The ID of the client's request.
     pub origin: RequestId,
-    /// The key.
     pub key: Rc<str>,
-    /// The nodes that were asked.
+    /// The nodes that the request has been sent to.
     pub asked: Tally,
     /// The nodes that have replied.
     pub answered: Tally,
-    /// Each replica that was silent, with a node that was asked to stand in for it.
+    /// Pairs of an unresponsive replica and a node that was asked to stand in for it.
     pub stand_ins: Vec<(NodeId, NodeId)>,
-    /// Whether the client has its answer.
+    /// Whether the coordinator has replied to the client.
     pub told: bool,
-    /// When it times out, by this node's clock, µs.
+    /// When the request times out, in µs on the coordinator's clock.
     pub deadline: Micros,
-    /// Whether it has already timed out once.
+    /// Whether the request has already timed out once.
     pub again: bool,
-    /// Whether it is a read or a write.
+    /// Whether the request is a read or a write.
     pub work: RequestKind,
 }
 
-/// What a coordinator does for a client.
+/// The kind of request that a coordinator is executing.
 #[derive(Clone, Debug, Serialize)]
 pub enum RequestKind {
-    /// `put()`: stores this version.
+    /// A `put()`, which stores this version.
     Write(Rc<Version>),
-    /// `get()`: collects what is stored.
+    /// A `get()`, which collects the stored versions.
     Read {
         /// The client's own writes, which the result must include.
         own: OwnWrites,
-        /// The replies so far.
+        /// The replies received so far, with their senders.
         got: Vec<(NodeId, Siblings)>,
     },
 }
 
 impl ActiveRequest {
-    /// A request that hasn't been sent to any node yet.
+    /// Creates a request that hasn't been sent to any node yet.
     pub(super) fn new(origin: RequestId, key: Rc<str>, work: RequestKind, cx: &mut Context) -> Self {
         cx.disk.operations += 1;
         ActiveRequest {
@@ -70,12 +69,12 @@ impl ActiveRequest {
         }
     }
 
-    /// The first N nodes of the key's preference list.
+    /// Returns the key's replicas: the first N nodes of its preference list.
     pub(super) fn replicas(&self, config: &Config) -> impl Iterator<Item = NodeId> + use<> {
         replicas(home(&self.key, config), config)
     }
 
-    /// The replicas that haven't replied.
+    /// Returns the replicas that haven't replied yet.
     pub(super) fn missing(&self, config: &Config) -> impl Iterator<Item = NodeId> + use<> {
         let answered = self.answered;
         self.replicas(config).filter(move |node| !answered.contains(*node))
@@ -83,7 +82,8 @@ impl ActiveRequest {
 }
 
 impl Replica {
-    /// Whether a request isn't a duplicate. A client numbers its requests in ascending order.
+    /// Records a request and returns false if it's a duplicate. This relies on each client numbering its
+    /// requests in ascending order.
     pub(super) fn is_new(&mut self, origin: RequestId, rank: u32) -> bool {
         let last = self.served.get_or_insert_default((origin.client, origin.session));
         let new = rank > *last;
@@ -100,8 +100,9 @@ impl Replica {
         }
     }
 
-    /// After each timeout, the next nodes of the preference list stand in for the silent ones (§4.6). The coordinator
-    /// waits at least twice, and gives up when it has no further node to ask.
+    /// Handles requests that have timed out. After each timeout, the next nodes in the preference list stand
+    /// in for the unresponsive ones (§4.6). A request fails only after at least two timeouts, and when there
+    /// is no further node to ask.
     pub(super) fn on_deadline(&mut self, cx: &mut Context) {
         let late = self.open.iter().filter(|open| open.deadline <= cx.now).map(|open| open.op);
         for op in late.collect::<Vec<_>>() {
@@ -111,8 +112,8 @@ impl Replica {
             let walks_on = match (reads, open.told) {
                 (true, true) => false,
                 (true, false) => cx.config.sloppy,
-                // A write should reach N nodes, even if W are enough for the client. But stand-ins can't complete a
-                // strict quorum, so they mustn't put off its failure.
+                // A write should reach N nodes, even though W are enough for the client. But stand-ins can't
+                // complete a strict quorum, so trying more of them mustn't delay reporting the failure.
                 (false, _) => cx.config.sloppy || open.told || !open.again,
             };
             let has_asked = walks_on && open.turn_to_others(cx);
@@ -129,7 +130,8 @@ impl Replica {
         self.set_deadline_timer(cx);
     }
 
-    /// Stops waiting. If the client has no answer yet, its request has failed: too few nodes have replied in time (§5).
+    /// Stops waiting for replies. If the client hasn't been answered yet, its request fails because too few
+    /// nodes replied in time (§5).
     fn give_up(&mut self, place: usize, cx: &mut Context) {
         let open = self.open.remove(place);
         if !open.told {

@@ -1,4 +1,4 @@
-//! What a node keeps on disk.
+//! The state that a node keeps on disk.
 
 use super::Config;
 use super::tombstones::is_tombstone;
@@ -8,24 +8,26 @@ use netsplit_sim::{NodeId, SortedMap};
 use serde::Serialize;
 use std::rc::Rc;
 
-/// What survives a crash.
+/// A node's persistent state, which survives a crash.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Disk {
-    /// What it stores, by key.
+    /// The stored versions of each key.
     pub store: SortedMap<Rc<str>, Siblings>,
-    /// Writes that it keeps for unreachable replicas, until it can hand them over (§4.6).
+    /// Writes held for unreachable replicas until they can be handed off (§4.6), by intended replica and key.
     pub hints: SortedMap<(NodeId, Rc<str>), Siblings>,
-    /// How many versions of each key it has made: its sequence numbers (§4.4).
+    /// The number of versions of each key that this node has created: its counter in the key's vector clock
+    /// (§4.4).
     pub made: SortedMap<Rc<str>, u32>,
-    /// How many operations it has coordinated.
+    /// The number of operations that this node has coordinated.
     pub operations: u64,
-    /// For the monitors: how often something has been stored or dropped.
+    /// For the monitors: the number of times that the stored data or hints have changed.
     #[serde(skip)]
     pub changes: u32,
-    /// For the monitors: the versions that tombstones in its store have replaced, by key.
+    /// For the monitors: the versions that the tombstones in `store` have replaced, by key.
     #[serde(skip)]
     pub deleted: SortedMap<Rc<str>, VersionSet>,
-    /// For the monitors: the tombstones that it has purged and the versions that they had replaced, by key.
+    /// For the monitors: the tombstones that this node has purged and the versions that they had replaced, by
+    /// key.
     #[serde(skip)]
     pub purged: SortedMap<Rc<str>, VersionSet>,
 }
@@ -47,13 +49,13 @@ impl Disk {
         changed
     }
 
-    /// The node's copies of a key: its own, and any hints.
+    /// Returns this node's copies of a key: the one in its store, followed by any hints.
     pub fn copies(&self, key: &str) -> impl Iterator<Item = &Siblings> {
         let hints = self.hints.iter().filter(move |((_, other), _)| **other == *key);
         self.store.get(key).into_iter().chain(hints.map(|(_, kept)| kept))
     }
 
-    /// All of its versions of a key, reconciled.
+    /// Returns all of this node's versions of a key, including hints, reconciled.
     pub fn all_versions(&self, key: &str, config: &Config) -> Siblings {
         reconciled(self.copies(key), config)
     }

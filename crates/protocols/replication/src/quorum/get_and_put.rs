@@ -1,8 +1,8 @@
-//! Execution of `get()` and `put()` operations (§4.5): the coordinator asks all N replicas of the key, and answers its
-//! client as soon as R or W of them have answered.
+//! Execution of `get()` and `put()` operations (§4.5): the coordinator sends the request to all N replicas of
+//! the key, and replies to the client as soon as R (for a read) or W (for a write) have responded.
 //!
 //! Any node can coordinate a request, as in Cassandra. In the paper, a node that isn't a replica of the key
-//! forwards the request to the first one that is.
+//! forwards the request to the first node that is.
 
 use super::coordinator::{ActiveRequest, RequestKind};
 use super::hinted_handoff::keep_hint;
@@ -20,7 +20,8 @@ use netsplit_sim::{NodeId, Value, narrate};
 use std::rc::Rc;
 
 impl Replica {
-    /// `get()`: asks the N replicas for every version that they have, and answers when R of them have replied.
+    /// Starts a `get()`: asks the N replicas for all their versions of the key. The client gets its reply
+    /// once R of them have responded.
     pub(super) fn on_get(&mut self, origin: RequestId, key: Rc<str>, own: OwnWrites, cx: &mut Context) {
         if self.is_new(origin, 2 * origin.serial) {
             narrate!(cx, story::READS, &*key, listed(&key, cx.config), cx.config.r);
@@ -28,8 +29,8 @@ impl Replica {
         }
     }
 
-    /// `put()`: makes a new version and sends it to the N replicas. If the coordinator is one of them, it stores the
-    /// version itself and waits for W − 1 others; if not, it waits for W.
+    /// Starts a `put()`: creates a new version and sends it to the N replicas. If the coordinator is a
+    /// replica, it stores the version itself and waits for W − 1 acknowledgements; otherwise, it waits for W.
     pub(super) fn on_put(
         &mut self,
         origin: RequestId,
@@ -45,7 +46,7 @@ impl Replica {
         }
     }
 
-    /// Asks all N replicas: only a timeout shows that one is unreachable.
+    /// Sends the request to all N replicas, since only a timeout can reveal that one is unreachable.
     fn begin(&mut self, origin: RequestId, key: Rc<str>, work: RequestKind, cx: &mut Context) {
         let mut open = ActiveRequest::new(origin, key, work, cx);
         for node in open.replicas(cx.config) {
@@ -56,7 +57,7 @@ impl Replica {
         self.progress(op, cx);
     }
 
-    /// A node has acknowledged a write.
+    /// Records a node's acknowledgement of a write.
     pub(super) fn on_ack(&mut self, op: u64, from: NodeId, cx: &mut Context) {
         if let Some(open) = self.open.iter_mut().find(|open| open.op == op) {
             open.answered.add(from);
@@ -64,7 +65,7 @@ impl Replica {
         }
     }
 
-    /// A node has replied to a read.
+    /// Records a node's response to a read.
     pub(super) fn on_response(&mut self, op: u64, from: NodeId, versions: Siblings, cx: &mut Context) {
         let Some(open) = self.open.iter_mut().find(|open| open.op == op) else { return };
         if open.answered.contains(from) {
@@ -77,8 +78,8 @@ impl Replica {
         self.progress(op, cx);
     }
 
-    /// Answers the client once a quorum is there. Then the coordinator waits a little for the remaining replies (§5),
-    /// which show whether any replica is stale.
+    /// Replies to the client once a quorum has responded. The coordinator then waits briefly for the
+    /// remaining responses (§5), which show whether any replica is stale.
     pub(super) fn progress(&mut self, op: u64, cx: &mut Context) {
         let Some(place) = self.open.iter().position(|open| open.op == op) else { return };
         let open = &mut self.open[place];
@@ -125,7 +126,7 @@ impl ActiveRequest {
         }
     }
 
-    /// How many nodes must reply before the client has its answer: R for a read, W for a write.
+    /// Returns the quorum size for this request: R for a read, W for a write.
     pub fn needed_answers(&self, config: &Config) -> u64 {
         match self.work {
             RequestKind::Write(_) => config.w,
@@ -133,19 +134,23 @@ impl ActiveRequest {
         }
     }
 
-    /// Whether a quorum has replied, and the replies include the client's own writes if it asked for them.
+    /// Returns whether a quorum has replied and, if the client asked to read its own writes, whether the
+    /// replies include them.
     fn is_enough(&self, config: &Config) -> bool {
         self.counted(config).count() >= self.needed_answers(config) && self.has_own_writes(config)
     }
 
-    /// Read your writes (Terry et al. 1994): the result must include the writes that the client has listed.
+    /// Checks the read-your-writes guarantee (Terry et al. 1994): the result must include the writes that the
+    /// client has listed.
     fn has_own_writes(&self, config: &Config) -> bool {
         match &self.work {
             RequestKind::Read { own, got } if config.own_writes => {
-                // If no replica has them, they might have been deleted and purged, and waiting wouldn't help.
+                // If no replica has the client's writes, they might have been deleted and purged, so waiting
+                // wouldn't help.
                 let might_be_purged = !config.keep_tombstones && self.missing(config).next().is_none();
                 let found = reconciled_answers(got, config);
-                // Nor would it help once a later timestamp has replaced them.
+                // Waiting also wouldn't help if a version with a later timestamp has replaced the client's
+                // writes.
                 let have_lost = (!config.siblings || own.last_write_has_won) && own.winner(&found).is_some();
                 might_be_purged || have_lost || found.history().covers(&own.versions)
             }
@@ -153,7 +158,7 @@ impl ActiveRequest {
         }
     }
 
-    /// Acknowledges the write, or returns the versions that the read has found.
+    /// Replies to the client, acknowledging its write or returning the versions that its read has found.
     fn answer(&self, cx: &mut Context) {
         let client = self.origin.client;
         let result = match &self.work {
@@ -171,7 +176,7 @@ impl ActiveRequest {
     }
 }
 
-/// The result of a read: the versions that no other version in the replies replaces.
+/// Returns the result of a read: the versions in the replies that no other version supersedes.
 fn returned(got: &[(NodeId, Siblings)], config: &Config) -> Siblings {
     match got.first() {
         Some((_, first)) if !config.newest => first.clone(),
@@ -179,12 +184,12 @@ fn returned(got: &[(NodeId, Siblings)], config: &Config) -> Siblings {
     }
 }
 
-/// The versions in all replies, reconciled.
+/// Reconciles the versions from all replies.
 pub(super) fn reconciled_answers(got: &[(NodeId, Siblings)], config: &Config) -> Siblings {
     reconciled(got.iter().map(|(_, versions)| versions), config)
 }
 
-/// Stores versions for a coordinator.
+/// Stores the versions that a coordinator has sent, and acknowledges them.
 pub(super) fn on_write(
     from: NodeId,
     op: u64,
@@ -205,18 +210,18 @@ pub(super) fn on_write(
     cx.send(from, Message::Ack { op });
 }
 
-/// A coordinator asks for every version that is here, including those that are kept for other nodes.
+/// Replies to a coordinator's read with all local versions of the key, including hints held for other nodes.
 pub(super) fn on_read(from: NodeId, op: u64, key: &str, cx: &mut Context) {
     let versions = cx.disk.all_versions(key, cx.config);
     cx.send(from, Message::Response { op, versions });
 }
 
-/// A version in short, for the story: `x = 2`.
+/// Formats a version for the story, such as `x = 2`.
 fn written(key: &str, version: &Version) -> String {
     format!("{key} = {}", version.value)
 }
 
-/// The replicas of a key, for the story.
+/// Lists the replicas of a key for the story.
 fn listed(key: &str, config: &Config) -> Value {
     Value::List(replicas(home(key, config), config).map(Value::Node).collect())
 }

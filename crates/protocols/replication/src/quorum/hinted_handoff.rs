@@ -14,8 +14,8 @@ use netsplit_sim::{NodeId, SortedMap, narrate};
 use std::rc::Rc;
 
 impl ActiveRequest {
-    /// The replies that count towards the quorum. In Dynamo's *sloppy quorum*, all do; in a strict one, only those of
-    /// the first N nodes of the preference list.
+    /// Returns the nodes whose replies count towards the quorum. In Dynamo's *sloppy quorum*, every reply
+    /// counts; in a strict quorum, only replies from the first N nodes of the preference list do.
     pub(super) fn counted(&self, config: &Config) -> Tally {
         if config.sloppy {
             return self.answered;
@@ -23,8 +23,8 @@ impl ActiveRequest {
         self.answered.among(self.replicas(config).fold(Tally::default(), Tally::with))
     }
 
-    /// For each replica that is silent and has no stand-in that has replied, asks the next node of the preference list.
-    /// Returns whether it has asked any.
+    /// For each replica that hasn't replied, either itself or through a stand-in, asks the next node in the
+    /// preference list. Returns whether any node was asked.
     pub(super) fn turn_to_others(&mut self, cx: &mut Context) -> bool {
         let (asked, before) = (self.asked, self.stand_ins.len());
         let replied = self.stand_ins.iter().filter(|(_, other)| self.answered.contains(*other));
@@ -44,13 +44,14 @@ impl ActiveRequest {
     }
 }
 
-/// Stands in for `target`: keeps the versions for it. The hint is the name of the node that they are meant for.
+/// Stores versions on behalf of `target`, with a hint that names `target` as their intended replica.
 pub(super) fn keep_hint(target: NodeId, key: &Rc<str>, versions: &Siblings, cx: &mut Context) {
     cx.disk.keep_for(target, key, versions, cx.config);
     narrate!(cx, story::KEEPS_HINT, named(key, versions), target);
 }
 
-/// Sends each node its hints. This is repeated, because only a reply shows that the node has recovered.
+/// Sends the hinted writes to their intended replicas. This runs periodically, because only a reply shows
+/// that a replica has recovered.
 pub(super) fn hand_over(cx: &mut Context) {
     if !cx.config.handoff {
         return;
@@ -73,7 +74,7 @@ pub(super) fn hand_over(cx: &mut Context) {
     }
 }
 
-/// Stores the writes that another node has kept while this one was unreachable.
+/// Stores the writes that another node held for this one while it was unreachable.
 pub(super) fn on_handoff(from: NodeId, entries: Vec<Entry>, cx: &mut Context) {
     let mut taken = Vec::new();
     for (key, versions) in entries {
@@ -85,16 +86,16 @@ pub(super) fn on_handoff(from: NodeId, entries: Vec<Entry>, cx: &mut Context) {
     cx.send(from, Message::Handed { entries: taken });
 }
 
-/// The replica has received its hints, so they can be dropped.
+/// Drops the hints that their intended replica has acknowledged.
 pub(super) fn on_handed(from: NodeId, entries: &[(Rc<str>, u64)], cx: &mut Context) {
     for (key, fingerprint) in entries {
         cx.disk.drop_hint(from, key, *fingerprint);
     }
 }
 
-/// Hints are kept apart from what the node stores as a replica.
+/// Hints are stored separately from the data that the node holds as a replica.
 impl Disk {
-    /// Keeps versions for `target`.
+    /// Stores versions as a hint for `target`.
     pub(super) fn keep_for(&mut self, target: NodeId, key: &Rc<str>, versions: &Siblings, config: &Config) {
         reconcile(self.hints.get_or_insert_default((target, key.clone())), versions, config);
         self.changes += 1;

@@ -1,4 +1,5 @@
-//! The messages. Write, Ack, Read and Response are the W, A, R and S of Bailis et al. 2012 (§4).
+//! The protocol's messages. `Write`, `Ack`, `Read` and `Response` correspond to W, A, R and S in Bailis et
+//! al. 2012 (§4).
 
 use super::session::OwnWrites;
 use netsplit_kit::dotted_versions::{Dot, Siblings, Version, VersionSet};
@@ -8,89 +9,81 @@ use netsplit_sim::NodeId;
 use serde::Serialize;
 use std::rc::Rc;
 
-/// A key and what is stored there.
+/// A key and its stored versions.
 pub type Entry = (Rc<str>, Siblings);
 
-/// A message.
 #[derive(Clone, Debug, Serialize)]
 pub enum Message {
     /// A client reads a key: `get(key)` (§4.1).
     Get {
-        /// The client's request.
+        /// The ID of the client's request.
         origin: RequestId,
-        /// The key.
         key: Rc<str>,
-        /// The client's own writes, if it asks to read them.
+        /// The client's own writes, if the result must include them.
         own: OwnWrites,
     },
     /// A client writes a value: `put(key, context, object)` (§4.1).
     Put {
-        /// The client's request.
+        /// The ID of the client's request.
         origin: RequestId,
-        /// The key.
         key: Rc<str>,
-        /// The value.
         value: Rc<str>,
         /// The versions that the client has seen, which this value replaces.
         context: VersionSet,
     },
-    /// The coordinator answers a client.
+    /// The coordinator's reply to a client.
     Answer {
-        /// The client's request.
+        /// The ID of the request being answered.
         origin: RequestId,
-        /// The result.
         result: Answer,
     },
     /// A coordinator asks a node to store versions.
     Write {
-        /// The operation's number at the coordinator.
+        /// The coordinator's number for this operation.
         op: u64,
-        /// The key.
         key: Rc<str>,
-        /// The versions.
         versions: Siblings,
-        /// Why they are sent.
+        /// Whether this is an ordinary write, a hinted write or a read repair.
         purpose: Purpose,
     },
     /// Acknowledges a `Write`.
     Ack {
-        /// The operation's number at the coordinator.
+        /// The operation number from the `Write`.
         op: u64,
     },
     /// A coordinator asks a node for its versions of a key.
     Read {
-        /// The operation's number at the coordinator.
+        /// The coordinator's number for this operation.
         op: u64,
-        /// The key.
         key: Rc<str>,
     },
     /// The reply to a `Read`.
     Response {
-        /// The operation's number at the coordinator.
+        /// The operation number from the `Read`.
         op: u64,
-        /// The versions.
+        /// The sender's versions of the key.
         versions: Siblings,
     },
-    /// Hands over what was stored for the receiver while it could not be reached (§4.6).
+    /// Delivers the writes that the sender held for the receiver while the receiver was unreachable (§4.6).
     Handoff {
-        /// The hints.
+        /// The hinted keys and their versions.
         entries: Vec<Entry>,
     },
     /// Acknowledges a `Handoff`.
     Handed {
-        /// Keys, and fingerprints of what was stored there.
+        /// Each key received, with the fingerprint of the versions that were handed off.
         entries: Vec<(Rc<str>, u64)>,
     },
-    /// Hashes of Merkle trees, to be compared (§4.7).
+    /// Merkle tree hashes for the receiver to compare with its own (§4.7).
     Hashes {
-        /// The home of a range, a node of its tree, the hash.
+        /// Triples of a range's home node, an index in that range's tree, and the hash at that index.
         hashes: Vec<(NodeId, TreeIndex, u64)>,
     },
-    /// What is stored under leaves that differ (§4.7).
+    /// The entries under Merkle tree leaves whose hashes differ (§4.7).
     Leaves {
-        /// The homes of ranges, and leaves of their trees.
+        /// The differing leaves, each given as its range's home node and its index in the tree.
         leaves: Vec<(NodeId, TreeIndex)>,
-        /// Everything that the sender has there.
+        /// All of the sender's entries under those leaves.
         entries: Vec<Entry>,
         /// Whether the receiver should reply with its own entries.
         mutual: bool,
@@ -102,20 +95,20 @@ pub enum Message {
 pub enum Purpose {
     /// A client's write.
     Client,
-    /// A client's write, on behalf of a replica that does not answer (§4.6).
+    /// A client's write, to be held for the given replica, which isn't responding (§4.6).
     Hint(NodeId),
     /// Read repair (§5).
     Repair,
 }
 
-/// What a client is told.
+/// The result that a coordinator returns to a client.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Answer {
-    /// Stored, as this version.
+    /// The write was stored as this version.
     Stored(Rc<Version>),
     /// The versions that a read has found.
     Found(Siblings),
-    /// Too few nodes answered.
+    /// Too few nodes replied in time.
     Failed,
 }
 
@@ -124,6 +117,5 @@ pub enum Answer {
 pub struct AcknowledgedVersion {
     /// Identifies the version.
     pub dot: Dot,
-    /// The value.
     pub value: Rc<str>,
 }

@@ -1,19 +1,21 @@
-//! A replicated key–value store with quorums: N replicas of a key, R answers to a read, W acknowledgements of a write.
+//! A replicated key–value store with quorums: each key has N replicas, a read waits for R replies, and a
+//! write waits for W acknowledgements.
 //!
-//! Source: Giuseppe DeCandia et al., *Dynamo: Amazon's Highly Available Key-value Store*, 2007. Read these files beside
-//! it, in this order:
+//! Source: Giuseppe DeCandia et al., *Dynamo: Amazon's Highly Available Key-value Store*, 2007. Read these
+//! files alongside the paper, in this order:
 //! - §4.2, partitioning: `partitioning`
 //! - §4.3, replication: `replication`
-//! - §4.4, data versioning: `versioning`, and where clients reconcile what nodes cannot, `client`
+//! - §4.4, data versioning: `versioning`; reconciliation by clients: `client`
 //! - §4.5, execution of `get()` and `put()`: `get_and_put`
 //! - §4.6, sloppy quorums and hinted handoff: `hinted_handoff`
-//! - §4.7, anti-entropy by Merkle trees: `anti_entropy`
-//! - §5, the coordinator's state machine and its time limit: `coordinator`; read repair: `read_repair`
+//! - §4.7, anti-entropy with Merkle trees: `anti_entropy`
+//! - §5, the coordinator's state machine and timeout: `coordinator`; read repair: `read_repair`
 //! - deletes, as in Cassandra: `tombstones`
 //!
-//! The condition R + W > N is from David Gifford, *Weighted Voting for Replicated Data*, 1979. The staleness of smaller
-//! quorums is from Peter Bailis et al., *Probabilistically Bounded Staleness for Practical Partial Quorums*,
-//! 2012: its model is in `wars`, its experiment in `lab::experiments::staleness`.
+//! The condition R + W > N is from David Gifford, *Weighted Voting for Replicated Data*, 1979. The analysis
+//! of staleness under smaller quorums is from Peter Bailis et al., *Probabilistically Bounded Staleness for
+//! Practical Partial Quorums*, 2012. That paper's model is in `wars`, and its experiment is in
+//! `lab::experiments`.
 
 mod anti_entropy;
 mod client;
@@ -51,46 +53,45 @@ use serde::Serialize;
 /// A node's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub enum Quorum {
-    /// Stores and coordinates.
+    /// A storage node, which holds data and coordinates requests.
     Replica(Replica),
-    /// Sends requests.
+    /// A client, which sends requests.
     Client(Box<Client>),
 }
 
-/// Kinds of node.
+/// The kind of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// Stores and coordinates.
+    /// A storage node, which holds data and coordinates requests.
     Replica,
-    /// Sends requests.
+    /// A client, which sends requests.
     Client,
 }
 
-/// Timers of nodes and clients.
+/// The timers that storage nodes and clients set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
-    /// A coordinator's timeout.
+    /// A request times out at its coordinator.
     Deadline,
-    /// A node tries to hand over its hints.
+    /// A node tries to hand off its hints.
     Handoff,
-    /// A node compares its Merkle trees with another's.
+    /// A node starts comparing its Merkle trees with a peer's.
     Compare,
-    /// A client's timeout.
+    /// A client's request times out.
     Patience,
-    /// A client might send its next request.
+    /// Drives a client's random workload.
     Workload,
 }
 
-/// What people can tell a client to do.
+/// A request that the user can make a client send.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Command {
-    /// The node that is to coordinate, if one is named.
+    /// The node that should coordinate the request, or `None` for a random node.
     to: Option<NodeId>,
-    /// The operation.
     op: Op,
 }
 
-/// What handlers are given.
+/// The context passed to this protocol's handlers.
 pub type Context<'a> = netsplit_sim::Context<'a, Quorum>;
 
 impl Protocol for Quorum {
@@ -134,7 +135,7 @@ impl Protocol for Quorum {
         }
     }
 
-    /// Only clients take commands.
+    /// Passes a command to a client. Storage nodes ignore commands.
     fn on_command(&mut self, order: Command, cx: &mut Context) {
         if let Quorum::Client(client) = self {
             client::on_command(client, order.to, order.op, cx);

@@ -78,7 +78,7 @@ netsplit_sim::config! {
     conflict |config| conflict(config);
 }
 
-/// Why these settings are invalid, if they are.
+/// Returns an error message if the settings are invalid.
 fn conflict(config: &Config) -> Option<String> {
     if config.n > config.nodes {
         let (n, nodes) = (config.n, config.nodes);

@@ -1,4 +1,5 @@
-//! The store's guarantees, checked after every event. A stale read goes into the story even where the settings allow it.
+//! The store's guarantees, checked after every event. A stale read is reported in the story even if the
+//! settings allow it.
 
 use super::client::{Client, ClientOutcome};
 use super::disk::Disk;
@@ -15,10 +16,11 @@ use netsplit_sim::{
 };
 use std::rc::Rc;
 
-/// How long after the last fault or action all replicas must agree, µs.
+/// The deadline for all replicas to agree, in µs after the last fault or action.
 const CALM: u64 = 15_000_000;
 
-/// The model for clients' histories. The store doesn't promise that they are linearizable.
+/// The model that client histories are checked against. The store doesn't guarantee that they are
+/// linearizable.
 pub const MODEL: Model = Model::KeyValue;
 
 netsplit_sim::properties! {
@@ -40,7 +42,8 @@ netsplit_sim::properties! {
         "Once a replica has stored a tombstone, the deleted value never comes back there.";
 }
 
-/// N, R, W and `sloppy`. Quorums are sure to overlap only between operations that ran under the same settings.
+/// The quorum settings: N, R, W and `sloppy`. Quorums are guaranteed to overlap only between operations that
+/// ran under the same settings.
 type Regime = (u64, u64, u64, bool);
 
 fn regime(config: &Config) -> Regime {
@@ -52,11 +55,11 @@ fn regime(config: &Config) -> Regime {
 struct Acknowledged {
     version: AcknowledgedVersion,
     regime: u32,
-    /// The event in which its client began it.
+    /// The event in which the client began the write.
     began: u64,
 }
 
-/// An open request, the number of its regime, and the writes that it must see if it is a read.
+/// An outstanding request, with the number of its regime and, for a read, the writes that it must see.
 #[derive(Clone, Debug)]
 struct Pending {
     number: u32,
@@ -64,17 +67,17 @@ struct Pending {
     must: Vec<Acknowledged>,
 }
 
-/// What the monitors remember.
+/// The state that the property checks keep between events.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
-    /// For each key, the acknowledged writes that no other one replaces.
+    /// For each key, the acknowledged writes that no other acknowledged write has replaced.
     acknowledged: Rc<SortedMap<Rc<str>, Vec<Acknowledged>>>,
     pending: Rc<Vec<Pending>>,
     settings: Option<Regime>,
     regimes: u32,
-    /// Whether siblings have been off at any time: what was discarded then doesn't come back.
+    /// Whether last write wins has been in effect at any time. Versions that it discarded can't be recovered.
     last_write_has_won: bool,
-    /// How often each node's disk has changed.
+    /// The last observed change count of each node's disk.
     changes: Vec<u32>,
 }
 
@@ -102,7 +105,8 @@ impl Properties for Quorum {
         }
     }
 
-    /// Reads are fresh only if read and write quorums overlap, and clients have to ask for a session guarantee.
+    /// Fresh reads are guaranteed only if read and write quorums overlap, and read your writes only if
+    /// clients request that session guarantee.
     fn is_property_enabled(property: usize, config: &Config) -> bool {
         match property {
             FRESH_READS => config.r + config.w > config.n && !config.sloppy,
@@ -111,8 +115,9 @@ impl Properties for Quorum {
         }
     }
 
-    /// While clients keep writing, some replica can always be behind. A comparison of Merkle trees takes many messages, so
-    /// with loss it can fail any number of times.
+    /// Convergence is checked only without a workload or message loss. While clients keep writing, some
+    /// replica can always be behind, and with loss, a Merkle tree comparison, which takes many messages, can
+    /// fail any number of times.
     fn do_liveness_assumptions_hold(_: &[NodeState<Self>], config: &Config, network: &NetworkConfig) -> bool {
         config.rate == 0 && network.loss == 0
     }
@@ -138,7 +143,7 @@ impl Monitors {
         std::mem::replace(&mut self.changes[node.index()], changes) != changes
     }
 
-    /// Judges the reply that a client has just got.
+    /// Checks the reply that a client has just received.
     fn answered(&mut self, seen: &MonitorContext<Quorum>, client: &Client, report: &mut PropertyReport) {
         for number in seen.operations.ended {
             let Some(operation) = seen.operations.operation_by_number(*number) else { continue };
@@ -162,7 +167,7 @@ impl Monitors {
         }
     }
 
-    /// Notes which writes were acknowledged when a request began.
+    /// Records, for each new request, the writes that had been acknowledged when it began.
     fn asked(&mut self, seen: &MonitorContext<Quorum>) {
         let begun = seen.operations.history.iter_from(seen.operations.first_new_operation as usize);
         for (number, operation) in (seen.operations.first_new_operation..).zip(begun) {
@@ -176,15 +181,16 @@ impl Monitors {
         Some(Rc::make_mut(&mut self.pending).remove(place))
     }
 
-    /// A write replaces whatever its writer had seen.
+    /// Records an acknowledged write, dropping the earlier writes that its client had seen.
     fn acknowledge(&mut self, key: &str, write: Acknowledged, seen: &VersionSet) {
         let acknowledged = Rc::make_mut(&mut self.acknowledged).get_or_insert_default(key.into());
         acknowledged.retain(|earlier| !seen.contains(earlier.version.dot));
         acknowledged.push(write);
     }
 
-    /// With siblings, a read must reflect every acknowledged write. With last write wins, concurrent writes can take
-    /// effect in either order, so it is stale only if it misses one that began after the write it returns had ended.
+    /// Checks whether a read is stale. With siblings, a read must reflect every acknowledged write. With last
+    /// write wins, concurrent writes can take effect in either order, so a read is stale only if it misses a
+    /// write that began after the returned write had ended.
     fn fresh_read(
         &self,
         seen: &MonitorContext<Quorum>,
@@ -195,7 +201,8 @@ impl Monitors {
     ) {
         let ended = if self.last_write_has_won { end_of_write(seen, &operation.key, found) } else { 0 };
         let missed = |must: &&Acknowledged| {
-            // No value is the right result after a delete, even from a replica that has missed it.
+            // After a delete, an empty result is correct even if it comes from a replica that missed the
+            // delete.
             let makes_no_difference = *must.version.value == *TOMBSTONE && live(found).is_empty();
             !reflected.contains(must.version.dot) && must.began >= ended && !makes_no_difference
         };
@@ -213,8 +220,9 @@ impl Monitors {
         }
     }
 
-    /// `read.own` is empty unless the client has asked for this guarantee. With last write wins, a later timestamp
-    /// replaces the client's write, but not if it belongs to a value that the client has overwritten.
+    /// Checks that a read reflects the client's own writes; `read.own` is empty unless the client asked for
+    /// this guarantee. With last write wins, a version with a later timestamp can replace the client's write,
+    /// unless the client had already overwritten that version.
     fn read_your_writes(
         &self,
         operation: &Operation,
@@ -245,7 +253,8 @@ impl Monitors {
     }
 }
 
-/// The writes that a read reflects. That includes deletes that have been purged, unless it returns what they deleted.
+/// Returns the writes that a read reflects. These include purged deletes, unless the read returned a value
+/// that they had deleted.
 fn reflected_by(read: &ClientOutcome, key: &str, nodes: &[NodeState<Quorum>]) -> VersionSet {
     let mut reflected = read.seen.clone();
     for (disk, purged) in nodes.iter().filter_map(|slot| Some((&slot.disk, slot.disk.purged.get(key)?))) {
@@ -258,7 +267,8 @@ fn reflected_by(read: &ClientOutcome, key: &str, nodes: &[NodeState<Quorum>]) ->
     reflected
 }
 
-/// The event in which the write that a read has returned was acknowledged: never if it wasn't, 0 if there is none.
+/// Returns the event in which the write that a read returned was acknowledged: `u64::MAX` if it wasn't
+/// acknowledged, or 0 if there is no such write.
 fn end_of_write(seen: &MonitorContext<Quorum>, key: &str, found: &Siblings) -> u64 {
     let end = |value: Option<&str>| {
         let mut writes = seen.operations.history.iter().rev().filter(|other| other.f == "write");
@@ -284,7 +294,7 @@ fn no_resurrection(node: NodeId, disk: &Disk, report: &mut PropertyReport) {
     }
 }
 
-/// Whether a node has an acknowledged write or a version that replaces it, or has purged it after a delete.
+/// Returns whether a node has `write` or a version that replaces it, or has purged it after a delete.
 fn accounts_for(disk: &Disk, key: &str, write: &AcknowledgedVersion) -> bool {
     let is_stored = disk.copies(key).flat_map(Siblings::iter).any(|version| {
         let same = version.dot == write.dot && version.value == write.value;
@@ -302,7 +312,7 @@ fn is_busy(key: &str, ring: &[NodeState<Quorum>]) -> bool {
     running.flat_map(|replica| &replica.open).any(|open| *open.key == *key)
 }
 
-/// Whether all replicas of a key store the same.
+/// Returns whether all replicas of a key store the same versions.
 fn agree(key: &str, ring: &[NodeState<Quorum>], config: &Config) -> bool {
     let none = Siblings::default();
     let mut stored = replicas(home(key, config), config)

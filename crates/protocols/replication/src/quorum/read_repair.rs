@@ -1,4 +1,4 @@
-//! Read repair (§5): a read has shown which replicas are behind.
+//! Read repair (§5): after a read, the coordinator updates the replicas that returned stale versions.
 
 use super::Context;
 use super::coordinator::{ActiveRequest, RequestKind};
@@ -12,7 +12,7 @@ use netsplit_sim::{NodeId, narrate};
 use std::rc::Rc;
 
 impl ActiveRequest {
-    /// Sends the newest versions to the replicas whose answers lacked them.
+    /// Sends the newest versions to the replicas whose responses lacked them.
     pub(super) fn repair(&self, cx: &mut Context) {
         let RequestKind::Read { got, .. } = &self.work else { return };
         if !cx.config.read_repair {
@@ -35,7 +35,7 @@ impl ActiveRequest {
     }
 }
 
-/// Stores the versions that a read has found missing here.
+/// Stores the versions that a coordinator has sent as a read repair.
 pub(super) fn take_repair(from: NodeId, key: &Rc<str>, versions: &Siblings, cx: &mut Context) {
     if cx.disk.store_versions(key, versions, cx.config) {
         narrate!(cx, story::REPAIRED, named(key, versions), from);

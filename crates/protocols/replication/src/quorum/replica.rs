@@ -1,4 +1,4 @@
-//! A node on the ring: it stores replicas and coordinates clients' requests.
+//! A node on the ring, which stores replicas and coordinates clients' requests.
 
 use super::coordinator::ActiveRequest;
 use super::message::Message;
@@ -9,21 +9,22 @@ use serde::Serialize;
 /// A node's volatile state.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Replica {
-    /// The requests that it is coordinating.
+    /// The requests that this node is coordinating.
     pub open: Vec<ActiveRequest>,
-    /// The last request that it has coordinated for each client session, to filter out duplicates.
+    /// The last request that this node has coordinated for each client session, used to filter out
+    /// duplicates.
     pub served: SortedMap<(NodeId, u32), u32>,
-    /// The node that it last compared Merkle trees with.
+    /// The peer that this node last compared Merkle trees with.
     pub peer: u16,
 }
 
 impl Replica {
-    /// Starts the background tasks.
+    /// Creates the node's state and schedules its background tasks.
     pub fn start(cx: &mut Context) -> Self {
         if !cx.config.persist {
             cx.disk.made = SortedMap::default();
         }
-        // Staggered, so that the nodes don't all run them at the same moment.
+        // Stagger the background tasks, so that the nodes don't all run them at the same moment.
         let (handoff, compare) = (cx.config.handoff_every, cx.config.compare_every);
         let [handoff, compare] = [handoff, compare].map(|period| cx.random(period / 2, period));
         cx.set_timer(Timer::Handoff, handoff);
@@ -31,7 +32,6 @@ impl Replica {
         Replica::default()
     }
 
-    /// Handles a message.
     pub fn on_message(&mut self, from: NodeId, message: Message, cx: &mut Context) {
         match message {
             Message::Get { origin, key, own } => self.on_get(origin, key, own, cx),
@@ -50,11 +50,10 @@ impl Replica {
             }
             Message::Answer { .. } => {}
         }
-        // Right away, or replicas could pass an expired tombstone back and forth for ever.
+        // Purge immediately, or replicas could pass an expired tombstone back and forth for ever.
         tombstones::purge(cx);
     }
 
-    /// Handles a timer.
     pub fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
         tombstones::purge(cx);
         match timer {

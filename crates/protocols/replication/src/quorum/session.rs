@@ -1,22 +1,25 @@
-//! Read your writes (Terry et al. 1994): a client lists its own writes with a read, and the result must include them.
+//! Read your writes (Terry et al. 1994): a client sends a list of its own writes with each read, and the
+//! result must include them.
 
 use netsplit_kit::dotted_versions::{Siblings, Version, VersionSet};
 use serde::Serialize;
 use std::rc::Rc;
 
-/// A client's acknowledged writes of one key.
+/// A client's acknowledged writes to one key.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct OwnWrites {
-    /// All of them.
+    /// The versions that these writes created.
     pub versions: VersionSet,
-    /// The most recent one.
+    /// The version that the client's most recent write created.
     pub last: Option<Rc<Version>>,
-    /// Whether the client has used the key under last write wins. What was discarded then doesn't come back.
+    /// Whether the client has used the key under last write wins. Versions discarded during that time can't
+    /// be recovered.
     pub last_write_has_won: bool,
 }
 
 impl OwnWrites {
-    /// The version that beats the client's most recent write under last write wins, or that write itself.
+    /// Returns a version in `found` that is either the client's most recent write or beats it under last
+    /// write wins.
     pub fn winner<'a>(&self, found: &'a Siblings) -> Option<&'a Rc<Version>> {
         let last = self.last.as_ref()?;
         found.iter().find(|version| (version.stamp, version.dot) >= (last.stamp, last.dot))

@@ -1,4 +1,4 @@
-//! The story: what happens to a value, in plain sentences.
+//! The sentences that narrate reads, writes and repairs.
 
 use netsplit_kit::dotted_versions::Siblings;
 use netsplit_text::t;
@@ -37,7 +37,7 @@ netsplit_sim::story! {
     RESURRECTED "quorum.resurrected" "{1} = {2} was deleted, but {0} now stores it again: the value has been resurrected.";
 }
 
-/// Versions of a key in short: `x = 2`.
+/// Formats the versions of a key for the story, such as `x = 2`.
 pub fn named(key: &str, versions: &Siblings) -> String {
     versions.text().map_or_else(|| t!("no value for {key}", key), |value| format!("{key} = {value}"))
 }

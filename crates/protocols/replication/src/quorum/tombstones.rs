@@ -1,9 +1,9 @@
-//! Deletes. The paper has none, so this follows Cassandra.
+//! Deletes. The paper doesn't describe them, so this module follows Cassandra.
 //!
-//! A replica that just erased a key would look like one that has missed a write, and repair would bring the value back.
-//! So a delete is a write of a tombstone, a version that replaces the others but that reads don't return. Tombstones
-//! take up space, so Cassandra purges them after a grace period (`gc_grace_seconds`). That is safe only if every replica
-//! has got the tombstone by then.
+//! A replica that just erased a key would look as if it had missed a write, and repair would bring the value
+//! back. So a delete writes a tombstone: a version that replaces the others but that reads don't return.
+//! Tombstones take up space, so Cassandra purges them after a grace period (`gc_grace_seconds`). Purging is
+//! safe only if every replica has received the tombstone by then.
 
 use super::{Context, story};
 use netsplit_kit::dotted_versions::{Siblings, Version};
@@ -18,12 +18,13 @@ pub fn is_tombstone(version: &Version) -> bool {
     *version.value == *TOMBSTONE
 }
 
-/// Whether there are tombstones and nothing else. A write that is concurrent with a delete survives it.
+/// Returns whether `versions` consists of one or more tombstones and nothing else. A write that is concurrent
+/// with a delete survives it.
 pub fn is_deleted(versions: &Siblings) -> bool {
     !versions.is_empty() && versions.iter().all(|version| is_tombstone(version))
 }
 
-/// The versions that aren't tombstones: what a read returns to the application.
+/// Returns the versions that aren't tombstones, which are the ones that the application sees.
 pub fn live(versions: &Siblings) -> Siblings {
     let mut live = Siblings::default();
     for version in versions.iter().filter(|version| !is_tombstone(version)) {

@@ -1,7 +1,7 @@
-//! WARS, the model with which Bailis et al. 2012 predict staleness (§4): how long a coordinator's write (W)
-//! takes, its acknowledgement (A), a coordinator's read (R) and the response to it (S).
+//! WARS, the model that Bailis et al. 2012 use to predict staleness (§4). It consists of four latencies: a
+//! coordinator's write (W), its acknowledgement (A), a coordinator's read (R) and its response (S).
 //!
-//! The distributions are theirs, fitted to latencies in production (table 3): in ms there, in µs here.
+//! The distributions are the paper's fits to production latencies (table 3), converted from ms to µs.
 
 use netsplit_sim::{DelayDistribution, DelayRule};
 
@@ -14,14 +14,14 @@ netsplit_sim::choices! {
     }
 }
 
-/// LNKD-SSD: 91.22 % Pareto (xm = .235, α = 10), the others exponential (λ = 1.66).
+/// LNKD-SSD: a mixture of 91.22% Pareto (xm = 0.235, α = 10) and the rest exponential (λ = 1.66).
 const SSD: DelayDistribution =
     DelayDistribution::Mixture { share_milli: 91_220, min: 235, alpha_milli: 10_000, mean: 602 };
-/// LNKD-DISK's writes: 38 % Pareto (xm = 1.05, α = 1.51), the others exponential (λ = .183).
+/// Writes in LNKD-DISK: a mixture of 38% Pareto (xm = 1.05, α = 1.51) and the rest exponential (λ = 0.183).
 const DISK_WRITES: DelayDistribution =
     DelayDistribution::Mixture { share_milli: 38_000, min: 1_050, alpha_milli: 1_510, mean: 5_464 };
 
-/// The delays of W, A, R and S.
+/// Returns the delay rules for the W, A, R and S messages.
 pub fn delays(distribution: Distribution) -> Vec<DelayRule> {
     let writes = match distribution {
         Distribution::Ssd => SSD,

@@ -1,8 +1,8 @@
-//! Fencing tokens (Kleppmann 2016). The lock service gives every lease a higher token than the last one. Workers send
-//! it with each request, and the storage rejects a token that is too old.
+//! Fencing tokens (Kleppmann 2016). The lock service gives every lease a higher token than the last one.
+//! Workers send their token with each request, and the storage rejects requests whose token is too old.
 //!
-//! `Grants::on_acquire` (in `lease`) ensures that tokens grow, `Worker::send` (in `job`) includes them, and the
-//! storage checks them here.
+//! `Grants::on_acquire` (in `lease`) ensures that tokens increase, `Worker::send` (in `job`) includes them,
+//! and the storage checks them here.
 
 use super::Context;
 use super::storage::Account;
@@ -10,30 +10,33 @@ use super::worker::Worker;
 use netsplit_sim::NodeId;
 use serde::Serialize;
 
-/// Identifies a lease. Without the majority rule, two workers can have the same token, so it includes the holder.
+/// Identifies a lease. It includes the holder because, without the majority rule, two workers can get the
+/// same token.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct FencingToken {
-    /// The token.
+    /// The token's number, which increases with each lease.
     pub token: u64,
     /// The worker that holds the lease.
     pub holder: NodeId,
 }
 
 impl FencingToken {
-    /// Whether this one may follow `newest`.
+    /// Returns whether this token is acceptable after `newest`: it must be higher, or belong to the same
+    /// lease.
     pub fn follows(self, newest: Option<FencingToken>) -> bool {
         newest.is_none_or(|newest| self.token > newest.token || self == newest)
     }
 }
 
 impl Account {
-    /// The newer lease that the storage has already seen, if a request under this lease must be rejected.
+    /// Returns the newest token that the storage has seen if a request with the token `right` must be
+    /// rejected, or `None` otherwise.
     pub(super) fn rejects(&self, right: FencingToken, fencing: bool) -> Option<FencingToken> {
         self.newest.filter(|_| fencing && !right.follows(self.newest))
     }
 
-    /// Remembers the newest token seen. Reads count, too: otherwise an older leader could still write after a newer one
-    /// has read, and the newer one would overwrite that write.
+    /// Records the newest token seen. Reads count too: otherwise, an old leader could still write after a new
+    /// leader's read, and the new leader would then overwrite that write.
     pub(super) fn remember_token(&mut self, right: FencingToken) {
         if right.follows(self.newest) {
             self.newest = Some(right);
@@ -42,7 +45,8 @@ impl Account {
 }
 
 impl Worker {
-    /// The storage has seen a newer token, so another worker has taken over, and this one gives up its lease.
+    /// Handles a rejection by giving up the lease. The storage has seen a newer token, so another worker has
+    /// taken over.
     pub(super) fn on_reject(&mut self, newest: u64, cx: &mut Context) {
         self.job = None;
         self.highest = self.highest.max(newest);

@@ -1,8 +1,8 @@
-//! What a leader does, and how it can do harm (Kleppmann 2016): it reads, works out a new value and writes it back, as
-//! if its lock could not expire in the meantime.
+//! A leader's job, and how it can corrupt data (Kleppmann 2016): the leader reads a value, computes a new one
+//! and writes it back, as if its lock couldn't expire in the meantime.
 //!
-//! Kleppmann's example changes a file. Here it is an account, and the change a deposit; the functions are in the
-//! order in which a job runs.
+//! Kleppmann's example modifies a file. Here, the job makes a deposit to an account. The functions appear in
+//! the order in which a job runs them.
 
 use super::message::{Answer, Message, Request, StorageOperation};
 use super::worker::Worker;
@@ -13,33 +13,32 @@ use serde::Serialize;
 /// A deposit in progress.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Job {
-    /// The token of the lease under which it started.
+    /// The token of the lease under which the job started.
     pub token: u64,
-    /// Its progress.
     pub step: JobStep,
 }
 
 /// A job's progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum JobStep {
-    /// It has asked for the balance.
+    /// The worker has requested the balance.
     Reading,
-    /// It has read this balance, €, and is working out the new one.
+    /// The worker has read this balance, in euros, and is computing the new one.
     Working(u64),
-    /// It has sent the new balance.
+    /// The worker has sent the new balance.
     Writing {
-        /// The new balance, €.
+        /// The new balance, in euros.
         balance: u64,
-        /// How much of it is the deposit, €.
+        /// The amount deposited, in euros.
         amount: u64,
-        /// For a conditional write, the balance that it read, €.
+        /// For a conditional write, the balance that the worker read, in euros.
         expected: Option<u64>,
     },
 }
 
 impl Worker {
-    /// With the lock acquired, reads the balance. It does so only if the lease lasts long enough for the whole job;
-    /// otherwise it releases the lock. STONITH must have finished first.
+    /// Starts a job by reading the balance, provided that the worker holds the lease and STONITH has
+    /// finished. If the lease won't last for the whole job, releases it instead.
     pub(super) fn next_job(&mut self, cx: &mut Context) {
         let Some(lease) = self.lease.as_ref().filter(|lease| lease.victims.is_empty()) else { return };
         if cx.now + cx.config.work + cx.config.margin > lease.until {
@@ -75,9 +74,10 @@ impl Worker {
         }
     }
 
-    /// The work is done: it writes the new balance, and does not check its lease again.
+    /// Writes the new balance once the work is done, without checking the lease again.
     ///
-    /// A check would not help: the worker may be paused right after it, and its message may take long to arrive.
+    /// A check wouldn't help: the worker might be paused right after it, or the write might be delayed in the
+    /// network.
     pub(super) fn on_work_done(&mut self, cx: &mut Context) {
         let Some(Job { step: JobStep::Working(read), token }) = self.job else { return };
         let amount = cx.config.amount;
@@ -109,8 +109,8 @@ impl Worker {
         cx.set_timer(Timer::Answer, cx.config.patience);
     }
 
-    /// The storage has not answered in time: it sends the same request again, if the lease lasts for the rest of the
-    /// job.
+    /// Resends a request that the storage hasn't answered in time, or abandons the job if the lease won't
+    /// last for the rest of it.
     pub(super) fn on_answer_timeout(&mut self, cx: &mut Context) {
         let Some(job) = self.job else { return };
         let needs = match job.step {

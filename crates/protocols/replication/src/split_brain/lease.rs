@@ -1,9 +1,10 @@
-//! Leases: Cary Gray and David Cheriton, 1989. The server grants them (§2), the holder stops relying on them
-//! early (§3.1) and can release them (§4), and both need clocks with bounded drift (§5).
+//! Leases (Cary Gray and David Cheriton, 1989). The server grants a lease (§2). The holder stops relying on
+//! it early (§3.1) and can release it (§4). Both sides need clocks with bounded drift (§5).
 //!
-//! In the paper one server leases files to the clients that cache them. Here a worker leases the right to be the leader, and
-//! the server is a lock service of several replicas, of which a majority must grant it. Two majorities have a replica
-//! in common, so two workers never hold the lease at the same time or get the same token, and tokens grow.
+//! In the paper, a single server leases files to the clients that cache them. Here, a worker leases the right
+//! to be the leader, and the server is a replicated lock service, in which a majority of replicas must grant
+//! the lease. Any two majorities share a replica, so two workers never hold the lease at the same time or get
+//! the same token, and tokens always increase.
 
 use super::message::{Message, WorkerLife};
 use super::replica::{Granted, Grants};
@@ -18,11 +19,11 @@ use serde::Serialize;
 pub struct LeaseRequest {
     /// The token that the lease would have.
     pub token: u64,
-    /// When it was sent, by the worker's clock, µs.
+    /// When the request was sent, in µs on the worker's clock.
     pub since: Micros,
-    /// How long the lease would last, µs.
+    /// The requested duration of the lease, in µs.
     pub length: Micros,
-    /// The replicas that have granted it.
+    /// The replicas that have granted the lease.
     pub yes: Tally,
     /// The replicas that have refused.
     pub no: Tally,
@@ -32,23 +33,23 @@ pub struct LeaseRequest {
     pub doubtful: Vec<WorkerLife>,
 }
 
-/// The lease, as its holder knows it.
+/// The holder's record of its lease.
 #[derive(Clone, Debug, Serialize)]
 pub struct Lease {
-    /// The fencing token.
     pub token: u64,
-    /// When it was asked for, by its own clock, µs.
+    /// When the holder requested the lease, in µs on its own clock.
     pub since: Micros,
-    /// When the holder stops relying on it, by its own clock, µs.
+    /// When the holder stops relying on the lease, in µs on its own clock.
     pub until: Micros,
-    /// Former leaders that still have to be shot.
+    /// Former leaders that STONITH has yet to fence off.
     pub victims: Vec<WorkerLife>,
 }
 
-/// The server's side.
+/// The lock service's side of the lease protocol.
 impl Grants {
-    /// A worker asks for the lease. While another worker holds it, this replica refuses, and the worker asks again
-    /// later: a lease expires by itself (§2). It binds the replica even after a crash, so it is on disk.
+    /// Handles a worker's request for the lease. While another worker holds the lease, the replica refuses,
+    /// and the worker retries later, since leases expire on their own (§2). A grant binds the replica even
+    /// after a crash, so it's stored on disk.
     pub(super) fn on_acquire(
         &mut self,
         from: WorkerLife,
@@ -60,7 +61,8 @@ impl Grants {
         let again = running.is_some_and(|lease| (lease.holder, lease.token) == (from, token));
         // A worker that asks for a new lease has given up its old one.
         let busy = running.map(|lease| lease.holder).filter(|holder| !holder.is_before(from));
-        // Fencing needs tokens that grow, so a token that isn't higher than the last is refused, too.
+        // Fencing needs increasing tokens, so the replica also refuses any token that isn't higher than the
+        // last one granted.
         if !again && (busy.is_some() || token <= self.highest) {
             let holder = busy.map(|holder| holder.worker);
             return Message::Refuse { boot: from.boot, token, highest: self.highest, holder };
@@ -76,7 +78,8 @@ impl Grants {
         Message::Grant { boot: from.boot, token, doubtful }
     }
 
-    /// A worker releases the lease. Unless it is `clean`, one of its writes might still be in flight.
+    /// Handles a worker's release of the lease. Unless the release is `clean`, one of the worker's writes
+    /// might still be in flight.
     pub(super) fn on_release(&mut self, from: WorkerLife, token: u64, clean: bool) {
         self.lease = self.lease.filter(|lease| (lease.holder, lease.token) != (from, token));
         if clean {
@@ -85,9 +88,9 @@ impl Grants {
     }
 }
 
-/// The holder's side.
+/// The holder's side of the lease protocol.
 impl Worker {
-    /// Asks all replicas for the lease, if it is idle.
+    /// Requests the lease from all replicas, if the worker is idle.
     pub(super) fn ask(&mut self, cx: &mut Context) {
         if !self.is_idle() {
             return;
@@ -109,7 +112,7 @@ impl Worker {
         cx.set_timer(Timer::Asking, cx.config.patience);
     }
 
-    /// A replica grants it the lease.
+    /// Records a replica's grant of the lease.
     pub(super) fn on_grant(&mut self, from: NodeId, token: u64, doubtful: Vec<WorkerLife>, cx: &mut Context) {
         let Some(asking) = self.asking.as_mut().filter(|asking| asking.token == token) else { return };
         asking.yes.add(from);
@@ -121,7 +124,7 @@ impl Worker {
         self.count(cx);
     }
 
-    /// A replica refuses.
+    /// Records a replica's refusal to grant the lease.
     pub(super) fn on_refuse(
         &mut self,
         from: NodeId,
@@ -141,7 +144,8 @@ impl Worker {
         self.count(cx);
     }
 
-    /// Counts the replies. Without the majority rule, it waits for all replicas or for the timeout.
+    /// Counts the replies, and acquires the lease or gives up once the outcome is decided. Without the
+    /// majority rule, the worker waits for all replicas or for the timeout.
     fn count(&mut self, cx: &mut Context) {
         let Some(asking) = &self.asking else { return };
         let (replicas, yes, no) = (cx.config.replicas, asking.yes.count(), asking.no.count());
@@ -153,7 +157,8 @@ impl Worker {
         }
     }
 
-    /// Without the majority rule, the replicas that have replied by now are enough.
+    /// Handles a lease request that has timed out. The request fails, unless the majority rule is off and at
+    /// least one replica has granted it.
     pub(super) fn on_asking_timeout(&mut self, cx: &mut Context) {
         let Some(asking) = &self.asking else { return };
         let yes = asking.yes.count();
@@ -165,7 +170,8 @@ impl Worker {
         }
     }
 
-    /// Releases any grants and asks again, immediately if its token was too low.
+    /// Releases any grants from a failed request and tries again: immediately if the token was too low, or
+    /// later otherwise.
     fn fail(&mut self, cx: &mut Context) {
         let Some(asking) = self.asking.take() else { return };
         cx.cancel_timer(Timer::Asking);
@@ -180,13 +186,14 @@ impl Worker {
         }
     }
 
-    /// It has the lease, but relies on it for less time than was granted (§3.1): it subtracts the delay of the grant
-    /// and the clock uncertainty ε.
+    /// Takes up the lease. The worker relies on it for less time than was granted (§3.1), subtracting the
+    /// delay of the grant and the clock uncertainty ε.
     fn acquire(&mut self, cx: &mut Context) {
         let Some(asking) = self.asking.take() else { return };
         cx.cancel_timer(Timer::Asking);
         self.highest = self.highest.max(asking.token);
-        // It does not know how long the grants were on their way, so it counts from when it asked for them.
+        // The worker can't know how long the grants were in transit, so it counts from when it sent the
+        // request.
         let until = asking.since + asking.length.saturating_sub(cx.config.epsilon);
         let left = until.saturating_sub(cx.now);
         if left == 0 {
@@ -202,10 +209,11 @@ impl Worker {
         self.next_job(cx);
     }
 
-    /// Gives up the lease when it has expired, by the clock or because the timer is `due`. After a pause, too, this is
-    /// checked before anything else.
+    /// Gives up the lease if the clock shows that it has expired, or if its timer is `due`. This check comes
+    /// before anything else, including after a pause.
     ///
-    /// If a replica's clock is faster than the holder's by more than ε allows for, there are two holders (§5).
+    /// If a replica's clock runs faster than the holder's by more than ε allows for, there can be two holders
+    /// (§5).
     pub(super) fn expire(&mut self, due: bool, cx: &mut Context) {
         let Some(lease) = self.lease.take_if(|lease| due || lease.until <= cx.now) else { return };
         let how = if self.job.is_some() { &story::EXPIRES_AT_WORK } else { &story::EXPIRES };

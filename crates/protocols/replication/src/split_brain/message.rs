@@ -3,10 +3,10 @@
 use netsplit_sim::{Micros, NodeId};
 use serde::Serialize;
 
-/// One life of a worker, from a boot to the next crash. STONITH targets a life, so that it spares later ones.
+/// One life of a worker, from a boot to the next crash. STONITH targets a specific life, so that it doesn't
+/// hit a worker that has since rebooted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct WorkerLife {
-    /// The worker.
     pub worker: NodeId,
     /// The number of the boot that began this life.
     pub boot: u32,
@@ -19,32 +19,34 @@ impl WorkerLife {
     }
 }
 
-/// Messages carry a boot number so that those of a worker's earlier life can be ignored.
+/// A protocol message. Messages carry a boot number so that those from a worker's earlier life can be
+/// ignored.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub enum Message {
-    /// A worker asks a replica for the lease, with the fencing token that it would have.
+    /// A worker asks a replica for the lease, proposing a fencing token.
     Acquire {
-        /// The token.
+        /// The proposed fencing token.
         token: u64,
         /// The worker's boot number.
         boot: u32,
-        /// How long the lease is to last. Both sides must use the same length, even if the setting changes.
+        /// The duration of the lease. It's sent with the request so that both sides use the same value, even
+        /// if the setting changes.
         length: Micros,
     },
     /// The replica grants the lease.
     Grant {
-        /// Copied from the request.
+        /// The boot number from the request.
         boot: u32,
-        /// The token.
+        /// The fencing token that was granted.
         token: u64,
         /// Earlier holders that haven't released their lease cleanly.
         doubtful: Vec<WorkerLife>,
     },
     /// The replica refuses: another worker holds the lease, or the token is too low.
     Refuse {
-        /// Copied from the request.
+        /// The boot number from the request.
         boot: u32,
-        /// The token.
+        /// The fencing token that was refused.
         token: u64,
         /// The highest token that the replica has granted.
         highest: u64,
@@ -55,20 +57,19 @@ pub enum Message {
     Release {
         /// The worker's boot number.
         boot: u32,
-        /// Its token.
+        /// The fencing token of the lease being released.
         token: u64,
-        /// Whether the storage has replied to all its requests.
+        /// Whether the storage has replied to all of the worker's requests.
         clean: bool,
     },
-    /// A worker reads or writes.
+    /// A worker's read or write request to the storage.
     Request(Request),
-    /// The storage replies.
+    /// The storage's reply to a request.
     Reply {
-        /// Copied from the request.
+        /// The boot number from the request.
         boot: u32,
         /// The request's sequence number.
         nth: u32,
-        /// The answer.
         answer: Answer,
     },
     /// A new leader asks the power switch to shoot a former leader.
@@ -80,21 +81,21 @@ pub enum Message {
         /// The new leader.
         by: NodeId,
     },
-    /// The storage confirms that it ignores the former leader.
+    /// The storage confirms that it will ignore the former leader.
     KeptOut {
         /// The former leader.
         life: WorkerLife,
         /// The new leader.
         by: NodeId,
     },
-    /// The machine loses its power, if it is still in this life.
+    /// Cuts a worker's power, unless it has rebooted since the targeted life.
     PowerOff {
         /// The boot number of the life to end.
         boot: u32,
     },
-    /// A worker tells the power switch that the life to end is over.
+    /// A worker confirms to the power switch that the targeted life has ended.
     Booted {
-        /// The boot number of its current life.
+        /// The worker's current boot number.
         boot: u32,
     },
     /// The power switch reports that the former leader is fenced off.
@@ -106,38 +107,38 @@ pub enum Message {
 pub struct Request {
     /// The worker's boot number.
     pub boot: u32,
-    /// Its sequence number since that boot.
+    /// The request's sequence number, counted from the worker's last boot.
     pub nth: u32,
-    /// The fencing token of its lease.
+    /// The fencing token of the worker's lease.
     pub token: u64,
-    /// What it asks for.
+    /// The requested operation.
     pub ask: StorageOperation,
 }
 
-/// What a worker asks of the storage.
+/// An operation that a worker can request from the storage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum StorageOperation {
     /// Reads the balance.
     Read,
     /// Makes a deposit by replacing the balance.
     Write {
-        /// The new balance, €.
+        /// The new balance, in euros.
         balance: u64,
-        /// How much of it is the deposit, €.
+        /// The amount deposited, in euros.
         amount: u64,
-        /// For a conditional write, the balance that the worker read, €.
+        /// For a conditional write, the balance that the worker read, in euros.
         expected: Option<u64>,
     },
 }
 
-/// What the storage answers.
+/// The storage's response to a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Answer {
-    /// The balance, €.
+    /// The current balance, in euros.
     Balance(u64),
     /// The deposit is acknowledged.
     Ok,
-    /// The token is older than this one.
+    /// The request was rejected because the storage has already seen this newer token.
     Reject(u64),
     /// A conditional write has failed: the balance has changed since it was read.
     Conflict,

@@ -1,18 +1,19 @@
-//! Split brain: two nodes each believe that they are the only leader. This lab shows how to keep that from doing harm.
+//! Split brain: two nodes each believe that they are the only leader. This lab shows how to stop that from
+//! corrupting data.
 //!
-//! Workers make deposits to one account. Only the leader, the worker with the lease, should write. Read each file
-//! beside its source:
+//! Workers make deposits to one account. Only the leader, the worker with the lease, should write. Read each
+//! file alongside its source:
 //!
-//! - `lease`: Cary Gray and David Cheriton, *Leases: An Efficient Fault-Tolerant Mechanism for Distributed File Cache
-//!   Consistency*, 1989. A lease expires by itself; clocks can differ by ε.
-//! - `job`, then `fencing`: Martin Kleppmann, *How to do distributed locking*, 2016. A holder that pauses writes late;
-//!   the storage rejects a token that is too old.
-//! - `stonith`: *shoot the other node in the head*, as described in *Pacemaker Explained*. Before a new leader starts,
-//!   the former leader's power is cut.
-//! - `conditional`: the remedy for a storage that can't check tokens.
+//! - `lease`: Cary Gray and David Cheriton, *Leases: An Efficient Fault-Tolerant Mechanism for Distributed
+//!   File Cache Consistency*, 1989. A lease expires on its own, and clocks can differ by ε.
+//! - `job`, then `fencing`: Martin Kleppmann, *How to do distributed locking*, 2016. A paused holder writes
+//!   late, and the storage rejects its outdated token.
+//! - `stonith`: *shoot the other node in the head*, as described in *Pacemaker Explained*. Before a new
+//!   leader starts, the former leader's power is cut.
+//! - `conditional`: an alternative for storage that can't check tokens.
 //!
-//! The state and handlers of each kind of node are in `replica` (of the lock service), `worker` and `storage`; the
-//! power switch is in `stonith`.
+//! The state and handlers of each kind of node are in `replica` (for the lock service), `worker` and
+//! `storage`. The power switch is in `stonith`.
 
 mod conditional;
 mod fencing;
@@ -48,35 +49,35 @@ use serde::Serialize;
 pub enum SplitBrain {
     /// A replica of the lock service.
     Replica,
-    /// A worker.
+    /// A worker, which competes for the lease and makes deposits.
     Worker(Worker),
-    /// The storage.
+    /// The storage, which holds the account.
     Storage,
-    /// The power switch.
+    /// The power switch that STONITH uses.
     Power(PowerSwitch),
 }
 
-/// Kinds of node.
+/// The kind of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// A replica of the lock service.
     Replica,
-    /// A worker.
+    /// A worker, which competes for the lease and makes deposits.
     Worker,
-    /// The storage.
+    /// The storage, which holds the account.
     Storage,
-    /// The power switch.
+    /// The power switch that STONITH uses.
     Power,
 }
 
-/// What survives a crash.
+/// A node's persistent state, which survives a crash.
 #[derive(Clone, Debug, Serialize)]
 pub enum Disk {
     /// A replica's grants.
     Replica(Grants),
     /// A worker's boot counter.
     Worker {
-        /// How many times it has booted.
+        /// The number of times that the worker has booted.
         boots: u32,
     },
     /// The storage's account.
@@ -85,24 +86,24 @@ pub enum Disk {
     Power,
 }
 
-/// The timers of a worker. The power switch only has `Answer`.
+/// The timers that workers set. The power switch uses only `Answer`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
-    /// It is time to ask for the lease.
+    /// The worker's next request for the lease is due.
     Ask,
     /// The timeout for the replicas' replies.
     Asking,
-    /// Its lease expires.
+    /// The worker's lease expires.
     Expiry,
-    /// Its work is done.
+    /// The worker has finished computing the new balance.
     Work,
     /// The timeout for a reply from the storage, the power switch or a worker that was shot.
     Answer,
-    /// Its power is back, so it boots.
+    /// The worker's power is restored, so it boots.
     Boot,
 }
 
-/// What handlers are given.
+/// The context passed to this protocol's handlers.
 pub type Context<'a> = netsplit_sim::Context<'a, SplitBrain>;
 
 impl Protocol for SplitBrain {

@@ -4,7 +4,7 @@ use netsplit_sim::{NodeId, Unit};
 use netsplit_text::t;
 
 netsplit_sim::config! {
-    /// The lab's parameters and bug switches.
+    /// The lab's settings and rules.
     pub struct Config {
         replicas: u64 = 3, 3..=5, Unit::Count, restart, "Replicas",
             "Number of replicas of the lock service.";
@@ -52,17 +52,17 @@ netsplit_sim::config! {
 }
 
 impl Config {
-    /// The replicas' ids.
+    /// Returns the node IDs of the lock service's replicas.
     pub fn replicas_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.replicas as u16).map(NodeId)
     }
 
-    /// The storage's id.
+    /// Returns the node ID of the storage.
     pub fn storage(&self) -> NodeId {
         NodeId((self.replicas + self.workers) as u16)
     }
 
-    /// The power switch's id.
+    /// Returns the node ID of the power switch.
     pub fn power(&self) -> NodeId {
         NodeId((self.replicas + self.workers) as u16 + 1)
     }

@@ -1,5 +1,6 @@
-//! Leases granted by a majority guarantee one holder. Fencing tokens or STONITH guarantee one effective writer. The
-//! purpose of both is a correct balance, which conditional writes also guarantee.
+//! The lab's properties. Leases granted by a majority guarantee a single holder, and fencing tokens or
+//! STONITH guarantee a single effective writer. The ultimate goal is a correct balance, which conditional
+//! writes also guarantee.
 
 use super::fencing::FencingToken;
 use super::message::StorageOperation;
@@ -20,38 +21,38 @@ netsplit_sim::properties! {
     BALANCE "Balance": "The balance is always the sum of all acknowledged deposits.";
 }
 
-/// How many leases the table shows.
+/// The number of recent leases to keep for the lease table.
 const REMEMBERED: usize = 30;
 
-/// A lease that a worker has had.
+/// A past or current lease, as listed in the lease table.
 #[derive(Clone, Copy, Debug)]
 pub struct Held {
-    /// Since when, simulated time, µs.
+    /// When the worker acquired the lease, in µs of simulated time.
     pub at: Micros,
-    /// Its holder and token.
+    /// The lease's holder and token.
     pub right: FencingToken,
 }
 
-/// A node, as One Holder sees it.
+/// The state that the One Holder check keeps for each node.
 #[derive(Clone, Copy, Debug, Default)]
 struct Holder {
-    /// The token of its lease, or 0.
+    /// The token of the node's lease, or 0 if it has none.
     token: u64,
-    /// From when it counts, simulated time, µs. A worker that resumes has that instant to notice that its lease
-    /// has expired.
+    /// When the node starts to count as a holder, in µs of simulated time. A worker that resumes is given
+    /// that instant to notice that its lease has expired.
     counts_from: Micros,
 }
 
-/// What the monitors remember.
+/// The state that the property checks keep between events.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     /// Each node's lease.
     holders: Vec<Holder>,
     /// The newest lease that the storage has served.
     newest: Option<FencingToken>,
-    /// How many requests they have seen.
+    /// The number of storage requests that the monitors have seen.
     requests: u64,
-    /// The last leases, oldest first.
+    /// The most recent leases, oldest first.
     pub leases: Vec<Held>,
 }
 
@@ -61,7 +62,8 @@ impl Properties for SplitBrain {
     const PROPERTIES: &'static [PropertyDescription] = PROPERTIES;
     const OBSERVES_PAUSES: bool = true;
 
-    /// Judges who holds the lease, and a request that the storage has just executed.
+    /// Checks that at most one worker holds the lease, and checks any request that the storage has just
+    /// executed.
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         monitors.one_holder(seen, report);
         if let Disk::Storage(account) = &seen.nodes[seen.node.index()].disk
@@ -95,7 +97,8 @@ impl Monitors {
             let args = [last.into(), its.token.into(), other.into(), others.token.into()];
             report.add_violation(ONE_HOLDER, &[last, other], how.fill_placeholders(args));
         }
-        // A worker that loses its lease, crashes or is paused was a holder until now, so this comes after the check.
+        // Update after the check: a worker that has just lost its lease, crashed or been paused was still a
+        // holder until now.
         let counts_from = if seen.nodes[node.index()].health == Health::Up {
             self.holders[node.index()].counts_from.min(now + 1)
         } else {
@@ -104,7 +107,7 @@ impl Monitors {
         self.holders[node.index()] = Holder { token, counts_from };
     }
 
-    /// The request that the storage has just executed, if any.
+    /// Returns the request that the storage has just executed, if any.
     fn just_done(&mut self, account: &Account) -> Option<Entry> {
         if std::mem::replace(&mut self.requests, account.requests) == account.requests {
             return None;
@@ -138,7 +141,7 @@ fn balance(account: &Account, storage: NodeId, report: &mut PropertyReport) {
     }
 }
 
-/// The token of a node's lease, or 0.
+/// Returns the token of a node's lease, or 0 if it has none.
 fn token_of(slot: &NodeState<SplitBrain>) -> u64 {
     match &slot.state {
         Some(SplitBrain::Worker(Worker { lease: Some(lease), .. })) => lease.token,

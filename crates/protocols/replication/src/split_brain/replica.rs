@@ -1,35 +1,35 @@
-//! A replica of the lock service: it records its grants on disk; the rules are in `lease`.
+//! A replica of the lock service, which records its grants on disk. The rules for granting are in `lease`.
 
 use super::message::{Message, WorkerLife};
 use super::{Context, Disk};
 use netsplit_sim::{Micros, NodeId};
 use serde::Serialize;
 
-/// A lease as this replica has granted it.
+/// A replica's record of a lease that it has granted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Granted {
-    /// The worker that it was granted to.
+    /// The worker that holds the lease.
     pub holder: WorkerLife,
-    /// Its fencing token.
+    /// The lease's fencing token.
     pub token: u64,
-    /// When, by this replica's clock, µs.
+    /// When the lease was granted, in µs on this replica's clock.
     pub since: Micros,
-    /// Until when, by this replica's clock, µs.
+    /// When the lease expires, in µs on this replica's clock.
     pub until: Micros,
 }
 
-/// What a replica knows.
+/// A replica's persistent state.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Grants {
-    /// The highest token that it has granted.
+    /// The highest token that this replica has granted.
     pub highest: u64,
-    /// The lease that it granted last, unless that has been released.
+    /// The most recently granted lease, unless it has been released.
     pub lease: Option<Granted>,
     /// Holders that haven't released their lease cleanly, with their tokens.
     pub doubtful: Vec<(WorkerLife, u64)>,
 }
 
-/// A message has arrived.
+/// Handles a worker's request to acquire or release the lease.
 pub(super) fn on_message(from: NodeId, message: &Message, cx: &mut Context) {
     let Disk::Replica(grants) = cx.disk else { return };
     match *message {

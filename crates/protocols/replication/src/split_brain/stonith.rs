@@ -1,15 +1,16 @@
-//! STONITH, *shoot the other node in the head*, and the power switch, which has no other purpose.
+//! STONITH (*shoot the other node in the head*) and the power switch that carries it out.
 //!
-//! Source: *Pacemaker Explained*, the manual of a cluster manager, chapter "Fencing". A node that no longer answers is
-//! stopped from outside: it loses its power, or its access to the network or the shared disk.
+//! Source: *Pacemaker Explained*, the manual of a cluster manager, chapter "Fencing". An unresponsive node is
+//! stopped from outside, by cutting either its power or its access to the network or the shared disk.
 //!
-//! This lab does both. A new leader asks the power switch to shoot every earlier holder that hasn't released its lease
-//! cleanly. The switch tells the storage to ignore that worker, then cuts its power and reports back. The power cut is
-//! a message, so a worker that is paused or cut off gets it late. The storage executes none of its requests until then.
+//! This lab does both. A new leader asks the power switch to shoot every earlier holder that hasn't released
+//! its lease cleanly. The switch tells the storage to ignore that worker, then cuts the worker's power and
+//! reports back. The power cut is a message, so a worker that is paused or cut off receives it late. In the
+//! meantime, the storage executes none of that worker's requests.
 //!
-//! A real power cut can't get lost, so the switch repeats the message until the worker has rebooted. If the switch
-//! crashes first, the worker learns from the storage that it is fenced off and reboots itself, as the watchdog script
-//! of `fence_scsi` makes it do.
+//! A real power cut can't get lost, so the switch repeats the message until the worker has rebooted. If the
+//! switch crashes first, the worker learns from the storage that it is fenced off and reboots itself, like a
+//! node running the watchdog script of `fence_scsi`.
 
 use super::message::{Message, WorkerLife};
 use super::storage::Account;
@@ -19,7 +20,8 @@ use netsplit_sim::{NodeId, SortedMap, narrate};
 use serde::Serialize;
 
 impl Worker {
-    /// Before a new leader begins, it asks the power switch to shoot every worker that might still believe that it leads.
+    /// Asks the power switch to shoot every worker that might still believe that it's the leader. A new
+    /// leader does this before starting work.
     pub(super) fn shoot(&self, cx: &mut Context) {
         let Some(lease) = self.lease.as_ref().filter(|lease| !lease.victims.is_empty()) else { return };
         for victim in &lease.victims {
@@ -33,12 +35,14 @@ impl Worker {
 /// The power switch's volatile state.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct PowerSwitch {
-    /// The workers that it has shot and that haven't reported a reboot, each with the boot number of the life to end.
+    /// The workers that have been shot but haven't yet reported a reboot, each with the boot number of the
+    /// targeted life.
     pub shot: SortedMap<NodeId, u32>,
 }
 
 impl PowerSwitch {
-    /// It first locks the victim out of the storage, then cuts its power. The new leader needn't wait for the victim.
+    /// Handles a message. To shoot a worker, the switch first locks it out of the storage and then cuts its
+    /// power, so the new leader needn't wait for that worker to stop.
     pub(super) fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context) {
         match *message {
             Message::Shoot(life) => cx.send(cx.config.storage(), Message::KeepOut { life, by: from }),
@@ -62,7 +66,7 @@ impl PowerSwitch {
         }
     }
 
-    /// Repeats the power cuts that might not have arrived.
+    /// Resends the power-off messages that haven't been confirmed.
     pub(super) fn on_timeout(&self, cx: &mut Context) {
         for (worker, boot) in &self.shot {
             cx.send(*worker, Message::PowerOff { boot: *boot });
@@ -72,14 +76,14 @@ impl PowerSwitch {
 }
 
 impl Account {
-    /// From now on all requests of this life are ignored, even those in flight. The fence agent `fence_scsi` does
-    /// the same with a shared disk, which then no longer accepts the failed node's key.
+    /// Fences off a worker's life, so that none of its requests is executed, even those already in flight.
+    /// The fence agent `fence_scsi` does the same by making a shared disk reject the failed node's key.
     pub(super) fn keep_out(&mut self, life: WorkerLife) {
         let session = self.sessions.get_or_insert_default(life.worker);
         session.out = session.out.max(life.boot);
     }
 
-    /// The workers that are fenced off and haven't sent a request since they rebooted.
+    /// Returns the workers that are fenced off and haven't yet sent a request from a later life.
     pub(super) fn kept_out(&self) -> Vec<WorkerLife> {
         let out = self.sessions.iter().filter(|(_, session)| session.out > 0 && session.boot <= session.out);
         out.map(|(worker, session)| WorkerLife { worker: *worker, boot: session.out }).collect()
@@ -87,7 +91,7 @@ impl Account {
 }
 
 impl Worker {
-    /// Its machine loses its power, unless the life that was to end is already over.
+    /// Powers the worker off, or reports to the power switch if the targeted life has already ended.
     pub(super) fn on_power_off(&mut self, boot: u32, cx: &mut Context) {
         if self.boot > boot {
             cx.send(cx.config.power(), Message::Booted { boot: self.boot });
@@ -97,13 +101,14 @@ impl Worker {
         self.reboot(cx);
     }
 
-    /// The storage won't serve this life again, so holding the lease would only keep other workers from it.
+    /// Reboots a worker that has been fenced off. The storage won't serve this life again, so keeping the
+    /// lease would only block other workers.
     pub(super) fn on_fenced(&mut self, cx: &mut Context) {
         narrate!(cx, story::FENCES_ITSELF);
         self.reboot(cx);
     }
 
-    /// What it had in memory is gone.
+    /// Powers the worker off, discarding its volatile state, and schedules the next boot.
     fn reboot(&mut self, cx: &mut Context) {
         for timer in [Timer::Ask, Timer::Asking, Timer::Expiry, Timer::Work, Timer::Answer] {
             cx.cancel_timer(timer);
@@ -112,7 +117,8 @@ impl Worker {
         cx.set_timer(Timer::Boot, cx.config.reboot);
     }
 
-    /// The power switch has shot a former leader. After the last one, the new leader begins.
+    /// Records that the power switch has shot a former leader. Once all former leaders have been shot, the
+    /// new leader starts work.
     pub(super) fn on_shot(&mut self, life: WorkerLife, cx: &mut Context) {
         let Some(lease) = &mut self.lease else { return };
         let before = lease.victims.len();

@@ -1,6 +1,7 @@
-//! The storage: one account, and the outcomes of recent requests. All of it is on disk.
+//! The storage, which keeps one account and the outcomes of recent requests on disk.
 //!
-//! It turns requests away for three reasons, which are in `fencing`, `stonith` and `conditional`.
+//! It can reject a request for three reasons, which are implemented in `fencing`, `stonith` and
+//! `conditional`.
 
 use super::fencing::FencingToken;
 use super::message::{Answer, Message, Request, StorageOperation};
@@ -9,7 +10,7 @@ use netsplit_sim::{Micros, NodeId, SortedMap, narrate};
 use serde::Serialize;
 use std::collections::VecDeque;
 
-/// How many requests the table shows.
+/// The number of recent requests to keep for the request table.
 const REMEMBERED: usize = 30;
 
 /// A worker's latest request and the reply. Older requests are ignored, and a duplicate gets the same reply.
@@ -25,48 +26,47 @@ pub(super) struct Session {
 /// The outcome of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Verdict {
-    /// It was executed.
+    /// The request was executed.
     Done,
-    /// Its token is older than this one, or another worker has used the same token.
+    /// The request's token is older than this one, or another worker has already used the same token.
     Rejected(FencingToken),
-    /// Its sender has been fenced off by STONITH.
+    /// The request's sender has been fenced off by STONITH.
     KeptOut,
-    /// It was a conditional write, and the balance had changed.
+    /// The request was a conditional write, and the balance had changed.
     Conflict,
 }
 
 /// A request and its outcome.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Entry {
-    /// When, by the storage's clock, µs.
+    /// When the request arrived, in µs on the storage's clock.
     pub at: Micros,
-    /// The lease under which it was sent.
+    /// The lease under which the request was sent.
     pub right: FencingToken,
-    /// What was asked.
+    /// The requested operation.
     pub ask: StorageOperation,
-    /// The balance before it, €.
+    /// The balance before the request, in euros.
     pub before: u64,
-    /// The outcome.
     pub verdict: Verdict,
 }
 
-/// What the storage knows.
+/// The storage's persistent state.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Account {
-    /// The balance, €.
+    /// The current balance, in euros.
     pub balance: u64,
-    /// What all acknowledged deposits add up to, €.
+    /// The sum of all acknowledged deposits, in euros.
     pub due: u64,
-    /// The newest lease whose request was executed.
+    /// The newest lease under which a request has been executed.
     pub newest: Option<FencingToken>,
     pub(super) sessions: SortedMap<NodeId, Session>,
-    /// The last requests, oldest first.
+    /// The most recent requests, oldest first.
     pub entries: VecDeque<Entry>,
-    /// How many there were in all.
+    /// The total number of requests so far.
     pub requests: u64,
 }
 
-/// A message has arrived.
+/// Handles a worker's request, or the power switch's order to fence a worker off.
 pub(super) fn on_message(from: NodeId, message: &Message, cx: &mut Context) {
     let Disk::Storage(account) = cx.disk else { return };
     match *message {

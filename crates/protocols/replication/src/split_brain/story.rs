@@ -1,4 +1,4 @@
-//! The story: what the events of the lab mean, in plain sentences.
+//! The sentences that narrate leases, deposits and fencing.
 
 use super::message::{Answer, Request};
 use netsplit_sim::ArityCheckedTemplate;
@@ -29,7 +29,7 @@ netsplit_sim::story! {
     CONFLICT "split.conflict" "The {0} rejects {1}'s conditional write (token {2}): the balance has changed since {1} read it, and is now €{3}." => "conflict";
 }
 
-// Violated properties.
+// Explanations of violated properties.
 netsplit_sim::story! {
     TWO_HOLDERS "split.two-holders" "{0} gets the lease with token {1}, while {2} still holds it with token {3}.";
     RESUMED_HOLDER "split.resumed-holder" "{0} has resumed, and by its own clock its lease with token {1} is still valid. But {2} holds the lease with token {3}.";
@@ -37,7 +37,7 @@ netsplit_sim::story! {
     MONEY_LOST "split.money-lost" "The balance is €{0}, but the acknowledged deposits add up to €{1}.";
 }
 
-/// The sentence for a request that hasn't changed the balance.
+/// Returns the story sentence for a request that didn't change the balance.
 pub fn served(answer: Option<Answer>, request: Request) -> &'static ArityCheckedTemplate<4> {
     match answer {
         None | Some(Answer::Fenced) => &KEEPS_OUT,

@@ -1,6 +1,7 @@
-//! A worker: asks for the lease. While it holds the lease, it is the leader and makes deposits.
+//! A worker, which requests the lease. While it holds the lease, it is the leader and makes deposits.
 //!
-//! This file has its state and dispatches its events. The rules are in `lease`, `job`, `fencing` and `stonith`.
+//! This file defines the worker's state and dispatches its events. The rules are in `lease`, `job`, `fencing`
+//! and `stonith`.
 
 use super::job::Job;
 use super::lease::{Lease, LeaseRequest};
@@ -12,26 +13,27 @@ use serde::Serialize;
 /// A worker's volatile state.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Worker {
-    /// How many times it has booted.
+    /// The number of times that the worker has booted.
     pub boot: u32,
-    /// Whether its machine is without power.
+    /// Whether the worker is powered off.
     pub off: bool,
-    /// The highest token that it has heard of.
+    /// The highest token that the worker has seen.
     pub highest: u64,
-    /// How many requests it has sent to the storage since it booted.
+    /// The number of requests sent to the storage since the last boot.
     pub nth: u32,
-    /// Whether the storage has replied to all its requests.
+    /// Whether the storage has replied to all of this worker's requests.
     pub clean: bool,
-    /// Its pending request for the lease.
+    /// The worker's pending request for the lease, if any.
     pub asking: Option<LeaseRequest>,
-    /// The lease that it has.
+    /// The lease that the worker holds, if any.
     pub lease: Option<Lease>,
-    /// Its current job, which can outlast the lease.
+    /// The job in progress, which can outlast the lease.
     pub job: Option<Job>,
 }
 
 impl Worker {
-    /// Boots. After a reboot, a request from its earlier life might still be in flight, so it isn't clean.
+    /// Boots the worker. After a reboot, a request from its previous life might still be in flight, so
+    /// `clean` starts out false.
     pub(super) fn start(cx: &mut Context) -> Self {
         let Disk::Worker { boots } = cx.disk else { return Worker::default() };
         *boots += 1;
@@ -43,14 +45,14 @@ impl Worker {
         Worker { boot, clean: boot == 1, ..Worker::default() }
     }
 
-    /// A message has arrived. A machine without power hears nothing.
+    /// Handles a message. A worker that is powered off ignores all messages.
     pub(super) fn on_message(&mut self, from: NodeId, message: Message, cx: &mut Context) {
         if self.off {
             return;
         }
         self.expire(false, cx);
         match message {
-            // A lease granted to its earlier life might have been released since.
+            // Ignore replies to a previous life: a lease granted then might since have been released.
             Message::Grant { boot, .. } | Message::Refuse { boot, .. } if boot != self.boot => {}
             Message::Grant { token, doubtful, .. } => self.on_grant(from, token, doubtful, cx),
             Message::Refuse { token, highest, holder, .. } => {
@@ -63,14 +65,14 @@ impl Worker {
         }
     }
 
-    /// A timer has fired.
+    /// Handles a timer, after checking whether the lease has expired.
     pub(super) fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
         self.expire(timer == Timer::Expiry, cx);
         match timer {
             Timer::Ask => self.ask(cx),
             Timer::Asking => self.on_asking_timeout(cx),
             Timer::Work => self.on_work_done(cx),
-            // A leader without a job waits for the power switch.
+            // A leader without a job is still waiting for the power switch, so it asks again.
             Timer::Answer if self.job.is_none() => self.shoot(cx),
             Timer::Answer => self.on_answer_timeout(cx),
             Timer::Boot => *self = Worker::start(cx),
@@ -78,13 +80,14 @@ impl Worker {
         }
     }
 
-    /// The user tells it to ask for the lease.
+    /// Handles the user's command to request the lease.
     pub(super) fn on_ask_command(&mut self, cx: &mut Context) {
         self.expire(false, cx);
         self.ask(cx);
     }
 
-    /// Asks for the lease again some time later, when it is idle.
+    /// Schedules another request for the lease after a random delay, if the worker is idle and automatic
+    /// requests are on.
     pub(super) fn schedule_next_request(&self, cx: &mut Context) {
         if cx.config.asks && self.is_idle() {
             let wait = cx.random(cx.config.retry, 2 * cx.config.retry);

@@ -4,13 +4,13 @@
 use super::Config;
 use serde::Serialize;
 
-/// Fewer failures than this never condemn a version.
+/// The minimum number of failed requests needed to reject a version.
 const MIN_FAILURES: u32 = 3;
-/// A difference is significant from this many standard errors on. The usual two would raise too many false
-/// alarms, because the test is repeated as the requests come in.
+/// The number of standard errors beyond which a difference is significant. The usual two would raise too many
+/// false alarms, because the test is repeated as requests come in.
 const STANDARD_ERRORS: u128 = 3;
 
-/// The requests that one group has finished.
+/// Counts of the completed requests in the canary or the control group.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Group {
     pub requests: u32,
@@ -18,7 +18,7 @@ pub struct Group {
 }
 
 impl Group {
-    /// In hundredths of a percent, like the settings.
+    /// Returns the error rate in hundredths of a percent, the unit that the settings use.
     pub fn error_rate(self) -> u64 {
         u64::from(self.failed) * 10_000 / u64::from(self.requests.max(1))
     }
@@ -44,7 +44,8 @@ impl Analysis {
         group.failed += u32::from(!succeeded);
     }
 
-    /// Clear evidence can fail a version early, but only enough traffic can pass it.
+    /// Judges the new version. Clear evidence of errors fails it early, but it passes only after handling
+    /// enough requests.
     pub fn verdict(&self, config: &Config) -> Verdict {
         let control = config.has_control_group().then_some(self.control);
         if self.canary.error_rate() > control.map_or(0, Group::error_rate) + config.bear {

@@ -1,14 +1,14 @@
-//! The balancer: assigns each request to the next server that is ready, and runs the rollout.
+//! The balancer, which assigns each request to the next ready server and runs the rollout.
 
 use super::{Command, Context, Job, Message, PEOPLE, Stage, Timer, story};
 use netsplit_kit::shop::CUSTOMERS;
 use netsplit_sim::{MS, Micros, NodeId, SortedMap, Value, narrate, scramble_bits};
 use serde::Serialize;
 
-/// How often it checks the rollout, µs.
+/// How often the balancer checks the rollout, in µs.
 const CHECK_EVERY: Micros = 100 * MS;
 
-/// When the new version is released automatically, µs.
+/// The time at which the new version is released automatically, in µs.
 const RELEASE_AT: Micros = 200 * MS;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -17,18 +17,18 @@ pub struct Assignment {
     pub job: Job,
 }
 
-/// The progress of the rollout is not here but on disk.
+/// The balancer's volatile state. The progress of the rollout is kept on disk.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Balancer {
     pub assigned: SortedMap<u32, Assignment>,
-    /// The position of the server that was chosen last.
+    /// A round-robin counter that selects the next server.
     pub turn: u32,
-    /// Requests since the start for which no server was available.
+    /// The number of requests refused since the balancer started because no server was available.
     pub refused: u32,
 }
 
 impl Balancer {
-    /// Continues a rollout that was under way.
+    /// Starts the balancer, resuming any rollout that was in progress.
     pub fn start(cx: &mut Context) -> Self {
         let mut rollout = std::mem::take(&mut cx.disk.rollout);
         if rollout.target == 0 && cx.config.by_itself {
@@ -79,7 +79,7 @@ impl Balancer {
         self.turn += 1;
         let server = servers[self.turn as usize % servers.len()];
         let rollout = &cx.disk.rollout;
-        // Who gets the feature is random, but the same for each request number.
+        // Hash the request number, so that the choice of who gets the feature is random but repeatable.
         let tries = matches!(rollout.stage, Stage::Watching(_))
             && scramble_bits(serial.into()) % 10_000 < cx.config.first;
         let job = Job {

@@ -1,11 +1,11 @@
-//! The database: keeps each customer's record in the format in which it was last written. All versions
-//! share it.
+//! The database, which all versions share. It keeps each customer's record in the format in which that record
+//! was last written.
 
 use super::{Context, Message};
 use netsplit_sim::NodeId;
 use serde::Serialize;
 
-/// Everything that matters is on disk.
+/// The database's volatile state. The records themselves are on disk.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Database {
     pub writes: u32,

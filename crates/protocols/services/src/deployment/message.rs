@@ -3,9 +3,9 @@ use serde::Serialize;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Job {
-    /// Numbered from 1.
+    /// The request's serial number, starting at 1.
     pub serial: u32,
-    /// The customer whose record it concerns.
+    /// The customer whose record the request reads and writes.
     pub customer: u8,
     /// Whether the new feature is on for this request.
     pub feature: bool,
@@ -14,7 +14,7 @@ pub struct Job {
 #[derive(Clone, Copy, Debug, Serialize)]
 pub enum Message {
     Ask {
-        /// Numbered from 1.
+        /// The request's serial number, starting at 1.
         serial: u32,
     },
     Answer {
@@ -28,7 +28,8 @@ pub enum Message {
         done: bool,
         by: Version,
     },
-    /// Recreate: shut down, and stay down until this revision is installed.
+    /// With the recreate strategy, tells a server to shut down and stay down until this revision is
+    /// installed.
     Stop {
         revision: Revision,
         /// Whether the command has been sent before.
@@ -41,17 +42,17 @@ pub enum Message {
         /// Whether the command has been sent before.
         repeated: bool,
     },
-    /// The server runs this revision and accepts requests.
+    /// The server is running this revision and accepting requests.
     Ready(Revision),
     Read(Job),
     Record {
         job: Job,
-        /// The version whose format it is in.
+        /// The version whose format the record uses.
         format: Version,
     },
     Write {
         customer: u8,
-        /// The version whose format it is in.
+        /// The version whose format the record uses.
         format: Version,
     },
 }

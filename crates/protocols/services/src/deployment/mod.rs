@@ -1,17 +1,17 @@
 //! Deployment: a new version replaces the old one while users keep shopping.
 //!
-//! There is no single paper about it; these are the strategies in use:
+//! No single paper covers the topic, so this lab draws on several descriptions of common practice:
 //!
-//! | source | here |
+//! | source | modules |
 //! |---|---|
 //! | Kubernetes' documentation, *Deployments*: recreate, rolling updates, readiness, graceful termination | `rollout`, `server` |
 //! | Humble and Farley 2010, *Continuous Delivery*, chapter 10: blue-green deployments, canary releasing | `strategy`, `rollout` |
 //! | Beyer et al. 2018, *The Site Reliability Workbook*, chapter 16: a canary and its control group | `analysis` |
 //! | Hodgson 2017, *Feature Toggles* | `strategy`, `rollout` |
-//! | Sadalage and Ambler 2006, *Refactoring Databases*: a transition period in which old and new work | `database`, `server` |
+//! | Sadalage and Ambler 2006, *Refactoring Databases*: a transition period in which both the old and the new schema work | `database`, `server` |
 //!
 //! The balancer combines two roles that are separate in practice: it assigns requests to servers, and it
-//! tells them which version to run.
+//! tells the servers which version to run.
 
 mod analysis;
 mod balancer;
@@ -62,14 +62,14 @@ pub enum Kind {
 pub enum Timer {
     Arrival,
     Release,
-    /// Time to check the rollout.
+    /// The balancer's next check of the rollout is due.
     Check,
-    /// A server has waited long enough for requests that were on their way.
+    /// A server's grace period for in-flight requests has ended.
     Shutdown,
     Booted,
-    /// A server has finished this request.
+    /// A server has finished the request with this number.
     Served(u32),
-    /// This request has had no reply.
+    /// The request with this number has timed out.
     Overdue(u32),
 }
 
@@ -79,11 +79,11 @@ pub enum Command {
     Back,
 }
 
-/// The old version is 1, the new one 2.
+/// A software version: 1 is the old version, and 2 is the new one.
 pub type Version = u8;
 
-/// A version, and the number of the rollout that installs it. The number exposes a delayed message from an
-/// earlier rollout.
+/// A version, together with the number of the rollout that installs it. The number lets nodes recognise
+/// delayed messages from an earlier rollout.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Revision {
     pub number: u32,
@@ -98,15 +98,17 @@ impl Default for Revision {
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Disk {
-    /// The users: the number of the last request. It survives a crash, so that an old reply never answers a new request.
+    /// For the users: the number of their last request. It survives a crash, so that an old reply is never
+    /// matched to a new request.
     pub serial: u32,
-    /// A server: what is installed.
+    /// For a server: the installed revision.
     pub installed: Revision,
-    /// A server: the revision for which it has been stopped. A reboot mustn't bring the old version back.
+    /// For a server: the revision that it has stopped to make way for. This is on disk so that a reboot
+    /// doesn't bring the old version back.
     pub stopped: Option<Revision>,
-    /// The database: in which version's format each customer's record is.
+    /// For the database: the format version of each customer's record.
     pub records: SortedMap<u8, Version>,
-    /// The balancer: the progress of the rollout.
+    /// For the balancer: the progress of the rollout.
     pub rollout: Rollout,
 }
 

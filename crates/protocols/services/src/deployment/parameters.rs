@@ -61,12 +61,13 @@ impl Config {
         self.strategy == Strategy::FeatureFlag
     }
 
-    /// A flag that is on for every request leaves nothing to compare with.
+    /// Returns whether the analysis has a control group. There is none if a feature flag is on for every
+    /// request.
     pub fn has_control_group(&self) -> bool {
         self.control && !(self.has_flag() && self.first == 10_000)
     }
 
-    /// Including the second set of a blue-green deployment.
+    /// Returns the total number of servers, including the second set in a blue-green deployment.
     pub fn all_servers(&self) -> u64 {
         if self.strategy.has_two_sets() { 2 * self.servers } else { self.servers }
     }

@@ -3,14 +3,14 @@ use netsplit_kit::load::set_arrival_timer;
 use netsplit_sim::{MS, Micros, Outcome, SortedMap, Value, narrate};
 use serde::Serialize;
 
-/// How long a user waits for a reply, µs.
+/// How long a user waits for a reply, in µs.
 const TIMEOUT: Micros = 1_500 * MS;
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct People {
     pub asked: u32,
     pub failed: u32,
-    /// Open requests: their numbers in the history.
+    /// Maps each open request's serial number to its operation number in the history.
     pub open: SortedMap<u32, u32>,
 }
 

@@ -1,4 +1,4 @@
-//! What a rollout guarantees, judged by what it does to the servers and to their users.
+//! The guarantees of a rollout, checked by observing its effects on servers and users.
 
 use super::{BALANCER, Config, Deployment, FIRST_SERVER, PEOPLE, Rollout, Server, Stage, story};
 use netsplit_sim::{
@@ -8,7 +8,7 @@ use netsplit_sim::{
 use netsplit_text::msg;
 
 const WITHIN: Micros = 30_000_000;
-/// How much time one point of the curves covers, µs.
+/// The interval that each point on the chart covers, in µs.
 const WINDOW: Micros = 500_000;
 
 netsplit_sim::properties! {
@@ -27,7 +27,7 @@ netsplit_sim::properties! {
         "Every rollout eventually ends: the new version is in use or withdrawn.", eventually WITHIN;
 }
 
-/// How requests went during one interval.
+/// Request statistics for one interval of the chart.
 #[derive(Clone, Copy, Debug, Default)]
 struct Point {
     at: Micros,
@@ -44,9 +44,9 @@ pub struct Monitors {
     /// request that it missed.
     counts: SortedMap<NodeId, (u32, u32, Option<u32>)>,
     /// The lowest true error rate that the new version has added while being watched. The setting can change
-    /// in mid-run, and the analysis isn't to blame for errors that it had no chance to see.
+    /// during a run, and the analysis shouldn't be blamed for errors that it had no chance to see.
     watched_error_rate: Option<u64>,
-    /// Since when servers are being replaced, µs.
+    /// When the balancer began replacing servers, in µs.
     rolling_since: Option<Micros>,
 }
 
@@ -89,7 +89,8 @@ impl Properties for Deployment {
         !is_watching(&slots[BALANCER.index()].disk.rollout)
     }
 
-    /// A verdict has no deadline, since it depends on the traffic, and restarts must be quick enough.
+    /// The deadline applies only if no messages are lost, restarts are quick enough and no verdict is
+    /// pending, since the time that a verdict takes depends on the traffic.
     fn do_liveness_assumptions_hold(
         slots: &[NodeState<Self>],
         config: &Config,
@@ -153,7 +154,7 @@ impl Monitors {
             report.add_violation(READABLE, &[node], story::UNREADABLE.fill_placeholders([node.into()]));
         }
         let is_awaited = |serial: &u32| matches!(&seen.nodes[PEOPLE.index()].state, Some(Deployment::People(users)) if users.open.contains(serial));
-        // A duplicate of the request can have gone to another server.
+        // A duplicate of the request might have gone to another server.
         let is_elsewhere = |serial: &u32| match &seen.nodes[BALANCER.index()].state {
             Some(Deployment::Balancer(balancer)) => {
                 balancer.assigned.get(serial).is_some_and(|it| it.server != node)
@@ -162,7 +163,7 @@ impl Monitors {
         };
         let is_lost = |serial: &u32| Some(*serial) != missed && is_awaited(serial) && !is_elsewhere(serial);
         if let Some(serial) = server.missed.filter(is_lost) {
-            // No delay is long enough for a network that can hold a request back indefinitely.
+            // No grace period is long enough if the network can delay a request indefinitely.
             if seen.faulty && seen.config.linger {
                 report.mark_undecided(DRAINED);
             } else {

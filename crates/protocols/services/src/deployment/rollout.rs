@@ -1,7 +1,7 @@
-//! The rollout: which servers run which version next.
+//! The rollout, which decides when each server moves to which version.
 //!
-//! As in Kubernetes, the next old server is only replaced when a new one is ready, and recreate starts no
-//! new server until all the old ones have stopped.
+//! As in Kubernetes, the next old server is replaced only when a new one is ready, and the recreate strategy
+//! starts no new server until all the old ones have stopped.
 
 use super::{Analysis, Context, FIRST_SERVER, Message, Revision, Strategy, Verdict, Version, story};
 use netsplit_sim::{Micros, NodeId, SortedMap, Value, narrate};
@@ -9,20 +9,20 @@ use serde::Serialize;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct ServerVersion {
-    /// What it runs or is installing.
+    /// The revision that the server is running or installing.
     pub revision: Revision,
-    /// Whether it accepts requests.
+    /// Whether the server is accepting requests.
     pub ready: bool,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub enum Stage {
-    /// Nothing needs to change.
+    /// No rollout is in progress.
     #[default]
     Idle,
     /// Servers are being replaced.
     Rolling,
-    /// The new version has been watched since this time, µs.
+    /// The new version is being watched, and has been since this time, in µs.
     Watching(Micros),
 }
 
@@ -34,9 +34,9 @@ pub struct Rollout {
     pub number: u32,
     pub stage: Stage,
     pub servers: SortedMap<NodeId, ServerVersion>,
-    /// Recreate: the servers that have yet to confirm that they have stopped.
+    /// With the recreate strategy, the servers that have yet to confirm that they have stopped.
     pub stopping: Vec<NodeId>,
-    /// Whether the new version did well while it was watched.
+    /// Whether the target version has been approved for all users.
     pub approved: bool,
     /// Whether the new feature is on for all users.
     pub feature: bool,
@@ -94,7 +94,7 @@ impl Rollout {
         Revision { number: self.number, version: self.target }
     }
 
-    /// Recreate, first step.
+    /// Tells all servers to stop. This is the first step of the recreate strategy.
     fn stop_all(&mut self, cx: &mut Context) {
         let revision = self.revision();
         self.stopping = self.servers.iter().map(|(node, _)| *node).collect();
@@ -105,7 +105,8 @@ impl Rollout {
         }
     }
 
-    /// Recreate, second step: starts the servers once the last one has stopped.
+    /// Records that a server has stopped, and starts all servers once the last one has. This is the second
+    /// step of the recreate strategy.
     pub fn on_stopped(&mut self, server: NodeId, revision: Revision, cx: &mut Context) {
         if revision != self.revision() || !self.stopping.contains(&server) {
             return;
@@ -119,7 +120,7 @@ impl Rollout {
         }
     }
 
-    /// Takes the next step, if one is due.
+    /// Takes the next step of the rollout, if one is due.
     pub fn advance(&mut self, cx: &mut Context) {
         let strategy = cx.config.strategy;
         match self.stage {
@@ -129,15 +130,16 @@ impl Rollout {
         }
     }
 
-    /// How many servers get the new version now: a single canary until it is approved.
+    /// Returns how many servers should get the target version for now. A canary release uses a single server
+    /// until the version is approved.
     fn target_count(&self, strategy: Strategy, all: u64) -> u64 {
         if strategy == Strategy::Canary && !self.approved { 1 } else { all }
     }
 
-    /// Replaces the next servers, as many as can be out of service at the same time.
+    /// Replaces the next servers, up to the number that can be out of service at the same time.
     fn replace(&mut self, strategy: Strategy, cx: &mut Context) {
         let half = FIRST_SERVER.0 + cx.config.servers as u16;
-        // Of blue and green, the set that is not in use.
+        // With blue-green, only the set that isn't in use is updated.
         let concerned = |node: NodeId| !strategy.has_two_sets() || (node.0 >= half) == (self.target == 2);
         let mine: Vec<(NodeId, ServerVersion)> =
             self.servers.iter().filter(|(node, _)| concerned(*node)).copied().collect();
@@ -161,7 +163,8 @@ impl Rollout {
         }
     }
 
-    /// All servers that were due run the new version.
+    /// Starts watching the new version or completes the rollout, once all the servers due for replacement are
+    /// ready.
     fn on_all_replaced(&mut self, strategy: Strategy, cx: &mut Context) {
         if strategy.watches() && !self.approved {
             self.stage = Stage::Watching(cx.now);
@@ -175,8 +178,8 @@ impl Rollout {
         narrate!(cx, story::IS_OUT, Value::from(u32::from(self.target)));
     }
 
-    /// Withdraws the new version as soon as it has clearly failed, and promotes it after the bake time at the
-    /// earliest.
+    /// Withdraws the new version as soon as it has clearly failed, or promotes it if it passes and the bake
+    /// time is over.
     fn watch(&mut self, since: Micros, cx: &mut Context) {
         let Analysis { canary, control } = self.analysis;
         let is_baked = cx.now >= since + cx.config.watch;
@@ -235,12 +238,12 @@ impl Rollout {
             self.switch_off(cx);
         } else {
             self.set_target(1, cx);
-            // The evidence stays on show.
+            // Keep the analysis that led to the rollback, so that it's still displayed.
             self.analysis = analysis;
         }
     }
 
-    /// Switching off a feature needs no installation.
+    /// Switches the feature off, which doesn't require installing anything.
     fn switch_off(&mut self, cx: &mut Context) {
         (self.stage, self.approved, self.feature) = (Stage::Idle, false, false);
         narrate!(cx, story::SWITCHED_OFF);
@@ -259,7 +262,7 @@ impl Rollout {
         }
     }
 
-    /// Servers that get requests now.
+    /// Returns the servers that currently receive requests.
     pub fn in_use(&self, cx: &Context) -> Vec<NodeId> {
         let half = FIRST_SERVER.0 + cx.config.servers as u16;
         let green_is_out = self.target == 2 && self.stage == Stage::Idle;

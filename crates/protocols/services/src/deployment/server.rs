@@ -1,38 +1,38 @@
-//! A server: reads a customer's record, executes the request, and writes the record. To run another version
-//! it has to restart.
+//! A server, which reads a customer's record, executes the request and writes the record back. It has to
+//! restart to run another version.
 
 use super::{BALANCER, Context, DATABASE, Job, Message, Revision, Strategy, Timer, Version, story};
 use netsplit_sim::{MS, Micros, Probability, SortedMap, Value, narrate};
 use serde::Serialize;
 
-/// How long a server waits for a record, µs.
+/// How long a server waits for a record from the database, in µs.
 const RECORD_TIMEOUT: Micros = 800 * MS;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Task {
     pub job: Job,
-    /// Whether it can succeed.
+    /// Whether the request will succeed.
     pub done: bool,
 }
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Server {
     pub tasks: SortedMap<u32, Task>,
-    /// What to install next, once the current requests are finished.
+    /// The revision to install once the current requests have finished.
     pub next: Option<Revision>,
-    /// Whether it's still waiting for requests that were sent before it was told to restart.
+    /// Whether the server is still waiting for requests that were sent before it was told to restart.
     pub lingering: bool,
     pub booting: bool,
-    /// How many requests it has aborted to restart.
+    /// The number of requests that the server has aborted in order to restart.
     pub aborted: u32,
-    /// The last request that arrived while it was restarting.
+    /// The last request that arrived while the server was restarting.
     pub missed: Option<u32>,
-    /// How many records it could not read.
+    /// The number of records that the server couldn't read.
     pub unreadable: u32,
 }
 
 impl Server {
-    /// Tells the balancer which version it runs.
+    /// Starts the server and, unless it has been stopped, reports its revision to the balancer.
     pub fn start(cx: &mut Context) -> Self {
         if cx.disk.stopped.is_none() {
             cx.send(BALANCER, Message::Ready(cx.disk.installed));
@@ -49,7 +49,7 @@ impl Server {
             Message::Work(job) => {
                 self.tasks.insert(job.serial, Task { job, done: false });
                 cx.send(DATABASE, Message::Read(job));
-                // Without the record the request fails.
+                // The request fails if the record doesn't arrive in time.
                 cx.set_timer(Timer::Served(job.serial), RECORD_TIMEOUT);
             }
             Message::Record { job, format } => self.on_record(job, format, cx),
@@ -82,7 +82,8 @@ impl Server {
         let Some(Task { job, done }) = self.tasks.remove(&serial) else { return };
         let by = cx.disk.installed.version;
         if done {
-            // Writing the new format is a release of its own, once the old version is gone for good.
+            // A careful server keeps writing the old format. Switching to the new format is a separate
+            // release, made once the old version is gone for good.
             let format = if cx.config.careful { 1 } else { by };
             cx.send(DATABASE, Message::Write { customer: job.customer, format });
         }
@@ -90,7 +91,8 @@ impl Server {
         self.restart_if_idle(cx);
     }
 
-    /// The newest revision that it has been told about. Commands for older ones have been delayed.
+    /// Returns the newest revision that this server has been told about. A command for an older revision must
+    /// be a delayed message.
     fn newest(&self, cx: &Context) -> Revision {
         self.next.or(cx.disk.stopped).unwrap_or(cx.disk.installed)
     }
@@ -136,8 +138,8 @@ impl Server {
         self.restart_if_idle(cx);
     }
 
-    /// Restarts with the next version, if there is one, as soon as no request is left. With recreate, it
-    /// only stops, because other servers might still be running the old version.
+    /// Restarts with the next version, if there is one, once no requests remain. With the recreate strategy,
+    /// the server only stops, because other servers might still be running the old version.
     fn restart_if_idle(&mut self, cx: &mut Context) {
         let can_stop = !self.lingering && (self.tasks.is_empty() || !cx.config.drain);
         let Some(next) = self.next.filter(|_| can_stop) else { return };

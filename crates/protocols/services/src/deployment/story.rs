@@ -25,7 +25,7 @@ netsplit_sim::story! {
     MISSES "deployment.misses" "Request {1} reaches {0} too late: the server is already restarting.";
 }
 
-// Violated properties.
+// Explanations of violated properties.
 netsplit_sim::story! {
     TOO_MANY_OUT "deployment.too-many-out" "{0} servers are being replaced at the same time.";
     BREAKS_OFF "deployment.breaks-off" "{0} restarts before it has finished its requests. Requests lost: {1}.";

@@ -4,10 +4,10 @@ netsplit_sim::choices! {
         Rolling "one by one" => "rolling update",
         /// A second set of servers gets the new version, then all requests are sent there.
         BlueGreen "blue and green" => "blue-green",
-        /// One server first, the others if it does well.
+        /// One server gets the new version first, and the others follow if it does well.
         Canary "a canary first" => "canary release",
-        /// All servers get the new version with the new feature switched off, which is then switched on for
-        /// some requests.
+        /// All servers get the new version with its new feature switched off. The feature is then switched on
+        /// for some requests.
         FeatureFlag "a feature flag" => "feature flag",
     }
 }

@@ -1,4 +1,4 @@
-//! The balancer: assigns each request to a server, and returns the reply to the client.
+//! The balancer, which assigns each request to a server and returns the reply to the client.
 
 use super::choice::choose;
 use super::rotation::{Rotation, Status};
@@ -6,18 +6,19 @@ use super::{Context, Job, Message, Reply, Timer, story};
 use netsplit_sim::{NodeId, SortedMap, Value, narrate};
 use serde::Serialize;
 
-/// After this many servers have failed, a request is refused.
+/// The maximum number of servers to try for a request before refusing it.
 const TRIES: u32 = 3;
 
-/// With this many open requests at one server while another is idle, the story mentions it.
+/// The number of open requests at one server, while another is idle, at which the story mentions the
+/// imbalance.
 const UNEVEN: u32 = 3;
 
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Assignment {
     pub server: NodeId,
-    /// How many servers it was assigned to so far.
+    /// The number of servers that the request has been assigned to so far.
     pub tries: u32,
-    /// How often its client was answered: more than once is a bug.
+    /// The number of replies sent to the client. More than one is a bug.
     pub answers: u32,
 }
 
@@ -25,7 +26,7 @@ pub struct Assignment {
 pub struct Balancer {
     pub rotation: Rotation,
     pub assigned: SortedMap<Job, Assignment>,
-    /// The last request that was answered, and how often.
+    /// The last request that was answered, and the number of times that it has been answered.
     pub answered: Option<(Job, u32)>,
 }
 
@@ -70,13 +71,14 @@ impl Balancer {
         cx.send(server, Message::Work(job));
     }
 
-    /// If the link to a server broke meanwhile, another server may have executed the request as well.
+    /// Forwards a server's reply to the client. If the link to a server broke in the meantime, a second
+    /// server might have executed the request as well.
     fn on_done(&mut self, job: Job, reply: Reply, cx: &mut Context) {
         let is_due = |assigned: &&mut Assignment| assigned.answers == 0 || !cx.config.first;
         let Some(assigned) = self.assigned.get_mut(&job).filter(is_due) else { return };
         assigned.answers += 1;
         self.answered = Some((job, assigned.answers));
-        // The request counts as finished, even if another server still works on it.
+        // The request counts as finished, even if another server is still working on it.
         if assigned.answers == 1 {
             self.rotation.count_open(assigned.server, false);
         }
@@ -91,13 +93,14 @@ impl Balancer {
         self.rotation.check(cx);
     }
 
-    /// A slow server keeps its requests. If others executed them too, there would be twice as much work, and
-    /// those would be slow next.
+    /// Takes a slow server out of rotation, but doesn't reassign its requests. Executing them again would
+    /// double the work and slow down the other servers too.
     pub fn on_overdue(&mut self, server: NodeId, cx: &mut Context) {
         self.rotation.take_out(server, cx);
     }
 
-    /// The link to a node broke. A client that is gone has given up.
+    /// Handles a broken link. A server's open requests are reassigned, and a client's are dropped, since the
+    /// client has given up on them.
     pub fn on_closed(&mut self, peer: NodeId, cx: &mut Context) {
         if usize::from(peer.0) <= self.rotation.all.len() {
             self.rotation.on_unreachable(peer, cx);
@@ -113,7 +116,7 @@ impl Balancer {
         }
     }
 
-    /// Reassigns the open requests of a server that is gone.
+    /// Reassigns the open requests of an unreachable server.
     fn reassign(&mut self, server: NodeId, cx: &mut Context) {
         if !cx.config.resend {
             return;
@@ -129,7 +132,7 @@ impl Balancer {
         }
     }
 
-    /// How many servers get requests, and how many are running or should be.
+    /// Returns the number of servers in rotation, and the number that are running or should be.
     pub fn in_use(&self) -> (usize, usize) {
         let running = |status| matches!(status, Status::Healthy | Status::Unhealthy);
         (self.rotation.used.len(), self.rotation.all.iter().filter(|seen| running(seen.status)).count())

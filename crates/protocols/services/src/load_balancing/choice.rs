@@ -1,8 +1,7 @@
-//! Which server gets the next request.
+//! The algorithms that choose a server for each request.
 //!
 //! `BestOfSome` is the supermarket model (§1): like a customer who looks at a few tills before joining the
-//! shortest queue, each request looks at d servers, drawn at random, and goes to the one with the fewest
-//! open requests.
+//! shortest queue, the balancer draws d servers at random and picks the one with the fewest open requests.
 
 use super::Context;
 use super::rotation::Rotation;
@@ -17,7 +16,7 @@ netsplit_sim::choices! {
     }
 }
 
-/// `None` if no server is in use.
+/// Chooses a server for the next request, or returns `None` if no server is in rotation.
 pub fn choose(rotation: &mut Rotation, cx: &mut Context) -> Option<NodeId> {
     let last = rotation.used.len().checked_sub(1)?;
     rotation.turn = (rotation.turn + 1) % (last as u32 + 1);

@@ -1,4 +1,4 @@
-//! A client stands for many users, so its requests arrive at random and don't wait for earlier replies.
+//! A client, which represents many users. Its requests arrive at random and don't wait for earlier replies.
 
 use super::{BALANCER, Context, Job, Message, Reply, Timer, story};
 use netsplit_kit::load::set_arrival_timer;
@@ -8,11 +8,11 @@ use serde::Serialize;
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Client {
-    /// How many requests it has made.
+    /// The number of requests that the client has made.
     pub made: u32,
-    /// How many of them have ended with an error.
+    /// The number of requests that have ended with an error.
     pub errors: u32,
-    /// Each open request's number in the history.
+    /// Maps each open request's serial number to its operation number in the history.
     pub open: SortedMap<u32, u32>,
 }
 
@@ -22,7 +22,8 @@ impl Client {
         Client::default()
     }
 
-    /// While the load is 0, it checks now and then whether that has changed.
+    /// Sends a request and schedules the next one. While the load is 0, the timer only polls for a change in
+    /// the setting.
     pub fn on_arrival(&mut self, cx: &mut Context) {
         if cx.config.load > 0 {
             self.request(false, cx);
@@ -32,7 +33,7 @@ impl Client {
 
     pub fn request(&mut self, by_hand: bool, cx: &mut Context) {
         self.made += 1;
-        // Numbers survive a crash, so that an old reply never answers a new request.
+        // Serial numbers survive a crash, so that an old reply is never matched to a new request.
         *cx.disk += 1;
         let serial = *cx.disk;
         let operation = cx.begin_operation("visit", "shop", None);
@@ -51,7 +52,7 @@ impl Client {
         cx.end_operation(operation, outcome);
     }
 
-    /// The link broke: the client can't know what becomes of its open requests.
+    /// Handles a broken link to the balancer, which leaves the outcome of every open request unknown.
     pub fn on_closed(&mut self, cx: &mut Context) {
         if !self.open.is_empty() {
             narrate!(cx, story::CUT_OFF, self.open.len() as u64);

@@ -5,7 +5,7 @@ use serde::Serialize;
 pub struct Job {
     pub client: NodeId,
     pub serial: u32,
-    /// The reader sent this request, so the page points it out.
+    /// Whether the user sent this request manually, in which case the page highlights it.
     pub by_hand: bool,
 }
 
@@ -14,7 +14,7 @@ pub enum Reply {
     Success,
     /// The server reported an error.
     Error,
-    /// The balancer found no server.
+    /// The balancer found no available server.
     Refused,
 }
 
@@ -24,9 +24,9 @@ pub enum Message {
     Answer(Job, Reply),
     Work(Job),
     Done(Job, Reply),
-    /// A health check, with the number of its round.
+    /// A health check, with its round number.
     Check(u32),
-    /// The reply to the health check of this round, or to `Start`.
+    /// The reply to the health check of the given round or, with `None`, to `Start`.
     Healthy(Option<u32>),
     Start,
     Closed,

@@ -1,17 +1,18 @@
-//! Load balancing: which of several servers gets each request?
+//! Load balancing: choosing which of several servers gets each request.
 //!
-//! Source: Michael Mitzenmacher, *The Power of Two Choices in Randomized Load Balancing*, IEEE TPDS 2001. Read beside the paper:
+//! Source: Michael Mitzenmacher, *The Power of Two Choices in Randomized Load Balancing*, IEEE TPDS 2001.
+//! Read these modules alongside the paper:
 //!
-//! | in the paper | here |
+//! | in the paper | module |
 //! |---|---|
 //! | §1, the supermarket model: customers arrive at random, and each joins the shortest of d queues | `choice` |
 //! | first in, first out; exponentially distributed service times | `server` |
 //! | §2, the expected time in the system | `lab::experiments` |
 //!
-//! Not from the paper: `balancer`, which also reassigns the requests of servers that fail; `rotation`,
-//! which decides which servers are in use by health checks (with Envoy's *panic threshold* and *outlier
-//! detection*), and starts standby servers. The black hole, a server that attracts requests by failing fast,
-//! is described in Beyer et al., *Site Reliability Engineering*, 2016, chapter 20.
+//! Two modules go beyond the paper. `balancer` reassigns the requests of servers that fail. `rotation` uses
+//! health checks (with Envoy's *panic threshold* and *outlier detection*) to decide which servers are in use,
+//! and starts standby servers. The black hole, a server that attracts requests by failing fast, is described
+//! in Beyer et al., *Site Reliability Engineering*, 2016, chapter 20.
 
 mod balancer;
 mod choice;
@@ -55,11 +56,11 @@ pub enum Kind {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
     Arrival,
-    /// Time for health checks.
+    /// The next round of health checks is due.
     Check,
-    /// This server hasn't answered its health check in time.
+    /// The given server hasn't answered its health check in time.
     Overdue(NodeId),
-    /// This worker has finished its request.
+    /// The server's worker with this index has finished its request.
     Served(u8),
     Started,
     Broken(NodeId),
@@ -72,9 +73,9 @@ pub enum Command {
 
 pub type Context<'a> = netsplit_sim::Context<'a, Balancing>;
 
-/// The balancer. The servers come after it, those on standby last, then the clients.
+/// The balancer's node ID. The active servers come next, then the standby servers, then the clients.
 pub const BALANCER: NodeId = NodeId(0);
-/// The server that settings can make slow or broken.
+/// The first server, which the settings can make slow or broken.
 pub const FIRST_SERVER: NodeId = NodeId(1);
 
 impl Protocol for Balancing {
@@ -83,7 +84,7 @@ impl Protocol for Balancing {
     type Timer = Timer;
     type Command = Command;
     type Config = Config;
-    /// The number of a client's last request.
+    /// The serial number of a client's last request.
     type Disk = u32;
 
     const LINK_KIND: LinkKind = LinkKind::Stream;
@@ -148,8 +149,8 @@ impl Protocol for Balancing {
         }
     }
 
-    /// Only the sender notices that a link broke. A node that owes a reply says so once it can be heard, as
-    /// TCP resets a connection; otherwise the other end would wait for ever.
+    /// Handles a broken link, which only the sender notices. A node that owes a reply notifies its peer once
+    /// the link works again, like a TCP reset; otherwise, the peer would wait for ever.
     fn on_disconnect(&mut self, peer: NodeId, cx: &mut Context) {
         // All connections go through the balancer.
         if ![cx.me, peer].contains(&BALANCER) {

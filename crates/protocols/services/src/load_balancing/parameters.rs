@@ -51,13 +51,13 @@ netsplit_sim::config! {
 }
 
 impl Config {
-    /// Average time between two requests of a client, µs; `None` without load.
+    /// Returns the mean time between one client's requests, in µs, or `None` if the load is 0.
     pub fn mean_arrival_interval(&self) -> Option<Micros> {
         (self.work * self.clients * 10_000).checked_div(self.servers * self.workers * self.load)
     }
 
-    /// Whether the load is too high even with every standby server running. A server that fails fast takes
-    /// any load.
+    /// Returns whether the load is too high even with every standby server running. A server that fails fast
+    /// can absorb any load.
     pub fn is_overloaded(&self) -> bool {
         !self.broken && self.load * self.servers >= 10_000 * (self.servers + self.reserve)
     }

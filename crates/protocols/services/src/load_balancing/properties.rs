@@ -1,4 +1,4 @@
-//! What a balancer guarantees, judged by what it does and what clients are told.
+//! The balancer's guarantees, checked against its state and the replies that clients receive.
 
 use super::{Algorithm, BALANCER, Balancer, Balancing, Client, Config, FIRST_SERVER, Phase, story};
 use netsplit_kit::load::ResponseTimes;
@@ -7,7 +7,7 @@ use netsplit_sim::{
     PropertyReport, SortedMap, Value,
 };
 
-/// After the last fault, every request must be answered within this time, µs.
+/// The deadline for answering every request, in µs after the last fault.
 const WITHIN: Micros = 8_000 * MS;
 /// The story calls a server a black hole once it has attracted `SWALLOWED` of the last `RECENT` requests.
 const RECENT: u32 = 20;
@@ -25,7 +25,8 @@ netsplit_sim::properties! {
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     pub waits: ResponseTimes,
-    /// For each client: when it sent its oldest open request, µs, and how many errors it has had.
+    /// For each client, the time at which it sent its oldest open request, in µs, and the number of errors
+    /// that it has received.
     clients: SortedMap<NodeId, (Option<Micros>, u32)>,
     /// A bit for each recent request, set if it ended with an error.
     recent_errors: u64,
@@ -49,12 +50,14 @@ impl Properties for Balancing {
         }
     }
 
-    /// An overloaded system can't answer everything.
+    /// An overloaded system can't answer every request, so liveness is checked only under moderate load with
+    /// no slow server.
     fn is_property_enabled(property: usize, config: &Config) -> bool {
         property != ENDS || (config.load <= 9_000 && config.slow == 1)
     }
 
-    /// Behind a backlog, or at a server that is still starting, a request can be late without being forgotten.
+    /// The deadline doesn't apply while a server has a long backlog or is still starting, since a request can
+    /// then be late without being forgotten.
     fn do_liveness_assumptions_hold(slots: &[NodeState<Self>], config: &Config, _: &NetworkConfig) -> bool {
         slots.iter().all(|slot| match &slot.state {
             Some(Balancing::Server(server)) if server.phase == Phase::Starting => server.open() == 0,
@@ -107,7 +110,7 @@ impl Monitors {
     }
 }
 
-/// Whether the balancer prefers less busy servers, and has more than one to choose from.
+/// Returns whether the balancer prefers less busy servers and has more than one to choose from.
 fn compares_servers(seen: &MonitorContext<Balancing>) -> bool {
     let Some(Balancing::Balancer(balancer)) = &seen.nodes[BALANCER.index()].state else { return false };
     matches!(seen.config.choice, Algorithm::BestOfSome | Algorithm::FewestOpen)

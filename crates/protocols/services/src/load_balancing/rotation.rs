@@ -1,21 +1,22 @@
-//! Which servers are in rotation. Health checks remove servers that answer too slowly, outlier detection
-//! ejects servers that keep returning errors, and standby servers are started when the others are overloaded.
+//! Tracks which servers are in rotation. Health checks remove servers that answer too slowly, outlier
+//! detection ejects servers that keep returning errors, and standby servers are started when the others are
+//! overloaded.
 
 use super::{BALANCER, Context, Message, Reply, Timer, story};
 use netsplit_sim::{MS, Micros, NodeId, Value, narrate};
 use serde::Serialize;
 
-/// With this many open requests per worker on average, a standby server is started.
+/// The average number of open requests per worker at which a standby server is started.
 const OVERLOADED: u32 = 4;
 
-/// How long an outlier stays out of rotation, whatever its health checks say, µs.
+/// How long an ejected outlier stays out of rotation, regardless of its health checks, in µs.
 const EJECTION_TIME: Micros = 2_000 * MS;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Status {
-    /// Answers health checks.
+    /// The server is passing its health checks.
     Healthy,
-    /// Doesn't answer them, or has been ejected.
+    /// The server has failed a health check or has been ejected as an outlier.
     Unhealthy,
     Reserve,
     Starting,
@@ -24,13 +25,13 @@ pub enum Status {
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Backend {
     pub status: Status,
-    /// How many open requests it has.
+    /// The number of open requests at this server.
     pub open: u32,
-    /// The round of the health check that it has yet to answer.
+    /// The round number of the health check that the server has yet to answer, if any.
     pub asked: Option<u32>,
-    /// Errors in a row.
+    /// The number of consecutive errors that the server has returned.
     pub errors: u32,
-    /// Until when it's ejected as an outlier, µs.
+    /// When the server's ejection as an outlier ends, in µs.
     pub ejected_until: Micros,
 }
 
@@ -38,9 +39,9 @@ pub struct Backend {
 pub struct Rotation {
     pub all: Vec<Backend>,
     pub used: Vec<NodeId>,
-    /// The position in `used` of the server whose turn it was last.
+    /// The round-robin position: the index in `used` of the server whose turn came last.
     pub turn: u32,
-    /// How many rounds of health checks there have been.
+    /// The number of health check rounds so far.
     pub round: u32,
 }
 
@@ -81,8 +82,8 @@ impl Rotation {
             .collect()
     }
 
-    /// Determines who gets requests. If most servers are unhealthy, the check itself may be wrong, so all
-    /// of them stay in use.
+    /// Recomputes which servers receive requests. If most servers are unhealthy, the health check itself
+    /// might be at fault, so all of them stay in rotation.
     fn update_used(&mut self, cx: &mut Context) {
         let (healthy, all) =
             (self.with_status(&[Status::Healthy]), self.with_status(&[Status::Healthy, Status::Unhealthy]));
@@ -104,7 +105,8 @@ impl Rotation {
         }
     }
 
-    /// A standby server that can't be reached gets health checks from now on, so that the next one can start.
+    /// Takes an unreachable server out of rotation. If it was a standby server that was starting, it's marked
+    /// unhealthy, so that the next standby server can start.
     pub fn on_unreachable(&mut self, server: NodeId, cx: &mut Context) {
         let backend = self.backend_mut(server);
         if backend.status == Status::Starting {
@@ -114,7 +116,8 @@ impl Rotation {
         self.take_out(server, cx);
     }
 
-    /// Outlier detection: judges a server by its replies to real requests.
+    /// Performs outlier detection: counts a server's consecutive errors on real requests, and ejects it if
+    /// there are too many.
     pub fn count_reply(&mut self, server: NodeId, reply: Reply, cx: &mut Context) {
         let backend = self.backend_mut(server);
         let counts = reply == Reply::Error && backend.status == Status::Healthy && cx.config.eject > 0;
@@ -127,7 +130,8 @@ impl Rotation {
         }
     }
 
-    /// A server answers a health check, or has started. A check that has timed out stays failed.
+    /// Handles a server's reply to a health check or to `Start`. A reply to a check that has already timed
+    /// out is ignored.
     pub fn on_healthy(&mut self, server: NodeId, round: Option<u32>, cx: &mut Context) {
         let backend = self.backend_mut(server);
         if round.is_some() && round != backend.asked {
@@ -147,7 +151,7 @@ impl Rotation {
         }
     }
 
-    /// Sends a health check to every server that doesn't already have one to answer.
+    /// Sends a health check to every server that doesn't already have one outstanding.
     pub fn check(&mut self, cx: &mut Context) {
         self.round += 1;
         let round = self.round;
@@ -162,8 +166,7 @@ impl Rotation {
         self.start_reserve(cx);
     }
 
-    /// Starts one standby server if the others are overloaded, and waits until it runs before starting
-    /// the next.
+    /// Starts a standby server if the others are overloaded, unless another standby server is still starting.
     fn start_reserve(&mut self, cx: &mut Context) {
         let open: u32 = self.all.iter().map(|backend| backend.open).sum();
         let starting = !self.with_status(&[Status::Starting]).is_empty();

@@ -1,5 +1,5 @@
-//! A server: its workers take requests from a queue, in the order of arrival. A health check waits in the
-//! same queue.
+//! A server, whose workers take requests from a first-in, first-out queue. Health checks wait in the same
+//! queue.
 
 use super::{BALANCER, Context, FIRST_SERVER, Job, Message, Reply, Timer, story};
 use netsplit_kit::load::exponential;
@@ -11,7 +11,7 @@ use std::collections::VecDeque;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 enum Task {
     Work(Job),
-    /// Takes no time once it has reached a worker.
+    /// A health check, which takes no time once it reaches a worker.
     Check(Option<u32>),
 }
 
@@ -25,15 +25,15 @@ pub enum Phase {
 #[derive(Clone, Debug, Serialize)]
 pub struct Server {
     pub phase: Phase,
-    /// What each worker is executing.
+    /// The request that each worker is executing, if any.
     workers: Vec<Option<Job>>,
     queue: VecDeque<Task>,
-    /// How many requests it has answered with an error.
+    /// The number of requests that this server has answered with an error.
     pub errors: u32,
 }
 
 impl Server {
-    /// Servers beyond the configured number are on standby.
+    /// Creates a server. Servers beyond the configured number start on standby.
     pub fn start(cx: &mut Context) -> Self {
         let is_spare = u64::from(cx.me.0 - BALANCER.0) > cx.config.servers;
         Server {
@@ -53,7 +53,8 @@ impl Server {
             Message::Closed => return self.on_closed(),
             _ => return,
         }
-        // Not only `Start` wakes it: that might have been lost, or the server might have crashed since.
+        // A request or health check also wakes a standby server, because `Start` might have been lost or the
+        // server might have crashed since.
         if self.phase == Phase::Standby {
             self.phase = Phase::Starting;
             cx.set_timer(Timer::Started, cx.config.boot);
@@ -61,7 +62,8 @@ impl Server {
         self.dispatch(cx);
     }
 
-    /// The connection to the balancer broke: other servers will execute what this one has not begun.
+    /// Clears the queue when the connection to the balancer breaks. Other servers will execute the requests
+    /// that this one hasn't started.
     pub fn on_closed(&mut self) {
         self.queue.clear();
     }
@@ -115,7 +117,7 @@ impl Server {
         })
     }
 
-    /// How many requests it's executing or has in its queue.
+    /// Returns the number of requests that are executing or queued.
     pub fn open(&self) -> u64 {
         self.executing().chain(self.waiting()).count() as u64
     }

@@ -14,11 +14,11 @@ netsplit_sim::story! {
     FAILS_FAST "balancing.fails-fast" "{0} immediately answers a request from {1} with an error.";
     EJECTS "balancing.ejects" "The count of consecutive errors from {1} has reached {2}, so the {0} ejects it from rotation for {3}." => "outlier ejected";
     CUT_OFF "balancing.cut-off" "{0} has lost its connection to the balancer and can't know what became of its open requests ({1}).";
-    // Only an observer of all clients can tell.
+    // Narrated by the monitors, because only an observer of all clients can detect this.
     BLACK_HOLE "balancing.black-hole" "{0} fails so quickly that it looks like the least busy server. It has attracted {1} of the last {2} requests: a black hole." => "black hole";
 }
 
-// Violated properties.
+// Explanations of violated properties.
 netsplit_sim::story! {
     TWICE "balancing.twice" "{0} has been sent {1} replies to the same request.";
     TOO_FEW "balancing.too-few" "The balancer has only {0} of {1} servers in rotation.";

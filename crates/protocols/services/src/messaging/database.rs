@@ -1,16 +1,16 @@
-//! The database that the packers share, which makes them idempotent consumers: it records a shipment only
-//! if the order's ID is new (Richardson, *Microservices Patterns*, 2018, §3.3.6).
+//! The packers' shared database, which makes them idempotent consumers: it records a shipment only if the
+//! order's ID is new (Richardson, *Microservices Patterns*, 2018, §3.3.6).
 //!
-//! It has no volatile state.
+//! The database has no volatile state.
 
 use super::{Context, Message, Timer, story};
 use netsplit_sim::{MS, Micros, NodeId, Value, narrate};
 
-/// How much later the ID is stored if it isn't part of the shipment's transaction, µs.
+/// The delay before an order's ID is stored when that isn't part of the shipment's transaction, in µs.
 const SECOND_WRITE: Micros = 50 * MS;
 
-/// A packer's transaction. The reply is the same for a duplicate, because the packer can acknowledge the
-/// order either way.
+/// Executes a packer's transaction to ship an order. A duplicate gets the same reply, because the packer can
+/// acknowledge the order either way.
 pub fn on_ship(packer: NodeId, serial: u32, cx: &mut Context) {
     if cx.disk.processed.contains(&serial) {
         narrate!(cx, story::SHIPPED_BEFORE, Value::from(serial), packer);

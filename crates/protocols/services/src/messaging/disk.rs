@@ -4,7 +4,7 @@ use serde::Serialize;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Order {
-    /// From 1, in the order in which the shop took the orders.
+    /// The order's serial number. The shop numbers orders consecutively from 1.
     pub serial: u32,
     /// Index into `CUSTOMERS`.
     pub customer: u8,
@@ -13,30 +13,30 @@ pub struct Order {
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Job {
     pub order: Order,
-    /// From when it can be delivered, by the queue's clock, µs: while a packer has it, that is the end of the
-    /// visibility timeout. Only the properties read this.
+    /// When the order becomes deliverable, in µs on the queue's clock. While a packer has the order, this is
+    /// the end of the visibility timeout. Only the property checks read this.
     pub visible_from: Micros,
-    /// How often it was given to a packer.
+    /// The number of times that the order has been delivered to a packer.
     pub tries: u32,
     pub packer: Option<NodeId>,
 }
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Disk {
-    /// shop: all orders taken.
+    /// For the shop: every order that it has taken.
     pub orders: Wal<Order>,
-    /// shop: how many orders the queue has acknowledged.
+    /// For the shop: the number of orders that the queue has acknowledged.
     pub acknowledged: u32,
-    /// queue: received orders, in the order in which they were accepted.
+    /// For the queue: the orders received, in the sequence in which they were accepted.
     pub arrived: Wal<Order>,
-    /// queue: unfinished orders by serial number.
+    /// For the queue: the unfinished orders, by serial number.
     pub jobs: SortedMap<u32, Job>,
-    /// queue: the dead letters, which no packer could pack.
+    /// For the queue: the dead letters, which are orders that no packer could pack.
     pub dead_letters: SortedMap<u32, Order>,
-    /// A packer: everything it has packed. The database: every shipment.
+    /// For a packer: every order that it has packed. For the database: every shipment.
     pub parcels: Wal<u32>,
-    /// A packer: the automatically acknowledged orders that have reached it.
+    /// For a packer: the automatically acknowledged orders that it has received.
     pub received: SharedMap<u32, ()>,
-    /// Wherever duplicates are detected: the IDs of the orders that have been handled.
+    /// For any node that deduplicates orders: the IDs of the orders already handled.
     pub processed: SharedMap<u32, ()>,
 }

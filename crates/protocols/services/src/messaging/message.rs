@@ -7,9 +7,9 @@ pub enum Message {
     Segment {
         order: Order,
     },
-    /// Cumulative: the queue has all orders before this one.
+    /// A cumulative acknowledgement: the queue has every order before `next`.
     Acknowledge {
-        /// The next order it expects.
+        /// The serial number that the queue expects next.
         next: u32,
     },
     Ready,
@@ -18,7 +18,7 @@ pub enum Message {
         /// Whether the queue has already deleted the order (automatic acknowledgement).
         acknowledged: bool,
     },
-    /// The queue can forget an order.
+    /// A packer acknowledges an order, so the queue can delete it.
     Done {
         serial: u32,
         /// Whether the packer can take the next order.
@@ -28,11 +28,11 @@ pub enum Message {
     Failed {
         serial: u32,
     },
-    /// A packer's transaction: record this order's shipment, unless its ID is known.
+    /// A packer asks the database to record this order's shipment, unless the order's ID is already stored.
     Ship {
         serial: u32,
     },
-    /// The database has a shipment for this order.
+    /// The database confirms that it has recorded a shipment for this order.
     Shipped {
         serial: u32,
     },

@@ -1,18 +1,18 @@
-//! Message queues: a shop takes orders, packers pack them. The queue between them decouples the two, so
-//! that neither has to wait for the other.
+//! Message queues: a shop takes orders, and packers pack them. A queue decouples the two, so that neither has
+//! to wait for the other.
 //!
-//! It combines two widespread mechanisms:
+//! The lab combines several widely used mechanisms:
 //!
-//! | source | here |
+//! | source | modules |
 //! |---|---|
 //! | RFC 9293 (TCP), §3.4 and 3.8: sequence numbers, a window, cumulative acknowledgements, retransmission | `window`, `shop` |
 //! | AMQP 0-9-1, *Consumer Acknowledgements*; Amazon SQS, *visibility timeout*, *dead-letter queues* | `queue`, `packer` |
 //! | Kafka's documentation, *Consumers*: partitions shared within a group; order within a partition | `sharing` |
 //! | Richardson, *Microservices Patterns*, §3.3.6: idempotent consumers track the IDs of handled messages | `packer`, `database` |
 //!
-//! Congestion control and the estimation of timeouts are left out: the window and the timeout are settings
-//! here. And unlike a TCP connection, this channel survives crashes: the shop keeps its orders on disk
-//! until they are acknowledged, and the queue stores which order comes next.
+//! Congestion control and timeout estimation are left out: the window and the timeout are settings here.
+//! Unlike a TCP connection, this channel survives crashes: the shop keeps its orders on disk until they are
+//! acknowledged, and the queue stores which order comes next.
 
 mod database;
 mod disk;
@@ -61,9 +61,10 @@ pub enum Kind {
 pub enum Timer {
     Workload,
     Resend,
-    /// The packer of this order hasn't acknowledged it.
+    /// This order's visibility timeout has expired without an acknowledgement.
     Overdue(u32),
-    /// This packer owes no acknowledgement for an order that it got, and hasn't asked for the next one.
+    /// This packer hasn't asked for more work in time. The queue uses this timer when the packer has no
+    /// acknowledgement outstanding.
     Silent(NodeId),
     Packed,
     /// An idle packer asks for work again.
@@ -74,15 +75,15 @@ pub enum Timer {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Command {
-    /// This customer, an index into `CUSTOMERS`, orders a lamp.
+    /// Places an order for a lamp on behalf of this customer, an index into `CUSTOMERS`.
     Order(u8),
 }
 
 pub type Context<'a> = netsplit_sim::Context<'a, Messaging>;
 
-/// The shop.
+/// The shop's node ID.
 pub const SHOP: NodeId = NodeId(0);
-/// The queue. The packers come after it, and then the database, if there is one.
+/// The queue's node ID. The packers come next, and then the database, if there is one.
 pub const QUEUE: NodeId = NodeId(1);
 
 impl Protocol for Messaging {

@@ -1,4 +1,4 @@
-//! A packer: packs one order after the other, and then acknowledges it unless the queue has already deleted it.
+//! A packer, which packs orders one at a time and acknowledges each, unless the queue has already deleted it.
 
 use super::disk::Order;
 use super::message::Message;
@@ -7,21 +7,22 @@ use netsplit_sim::{MS, Micros, Value, narrate};
 use serde::Serialize;
 use std::collections::VecDeque;
 
-/// How often an idle packer asks for work, µs: the last request may have been lost.
+/// How often an idle packer asks for work, in µs. It keeps asking because its last request might have been
+/// lost.
 const IDLE: Micros = 500 * MS;
 
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Delivery {
     pub order: Order,
-    /// Whether the queue deleted it on sending it.
+    /// Whether the queue deleted the order as soon as it sent it (automatic acknowledgement).
     pub acknowledged: bool,
 }
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Packer {
-    /// The first one is being packed.
+    /// The orders that this packer has received but not finished. The one at the front is being packed.
     pub deliveries: VecDeque<Delivery>,
-    /// Whether the first one is packed and waits for the database.
+    /// Whether the order at the front has been packed and is waiting for the database.
     pub committing: bool,
 }
 
@@ -42,7 +43,8 @@ impl Packer {
     pub fn on_order(&mut self, order: Order, acknowledged: bool, cx: &mut Context) {
         let serial = order.serial;
         if acknowledged {
-            // In AMQP, TCP discards a duplicate, even after a restart. These links don't, so the packer has to.
+            // AMQP relies on TCP to discard duplicates, even after a restart. These links don't discard them,
+            // so the packer has to.
             if cx.disk.received.contains(&serial) {
                 narrate!(cx, story::IGNORES, Value::from(serial));
                 return;
@@ -54,7 +56,7 @@ impl Packer {
             cx.send(QUEUE, Message::Done { serial, free: self.deliveries.is_empty() });
             return;
         }
-        // A slow packer can be given an order that it still has.
+        // An order can be redelivered to a slow packer that still has it.
         if let Some(known) = self.deliveries.iter_mut().find(|known| known.order == order) {
             known.acknowledged |= acknowledged;
             return;
@@ -65,7 +67,8 @@ impl Packer {
         }
     }
 
-    /// The first order is packed, or has turned out to be a poison message.
+    /// Handles the end of packing: the order at the front is either packed or has turned out to be a poison
+    /// message.
     pub fn on_packed(&mut self, cx: &mut Context) {
         let Some(&Delivery { order: Order { serial, .. }, acknowledged }) = self.deliveries.front() else {
             return;
@@ -94,7 +97,8 @@ impl Packer {
         }
     }
 
-    /// Sends the transaction to the database, and again until it replies.
+    /// Sends the shipment transaction to the database, and sets a timer to resend it until the database
+    /// replies.
     pub fn commit(&self, cx: &mut Context) {
         let Some(delivery) = self.deliveries.front() else { return };
         cx.send(cx.config.database(), Message::Ship { serial: delivery.order.serial });
@@ -109,7 +113,8 @@ impl Packer {
         }
     }
 
-    /// Acknowledges the first order, unless that was done automatically.
+    /// Acknowledges the order at the front, unless it was acknowledged automatically, and starts on the next
+    /// one.
     fn finish(&mut self, cx: &mut Context) {
         let Some(&Delivery { order, acknowledged }) = self.deliveries.front() else { return };
         let free = self.deliveries.len() == 1;

@@ -69,12 +69,12 @@ netsplit_sim::config! {
 }
 
 impl Config {
-    /// The shared database comes after the packers.
+    /// Returns the node ID of the shared database, which comes after the packers.
     pub fn database(&self) -> NodeId {
         NodeId(QUEUE.0 + self.packers as u16 + 1)
     }
 
-    /// Whether the packers can keep up with the orders, and soon catch up after a pause.
+    /// Returns whether the packers can keep up with the orders and catch up quickly after a pause.
     pub fn has_spare_capacity(&self) -> bool {
         2 * self.rate * self.work < self.packers * 100 * 1_000_000 && self.patience > self.work
     }

@@ -1,4 +1,4 @@
-//! What a channel and a queue guarantee, judged by an observer of all nodes.
+//! The guarantees of the channel and the queue, checked by observing all nodes.
 
 use super::disk::{Job, Order};
 use super::{Config, Deduplication, Messaging, QUEUE, Queue, SHOP, story};
@@ -8,11 +8,12 @@ use netsplit_sim::{
     PropertyReport, SortedMap, SortedSet, Value,
 };
 
-/// How long after the last fault every order must be done, and how long one can have been waiting for
-/// delivery by then, µs.
+/// The liveness deadline, in µs after the last fault. From then on, an order must not wait longer than `OLD`
+/// µs for delivery.
 const WITHIN: Micros = 30_000_000;
 const OLD: Micros = 8_000_000;
-/// Monitors can't see messages, so an order that the queue has deleted counts as in flight for this long, µs.
+/// How long an order that the queue has deleted still counts as in flight, in µs. This is an estimate,
+/// because monitors can't see messages.
 const IN_FLIGHT: Micros = 1_000_000;
 
 netsplit_sim::properties! {
@@ -30,26 +31,28 @@ netsplit_sim::properties! {
 
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
-    /// The last order that reached the queue.
+    /// The serial number of the last order that the queue accepted.
     last: u32,
-    /// How much of each node's log was read.
+    /// How many entries of each node's log have been checked.
     seen: SortedMap<NodeId, u64>,
-    /// How often each order was packed.
+    /// The number of times that each order has been packed.
     pub packed: SortedMap<u32, u32>,
     /// Each customer's newest packed order.
     customers: SortedMap<u8, u32>,
     /// Nodes that were down at their last event.
     down: SortedSet<NodeId>,
-    /// Automatically acknowledged orders that haven't reached a packer, and since when, µs.
+    /// Automatically acknowledged orders that haven't reached a packer, each with the time at which this was
+    /// first noticed, in µs.
     in_flight: SortedMap<u32, Micros>,
-    /// Lost orders that were reported.
+    /// The orders that have already been reported as lost.
     lost: SortedSet<u32>,
-    /// All orders up to this one are packed, dead-lettered or reported as lost.
+    /// Every order up to this serial number is packed, dead-lettered or reported as lost.
     settled: u32,
-    /// Settings can change in mid-run. Orders up to this one might have been acknowledged before packing, so
-    /// they were never promised to be safe.
+    /// Orders up to this serial number might have been acknowledged before packing, so they are allowed to be
+    /// lost. This is tracked because settings can change during a run.
     unsafe_up_to: u32,
-    /// Likewise, orders up to this one were never promised to be packed in order.
+    /// Orders up to this serial number arrived without an ordering guarantee, so they can be packed in any
+    /// sequence.
     unordered_up_to: u32,
 }
 
@@ -81,8 +84,8 @@ impl Properties for Messaging {
         if !Self::is_property_enabled(CUSTOMERS, seen.config) {
             monitors.unordered_up_to = monitors.unordered_up_to.max(monitors.last);
         }
-        // Only a crash or an early acknowledgement loses anything. What was never written shows once
-        // the node is back.
+        // Only a crash or an early acknowledgement can lose an order. An order that was never written to disk
+        // is found to be missing once the node has restarted.
         let is_down = seen.nodes[node.index()].state.is_none();
         if is_down
             || monitors.down.contains(&node)
@@ -108,8 +111,9 @@ impl Properties for Messaging {
         }
     }
 
-    /// A backlog that keeps all packers busy takes time to clear, but isn't stuck. Lost messages can
-    /// delay an order for any length of time, but one that the queue has forgotten never ends.
+    /// The deadline doesn't apply to a backlog that keeps all packers busy, which is slow to clear but not
+    /// stuck. Nor does it apply under message loss, which can delay an order indefinitely, unless the queue
+    /// has forgotten an order, which will then never be finished.
     fn do_liveness_assumptions_hold(
         slots: &[NodeState<Self>],
         config: &Config,
@@ -119,7 +123,7 @@ impl Properties for Messaging {
             job.packer.is_none()
                 && (queue.ready.is_empty() || config.by_customer && awaits_its_packer(queue, job, slots))
         };
-        // The customers of a crashed packer only move after a timeout.
+        // A crashed packer's customers are reassigned only after a timeout.
         let rebalances_in_time = !config.by_customer || 2 * config.patience <= WITHIN;
         (network.loss == 0 || has_stranded_order(slots))
             && rebalances_in_time
@@ -131,8 +135,8 @@ impl Properties for Messaging {
     }
 }
 
-/// Whether the customer's packer is busy, or an earlier order of the customer is still out. Idle packers can't
-/// help then.
+/// Returns whether the customer's packer is busy, or an earlier order from the same customer is still with a
+/// packer. In either case, idle packers can't help.
 fn awaits_its_packer(queue: &Queue, job: &Job, slots: &[NodeState<Messaging>]) -> bool {
     let customer = job.order.customer;
     let serves = |packer| queue.members.serves(packer, customer);
@@ -146,7 +150,8 @@ fn awaits_its_packer(queue: &Queue, job: &Job, slots: &[NodeState<Messaging>]) -
         || slots[QUEUE.index()].disk.jobs.iter().any(|(_, other)| is_ahead(other))
 }
 
-/// The order that the queue waits for in vain: it has acknowledged it before, so the shop won't send it again.
+/// Returns the order that the queue is waiting for in vain, if any. The queue has already acknowledged that
+/// order, so the shop won't send it again.
 fn forgotten(slots: &[NodeState<Messaging>]) -> Option<u32> {
     match &slots[QUEUE.index()].state {
         Some(Messaging::Queue(queue)) if queue.next <= slots[SHOP.index()].disk.acknowledged => {
@@ -156,7 +161,8 @@ fn forgotten(slots: &[NodeState<Messaging>]) -> Option<u32> {
     }
 }
 
-/// Whether a forgotten order, or one that is stuck behind it, is unfinished and out of the packers' reach.
+/// Returns whether a forgotten order, or an order stuck behind it, is unfinished and can never reach a
+/// packer.
 fn has_stranded_order(slots: &[NodeState<Messaging>]) -> bool {
     let Some(first) = forgotten(slots) else { return false };
     let queue = &slots[QUEUE.index()].disk;
@@ -167,7 +173,7 @@ fn has_stranded_order(slots: &[NodeState<Messaging>]) -> bool {
     })
 }
 
-/// Orders that should have been delivered, or delivered again, long ago.
+/// Returns the orders that are long overdue for delivery or redelivery.
 fn late_jobs(slots: &[NodeState<Messaging>]) -> impl Iterator<Item = (&Queue, &Job)> {
     let slot = &slots[QUEUE.index()];
     slot.disk.jobs.iter().filter_map(|(_, job)| match &slot.state {

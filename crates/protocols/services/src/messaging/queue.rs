@@ -1,7 +1,8 @@
-//! The queue: accepts orders, gives them to packers, and only forgets an order once it is acknowledged.
+//! The queue, which accepts orders, delivers them to packers, and deletes an order only once it's
+//! acknowledged.
 //!
-//! If a packer crashes before that, another packer gets the order. With automatic acknowledgement (AMQP's
-//! `no-ack`), the queue forgets an order as soon as it has sent it.
+//! If a packer crashes before acknowledging an order, another packer gets it. With automatic acknowledgement
+//! (AMQP's `no-ack`), the queue deletes an order as soon as it has sent it.
 
 use super::disk::{Job, Order};
 use super::message::Message;
@@ -13,21 +14,21 @@ use serde::Serialize;
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Queue {
-    /// Orders that arrived before their turn.
+    /// Orders that arrived out of sequence.
     pub early: ReorderBuffer,
-    /// The next order it expects.
+    /// The serial number that the queue expects next.
     pub next: u32,
     /// Idle packers.
     pub ready: SortedSet<NodeId>,
-    /// Known packers, and who serves which customers.
+    /// The known packers, which determine the assignment of customers to packers.
     pub members: Members,
-    /// Its last clock reading, µs. Only the properties read this.
+    /// The queue's last clock reading, in µs. Only the property checks read this.
     pub clock: Micros,
 }
 
 impl Queue {
-    /// Recovers from disk. Orders that were given to packers may be done or not: it waits for an
-    /// acknowledgement or the timeout.
+    /// Recovers the queue from disk. Orders that were delivered to packers might or might not be finished, so
+    /// the queue waits for an acknowledgement or the visibility timeout.
     pub fn start(cx: &mut Context) -> Self {
         cx.disk.arrived.recover();
         let arrived: SortedSet<u32> = cx.disk.arrived.iter().map(|order| order.serial).collect();
@@ -49,7 +50,8 @@ impl Queue {
             Message::Done { serial, free } => {
                 if let Some(job) = cx.disk.jobs.remove(&serial) {
                     cx.cancel_timer(Timer::Overdue(serial));
-                    // That timer also watched the order's packer, which might crash before it asks for more.
+                    // The cancelled timer would also have detected a crash of the order's packer, so watch
+                    // for that packer's silence instead.
                     if let Some(packer) = job.packer.filter(|packer| *packer != from || !free) {
                         cx.set_timer(Timer::Silent(packer), cx.config.patience);
                     }
@@ -86,7 +88,7 @@ impl Queue {
             Arrival::Duplicate if cx.config.once => narrate!(cx, story::KNOWN, serial),
             Arrival::Duplicate => accept(order, cx),
         }
-        // Orders that arrived early may be next now.
+        // Orders that arrived early might now be next in sequence.
         while let Some((order, held_back)) = self.early.take(self.next) {
             if held_back {
                 accept(order, cx);
@@ -106,7 +108,7 @@ impl Queue {
         self.assign(cx);
     }
 
-    /// Gives each idle packer the first order that it may have.
+    /// Delivers to each idle packer the first order that it's eligible for.
     fn assign(&mut self, cx: &mut Context) {
         let ready: Vec<NodeId> = self.ready.iter().map(|(packer, ())| *packer).collect();
         for packer in ready {
@@ -129,7 +131,8 @@ impl Queue {
         }
     }
 
-    /// With no acknowledgement due, only a packer's silence shows that its customers need another packer.
+    /// Drops a packer that has gone silent, so that its customers are reassigned. With no acknowledgement
+    /// outstanding, silence is the only sign of a crash.
     pub fn on_silence(&mut self, packer: NodeId, cx: &mut Context) {
         self.clock = cx.now;
         self.members.remove(packer);
@@ -139,12 +142,12 @@ impl Queue {
         self.assign(cx);
     }
 
-    /// The order was not acknowledged in time.
+    /// Requeues an order that wasn't acknowledged within the visibility timeout.
     pub fn on_overdue(&mut self, serial: u32, cx: &mut Context) {
         self.clock = cx.now;
         let Some(packer) = cx.disk.jobs.get(&serial).and_then(|job| job.packer) else { return };
         if !cx.config.again {
-            // The rule might be switched on again.
+            // Keep the timer running, in case the redelivery rule is switched back on.
             cx.set_timer(Timer::Overdue(serial), cx.config.patience);
             return;
         }
@@ -156,7 +159,7 @@ impl Queue {
     }
 }
 
-/// Starts the visibility timeout of an order that a packer has.
+/// Starts the visibility timeout for an order that has been delivered to a packer.
 fn hide(serial: u32, cx: &mut Context) {
     if let Some(job) = cx.disk.jobs.get_mut(&serial) {
         job.visible_from = cx.now + cx.config.patience;
@@ -169,7 +172,7 @@ fn accept(order: Order, cx: &mut Context) {
         cx.disk.arrived.append(order);
         cx.disk.arrived.force();
     } else {
-        // It is only written to disk later, when the next order arrives.
+        // This order isn't flushed to disk until the next one arrives.
         cx.disk.arrived.force();
         cx.disk.arrived.append(order);
     }
@@ -180,7 +183,7 @@ fn accept(order: Order, cx: &mut Context) {
     }
 }
 
-/// Returns an order to the queue, or to the dead letters after too many attempts.
+/// Returns an order to the queue or, after too many attempts, moves it to the dead-letter queue.
 fn requeue(serial: u32, packer: NodeId, cx: &mut Context) {
     let Some(job) = cx.disk.jobs.get_mut(&serial).filter(|job| job.packer == Some(packer)) else { return };
     (job.packer, job.visible_from) = (None, cx.now);

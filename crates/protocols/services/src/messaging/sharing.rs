@@ -1,7 +1,7 @@
-//! Who gets which order: any idle packer, or always the same packer for each customer.
+//! Assigns orders to packers: either to any idle packer, or always to the same packer for each customer.
 //!
-//! In Kafka, each partition belongs to one consumer of a group, so its records are processed in order. Here
-//! a customer is a partition.
+//! In Kafka, each partition belongs to one consumer in a group, so its records are processed in order. Here,
+//! each customer is a partition.
 
 use super::disk::Job;
 use super::parameters::Config;
@@ -12,14 +12,14 @@ use serde::Serialize;
 pub struct Members(SortedSet<NodeId>);
 
 impl Members {
-    /// Returns whether the packer is new.
+    /// Adds a packer, and returns whether it's new.
     pub fn add(&mut self, packer: NodeId) -> bool {
         let is_new = !self.0.contains(&packer);
         self.0.insert(packer, ());
         is_new
     }
 
-    /// The other packers get its customers.
+    /// Removes a packer, so that the other packers take over its customers.
     pub fn remove(&mut self, packer: NodeId) {
         self.0.remove(&packer);
     }
@@ -28,7 +28,7 @@ impl Members {
         self.0.len()
     }
 
-    /// Whether this packer serves this customer: all packers have about as many customers.
+    /// Returns whether `packer` serves `customer`. Customers are divided roughly evenly among the packers.
     pub fn serves(&self, packer: NodeId, customer: u8) -> bool {
         let place = usize::from(customer) % self.len().max(1);
         self.0.iter().nth(place).is_some_and(|(owner, ())| *owner == packer)
@@ -45,7 +45,7 @@ pub fn next_for(
         if !config.by_customer || !config.owner {
             return job.packer.is_none();
         }
-        // In order: while a customer's first order is being packed, the next ones wait.
+        // To preserve ordering, a customer's later orders wait while the first one is being packed.
         let customer = job.order.customer;
         let first = jobs.iter().find(|(_, other)| other.order.customer == customer);
         members.serves(packer, customer)

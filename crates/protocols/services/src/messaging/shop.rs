@@ -1,4 +1,4 @@
-//! The shop: writes down each order, and sends it to the queue until it is acknowledged.
+//! The shop, which logs each order to disk and resends it to the queue until it is acknowledged.
 
 use super::disk::Order;
 use super::{Context, Message, QUEUE, Timer, story};
@@ -7,17 +7,17 @@ use netsplit_kit::shop::{self, CUSTOMERS};
 use netsplit_sim::{MS, Micros, Value, narrate};
 use serde::Serialize;
 
-/// When the workload places its first order, µs.
+/// When the workload places its first order, in µs.
 const FIRST: Micros = 60 * MS;
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Shop {
-    /// The last order that was sent.
+    /// The serial number of the last order sent.
     pub sent: u32,
 }
 
 impl Shop {
-    /// Sends again what the queue may not have.
+    /// Starts the shop, resending any orders that the queue hasn't acknowledged.
     pub fn start(cx: &mut Context) -> Self {
         if cx.config.rate > 0 && cx.disk.orders.is_empty() {
             cx.set_timer(Timer::Workload, FIRST);
@@ -45,11 +45,11 @@ impl Shop {
         self.send(cx);
     }
 
-    /// Sends as many orders as the window allows to be unacknowledged.
+    /// Sends new orders until the window of unacknowledged orders is full.
     fn send(&mut self, cx: &mut Context) {
         let (all, most) = (cx.disk.orders.len() as u32, cx.disk.acknowledged + cx.config.window as u32);
-        // A running timer is left alone, or a steady stream of orders would put off the retransmission
-        // for ever (RFC 6298, §5.1).
+        // Don't restart a running timer, or a steady stream of orders would postpone the retransmission for
+        // ever (RFC 6298, §5.1).
         if self.sent == cx.disk.acknowledged && self.sent < all {
             cx.set_timer(Timer::Resend, cx.config.resend);
         }
@@ -59,7 +59,7 @@ impl Shop {
         }
     }
 
-    /// The queue has all orders before `next`.
+    /// Handles a cumulative acknowledgement of all orders before `next`.
     pub fn on_acknowledge(&mut self, next: u32, cx: &mut Context) {
         if next > cx.disk.acknowledged + 1 {
             cx.disk.acknowledged = next - 1;
@@ -73,7 +73,7 @@ impl Shop {
         }
     }
 
-    /// Nothing was acknowledged in time: sends the first missing order again.
+    /// Retransmits the first unacknowledged order after a timeout.
     pub fn on_resend(&mut self, cx: &mut Context) {
         let missing = cx.disk.acknowledged + 1;
         if missing <= cx.disk.orders.len() as u32 {

@@ -27,7 +27,7 @@ netsplit_sim::story! {
     SHIPS "messaging.ships" "The {0} records the shipment of order {1} and the order's ID in one transaction." => "shipped";
     SHIPS_WITHOUT_ID "messaging.ships-without-id" "The {0} records the shipment of order {1}, but leaves the order's ID for a second write." => "shipped";
     SHIPPED_BEFORE "messaging.shipped-before" "The {0} already has the ID of order {1}, so {2}'s transaction changes nothing: no second lamp is shipped." => "deduplicated";
-    // Only an observer of all nodes can tell.
+    // Narrated by the monitors, because only an observer of all nodes can detect these events.
     PACKED_TWICE "messaging.packed-twice" "Order {0} has been packed again, so the customer gets another lamp." => "packed twice";
     NOT_ARRIVED "messaging.not-arrived"
         "Order {0} still hasn't reached a packer, and the queue has deleted it. Unless the message is only \
@@ -35,7 +35,7 @@ netsplit_sim::story! {
     LOST "messaging.lost" "Order {0} is lost: it was never packed, and no node has it any more." => "lost";
 }
 
-// Violated properties.
+// Explanations of violated properties.
 netsplit_sim::story! {
     AFTER "messaging.after" "The queue accepted order {0} when order {1} should have been next.";
     NOWHERE "messaging.nowhere" "The queue had acknowledged order {0}, but no node has it any more.";

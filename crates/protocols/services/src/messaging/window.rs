@@ -1,14 +1,14 @@
-//! The receiving end of the channel: passes orders on once and in the order in which they were sent,
-//! whatever the network does.
+//! The receiving end of the channel, which passes each order on exactly once and in sequence, whatever the
+//! network does.
 //!
-//! As in TCP, each has a sequence number, and an acknowledgement of X says that everything before X has
-//! arrived (RFC 9293, §3.4).
+//! As in TCP, each order has a sequence number, and an acknowledgement of X means that everything before X
+//! has arrived (RFC 9293, §3.4).
 
 use super::disk::Order;
 use netsplit_sim::SortedMap;
 use serde::Serialize;
 
-/// Orders that arrived early, by sequence number, each with whether it is being held back.
+/// The orders that arrived early, by sequence number. The flag records whether the order is being held back.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct ReorderBuffer(SortedMap<u32, (Order, bool)>);
 

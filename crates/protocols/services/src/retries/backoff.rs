@@ -1,11 +1,12 @@
-//! How long to wait before a retry, after this many failures in a row:
+//! Backoff strategies, which decide how long to wait before a retry, given the number of consecutive
+//! failures:
 //!
-//! | way | wait |
+//! | strategy | wait |
 //! |---|---|
-//! | exponential | w = base · 2^failures, but no more than the cap |
-//! | full jitter | at random from 0 to w |
-//! | equal jitter | at random from w / 2 to w |
-//! | decorrelated jitter | at random from the base to three times the last wait, but no more than the cap |
+//! | exponential | w = base · 2^failures, up to the cap |
+//! | full jitter | random, between 0 and w |
+//! | equal jitter | random, between w / 2 and w |
+//! | decorrelated jitter | random, between the base and three times the last wait, up to the cap |
 
 use super::Context;
 use netsplit_sim::Micros;
@@ -13,18 +14,18 @@ use netsplit_sim::Micros;
 netsplit_sim::choices! {
     pub enum Backoff {
         None "try at once" => "no backoff",
-        /// Doubles with each failure.
+        /// The wait doubles with each failure.
         Exponential "exponential",
-        /// Random, up to twice as long with each failure.
+        /// A random wait, whose upper bound doubles with each failure.
         FullJitter "full jitter",
         EqualJitter "equal jitter",
-        /// Random, up to three times the previous wait.
+        /// A random wait of up to three times the previous wait.
         Decorrelated "decorrelated jitter",
     }
 }
 
 impl Backoff {
-    /// How long to wait after this many failures in a row; `slept` is the previous wait, µs.
+    /// Returns how long to wait after `attempt` consecutive failures, in µs. `slept` is the previous wait.
     pub fn sleep(self, attempt: u32, slept: Micros, cx: &mut Context) -> Micros {
         let (base, cap) = (cx.config.base, cx.config.cap);
         let most = cap.min(base.saturating_mul(1 << attempt.min(30)));

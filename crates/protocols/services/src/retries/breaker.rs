@@ -1,8 +1,8 @@
-//! The circuit breaker: after several failures in a row it blocks all calls for a while, then lets one
-//! through to see whether the service works again.
+//! The circuit breaker. After several consecutive failures, it blocks all calls for a while, then lets one
+//! through to probe whether the service has recovered.
 //!
-//! The breaker is *closed* while calls pass, *open* while none does, and *half-open* during that probe. If
-//! the probe succeeds, the breaker closes; if not, it opens again.
+//! The breaker is *closed* while calls pass, *open* while they are blocked, and *half-open* during the probe.
+//! If the probe succeeds, the breaker closes; if not, it opens again.
 
 use super::{Context, story};
 use netsplit_sim::{Micros, narrate};
@@ -12,31 +12,32 @@ use serde::Serialize;
 pub enum Circuit {
     #[default]
     Closed,
-    /// No calls pass until this time on the caller's own clock, µs.
+    /// All calls are blocked until this time, in µs on the caller's clock.
     Open(Micros),
-    /// Holds the number of probes in flight.
+    /// The breaker is testing the service, with this many probes in flight.
     HalfOpen(u32),
 }
 
-/// Identifies the breaker's state in which a call was let through.
+/// Identifies the breaker's generation at the time that a call was let through.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Permit(u32);
 
 #[derive(Clone, Copy, Debug, Default, Serialize)]
 pub struct Breaker {
     pub circuit: Circuit,
-    /// Failures in a row.
+    /// The number of consecutive failures.
     failures: u32,
-    /// Counts the changes of state. A call from an earlier state says nothing about the service now.
+    /// Incremented on every change of state, so that the outcomes of calls admitted in an earlier state can
+    /// be ignored.
     generation: u32,
 }
 
 impl Breaker {
-    /// `None` if the call is blocked.
+    /// Returns a permit for a call, or `None` if the breaker blocks it.
     pub fn admit(&mut self, cx: &mut Context) -> Option<Permit> {
         match self.circuit {
             Circuit::Closed => {}
-            // The breaker has been switched off in mid-run.
+            // The breaker has been switched off during the run.
             _ if cx.config.breaker == 0 => self.enter(Circuit::Closed),
             Circuit::Open(until) if cx.now < until => return None,
             Circuit::Open(_) => {
@@ -75,7 +76,8 @@ impl Breaker {
         self.enter(Circuit::Open(cx.now + cx.config.rest));
     }
 
-    /// Whether the outcome of a call with this permit matters.
+    /// Returns whether the outcome of a call should affect the breaker, which requires a permit from the
+    /// current generation.
     fn counts(&mut self, permit: Permit, cx: &Context) -> bool {
         if cx.config.breaker == 0 {
             self.enter(Circuit::Closed);

@@ -21,7 +21,7 @@ impl Budget {
         self.0 = (self.0 + SUCCESS_REWARD).min(BUCKET_SIZE);
     }
 
-    /// Pays for a retry if the budget is large enough.
+    /// Spends the tokens for one retry, or returns false if there aren't enough.
     pub fn spend(&mut self) -> bool {
         let left = self.0.checked_sub(RETRY_COST);
         self.0 = left.unwrap_or(self.0);

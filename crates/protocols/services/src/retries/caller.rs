@@ -1,4 +1,4 @@
-//! A caller of a service: waits for the reply, and retries.
+//! The caller of a service, which waits for replies and retries calls that time out.
 
 use super::breaker::{Breaker, Permit};
 use super::budget::Budget;
@@ -6,16 +6,16 @@ use super::{Context, Message, Timer, callee_of, story};
 use netsplit_sim::{Micros, NodeId, SortedMap, narrate};
 use serde::Serialize;
 
-/// On whose behalf a call is made.
+/// The user or service on whose behalf a call is made.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Origin {
     /// A user in the crowd.
     User {
-        /// The request's number in the history.
+        /// The request's operation number in the history.
         operation: u32,
         by_hand: bool,
     },
-    /// Another service: its number for the call, and which attempt it was.
+    /// An upstream service, with its call number and attempt number.
     Service(NodeId, u32, u32),
 }
 
@@ -23,34 +23,34 @@ pub enum Origin {
 pub struct Call {
     pub origin: Origin,
     pub attempt: u32,
-    /// How long the caller waited before the last attempt, µs.
+    /// How long the caller backed off before the latest attempt, in µs.
     pub slept: Micros,
-    /// Held until the current attempt succeeds or times out.
+    /// The circuit breaker's permit, held until the current attempt succeeds or times out.
     permit: Option<Permit>,
 }
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Caller {
     pub open: SortedMap<u32, Call>,
-    /// How many calls it was asked to make.
+    /// The number of calls that this caller has been asked to make.
     pub made: u32,
-    /// How many calls it has sent, including retries.
+    /// The number of calls sent, including retries.
     pub sent: u32,
-    /// How many replies arrived while it was still waiting for them.
+    /// The number of replies that arrived before their attempt timed out.
     pub timely: u32,
-    /// How many replies arrived after it had given up on the attempt.
+    /// The number of replies that arrived after the caller had given up on the attempt.
     pub late: u32,
     pub budget: Budget,
     pub breaker: Breaker,
 }
 
-/// On whose behalf a call was made, and whether it was answered.
+/// The origin of a finished call and whether it succeeded, or `None` if no call has finished.
 pub type FinishedCall = Option<(Origin, bool)>;
 
 impl Caller {
     pub fn begin(&mut self, origin: Origin, cx: &mut Context) -> FinishedCall {
         self.made += 1;
-        // Numbers survive a crash, so that an old reply is never mistaken for the reply to a new call.
+        // Call numbers survive a crash, so that an old reply is never mistaken for the reply to a new call.
         *cx.disk += 1;
         let number = *cx.disk;
         self.open.insert(number, Call { origin, attempt: 0, slept: 0, permit: None });
@@ -79,7 +79,8 @@ impl Caller {
         None
     }
 
-    /// Ignores the reply to an attempt that has timed out, even if the next one hasn't been sent yet.
+    /// Handles a reply. A reply to an attempt that has timed out is ignored, even if the next attempt hasn't
+    /// been sent yet.
     pub fn on_answer(&mut self, number: u32, attempt: u32, cx: &mut Context) -> FinishedCall {
         let call = self.open.get(&number).filter(|call| call.attempt == attempt);
         let Some(permit) = call.and_then(|call| call.permit) else {

@@ -10,9 +10,10 @@ pub const ROW: NodeId = NodeId(0);
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Row {
     pub version: u32,
-    /// How many attempts there were to change it.
+    /// The number of write attempts so far, successful or not.
     pub writes: u32,
-    /// Each client's latest write. A duplicate of a successful write would otherwise be answered with a conflict.
+    /// The attempt number of each client's latest write, used to ignore duplicates. Otherwise, a duplicate of
+    /// a successful write would be answered with a conflict.
     latest: SortedMap<NodeId, u32>,
 }
 
@@ -41,19 +42,20 @@ enum Awaited {
     Written(u32),
 }
 
-/// A client that wants to change the row once. It has one attempt in flight and ignores every other reply.
+/// A client that wants to update the row once. It has one attempt in flight at a time and ignores replies to
+/// any other attempt.
 #[derive(Clone, Copy, Debug, Default, Serialize)]
 pub struct Contender {
-    /// How many attempts have failed.
+    /// The number of failed attempts.
     pub failures: u32,
-    /// The previous wait, µs.
+    /// The previous backoff, in µs.
     pub slept: Micros,
     pub done: bool,
     awaited: Option<Awaited>,
 }
 
 impl Contender {
-    /// Starts immediately, at the same time as all others.
+    /// Starts the first attempt immediately, so that all clients begin at the same time.
     pub fn start(cx: &mut Context) -> Self {
         let mut contender = Contender::default();
         contender.read(cx);

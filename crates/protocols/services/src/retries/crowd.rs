@@ -20,7 +20,8 @@ impl Crowd {
         Crowd::default()
     }
 
-    /// While the load is 0, it checks now and then whether that has changed.
+    /// Sends a request and schedules the next one. While the load is 0, the timer only polls for a change in
+    /// the setting.
     pub fn on_arrival(&mut self, cx: &mut Context) {
         if cx.config.load > 0 {
             self.request(false, cx);

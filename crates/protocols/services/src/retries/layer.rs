@@ -1,4 +1,5 @@
-//! A service that depends on the next one: it calls that one, and retries as its own callers do.
+//! An intermediate service, which forwards each call to the next service in the chain and retries just as its
+//! own callers do.
 
 use super::caller::{Caller, FinishedCall, Origin};
 use super::{Context, Message, Timer};
@@ -28,7 +29,8 @@ impl Layer {
     }
 }
 
-/// Answers the caller. A failure isn't reported: the caller notices it by its own timeout.
+/// Replies upstream if the call succeeded. Failures aren't reported: the upstream caller detects them with
+/// its own timeout.
 fn answer_caller(ended: FinishedCall, cx: &mut Context) {
     if let Some((Origin::Service(from, call, attempt), true)) = ended {
         cx.send(from, Message::Answer { call, attempt });

@@ -3,24 +3,24 @@ use serde::Serialize;
 #[derive(Clone, Copy, Debug, Serialize)]
 pub enum Message {
     Call {
-        /// Numbered by the caller.
+        /// The call number, assigned by the caller.
         call: u32,
-        /// From 1.
+        /// The attempt number, starting at 1.
         attempt: u32,
-        /// The reader placed this order, so the page points it out.
+        /// Whether the user placed this order manually, in which case the page highlights it.
         by_hand: bool,
     },
     Answer {
         call: u32,
-        /// From 1.
+        /// The attempt number, starting at 1.
         attempt: u32,
     },
-    /// Contention: asks for the row's version. This message and the next three begin with the number of the
-    /// client's attempt.
+    /// Requests the row's version in the contention scenario. In this message and the next three, the first
+    /// field is the client's attempt number.
     Read(u32),
     Version(u32, u32),
-    /// Compare and set: changes the row if it still has this version.
+    /// A compare-and-set, which updates the row if it still has this version.
     Write(u32, u32),
-    /// Whether the row was changed.
+    /// The reply to a `Write`, reporting whether the row was updated.
     Written(u32, bool),
 }

@@ -1,18 +1,19 @@
-//! Retries: what helps a single caller hurts the service that all of them call.
+//! Retries: they help an individual caller, but can overload the service that all callers share.
 //!
-//! Sources: Marc Brooker, *Exponential Backoff and Jitter*, AWS Architecture Blog 2015; Michael Nygard, *Release It!*, 2007;
-//! Nathan Bronson et al., *Metastable Failures in Distributed Systems*, `HotOS` 2021. Read beside them:
+//! Sources: Marc Brooker, *Exponential Backoff and Jitter*, AWS Architecture Blog 2015; Michael Nygard,
+//! *Release It!*, 2007; Nathan Bronson et al., *Metastable Failures in Distributed Systems*, `HotOS` 2021.
+//! Read these modules alongside them:
 //!
-//! | in the source | here |
+//! | in the source | modules |
 //! |---|---|
-//! | Brooker: exponential, full, equal and decorrelated jitter | `backoff` |
-//! | Brooker: clients that contend for one row, read, then compare and set | `contention` |
+//! | Brooker: exponential backoff; full, equal and decorrelated jitter | `backoff` |
+//! | Brooker: clients that contend for one row with a read and a compare-and-set | `contention` |
 //! | Nygard, chapter 5: timeouts, the circuit breaker | `caller`, `breaker` |
 //! | Bronson: an overload that sustains itself; goodput | `service`, `traffic`, `properties` |
 //! | Brooker 2022, *Fixing retries with token buckets and circuit breakers*: the retry budget | `budget` |
 //!
-//! `crowd` stands for many independent users; `layer` is a service
-//! that calls the next one, and retries its calls, too.
+//! `crowd` represents many independent users. `layer` is a service that calls the next service in a chain,
+//! with retries of its own.
 
 mod backoff;
 mod breaker;
@@ -68,9 +69,9 @@ pub enum Kind {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
     Arrival,
-    /// This call has had no reply.
+    /// The call with this number has timed out.
     Timeout(u32),
-    /// It is time to retry this call.
+    /// The backoff for the call with this number is over, so it's retried.
     Again(u32),
     Done,
 }
@@ -82,10 +83,11 @@ pub enum Command {
 
 pub type Context<'a> = netsplit_sim::Context<'a, Retries>;
 
-/// Names of the services, the one that does the work last.
+/// The names of the services, in call order. The last service in a chain does the actual work.
 const SERVICES: [&str; 4] = ["orders", "payment", "bank", "ledger"];
 
-/// Each service calls the next one, crowds call the first.
+/// Returns the service that node `me` calls: each service calls the next in the chain, and crowds call the
+/// first.
 pub fn callee_of(me: NodeId, config: &Config) -> NodeId {
     if u64::from(me.0) < config.layers { NodeId(me.0 + 1) } else { NodeId(0) }
 }
@@ -111,7 +113,7 @@ impl Protocol for Retries {
             let row = spec("row".to_owned(), Kind::Row, noun!("database"), StagePosition::Ring);
             return std::iter::once(row).chain((0..config.clients).map(contender)).collect();
         }
-        // A single service is called payment.
+        // If there is only one service, it's named `payment`.
         let names = if config.layers == 1 { &SERVICES[1..2] } else { &SERVICES[..config.layers as usize] };
         let service = |(column, name): (u8, &&str)| {
             let works = usize::from(column) == names.len();

@@ -45,7 +45,7 @@ netsplit_sim::config! {
 }
 
 impl Config {
-    /// Average time between two requests from a crowd, µs; `None` without load.
+    /// Returns the mean time between one crowd's requests, in µs, or `None` if the load is 0.
     pub fn mean_arrival_interval(&self) -> Option<Micros> {
         // There are two crowds.
         (self.work * 2 * 10_000).checked_div(self.load)

@@ -1,4 +1,4 @@
-//! What well-behaved callers guarantee to their service.
+//! The guarantees that well-behaved callers give their service.
 
 use super::breaker::Circuit;
 use super::traffic::Traffic;
@@ -9,11 +9,11 @@ use netsplit_sim::{
     PropertyReport, Value,
 };
 
-/// After the last fault, the service must not go this long without a sign of recovery, µs.
+/// The longest that the service can go without a sign of recovery after the last fault, in µs.
 const WITHIN: Micros = 10_000 * MS;
-/// The backlog has to shrink by this much work, µs, to count as a sign of recovery.
+/// How far the backlog must shrink to count as a sign of recovery, in µs of work.
 const PROGRESS: Micros = 500 * MS;
-/// The highest load at which recovery is promised, in hundredths of a per cent.
+/// The highest load at which recovery is guaranteed, in hundredths of a per cent.
 const LOAD_MAX: u64 = 5_000;
 
 netsplit_sim::properties! {
@@ -28,19 +28,20 @@ pub struct Monitors {
     pub waits: ResponseTimes,
     pub traffic: Traffic,
     backlog: Backlog,
-    /// How many clients have changed the row.
+    /// The number of clients that have updated the row.
     done: u32,
 }
 
-/// Tells a backlog that is being cleared from a retry storm. The queue also dips during a storm, because
-/// calls arrive at random, but only a service that is catching up keeps reaching new lows.
+/// Distinguishes a backlog that is being cleared from a retry storm. The queue also dips during a storm,
+/// because calls arrive at random, but only a service that is catching up keeps reaching new lows.
 #[derive(Clone, Debug, Default)]
 struct Backlog {
-    /// Since when the service has been busy without a timely reply or a new low, µs.
+    /// The time since which the service has been busy without a timely reply or a new low in queue length, in
+    /// µs.
     behind_since: Option<Micros>,
     /// The queue's length at its latest low since `disturbed_at`.
     low: u64,
-    /// When the service last stopped or came back, or a setting changed, µs.
+    /// When the service last went down or came back, or a setting last changed, in µs.
     disturbed_at: Micros,
     is_up: bool,
     config: Config,
@@ -79,8 +80,9 @@ impl Properties for Retries {
         }
     }
 
-    /// Replies must be able to arrive in time, and the deadline must cover many calls. Duplicates add to the load,
-    /// and lost messages cause retries for as long as the loss lasts.
+    /// Recovery is guaranteed only if replies can arrive in time and the deadline is long enough for many
+    /// calls. Duplicates count towards the load, and any message loss is excluded because it keeps causing
+    /// retries.
     fn do_liveness_assumptions_hold(_: &[NodeState<Self>], config: &Config, network: &NetworkConfig) -> bool {
         let load = config.load * (10_000 + network.duplicate) / 10_000;
         network.loss == 0
@@ -106,7 +108,7 @@ impl Backlog {
             (self.disturbed_at, self.is_up, self.config) = (now, is_up, seen.config.clone());
         }
         let is_new_low = self.low.saturating_sub(length) * seen.config.work >= PROGRESS;
-        // A service that resumes receives all the calls of its stall at the same instant.
+        // When a paused service resumes, all the calls sent during the pause arrive at the same instant.
         if is_timely || length == 0 || is_new_low || now == self.disturbed_at {
             (self.low, self.behind_since) = (length, None);
         } else {

@@ -1,7 +1,7 @@
-//! The service that does the work: it executes one call after the other, in the order in which they arrive.
+//! The service that does the work. It executes calls one at a time, in order of arrival.
 //!
-//! It can fail in a *metastable* way: the overload outlives its cause. By the time a call is done, its
-//! caller has given up on it and sent another, so all the work is wasted.
+//! It can suffer a *metastable* failure, in which the overload outlasts its cause. By the time a call is
+//! finished, its caller has given up and sent another, so all the work is wasted.
 
 use super::{Context, Message, Timer, story};
 use netsplit_sim::{Micros, NodeId, narrate};
@@ -12,18 +12,18 @@ use std::collections::VecDeque;
 pub struct Waiting {
     pub from: NodeId,
     pub call: u32,
-    /// From 1.
+    /// The attempt number, starting at 1.
     pub attempt: u32,
-    /// When it arrived, by the service's clock, µs.
+    /// When the call arrived, in µs on the service's clock.
     pub since: Micros,
 }
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Service {
-    /// The first call is being executed.
+    /// The pending calls. The call at the front is being executed.
     pub queue: VecDeque<Waiting>,
     pub received: u32,
-    /// How many calls in a row have spent longer here than the callers' timeout.
+    /// The number of consecutive calls that have spent longer at this service than the callers' timeout.
     pub overdue: u32,
 }
 

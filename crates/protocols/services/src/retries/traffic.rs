@@ -1,31 +1,32 @@
-//! Load and goodput, as an observer of all nodes sees them. The service alone can't tell whether a reply is
-//! useful: that depends on whether its caller is still waiting when it arrives.
+//! Measures load and goodput by observing all nodes. The service alone can't tell whether a reply is useful,
+//! because that depends on whether the caller is still waiting when the reply arrives.
 
 use super::{Caller, Crowd, Layer, Retries, callee_of, last_service, story};
 use netsplit_sim::{MS, Micros, MonitorContext, NodeId, PropertyReport, SharedVec, SortedMap};
 
 const SAMPLE_EVERY: Micros = 200 * MS;
-/// The story mentions a streak of this many late replies, and then one of this many timely replies.
+/// The number of consecutive late replies after which the story reports wasted work, and of timely replies
+/// after which it reports recovery.
 const STREAK: u32 = 10;
-/// The story mentions it when there are this many calls per request.
+/// The number of calls per request at which the story reports retry amplification.
 const AMPLIFICATION: u32 = 10;
 
-/// Totals since the start of the run.
+/// A sample of the running totals since the start of the run.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Sample {
-    /// When it was taken, µs.
+    /// When the sample was taken, in µs.
     pub at: Micros,
-    /// Requests by users.
+    /// The number of user requests.
     pub requests: u32,
-    /// Calls sent to the service that does the work, including retries.
+    /// The number of calls sent to the service that does the work, including retries.
     pub calls: u32,
-    /// Requests by users that got their reply.
+    /// The number of user requests that got a reply in time.
     pub successes: u32,
-    /// The service time that was set, µs.
+    /// The service time setting when the sample was taken, in µs.
     pub service_time: Micros,
 }
 
-/// A caller's counters, which start again from zero after a crash.
+/// A caller's counters, which reset to zero after a crash.
 #[derive(Clone, Copy, Debug, Default)]
 struct Counters {
     made: u32,
@@ -39,15 +40,16 @@ pub struct Traffic {
     pub samples: SharedVec<Sample>,
     totals: Sample,
     callers: SortedMap<NodeId, Counters>,
-    /// Whether the story last said that the service's work is wasted.
+    /// Whether the story's latest report was that the service's work is being wasted.
     wasting: bool,
-    /// Replies in a row that contradict what the story last said.
+    /// The number of consecutive replies that contradict the story's latest report.
     streak: u32,
     amplification_told: bool,
 }
 
 impl Traffic {
-    /// Takes in an event. Returns whether it was the timely arrival of a reply from the service.
+    /// Updates the totals after an event. Returns whether the event was the timely arrival of a reply from
+    /// the service.
     pub fn observe(&mut self, seen: &MonitorContext<Retries>, report: &mut PropertyReport) -> bool {
         let now = seen.when.at;
         if self.samples.last().is_none_or(|last| now >= last.at + SAMPLE_EVERY) {

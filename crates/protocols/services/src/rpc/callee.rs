@@ -8,34 +8,35 @@ use super::{Context, Timer, story};
 use netsplit_sim::{Micros, NodeId, SortedMap, Value, narrate};
 use serde::Serialize;
 
-/// The last call of a caller.
+/// The callee's record of the last call from one caller.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct LastCall {
     pub id: CallId,
-    /// `None` until the procedure has returned.
+    /// The call's result, or `None` until the procedure has returned.
     pub result: Option<u32>,
 }
 
-/// An accepted call. With at-least-once semantics, every copy of a call is an execution of its own.
+/// A call that the callee has accepted. With at-least-once semantics, every copy of a call gets its own
+/// execution.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Execution {
     pub caller: NodeId,
     pub call: Call,
-    /// By the callee's clock, µs.
+    /// When the call arrived, in µs on the callee's clock.
     pub arrived: Micros,
-    /// How much time this copy had left when it was sent, whether or not it says so, µs. Only the properties
-    /// read this.
+    /// The time that this copy of the call had left when it was sent, in µs, even if the call doesn't carry
+    /// its deadline. Only the property checks read this.
     #[serde(skip)]
     pub true_time_left: Option<u32>,
-    /// `None` while the call is queued. It is sent when the procedure returns.
+    /// The result to send when the procedure returns, or `None` while the call is queued.
     pub result: Option<u32>,
 }
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Callee {
-    /// Unique identifier of its export: a new one after every start.
+    /// The unique identifier of this callee's export, which changes on every restart.
     pub export: u32,
-    /// Only for at-most-once semantics.
+    /// The last call from each caller. Used only with at-most-once semantics.
     pub last_calls: SortedMap<NodeId, LastCall>,
     /// Calls that are queued or running, numbered in order of arrival.
     pub executions: SortedMap<u32, Execution>,
@@ -91,7 +92,8 @@ impl Callee {
         cx.set_timer(Timer::Return(number), cx.config.work);
     }
 
-    /// At most once: a call is new if its id is higher than that of its caller's last call.
+    /// Returns whether a call should be executed under at-most-once semantics: it must name the current
+    /// export, and its ID must be higher than that of the caller's last call.
     fn is_new(&mut self, from: NodeId, id: CallId, export: u32, cx: &mut Context) -> bool {
         if export != self.export {
             narrate!(cx, story::UNKNOWN_EXPORT, from);
@@ -112,7 +114,8 @@ impl Callee {
         }
     }
 
-    /// Idempotency keys: an order that was paid is never paid again, even after a crash.
+    /// Returns whether a call's idempotency key is new. An order that has been paid is never paid again, even
+    /// after a crash.
     fn has_new_key(&self, from: NodeId, call: Call, cx: &mut Context) -> bool {
         // A duplicate of a call in progress gets no reply: the result isn't final yet.
         if self.executions.iter().any(|(_, other)| (other.caller, other.call.order) == (from, call.order)) {
@@ -142,7 +145,7 @@ impl Callee {
     }
 }
 
-/// Executes the procedure itself. Its effect is on disk before it returns.
+/// Executes the procedure and returns its result. The effect is written to disk first.
 fn execute(execution: Execution, waited: Micros, cx: &mut Context) -> u32 {
     let Execution { caller: from, call, true_time_left, .. } = execution;
     let mut paid = cx.disk.paid.get(&from).copied().unwrap_or(0);

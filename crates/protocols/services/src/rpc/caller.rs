@@ -9,13 +9,13 @@ use netsplit_kit::client::{set_wake_timer, wake_schedule};
 use netsplit_sim::{MS, Micros, Outcome, Value, narrate};
 use serde::Serialize;
 
-/// When the workload makes its first payment, µs.
+/// When the workload makes its first payment, in µs.
 const FIRST: Micros = 60 * MS;
 
 /// How long a caller is prepared to wait for one call, including its retransmissions.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Deadline {
-    /// By the caller's clock, µs.
+    /// When the call began, in µs on the caller's clock.
     pub began: Micros,
     pub allowed: Micros,
 }
@@ -39,16 +39,17 @@ impl Deadline {
 
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct PendingCall {
-    /// Number in the history.
+    /// The call's operation number in the history.
     pub operation: u32,
     pub procedure: Procedure,
     pub order: u32,
-    /// How many calls were made for this order.
+    /// The number of calls made for this order so far, including this one.
     pub attempt: u32,
     pub call: Option<Call>,
-    /// How often that call was sent.
+    /// The number of times that the current call has been sent.
     pub tries: u32,
-    /// When it began and when it was last sent, by its own clock, µs. Only the properties read this.
+    /// When the call began and when it was last sent, in µs on the caller's clock. Only the property checks
+    /// read this.
     pub asked: (Micros, Micros),
     pub deadline: Option<Deadline>,
 }
@@ -62,9 +63,9 @@ impl PendingCall {
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Caller {
-    /// The export it is bound to.
+    /// The identifier of the export that this caller is bound to.
     pub export: Option<u32>,
-    /// How many calls it has made since it started.
+    /// The number of calls made since the caller last started.
     pub sequence: u32,
     pub pending: Option<PendingCall>,
     /// Procedures to call next.
@@ -74,8 +75,8 @@ pub struct Caller {
 }
 
 impl Caller {
-    /// Asks who exports the procedures. With idempotency keys, it continues with the order that it had
-    /// begun before a crash.
+    /// Starts the caller and begins binding to the export. With idempotency keys, the caller resumes any
+    /// order that it had begun before a crash.
     pub fn start(cx: &mut Context) -> Self {
         if cx.me == FIRST_CUSTOMER && cx.disk.orders == 0 && cx.config.rate > 0 {
             cx.set_timer(Timer::Workload, FIRST);
@@ -185,7 +186,8 @@ impl Caller {
         }
     }
 
-    /// Gives up on the call, whatever the semantics: gRPC's `DEADLINE_EXCEEDED`.
+    /// Gives up on the call when its deadline passes, regardless of the call semantics, like gRPC's
+    /// `DEADLINE_EXCEEDED`.
     pub fn on_deadline(&mut self, cx: &mut Context) {
         if let Some(deadline) = self.pending.and_then(|pending| pending.deadline) {
             narrate!(cx, story::DEADLINE_EXCEEDED, Value::Time(deadline.allowed));
@@ -193,7 +195,8 @@ impl Caller {
         }
     }
 
-    /// The callee doesn't know the export any more, so it must have crashed.
+    /// Fails the call and drops the binding. The callee no longer recognises the export, so it must have
+    /// crashed.
     pub fn on_unknown(&mut self, id: CallId, cx: &mut Context) {
         if self.pending.is_some_and(|pending| pending.call.is_some_and(|call| call.id == id)) {
             self.export = None;
@@ -201,7 +204,8 @@ impl Caller {
         }
     }
 
-    /// The call has failed (the paper's runtime raises an exception), but it might have been executed.
+    /// Fails the pending call, where the paper's runtime would raise an exception. The call might still have
+    /// been executed.
     fn fail(&mut self, cx: &mut Context) {
         let Some(pending) = self.pending.take() else { return };
         if pending.tries > 0 {
@@ -209,7 +213,7 @@ impl Caller {
         }
         if !cx.config.again {
             self.end(pending, Outcome::Unknown, cx);
-            // Binds to the new export before the next call.
+            // Bind to the new export before the next call.
             if self.pending.is_none() {
                 self.transmit(cx);
             }

@@ -6,9 +6,9 @@ use serde::Serialize;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Receipt {
     pub order: OrderId,
-    /// Which of the calls for that order this is, from 1.
+    /// Which call for this order made the payment, starting at 1.
     pub attempt: u32,
-    /// How long the call was queued, by the server's clock, µs.
+    /// How long the call was queued, in µs on the server's clock.
     pub waited: Micros,
     /// See `Execution::true_time_left`.
     #[serde(skip)]
@@ -17,16 +17,17 @@ pub struct Receipt {
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Disk {
-    /// How often this node has started.
+    /// The number of times that this node has started.
     pub starts: u32,
-    /// payment: all payments, in order.
+    /// For the payment server: every payment, in order.
     pub receipts: Wal<Receipt>,
-    /// payment: how much each customer has paid, €.
+    /// For the payment server: the total that each customer has paid, in euros.
     pub paid: SortedMap<NodeId, u32>,
-    /// payment: results by idempotency key.
+    /// For the payment server: the results of calls, by idempotency key.
     pub keys: SortedMap<OrderId, u32>,
-    /// A customer: how many orders it has begun.
+    /// For a customer: the number of orders begun.
     pub orders: u32,
-    /// A customer with idempotency keys: the unfinished order, with its number in the history.
+    /// For a customer that uses idempotency keys: the unfinished order, its procedure and its operation
+    /// number in the history.
     pub open: Option<(u32, Procedure, u32)>,
 }

@@ -3,16 +3,16 @@ use serde::Serialize;
 
 #[derive(Clone, Debug, Serialize)]
 pub enum Message {
-    /// Asks who exports the procedures, and under which identifier.
+    /// A binding request, which asks for the identifier under which the procedures are exported.
     Import,
     Export {
         export: u32,
     },
-    /// Beside the packet: how much time this copy had left when it was sent, µs. It isn't transmitted. Only the
-    /// properties read it, to judge calls that don't carry their deadline.
+    /// A call packet. The second field, which isn't transmitted, is the time that this copy had left when it
+    /// was sent, in µs. Only the property checks read it, to judge calls that don't carry their deadline.
     Call(Packet, #[serde(skip)] Option<u32>),
     Reply(Packet),
-    /// The call is bound to an export that no longer exists.
+    /// Rejects a call that is bound to an export that no longer exists.
     Unknown {
         id: CallId,
     },

@@ -1,17 +1,18 @@
-//! Remote procedure calls: a program calls a procedure on another machine as if it were local. What can go
-//! wrong that can't go wrong locally?
+//! Remote procedure calls: a program calls a procedure on another machine as if it were local. This lab shows
+//! the failures that a local call can't have.
 //!
-//! Source: Andrew Birrell and Bruce Nelson, *Implementing Remote Procedure Calls*, ACM TOCS 1984. Read beside the paper:
+//! Source: Andrew Birrell and Bruce Nelson, *Implementing Remote Procedure Calls*, ACM TOCS 1984. Read these
+//! modules alongside the paper:
 //!
-//! | in the paper | here |
+//! | in the paper | modules |
 //! |---|---|
 //! | §1.4, the user-stub and the server-stub: packing and unpacking | `stubs` |
-//! | §2, binding: the unique identifier of an export, and what it refuses after a restart | `caller`, `callee` |
+//! | §2, binding: the unique identifier of an export, which lets a restarted callee refuse old calls | `caller`, `callee` |
 //! | §3.2, simple calls: call identifiers, retransmission, the callee's table of last calls | `caller`, `callee` |
-//! | §3.1, what the caller knows when a call returns, and when it fails | `properties` |
+//! | §3.1, the guarantees when a call returns and when it fails | `properties` |
 //!
-//! Not from the paper: calls that are repeated without a table (*at least once*: Spector 1982), and
-//! *idempotency keys*, by which even a callee that has crashed since recognises a repeated order.
+//! Some features aren't from the paper: retransmission without a table of last calls (*at least once*:
+//! Spector 1982), and *idempotency keys*, which let a callee recognise a repeated order even after a crash.
 //! *Deadlines* follow gRPC (its guide *Deadlines*, and the header `grpc-timeout`). As in the paper's simple
 //! calls, each caller has one call outstanding.
 
@@ -53,19 +54,19 @@ pub enum Kind {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
-    /// A call has had no reply.
+    /// A call has had no reply in time.
     Timeout,
     Workload,
-    /// The procedure of this execution returns.
+    /// The execution with this number finishes, and its procedure returns.
     Return(u32),
-    /// This execution has reached the front of the queue.
+    /// The execution with this number has reached the front of the queue.
     Dequeue(u32),
     Deadline,
 }
 
 pub type Context<'a> = netsplit_sim::Context<'a, Rpc>;
 
-/// The server. The customers come after it.
+/// The payment server's node ID. The customers come after it.
 pub const PAYMENT: NodeId = NodeId(0);
 
 const FIRST_CUSTOMER: NodeId = NodeId(1);

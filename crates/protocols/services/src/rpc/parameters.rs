@@ -1,11 +1,12 @@
 use netsplit_sim::Unit;
 
 netsplit_sim::choices! {
-    /// Call semantics: how often a call is executed.
+    /// Call semantics, which determine how many times a call can be executed.
     pub enum Semantics {
-        /// Sent once.
+        /// The call is sent only once and never retransmitted.
         Maybe "maybe",
-        /// Sent until a reply arrives, and executed whenever it arrives.
+        /// The call is retransmitted until a reply arrives, and the callee executes every copy that it
+        /// receives.
         AtLeastOnce "at least once",
         /// The callee remembers the last call of each caller until it crashes.
         AtMostOnce "at most once",

@@ -1,5 +1,6 @@
-//! What a call guarantees, judged by what payment has done and what customers were told: a call that
-//! returns was executed exactly once; one that fails, once or not at all.
+//! The guarantees of a call, checked by comparing the server's payments with the replies that customers
+//! received. A call that returns was executed exactly once; a call that fails was executed once or not at
+//! all.
 
 use super::parameters::Semantics;
 use super::stubs::{OrderId, Procedure};
@@ -9,8 +10,8 @@ use netsplit_sim::{
     PropertyReport, SharedMap, Value,
 };
 
-/// How long after the last fault every call must have returned, and for how long one may have been repeated
-/// by then, µs.
+/// The liveness deadline, in µs after the last fault. From then on, a call must not keep being retransmitted
+/// for longer than `REPEATED_FOR` µs.
 const RETURNS_WITHIN: Micros = 5_000_000;
 const REPEATED_FOR: Micros = 3_000_000;
 
@@ -27,13 +28,13 @@ netsplit_sim::properties! {
 #[derive(Clone, Copy, Debug, Default)]
 pub struct OrderStatus {
     pub paid: u32,
-    /// Whether its customer was told that it is paid.
+    /// Whether the customer has received confirmation of the payment.
     pub confirmed: bool,
 }
 
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
-    /// How many receipts were observed.
+    /// The number of receipts checked so far.
     seen: u64,
     /// Every order that a customer has tried to pay for.
     pub orders: SharedMap<OrderId, OrderStatus>,
@@ -79,12 +80,13 @@ impl Properties for Rpc {
         }
     }
 
-    /// Where messages are lost at random, or are very slow, a call can take any time and still return.
+    /// The deadline doesn't apply if messages are lost at random or are very slow, since a call can then take
+    /// arbitrarily long and still return.
     fn do_liveness_assumptions_hold(_: &[NodeState<Self>], config: &Config, network: &NetworkConfig) -> bool {
         network.loss == 0 && 4 * network.delay_max + config.queueing + config.work < REPEATED_FOR
     }
 
-    /// No caller goes on repeating a call in vain.
+    /// Returns whether no caller has been retransmitting the same call for longer than `REPEATED_FOR`.
     fn is_liveness_fulfilled(_: usize, slots: &[NodeState<Self>], _: &Config) -> bool {
         let waits = |slot: &NodeState<Self>| match &slot.state {
             Some(Rpc::Caller(caller)) => caller.pending,

@@ -18,11 +18,11 @@ netsplit_sim::story! {
     QUEUES "rpc.queues" "The {0} server is busy, so {1}'s call has to wait in its queue.";
     DEADLINE_EXCEEDED "rpc.deadline-exceeded" "{0} gives up on the call, because its deadline of {1} has passed." => "deadline exceeded";
     DROPS_EXPIRED "rpc.drops-expired" "The {0} server drops {1}'s call without executing it: the call had {2} left and was queued for {3}." => "expired call dropped";
-    // Only an observer of all nodes can tell.
+    // Narrated by the monitors, because only an observer of all nodes can detect this.
     PAID_TWICE "rpc.paid-twice" "{0} has now paid {2} times for order {1}." => "paid twice" => "paid again";
 }
 
-// Violated properties.
+// Explanations of violated properties.
 netsplit_sim::story! {
     EXECUTED_TWICE "rpc.carried-out-twice" "{0}'s payment for order {1} was executed more than once.";
     NEVER_PAID "rpc.never-paid" "{0}'s call returned, but the payment for order {1} was never made.";

@@ -7,41 +7,40 @@
 use netsplit_sim::NodeId;
 use serde::Serialize;
 
-/// What a lamp costs, €.
+/// The price of a lamp, in euros.
 pub const PRICE: u32 = 40;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Procedure {
-    /// `pay(40)`: takes money, and returns how much the caller has paid so far, €.
+    /// `pay(40)`: charges the caller and returns the total paid so far, in euros.
     Pay,
-    /// `paid()`: returns how much the caller has paid so far, €. It is idempotent, because it changes
+    /// `paid()`: returns the total that the caller has paid so far, in euros. Idempotent, because it changes
     /// nothing.
     Paid,
 }
 
-/// Identifies a call; never reused by its caller. The ids of one caller increase, so that late calls are
-/// recognised.
+/// Identifies a call. A caller never reuses an ID, and its IDs increase, so the server can recognise delayed
+/// calls.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct CallId {
-    /// How often the caller has started, so that ids go on increasing after a crash.
+    /// The number of times the caller has started, so that IDs keep increasing after a crash.
     pub conversation: u32,
-    /// Number of the call since that start.
+    /// The call's sequence number since the caller last started.
     pub sequence: u32,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Call {
-    /// The export it is bound to.
+    /// The ID of the export that the caller is bound to.
     pub export: u32,
     pub id: CallId,
     pub procedure: Procedure,
-    /// Number of the caller's order. It is the idempotency key: it stays the same when the customer tries
-    /// again.
+    /// The caller's order number. This is the idempotency key: it stays the same when the customer retries.
     pub order: u32,
-    /// Which of the calls for that order this is, from 1.
+    /// The attempt number for this order, starting at 1.
     pub attempt: u32,
-    /// Time until the caller's deadline when this copy was sent, µs. It is never 0, which stands for `None`
-    /// in a packet.
+    /// The time left until the caller's deadline when this copy was sent, in µs. Never 0, because a packet
+    /// encodes `None` as 0.
     pub time_left: Option<u32>,
 }
 
@@ -65,7 +64,7 @@ impl Packet {
         self.0.chunks_exact(4).map(word).collect()
     }
 
-    /// In hexadecimal, one group per word: `00000001 00000003`.
+    /// Formats the packet in hexadecimal, one group per word: `00000001 00000003`.
     pub fn hex(&self) -> String {
         self.words().iter().map(|word| format!("{word:08x}")).collect::<Vec<_>>().join(" ")
     }
@@ -82,7 +81,7 @@ impl Call {
         }
     }
 
-    /// `None` if these are not the bytes of a call.
+    /// Decodes a call, or returns `None` if the packet is not a valid call.
     pub fn unpack(packet: &Packet) -> Option<Self> {
         let words = packet.words();
         let [export, conversation, sequence, procedure, order, attempt, time_left, ..] = words[..] else {
@@ -100,14 +99,14 @@ impl Reply {
         Packet::of(&[self.id.conversation, self.id.sequence, self.result])
     }
 
-    /// `None` if these are not the bytes of a reply.
+    /// Decodes a reply, or returns `None` if the packet is not a valid reply.
     pub fn unpack(packet: &Packet) -> Option<Self> {
         let [conversation, sequence, result] = packet.words()[..] else { return None };
         Some(Reply { id: CallId { conversation, sequence }, result })
     }
 }
 
-/// A customer and the number of their order.
+/// Identifies an order by its customer and order number.
 pub type OrderId = (NodeId, u32);
 
 #[cfg(test)]

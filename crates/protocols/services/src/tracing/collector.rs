@@ -8,15 +8,15 @@ use std::collections::VecDeque;
 
 /// How long tail sampling waits for further spans once the root span has arrived, µs.
 const WAIT_AFTER_ROOT: Micros = 100 * MS;
-/// How long it waits for a root span that might never arrive, µs.
+/// How long tail sampling waits for a root span that might never arrive, in µs.
 const WAIT_FOR_ROOT: Micros = 30_000 * MS;
-/// How many traces are stored, and how many dropped ones are remembered; the oldest go first.
+/// The maximum number of stored traces, and of dropped trace IDs to remember. The oldest are evicted first.
 const MAX_TRACES: usize = 64;
 
 #[derive(Clone, Debug, Serialize)]
 pub struct Trace {
     pub trace: u64,
-    /// In order of arrival.
+    /// The spans, in order of arrival.
     pub spans: Vec<Span>,
 }
 
@@ -24,12 +24,12 @@ pub struct Trace {
 pub struct Collector {
     /// Traces that tail sampling hasn't decided on yet.
     pub buffered: SortedMap<u64, Vec<Span>>,
-    /// Traces that it has dropped, so that their late spans are dropped too.
+    /// The IDs of dropped traces, so that their late spans can be dropped too.
     dropped: VecDeque<u64>,
 }
 
 impl Collector {
-    /// A span joins the trace with its ID whenever it arrives. Only tail sampling has a deadline.
+    /// Adds a reported span to its trace, however late it arrives. Only tail sampling has a deadline.
     pub fn on_report(&mut self, span: Span, cx: &mut Context) {
         let id = span.context.trace;
         if self.dropped.contains(&id) {
@@ -71,7 +71,7 @@ impl Collector {
         spans.push(span);
     }
 
-    /// Tail sampling: keeps a trace if one of its spans was slow or has failed.
+    /// Makes the tail sampling decision: a trace is kept if any of its spans was slow or failed.
     pub fn decide(&mut self, trace: u64, cx: &mut Context) {
         let Some(spans) = self.buffered.remove(&trace) else { return };
         let (count, took) = (Value::from(spans.len() as u64), longest(&spans));

@@ -1,4 +1,4 @@
-//! The customer: orders lamps, and waits.
+//! The customer, who orders lamps and waits for the shop's replies.
 
 use super::service::sample;
 use super::{Context, Message, SpanContext, Timer, WEB, story};
@@ -6,14 +6,14 @@ use netsplit_kit::client::{set_wake_timer, wake_schedule};
 use netsplit_sim::{MS, Micros, Outcome, SortedMap, Value, narrate};
 use serde::Serialize;
 
-/// When the customer orders for the first time, µs.
+/// The time of the customer's first order, in µs.
 const FIRST: Micros = 60 * MS;
-/// How long the customer waits for an answer, µs.
+/// How long the customer waits for a reply, in µs.
 const GIVES_UP: Micros = 5_000 * MS;
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Customer {
-    /// Unanswered orders: their numbers in the history, and since when they are open, µs.
+    /// Pending orders by span ID, each with its operation number in the history and its start time in µs.
     pub open: SortedMap<u64, (u32, Micros)>,
 }
 
@@ -52,7 +52,7 @@ impl Customer {
         cx.send(WEB, Message::Ask { context, order });
     }
 
-    /// The shop has answered, or the customer has given up.
+    /// Completes an order when the shop replies or the customer times out.
     pub fn on_answer(&mut self, span: u64, failed: bool, cx: &mut Context) {
         let Some((operation, since)) = self.open.remove(&span) else { return };
         cx.cancel_timer(Timer::Overdue(span));

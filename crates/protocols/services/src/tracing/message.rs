@@ -6,7 +6,7 @@ pub enum Message {
     Ask {
         /// The trace and span this call belongs to.
         context: Context,
-        /// The order it is for.
+        /// The number of the order that this call is for.
         order: u32,
     },
     Answer {

@@ -1,19 +1,19 @@
-//! Distributed tracing: one order passes through eight services. Where was the time spent, and which
-//! service was slow?
+//! Distributed tracing: one order passes through eight services. Where was the time spent, and which service
+//! was slow?
 //!
-//! Read beside the sources:
+//! How the sources map to the code:
 //!
 //! | in the sources | here |
 //! |---|---|
 //! | Sigelman et al. 2010, *Dapper*, §2.1: trace trees and spans | `span` |
-//! | the same, §2.2: trace contexts are propagated with each call | `service`, `message` |
-//! | W3C, *Trace Context*, §3: the header `traceparent` | `span` |
+//! | Dapper, §2.2: trace contexts are propagated with each call | `service`, `message` |
+//! | W3C, *Trace Context*, §3: the `traceparent` header | `span` |
 //! | Dapper, §2.4 and 4: whole traces are sampled, not spans | `service`, `collector` |
 //! | Jaeger, *Clock Skew Adjustment* | `skew` |
 //!
-//! As in Dapper, the caller chooses the id of the call's span. Dapper's depot is called collector here.
-//! *Tail sampling*, the decision at the end whether a trace is kept, is newer: OpenTelemetry's collector
-//! does it.
+//! As in Dapper, the caller chooses the span ID for each call. Dapper's depot is called the collector here.
+//! *Tail sampling*, which decides whether to keep a trace after it has ended, is a later technique used by
+//! OpenTelemetry's collector.
 
 mod collector;
 mod customer;
@@ -59,7 +59,7 @@ pub enum Timer {
     Workload,
     /// A service has finished a step of its own work for this span.
     Worked(u64),
-    /// The call with this span has had no reply.
+    /// The call with this span ID has timed out.
     Overdue(u64),
     /// Tail sampling stops waiting for the spans of this trace.
     Decide(u64),
@@ -72,21 +72,21 @@ pub enum Command {
 
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct LogLine {
-    /// By the service's own clock, µs.
+    /// The timestamp on the service's own clock, in µs.
     pub at: netsplit_sim::Micros,
-    /// Log lines are correlated by the trace's id.
+    /// The trace ID, used to correlate log lines across services.
     pub trace: u64,
-    /// Whether the span begins or ends here.
+    /// `true` if this line marks the start of a span, `false` if it marks the end.
     pub begins: bool,
 }
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Disk {
-    /// A service: its log.
+    /// The log (services only).
     pub log: Wal<LogLine>,
-    /// The collector: the traces it has kept.
+    /// The stored traces (collector only).
     pub kept: Vec<Trace>,
-    /// The customer: how many orders there were.
+    /// The number of orders placed so far (customer only).
     pub orders: u32,
 }
 
@@ -100,7 +100,7 @@ pub const WEB: NodeId = NodeId(1);
 pub struct ServiceSpec {
     pub name: &'static str,
     column: u8,
-    /// The services that it calls, one after the other: indices into `SERVICES`.
+    /// The services that this service calls, in order, as indices into `SERVICES`.
     pub calls: &'static [u16],
 }
 
@@ -129,7 +129,7 @@ pub fn service_spec(node: NodeId) -> Option<&'static ServiceSpec> {
 const CLOCKS_AHEAD: [i64; 8] = [2, 0, 4, 1, 3, 0, 4, 2];
 
 impl Tracing {
-    /// The properties read what began and ended in the last event only.
+    /// Clears the span events, so that the property checks see only those of the latest event.
     fn begin_event(&mut self) {
         if let Tracing::Service(service) = self {
             service.span_events.clear();

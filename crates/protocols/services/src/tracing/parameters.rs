@@ -2,9 +2,9 @@ use netsplit_sim::Unit;
 
 netsplit_sim::choices! {
     pub enum Times {
-        /// As the services' clocks reported them.
+        /// The times reported by the services' own clocks.
         Reported "as clocks tell them" => "as reported",
-        /// Shifted so that they are possible, as Jaeger does it.
+        /// The reported times, adjusted for clock skew as in Jaeger.
         Adjusted "as Jaeger mends them" => "adjusted (Jaeger)",
         True "as they were" => "true times",
     }

@@ -1,4 +1,4 @@
-//! What traces guarantee, judged by an observer who knows the true time and what caused what.
+//! The guarantees of tracing, checked by an observer that has the true time and the true causal order.
 
 use super::service::SpanEvent;
 use super::{Service, SpanContext, Tracing, service_spec, story};
@@ -16,15 +16,15 @@ netsplit_sim::properties! {
     ONE "One Order, One Trace": "All spans of an order have the same trace ID.";
 }
 
-/// How many orders are remembered.
+/// The number of orders that the monitors keep track of.
 const ORDERS: usize = 24;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Progress {
     Running,
-    /// At this true time, µs.
+    /// The span ended at this true time, in µs.
     Ended(Micros),
-    /// Its service crashed at this true time, µs, so it will never be reported.
+    /// The service crashed at this true time (in µs), so the span will never be reported.
     Crashed(Micros),
 }
 
@@ -33,9 +33,9 @@ pub enum Progress {
 pub struct TrueSpan {
     pub context: SpanContext,
     pub service: NodeId,
-    /// When it began in true time, µs.
+    /// The true start time, in µs.
     pub began: Micros,
-    /// When it began by its service's clock, µs.
+    /// The start time on the service's clock, in µs.
     pub began_locally: Micros,
     pub progress: Progress,
 }
@@ -43,7 +43,7 @@ pub struct TrueSpan {
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     orders: SortedMap<u32, Vec<TrueSpan>>,
-    /// The order that the waterfall shows. It stays until it is over and another order begins.
+    /// The order shown in the waterfall. Changes only when a new order begins after this one has finished.
     followed: u32,
     /// The true time of the latest event, µs.
     pub now: Micros,
@@ -83,7 +83,7 @@ impl Properties for Tracing {
 }
 
 impl Monitors {
-    /// The spans of the order that the waterfall shows, in the order in which they began.
+    /// Returns the spans of the order shown in the waterfall, sorted by start time.
     pub fn followed_spans(&self) -> &[TrueSpan] {
         self.orders.get(&self.followed).map_or(&[], Vec::as_slice)
     }
@@ -101,7 +101,7 @@ impl Monitors {
             self.followed = order;
         }
         let spans = self.orders.get_or_insert_default(order);
-        // A pause or a change of clock shows the monitors the service's last event once more.
+        // After a pause or a clock change, the monitors see the service's last event again.
         if spans.iter().any(|seen| seen.context.span == span.context.span && is_running(seen)) {
             return;
         }
@@ -162,9 +162,11 @@ impl Monitors {
     }
 }
 
-/// Reports a span that is running although its parent has ended without giving up on it.
+/// Reports any span that is still running after its parent has ended, unless the parent timed out waiting for
+/// it.
 fn check_nesting(spans: &[TrueSpan], abandoned: &SortedSet<u64>, report: &mut PropertyReport) {
-    // A restarted service handles a duplicated call again, under the same span ID. Such spans aren't judged.
+    // A restarted service handles a duplicated call again under the same span ID, so skip spans whose ID
+    // isn't unique.
     let only = |id: u64| {
         let mut same = spans.iter().filter(|span| span.context.span == id);
         same.next().filter(|_| same.next().is_none())

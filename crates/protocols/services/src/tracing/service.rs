@@ -1,5 +1,4 @@
-//! A service: does its part of an order, calls other services for theirs, and records when it began and
-//! ended.
+//! A service does its part of an order, calls other services for the rest, and records its work as a span.
 
 use super::{
     COLLECTOR, Context, LogLine, Message, SERVICES, Span, SpanContext, Timer, WEB, service_spec, story,
@@ -9,30 +8,30 @@ use netsplit_sim::{MS, Micros, NodeId, Probability, SortedMap, SortedSet, Value,
 use serde::Serialize;
 use std::collections::VecDeque;
 
-/// How many ended spans are remembered.
+/// The number of ended spans that a service remembers.
 const ENDED_SPANS: usize = 32;
-/// Long work is done in steps of this length, µs. Panels only change at events, and the waterfall should grow
-/// while a slow service works.
+/// The length of one step of work, in µs. Panels update only on events, so long work is split into steps to
+/// make the waterfall grow.
 const WORK_STEP: Micros = 25 * MS;
 /// The story reports work that takes more than this many times as long as usual.
 const FAR_LONGER: u64 = 5;
 
-/// An open span.
+/// A span that a service has started but not yet ended.
 #[derive(Clone, Debug, Serialize)]
 pub struct OpenSpan {
     pub context: SpanContext,
     pub order: u32,
     pub from: NodeId,
-    /// By the service's clock, µs.
+    /// The start time on the service's clock, in µs.
     pub began: Micros,
-    /// How long its own work takes, and how much of that hasn't been started yet, µs.
+    /// The duration of the service's own work, in µs. `work_left` is the part that hasn't started yet.
     self_time: Micros,
     work_left: Micros,
-    /// How many calls it has made.
+    /// The number of downstream calls made so far.
     calls_made: u8,
-    /// Calls without a reply yet, by span.
+    /// The span IDs of the calls still awaiting a reply.
     pub awaited: SortedSet<u64>,
-    /// Whether any part of it has failed.
+    /// Whether any downstream call has failed.
     pub failed: bool,
 }
 
@@ -44,10 +43,10 @@ impl OpenSpan {
     }
 }
 
-/// What began or ended in the last event. Only the properties read this.
+/// A change to a span during the latest event. Read only by the property checks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum SpanEvent {
-    /// With the order it is for, and the time by the service's clock, µs.
+    /// A span has begun. Holds its context, the order number and the service's local time in µs.
     Begins(SpanContext, u32, Micros),
     Ends(u64),
     /// The caller has stopped waiting for this span.
@@ -58,7 +57,7 @@ pub enum SpanEvent {
 pub struct Service {
     /// Open spans by id.
     pub work: SortedMap<u64, OpenSpan>,
-    /// The last ended spans: the network may duplicate a request.
+    /// The IDs of recently ended spans, used to ignore duplicated requests.
     pub ended: VecDeque<u64>,
     pub span_events: Vec<SpanEvent>,
 }
@@ -99,7 +98,7 @@ impl Service {
         self.call_next(span, cx);
     }
 
-    /// Calls the next service, or all of them at the same time; answers when none is left.
+    /// Calls the next downstream service, or all of them in parallel, and ends the span once no calls remain.
     fn call_next(&mut self, span: u64, cx: &mut Context) {
         let Some(work) = self.work.get_mut(&span) else { return };
         let all = service_spec(cx.me).map_or(&[][..], |part| part.calls);
@@ -133,7 +132,7 @@ impl Service {
         }
     }
 
-    /// Answers, and reports the span to the collector.
+    /// Ends a span: replies to the caller and, if the span is sampled, reports it to the collector.
     fn end(&mut self, span: u64, cx: &mut Context) {
         let Some(work) = self.work.remove(&span) else { return };
         self.ended.push_back(span);
@@ -151,7 +150,7 @@ impl Service {
     }
 }
 
-/// The context of a call within a span; it travels with the call (Dapper, §2.2).
+/// Creates the context for a child span, which travels with the call (Dapper, §2.2).
 fn child_context(parent: SpanContext, cx: &mut Context) -> SpanContext {
     let span = cx.random(1, u64::MAX);
     if !cx.config.context {
@@ -167,7 +166,7 @@ pub(super) fn sample(cx: &mut Context) -> bool {
     cx.config.tail || cx.random_bool(Probability(cx.config.share as u32 * 100))
 }
 
-/// How long a service needs for its own part. Every few orders the bank is slow.
+/// Returns the duration of this service's own work on an order. The bank is slow on every `slow`th order.
 fn own_work(order: u32, cx: &mut Context) -> Micros {
     let is_bank = service_spec(cx.me).is_some_and(|part| part.name == SERVICES[SERVICES.len() - 1].name);
     if is_bank && cx.config.slow > 0 && u64::from(order).is_multiple_of(cx.config.slow) {

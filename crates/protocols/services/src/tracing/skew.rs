@@ -1,15 +1,15 @@
-//! Spans carry the times of different clocks. Jaeger shifts those that are impossible.
+//! Clock skew adjustment, modelled on Jaeger's. Spans are timed by different clocks, so their timestamps can
+//! contradict causality.
 //!
-//! A span that begins before its parent or ends after it is moved to the middle of the parent. A span that
-//! is longer than its parent might really have outlived it, so it is only kept from beginning first (after
-//! Jaeger's clock skew adjuster).
+//! A span that begins before its parent or ends after it is centred within the parent. A span that is longer
+//! than its parent might really have outlived it, so it is shifted only enough not to begin first.
 
 use super::Span;
 
-/// When a span began and ended, µs.
+/// The start and end times of a span, in µs.
 pub type Times = (i64, i64);
 
-/// Shifts a span into its parent, unless it lies within it.
+/// Shifts a child span into its parent, unless it already lies within the parent.
 fn shifted(child: Times, parent: Times) -> Times {
     if child.0 >= parent.0 && child.1 <= parent.1 {
         return child;
@@ -19,12 +19,13 @@ fn shifted(child: Times, parent: Times) -> Times {
     (begins, begins + duration)
 }
 
-/// The times of all spans of a trace, adjusted, in the order of `spans`.
+/// Returns the adjusted times of a trace's spans, in the same order as `spans`.
 pub fn adjusted(spans: &[Span]) -> Vec<Times> {
     (0..spans.len()).map(|place| shifted_with_parents(place, spans, spans.len())).collect()
 }
 
-/// Shifts a span after its parent was shifted. `depth` ends the recursion if corrupt data form a cycle.
+/// Adjusts a span's ancestors, then the span itself. `depth` bounds the recursion in case corrupt data forms
+/// a cycle.
 fn shifted_with_parents(place: usize, spans: &[Span], depth: usize) -> Times {
     let span = &spans[place];
     let own = (span.times.0 as i64, span.times.1 as i64);

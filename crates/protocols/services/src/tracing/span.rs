@@ -1,6 +1,6 @@
-//! Spans: what one service did for one call, and which span it is part of (§2.1).
+//! A span records the work that one service did for one call (§2.1).
 //!
-//! The spans of a trace form a tree: the parent of a span is the one whose service made the call.
+//! The spans of a trace form a tree, in which each span's parent is the span that made the call.
 
 use netsplit_sim::{Micros, NodeId};
 use serde::Serialize;
@@ -8,17 +8,18 @@ use serde::Serialize;
 /// The trace context, which travels with every call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Context {
-    /// The same for everything that one order causes.
+    /// The trace ID, shared by all spans of an order.
     pub trace: u64,
-    /// The span of this call.
+    /// The span ID of this call.
     pub span: u64,
-    /// The span this one is part of.
+    /// The ID of the parent span, or `None` for a root span.
     pub parent: Option<u64>,
     pub sampled: bool,
 }
 
 impl Context {
-    /// As the header `traceparent`: version, trace, span, flags (W3C Trace Context, §3.2).
+    /// Formats the context as a `traceparent` header: version, trace ID, span ID and flags (W3C Trace
+    /// Context, §3.2).
     pub fn header(&self) -> String {
         format!("00-{:032x}-{:016x}-{:02x}", self.trace, self.span, u8::from(self.sampled))
     }
@@ -28,7 +29,7 @@ impl Context {
 pub struct Span {
     pub context: Context,
     pub service: NodeId,
-    /// When it began and ended, by that service's clock, µs.
+    /// The start and end times on the service's clock, in µs.
     pub times: (Micros, Micros),
     pub failed: bool,
 }

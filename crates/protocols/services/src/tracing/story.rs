@@ -20,13 +20,13 @@ netsplit_sim::story! {
     ADDS_LATE "tracing.adds-late" "The {1} service's span arrives after the root span. The {0} adds it to the same trace, which now has {2} spans." => "late span";
     BOTTLENECK "tracing.bottleneck"
         "The {0} service spent {1} on its own part of order {2}, far longer than usual." => "bottleneck";
-    // Only an observer who knows the true time can tell.
+    // Reported by the monitors, since no single node can detect this.
     BEFORE_ITS_CAUSE "tracing.before-its-cause"
         "The timestamps say that the {0} service started work {1} before its caller, the {2} service. Their \
          clocks must disagree." => "before its cause" => "clock skew";
 }
 
-// Violated properties.
+// Property violations.
 netsplit_sim::story! {
     OTHER_TRACE "tracing.other-trace" "The {0} service and its caller use different trace IDs for order {1}.";
     ALONE "tracing.alone" "For order {1}, the {0} service and its caller made different sampling decisions. The trace has a gap.";

@@ -8,19 +8,19 @@ const MAX_KNOWN: usize = 32;
 #[derive(Clone, Debug, Serialize)]
 pub struct Disk {
     pub me: Peer,
-    /// The next nodes on the ring, the nearest first: `successor` and the successor list. Empty until it
-    /// has joined.
+    /// The successor list, starting with the paper's `successor`. Empty until the node has joined.
     pub successors: Vec<Peer>,
-    /// `finger[i]`: the successor of the position 2^i further on.
+    /// The finger table: entry `i` is the successor of this node's identifier plus 2^i.
     pub fingers: Vec<Peer>,
-    /// Other nodes it has heard of, whether or not they are still there.
+    /// Other nodes that this node has heard of, whether or not they are still alive.
     pub known_nodes: Vec<NodeId>,
-    /// The number of its last lookup. It survives a crash, so that an old reply never answers a new lookup.
+    /// The number of the node's latest lookup. Persisted so that a reply from before a crash never matches a
+    /// new lookup.
     pub lookups: u32,
 }
 
 impl Disk {
-    /// The disk of a node when the run begins; `members` are sorted by their position on the ring.
+    /// Creates a node's initial disk. `members` must be sorted by position on the ring.
     pub fn of(me: Peer, members: &[Peer], count: usize) -> Self {
         let after = |id: u32| members.partition_point(|peer| peer.id < id) % members.len();
         let from = after(me.id.wrapping_add(1));
@@ -33,7 +33,7 @@ impl Disk {
         let finger = |i: u32| members[after(me.id.wrapping_add(1 << i))];
         let fingers = if joined { (0..BITS).map(finger).collect() } else { Vec::new() };
         let mut disk = Disk { me, successors, fingers, known_nodes: Vec::new(), lookups: 0 };
-        // A spare node knows one that is on the ring.
+        // A spare node starts with a single contact on the ring.
         let known = if joined { [&disk.successors[..], &disk.fingers].concat() } else { vec![members[0]] };
         for peer in known {
             disk.remember(peer);
@@ -45,7 +45,7 @@ impl Disk {
         !self.successors.is_empty()
     }
 
-    /// The node itself if it knows no other.
+    /// Returns the successor, or the node itself if the successor list is empty.
     pub fn successor(&self) -> Peer {
         self.successors.first().copied().unwrap_or(self.me)
     }
@@ -59,7 +59,8 @@ impl Disk {
         }
     }
 
-    /// `closest_preceding_node`: of all nodes it knows except these, the nearest one before an identifier.
+    /// The paper's `closest_preceding_node`: returns the finger or successor that most closely precedes `id`,
+    /// skipping `unresponsive` nodes.
     pub fn closest_preceding(&self, id: u32, unresponsive: &[NodeId]) -> Option<Peer> {
         let known = self.fingers.iter().chain(&self.successors);
         let fit = known.filter(|peer| between(peer.id, self.me.id, id) && !unresponsive.contains(&peer.node));

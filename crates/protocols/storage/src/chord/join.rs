@@ -5,11 +5,12 @@ use super::ring::{BITS, Peer};
 use super::{Chord, Context, Timer, story};
 use netsplit_sim::narrate;
 
-/// A node that still isn't on the ring after this many timeouts starts again.
+/// A node that still hasn't joined after this many timeouts retries.
 const TIMEOUTS_PER_ATTEMPT: u64 = 4;
 
 impl Chord {
-    /// `join`: starts the lookup at a node on the ring, and repeats it until this node has a successor.
+    /// The paper's `join`: looks up this node's successor through a node on the ring, and retries until the
+    /// join succeeds.
     pub fn join(&mut self, cx: &mut Context) {
         let Some(first) = cx.disk.known_nodes.first().copied().filter(|_| !cx.disk.is_member()) else {
             return;
@@ -21,8 +22,9 @@ impl Chord {
         }
     }
 
-    /// The lookup has named a successor. In the paper, that completes the join. Zave first asks that node for its
-    /// successor list, so that the new node never depends on a single one that might have crashed.
+    /// Handles the result of a join lookup. In the paper, this completes the join. Zave's version first
+    /// fetches the successor's own successor list, so that the new node never depends on a single successor
+    /// that might have crashed.
     pub fn on_successor_found(&mut self, peer: Peer, cx: &mut Context) {
         if cx.config.join_with_list || cx.disk.is_member() {
             self.consider_successor(peer, cx);

@@ -1,26 +1,26 @@
 //! Lookups (§4.3): each hop covers at least half of the remaining distance to the key's predecessor.
 //!
-//! If the identifier lies between a node and its successor, the successor has it. Otherwise the node names
-//! the closest preceding node that it knows, and that one is asked next.
+//! If the identifier lies between a node and its successor, the successor is responsible for it. Otherwise
+//! the node replies with the closest preceding node in its tables, and the lookup continues there.
 
 use super::ring::{Peer, identifier, position, within};
 use super::{Chord, Context, Disk, Message, Timer, story};
 use netsplit_sim::{Micros, NodeId, Outcome, Value, narrate};
 use serde::Serialize;
 
-/// After this many hops a lookup is given up.
+/// A lookup is abandoned after this many hops.
 const MAX_HOPS: u32 = 64;
 
-/// What a lookup is for.
+/// The reason a lookup was started.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Purpose {
-    /// A user wants to know which node has a key: the operation's number in the history.
+    /// Finds the node responsible for a user's key. Holds the operation's number in the history.
     Key(u32),
-    /// This entry of the finger table.
+    /// Refreshes the finger table entry with this index.
     Finger(u32),
-    /// A closer successor, on another ring.
+    /// Searches for a closer successor on another ring.
     Merge,
-    /// The first successor of a node that joins.
+    /// Finds the first successor of a joining node.
     Join,
 }
 
@@ -29,7 +29,7 @@ pub struct WantedKey {
     pub key: String,
     /// The lookup's number in the history.
     pub operation: u32,
-    /// The node at which the lookup ended, and when, µs.
+    /// The node that the lookup found, and the time it finished, in µs.
     pub result: Option<(Peer, Micros)>,
 }
 
@@ -37,16 +37,17 @@ pub struct WantedKey {
 pub struct Lookup {
     pub purpose: Purpose,
     pub id: u32,
-    /// The node whose reply it waits for.
+    /// The node whose reply the lookup is waiting for.
     pub asked: NodeId,
-    /// Nodes that have answered, in order.
+    /// The nodes that have replied, in order.
     pub path: Vec<NodeId>,
-    /// Nodes that have not answered.
+    /// The nodes that have timed out.
     pub unresponsive: Vec<NodeId>,
     pub hops: u32,
 }
 
-/// The successor of an identifier, as this node knows it (true), or a node that is closer to it (false).
+/// Takes one lookup step using the local tables. Returns the successor of `id` with `true`, or the next node
+/// to ask with `false`.
 fn step(disk: &Disk, id: u32, unresponsive: &[NodeId]) -> Option<(Peer, bool)> {
     let successor = disk.successors.iter().find(|peer| !unresponsive.contains(&peer.node)).copied();
     if let Some(successor) = successor.filter(|peer| within(id, disk.me.id, peer.id)) {
@@ -64,7 +65,7 @@ pub fn on_find_successor(
 ) {
     let reply = match step(cx.disk, id, unresponsive) {
         Some((peer, found)) => Message::Closer { number, peer, found, upkeep },
-        // Silence would look like a crash.
+        // Reply anyway, because silence would look like a crash.
         None => Message::NoRoute { number, upkeep },
     };
     cx.send(from, reply);
@@ -79,7 +80,7 @@ impl Chord {
         self.look_up(Purpose::Key(operation), id, cx);
     }
 
-    /// Begins a lookup at this node itself.
+    /// Starts a lookup from this node's own tables.
     pub fn look_up(&mut self, purpose: Purpose, id: u32, cx: &mut Context) {
         match step(cx.disk, id, &[]) {
             Some((peer, true)) => self.finish(purpose, peer, 0, cx),
@@ -126,7 +127,8 @@ impl Chord {
         self.ask(number, cx);
     }
 
-    /// The closest node that the lookup could reach knows no way on, so the lookup fails until the ring is repaired.
+    /// Fails a lookup because the closest reachable node has no next hop. Such lookups keep failing until the
+    /// ring is repaired.
     pub fn on_no_route(&mut self, from: NodeId, number: u32, cx: &mut Context) {
         let Some(lookup) = self.lookups.get(&number).filter(|lookup| lookup.asked == from) else { return };
         let purpose = lookup.purpose;
@@ -135,7 +137,7 @@ impl Chord {
         self.fail(purpose, cx);
     }
 
-    /// The node didn't answer: the one before it is asked for another route.
+    /// Handles a lookup timeout by asking the previous hop for another route.
     pub fn on_timeout(&mut self, number: u32, cx: &mut Context) {
         let Some(lookup) = self.lookups.get_mut(&number) else { return };
         self.has_suspected = true;

@@ -8,27 +8,27 @@ pub enum Message {
     FindSuccessor {
         number: u32,
         id: u32,
-        /// Nodes that don't answer, so another one is wanted.
+        /// Nodes that have timed out and must not be suggested again.
         unresponsive: Vec<NodeId>,
-        /// Whether this only maintains the ring, and no user waits for it.
+        /// Whether the lookup is for ring maintenance rather than for a user.
         upkeep: bool,
     },
     /// The reply to `FindSuccessor`.
     Closer {
         number: u32,
         peer: Peer,
-        /// Whether that is the successor; otherwise it is a node closer to it.
+        /// Whether `peer` is the identifier's successor, rather than just the next hop.
         found: bool,
-        /// Whether this only maintains the ring, and no user waits for it.
+        /// Whether the lookup is for ring maintenance rather than for a user.
         upkeep: bool,
     },
-    /// The reply to `FindSuccessor` from a node that knows no responsive node on the way.
+    /// The reply to `FindSuccessor` from a node that has no responsive next hop.
     NoRoute {
         number: u32,
-        /// Whether this only maintains the ring, and no user waits for it.
+        /// Whether the lookup is for ring maintenance rather than for a user.
         upkeep: bool,
     },
-    /// `stabilize`: asks for the predecessor and the successors.
+    /// Part of `stabilize`: requests the receiver's predecessor and successor list.
     AskNeighbours,
     Neighbours {
         me: Peer,

@@ -1,7 +1,8 @@
 //! Chord: a ring of nodes in which every node can find every key, although each knows only a few others.
 //!
-//! Source: Ion Stoica et al., *Chord: A Scalable Peer-to-peer Lookup Service for Internet Applications*, SIGCOMM 2001 (and, longer, in
-//! IEEE/ACM Transactions on Networking 2003). Read beside the paper:
+//! Source: Ion Stoica et al., *Chord: A Scalable Peer-to-peer Lookup Service for Internet Applications*,
+//! SIGCOMM 2001 (extended version in IEEE/ACM Transactions on Networking, 2003). How the paper maps to the
+//! code:
 //!
 //! | in the paper | here |
 //! |---|---|
@@ -10,13 +11,14 @@
 //! | §5.1, joins | `join` |
 //! | §5.1, `stabilize`, `notify`, `fix_fingers` | `stabilise` |
 //! | §5.2, failures: the successor list | `stabilise` |
-//! | §7, separate rings: a node asks one that it knew before to look it up | `stabilise` |
+//! | §7, separate rings: a node looks itself up through a former contact | `stabilise` |
 //!
-//! Lookups are iterative (§6.1): the node that started one asks the others in turn. Identifiers come from SHA-256.
+//! Lookups are iterative (§6.1): the initiating node contacts each hop in turn. Identifiers come from
+//! SHA-256.
 //!
-//! Pamela Zave showed that the paper's rules can break the ring (*Using Lightweight Modeling to Understand Chord*, 2012)
-//! and corrected them (*Reasoning about Identifier Spaces: How to Make Chord Correct*, 2017). Her corrections to
-//! `stabilize` and `join` are the rules `verify` and `join_with_list`.
+//! Pamela Zave showed that the paper's rules can break the ring (*Using Lightweight Modeling to Understand
+//! Chord*, 2012) and corrected them (*Reasoning about Identifier Spaces: How to Make Chord Correct*, 2017).
+//! Her corrections to `stabilize` and `join` are the rules `verify` and `join_with_list`.
 
 mod disk;
 mod join;
@@ -45,25 +47,25 @@ use serde::Serialize;
 /// A node's volatile state.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Chord {
-    /// The predecessor as far as it knows, and when that node last said so, µs.
+    /// The node's current predecessor, and the time of the last `Notify` from it, in µs.
     pub predecessor: Option<(Peer, Micros)>,
-    /// How many stabilization requests in a row its successor has not answered.
+    /// The number of consecutive stabilization requests that the successor has not answered.
     pub missed: u32,
-    /// A node that might lie between it and its successor, and has yet to answer.
+    /// A possible closer successor that has yet to reply.
     pub candidate: Option<Peer>,
-    /// The node whose successor list it copied last.
+    /// The node whose successor list was copied most recently.
     pub heard_from: Option<NodeId>,
-    /// Whether it has ever given up waiting for another node.
+    /// Whether this node has ever timed out waiting for another node.
     pub has_suspected: bool,
-    /// The finger to fix next, from 0.
+    /// The zero-based index of the next finger to fix.
     pub next: u32,
     pub rounds: u32,
     pub lookups: SortedMap<u32, Lookup>,
-    /// How many lookups it has started.
+    /// The number of lookups that this node has started.
     pub begun: u32,
-    /// The key that it was last asked to look up, until shortly after the lookup has ended.
+    /// The key that a user last asked this node to look up. Cleared shortly after the lookup ends.
     pub wanted: Option<WantedKey>,
-    /// Only the properties read this.
+    /// Read only by the property checks.
     #[serde(skip)]
     pub interval: RecentInterval,
 }
@@ -71,11 +73,11 @@ pub struct Chord {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
     Stabilise,
-    /// The node asked in this lookup doesn't answer.
+    /// The current hop of the lookup with this number has timed out.
     Timeout(u32),
     /// Time for a random lookup.
     Workload,
-    /// Time to check whether joining has worked.
+    /// Time to retry joining, unless the join has succeeded.
     Join,
 }
 
@@ -87,10 +89,11 @@ pub enum Command {
 
 pub type Context<'a> = netsplit_sim::Context<'a, Chord>;
 
-/// When the first node looks something up without being asked, µs.
+/// The time of the first node's first random lookup, in µs.
 const FIRST: Micros = 30 * MS;
 
-/// Where the nodes stand, in thousandths of a turn. No two get the same place, so the picture keeps their order.
+/// Returns the nodes' positions on the drawn ring, in thousandths of a turn. Positions are distinct, so the
+/// drawing preserves the ring order.
 fn places(peers: &[Peer]) -> Vec<u16> {
     let (mut places, mut free) = (vec![0; peers.len()], 0);
     for i in sorted_indices(peers.iter().map(|peer| peer.id.into())) {
@@ -124,7 +127,7 @@ impl Protocol for Chord {
     }
 
     fn start((): (), cx: &mut Context) -> Self {
-        // Spreads the rounds of different nodes.
+        // Stagger the nodes' stabilization rounds.
         let first = cx.random(cx.config.period / 2, cx.config.period);
         cx.set_timer(Timer::Stabilise, first);
         if cx.me == NodeId(0) && cx.config.rate > 0 {

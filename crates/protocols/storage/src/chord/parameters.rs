@@ -35,7 +35,7 @@ netsplit_sim::config! {
 }
 
 impl Config {
-    /// Whether every reply arrives before the node that waits for it gives up.
+    /// Returns whether the timeouts are long enough for the slowest round trip.
     pub fn waits_long_enough(&self, network: &NetworkConfig) -> bool {
         2 * network.delay_max < self.patience.min(2 * self.period)
     }

@@ -6,9 +6,9 @@ use netsplit_sim::{
 };
 use std::rc::Rc;
 
-/// How long after the last fault there must be a single ring again, µs.
+/// The deadline for re-forming a single ring after the last fault, in µs.
 pub const WITHIN: Micros = 12_000 * MS;
-/// With a longer time between rounds of stabilization, that deadline is too short, µs.
+/// The longest stabilization interval for which `WITHIN` is long enough, in µs.
 const PERIOD_MAX: Micros = 250 * MS;
 
 netsplit_sim::properties! {
@@ -26,11 +26,12 @@ netsplit_sim::properties! {
 
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
-    /// Each node after its last event: its successor list, and whether it had crashed.
+    /// Each node's successor list and crash status, as of that node's last event.
     before: Rc<Vec<(Vec<Peer>, bool)>>,
     /// Whether a running node has the wrong successor.
     is_ring_broken: bool,
-    /// Whether any node has given up waiting for another. Without faults, that was a mistake.
+    /// Whether any node has timed out waiting for another. In a run without faults, this means a false
+    /// suspicion.
     any_suspicion: bool,
 }
 
@@ -38,12 +39,12 @@ fn is_crashed(slot: &NodeState<Chord>) -> bool {
     slot.health == Health::Crashed
 }
 
-/// The running nodes that have joined.
+/// Returns the disks of the running nodes that have joined the ring.
 fn members(slots: &[NodeState<Chord>]) -> impl Iterator<Item = &Disk> {
     slots.iter().filter(|slot| !is_crashed(slot)).map(|slot| &slot.disk).filter(|disk| disk.is_member())
 }
 
-/// The member that is responsible for an identifier.
+/// Returns the member that is responsible for an identifier.
 fn owner(id: u32, slots: &[NodeState<Chord>]) -> Option<Peer> {
     members(slots).map(|disk| disk.me).min_by_key(|peer| peer.id.wrapping_sub(id))
 }
@@ -65,8 +66,11 @@ fn check_lookups(seen: &MonitorContext<Chord>, report: &mut PropertyReport) {
     }
 }
 
-/// Zave assumes that no crash takes a node's last live successor, and proves that the protocol doesn't either. So only
-/// a node's own choice of a new successor is judged. Her queries take no time: a crash after the reply counts as later.
+/// Checks that a node still has a live successor after choosing a new one.
+///
+/// Zave assumes that no crash removes a node's last live successor, and proves that no protocol step does
+/// either, so only the node's own choices are checked. Queries are atomic in her model, so a successor that
+/// crashes after replying counts as crashing after the step.
 fn check_new_successor(before: &[Peer], seen: &MonitorContext<Chord>, report: &mut PropertyReport) {
     let slot = &seen.nodes[seen.node.index()];
     let (Some(state), Some(successor)) = (&slot.state, slot.disk.successors.first()) else { return };
@@ -109,7 +113,8 @@ impl Properties for Chord {
         property != FINDS || config.outside == 0
     }
 
-    /// Lost or late replies make nodes drop running successors again and again.
+    /// Liveness needs timely, reliable replies: lost or late replies make nodes keep dropping live
+    /// successors.
     fn do_liveness_assumptions_hold(
         slots: &[NodeState<Self>],
         config: &Config,

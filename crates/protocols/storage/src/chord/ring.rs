@@ -1,26 +1,26 @@
-//! The ring: nodes and keys have positions on a circle, their identifiers. A key belongs to its
-//! *successor*, the next node clockwise.
+//! The identifier circle, on which every node and key has a position. A key belongs to its *successor*, the
+//! next node clockwise.
 
 use netsplit_kit::sha256::Hash;
 use netsplit_sim::NodeId;
 use serde::Serialize;
 
-/// Length of an identifier.
+/// The length of an identifier, in bits.
 pub const BITS: u32 = 32;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Peer {
-    /// Its position on the ring.
+    /// The node's identifier, which is its position on the ring.
     pub id: u32,
     pub node: NodeId,
 }
 
-/// The identifier of a key, or of a node's address.
+/// Hashes a key or a node's address to an identifier.
 pub fn identifier(text: &str) -> u32 {
     Hash::of(text).first_digits()
 }
 
-/// An identifier as people see it: how far round the ring it is.
+/// Formats an identifier for display, as a percentage of the way round the ring.
 pub fn position(id: u32) -> String {
     format!("{}%", (u64::from(id) * 100) >> BITS)
 }
@@ -30,19 +30,21 @@ impl Peer {
         format!("n{}", self.node.0 + 1)
     }
 
-    /// A node's identifier is the hash of its IP address: 10.174.32.1 for the first one, and so on.
+    /// Creates the peer for a node. Its identifier is the hash of its IP address: 10.174.32.1 for the first
+    /// node, and so on.
     pub fn of(node: NodeId) -> Self {
         let (high, low) = ((u64::from(node.0) + 1) >> 8, (u64::from(node.0) + 1) & 255);
         Peer { id: identifier(&format!("10.174.{}.{low}", 32 + high)), node }
     }
 }
 
-/// Whether an identifier is in (from, to]. If both ends are the same, that is the whole circle.
+/// Returns whether `id` is in the interval (from, to]. If the ends are equal, the interval is the whole
+/// circle.
 pub fn within(id: u32, from: u32, to: u32) -> bool {
     id != from && (from == to || id.wrapping_sub(from) <= to.wrapping_sub(from)) || id == to
 }
 
-/// Whether an identifier is in (from, to).
+/// Returns whether `id` is in the open interval (from, to).
 pub fn between(id: u32, from: u32, to: u32) -> bool {
     id != to && within(id, from, to)
 }

@@ -1,8 +1,8 @@
 //! Keeps the ring intact while nodes join and fail (§5).
 //!
-//! Every node regularly asks its successor for its predecessor. If that is a node between the two, it
-//! becomes the new successor. Each node also notifies its successor of itself, and the nearest one that
-//! does so counts as the predecessor.
+//! Every node periodically asks its successor for that node's predecessor. If the predecessor lies between
+//! the two, it becomes the new successor. Each node also notifies its successor, which takes the closest
+//! notifying node as its predecessor.
 
 use super::lookup::Purpose;
 use super::properties::WITHIN;
@@ -12,11 +12,11 @@ use netsplit_sim::{NodeId, narrate};
 
 /// After this many unanswered requests, the next node in the list becomes the successor.
 const MAX_MISSES: u32 = 2;
-/// After this many rounds of silence, a node no longer counts as the predecessor.
+/// A predecessor that has been silent for this many rounds is forgotten.
 const SILENT_ROUNDS: u64 = 4;
-/// Every few rounds, a node that this one knew before is asked for its successor.
+/// The number of rounds between attempts to find another ring through a former contact.
 const MERGE_EVERY: u32 = 3;
-/// For this many rounds, a node remembers where a lookup ended.
+/// The number of rounds for which a node keeps the result of a lookup.
 const RESULT_ROUNDS: u64 = 3;
 
 pub fn on_ask_neighbours(from: NodeId, state: &Chord, cx: &mut Context) {
@@ -28,7 +28,7 @@ pub fn on_ask_neighbours(from: NodeId, state: &Chord, cx: &mut Context) {
 }
 
 impl Chord {
-    /// `stabilize`: checks that the successor is alive, and that no node has joined in between.
+    /// The paper's `stabilize`: checks that the successor is alive and that no node has joined in between.
     pub fn stabilise(&mut self, cx: &mut Context) {
         cx.set_timer(Timer::Stabilise, cx.config.period);
         self.interval.note(cx.config.period, WITHIN);
@@ -62,8 +62,8 @@ impl Chord {
         }
     }
 
-    /// Separate rings each look complete from inside. So a node has its own successor looked up by a node that it
-    /// knew before, which might be on the other ring.
+    /// Looks up this node's successor through a former contact, which might be on another ring. This is
+    /// needed because each separate ring looks complete from the inside.
     fn look_for_other_ring(&mut self, cx: &mut Context) {
         let Some(last) = cx.disk.known_nodes.len().checked_sub(1) else { return };
         let place = cx.random(0, last as u64) as usize;
@@ -71,7 +71,8 @@ impl Chord {
         self.begin(Purpose::Merge, cx.disk.me.id.wrapping_add(1), other, cx);
     }
 
-    /// A node might lie between this one and its successor. It must answer before it becomes the successor.
+    /// Contacts `peer` if it would be a closer successor. The peer becomes the successor only after it
+    /// replies.
     pub fn consider_successor(&mut self, peer: Peer, cx: &mut Context) {
         let (me, successor) = (cx.disk.me, cx.disk.successor());
         let is_new = !cx.disk.is_member() || between(peer.id, me.id, successor.id);
@@ -108,7 +109,7 @@ impl Chord {
         }
         let closer = predecessor.filter(|peer| cx.config.between && between(peer.id, me.id, from.id));
         if let Some(peer) = closer.filter(|_| !cx.config.verify) {
-            // As in the paper: a node that has just replied is overwritten with one that might have crashed.
+            // As in the paper, replace a successor that has just replied with a node that might have crashed.
             narrate!(cx, story::ADOPTS_UNCHECKED, from.node, peer.node);
             cx.disk.successors[0] = peer;
         }
@@ -118,7 +119,7 @@ impl Chord {
         }
     }
 
-    /// A node believes that it is this one's predecessor.
+    /// The paper's `notify`: adopts `peer` as the predecessor if there is none yet, or if `peer` is closer.
     pub fn on_notify(&mut self, peer: Peer, cx: &mut Context) {
         cx.disk.remember(peer);
         let me = cx.disk.me;
@@ -127,13 +128,14 @@ impl Chord {
         if is_nearer {
             self.predecessor = Some((peer, cx.now));
         }
-        // A node that was alone has found another one.
+        // This node was alone on its ring, so try the notifying peer as its successor.
         if cx.disk.successor() == me && peer != me {
             self.consider_successor(peer, cx);
         }
     }
 
-    /// `fix_fingers`: one lookup in each round. Fingers up to the successor need none.
+    /// The paper's `fix_fingers`: starts one finger lookup per round. Fingers that point to the successor are
+    /// set without a lookup.
     fn fix_fingers(&mut self, cx: &mut Context) {
         let (me, successor) = (cx.disk.me, cx.disk.successor());
         for _ in 0..BITS {

@@ -19,11 +19,11 @@ netsplit_sim::story! {
     JOINS_UNCHECKED "chord.joins-unchecked"
         "{0} joins the ring with {1} as its only successor, without checking that {1} is \
          alive." => "new successor";
-    // Only an observer of all nodes can tell.
+    // Reported by the monitors, since no single node can detect this.
     RING_WHOLE "chord.ring-whole" "{0} closes the ring: every running node now has the right successor." => "ring closed";
 }
 
-// Violated properties.
+// Property violations.
 netsplit_sim::story! {
     WRONG "chord.wrong" "{0}'s lookup of “{1}” ended at the wrong node: the key's successor is {2}.";
     NO_LIVE_SUCCESSOR "chord.no-live-successor" "{0} has made {1} its successor, which leaves only crashed nodes in its successor list.";

@@ -1,7 +1,8 @@
-//! A chunkserver: stores replicas of chunks. While it holds a chunk's lease, it is the primary and chooses
-//! the offset of every append (§3.1).
+//! A chunkserver stores replicas of chunks. While it holds a chunk's lease, it is the primary and chooses the
+//! offset of every append (§3.1).
 //!
-//! A failed append isn't undone, so replicas can differ. They agree wherever an append has succeeded (§3.3).
+//! A failed append isn't rolled back, so replicas can differ. They agree at every offset where an append has
+//! succeeded (§3.3).
 
 use super::disk::{Record, Replica};
 use super::message::{Grant, Message};
@@ -14,7 +15,7 @@ use serde::Serialize;
 pub struct Lease {
     pub version: u32,
     pub secondaries: Vec<NodeId>,
-    /// By the server's own clock, µs.
+    /// The expiry time on the chunkserver's own clock, in µs.
     pub until: Micros,
 }
 
@@ -23,7 +24,7 @@ pub struct Lease {
 pub struct Pending {
     pub record: Record,
     pub version: u32,
-    /// Secondaries that haven't confirmed it.
+    /// The secondaries that haven't confirmed the append yet.
     pub unconfirmed: SortedSet<NodeId>,
 }
 
@@ -31,9 +32,9 @@ pub struct Pending {
 pub struct ChunkServer {
     /// Records that clients have pushed (§3.2).
     pub buffer: SortedSet<Record>,
-    /// By chunk.
+    /// The leases that this server holds, keyed by chunk.
     pub leases: SortedMap<u32, Lease>,
-    /// By chunk and offset.
+    /// The unacknowledged appends, keyed by chunk and offset.
     pub pending: SortedMap<(u32, u32), Pending>,
 }
 
@@ -96,10 +97,11 @@ impl ChunkServer {
         self.expire_leases(cx);
     }
 
-    /// Becomes or remains the primary, and copies the chunk to the secondaries that lack it.
+    /// Accepts a new or extended lease, and copies the chunk to the secondaries that lack it.
     fn on_grant(&mut self, Grant { at, until, missing }: &Grant, cx: &mut Context) {
         let (chunk, version) = (at.chunk, at.version);
-        // An empty replica made here would pass for the real one, and be copied to others.
+        // Never create an empty replica here: it would be mistaken for the real chunk and copied to other
+        // servers.
         let Some(replica) = cx.disk.replicas.get_mut(&chunk).filter(|replica| replica.version <= version)
         else {
             return;
@@ -119,7 +121,7 @@ impl ChunkServer {
         }
     }
 
-    /// Gives up the leases that have expired, and sets the timer for the next one.
+    /// Drops expired leases and sets a timer for the next expiry.
     pub fn expire_leases(&mut self, cx: &mut Context) {
         if let Some((chunk, _)) = self.leases.iter().rfind(|(_, lease)| lease.until <= cx.now) {
             narrate!(cx, story::LEASE_EXPIRES, chunk + 1);
@@ -130,12 +132,14 @@ impl ChunkServer {
         }
     }
 
-    /// Reads the clock, because the timer is late after a pause.
+    /// Returns the lease on `chunk` unless it has expired. Checks the clock, because the expiry timer fires
+    /// late after a pause.
     fn valid_lease(&self, chunk: u32, cx: &Context) -> Option<&Lease> {
         self.leases.get(&chunk).filter(|lease| cx.now < lease.until)
     }
 
-    /// The primary writes the record at the end of its replica, and has the secondaries use the same offset.
+    /// Handles an append at the primary: writes the record at the end of the local replica, and tells the
+    /// secondaries to use the same offset.
     fn on_append(&mut self, chunk: u32, record: Record, cx: &mut Context) {
         let lease = self.valid_lease(chunk, cx).filter(|_| self.buffer.contains(&record)).cloned();
         let (Some(Lease { version, secondaries, .. }), Some(replica)) =
@@ -160,8 +164,8 @@ impl ChunkServer {
         cx.set_timer(Timer::Unconfirmed(chunk, offset), cx.config.patience / 2);
     }
 
-    /// A secondary writes the record at the primary's offset, and pads any offsets that it has missed.
-    /// Returns whether it could.
+    /// Writes a record on a secondary at the offset chosen by the primary, padding any missed offsets.
+    /// Returns whether the write succeeded.
     fn apply(&self, (chunk, offset): (u32, u32), version: u32, record: Record, cx: &mut Context) -> bool {
         let replica = cx.disk.replicas.get_mut(&chunk).filter(|replica| replica.version == version);
         let Some(replica) = replica.filter(|_| self.buffer.contains(&record)) else { return false };
@@ -186,7 +190,8 @@ impl ChunkServer {
         }
     }
 
-    /// The append has failed, but the record stays in the replicas that have written it (§3.1).
+    /// Fails an append that some secondaries haven't confirmed in time. The record stays in the replicas that
+    /// have written it (§3.1).
     pub fn on_unconfirmed(&mut self, at: (u32, u32), cx: &mut Context) {
         let Some(Pending { record, unconfirmed, .. }) = self.pending.remove(&at) else { return };
         let silent = Value::List(unconfirmed.iter().map(|(server, ())| Value::from(*server)).collect());
@@ -208,7 +213,7 @@ fn store(chunk: u32, replica: Replica, cx: &mut Context) {
     cx.send(MASTER, Message::Stored { chunk, version });
 }
 
-/// Deletes a stale replica. A fresh one might have replaced it while the master's message was on its way.
+/// Deletes a stale replica, unless a newer version replaced it while the master's message was in flight.
 fn discard(chunk: u32, version: u32, cx: &mut Context) {
     if cx.disk.replicas.get(&chunk).is_some_and(|replica| replica.version <= version) {
         cx.disk.replicas.remove(&chunk);

@@ -1,8 +1,8 @@
-//! A client: appends lines to the file, and reads its last chunk.
+//! A client appends lines to the file and reads the file's last chunk.
 //!
-//! An append (§3.3) has two steps: the record goes to all replicas of the last chunk, then the primary
-//! chooses its offset. If that fails on any replica, the client starts again. So a replica can contain
-//! duplicates and padding, which readers have to filter out (§2.7.2).
+//! An append (§3.3) has two steps: the client pushes the record to all replicas of the last chunk, then the
+//! primary chooses its offset. If the append fails on any replica, the client retries from the start. A
+//! replica can therefore contain duplicates and padding, which readers have to filter out (§2.7.2).
 
 use super::disk::Record;
 use super::message::{ChunkLocation, Message};
@@ -12,7 +12,7 @@ use netsplit_sim::{MS, Micros, NodeId, Outcome, Probability, Value, narrate};
 use serde::Serialize;
 use std::collections::VecDeque;
 
-/// When clients first write, µs.
+/// The time of the first client's first write, in µs. Later clients start at multiples of this time.
 const FIRST_WRITE: Micros = 60 * MS;
 /// The share of random operations that are reads.
 const READ_SHARE: Probability = Probability(250_000);
@@ -28,13 +28,13 @@ pub enum Step {
 
 #[derive(Clone, Debug, Serialize)]
 pub struct ActiveOperation {
-    /// Number in the history.
+    /// The operation's number in the history.
     pub operation: u32,
     pub command: Command,
     pub record: Record,
     pub step: Step,
     pub at: Option<ChunkLocation>,
-    /// NFS: where the line goes, once the client knows the size of the file.
+    /// NFS only: the offset to write at, set once the client has learnt the file's size.
     pub offset: Option<u32>,
 }
 
@@ -42,11 +42,11 @@ pub struct ActiveOperation {
 pub struct Client {
     pub active: Option<ActiveOperation>,
     pub queued: VecDeque<Command>,
-    /// NFS: what it has cached of the file.
+    /// NFS only: the client's cached copy of the file.
     pub cache: nfs::Cache,
-    /// The last acknowledged line. Only the properties read this.
+    /// The last acknowledged line and its chunk. Read only by the property checks.
     pub appended: Option<(u32, Record)>,
-    /// The result of its last read. Only the properties read this.
+    /// The chunk and lines returned by the last read. Used only by the property checks.
     pub read: Option<(u32, Vec<Record>)>,
 }
 
@@ -110,7 +110,7 @@ impl Client {
         }
     }
 
-    /// No reply arrived in time: a GFS client starts again, and an NFS client retransmits its request.
+    /// Handles a timeout: a GFS client restarts the operation, and an NFS client retransmits its request.
     pub fn on_timeout(&mut self, cx: &mut Context) {
         if let Some(active) = &self.active {
             if active.command == Command::Append && active.step == Step::Appending {
@@ -198,7 +198,7 @@ impl Client {
     }
 }
 
-/// Skips the padding in a replica, and drops the records that it has already seen (§2.7.2).
+/// Returns a replica's records without padding or duplicates (§2.7.2).
 fn filter(records: &[Option<Record>], server: NodeId, cx: &mut Context) -> Vec<Record> {
     if records.contains(&None) {
         narrate!(cx, story::SKIPS_PADDING, server);
@@ -214,7 +214,7 @@ fn filter(records: &[Option<Record>], server: NodeId, cx: &mut Context) -> Vec<R
     lines
 }
 
-/// The text of a line: `ann 3`.
+/// Returns the text of a line, such as `ann 3`.
 pub fn name(record: Record) -> String {
     let place = usize::from(record.by.0 - FIRST_CLIENT.0);
     format!("{} {}", CLIENTS.get(place).copied().unwrap_or("?"), record.serial)

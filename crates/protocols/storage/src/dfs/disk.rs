@@ -18,7 +18,7 @@ pub struct Chunk {
     pub members: Vec<NodeId>,
     /// The members that are known to have every acknowledged record.
     pub up_to_date: SortedSet<NodeId>,
-    /// When the lease expires, by the master's clock, µs. `None` until the first lease is granted.
+    /// The lease's expiry time on the master's clock, in µs. `None` until the first lease is granted.
     pub expires: Option<Micros>,
 }
 
@@ -31,12 +31,12 @@ pub struct Replica {
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Disk {
-    /// The master: all chunks of the file, in order.
+    /// All chunks of the file, in order (master only).
     pub chunks: Vec<Chunk>,
-    /// A chunkserver: its replicas, by the chunk's number.
+    /// The stored replicas, keyed by chunk number (chunkservers only).
     pub replicas: SortedMap<u32, Replica>,
-    /// A client: how many lines it has begun to write.
+    /// The number of lines that the client has started to write (clients only).
     pub lines: u32,
-    /// The NFS server: the whole file.
+    /// The whole file (NFS server only).
     pub file: Vec<Record>,
 }

@@ -1,8 +1,8 @@
-//! The master: knows the chunks of the file and their locations. No data passes through it.
+//! The master tracks the file's chunks and their locations. No file data passes through it.
 //!
-//! It grants leases (§3.1) and has a new replica made when a server is lost (§4.3). A replica that was away
-//! keeps its old version number, so the master recognises it as stale when its server comes back (§4.5).
-//! A new version is tentative until an up-to-date replica has recorded it.
+//! It grants leases (§3.1) and re-replicates chunks when a server is lost (§4.3). A replica on an unreachable
+//! server keeps its old version number, so the master recognises it as stale when the server comes back
+//! (§4.5). A new version is tentative until an up-to-date replica has recorded it.
 
 use super::disk::Chunk;
 use super::message::{ChunkLocation, Grant, Message};
@@ -12,13 +12,14 @@ use serde::Serialize;
 
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct LastHeartbeat {
-    /// By the master's clock, µs.
+    /// The arrival time on the master's clock, in µs.
     pub received: Micros,
-    /// By the server's clock, µs. `None` until the server has sent a heartbeat since the master started.
+    /// The send time on the chunkserver's clock, in µs. `None` if no heartbeat has arrived since the master
+    /// started.
     pub sent: Option<Micros>,
 }
 
-/// The chunk table is on disk, in [`super::Disk`].
+/// The master's volatile state. The chunk table is on disk, in [`super::Disk`].
 #[derive(Clone, Debug, Serialize)]
 pub struct Master {
     /// The servers that haven't been declared dead.
@@ -26,8 +27,8 @@ pub struct Master {
 }
 
 impl Master {
-    /// Every server starts out alive, so that one that crashed while the master was down is declared dead in
-    /// the usual way.
+    /// Starts with every server presumed alive, so that a server that crashed while the master was down is
+    /// declared dead by the usual timeout.
     pub fn start(cx: &mut Context) -> Self {
         cx.set_timer(Timer::Heartbeat, cx.config.every);
         let last = LastHeartbeat { received: cx.now, sent: None };
@@ -58,7 +59,8 @@ impl Master {
         }
     }
 
-    /// Tells a client where the last chunk is, after starting a new one if that is full.
+    /// Replies with the location of the last chunk, first creating a new chunk if there is none or the client
+    /// found it full.
     fn on_locate(&self, client: NodeId, operation: u32, full: Option<u32>, cx: &mut Context) {
         let count = cx.disk.chunks.len() as u32;
         if count == 0 || full == Some(count - 1) {
@@ -76,7 +78,8 @@ impl Master {
         cx.send(client, Message::Located { operation, at: cx.disk.chunks[last].location(last as u32) });
     }
 
-    /// Has the empty replicas of a new chunk made, and grants the first lease once the primary's exists.
+    /// Asks a new chunk's servers to create empty replicas, and grants the first lease once the primary's
+    /// replica exists.
     fn create(&self, chunk: u32, cx: &mut Context) {
         let members = self.filled_up(self.living(&cx.disk.chunks[chunk as usize].members), cx);
         let known = &mut cx.disk.chunks[chunk as usize];
@@ -94,7 +97,7 @@ impl Master {
         }
     }
 
-    /// Declares silent servers dead, and repairs the chunks that they had.
+    /// Declares servers dead after three missed heartbeats, and repairs the chunks that they stored.
     pub fn check_servers(&mut self, cx: &mut Context) {
         cx.set_timer(Timer::Heartbeat, cx.config.every);
         let silent = self.alive.iter().filter(|(_, last)| last.received + 3 * cx.config.every < cx.now);
@@ -118,7 +121,7 @@ impl Master {
     /// Replaces the dead servers of a chunk (§4.3).
     fn repair(&self, chunk: u32, primary: NodeId, cx: &mut Context) {
         let known = &cx.disk.chunks[chunk as usize];
-        // A primary that the master can't hear might still be serving clients (§3.1).
+        // An unreachable primary might still be serving clients, so wait for its lease to expire (§3.1).
         if !self.alive.contains(&primary) && known.is_leased_at(cx.now) {
             return;
         }
@@ -142,7 +145,7 @@ impl Master {
     }
 
     /// Sends the lease to the primary, and the version number to the other up-to-date replicas (§4.5). While
-    /// the version is tentative, the primary gets only the number too.
+    /// the version is tentative, the primary also gets just the version number.
     fn announce(&self, chunk: u32, cx: &mut Context) {
         let known = cx.disk.chunks[chunk as usize].clone();
         self.send_lease(chunk, cx);
@@ -158,11 +161,12 @@ impl Master {
         }
     }
 
-    /// Grants or extends a lease. The primary counts from when it sent its last heartbeat and the master from
-    /// when that arrived, so the lease ends for the primary first, however long messages take.
+    /// Grants or extends a lease. The primary measures the lease from when it sent its last heartbeat, and
+    /// the master from when that heartbeat arrived. The lease therefore expires at the primary first,
+    /// whatever the message delay.
     fn grant(&self, chunk: u32, cx: &mut Context) -> Option<Grant> {
         let known = &mut cx.disk.chunks[chunk as usize];
-        // Former members can still be taken back, so no append must succeed without them.
+        // Former members can still be reinstated, so appends must not succeed without them.
         if known.is_tentative() {
             return None;
         }
@@ -172,7 +176,7 @@ impl Master {
         Some(Grant { at: known.location(chunk), until, missing: known.missing() })
     }
 
-    /// A server reports a replica, which might be stale (§4.5).
+    /// Handles a server's report of a replica, which might be stale (§4.5).
     fn on_replica(&self, server: NodeId, chunk: u32, version: u32, cx: &mut Context) {
         let known = &cx.disk.chunks[chunk as usize];
         if cx.config.versions && known.is_tentative() && !known.up_to_date.contains(&server) {
@@ -192,7 +196,7 @@ impl Master {
                     self.send_lease(chunk, cx);
                 }
             } else if known.up_to_date.contains(&server) {
-                // No append can succeed without it, so the version number is all that it has missed.
+                // No append can succeed without this replica, so it has missed only the new version number.
                 let version = known.version;
                 cx.send(server, Message::Version { chunk, version });
             }
@@ -200,7 +204,7 @@ impl Master {
             narrate!(cx, story::STALE, server, chunk + 1);
             cx.send(server, Message::Discard { chunk, version });
         } else {
-            // Without version numbers, any replica counts, whatever is in it.
+            // Without version numbers, every replica is accepted as up to date, whatever it contains.
             known.set_members([&known.members[..], &[server]].concat());
             known.up_to_date.insert(server, ());
             self.announce(chunk, cx);
@@ -211,7 +215,7 @@ impl Master {
         servers.iter().copied().filter(|server| self.alive.contains(server)).collect()
     }
 
-    /// Adds servers until there is one for each replica, or none is left.
+    /// Adds live servers to `members` until there are enough replicas or no servers remain.
     fn filled_up(&self, mut members: Vec<NodeId>, cx: &Context) -> Vec<NodeId> {
         while (members.len() as u64) < cx.config.copies {
             let alive: Vec<NodeId> = self.alive.iter().map(|(server, _)| *server).collect();
@@ -223,18 +227,19 @@ impl Master {
 }
 
 impl Chunk {
-    /// The server that was last granted the lease.
+    /// Returns the server that was last granted the lease.
     fn primary(&self) -> Option<NodeId> {
         self.expires.map(|_| self.members[0])
     }
 
-    /// Whether the version has been raised, but no replica has confirmed that yet (§4.5).
+    /// Returns whether the version has been raised but not yet confirmed by any replica (§4.5).
     fn is_tentative(&self) -> bool {
         self.expires.is_some() && self.confirmed < self.version
     }
 
-    /// A server with the last confirmed version has missed nothing, so it replaces the members that have no
-    /// copy yet. The tentative version can stay, because no lease has been granted for it.
+    /// Reinstates a server that has the last confirmed version. The server has missed no appends, so it
+    /// replaces the members that have no copy yet. The tentative version can stay, because no lease has been
+    /// granted for it.
     fn take_back(&mut self, server: NodeId) {
         self.members.retain(|member| self.up_to_date.contains(member));
         self.members.push(server);
@@ -253,7 +258,8 @@ impl Chunk {
         ChunkLocation { chunk, version: self.version, members: self.members.clone() }
     }
 
-    /// Returns whether anything has changed. If so, a new version makes the former members' replicas stale.
+    /// Sets the members and returns whether they changed. A change raises the version, which makes the former
+    /// members' replicas stale.
     fn set_members(&mut self, members: Vec<NodeId>) -> bool {
         if members == self.members {
             return false;

@@ -4,7 +4,7 @@ use serde::Serialize;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct ChunkLocation {
-    /// Number of the chunk in the file, from 0.
+    /// The chunk's zero-based index in the file.
     pub chunk: u32,
     pub version: u32,
     /// The servers with a replica, the primary first.
@@ -15,7 +15,7 @@ pub struct ChunkLocation {
 #[derive(Clone, Debug, Serialize)]
 pub struct Grant {
     pub at: ChunkLocation,
-    /// By the primary's clock, µs.
+    /// The expiry time on the primary's clock, in µs.
     pub until: Micros,
     /// The secondaries that still need a copy of the chunk.
     pub missing: Vec<NodeId>,
@@ -23,7 +23,7 @@ pub struct Grant {
 
 #[derive(Clone, Debug, Serialize)]
 pub enum Message {
-    /// A client asks for the end of the file.
+    /// A client asks the master for the location of the file's last chunk.
     Locate {
         /// Keeps a late reply, with old locations, from being used for a later operation.
         operation: u32,
@@ -34,14 +34,14 @@ pub enum Message {
         operation: u32,
         at: ChunkLocation,
     },
-    /// The record itself travels from one server to the next (§3.2).
+    /// Carries a record's data along the chain of chunkservers (§3.2).
     Push {
         record: Record,
-        /// The servers that get it after this one.
+        /// The remaining servers in the chain.
         rest: Vec<NodeId>,
         client: NodeId,
     },
-    /// The last of these servers has the record.
+    /// Tells the client that the record has reached the last server in the chain.
     Pushed {
         record: Record,
     },
@@ -57,7 +57,7 @@ pub enum Message {
         offset: u32,
         record: Record,
     },
-    /// Whether a replica has written it.
+    /// A secondary tells the primary whether it has written the record.
     Applied {
         chunk: u32,
         version: u32,
@@ -68,7 +68,7 @@ pub enum Message {
     Appended {
         chunk: u32,
         record: Record,
-        /// Whether all replicas have it.
+        /// Whether the append succeeded on all replicas.
         done: bool,
     },
     /// The primary's reply if the chunk has no room for the record.
@@ -79,7 +79,7 @@ pub enum Message {
     Read {
         chunk: u32,
         version: u32,
-        /// The client's operation: a reply might arrive after it has begun another one.
+        /// Identifies the client's operation, since a reply might arrive after the next operation has begun.
         operation: u32,
     },
     Contents {
@@ -88,9 +88,9 @@ pub enum Message {
         records: Vec<Option<Record>>,
     },
     Heartbeat {
-        /// By the server's clock, µs.
+        /// The send time on the chunkserver's clock, in µs.
         sent: Micros,
-        /// The server's replicas: chunk and version.
+        /// The chunk number and version of each of the server's replicas.
         has: Vec<(u32, u32)>,
     },
     /// The master's reply, which extends the server's leases (§3.1).
@@ -108,7 +108,7 @@ pub enum Message {
         chunk: u32,
         version: u32,
     },
-    /// The primary sends all records of a chunk.
+    /// The primary sends a full copy of a chunk to a new secondary.
     Copy {
         chunk: u32,
         version: u32,
@@ -126,7 +126,7 @@ pub enum Message {
     },
     /// NFS: asks for the number of lines.
     Size {
-        /// Matches the reply to the request, like the transaction id of an RPC.
+        /// Matches the reply to the request, like an RPC's transaction ID.
         operation: u32,
     },
     SizeIs {

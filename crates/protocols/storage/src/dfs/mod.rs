@@ -1,18 +1,20 @@
-//! A distributed file system: a file that is larger than any machine, and survives the loss of several.
+//! A distributed file system that stores a file too large for any one machine and survives the loss of
+//! several machines.
 //!
-//! Source: Sanjay Ghemawat, Howard Gobioff and Shun-Tak Leung, *The Google File System*, SOSP 2003. Read beside the paper:
+//! Source: Sanjay Ghemawat, Howard Gobioff and Shun-Tak Leung, *The Google File System*, SOSP 2003. How the
+//! paper maps to the code:
 //!
 //! | in the paper | here |
 //! |---|---|
-//! | §2.3 to 2.6: the master, chunks, and what the master writes down | `master`, `disk` |
+//! | §2.3 to 2.6: the master, chunks and metadata | `master`, `disk` |
 //! | §3.1: leases, and the order of mutations | `master`, `chunk_server` |
 //! | §3.2: data flows from one server to the next | `client`, `chunk_server` |
 //! | §3.3: atomic record appends | `client`, `chunk_server` |
 //! | §2.7.2: readers skip padding and drop duplicates | `client` |
 //! | §4.3 and 4.5: re-replication, stale replicas | `master` |
 //!
-//! Replicas are placed by HDFS's rule (its documentation, *Replica Placement*): one near the writer, two
-//! on one other rack. What is left out is listed in `lab/mod.rs`.
+//! Replica placement follows HDFS (see *Replica Placement* in its documentation): one replica near the
+//! writer, and two on a single other rack. The simplifications are listed in `lab/mod.rs`.
 //!
 //! For comparison, `nfs` has a single server, and clients that cache what they have read (RFC 1813, §4.11).
 
@@ -60,9 +62,9 @@ pub enum Kind {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
     Workload,
-    /// A client has had no reply.
+    /// Time for a client to retry its operation.
     Retry,
-    /// Servers send heartbeats; the master checks which have arrived.
+    /// Time for a chunkserver to send a heartbeat, or for the master to check for missed heartbeats.
     Heartbeat,
     /// Some secondaries haven't confirmed the record at this chunk and offset.
     Unconfirmed(u32, u32),

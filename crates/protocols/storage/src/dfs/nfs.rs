@@ -1,8 +1,8 @@
-//! NFS: one server stores the file, and clients cache what they have read. For a while they don't ask
-//! whether it has changed (RFC 1813, §4.11).
+//! NFS: one server stores the file, and clients cache what they have read. A client trusts its cache for a
+//! while without checking whether the file has changed (RFC 1813, §4.11).
 //!
-//! There is no *append*: a client that wants to add a line writes it at the offset where it believes the
-//! file ends. Such a write is idempotent, so it can be retransmitted without duplicating the line.
+//! There is no *append*: to add a line, a client writes at the offset where it believes the file ends. Such a
+//! write is idempotent, so it can be retransmitted without duplicating the line.
 
 use super::client::{ActiveOperation, Client, Step};
 use super::disk::Record;
@@ -13,14 +13,14 @@ use serde::Serialize;
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct NfsServer {
-    /// The last line that was replaced by another. Only the properties read this.
+    /// The most recently overwritten line. Read only by the property checks.
     pub overwritten: Option<Record>,
 }
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Cache {
     pub lines: Vec<Record>,
-    /// Until when it is trusted without asking the server, by the client's clock, µs.
+    /// The time at which the cache expires, on the client's clock, in µs.
     pub until: Micros,
 }
 
@@ -52,7 +52,7 @@ impl NfsServer {
     }
 }
 
-/// Sends the request that the client's operation has got to, for the first time or after a timeout.
+/// Sends the request for the current step of the client's operation. Also used to retransmit after a timeout.
 pub fn send_request(client: &mut Client, cx: &mut Context) {
     let Some(ActiveOperation { operation, command, record, offset, .. }) = client.active else { return };
     match command {

@@ -6,9 +6,9 @@ const HOPS_PER_APPEND: u64 = 10;
 
 netsplit_sim::choices! {
     pub enum System {
-        /// GFS, HDFS.
+        /// Like GFS and HDFS.
         ManyServers "many servers",
-        /// NFS.
+        /// Like NFS.
         OneServer "one server",
     }
 }

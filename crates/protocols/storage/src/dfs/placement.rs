@@ -1,5 +1,5 @@
-//! Places the replicas of a chunk. HDFS has a rule for three replicas: one near the writer, and two
-//! together on another rack. So a whole rack can be lost, but only one copy has to travel between racks.
+//! Replica placement, following HDFS's rule for three replicas: one near the writer, and two together on
+//! another rack. The chunk survives the loss of a whole rack, yet only one copy has to travel between racks.
 
 use super::{Config, FIRST_CLIENT, FIRST_SERVER, SERVERS_PER_RACK, rack};
 use netsplit_sim::NodeId;
@@ -12,13 +12,13 @@ pub fn for_new_chunk(writer: NodeId, chunk: u32, config: &Config) -> Vec<NodeId>
     let (near, turn) = (writer.0 - FIRST_CLIENT.0, chunk as u16);
     let far = near + 1 + turn % (racks - 1).max(1);
     let spread = [server(near, turn), server(far, turn), server(far, turn + 1)];
-    // Ignores racks: neighbouring servers.
+    // Without rack awareness, use neighbouring servers.
     let close = [server(near, 0), server(near, 1), server(near + 1, 0)];
     let chosen = if config.spread { spread } else { close };
     chosen.into_iter().take(config.copies as usize).collect()
 }
 
-/// The server that gets the next replica: one without a replica, on another rack if possible.
+/// Picks a live server for a chunk's next replica, preferring a rack that has no replica yet.
 pub fn next_server(members: &[NodeId], alive: &[NodeId], config: &Config) -> Option<NodeId> {
     let free = || alive.iter().copied().filter(|server| !members.contains(server));
     let racks: Vec<u16> = members.iter().map(|member| rack(*member)).collect();

@@ -1,4 +1,4 @@
-//! What the file system guarantees, judged by what clients were told and have read.
+//! The file system's guarantees, checked against the clients' acknowledgements and reads.
 
 use super::client::{Client, name};
 use super::disk::{Chunk, Record};
@@ -8,9 +8,9 @@ use netsplit_sim::{
     PropertyReport, SortedMap, SortedSet,
 };
 
-/// How long a chunk can have too few replicas once all faults are over, µs.
+/// How long a chunk can stay under-replicated after the last fault has healed, in µs.
 const WITHIN: Micros = 10_000_000;
-/// With more time than this between heartbeats, a repair can take longer than `WITHIN`, µs.
+/// The heartbeat interval above which a repair can take longer than `WITHIN`, in µs.
 const SLOW_HEARTBEAT: Micros = WITHIN / 10;
 
 netsplit_sim::properties! {
@@ -26,13 +26,13 @@ netsplit_sim::properties! {
 
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
-    /// By chunk: the acknowledged lines, each with the event that acknowledged it.
+    /// The acknowledged lines of each chunk, each with the number of the event that acknowledged it.
     acknowledged: SortedMap<u32, SortedMap<Record, u64>>,
     /// The event in which each client's current read began.
     reading_since: SortedMap<NodeId, u64>,
-    /// The first chunk with too few replicas, and since when.
+    /// The first under-replicated chunk, and the time it became the first.
     under_replicated: Option<(u32, Micros)>,
-    /// Until when a repair might be waiting for a slow heartbeat.
+    /// The time until which a repair might still be waiting for a slow heartbeat.
     excused_until: Micros,
     /// The duplicates and the overwritten line that the story has already mentioned.
     duplicates: SortedSet<Record>,
@@ -73,7 +73,8 @@ impl Properties for Files {
         network.loss == 0 && network.delay_max <= 2 * config.every && config.every <= SLOW_HEARTBEAT
     }
 
-    /// Slow heartbeats excuse a missing replica for any length of time, but the property doesn't hold meanwhile.
+    /// With slow heartbeats a repair has no deadline, but the property still isn't fulfilled while a replica
+    /// is missing.
     fn is_liveness_fulfilled(_: usize, slots: &[NodeState<Self>], config: &Config) -> bool {
         config.every <= SLOW_HEARTBEAT || first_under_replicated(slots, config).is_none()
     }
@@ -137,7 +138,8 @@ impl Monitors {
     }
 }
 
-/// Counts the replicas on the servers' disks, not those in the master's table.
+/// Returns the first under-replicated chunk, counting the replicas on the servers' disks rather than in the
+/// master's table.
 fn first_under_replicated(nodes: &[NodeState<Files>], config: &Config) -> Option<u32> {
     let has_too_few = |(chunk, known): &(u32, &Chunk)| {
         let replicas = known.members.iter().filter_map(|at| nodes[at.index()].disk.replicas.get(chunk));
@@ -146,7 +148,7 @@ fn first_under_replicated(nodes: &[NodeState<Files>], config: &Config) -> Option
     (0..).zip(&nodes[MASTER.index()].disk.chunks).find(has_too_few).map(|(chunk, _)| chunk)
 }
 
-/// Says so if a line that has just been acknowledged is in some replicas more often than in others.
+/// Adds a story line if a newly acknowledged record appears more often in some replicas than in others.
 fn report_difference(chunk: u32, record: Record, nodes: &[NodeState<Files>], report: &mut PropertyReport) {
     let count = |server: &NodeId| {
         let replica = nodes[server.index()].disk.replicas.get(&chunk)?;

@@ -22,13 +22,13 @@ netsplit_sim::story! {
     DISCARDS "dfs.discards" "{0} deletes its stale replica of chunk {1}.";
     REMEMBERS "dfs.remembers" "{0} reads from the cache without asking the server." => "remembered" => "cache hit";
     OVERWRITES "dfs.overwrites" "The {0} overwrites the line “{2}” with “{1}”.";
-    // Only an observer of all nodes can tell.
+    // Reported by the monitors, which can see all nodes.
     TWICE "dfs.twice" "{1}'s replica now contains the line “{0}” twice." => "twice" => "duplicate";
     DIFFER "dfs.differ" "The replicas differ: {1} has a duplicate of the line “{0}” that {2} doesn't have." => "replicas differ";
     GONE "dfs.gone" "The line “{0}” is lost, although the server had acknowledged it: NFS has no atomic append." => "overwritten";
 }
 
-// Violated properties.
+// Property violations.
 netsplit_sim::story! {
     MISSING "dfs.missing" "{0}'s read doesn't return the line “{1}”, which was acknowledged before the read began.";
     READ_TWICE "dfs.read-twice" "{0}'s read returns the line “{1}” twice, although it was appended only once.";

@@ -1,4 +1,4 @@
-//! The master's tables: the state of each task, and which worker has it (§3.2).
+//! The master's data structures: the state of each task and the worker assigned to it (§3.2).
 
 use super::word_count::{Counts, words};
 use netsplit_sim::{Micros, NodeId};
@@ -15,18 +15,18 @@ pub enum Status {
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Task {
     pub status: Status,
-    /// The worker that is executing it or has completed it.
+    /// The worker that is executing the task or has completed it.
     pub worker: Option<NodeId>,
-    /// When that worker got it, by the master's clock, µs.
+    /// The time the task was assigned to `worker`, on the master's clock, in µs.
     pub since: Micros,
-    /// A second worker that executes it as well, because the first is slow (§3.6).
+    /// A second worker that also executes the task, because the first is slow (§3.6).
     pub backup: Option<NodeId>,
-    /// When the second worker got it, µs.
+    /// The time the task was assigned to the backup worker, in µs.
     pub backup_since: Micros,
 }
 
 impl Task {
-    /// When this worker got the task, if it is still executing it.
+    /// Returns the time the task was assigned to `worker`, if that worker is still executing it.
     pub fn running_since(&self, worker: NodeId) -> Option<Micros> {
         match self.status {
             Status::InProgress if self.worker == Some(worker) => Some(self.since),
@@ -35,7 +35,7 @@ impl Task {
         }
     }
 
-    /// Takes the task away from a worker. It becomes idle unless another worker is executing it, too.
+    /// Unassigns the task from `worker`. The task becomes idle unless another worker is also executing it.
     pub fn take_from(&mut self, worker: NodeId) {
         if self.running_since(worker).is_none() {
             return;
@@ -47,7 +47,7 @@ impl Task {
         }
     }
 
-    /// Returns how long the task has been in progress, µs.
+    /// Marks the task as completed by `worker`, and returns how long it was in progress, in µs.
     pub fn complete(&mut self, worker: NodeId, now: Micros) -> Micros {
         let took = if self.status == Status::InProgress { now.saturating_sub(self.since) } else { 0 };
         *self = Task { status: Status::Completed, worker: Some(worker), ..Task::default() };
@@ -62,17 +62,17 @@ impl Task {
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Job {
     pub id: u32,
-    /// The pieces of the text, one for each map task.
+    /// The input splits, one per map task.
     pub splits: Vec<Vec<String>>,
     pub maps: Vec<Task>,
     pub reduces: Vec<Task>,
-    /// How long the slowest completed task of this phase has taken, µs.
+    /// The duration of the slowest completed task in the current phase, in µs.
     pub slowest: Micros,
-    /// By partition.
+    /// The output of each reduce task, indexed by partition.
     pub output: Vec<Counts>,
-    /// By the master's clock, µs.
+    /// The job's start time on the master's clock, in µs.
     pub began: Micros,
-    /// How long the job took, once it is complete, µs.
+    /// The job's duration in µs, or `None` while it is still running.
     pub took: Option<Micros>,
 }
 
@@ -102,12 +102,13 @@ impl Job {
         self.maps.iter().chain(&self.reduces).any(|task| task.running_since(worker).is_some())
     }
 
-    /// The worker that has the intermediate files of each split, if any has.
+    /// Returns the worker that holds each split's intermediate files, or `None` for a split that isn't mapped
+    /// yet.
     pub fn files(&self) -> Vec<Option<NodeId>> {
         self.maps.iter().map(|map| map.worker.filter(|_| map.is_completed())).collect()
     }
 
-    /// The output of all reduce tasks so far.
+    /// Returns the combined output of the reduce tasks so far, most frequent word first.
     pub fn counts(&self) -> Counts {
         Counts(self.output.iter().flat_map(|part| part.0.clone()).collect()).most_frequent_first()
     }

@@ -1,4 +1,4 @@
-//! The master: assigns tasks to workers, and assigns them again when a worker fails or is slow.
+//! The master assigns tasks to workers, and reassigns them when a worker fails or is slow.
 
 use super::job::{Job, Status, Task};
 use super::message::{Message, Phase};
@@ -10,18 +10,19 @@ use serde::Serialize;
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Master {
     pub job: Job,
-    /// The workers that haven't been declared dead, and when each was last heard, µs.
+    /// The workers that haven't been declared dead, each with the time it was last heard from, in µs.
     pub workers: SortedMap<NodeId, Micros>,
-    /// How often each worker had started when last heard: files from before its latest start are gone.
+    /// Each worker's last reported start count. A higher count means that the worker has restarted and lost
+    /// its files.
     pub starts: SortedMap<NodeId, u32>,
-    /// The longest time per word, and between pings, that a running timer might still be based on, µs. Only the
-    /// properties read this.
+    /// The longest time per word and the longest ping interval that a pending timer might still be based on,
+    /// in µs. Read only by the property checks.
     #[serde(skip)]
     pub slowest_settings: (Micros, Micros),
 }
 
 impl Master {
-    /// A job doesn't survive the master's crash, so it starts from scratch (§3.3).
+    /// Starts the job from scratch, because a job doesn't survive a crash of the master (§3.3).
     pub fn start(cx: &mut Context) -> Self {
         let mut master = Master::default();
         master.begin(cx);
@@ -47,7 +48,7 @@ impl Master {
         }
     }
 
-    /// Pings all workers, and reassigns the tasks of those that are silent.
+    /// Pings all workers, and reassigns the tasks of any worker that has missed three pings.
     pub fn on_ping(&mut self, cx: &mut Context) {
         cx.set_timer(Timer::Ping, cx.config.ping);
         let silent = self.workers.iter().filter(|(_, heard)| heard + 3 * cx.config.ping < cx.now);
@@ -62,8 +63,8 @@ impl Master {
         self.assign(cx);
     }
 
-    /// A failed worker's current task is executed again. So are its completed map tasks, whose output was on
-    /// its own disk. Its completed reduce tasks are safe (§3.3).
+    /// Reschedules a failed worker's current task, and also its completed map tasks, whose output was on its
+    /// local disk. Completed reduce tasks are not re-executed (§3.3).
     fn on_worker_lost(&mut self, worker: NodeId, cx: &mut Context) {
         if self.job.took.is_some() {
             return;
@@ -113,7 +114,7 @@ impl Master {
         self.assign(cx);
     }
 
-    /// Also notices a worker that has restarted too quickly to miss a ping.
+    /// Records that a worker is alive, and detects a restart that was too quick to miss a ping.
     fn note_alive(&mut self, worker: NodeId, starts: u32, cx: &mut Context) {
         self.workers.insert(worker, cx.now);
         let known = self.starts.get_or_insert_default(worker);
@@ -123,7 +124,8 @@ impl Master {
         }
     }
 
-    /// Takes back a task that its worker isn't executing, unless the assignment could still be on its way.
+    /// Unassigns any task that the worker should be executing but isn't, unless the assignment could still be
+    /// in flight.
     fn reassign_missed(&mut self, worker: NodeId, at: Option<(u32, Phase, u32)>, cx: &Context) {
         let is_overdue = |since: Micros| since + 2 * cx.config.ping <= cx.now;
         for (phase, tasks) in [(Phase::Map, &mut self.job.maps), (Phase::Reduce, &mut self.job.reduces)] {
@@ -144,7 +146,7 @@ impl Master {
             self.job.slowest = 0;
             narrate!(cx, story::ALL_MAPPED);
         }
-        // Workers that are already reducing learn the new location of the files.
+        // Tell the running reducers the new location of the files.
         for (reduce, task) in self.job.reduces.iter().zip(0..).filter(|(reduce, _)| !reduce.is_completed()) {
             for worker in reduce.worker.into_iter().chain(reduce.backup) {
                 cx.send(worker, Message::Reduce { job: self.job.id, task, files: self.job.files() });
@@ -152,8 +154,8 @@ impl Master {
         }
     }
 
-    /// A reducer is waiting for files. If every worker is, none is free to execute the lost map tasks again,
-    /// so this one has to give up its reduce task.
+    /// Handles a reducer's request for file locations. If a lost map task is idle and no map task is in
+    /// progress, every worker might be stuck waiting for files, so this reducer is freed to re-execute it.
     fn on_files(&mut self, from: NodeId, task: u32, cx: &mut Context) {
         let any_map_is = |status| self.job.maps.iter().any(|map| map.status == status);
         if any_map_is(Status::Idle) && !any_map_is(Status::InProgress) {
@@ -163,7 +165,8 @@ impl Master {
         }
     }
 
-    /// Only the first result of a reduce task counts, which stands in for the paper's atomic rename (§3.3).
+    /// Records a reduce task's output. Only the first result counts, which stands in for the paper's atomic
+    /// rename (§3.3).
     fn on_reduced(&mut self, from: NodeId, part: usize, counts: Counts, cx: &mut Context) {
         let Job { reduces, output, slowest, .. } = &mut self.job;
         if !reduces[part].is_completed() {
@@ -177,7 +180,7 @@ impl Master {
         }
     }
 
-    /// The job is over once every reduce task is completed, even if lost map tasks or backups are still
+    /// Ends the job once every reduce task is completed, even if re-executed map tasks or backups are still
     /// running (§3.1).
     fn finish(&mut self, cx: &mut Context) {
         let took = cx.now.saturating_sub(self.job.began);
@@ -208,8 +211,8 @@ impl Master {
     }
 }
 
-/// Gives a worker an idle task. If there is none, it gets a backup of a task that has already taken 50%
-/// longer than the slowest completed one (§3.6).
+/// Assigns an idle task to `worker`. If there is none, assigns a backup of a task that has already run 50%
+/// longer than the slowest completed task (§3.6).
 fn assign_to(worker: NodeId, job: &mut Job, cx: &mut Context) {
     let is_mapped = job.maps.iter().all(Task::is_completed);
     let tasks = if is_mapped { &mut job.reduces } else { &mut job.maps };

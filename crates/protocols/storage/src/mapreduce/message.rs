@@ -13,9 +13,9 @@ pub enum Message {
     /// Asks whether the worker is alive.
     Ping,
     Alive {
-        /// How often it has started: after a crash its intermediate files are gone.
+        /// The number of times the worker has started. A restart loses its intermediate files.
         starts: u32,
-        /// Its current job and task, if it has one.
+        /// The worker's current job, phase and task, if any.
         at: Option<(u32, Phase, u32)>,
     },
     Map {
@@ -26,16 +26,17 @@ pub enum Message {
     Mapped {
         job: u32,
         task: u32,
-        /// How often the worker had started: after another start the files are gone.
+        /// The worker's start count when it wrote the files. They are lost if it has restarted since.
         starts: u32,
     },
     Reduce {
         job: u32,
         task: u32,
-        /// The worker that has the intermediate files of each split, if any has.
+        /// The worker that holds each split's intermediate files, or `None` for a split that isn't mapped
+        /// yet.
         files: Vec<Option<NodeId>>,
     },
-    /// A reducer lacks some of its files, and asks where they are now.
+    /// A reducer asks the master for the current locations of the intermediate files.
     Files {
         job: u32,
         task: u32,

@@ -1,18 +1,19 @@
-//! MapReduce: many machines count the words of a text. A master splits the work among workers, some of
-//! which die.
+//! MapReduce: many machines count the words of a text. A master splits the work among workers, some of which
+//! fail.
 //!
-//! Source: Jeffrey Dean and Sanjay Ghemawat, *MapReduce: Simplified Data Processing on Large Clusters*, OSDI 2004. Read beside the paper:
+//! Source: Jeffrey Dean and Sanjay Ghemawat, *MapReduce: Simplified Data Processing on Large Clusters*,
+//! OSDI 2004. How the paper maps to the code:
 //!
 //! | in the paper | here |
 //! |---|---|
-//! | §2.1, the map and the reduce function: counting words | `word_count` |
+//! | §2.1, the map and reduce functions: counting words | `word_count` |
 //! | §3.1, splits, intermediate files, partitions, the shuffle | `master`, `worker` |
-//! | §3.2, the master's tables | `job` |
-//! | §3.3, worker failure: finished map tasks are done again, finished reduce tasks are not | `master` |
+//! | §3.2, the master's data structures | `job` |
+//! | §3.3, worker failure: completed map tasks are re-executed, completed reduce tasks are not | `master` |
 //! | §3.6, backup tasks | `master` |
 //! | §4.3, the combiner function | `word_count`, `worker` |
 //!
-//! What is left out is listed in `lab/mod.rs`.
+//! The simplifications are listed in `lab/mod.rs`.
 
 mod job;
 pub mod lab;
@@ -54,19 +55,19 @@ pub enum Timer {
     Ping,
     /// A worker has finished its task.
     Done,
-    /// A worker still lacks some intermediate files.
+    /// Time for a reducer to request its missing intermediate files again.
     Fetch,
 }
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Disk {
-    /// The master: the user's own text, if there is one.
+    /// The user's own input text, if any (master only).
     pub text: Option<String>,
-    /// The master: which of [`TEXTS`] it counts otherwise.
+    /// The index into [`TEXTS`] of the rhyme to count when there is no user text (master only).
     pub rhyme: u32,
-    /// The master: how many jobs it has begun.
+    /// The number of jobs started so far (master only).
     pub jobs: u32,
-    /// How often this node has started.
+    /// The number of times this node has started.
     pub starts: u32,
 }
 
@@ -77,7 +78,7 @@ pub enum Command {
 
 pub type Context<'a> = netsplit_sim::Context<'a, MapReduce>;
 
-/// The master. The workers come after it.
+/// The master's node ID. The workers' IDs follow it.
 pub const MASTER: NodeId = NodeId(0);
 
 /// Traditional nursery rhymes, which the master counts in turn.

@@ -1,5 +1,5 @@
-//! What MapReduce guarantees (§3.3): failures don't show in the output, which is what a single machine
-//! would have counted.
+//! MapReduce's guarantee (§3.3): despite failures, the output is the same as a single machine would have
+//! produced.
 
 use super::word_count::{Counts, map, reduce};
 use super::{Config, MASTER, MapReduce, Master, story};
@@ -7,7 +7,7 @@ use netsplit_sim::{
     Micros, MonitorContext, NetworkConfig, NodeState, Properties, PropertyDescription, PropertyReport, Value,
 };
 
-/// How long a job can take once all faults are over, µs.
+/// The deadline for a job to finish after the last fault has healed, in µs.
 const WITHIN: u64 = 30_000_000;
 
 netsplit_sim::properties! {
@@ -21,9 +21,9 @@ netsplit_sim::properties! {
 
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
-    /// The job whose output was last checked, and how many words that had.
+    /// The ID and total word count of the last job whose output was checked.
     judged: Option<(u32, u64)>,
-    /// The job that is running, and since when.
+    /// The ID and start time of the running job.
     running: Option<(u32, Micros)>,
 }
 
@@ -63,8 +63,8 @@ impl Properties for MapReduce {
         }
     }
 
-    /// The deadline must leave time for the slowest worker to do the whole job alone, and pings must be
-    /// answered before the master gives up on them. With message loss, a task can be redone any number of times.
+    /// The deadline must leave time for the slowest worker to do the whole job alone, and ping replies must
+    /// arrive before the master times out. With message loss, a task can be re-executed any number of times.
     fn do_liveness_assumptions_hold(
         slots: &[NodeState<Self>],
         config: &Config,

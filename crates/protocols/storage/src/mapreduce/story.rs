@@ -15,7 +15,7 @@ netsplit_sim::story! {
     BACKUP "mapreduce.backup" "{2} is taking unusually long, so the {0} gives {1} the same task as a backup." => "backup task";
 }
 
-// Violated properties.
+// Property violations.
 netsplit_sim::story! {
     MISCOUNTED "mapreduce.miscounted" "The job's count for “{0}” is {1}, but a single machine would have counted {2}.";
 }

@@ -10,12 +10,12 @@ use std::cmp::Reverse;
 pub struct Counts(pub Vec<(String, u32)>);
 
 impl Counts {
-    /// Each pair as text: `(the, 1)`.
+    /// Formats each pair as text, such as `(the, 1)`.
     pub fn texts(&self) -> impl Iterator<Item = String> {
         self.0.iter().map(|(word, count)| format!("({word}, {count})"))
     }
 
-    /// Each key with all its values as text, the most frequent key first: `(the, [1, 1])`.
+    /// Formats each key with its values, such as `(the, [1, 1])`, most frequent key first.
     pub fn grouped_texts(&self) -> impl Iterator<Item = String> {
         let mut groups: Vec<_> = group(self).into_iter().collect();
         groups.sort_by_key(|(_, counts)| Reverse(counts.iter().sum::<u32>()));
@@ -32,12 +32,12 @@ impl Counts {
     }
 }
 
-/// How many of a key's values are written out.
+/// The maximum number of values shown per key.
 const VALUES_SHOWN: usize = 4;
 /// How many characters fit beside a node or a message.
 const WIDTH: usize = 26;
 
-/// As many of these texts as fit beside a node, but at least one.
+/// Joins as many of `texts` as fit beside a node, but always at least one.
 pub fn abridged(mut texts: impl Iterator<Item = String>) -> String {
     let mut line = texts.next().unwrap_or_default();
     for text in texts {
@@ -49,19 +49,19 @@ pub fn abridged(mut texts: impl Iterator<Item = String>) -> String {
     line
 }
 
-/// The words of a text, in lower case and without punctuation.
+/// Splits a text into lower-case words without punctuation.
 pub fn words(text: &str) -> Vec<String> {
     let is_part = |letter: char| letter.is_alphanumeric() || letter == '\'' || letter == '’';
     let pieces = text.split(|letter: char| !is_part(letter));
     pieces.map(|word| word.trim_matches(['\'', '’']).to_lowercase()).filter(|word| !word.is_empty()).collect()
 }
 
-/// A count of 1 for each word.
+/// The map function: emits a count of 1 for each word.
 pub fn map(split: &[String]) -> Counts {
     Counts(split.iter().map(|word| (word.clone(), 1)).collect())
 }
 
-/// Sorts pairs by key, so that each key has a list of values (§3.1, step 5).
+/// Groups pairs by key, so that each key has a list of values (§3.1, step 5).
 fn group(pairs: &Counts) -> SortedMap<String, Vec<u32>> {
     let mut groups: SortedMap<String, Vec<u32>> = SortedMap::default();
     for (word, count) in &pairs.0 {
@@ -70,12 +70,14 @@ fn group(pairs: &Counts) -> SortedMap<String, Vec<u32>> {
     groups
 }
 
-/// Adds up the counts of each word. The combiner does the same before anything is sent (§4.3).
+/// The reduce function: adds up the counts of each word. It also serves as the combiner, which runs on the
+/// mapper (§4.3).
 pub fn reduce(pairs: &Counts) -> Counts {
     Counts(group(pairs).into_iter().map(|(word, counts)| (word, counts.iter().sum())).collect())
 }
 
-/// The reduce task that a word belongs to. It follows from the word's hash, so all workers agree on it.
+/// Returns the reduce task for a word. The result depends only on the word's hash, so all workers agree on
+/// it.
 pub fn partition(word: &str, parts: u64) -> u32 {
     let hash = word.bytes().fold(0, |hash, byte| scramble_bits(hash ^ u64::from(byte)));
     (hash % parts.max(1)) as u32

@@ -1,5 +1,5 @@
-//! A worker: maps splits, keeps the results on its own disk, serves them to reducers, and reduces
-//! partitions itself.
+//! A worker executes map and reduce tasks. It keeps its map output on its local disk and serves it to
+//! reducers.
 
 use super::message::{Message, Phase};
 use super::word_count::{Counts, abridged, map, partition, reduce};
@@ -7,7 +7,7 @@ use super::{Context, MASTER, Timer, story};
 use netsplit_sim::{MS, Micros, NodeId, SortedMap, narrate};
 use serde::Serialize;
 
-/// After how long a worker asks again for missing files, µs.
+/// How long a reducer waits before requesting missing files again, in µs.
 const FETCH_AGAIN: Micros = 120 * MS;
 
 #[derive(Clone, Debug, Default, Serialize)]
@@ -23,7 +23,8 @@ pub enum Activity {
     Reduce {
         job: u32,
         task: u32,
-        /// The worker that has the intermediate files of each split, if any has.
+        /// The worker that holds each split's intermediate files, or `None` for a split that isn't mapped
+        /// yet.
         files: Vec<Option<NodeId>>,
         /// Files that have arrived, by split.
         got: SortedMap<u32, Counts>,
@@ -40,12 +41,12 @@ impl Activity {
     }
 }
 
-/// All pairs in the files that a reducer has fetched.
+/// Concatenates the pairs in the files that a reducer has fetched.
 pub fn merged(files: &SortedMap<u32, Counts>) -> Counts {
     Counts(files.iter().flat_map(|(_, counts)| counts.0.clone()).collect())
 }
 
-/// A worker's intermediate files are lost when it restarts.
+/// A worker's state. Its intermediate files are lost when it restarts.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Worker {
     pub activity: Activity,
@@ -100,7 +101,7 @@ impl Worker {
         cx.set_timer(Timer::Done, time);
     }
 
-    /// Starts to reduce a partition, or learns where its files are now.
+    /// Starts a reduce task, or updates the file locations if the task is already running.
     fn on_reduce(&mut self, job: u32, task: u32, files: Vec<Option<NodeId>>, cx: &mut Context) {
         match &mut self.activity {
             Activity::Reduce { job: now, task: at, files: known, got } if (*now, *at) == (job, task) => {
@@ -109,7 +110,7 @@ impl Worker {
                 }
                 *known = files;
             }
-            // Reducers are waiting for the split that it is mapping.
+            // Finish the map task first, because reducers are waiting for its output.
             Activity::Map { job: now, .. } if *now >= job => return,
             activity => *activity = Activity::Reduce { job, task, files, got: SortedMap::default() },
         }
@@ -117,8 +118,8 @@ impl Worker {
         self.fetch(cx);
     }
 
-    /// The shuffle: requests the missing files from the workers that have mapped the splits. Once none
-    /// is missing, it groups the pairs by key and starts to reduce.
+    /// Performs the shuffle: requests the missing files from the mappers. Once all files have arrived, groups
+    /// the pairs by key and starts reducing.
     fn fetch(&self, cx: &mut Context) {
         let Activity::Reduce { job, task, files, got } = &self.activity else { return };
         let missing: Vec<(u32, Option<NodeId>)> =
@@ -141,7 +142,8 @@ impl Worker {
         cx.set_timer(Timer::Fetch, FETCH_AGAIN);
     }
 
-    /// Another worker might have the missing files by now.
+    /// Retries the fetch and asks the master for fresh locations, since another worker might have the missing
+    /// files by now.
     pub fn on_missing(&self, cx: &mut Context) {
         if let Activity::Reduce { job, task, .. } = &self.activity {
             cx.send(MASTER, Message::Files { job: *job, task: *task });
@@ -203,7 +205,7 @@ impl Worker {
     }
 }
 
-/// The last worker is a *straggler*, much slower than the others (§3.6).
+/// Scales `time` for the last worker, which is a *straggler*: much slower than the others (§3.6).
 fn slower(time: Micros, cx: &Context) -> Micros {
     let is_last = u64::from(cx.me.0) == cx.config.workers;
     if is_last { time * cx.config.straggler } else { time }

@@ -1,4 +1,4 @@
-//! A client: works out by itself which node has a key, and asks that node.
+//! A client computes locally which node has a key, and reads the key from that node.
 
 use super::map::Map;
 use super::schemes::owners;
@@ -9,23 +9,23 @@ use netsplit_text::msg;
 use serde::Serialize;
 use std::rc::Rc;
 
-/// When the first client reads for the first time, µs.
+/// The time of the first client's first read, in µs.
 const FIRST: Micros = 20 * MS;
 
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Read {
-    /// Its number in the history.
+    /// The read's operation number in the history.
     pub operation: u32,
     pub key: u16,
     pub asked: Option<NodeId>,
-    /// After each timeout, the next replica is asked.
+    /// The number of timeouts so far. Each timeout moves the read to the next replica.
     pub timeouts: u32,
 }
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Client {
     pub pending: Option<Read>,
-    /// Whether it has read anything yet.
+    /// Whether the client has started a read yet.
     pub begun: bool,
     /// The last key that was reported missing.
     pub missed: Option<u16>,
@@ -41,7 +41,7 @@ impl Client {
         Client::default()
     }
 
-    /// Gives up the current read, if there is one: its key might be unavailable for good.
+    /// Starts a read. Any pending read is abandoned, since its key might be permanently unavailable.
     pub fn read(&mut self, key: u16, cx: &mut Context) {
         if let Some(read) = self.pending {
             cx.end_operation(read.operation, Outcome::Unknown);
@@ -64,7 +64,8 @@ impl Client {
         cx.set_timer(Timer::Timeout, cx.config.look);
     }
 
-    /// The node that was asked doesn't have the key any more, or the keeper has a newer map.
+    /// Installs a newer map and retries the pending read. The map comes from the keeper, or from a node that
+    /// no longer owns the key.
     pub fn on_map(&mut self, map: &Rc<Map>, cx: &mut Context) {
         if map.epoch > cx.disk.map.epoch {
             cx.disk.map = map.clone();

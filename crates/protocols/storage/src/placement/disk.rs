@@ -6,9 +6,9 @@ use std::rc::Rc;
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Disk {
     pub map: Rc<Map>,
-    /// Sorted.
+    /// The stored keys, in sorted order.
     pub keys: Vec<u16>,
-    /// Keys that have to reach other nodes, each with a node that hasn't acknowledged it yet. Sorted by key.
+    /// The unacknowledged transfers, as pairs of key and receiver, sorted by key.
     pub transfers: Vec<(u16, NodeId)>,
 }
 

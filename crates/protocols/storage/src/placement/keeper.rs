@@ -1,4 +1,4 @@
-//! The keeper of the map. All other nodes regularly ask it for a newer one.
+//! The keeper holds the authoritative cluster map. The other nodes poll it for newer versions.
 
 use super::{Context, Message, story};
 use netsplit_sim::{NodeId, Value, narrate};
@@ -14,7 +14,7 @@ pub fn on_newer(from: NodeId, epoch: u32, cx: &mut Context) {
     }
 }
 
-/// Changes the weight of a node. 0 removes it from the map.
+/// Changes a node's weight. A weight of 0 removes the node from the map.
 pub fn set_weight(node: NodeId, weight: u32, cx: &mut Context) {
     let next = cx.disk.map.with_weight(node, weight);
     if next.members.is_empty() || next.members == cx.disk.map.members {

@@ -1,5 +1,5 @@
-//! The cluster map: which nodes there are, and the weight of each. Everyone with the same map finds the
-//! same node for a key.
+//! The cluster map lists the nodes and their weights. All nodes and clients with the same map compute the
+//! same owner for a key.
 
 use super::Config;
 use netsplit_sim::NodeId;
@@ -21,13 +21,13 @@ pub struct Map {
 }
 
 impl Map {
-    /// The map at the beginning of the run.
+    /// Returns the initial map.
     pub fn first(config: &Config) -> Self {
         let member = |nth| Member { node: NodeId(nth as u16), weight: 1 };
         Map { epoch: 1, members: (1..=config.nodes).map(member).collect() }
     }
 
-    /// The next map, in which a node has this weight; 0 removes it.
+    /// Returns the next epoch's map, in which `node` has the given weight. A weight of 0 removes the node.
     #[must_use]
     pub fn with_weight(&self, node: NodeId, weight: u32) -> Self {
         let mut members: Vec<Member> =

@@ -8,7 +8,7 @@ pub enum Message {
     Newer {
         epoch: u32,
     },
-    /// A newer map. Nodes also send it to clients that ask for a key which is not theirs.
+    /// A newer map. A node also sends its map in reply to a read of a key that it doesn't own.
     Map(Rc<Map>),
     /// Transfers a key to its new owner.
     Transfer {

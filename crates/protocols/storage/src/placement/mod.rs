@@ -1,8 +1,9 @@
-//! Placement: which of many nodes has a key, without a list of all keys? And what has to move when a node
-//! joins or leaves?
+//! Placement: how do you find the node that has a key without a directory of all keys? And which keys have to
+//! move when a node joins or leaves?
 //!
-//! Sources: David Karger et al., *Consistent Hashing and Random Trees*, STOC 1997; David Thaler and Chinya Ravishankar, *Using
-//! Name-Based Mappings to Increase Hit Rates*, 1998; Sage Weil et al., *CRUSH*, SC 2006. Read beside them:
+//! Sources: David Karger et al., *Consistent Hashing and Random Trees*, STOC 1997; David Thaler and Chinya
+//! Ravishankar, *Using Name-Based Mappings to Increase Hit Rates*, 1998; Sage Weil et al., *CRUSH*, SC 2006.
+//! How the sources map to the code:
 //!
 //! | in the source | here |
 //! |---|---|
@@ -10,9 +11,10 @@
 //! | Thaler and Ravishankar: highest random weight (rendezvous) | `schemes::straw` |
 //! | Weil: CRUSH, a rack first, then a node in it; straw2 buckets | `schemes::crush` |
 //! | Weil, §3.2: replicas in separate failure domains | `schemes::crush_replicas` |
-//! | Weil, §3: the cluster map, in epochs | `map`, `keeper` |
+//! | Weil, §3: the cluster map and its epochs | `map`, `keeper` |
 //!
-//! Not from these sources: `node` moves keys when the map changes, and `client` reads in the meantime.
+//! Two modules are not based on these sources: `node` moves keys when the map changes, and `client` reads
+//! keys while they move.
 
 mod client;
 mod disk;
@@ -41,7 +43,7 @@ use netsplit_text::noun;
 use serde::Serialize;
 use std::rc::Rc;
 
-/// How many keys there are: k1, k2…
+/// The number of keys, which are named k1, k2 and so on.
 pub const KEYS: u16 = 40;
 
 /// A node's volatile state.
@@ -61,7 +63,7 @@ pub enum Kind {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
-    /// Time to ask for a newer map, and to repeat unacknowledged transfers.
+    /// Time to poll for a newer map and resend unacknowledged transfers.
     Refresh,
     Timeout,
     Workload,
@@ -76,7 +78,7 @@ pub enum Command {
 
 pub type Context<'a> = netsplit_sim::Context<'a, Placement>;
 
-/// The keeper. The nodes come after it, the spare ones last, then the clients.
+/// The keeper's node ID. It is followed by the storage nodes, the spare nodes and the clients, in that order.
 pub const KEEPER: NodeId = NodeId(0);
 
 impl Protocol for Placement {
@@ -103,7 +105,7 @@ impl Protocol for Placement {
                 placed.iter().filter(|(_, owners)| owners.contains(&me)).map(|(key, _)| *key).collect();
             let place = match config.way {
                 Scheme::Crush => StagePosition::Site(rack(me, config.racks) as u8),
-                // With a single point for each node, that is its position on the ring.
+                // With one point per node, draw each node at its point on the ring.
                 Scheme::Ring if config.points == 1 => {
                     StagePosition::At(((u128::from(ring_position(me, 0)) * 1_000) >> 64) as u16)
                 }

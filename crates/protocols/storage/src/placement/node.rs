@@ -1,4 +1,4 @@
-//! A node: sends keys to the nodes that should have them, and answers reads of its own.
+//! A storage node transfers keys to their new owners and serves reads of the keys that it owns.
 
 use super::map::Map;
 use super::properties::WITHIN;
@@ -11,9 +11,10 @@ use std::rc::Rc;
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Node {
-    /// Reads that wait for a key or a map, one per client: the client, the key, and the epoch of the client's map.
+    /// The reads waiting for a key or a newer map, at most one per client, as (client, key, epoch of the
+    /// client's map).
     pub waiting: Vec<(NodeId, u16, u32)>,
-    /// Only the properties read this.
+    /// Read only by the property checks.
     #[serde(skip)]
     pub interval: RecentInterval,
 }
@@ -27,7 +28,7 @@ impl Node {
         node
     }
 
-    /// Asks for a newer map, and repeats unacknowledged transfers.
+    /// Polls for a newer map and resends unacknowledged transfers.
     pub fn on_refresh(&mut self, cx: &mut Context) {
         cx.set_timer(Timer::Refresh, cx.config.look);
         self.interval.note(cx.config.look, WITHIN);
@@ -58,9 +59,9 @@ impl Node {
         }
     }
 
-    /// A key is only accepted with the same map or a newer one; until then the transfer is repeated. With
-    /// an older map the key might belong to the sender: it would be sent back immediately, cross its own
-    /// acknowledgement, and be lost.
+    /// Accepts a key only if this node's map is at least as new as the sender's; until then, the sender
+    /// retries. Under an older map the key might belong to the sender, so it would be sent straight back,
+    /// cross its own acknowledgement and be lost.
     fn on_transfer(&mut self, from: NodeId, key: u16, epoch: u32, cx: &mut Context) {
         if cx.disk.map.epoch < epoch && cx.config.same_map {
             cx.send(KEEPER, Message::Newer { epoch: cx.disk.map.epoch });
@@ -104,10 +105,11 @@ fn is_owner(key: u16, cx: &Context) -> bool {
     owners(key, &cx.disk.map, cx.config).contains(&cx.me)
 }
 
-/// Works out which nodes need which of this node's keys under the new map.
+/// Plans which of this node's keys must be sent to which nodes under the new map.
 ///
-/// A node that keeps a key only supplies the key's new owners. One that gives it up must hear from all owners before it
-/// deletes its replica. So must one that has missed a map, under which an owner might have deleted the key.
+/// A node that keeps a key sends it only to the key's new owners. A node that gives up a key needs an
+/// acknowledgement from every owner before it deletes its replica. A node that has skipped an epoch also
+/// sends to every owner, since an owner might have deleted the key under the skipped map.
 fn plan_transfers(old: &Map, cx: &mut Context) {
     let unfinished = std::mem::take(&mut cx.disk.transfers);
     let (me, missed_a_map) = (cx.me, cx.disk.map.epoch > old.epoch + 1);
@@ -140,7 +142,8 @@ fn send_transfers(cx: &mut Context) {
     }
 }
 
-/// An acknowledgement counts only under the same map: since then, its sender might have passed the key on.
+/// Handles an acknowledgement of a transfer. It counts only in the same epoch, because after a map change the
+/// receiver might have passed the key on.
 fn on_transfer_done(from: NodeId, key: u16, epoch: u32, cx: &mut Context) {
     let Some(place) = cx.disk.transfers.iter().position(|transfer| *transfer == (key, from)) else { return };
     if cx.disk.map.epoch == epoch || !cx.config.same_map {

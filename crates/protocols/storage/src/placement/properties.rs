@@ -1,4 +1,4 @@
-//! What is guaranteed while keys move.
+//! The guarantees that hold while keys move.
 
 use super::schemes::owners;
 use super::{Config, KEEPER, KEYS, Placement, story};
@@ -8,9 +8,9 @@ use netsplit_sim::{
 };
 use std::rc::Rc;
 
-/// How long after the last fault every key must be in its place, µs.
+/// The deadline for every key to reach its owners after the last fault, in µs.
 pub const WITHIN: Micros = 6_000 * MS;
-/// That deadline leaves time for enough retries up to this refresh interval, µs.
+/// The longest refresh interval for which `WITHIN` allows enough retries, in µs.
 const REFRESH_MAX: Micros = 500 * MS;
 
 netsplit_sim::properties! {
@@ -25,7 +25,7 @@ netsplit_sim::properties! {
 pub struct Monitors {
     /// The keys that each node had after its last event.
     keys: Rc<Vec<Vec<u16>>>,
-    /// One bit for each node that is down.
+    /// A bit mask of the crashed nodes.
     crashed: u32,
 }
 
@@ -49,7 +49,7 @@ impl Monitors {
         known[node].clone_from(keys);
     }
 
-    /// Says how many keys a crash has made unavailable.
+    /// Adds a story line with the number of keys that are unavailable after a crash.
     fn narrate_crash(&mut self, seen: &MonitorContext<Placement>, report: &mut PropertyReport) {
         let (slot, bit) = (&seen.nodes[seen.node.index()], 1 << seen.node.0);
         let was_crashed = self.crashed & bit != 0;
@@ -85,7 +85,8 @@ impl Properties for Placement {
         }
     }
 
-    /// A lost handover can need any number of retries. But a key that is on no node won't come back, however long it is waited for.
+    /// With message loss, a transfer can need any number of retries. But a key that is on no node will never
+    /// come back, so that case is always checked.
     fn do_liveness_assumptions_hold(
         slots: &[NodeState<Self>],
         config: &Config,

@@ -1,4 +1,5 @@
-//! Four schemes that lead from a key and the map to a node. None of them needs a list of keys.
+//! Four schemes that compute a key's node from the key and the cluster map. None of them needs a directory of
+//! keys.
 
 use super::Config;
 use super::map::{Map, Member};
@@ -8,7 +9,7 @@ netsplit_sim::choices! {
     pub enum Scheme {
         /// The key's hash modulo the number of nodes.
         Modulo "modulo",
-        /// Karger: the first point of a node after the key on a ring.
+        /// Consistent hashing (Karger): a key belongs to the node with the next point clockwise on a ring.
         Ring "a ring" => "hash ring",
         /// Thaler and Ravishankar: each node draws a straw for the key, and the longest wins.
         Rendezvous "rendezvous",
@@ -30,17 +31,17 @@ pub fn hash(a: u64, b: u64) -> u64 {
     scramble_bits(scramble_bits(a) ^ b.rotate_left(32))
 }
 
-/// The key's hash, which is also its position on the ring.
+/// Returns a key's hash, which is also its position on the ring.
 pub fn key_position(key: u64) -> u64 {
     hash(key, 0)
 }
 
-/// The rack of a node, from 0. Nodes are put in the racks in turn.
+/// Returns a node's zero-based rack number. Nodes are assigned to racks round-robin.
 pub fn rack(node: NodeId, racks: u64) -> u64 {
     (u64::from(node.0) - 1) % racks
 }
 
-/// The nodes that should have the replicas of a key, in the order in which clients ask them.
+/// Returns the nodes that should hold a key's replicas, in the order in which clients try them.
 pub fn owners(key: u16, map: &Map, config: &Config) -> Vec<NodeId> {
     let (key, count) = (u64::from(key), map.members.len().min(config.replicas as usize));
     match config.way {
@@ -48,7 +49,8 @@ pub fn owners(key: u16, map: &Map, config: &Config) -> Vec<NodeId> {
             let from_first = map.members.iter().cycle().skip(modulo(key, &map.members));
             from_first.take(count).map(|member| member.node).collect()
         }
-        // Without the winner, the next node clockwise wins, or the one with the next highest score.
+        // Remove each winner and repeat, which picks the next node clockwise or the node with the next
+        // highest score.
         Scheme::Ring | Scheme::Rendezvous => {
             let mut left = map.members.clone();
             let next = || {
@@ -62,7 +64,7 @@ pub fn owners(key: u16, map: &Map, config: &Config) -> Vec<NodeId> {
     }
 }
 
-/// The node that has the first replica of a key; `None` if there are no members.
+/// Returns the node that holds a key's first replica, or `None` if there are no members.
 pub fn find_owner(key: u64, members: &[Member], scheme: Scheme, points: u64, racks: u64) -> Option<NodeId> {
     match scheme {
         Scheme::Modulo => members.get(modulo(key, members)).map(|member| member.node),
@@ -82,13 +84,14 @@ fn node(number: u64) -> NodeId {
     NodeId(number as u16)
 }
 
-/// The positions of a node on the ring. The numbers start at a value for which the first few nodes are well
-/// apart.
+/// Returns the ring position of a node's `nth` point. The constant is chosen so that the first few nodes are
+/// well apart.
 pub fn ring_position(node: NodeId, nth: u64) -> u64 {
     hash(node.0.into(), 3_599_001 + nth)
 }
 
-/// The positions of a member's points. A node with more weight has more of them.
+/// Returns the ring positions of a member's points. The number of points is proportional to the member's
+/// weight.
 pub fn ring_points(member: Member, points: u64) -> impl Iterator<Item = u64> {
     (0..points * u64::from(member.weight)).map(move |nth| ring_position(member.node, nth))
 }
@@ -100,18 +103,19 @@ fn ring(key: u64, members: &[Member], points: u64) -> Option<NodeId> {
     members.iter().min_by_key(|member| nearest(**member)).map(|member| member.node)
 }
 
-/// The longest straw drawn for a key. Its length is ln(u) / weight, so each candidate wins in proportion to
-/// its weight.
+/// Returns the candidate that draws the longest straw for a key. A straw's length is ln(u) / weight for a
+/// uniform u, so each candidate wins in proportion to its weight.
 fn straw(key: u64, candidates: impl Iterator<Item = (u64, u32)>) -> Option<u64> {
     let length = |(number, weight): (u64, u32)| {
-        // In (0, 1].
+        // A pseudo-random number in (0, 1].
         let drawn = ((hash(key, number + 1) >> 11) + 1) as f64 / (1_u64 << 53) as f64;
         (libm::log(drawn) / f64::from(weight), number)
     };
     candidates.map(length).max_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, number)| number)
 }
 
-/// First the racks draw, each with the total weight of its nodes, then the nodes of the winning rack.
+/// Draws straws among the racks, each weighted by the total weight of its nodes, and then among the nodes of
+/// the winning rack.
 fn crush(key: u64, members: &[Member], racks: u64) -> Option<NodeId> {
     let rack = |member: &Member| rack(member.node, racks);
     let weight =
@@ -122,8 +126,8 @@ fn crush(key: u64, members: &[Member], racks: u64) -> Option<NodeId> {
     straw(key, inside.map(|member| (member.node.0.into(), member.weight))).map(node)
 }
 
-/// Draws again with a different hash for each replica, and rejects a node whose failure domain already has one (§3.2.1).
-/// With too few failure domains, the key gets fewer replicas.
+/// Chooses each replica with a fresh hash, rejecting any node whose failure domain already holds a replica
+/// (§3.2.1). With too few failure domains, the key gets fewer replicas.
 fn crush_replicas(key: u64, members: &[Member], config: &Config) -> Vec<NodeId> {
     let domain = |node: NodeId| match config.domain {
         FailureDomain::Rack => rack(node, config.racks),

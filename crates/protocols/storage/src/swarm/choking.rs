@@ -1,9 +1,9 @@
-//! Which peers to upload to, or *unchoke*.
+//! The choking algorithm, which decides which peers to upload to, or *unchoke*.
 //!
-//! - Those that have recently uploaded the most in return: tit-for-tat (§3.2).
-//! - At least one more, at random: the optimistic unchoke (§3.3).
-//! - A peer with the whole file downloads nothing, so it has no rates to compare. It serves the others in
-//!   turn; in the paper, it prefers those that it can upload to fastest (§3.5).
+//! - Tit-for-tat (§3.2): a peer unchokes the neighbours that have recently uploaded the most to it.
+//! - Optimistic unchoke (§3.3): it also unchokes at least one neighbour at random.
+//! - A peer with the whole file downloads nothing, so it has no rates to compare. It serves its neighbours in
+//!   turn; in the paper, it prefers the neighbours that it can upload to fastest (§3.5).
 
 use super::peer::Neighbour;
 use super::{Context, SEED};
@@ -18,7 +18,8 @@ pub enum Reason {
     InTurn,
 }
 
-/// Chooses among the neighbours that lack a piece which this peer has.
+/// Chooses which of the interested neighbours to unchoke. A neighbour is interested if it lacks a piece that
+/// this peer has.
 pub fn choose(
     neighbours: &SortedMap<NodeId, Neighbour>,
     is_interested: impl Fn(&Neighbour) -> bool,
@@ -42,7 +43,7 @@ pub fn choose(
     partners.sort_by_key(|(_, rate)| std::cmp::Reverse(*rate));
     let mut chosen: SortedMap<NodeId, Reason> =
         partners.into_iter().take(slots - 1).map(|(node, _)| (node, Reason::TitForTat)).collect();
-    // A newcomer has nothing to upload yet, so any peer gets a chance at the remaining slots.
+    // Fill the remaining slots at random, so that newcomers with nothing to upload get a chance.
     let mut others: Vec<NodeId> =
         interested.iter().map(|(node, _)| *node).filter(|node| !chosen.contains(node)).collect();
     for _ in 0..(slots - chosen.len()).min(others.len()) {

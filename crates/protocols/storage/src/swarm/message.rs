@@ -5,7 +5,7 @@ use serde::Serialize;
 pub enum Message {
     Have {
         torrent: u32,
-        /// All its pieces (*bitfield*), or only the newest one (*have*).
+        /// All of the sender's pieces (*bitfield*), or only the newest (*have*).
         pieces: Vec<Piece>,
     },
     Choke {
@@ -23,7 +23,7 @@ pub enum Message {
         /// How many pieces the sender has sent so far.
         sent: u32,
     },
-    /// Asks for the description of a newer file.
+    /// Requests the torrent for a newer file.
     Describe,
     Described(Torrent),
 }

@@ -1,19 +1,19 @@
-//! A swarm: one peer has a file, and many want it. Every peer that has a piece uploads it to others.
+//! A swarm: one peer has a file that many others want. Every peer that has a piece uploads it to the others.
 //!
-//! Source: Bram Cohen, *Incentives Build Robustness in BitTorrent*, 2003. Read beside the paper:
+//! Source: Bram Cohen, *Incentives Build Robustness in BitTorrent*, 2003. How the paper maps to the code:
 //!
 //! | in the paper | here |
 //! |---|---|
 //! | §2.2, *Peer Distribution*; pieces and their hashes | `torrent` |
 //! | §2.4, *Piece Selection*: rarest first | `selection` |
-//! | §3, *Choking Algorithms*: tit for tat, optimistic unchoking, upload only | `choking` |
+//! | §3, *Choking Algorithms*: tit-for-tat, optimistic unchoking, upload only | `choking` |
 //! | the protocol's messages (BEP 3) | `message`, `peer` |
 //!
-//! Free riders hardly wait longer than other peers. Locher et al. found the same in real swarms (*Free Riding
-//! in BitTorrent is Cheap*, 2006).
+//! Free riders wait only slightly longer than other peers. Locher et al. found the same in real swarms (*Free
+//! Riding in BitTorrent is Cheap*, 2006).
 //!
-//! Left out: the tracker, *interested* messages, sub-pieces and pipelining, the random first piece,
-//! anti-snubbing and the endgame.
+//! Not modelled: the tracker, *interested* messages, sub-pieces and pipelining, the random first piece,
+//! anti-snubbing and endgame mode.
 
 mod choking;
 pub mod lab;

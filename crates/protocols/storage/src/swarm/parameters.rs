@@ -4,7 +4,7 @@ use netsplit_text::t;
 
 netsplit_sim::choices! {
     pub enum PieceOrder {
-        /// The piece that the fewest peers have.
+        /// Prefers the piece that the fewest peers have.
         RarestFirst "rarest first",
         Random "random",
         InOrder "in order",
@@ -44,7 +44,7 @@ netsplit_sim::config! {
 }
 
 impl Config {
-    /// The free riders are the last peers.
+    /// Returns whether `node` is a free rider. The last `riders` peers are free riders.
     pub fn is_free_rider(&self, node: NodeId) -> bool {
         node != SEED && u64::from(node.0) + self.riders > self.peers
     }

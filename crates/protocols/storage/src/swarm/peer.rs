@@ -1,5 +1,5 @@
-//! A peer: requests the pieces that it lacks from peers that have unchoked it, checks them, and passes them
-//! on.
+//! A peer requests missing pieces from the neighbours that have unchoked it, verifies the pieces, and passes
+//! them on.
 
 use super::choking::Reason;
 use super::message::Message;
@@ -14,34 +14,35 @@ use std::collections::VecDeque;
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Neighbour {
     pub has: SortedSet<Piece>,
-    /// Whether it has unchoked this peer.
+    /// Whether the neighbour has unchoked this peer.
     pub unchokes_me: bool,
-    /// Why this peer has unchoked it, if it has.
+    /// The reason this peer has unchoked the neighbour, or `None` if the neighbour is choked.
     pub unchoked: Option<Reason>,
-    /// Pieces recently received from it: the count is halved in every choking interval.
+    /// The number of pieces recently received from the neighbour. Halved in every choking interval.
     pub rate: u32,
-    /// Pieces of the current file that this peer has uploaded to it.
+    /// The number of pieces of the current file uploaded to the neighbour.
     pub uploaded: u32,
-    /// Pieces of the current file that this peer has downloaded from it.
+    /// The number of pieces of the current file downloaded from the neighbour.
     pub downloaded: u32,
-    /// When it was last heard, by this peer's clock, µs.
+    /// The time of the neighbour's last message, on this peer's clock, in µs.
     pub heard: Micros,
-    /// It has sent a corrupt piece, so this peer requests nothing more from it.
+    /// Whether the neighbour has sent a corrupt piece. No more pieces are requested from a banned neighbour.
     pub banned: bool,
 }
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Peer {
     pub neighbours: SortedMap<NodeId, Neighbour>,
-    /// Requested pieces: from which peer, and when, by the peer's own clock, µs.
+    /// The outstanding requests by piece, each with the neighbour asked and the local time of the request, in
+    /// µs.
     pub asked: SortedMap<Piece, (NodeId, Micros)>,
-    /// Pieces to send, and to which peer. The first one is being sent.
+    /// The upload queue of receivers and pieces. The front entry is currently being sent.
     pub uploads: VecDeque<(NodeId, Piece)>,
-    /// How many pieces it has sent.
+    /// The number of pieces that this peer has sent.
     pub sent: u32,
-    /// How often it has chosen which peers to unchoke.
+    /// The number of choking rounds so far.
     pub round: u32,
-    /// Only the properties read this.
+    /// Read only by the property checks.
     #[serde(skip)]
     pub interval: RecentInterval,
 }
@@ -52,7 +53,7 @@ impl Peer {
         let mut peer =
             Peer { neighbours: others.map(|node| (node, Neighbour::default())).collect(), ..Peer::default() };
         peer.announce(cx);
-        // The seed begins; the others have nothing to send yet.
+        // The seed starts unchoking early; the other peers have nothing to send yet.
         let first = if cx.me == SEED { cx.config.period / 10 } else { cx.config.period };
         cx.set_timer(Timer::Rechoke, first);
         peer.interval.note(cx.config.period, WITHIN);
@@ -75,7 +76,7 @@ impl Peer {
         self.announce(cx);
     }
 
-    /// Starts on another file, and forgets everything about the old one.
+    /// Switches to a new torrent, discarding all state for the old file.
     fn begin(&mut self, torrent: Torrent, cx: &mut Context) {
         (cx.disk.torrent, cx.disk.pieces) = (torrent, SortedMap::default());
         (self.asked, self.uploads) = (SortedMap::default(), VecDeque::new());
@@ -103,7 +104,7 @@ impl Peer {
             }
             Message::Choke { unchoke } => {
                 neighbour.unchokes_me = unchoke;
-                // A peer that chokes this one drops its requests.
+                // Choking discards pending requests, so stop waiting for them.
                 self.asked.retain(|_, (of, _)| unchoke || *of != from);
                 self.ask(from, cx);
             }
@@ -129,7 +130,8 @@ impl Peer {
         }
     }
 
-    /// Requests the next piece from a peer, if that has unchoked this one and has a piece it lacks.
+    /// Requests the next missing piece from a neighbour, if that neighbour has unchoked this peer and has
+    /// such a piece.
     fn ask(&mut self, from: NodeId, cx: &mut Context) {
         let is_waiting = self.asked.iter().any(|(_, (of, _))| *of == from);
         let is_allowed = self.neighbours.get(&from).is_some_and(|other| other.unchokes_me && !other.banned);
@@ -161,7 +163,7 @@ impl Peer {
         }
     }
 
-    /// Checks and keeps a piece.
+    /// Verifies a received piece, then stores and announces it.
     fn on_piece(&mut self, from: NodeId, piece: Piece, text: String, cx: &mut Context) {
         self.asked.remove(&piece);
         if cx.disk.pieces.contains(&piece) {
@@ -190,7 +192,7 @@ impl Peer {
         self.ask(from, cx);
     }
 
-    /// Chooses again which peers to unchoke, and repeats requests that were not answered.
+    /// Runs a choking round: chooses which peers to unchoke, and repeats unanswered requests.
     pub fn rechoke(&mut self, cx: &mut Context) {
         cx.set_timer(Timer::Rechoke, cx.config.period);
         self.interval.note(cx.config.period, WITHIN);
@@ -204,7 +206,7 @@ impl Peer {
             let other = self.neighbours.get_or_insert_default(*node);
             let (before, now) = (other.unchoked, chosen.get(node).copied());
             (other.unchoked, other.rate) = (now, other.rate / 2);
-            // An unchoke is repeated, because the first one might have been lost.
+            // Resend the unchoke in every round, in case an earlier one was lost.
             if now.or(before).is_some() {
                 cx.send(*node, Message::Choke { unchoke: now.is_some() });
             }
@@ -212,13 +214,14 @@ impl Peer {
                 narrate_choice(*node, now, cx);
             }
         }
-        // The piece that is being sent is finished, or one that outlasts a turn would never arrive.
+        // Finish the upload in progress, or a piece that takes longer than a choking interval would never
+        // arrive.
         let sending = self.uploads.front().copied();
         self.uploads.retain(|upload| Some(*upload) == sending || chosen.contains(&upload.0));
         if cx.config.again {
             let (now, timeout) = (cx.now, 2 * cx.config.period);
             self.asked.retain(|_, (_, since)| *since + timeout > now);
-            // A silent peer has probably left, so it is treated as having choked this one.
+            // A silent neighbour has probably left, so treat it as having choked this peer.
             let gone = self.neighbours.values_mut().filter(|other| other.heard + timeout < now);
             gone.for_each(|other| other.unchokes_me = false);
         }

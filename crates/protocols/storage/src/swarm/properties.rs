@@ -1,4 +1,4 @@
-//! What a swarm guarantees, judged by an observer of all pieces.
+//! The swarm's guarantees, checked by an observer that sees every peer's pieces.
 
 use super::torrent::Piece;
 use super::{Config, Peer, SEED, story};
@@ -8,7 +8,7 @@ use netsplit_sim::{
 };
 use netsplit_text::msg;
 
-/// How long after the last fault all peers must have the file, µs.
+/// The deadline for all peers to have the file after the last fault, in µs.
 pub const WITHIN: Micros = 60_000_000;
 
 netsplit_sim::properties! {
@@ -21,12 +21,12 @@ netsplit_sim::properties! {
 
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
-    /// For each peer: the file, and how many of its pieces it had.
+    /// Each peer's torrent ID and piece count, as of its last event.
     counts: SortedMap<NodeId, (u32, usize)>,
-    /// The newest files for which the story has said that the seed could leave, that a piece is lost, and
-    /// that all peers are done.
+    /// The latest torrent ID for which each milestone was narrated: the seed is no longer needed, a piece is
+    /// lost, and all peers are done.
     narrated: [u32; 3],
-    /// The share of all pieces that have reached their peers, in per cent, over time.
+    /// The percentage of all pieces that have been delivered, over time.
     points: SharedVec<(Micros, u32)>,
 }
 
@@ -55,7 +55,7 @@ impl Properties for Peer {
         monitors.narrate_progress(seen, report);
     }
 
-    /// Nothing is promised to free riders.
+    /// Delivery isn't guaranteed if there are free riders.
     fn is_property_enabled(property: usize, config: &Config) -> bool {
         property == VALID || config.riders == 0
     }
@@ -87,7 +87,7 @@ impl Properties for Peer {
 }
 
 impl Monitors {
-    /// Adds to the story what no single peer can know.
+    /// Adds story lines about the swarm's overall progress, which no single peer can see.
     fn narrate_progress(&mut self, seen: &MonitorContext<Peer>, report: &mut PropertyReport) {
         let newest = seen.nodes.iter().max_by_key(|slot| slot.disk.torrent.id).map(|slot| &slot.disk.torrent);
         let Some((id, count)) = newest.map(|torrent| (torrent.id, torrent.count())) else { return };

@@ -1,6 +1,6 @@
-//! Which piece to request next.
+//! Piece selection: which piece to request next.
 //!
-//! Rarest first: the piece that the fewest peers have. That way, a piece that only the seed has is soon
+//! Rarest first picks the piece that the fewest peers have. A piece that only the seed has is therefore soon
 //! copied, and the file is more likely to survive when the seed leaves (§2.4.2).
 
 use super::peer::Neighbour;
@@ -8,7 +8,7 @@ use super::torrent::Piece;
 use super::{Context, PieceOrder};
 use netsplit_sim::{NodeId, SortedMap};
 
-/// One of the wanted pieces that `from` has.
+/// Picks one of the `wanted` pieces that `from` has.
 pub fn next(
     wanted: &[Piece],
     from: NodeId,
@@ -26,6 +26,6 @@ pub fn next(
             offered.into_iter().filter(|piece| copies(piece) == fewest).collect()
         }
     };
-    // A random one of several equally rare pieces, or else all peers would request the same one.
+    // Break ties at random, or all peers would request the same piece.
     cx.random_choice(&chosen).copied()
 }

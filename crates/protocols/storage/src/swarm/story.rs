@@ -9,13 +9,13 @@ netsplit_sim::story! {
     UNCHOKES_AT_RANDOM "swarm.unchokes-at-random" "{0} picks {1} at random and lets it request pieces: an optimistic unchoke." => "optimistic unchoke";
     UNCHOKES_IN_TURN "swarm.unchokes-in-turn" "{0} serves the peers in turn, and now unchokes {1}.";
     CHOKES "swarm.chokes" "{0} chokes {1} and stops uploading to it for now.";
-    // Only an observer of all nodes can tell.
+    // Reported by the monitors, which can see all peers.
     IS_OUT "swarm.is-out" "Between them, the peers now have every piece, so they no longer need the seed." => "all out" => "seed not needed";
     PIECE_GONE "swarm.piece-gone" "No running peer has piece {0}, so no download can finish unless that piece is already on its way or a peer that has it returns." => "piece gone" => "piece missing";
     ALL_HAVE "swarm.all-have" "At {0}, every running peer has the whole file." => "all have it" => "delivered to all";
 }
 
-// Violated properties.
+// Property violations.
 netsplit_sim::story! {
     CORRUPT_PIECE "swarm.rubbish-kept" "{0} has stored a corrupt piece: the hash of piece {1} doesn't match the torrent.";
 }

@@ -5,18 +5,19 @@ use netsplit_kit::sha256::Hash;
 use netsplit_sim::SortedMap;
 use serde::Serialize;
 
-/// Number of a piece, from 0.
+/// The zero-based index of a piece.
 pub type Piece = u8;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Torrent {
-    /// A later file has a higher number.
+    /// Identifies the file. Later files have higher IDs.
     pub id: u32,
     pub hashes: Vec<Hash>,
 }
 
 impl Torrent {
-    /// Splits a text into this many pieces. A text that is too short is repeated, so that no piece is empty.
+    /// Splits a text into `pieces` pieces and returns them with their torrent. A text that is too short is
+    /// repeated, so that no piece is empty.
     pub fn of(text: &str, pieces: u64, id: u32) -> (Self, SortedMap<Piece, String>) {
         let count = pieces as usize;
         let letters: Vec<char> =
@@ -29,7 +30,7 @@ impl Torrent {
         (Torrent { id, hashes }, (0..).zip(all).collect())
     }
 
-    /// Whether a piece has the right hash.
+    /// Returns whether `text` matches the piece's hash.
     pub fn is_valid(&self, piece: Piece, text: &str) -> bool {
         self.hashes.get(usize::from(piece)) == Some(&Hash::of(text))
     }

@@ -1,5 +1,5 @@
-//! Which time to believe when clocks disagree: the one on which most of them agree (Marzullo 1984; RFC
-//! 5905, §11.2.1).
+//! Selects the time on which most clocks agree, when some of them may be wrong (Marzullo 1984; RFC 5905,
+//! §11.2.1).
 
 /// An interval that contains the true offset, according to one clock, µs.
 pub type Interval = (i64, i64);
@@ -8,7 +8,7 @@ fn holding(intervals: &[Interval], point: i64) -> impl Iterator<Item = &Interval
     intervals.iter().filter(move |(low, high)| (*low..=*high).contains(&point))
 }
 
-/// The largest number of intervals that overlap, and what they have in common.
+/// Returns the size of the largest set of overlapping intervals, and their intersection.
 pub fn largest_overlap(intervals: &[Interval]) -> Option<(usize, Interval)> {
     // The largest overlap begins where one of the intervals begins.
     let counts = intervals.iter().map(|(low, _)| (holding(intervals, *low).count(), *low));
@@ -17,15 +17,16 @@ pub fn largest_overlap(intervals: &[Interval]) -> Option<(usize, Interval)> {
     Some((count, (low, high)))
 }
 
-/// The offset on which most intervals agree, and how far it can be from the truth if fewer than half of the
-/// `all` clocks are wrong. `None` if too few have answered or agree.
+/// Returns the offset on which most intervals agree, with an error bound that holds if fewer than half of the
+/// `all` clocks are wrong. Returns `None` if too few clocks have replied or agree.
 pub fn majority_offset(intervals: &[Interval], all: usize) -> Option<(i64, u64)> {
     let wrong = all.saturating_sub(1) / 2;
-    // Those that agree must outnumber the wrong clocks, so that at least one of them is right.
+    // The agreeing clocks must outnumber the wrong clocks, so that at least one of them is correct.
     let (count, (low, high)) = largest_overlap(intervals).filter(|(count, _)| *count > wrong)?;
     // The silent clocks might all be right, so every missing reply widens the error bound.
     let right = intervals.len() - wrong;
-    // The truth is contained in every correct interval, so it is somewhere where this many overlap.
+    // Every correct interval contains the true offset, so that offset lies where at least `right` intervals
+    // overlap.
     let holds = |point: &i64| holding(intervals, *point).count() >= right;
     let first = intervals.iter().map(|(low, _)| *low).filter(holds).min()?;
     let last = intervals.iter().map(|(_, high)| *high).filter(holds).max()?;
@@ -46,7 +47,7 @@ mod tests {
         assert_eq!(majority_offset(&[], 0), None);
     }
 
-    /// Either of the two might be the wrong one, so the bound covers both intervals.
+    /// Either of the two clocks that replied might be the wrong one, so the bound covers both intervals.
     #[test]
     fn two_of_three_are_a_majority_if_they_agree() {
         assert_eq!(majority_offset(&[(0, 10), (6, 30)], 3), Some((8, 23)));
@@ -54,7 +55,8 @@ mod tests {
         assert_eq!(majority_offset(&[(0, 10), (0, 10), (400, 410)], 5), None);
     }
 
-    /// One of three intervals is wrong, and overlaps with a wide one: the truth may be on either side.
+    /// One of three intervals is wrong but overlaps a wide interval, so the true offset could be at either
+    /// end.
     #[test]
     fn an_ambiguous_overlap_widens_the_error_bound() {
         let (offset, error) = majority_offset(&[(0, 10), (0, 400), (390, 400)], 4).unwrap();

@@ -1,23 +1,24 @@
-//! Berkeley: no clock knows the true time. A master asks all other computers, takes the average, and tells
-//! each of them by how much it is off.
+//! The Berkeley algorithm, in which no clock has the true time. A master polls all other computers, averages
+//! their clocks, and sends each computer its correction.
 //!
-//! Only clocks that differ from each other by no more than γ count for the average, so that a broken one
-//! doesn't affect the others (Gusella and Zatti 1989, the fault-tolerant average).
+//! Only clocks that differ from each other by no more than γ count towards the average, so that a faulty
+//! clock doesn't affect the others (Gusella and Zatti 1989, the fault-tolerant average).
 
 use super::agreement::{Interval, largest_overlap};
 use super::computer::{Computer, Correction};
 use super::{Context, Message, story};
 use netsplit_sim::{Micros, NodeId, Value, narrate};
 
-/// Whether a reply answers a request from before the last average. Its sender has been corrected since, so
-/// using the reply would correct the same offset twice.
+/// Returns whether a reply answers a request from before the last average. Its sender has been corrected
+/// since, so using the reply would correct the same offset twice.
 pub fn is_outdated(master: &Computer, t1: Micros, now: Micros) -> bool {
     master.last.as_ref().is_some_and(|last| t1 < last.at && last.at <= now)
 }
 
-/// All computers have answered, or the master has waited long enough.
+/// Averages the clocks and sends out corrections. Called when all computers have replied or the deadline has
+/// passed.
 pub fn average_clocks(master: &mut Computer, cx: &mut Context) {
-    // How far each clock is ahead of the master's.
+    // Work out how far each clock is ahead of the master's.
     let own = master.clock.correction_at(cx.now);
     let answers = master.samples.iter().filter_map(|(node, samples)| {
         let newest = samples.last().filter(|sample| sample.times.3 >= master.asked)?;
@@ -56,7 +57,7 @@ pub fn average_clocks(master: &mut Computer, cx: &mut Context) {
     master.set(offset, cx);
 }
 
-/// The master says by how much this clock is off. Late and duplicated messages are ignored.
+/// Applies a correction from the master. Late and duplicated messages are ignored.
 pub fn on_adjust(computer: &mut Computer, round: u32, by: i64, cx: &mut Context) {
     if round > computer.round {
         computer.round = round;

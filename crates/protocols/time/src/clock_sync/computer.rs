@@ -1,4 +1,4 @@
-//! A computer: regularly asks for the time, and sets its clock.
+//! A computer periodically requests the time and corrects its clock.
 
 use super::agreement::{Interval, majority_offset};
 use super::sample::{Sample, best};
@@ -10,49 +10,49 @@ use netsplit_sim::{MS, Micros, NodeId, SortedMap, Value, narrate};
 use serde::Serialize;
 use std::collections::VecDeque;
 
-/// When computers first ask, µs.
+/// The base time of the computers' first requests, in µs.
 const FIRST_REQUEST: Micros = 60 * MS;
-/// How long a computer waits for several replies, µs.
+/// How long a computer waits for replies when it polls several servers, in µs.
 const REPLY_DEADLINE: Micros = 150 * MS;
-/// Smaller corrections are not mentioned in the story, µs.
+/// Corrections up to this size count as negligible in the story, in µs.
 const SMALL: i64 = 500;
 /// NTP steps a clock that is further off than this (RFC 5905, §11.3: STEPT; the value is ntpd's).
 const STEP_THRESHOLD: Micros = 128 * MS;
 
-/// How a clock was last set.
+/// The most recent correction of a clock.
 #[derive(Clone, Debug, Serialize)]
 pub struct Correction {
-    /// When, by the quartz, µs.
+    /// The time of the correction on the hardware clock, in µs.
     pub at: Micros,
-    /// The measured difference between the true time and the quartz, µs.
+    /// The measured difference between the true time and the hardware clock, in µs.
     pub offset: i64,
-    /// How far that can be from the truth, µs.
+    /// The error bound of `offset`, in µs.
     pub error: Micros,
-    /// The interval that each reply allows.
+    /// The range of possible offsets according to each reply.
     pub intervals: Vec<Interval>,
 }
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Computer {
     pub clock: SoftwareClock,
-    /// When it last asked, by its quartz.
+    /// The time of the last request, on the hardware clock.
     pub asked: Micros,
-    /// The last replies of each server, the newest last.
+    /// The most recent samples from each server, oldest first.
     pub samples: SortedMap<NodeId, Vec<Sample>>,
     pub last: Option<Correction>,
-    /// Berkeley: the last round it has heard of.
+    /// Berkeley only: the latest round received from the master.
     pub round: u32,
     /// The lease of the job that is running.
     pub lease: Option<Lease>,
-    /// The latest entries that its jobs have written, the newest last.
+    /// The most recent log entries written by this computer's jobs, oldest first.
     pub log: VecDeque<LogEntry>,
 }
 
 impl Computer {
-    /// Boots with the time of its hardware clock, which is wrong.
+    /// Boots the computer with a clock that is off by its initial offset.
     pub fn start(cx: &mut Context) -> Self {
         let correction = scaled(OFFSETS, cx.config.off as i64, cx.me, cx.config);
-        // Spreads the requests of different computers.
+        // Stagger the computers' requests.
         cx.set_timer(Timer::Ask, FIRST_REQUEST + Micros::from(cx.me.0) * 5 * MS);
         Computer { clock: SoftwareClock { correction, slewing: None }, ..Computer::default() }
     }
@@ -61,7 +61,7 @@ impl Computer {
         if cx.config.every > 0 {
             self.ask(cx);
         }
-        // Checks from time to time whether it should ask again.
+        // With polling off, keep checking once a second in case it is turned back on.
         cx.set_timer(Timer::Ask, if cx.config.every > 0 { cx.config.every } else { 1_000 * MS });
     }
 
@@ -118,15 +118,15 @@ impl Computer {
         }
     }
 
-    /// The samples of the servers that have replied since the last request. A silent server has no vote,
-    /// because its error bound keeps growing until it agrees with any time (RFC 5905, §11.2.1, also admits
-    /// only reachable servers).
+    /// Returns the samples of the servers that have replied since the last request. A silent server gets no
+    /// vote, because its error bound keeps growing until it agrees with any time (RFC 5905, §11.2.1, also
+    /// admits only reachable servers).
     fn replies(&self, now: Micros) -> impl Iterator<Item = &(NodeId, Vec<Sample>)> {
         let is_new = move |sample: &Sample| (self.asked..=now).contains(&sample.times.3);
         self.samples.iter().filter(move |(_, samples)| samples.last().is_some_and(is_new))
     }
 
-    /// Waits once more for replies, unless the next poll would come first.
+    /// Extends the reply deadline, unless the next poll would come first. Returns whether it was extended.
     pub fn extend_deadline(&self, cx: &mut Context) -> bool {
         let timeout = reply_timeout(cx.config);
         let has_time = cx.now + timeout < self.asked + cx.config.every;
@@ -166,7 +166,8 @@ impl Computer {
         self.set(offset, cx);
     }
 
-    /// The timer can be early by a rounding error. The clock must not jump even by that much.
+    /// Finishes slewing, or sets the timer again if rounding made it fire early. The clock must not jump even
+    /// by a rounding error.
     pub fn finish_slewing(&mut self, cx: &mut Context) {
         match self.clock.slew(cx.now, self.clock.correction) {
             0 => self.clock.slewing = None,
@@ -174,7 +175,7 @@ impl Computer {
         }
     }
 
-    /// Sets the clock so that this is added to the quartz, µs.
+    /// Steps or slews the clock so that it reads `correction` µs more than the hardware clock.
     pub fn set(&mut self, correction: i64, cx: &mut Context) {
         let by = correction - self.clock.correction_at(cx.now);
         let steps = match cx.config.adjust {
@@ -200,12 +201,13 @@ impl Computer {
     }
 }
 
-/// The deadline must come before the next request, which would postpone it again and again.
+/// Returns the reply timeout. It must be shorter than the polling interval, or each new request would
+/// postpone the deadline.
 fn reply_timeout(config: &Config) -> Micros {
     if config.every > 0 { REPLY_DEADLINE.min(config.every - 1) } else { REPLY_DEADLINE }
 }
 
-/// Which nodes a computer asks.
+/// Returns the nodes that a computer asks for the time.
 fn servers_of(me: NodeId, config: &Config) -> Vec<NodeId> {
     match config.method {
         Method::Berkeley if me == MASTER => (1..config.computers as u16).map(NodeId).collect(),
@@ -214,7 +216,7 @@ fn servers_of(me: NodeId, config: &Config) -> Vec<NodeId> {
     }
 }
 
-/// The average of all replies without a majority vote, and the largest of their errors.
+/// Returns the average of all replies, without a majority vote, and the largest of their error bounds.
 fn average(intervals: &[Interval]) -> Option<(i64, Micros)> {
     let count = intervals.len() as i64;
     let sum: i64 = intervals.iter().map(|(low, high)| i64::midpoint(*low, *high)).sum();

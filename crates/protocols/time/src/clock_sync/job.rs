@@ -1,8 +1,8 @@
-//! A program that relies on the clock, to show what a correction does to it. It takes a lease and writes log
-//! entries until the lease expires.
+//! A job that relies on the clock, to show how a correction affects a program. The job takes a lease and
+//! writes log entries until the lease expires.
 //!
-//! The entries need the time of day, so they get it from the wall clock. The lease needs a duration, which a
-//! monotonic clock measures whatever happens to the wall clock. Here, that is the quartz.
+//! The entries need the time of day, so they use the wall clock. The lease needs a duration, so it uses the
+//! monotonic clock, which corrections don't affect. Here the monotonic clock is the hardware clock.
 
 use super::{Computer, Context, Timer, story};
 use netsplit_sim::{MS, Micros, Value, narrate};
@@ -15,7 +15,8 @@ const INTERVAL: Micros = 100 * MS;
 /// How many log entries a computer keeps.
 const KEPT: usize = 12;
 
-/// When the holder must stop, by each of its clocks. It keeps both because the rule can change at any time.
+/// A lease's expiry time on both the monotonic clock and the wall clock. Both are kept because the
+/// `monotonic` rule can be switched at any time.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Lease {
     monotonic: Micros,
@@ -24,19 +25,19 @@ pub struct Lease {
 
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct LogEntry {
-    /// Counted from 1 since the computer started.
+    /// The entry's number since the computer started, counting from 1.
     pub number: u32,
-    /// By the wall clock, µs.
+    /// The wall-clock time, in µs.
     pub timestamp: i64,
 }
 
 impl Computer {
-    /// Does nothing while a job is running.
+    /// Takes a lease and starts a job, unless one is already running.
     pub fn start_job(&mut self, cx: &mut Context) {
         if self.lease.is_some() {
             return;
         }
-        // The quartz might be slow, so the holder stops early by the greatest drift and a little more.
+        // The hardware clock might run slow, so stop early by the maximum drift plus a small margin.
         let usable = LEASE - LEASE * cx.config.ppm() as u64 / 1_000_000 - MS;
         let wall = self.clock.reading(cx.now) + usable as i64;
         self.lease = Some(Lease { monotonic: cx.now + usable, wall });
@@ -44,7 +45,7 @@ impl Computer {
         self.continue_job(cx);
     }
 
-    /// Checks the lease, and writes the next entry if it seems valid.
+    /// Writes the next log entry, or ends the job if the lease appears to have expired.
     pub fn continue_job(&mut self, cx: &mut Context) {
         let Some(lease) = self.lease else { return };
         let timestamp = self.clock.reading(cx.now);

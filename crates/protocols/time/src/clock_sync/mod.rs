@@ -1,20 +1,20 @@
 //! Clock synchronisation: no two clocks run at the same speed. How do computers that can only exchange
 //! messages agree on the time?
 //!
-//! Read beside the papers:
+//! How the papers map to the code:
 //!
 //! | in the papers | here |
 //! |---|---|
 //! | Cristian 1989, *Probabilistic clock synchronization*, §3: a request, a reply, and an error of at most half the round trip minus the minimum delay | `sample` |
-//! | the same, §5: a clock that is ahead is slowed down, never set back | `software_clock` |
+//! | Cristian, §5: a clock that is ahead is slowed down, never set back | `software_clock` |
 //! | Gusella and Zatti 1989, *The Accuracy of the Clock Synchronization Achieved by TEMPO in Berkeley UNIX 4.3BSD*: a master takes the average of the clocks that agree | `berkeley` |
 //! | RFC 5905 (NTP), §8: four timestamps; §10: the clock filter | `sample` |
 //! | RFC 5905, §11.2.1: the selection algorithm, after Marzullo 1984 | `agreement` |
-//! | RFC 5905, §11.3: small offsets are slewed, large ones stepped | `computer`; `job` shows what a step does |
+//! | RFC 5905, §11.3: small offsets are slewed, large ones stepped | `computer`; `job` shows the effect of a step |
 //!
-//! Left out: NTP also measures the quartz's frequency. Here clocks are only set, so they visibly drift
-//! between two requests. The drift is a thousand times that of a real quartz, or it could not be seen at
-//! all.
+//! Real NTP also corrects the oscillator's frequency. Here only offsets are corrected, so clocks visibly
+//! drift between requests. The drift is a thousand times that of a real quartz oscillator, which would be too
+//! small to see.
 
 mod agreement;
 mod berkeley;
@@ -50,10 +50,11 @@ pub enum Node {
     Computer(Computer),
 }
 
-/// What survives a crash.
+/// The state that survives a crash.
 #[derive(Clone, Copy, Debug, Default, Serialize)]
 pub struct Disk {
-    /// Berkeley: the master's last round. If it began again at 1, the others would ignore its corrections.
+    /// Berkeley only: the master's latest round. If rounds restarted at 1 after a crash, the other computers
+    /// would ignore the master's corrections.
     pub round: u32,
 }
 
@@ -65,11 +66,11 @@ pub enum Kind {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
-    /// Time to ask again.
+    /// Time for the next poll.
     Ask,
     /// The deadline for replies.
     Deadline,
-    /// The clock has been slewed far enough.
+    /// Slewing has reached the target correction.
     Corrected,
     /// Time for the job's next log entry.
     Job,
@@ -83,7 +84,7 @@ pub enum Command {
 
 pub type Context<'a> = netsplit_sim::Context<'a, Node>;
 
-/// Berkeley: the computer that asks the others.
+/// Berkeley only: the computer that polls the others.
 pub const MASTER: NodeId = NodeId(0);
 
 /// The drift of each computer's clock, in quarters of the configured maximum.
@@ -91,7 +92,7 @@ const DRIFTS: [i64; 6] = [4, -4, 2, -3, 3, -2];
 /// The initial offset of each computer's clock, in quarters of the configured maximum.
 const OFFSETS: [i64; 6] = [-3, 4, 2, -4, 1, 3];
 
-/// A computer's share of a configured maximum.
+/// Scales `maximum` by a computer's entry in `of`, which is in quarters. Returns 0 for a time server.
 fn scaled(of: [i64; 6], maximum: i64, computer: NodeId, config: &Config) -> i64 {
     let place = u64::from(computer.0).checked_sub(config.time_servers());
     place.map_or(0, |place| maximum * of[place as usize % of.len()] / 4)

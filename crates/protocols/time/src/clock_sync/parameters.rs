@@ -3,11 +3,11 @@ use netsplit_text::t;
 
 netsplit_sim::choices! {
     pub enum Method {
-        /// One server that knows the time.
+        /// Computers ask a single time server.
         Cristian "one server",
-        /// Several servers that know the time.
+        /// Computers ask several time servers.
         Ntp "several servers" => "NTP",
-        /// Each other, because no node knows the time.
+        /// There is no time server, so a master averages the computers' own clocks.
         Berkeley "each other" => "Berkeley",
     }
 }
@@ -78,12 +78,12 @@ impl Config {
         }
     }
 
-    /// The greatest drift, ppm.
+    /// Returns the maximum drift, in parts per million.
     pub fn ppm(&self) -> i64 {
         self.drift as i64 * 100
     }
 
-    /// `fastest` is the shortest delay of a message, µs.
+    /// Returns warnings about the settings. `fastest` is the network's minimum message delay, in µs.
     pub fn warnings(&self, fastest: u64) -> Vec<String> {
         let fastest = if self.back > 0 { fastest.min(self.back) } else { fastest };
         let too_sure = (self.method != Method::Berkeley && self.least > fastest).then(|| {

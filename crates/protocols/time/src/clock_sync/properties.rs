@@ -1,4 +1,4 @@
-//! What clocks guarantee, judged by an observer who knows the true time.
+//! The clocks' guarantees, checked by an observer that has the true time.
 
 use super::{Computer, Config, Correction, LEASE, Method, Node, SoftwareClock, story};
 use netsplit_sim::{
@@ -18,25 +18,25 @@ netsplit_sim::properties! {
         expired, whatever its own clock says.";
 }
 
-/// How many clocks have a curve.
+/// The maximum number of clocks plotted in the chart.
 const CURVES: usize = 5;
 
-/// When clocks differ by more than this, the story mentions it, µs.
+/// The story mentions clocks that differ by more than this many µs.
 const APART: i64 = 100_000;
-/// When a clock that was just set is off by more than this, the story mentions it, µs.
+/// The story mentions a newly set clock that is off by more than this many µs.
 const OFF: u64 = 5_000;
 /// Interval between two points of a curve, µs.
 const POINT_INTERVAL: Micros = 20_000;
 
 #[derive(Clone, Debug, Default)]
 struct ClockHistory {
-    /// The clock after its previous event, and its reading then, µs.
+    /// The clock's state after the computer's previous event, and its reading at that time, in µs.
     previous: Option<(SoftwareClock, i64)>,
-    /// When it was off, and by how much, µs.
+    /// The clock's error over time, as (true time, error) in µs.
     errors: SharedVec<(Micros, i64)>,
-    /// When the lease of its running job expires in true time.
+    /// The true time at which the running job's lease expires.
     expiry: Option<Micros>,
-    /// The number of its newest log entry.
+    /// The number of the computer's newest log entry.
     logged: u32,
 }
 
@@ -66,7 +66,7 @@ impl Properties for Node {
                 monitors.check_lease(node, computer, now, report);
             }
             Some(Node::TimeServer(_)) => {}
-            // A restart sets the clock anew, which is allowed.
+            // A restart resets the clock, which doesn't count as going backwards.
             None => monitors.clocks.get_or_insert_default(node).previous = None,
         }
     }
@@ -80,8 +80,8 @@ impl Properties for Node {
     }
 }
 
-/// Checks that a clock that was just set is as exact as it claims. `missing` is the true difference from
-/// its quartz.
+/// Checks that a newly set clock is within its error bound. `missing` is the actual difference between the
+/// true time and the hardware clock.
 fn check_bound(last: &Correction, missing: i64, node: NodeId, report: &mut PropertyReport) {
     let off = last.offset.abs_diff(missing);
     let args = || [node.into(), Value::Time(last.error), Value::Time(off)];
@@ -124,7 +124,8 @@ impl Monitors {
     ) {
         let reading = current.reading(quartz);
         let clock = self.clocks.get_or_insert_default(node);
-        // The clock has run on since its previous event, which would hide a small step back.
+        // Compare with the old clock's current reading too, or the time elapsed since the previous event
+        // would hide a small step back.
         let before = clock.previous.map(|(old, then)| old.reading(quartz).max(then));
         if let Some(before) = before.filter(|before| reading < *before) {
             let args = [node.into(), Value::Time(before.abs_diff(reading))];

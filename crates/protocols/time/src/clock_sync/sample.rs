@@ -1,11 +1,11 @@
-//! What a request and its reply reveal about a clock.
+//! Estimates a clock's offset from one request and its reply.
 //!
-//! The request leaves at T1 and arrives at T2, the reply leaves at T3 and arrives at T4; T1 and T4 are read
-//! on one clock, T2 and T3 on the other. The offset is θ = ½[(T2 − T1) + (T3 − T4)], the round trip δ = (T4
-//! − T1) − (T3 − T2) (RFC 5905, §8).
+//! The request leaves at T1 and arrives at T2; the reply leaves at T3 and arrives at T4. T1 and T4 are read
+//! on the requester's clock, T2 and T3 on the responder's. The offset is θ = ½[(T2 − T1) + (T3 − T4)], and
+//! the round-trip delay is δ = (T4 − T1) − (T3 − T2) (RFC 5905, §8).
 //!
-//! T1 and T4 are read on the quartz, which is never set. Otherwise a correction between the two would
-//! distort the result.
+//! T1 and T4 come from the hardware clock, which is never adjusted. Otherwise a correction between the two
+//! readings would distort the result.
 
 use super::Config;
 use netsplit_sim::Micros;
@@ -13,9 +13,9 @@ use serde::Serialize;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Sample {
-    /// The four timestamps, µs.
+    /// The timestamps T1 to T4, in µs.
     pub times: (Micros, i64, i64, Micros),
-    /// θ: how far the other clock is ahead of this quartz, µs.
+    /// θ: how far the responder's clock is ahead of the local hardware clock, in µs.
     pub offset: i64,
     /// δ: the time that request and reply spent on the network, µs.
     pub delay: Micros,
@@ -28,9 +28,9 @@ impl Sample {
         Sample { times: (t1, t2, t3, t4), offset, delay: delay.max(0) as Micros }
     }
 
-    /// How far its offset may be from the truth by now, µs. The reply was right at some moment between
-    /// request and reply, and each way took at least the shortest delay (Cristian 1989, §3). The clocks
-    /// have drifted since.
+    /// Returns the error bound of the sample's offset at time `now`, in µs. The server read its clock at some
+    /// point during the round trip, and each direction took at least the minimum delay (Cristian 1989, §3).
+    /// The bound also grows with the drift since then.
     pub fn error(&self, now: Micros, config: &Config) -> Micros {
         let age = now.saturating_sub(self.times.3);
         let drift = config.ppm() as u64;
@@ -39,7 +39,7 @@ impl Sample {
     }
 }
 
-/// The clock filter: the sample with the smallest possible error (RFC 5905, §10).
+/// The clock filter: returns the sample with the smallest error bound (RFC 5905, §10).
 pub fn best(samples: &[Sample], now: Micros, config: &Config) -> Option<Sample> {
     samples.iter().copied().min_by_key(|sample| sample.error(now, config))
 }
@@ -48,7 +48,7 @@ pub fn best(samples: &[Sample], now: Micros, config: &Config) -> Option<Sample> 
 mod tests {
     use super::*;
 
-    /// A reply that takes 30 ms longer than its request makes a clock seem 15 ms behind.
+    /// A reply that takes 30 ms longer than its request makes the server's clock seem 15 ms behind.
     #[test]
     fn asymmetric_delays_cause_an_error_of_half_their_difference() {
         let even = Sample::of(100_000, 610_000, 612_000, 122_000);

@@ -1,21 +1,22 @@
-//! A clock that can be set: the reading of the quartz plus a correction. Programs call it the wall clock.
+//! An adjustable clock, known to programs as the wall clock: the hardware clock (`quartz`) plus a correction.
 //!
-//! A step changes the correction in an instant. Slewing changes it gradually, so that no moment happens twice
-//! (Cristian 1989, §5).
+//! Stepping changes the correction instantly. Slewing changes it gradually, so that the clock never shows the
+//! same time twice (Cristian 1989, §5).
 
 use netsplit_sim::{ClockDial, Micros};
 use serde::Serialize;
 
 #[derive(Clone, Copy, Debug, Default, Serialize)]
 pub struct SoftwareClock {
-    /// Added to the quartz, or will be once slewing is over, µs.
+    /// The amount added to the hardware clock, in µs. While slewing, this is the target value.
     pub correction: i64,
-    /// While it runs 50% slower or faster: since when, by the quartz, and what was added then, µs.
+    /// The hardware time and the correction at which slewing began, in µs. A slewing clock runs 50% slower or
+    /// faster.
     pub slewing: Option<(Micros, i64)>,
 }
 
 impl SoftwareClock {
-    /// The correction at this moment, µs.
+    /// Returns the correction in effect at hardware time `quartz`, in µs.
     pub fn correction_at(&self, quartz: Micros) -> i64 {
         let so_far = |(since, from): (Micros, i64)| {
             let most = quartz.saturating_sub(since) as i64 / 2;
@@ -24,7 +25,7 @@ impl SoftwareClock {
         self.slewing.map_or(self.correction, so_far)
     }
 
-    /// µs.
+    /// Returns the clock's reading at hardware time `quartz`, in µs.
     pub fn reading(&self, quartz: Micros) -> i64 {
         quartz as i64 + self.correction_at(quartz)
     }
@@ -33,7 +34,7 @@ impl SoftwareClock {
         *self = SoftwareClock { correction, slewing: None };
     }
 
-    /// Starts to move towards this correction. Returns how long that takes.
+    /// Starts slewing towards `correction`, and returns how long that will take.
     pub fn slew(&mut self, quartz: Micros, correction: i64) -> Micros {
         let from = self.correction_at(quartz);
         *self = SoftwareClock { correction, slewing: Some((quartz, from)) };

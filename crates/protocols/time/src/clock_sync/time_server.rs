@@ -1,11 +1,11 @@
-//! A time server: its clock is right, thanks to a satellite receiver or an atomic clock.
+//! A time server, whose clock is accurate thanks to a satellite receiver or an atomic clock.
 
 use super::{Context, Message};
 use netsplit_sim::{ByzantineFault, NodeId};
 use netsplit_text::msg;
 use serde::Serialize;
 
-/// A server that tells a wrong time, a *falseticker* (RFC 5905, §11.2.1).
+/// A server that reports the wrong time, known as a *falseticker* (RFC 5905, §11.2.1).
 pub const FALSETICKER: ByzantineFault = ByzantineFault {
     id: "ahead",
     label: msg!("falseticker"),
@@ -16,7 +16,7 @@ pub const FALSETICKER: ByzantineFault = ByzantineFault {
 /// How far a falseticker is ahead, µs.
 pub const FALSETICKER_OFFSET: i64 = 400_000;
 
-/// Its clock is its quartz.
+/// A time server's state. The server reads the time directly from its hardware clock.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct TimeServer {
     pub answers: u32,

@@ -1,5 +1,5 @@
-//! A shopping cart that is replicated on every process: *Dynamo*, §4.4, "Data Versioning". A write merges
-//! all versions that its process knows; concurrent versions are kept side by side until then.
+//! A shopping cart that is replicated on every process: *Dynamo*, §4.4, "Data Versioning". Concurrent
+//! versions are kept side by side until a write merges all the versions on its process.
 
 use super::Config;
 use netsplit_kit::version_vector::{VersionVector, add_sibling};
@@ -9,28 +9,28 @@ use serde::Serialize;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Change {
     pub item: String,
-    /// True: put in. False: taken out.
+    /// `true` to add the item, `false` to remove it.
     pub add: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Version {
-    /// The writes that it contains, its own included. (Dynamo calls it a vector clock; it counts writes
-    /// only.)
+    /// The writes that this version includes, counting its own. Dynamo calls this a vector clock, but it
+    /// counts only writes.
     pub vector: VersionVector,
-    /// When it was written, in Lamport's total order, which decides when the *last write wins*.
+    /// The write's position in Lamport's total order, which decides the winner under *last write wins*.
     pub written: (u32, NodeId),
-    /// Sorted.
+    /// The items, in sorted order.
     pub items: Vec<String>,
 }
 
-/// The versions that a process keeps. Several of them are siblings.
+/// The versions of the cart that a process keeps. If there are several, they are siblings.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Cart(pub Vec<Version>);
 
 impl Cart {
-    /// Syntactic reconciliation (§4.4) with the versions of another process: a version is dropped if
-    /// another one contains all its writes. The rest are siblings.
+    /// Performs syntactic reconciliation (§4.4) with another process's cart: drops any version whose writes
+    /// are all included in another version. The remaining versions are siblings.
     pub fn reconcile(&mut self, others: &Cart, config: &Config) {
         for version in &others.0 {
             add_sibling(&mut self.0, version.clone(), |version| &version.vector);
@@ -47,8 +47,8 @@ impl Cart {
         self.0 = newest.into_iter().collect();
     }
 
-    /// Semantic reconciliation: a client that reads the cart merges all its versions. No added item gets
-    /// lost, but a removed one can come back (§4.4).
+    /// Returns the union of all versions' items, which is how a client performs semantic reconciliation. No
+    /// added item is lost, but a removed item can come back (§4.4).
     pub fn items(&self) -> Vec<String> {
         let mut items: Vec<String> = Vec::new();
         for item in self.0.iter().flat_map(|version| &version.items) {
@@ -59,7 +59,7 @@ impl Cart {
         items
     }
 
-    /// The writes that these versions contain.
+    /// Returns a version vector that covers the writes of all versions.
     pub fn writes(&self) -> VersionVector {
         self.0.iter().fold(VersionVector::default(), |mut all, version| {
             all.merge(&version.vector);
@@ -67,8 +67,8 @@ impl Cart {
         })
     }
 
-    /// A client reads the cart here and writes it back with a change. The new version replaces all
-    /// siblings; returns how many there were.
+    /// Reads the cart and writes it back with a change, as a client would. The new version replaces all
+    /// siblings. Returns the number of versions replaced.
     pub fn write(&mut self, change: &Change, written: (u32, NodeId)) -> usize {
         let siblings = self.0.len();
         let (mut items, mut vector) = (self.items(), self.writes());

@@ -4,7 +4,7 @@ use super::{Cart, Change, HybridClock};
 use netsplit_sim::{LogicalClock, NodeId};
 use serde::Serialize;
 
-/// How many events a process remembers.
+/// The number of recent events that a process keeps.
 const MAX_RECENT: usize = 24;
 
 #[derive(Clone, Debug, Serialize)]
@@ -12,7 +12,7 @@ pub struct Disk {
     /// Lamport's C and the vector V.
     pub clock: LogicalClock,
     pub hybrid: HybridClock,
-    /// Counted independently of the clocks.
+    /// The number of events so far, counted independently of the clocks.
     pub events: u32,
     /// The newest events.
     pub recent: Vec<Event>,
@@ -23,9 +23,9 @@ pub struct Disk {
 pub struct Event {
     pub clock: LogicalClock,
     pub hybrid: HybridClock,
-    /// What the process's physical clock showed, ms.
+    /// The reading of the process's physical clock, in ms.
     pub physical: u64,
-    /// Which of the process's events it was, from 1.
+    /// The event's number within its process, starting at 1.
     pub number: u32,
     pub kind: EventKind,
 }
@@ -34,9 +34,9 @@ pub struct Event {
 pub enum EventKind {
     /// An internal event.
     Local,
-    /// To this process.
+    /// A message was sent to the given process.
     Send(NodeId),
-    /// From this process; the number is that of the sending event, from 1.
+    /// A message was received. Holds the sender and the number of the send event, starting at 1.
     Receive(NodeId, u32),
     Write(Change),
 }
@@ -51,7 +51,7 @@ impl Disk {
         self.recent.last()
     }
 
-    /// Records an event. The clocks must already show its time.
+    /// Records an event. The clocks must already have been updated for it.
     pub fn remember(&mut self, kind: EventKind, physical: u64) {
         self.events += 1;
         if self.recent.len() == MAX_RECENT {

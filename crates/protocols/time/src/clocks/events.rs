@@ -1,5 +1,5 @@
-//! What each kind of event does to the clocks and the cart. The clocks are always set first: what they show
-//! then is the event's time.
+//! Applies each kind of event to the clocks and the cart. The clocks are always updated first, and their new
+//! values are the event's timestamps.
 
 use super::{Cart, Change, Context, EventKind, Message, ShownClock, lamport_clock, story, vector_clock};
 use netsplit_sim::{MS, NodeId, Value, narrate};
@@ -10,7 +10,7 @@ pub fn local(cx: &mut Context) {
     narrate!(cx, story::LOCAL; this_event(cx), cx.me, now(cx));
 }
 
-/// IR2(a): the message carries the sender's clocks as they stand at the sending event.
+/// Sends a message. By IR2(a), it carries the sender's clocks as of the send event.
 pub fn send(to: NodeId, cx: &mut Context) {
     tick(cx);
     cx.disk.remember(EventKind::Send(to), physical_time(cx));
@@ -25,8 +25,8 @@ pub fn send(to: NodeId, cx: &mut Context) {
     cx.send(to, message);
 }
 
-/// IR2(b), and the same for the other clocks. The clocks are set first, because the receipt is an event after the
-/// sending, and must have a later time.
+/// Receives a message, applying IR2(b) and its equivalents for the other clocks. The clocks are updated
+/// before the event is recorded, because a receipt must have a later timestamp than its send.
 pub fn receive(from: NodeId, message: &Message, cx: &mut Context) {
     tick(cx);
     let (clock, timestamp) = (&mut cx.disk.clock, &message.timestamp);
@@ -49,7 +49,7 @@ pub fn receive(from: NodeId, message: &Message, cx: &mut Context) {
     reconcile(&message.cart, cx);
 }
 
-/// A client changes the cart here.
+/// Applies a client's change to this process's cart.
 pub fn write(change: &Change, cx: &mut Context) {
     tick(cx);
     let written = lamport_clock::total_order(&cx.disk.clock, cx.me);
@@ -65,7 +65,7 @@ pub fn write(change: &Change, cx: &mut Context) {
     }
 }
 
-/// Every event ticks all three clocks.
+/// Ticks all three clocks, as every event must.
 fn tick(cx: &mut Context) {
     let clock = &mut cx.disk.clock;
     lamport_clock::ir1(&mut clock.lamport, cx.config);
@@ -73,7 +73,7 @@ fn tick(cx: &mut Context) {
     cx.disk.hybrid.tick(physical_time(cx));
 }
 
-/// What the process's own clock shows, in whole milliseconds.
+/// Returns the process's physical time, in whole milliseconds.
 fn physical_time(cx: &Context) -> u64 {
     cx.now / MS
 }

@@ -7,20 +7,21 @@ use std::fmt;
 /// Timestamps are compared by l first, then by c.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct HybridClock {
-    /// The highest physical time that the process has read or heard of, ms.
+    /// The highest physical time that the process has read locally or received in a message, in ms.
     pub l: u64,
     /// Orders events that have the same l.
     pub c: u32,
 }
 
 impl HybridClock {
-    /// An event at physical time `pt`. The counter is only needed until the physical clock has passed l.
+    /// Advances the clock for an event at physical time `pt`. The counter resets once the physical clock has
+    /// passed `l`.
     pub fn tick(&mut self, pt: u64) {
         *self = self.successor().max(HybridClock { l: pt, c: 0 });
     }
 
-    /// A receipt, after its tick: the clock also moves past the message's timestamp. Together, the two maxima
-    /// cover the four cases of Figure 5.
+    /// Advances the clock past a received timestamp. Call this after `tick`: together, the two maxima cover
+    /// the four cases of Figure 5.
     pub fn merge(&mut self, timestamp: HybridClock) {
         *self = timestamp.successor().max(*self);
     }

@@ -13,15 +13,15 @@ pub fn ir1(c: &mut u32, config: &Config) {
     }
 }
 
-/// IR2(b): on receipt the clock jumps past the message's timestamp, unless it is past it already.
+/// IR2(b): on receipt, the clock advances past the message's timestamp, unless it is already ahead.
 pub fn ir2_b(c: &mut u32, tm: u32, config: &Config) {
     if config.take_max {
         *c = (*c).max(tm + 1);
     }
 }
 
-/// The position of an event in the total order ⇒: by clock, and for equal clocks by process. Any fixed
-/// order of the processes will do; here it is that of their ids.
+/// Returns an event's position in the total order ⇒: by clock, with ties broken by process. Any fixed order
+/// of the processes works; this uses their IDs.
 pub fn total_order(clock: &LogicalClock, process: NodeId) -> (u32, NodeId) {
     (clock.lamport, process)
 }

@@ -7,9 +7,9 @@ pub struct Message {
     /// Tm: the sender's clocks at the sending event.
     pub timestamp: LogicalClock,
     pub hybrid: HybridClock,
-    /// Which of the sender's events that was, from 1.
+    /// The number of the send event within the sender, starting at 1.
     pub event: u32,
-    /// The cart as the sender keeps it.
+    /// The sender's copy of the cart.
     pub cart: Cart,
     /// The clock that the message's label shows.
     pub shown: ShownClock,

@@ -1,18 +1,19 @@
-//! Lamport clocks and vector clocks: what happened before what, and what did not.
+//! Lamport clocks and vector clocks: which events happened before which, and which are concurrent.
 //!
-//! Read these files beside their papers:
+//! How the papers map to the code:
 //!
-//! - Leslie Lamport, *Time, Clocks, and the Ordering of Events in a Distributed System*, 1978. `lamport_clock` is its
-//!   rules IR1 and IR2(b) and its total order ⇒, `events::send` is IR2(a), `properties` the Clock Condition.
-//! - Friedemann Mattern, *Virtual Time and Global States of Distributed Systems*, 1988, and Colin Fidge, *Timestamps in
-//!   Message-Passing Systems That Preserve the Partial Ordering*, 1988. `vector_clock` is Mattern's §7, `properties` his
-//!   Theorem 10.
-//! - Giuseppe DeCandia et al., *Dynamo: Amazon's Highly Available Key-value Store*, 2007. `cart` is the shopping cart
-//!   of its §4.4.
-//! - Sandeep Kulkarni et al., *Logical Physical Clocks and Consistent Snapshots in Globally Distributed Databases*,
-//!   2014. `hybrid_clock` is its algorithm, `properties` its Theorem 1.
+//! - Leslie Lamport, *Time, Clocks, and the Ordering of Events in a Distributed System*, 1978.
+//!   `lamport_clock` implements rules IR1 and IR2(b) and the total order ⇒, `events::send` implements IR2(a),
+//!   and `properties` checks the Clock Condition.
+//! - Friedemann Mattern, *Virtual Time and Global States of Distributed Systems*, 1988, and Colin Fidge,
+//!   *Timestamps in Message-Passing Systems That Preserve the Partial Ordering*, 1988. `vector_clock`
+//!   implements Mattern's §7, and `properties` checks his Theorem 10.
+//! - Giuseppe DeCandia et al., *Dynamo: Amazon's Highly Available Key-value Store*, 2007. `cart` implements
+//!   the shopping cart of §4.4.
+//! - Sandeep Kulkarni et al., *Logical Physical Clocks and Consistent Snapshots in Globally Distributed
+//!   Databases*, 2014. `hybrid_clock` implements the algorithm, and `properties` checks Theorem 1.
 //!
-//! `events` applies them all: it says what each kind of event does to the clocks and the cart.
+//! `events` ties them together by applying each kind of event to the clocks and the cart.
 
 mod cart;
 mod disk;
@@ -37,7 +38,7 @@ use netsplit_sim::{LogicalClock, NodeId, NodeSpec, Protocol, StagePosition};
 use netsplit_text::noun;
 use serde::Serialize;
 
-/// A running process. Everything it knows is on its disk.
+/// A running process. All of its state is on its disk.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Process;
 
@@ -47,11 +48,11 @@ pub struct Timer;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
-    /// Sends a message. A process can't send to itself; it has an internal event instead.
+    /// Sends a message to the given process. Sending to oneself counts as an internal event instead.
     Send(NodeId),
     /// An internal event.
     Local,
-    /// A client changes the cart here.
+    /// A client changes this process's cart.
     Write(Change),
 }
 
@@ -76,7 +77,7 @@ impl Protocol for Process {
         (0..config.processes).map(spec).collect()
     }
 
-    /// Starting is not an event for the clocks.
+    /// Starts the process. This doesn't count as an event, so the clocks don't tick.
     fn start((): (), cx: &mut Context) -> Self {
         if !cx.config.persist {
             cx.disk.clock = LogicalClock::new(cx.config.processes as usize);
@@ -90,7 +91,7 @@ impl Protocol for Process {
         events::receive(from, &message, cx);
     }
 
-    /// A random event: one in three is internal, the others send a message.
+    /// Performs a random event: an internal event one time in three, and otherwise a send.
     fn on_timer(&mut self, _: Timer, cx: &mut Context) {
         wait(cx);
         if cx.random(0, 2) == 0 {
@@ -118,7 +119,7 @@ fn name(process: NodeId) -> char {
     char::from(b'A' + (process.0 % 26) as u8)
 }
 
-/// Schedules the next random event, if there are any.
+/// Schedules the next random event, unless the rate is 0.
 fn wait(cx: &mut Context) {
     // The rate is in hundredths of an event per second.
     if let Some(mean) = 100_000_000_u64.checked_div(cx.config.rate) {

@@ -46,7 +46,7 @@ netsplit_sim::config! {
 }
 
 impl ShownClock {
-    /// What the space-time diagram shows beside events. It has no labels for hybrid clocks.
+    /// Returns the clock to show beside events in the space-time diagram, which can't display hybrid clocks.
     pub fn in_diagram(self) -> LogicalClockDisplay {
         match self {
             ShownClock::Vector => LogicalClockDisplay::Vector,
@@ -56,7 +56,8 @@ impl ShownClock {
         }
     }
 
-    /// A timestamp as text. The story needs one even if no clock is shown, and then uses Lamport's.
+    /// Formats a timestamp. If no clock is shown, falls back to the Lamport timestamp, because the story
+    /// always needs one.
     pub fn text(self, clock: &LogicalClock, hybrid: HybridClock) -> String {
         match self {
             ShownClock::Hybrid => hybrid.to_string(),

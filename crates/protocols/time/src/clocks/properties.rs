@@ -1,7 +1,8 @@
-//! The Clock Condition for Lamport and hybrid clocks, Mattern's Theorem 10 for vectors, and the guarantee for the cart.
+//! Checks the Clock Condition for Lamport and hybrid clocks, Mattern's Theorem 10 for vector clocks, and that
+//! the cart loses no writes.
 //!
-//! The simulated world counts every process's events itself, and so knows what happened before what without
-//! the clocks under test.
+//! The simulator counts every process's events itself, so it has the true happened-before relation,
+//! independent of the clocks under test.
 
 use super::story::{self, entries, event_name};
 use super::{Disk, Event, EventKind, HybridClock, Process};
@@ -36,9 +37,9 @@ struct Observation {
 
 #[derive(Clone, Debug)]
 struct Written {
-    /// Which of its process's events it was.
+    /// The write's event number within its process.
     event: u32,
-    /// For example `+milk`.
+    /// The write as text, such as `+milk`.
     text: String,
 }
 
@@ -53,11 +54,11 @@ pub struct Monitors {
     histories: Vec<History>,
     /// Whether the vectors are known to be wrong, so that no more checks are needed.
     broken: bool,
-    /// Whether the story has mentioned concurrent events that C orders.
+    /// Whether the story has mentioned a pair of concurrent events with different Lamport timestamps.
     narrated: bool,
 }
 
-/// Identifies an event: its process, and its number there, from 1.
+/// Identifies an event by its process and its number within that process, starting at 1.
 type EventId = (NodeId, u32);
 
 impl Properties for Process {
@@ -94,8 +95,8 @@ impl Monitors {
         self.histories.get(node.index())?.events.get((number as usize).checked_sub(1)?)
     }
 
-    /// Only direct predecessors need checking, because happened-before is transitive: the previous event of
-    /// the process (Lamport's condition C1) and, for a receipt, the sending event (C2).
+    /// Checks the Clock Condition. Happened-before is transitive, so only direct predecessors need checking:
+    /// the process's previous event (Lamport's condition C1) and, for a receipt, the send event (C2).
     fn clock_condition(&self, here: EventId, event: &Event, report: &mut PropertyReport) {
         let previous = Some((here.0, here.1 - 1));
         let sending =
@@ -121,8 +122,9 @@ impl Monitors {
         }
     }
 
-    /// A vector that counts exactly the events that happened before its own is correct (Mattern, Theorem
-    /// 10). So only a vector that doesn't is compared with all others, by [`LogicalClock::compare`].
+    /// Checks the Strong Clock Condition. A vector that counts exactly the events in its causal past is
+    /// correct (Mattern, Theorem 10), so only other vectors are compared with every event, using
+    /// [`LogicalClock::compare`].
     fn strong_clock_condition(&mut self, here: EventId, report: &mut PropertyReport) {
         let Some(event) =
             self.event(here).filter(|event| !self.broken && event.own.vector != event.truth.vector)
@@ -150,7 +152,8 @@ impl Monitors {
         }
     }
 
-    /// Every message carries the cart, so every write that happened before must be known here.
+    /// Checks that the cart includes every write that happened before this event. It should, because every
+    /// message carries the cart.
     fn no_write_lost(
         &self,
         (node, number): EventId,
@@ -178,14 +181,14 @@ impl Monitors {
         }
     }
 
-    /// Mentions the first two concurrent events whose C differ, whichever of them came first.
+    /// Adds a story line for the first pair of concurrent events with different Lamport timestamps.
     fn narrate_concurrent_pair(&mut self, here: EventId, report: &mut PropertyReport) {
         if self.narrated {
             return;
         }
         let Some(event) = self.event(here) else { return };
-        // Of each other process, the events that this one hasn't heard of are concurrent with it. C grows
-        // from the first of them to the last, so if any has a different C from this event, one of those two has.
+        // Another process's events outside this event's causal past are concurrent with it. Their Lamport
+        // timestamps increase, so if any of them differs from this event's, the first or the last does.
         let unheard = |(process, history): (usize, &History)| {
             let heard = event.truth.vector.get(process).copied().unwrap_or(0);
             [history.events.len() as u32, heard + 1].map(|number| (NodeId::from(process), number))
@@ -206,8 +209,8 @@ impl Monitors {
     }
 }
 
-/// How the vectors of two events contradict what happened, and whether the story names the events in
-/// reverse order.
+/// Returns the story template for two vectors that contradict the true causal order, and whether it names the
+/// events in reverse order.
 fn contradiction(truth: Causality, own: Causality) -> Option<(&'static ArityCheckedTemplate<4>, bool)> {
     match (truth, own) {
         (truth, own) if truth == own => None,

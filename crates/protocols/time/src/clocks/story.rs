@@ -1,4 +1,4 @@
-//! The story, and how the values in it are written.
+//! The story's sentences, and helpers that format the values in them.
 
 use super::{Cart, Version, name};
 use netsplit_kit::version_vector::VersionVector;
@@ -20,7 +20,7 @@ netsplit_sim::story! {
     AHEAD_OF_PHYSICAL "clocks.ahead-of-physical" "{0}'s physical clock shows only {1}. Until it catches up, the hybrid clock keeps its time at {2} and uses its counter to order events." => "ahead of physical time";
 }
 
-// Violated properties.
+// Property violations.
 netsplit_sim::story! {
     NOT_INCREASING "clocks.not-increasing" "{0} happened before {1}, but its Lamport timestamp is {2} and {1}'s is {3}.";
     HYBRID_NOT_INCREASING "clocks.hybrid-not-increasing" "{0} happened before {1}, but its hybrid timestamp is {2} and {1}'s is {3}.";
@@ -29,12 +29,12 @@ netsplit_sim::story! {
     WRITE_LOST "clocks.write-lost" "{0}'s cart has lost {1}'s write {2}: the cart's version vector, {3}, doesn't include that write.";
 }
 
-/// The name of an event: `A3` is the third event of process A.
+/// Returns an event's name: `A3` is the third event of process A.
 pub fn event_name(process: NodeId, number: u32) -> Value {
     Value::Text(format!("{}{number}", name(process)))
 }
 
-/// The items of a cart, with siblings side by side: `eggs milk ∥ bread`.
+/// Formats a cart's items, with siblings side by side: `eggs milk ∥ bread`.
 pub fn contents(cart: &Cart) -> String {
     let version = |version: &Version| match version.items.as_slice() {
         [] => t!("empty").to_owned(),
@@ -43,7 +43,7 @@ pub fn contents(cart: &Cart) -> String {
     cart.0.iter().map(version).collect::<Vec<_>>().join(" ∥ ")
 }
 
-/// A version vector with an entry for every process.
+/// Converts a version vector for display, with an entry for every process.
 pub fn entries(vector: &VersionVector, processes: u64) -> Value {
     Value::Clock((0..processes as usize).map(|process| vector.writes_of(NodeId::from(process))).collect())
 }

@@ -1,8 +1,8 @@
-//! The vector clock: Mattern's §7, "Vector time". It has an entry for each process.
+//! The vector clock, with one entry per process (Mattern, §7, "Vector time").
 //! [`netsplit_sim::LogicalClock::compare`] compares two vectors by his Definition 4.
 //!
-//! Fidge's timestamps for asynchronous communication are such vectors, too, but there the receiver also
-//! increments the sender's entry.
+//! Fidge's timestamps for asynchronous communication are similar, except that the receiver also increments
+//! the sender's entry.
 
 use super::Config;
 use netsplit_sim::NodeId;
@@ -14,8 +14,8 @@ pub fn tick(c: &mut [u32], me: NodeId, config: &Config) {
     }
 }
 
-/// On receipt of the timestamp `t`, each entry becomes the larger of the two: now the receiver knows
-/// everything that the sender knew.
+/// Merges a received timestamp `t` by taking the maximum of each entry, so that the receiver's clock covers
+/// the sender's causal past.
 pub fn merge(c: &mut [u32], t: &[u32], config: &Config) {
     if config.merge {
         for (mine, theirs) in c.iter_mut().zip(t) {

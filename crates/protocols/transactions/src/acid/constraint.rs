@@ -1,5 +1,5 @@
-//! Consistency: the constraints on the data (Gray and Reuter 1993, 1.2.2). They are checked at commit,
-//! against the data as the transaction has seen it, so the check is no better isolated than the transaction.
+//! Consistency: the constraints on the data (Gray and Reuter 1993, 1.2.2). Constraints are checked at commit
+//! against the transaction's own view of the data, so the check is only as isolated as the transaction.
 
 use super::Context;
 use super::database::Database;
@@ -8,12 +8,12 @@ use super::locks::LockRequest;
 use super::parameters::Dataset;
 use super::statement::{Datum, Row, Tx};
 
-/// How many doctors must be on call.
+/// The minimum number of doctors on call.
 pub const ON_CALL: i64 = 1;
 
 impl Database {
-    /// Whether a transaction's changes break the constraint: no balance may be negative, and a doctor must
-    /// be on call.
+    /// Returns whether a transaction's changes break the constraint: balances must not be negative, and at
+    /// least one doctor must be on call.
     pub(super) fn breaks_constraint(&mut self, tx: Tx, cx: &mut Context) -> Result<bool, LockRequest> {
         if !cx.config.constraint {
             return Ok(false);
@@ -26,8 +26,9 @@ impl Database {
         })
     }
 
-    /// Rows that the transaction has already read aren't read again: that would wait for other writers,
-    /// and so prevent write skew at levels that allow it (Berenson et al. 1995, Table 4).
+    /// Counts the doctors on call as the transaction sees them. Rows that it has already read aren't read
+    /// again, since that would wait for other writers and so prevent write skew at levels that allow it
+    /// (Berenson et al. 1995, Table 4).
     fn doctors_on_call(&mut self, tx: Tx, cx: &mut Context) -> Result<i64, LockRequest> {
         let mut count = 0;
         for row in Row::all() {
@@ -44,7 +45,7 @@ impl Database {
     }
 }
 
-/// Whether these rows satisfy the constraint.
+/// Returns whether the given rows satisfy the constraint.
 pub fn satisfies_constraint(kept: Dataset, rows: impl Iterator<Item = Option<Datum>>) -> bool {
     let mut numbers = rows.flatten().map(Datum::number);
     match kept {

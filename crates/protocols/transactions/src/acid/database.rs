@@ -1,4 +1,5 @@
-//! The database: executes its clients' statements or makes them wait for locks, and ends transactions.
+//! The database executes its clients' statements, blocks them on locks, and commits or rolls back their
+//! transactions.
 
 use super::disk::Image;
 use super::history::{Action, HistoryEvent, ReadMethod};
@@ -10,29 +11,29 @@ use super::{Context, story};
 use netsplit_sim::{Micros, NodeId, narrate};
 use serde::Serialize;
 
-/// A crash loses all of it.
+/// The database's volatile state, which is lost in a crash.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Database {
-    /// The current rows, whether or not they are on disk: the buffer pool.
+    /// The buffer pool: the current rows, whether or not they have been written to disk.
     pub rows: Vec<BufferedRow>,
     /// Transactions that have not ended, in the order in which they began.
     pub open: Vec<Transaction>,
     pub locks: Locks,
-    /// How many transactions with changes have committed: the timestamps of snapshots.
+    /// The number of committed transactions that made changes. Used as the timestamp for snapshots.
     pub commits: u32,
 }
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct BufferedRow {
-    /// With locks, this might be uncommitted.
+    /// The row's latest version. Under lock-based isolation, it might be uncommitted.
     pub image: Image,
-    /// The number of the last log record whose change it contains.
+    /// The LSN of the last log record applied to this row.
     pub lsn: u64,
-    /// Whether the page on disk differs.
+    /// Whether the row differs from its page on disk.
     pub dirty: bool,
-    /// The commit that produced it.
+    /// The commit timestamp of the latest version.
     pub committed: u32,
-    /// Older versions, each with its commit, that snapshots can still see.
+    /// Older versions that open snapshots can still see, each with its commit timestamp.
     pub old: Vec<(u32, Image)>,
 }
 
@@ -40,17 +41,17 @@ pub struct BufferedRow {
 pub struct Transaction {
     pub tx: Tx,
     pub client: NodeId,
-    /// When it began, by this node's clock, µs.
+    /// The transaction's start time on the database's clock, in µs.
     pub since: Micros,
-    /// How many transactions had committed when it began: Berenson's "Start-Timestamp".
+    /// The value of the commit counter when the transaction began: Berenson's "Start-Timestamp".
     pub start: u32,
-    /// The length of the log when it began.
+    /// The length of the log when the transaction began.
     pub first: u64,
-    /// How often its cursor has moved, and the row that it is on.
+    /// The number of times the cursor has moved, and its current row.
     pub cursor: (u32, Option<Row>),
-    /// Only with snapshots: its own writes, which no other transaction sees yet.
+    /// Under snapshot isolation, the transaction's buffered writes, which no other transaction can see yet.
     pub writes: Vec<(Row, Datum)>,
-    /// For each row, the value that it last read there.
+    /// The value that the transaction last read from each row.
     pub last_read: [Option<Datum>; Row::COUNT],
     pub pending: Option<PendingStatement>,
 }
@@ -60,7 +61,7 @@ pub struct Transaction {
 pub struct PendingStatement {
     pub serial: u32,
     pub statement: Statement,
-    /// The lock that it waits for.
+    /// The lock that the statement is waiting for.
     pub request: Option<LockRequest>,
     /// The lock holder that the client was last told about.
     pub reported_holder: Option<Tx>,
@@ -71,14 +72,15 @@ impl Database {
         self.open.iter().position(|open| open.tx == tx)
     }
 
-    /// Executes a client's statement. If the client has no transaction, one begins.
+    /// Executes a client's statement, beginning a transaction if the client has none open.
     pub(super) fn on_ask(&mut self, client: NodeId, serial: u32, statement: Statement, cx: &mut Context) {
         let mut open = self.open.iter().find(|open| open.client == client).map(|open| open.tx);
         match (statement, open) {
             (Statement::Commit | Statement::Abort, None) => {
                 return answer(client, serial, Answer::Nothing, cx);
             }
-            // The client doesn't know the previous transaction: the connection was lost.
+            // The client must have lost its connection and forgotten its previous transaction, so roll that
+            // back.
             (Statement::Begin, Some(lost)) => {
                 self.roll_back(lost, cx);
                 open = None;
@@ -113,7 +115,8 @@ impl Database {
         tx
     }
 
-    /// Locks may have been released, so this tries all waiting statements until none can continue.
+    /// Retries the waiting statements until none can make progress. Called whenever locks might have been
+    /// released.
     pub(super) fn retry_waiting(&mut self, cx: &mut Context) {
         loop {
             let waiting: Vec<Tx> =
@@ -124,8 +127,8 @@ impl Database {
         }
     }
 
-    /// Executes a transaction's statement unless a lock is in the way. Returns whether anything has
-    /// changed.
+    /// Executes a transaction's pending statement unless a conflicting lock blocks it. Returns whether any
+    /// progress was made.
     fn execute(&mut self, tx: Tx, cx: &mut Context) -> bool {
         let Some(open) = self.open.iter().find(|open| open.tx == tx) else { return false };
         let (client, Some(PendingStatement { serial, statement, .. })) = (open.client, open.pending) else {
@@ -167,8 +170,8 @@ impl Database {
         })
     }
 
-    /// Another transaction's lock is in the way: the statement waits, and its client is told for which
-    /// transaction. Returns whether others can continue because a deadlock was broken.
+    /// Blocks a statement on a conflicting lock, and tells the client which transaction holds it. Returns
+    /// whether a deadlock was broken, which might let other statements continue.
     fn wait(&mut self, tx: Tx, request: LockRequest, cx: &mut Context) -> bool {
         let (holder, before) = (self.locks.conflicting(tx, request).next(), self.open.len());
         let Some(PendingStatement { serial, statement, reported_holder, .. }) =
@@ -187,7 +190,8 @@ impl Database {
         self.open.len() < before
     }
 
-    /// Records which lock a transaction waits for; returns its previous state.
+    /// Records the lock that a transaction is waiting for, and returns the pending statement's previous
+    /// state.
     fn set_waiting(&mut self, tx: Tx, request: LockRequest, holder: Option<Tx>) -> Option<PendingStatement> {
         let place = self.place(tx)?;
         let pending = self.open[place].pending.as_mut()?;
@@ -196,7 +200,7 @@ impl Database {
         Some(before)
     }
 
-    /// Ends a transaction and keeps its changes, unless a rule forbids it.
+    /// Commits a transaction, or rolls it back if it breaks the constraint or the first-committer-wins rule.
     fn commit(&mut self, tx: Tx, cx: &mut Context) -> Result<Answer, LockRequest> {
         self.wait_for_locked_rows(tx)?;
         let changed = Row::all().any(|row| self.visible(tx, row).by == Some(tx));
@@ -231,7 +235,7 @@ impl Database {
         self.end(tx, Action::Aborted, cx);
     }
 
-    /// Rolls back a transaction against its client's will, and tells the client why.
+    /// Forcibly rolls back a transaction, and tells its client why.
     pub(super) fn abort_and_report(&mut self, tx: Tx, why: AbortReason, cx: &mut Context) {
         let open = self.open.iter().find(|open| open.tx == tx).map(|open| (open.client, open.pending));
         self.roll_back(tx, cx);
@@ -240,7 +244,7 @@ impl Database {
         }
     }
 
-    /// All locks are released together: the second phase of two-phase locking.
+    /// Ends a transaction and releases all its locks together: the second phase of two-phase locking.
     fn end(&mut self, tx: Tx, action: Action, cx: &mut Context) {
         self.locks.release(tx, LockDuration::Transaction);
         self.open.retain(|open| open.tx != tx);
@@ -248,7 +252,7 @@ impl Database {
         cx.disk.history.push(HistoryEvent { tx, action });
     }
 
-    /// A client that is gone will never end its transaction.
+    /// Rolls back a disconnected client's transaction, which would otherwise never end.
     pub(super) fn on_disconnect(&mut self, client: NodeId, cx: &mut Context) {
         let Some(tx) = self.open.iter().find(|open| open.client == client).map(|open| open.tx) else {
             return;

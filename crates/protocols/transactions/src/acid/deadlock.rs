@@ -8,20 +8,21 @@ use super::{Context, story};
 use netsplit_sim::{Value, narrate};
 
 impl Database {
-    /// The transactions whose locks this one is waiting for.
+    /// Returns the transactions whose locks `tx` is waiting for.
     pub fn waits_for(&self, tx: Tx) -> impl Iterator<Item = Tx> {
         let request = self.open.iter().find(|open| open.tx == tx).and_then(|open| open.pending?.request);
         request.into_iter().flat_map(move |request| self.locks.conflicting(tx, request))
     }
 
-    /// The cycle of the wait-for graph that leads from a transaction back to itself, if there is one.
+    /// Returns a cycle through `from` in the wait-for graph, if there is one.
     pub fn cycle(&self, from: Tx) -> Option<Vec<Tx>> {
         let mut path = vec![from];
         let mut seen = Vec::new();
         self.search(&mut path, &mut seen).then_some(path)
     }
 
-    /// Depth-first search that extends `path` until it is back at its beginning.
+    /// Extends `path` depth-first until it leads back to its first transaction. Returns whether it found a
+    /// cycle.
     fn search(&self, path: &mut Vec<Tx>, seen: &mut Vec<Tx>) -> bool {
         let Some(last) = path.last().copied() else { return false };
         for next in self.waits_for(last) {
@@ -41,8 +42,9 @@ impl Database {
         false
     }
 
-    /// Checks for a deadlock whenever a transaction starts to wait: only then can there be a new one. The
-    /// victim is the youngest in the cycle, because it has done the least work.
+    /// Breaks any deadlock involving a transaction that has just started to wait, which is the only time a
+    /// new deadlock can form. The victim is the youngest transaction in the cycle, because it has done the
+    /// least work.
     pub(super) fn break_deadlock(&mut self, waits: Tx, cx: &mut Context) {
         while let Some(cycle) = self.cycle(waits).filter(|_| cx.config.deadlocks) {
             let victim = cycle.iter().copied().max().unwrap_or(waits);
@@ -52,7 +54,7 @@ impl Database {
     }
 }
 
-/// A cycle in which each transaction waits for the next one: `T1 → T2 → T1`.
+/// Formats a cycle in which each transaction waits for the next: `T1 → T2 → T1`.
 pub fn cycle_text(cycle: &[Tx]) -> Value {
     let names: Vec<String> = cycle.iter().chain(cycle.first()).map(Tx::to_string).collect();
     Value::Text(names.join(" → "))

@@ -5,12 +5,12 @@ use super::write_ahead_log::Record;
 use netsplit_kit::wal::Wal;
 use serde::Serialize;
 
-/// The state of a row at some time: its before-image or after-image in the log.
+/// A version of a row, such as a before-image or after-image in the log.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Image {
     /// `None` if there was no such row.
     pub value: Option<Datum>,
-    /// The transaction that wrote it; `None` for the initial state.
+    /// The transaction that wrote this version, or `None` for the initial version.
     pub by: Option<Tx>,
 }
 
@@ -18,26 +18,26 @@ pub struct Image {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Page {
     pub image: Image,
-    /// The number of the last log record whose change it contains: ARIES's `pageLSN`.
+    /// The LSN of the last log record applied to this page: ARIES's `pageLSN`.
     pub lsn: u64,
 }
 
-/// Only the database has one.
+/// The database's durable state. Clients don't use their disks.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Disk {
-    /// The rows as they were last written. They may lack committed changes, or contain uncommitted ones.
+    /// The rows as last written to disk. They might lack committed changes, or contain uncommitted ones.
     pub pages: Vec<Page>,
     /// The write-ahead log.
     pub log: Wal<Record>,
-    /// How many transactions have begun, so that no number is used twice.
+    /// The number of transactions begun so far. Stored on disk so that no transaction ID is reused.
     pub begun: u32,
-    /// All reads and writes. Only the properties read this, never the database.
+    /// The history of all reads and writes. Read only by the property checks, never by the database.
     #[serde(skip)]
     pub history: History,
 }
 
 impl Disk {
-    /// The initial disk: alice and bob exist, the other rows don't.
+    /// Creates the initial disk, on which only the rows alice and bob exist.
     pub fn initial(config: &Config) -> Self {
         let page = |row: Row| {
             let value = (row <= Row::BOB).then(|| config.initial_value());

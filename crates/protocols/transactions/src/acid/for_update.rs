@@ -1,8 +1,8 @@
-//! `SELECT … FOR UPDATE`: a read that takes the exclusive lock of a write, at every isolation level. It lets
-//! an application prevent lost updates and write skew on the rows that it names.
+//! `SELECT … FOR UPDATE`: a read that takes the same exclusive lock as a write, at every isolation level. It
+//! lets an application prevent lost updates and write skew on the selected rows.
 //!
-//! With snapshots it follows `PostgreSQL` (manual, 13.2.2): the lock delays other writers, and a transaction
-//! can't lock a row that has changed since its snapshot.
+//! Under snapshot isolation it follows `PostgreSQL` (manual, 13.2.2): the lock blocks other writers, and a
+//! transaction can't lock a row that has changed since its snapshot.
 
 use super::database::Database;
 use super::history::ReadMethod;
@@ -29,7 +29,8 @@ impl Database {
         Ok(Answer::Value(self.read_version(tx, row, ReadMethod::Named, cx)))
     }
 
-    /// With snapshots, writes take effect at commit, so that is when they wait for rows locked for update.
+    /// Makes a committing transaction wait for any row it has written that another has locked for update.
+    /// Under snapshot isolation, writes don't take effect until commit.
     pub(super) fn wait_for_locked_rows(&self, tx: Tx) -> Result<(), LockRequest> {
         let writes = self.open.iter().filter(|open| open.tx == tx).flat_map(|open| &open.writes);
         let mut requests = writes.map(|(row, _)| LockRequest::to_write(*row));

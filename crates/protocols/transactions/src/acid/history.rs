@@ -1,5 +1,6 @@
-//! What transactions have read and written, in order: a history in the sense of Berenson et al. 1995, 2.1.
-//! Only the properties read it. A version of a row is named after the transaction that wrote it.
+//! The ordered record of all transactions' reads and writes: a history in the sense of Berenson et al. 1995,
+//! 2.1. Only the property checks use it. Each version of a row is identified by the transaction that wrote
+//! it.
 
 use super::statement::{Datum, Row, Tx};
 use netsplit_sim::SharedVec;
@@ -15,7 +16,7 @@ pub struct HistoryEvent {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Action {
     Begun,
-    /// It has read a version of a row.
+    /// The transaction read a version of a row.
     Read {
         row: Row,
         /// The transaction that wrote this version; `None` for the initial one.
@@ -23,7 +24,7 @@ pub enum Action {
         value: Option<Datum>,
         how: ReadMethod,
     },
-    /// It has written a row. With snapshots, that happens when it commits.
+    /// The transaction wrote a row. Under snapshot isolation, this happens at commit.
     Wrote {
         row: Row,
         /// The transaction whose version was replaced.
@@ -32,10 +33,10 @@ pub enum Action {
         before: Option<Datum>,
         /// The new value.
         value: Datum,
-        /// How often its cursor had moved.
+        /// The number of times the transaction's cursor had moved before the write.
         cursor: u32,
     },
-    /// Recorded before its client is told.
+    /// The transaction committed. Recorded before the reply is sent to the client.
     Committed,
     Aborted,
     /// The database has restarted after a crash; all transactions that had not ended were rolled back.
@@ -44,14 +45,14 @@ pub enum Action {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ReadMethod {
-    /// By its name.
+    /// The row was read directly by name.
     Named,
-    /// By the database, in order to add to it.
+    /// The database read the row in order to add to its value.
     Added,
-    /// Through a cursor that had moved this often.
+    /// The row was read through a cursor that had moved this many times.
     Cursor(u32),
-    /// As one of all rows.
+    /// The row was read in a scan of all rows.
     Summed,
-    /// All rows were read, but this one didn't exist.
+    /// A scan of all rows found that this row didn't exist.
     Missed,
 }

@@ -1,14 +1,15 @@
-//! Isolation levels by locks (Berenson et al. 1995, Table 2): what a transaction locks, and for how long.
+//! Lock-based isolation levels (Berenson et al. 1995, Table 2), which differ in what a transaction locks and
+//! for how long.
 //!
-//! | level | a row that it reads | all rows, to add them up | a row that it writes |
+//! | level | read lock on a row | predicate lock for a sum | write lock on a row |
 //! |---|---|---|---|
-//! | read uncommitted | not at all | not at all | until it ends |
-//! | read committed | until it is read | until they are read | until it ends |
-//! | cursor stability | until the cursor moves on, or until it is read | until they are read | until it ends |
-//! | repeatable read | until it ends | until they are read | until it ends |
-//! | serializable | until it ends | until it ends | until it ends |
+//! | read uncommitted | none | none | whole transaction |
+//! | read committed | one statement | one statement | whole transaction |
+//! | cursor stability | until the cursor moves; one statement without a cursor | one statement | whole transaction |
+//! | repeatable read | whole transaction | one statement | whole transaction |
+//! | serializable | whole transaction | whole transaction | whole transaction |
 //!
-//! Snapshot isolation takes no locks (`snapshots`), unless a client asks for one (`for_update`).
+//! Snapshot isolation (`snapshots`) takes no locks unless a client asks for one (`for_update`).
 
 use super::Context;
 use super::database::Database;
@@ -17,18 +18,18 @@ use super::locks::{LockDuration, LockRequest, Mode, Target};
 use super::statement::{Datum, Row, Tx};
 
 netsplit_sim::choices! {
-    /// From the weakest to the strongest, except that repeatable read and snapshots exclude different
-    /// phenomena.
+    /// The isolation levels, from weakest to strongest. Repeatable read and snapshot isolation are
+    /// incomparable, because they prevent different phenomena.
     pub enum Level {
-        /// Degree 1: reads uncommitted data.
+        /// Degree 1: a transaction can read uncommitted data.
         ReadUncommitted "read uncommitted",
-        /// Degree 2: reads only committed data.
+        /// Degree 2: a transaction reads only committed data.
         ReadCommitted "read committed",
         /// The row under the cursor can't change.
         CursorStability "cursor stability",
-        /// No row that was read can change.
+        /// A row that a transaction has read can't be changed by others until the transaction ends.
         RepeatableRead "repeatable read",
-        /// Reads the data that was committed when it began.
+        /// A transaction reads the data that was committed when it began.
         Snapshot "snapshot",
         /// Degree 3: as if transactions ran one after another.
         Serializable "serialisable" => "serializable",
@@ -45,7 +46,7 @@ impl Level {
         Level::Serializable,
     ];
 
-    /// How long a transaction locks a row that it reads; `None` without a lock.
+    /// Returns how long a read lock is held at this level, or `None` if reads take no lock.
     fn reads(self, how: ReadMethod) -> Option<LockDuration> {
         match (self, how) {
             (Level::ReadUncommitted | Level::Snapshot, _) => None,
@@ -55,7 +56,7 @@ impl Level {
         }
     }
 
-    /// How long a transaction locks the predicate "all rows" to add them up; `None` without a lock.
+    /// Returns how long a sum holds its predicate lock on all rows, or `None` if sums take no lock.
     fn sums(self) -> Option<LockDuration> {
         match self {
             Level::ReadUncommitted | Level::Snapshot => None,
@@ -66,15 +67,15 @@ impl Level {
 }
 
 impl Database {
-    /// A transaction is *well-formed*: it has a lock on everything that it reads or writes, and waits while
-    /// another lock conflicts.
+    /// Acquires a lock, or returns the request as an error if it must wait for a conflicting lock. A
+    /// *well-formed* transaction locks everything that it reads or writes.
     pub(super) fn lock(
         &mut self,
         tx: Tx,
         mut request: LockRequest,
         cx: &mut Context,
     ) -> Result<(), LockRequest> {
-        // The rule is switched off, so no lock is held until the end.
+        // Without two-phase locking, every lock is released at the end of its statement.
         if !cx.config.two_phase {
             request.duration = LockDuration::Statement;
         }
@@ -98,7 +99,7 @@ impl Database {
         Ok(self.read_version(tx, row, how, cx))
     }
 
-    /// Moves the cursor to a row, and reads it there. This releases the previous row.
+    /// Moves the cursor to a row and reads it, releasing the cursor lock on the previous row.
     pub(super) fn fetch(&mut self, tx: Tx, row: Row, cx: &mut Context) -> Result<Option<Datum>, LockRequest> {
         let place = self.move_cursor(tx, row);
         self.read(tx, row, ReadMethod::Cursor(place), cx)
@@ -113,7 +114,7 @@ impl Database {
         open.cursor.0
     }
 
-    /// Adds up all rows. It locks the predicate to find them, and then every existing row.
+    /// Adds up all rows, locking first the predicate and then each existing row.
     pub(super) fn sum(&mut self, tx: Tx, cx: &mut Context) -> Result<Datum, LockRequest> {
         let level = cx.config.isolation;
         if let Some(duration) = level.sums() {
@@ -130,7 +131,7 @@ impl Database {
         Ok(total)
     }
 
-    /// Writes a row in place; with snapshots, only the transaction itself sees the change.
+    /// Writes a row in place or, under snapshot isolation, buffers the write until commit.
     pub(super) fn write(
         &mut self,
         tx: Tx,
@@ -147,8 +148,8 @@ impl Database {
         Ok(value)
     }
 
-    /// Adds to a row. The row is locked before it is read: two transactions that read first and lock later
-    /// can end in a deadlock.
+    /// Adds `more` to a row. The write lock is taken before the read, because two transactions that read
+    /// first and upgrade their locks later can deadlock.
     pub(super) fn add(
         &mut self,
         tx: Tx,

@@ -1,5 +1,5 @@
-//! Locks (Gray and Reuter 1993, 7.8): which transaction holds which lock, for how long, and which one has
-//! to wait for which.
+//! The lock table (Gray and Reuter 1993, 7.8): which transaction holds each lock, for how long, and which
+//! requests conflict.
 
 use super::statement::{Row, Tx};
 use netsplit_sim::Micros;
@@ -9,7 +9,7 @@ use serde::Serialize;
 pub enum Target {
     /// A single row, whether or not it exists.
     Row(Row),
-    /// A predicate: all rows that exist or ever will. It prevents phantoms.
+    /// A predicate covering all rows, including future ones. Locking it prevents phantoms.
     Every,
 }
 
@@ -27,10 +27,11 @@ pub enum Mode {
     Exclusive,
 }
 
-/// The order matters: a longer duration is greater.
+/// How long a lock is held. Variants must be ordered from shortest to longest, because durations are
+/// compared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub enum LockDuration {
-    /// Until the statement is executed ("short duration").
+    /// Until the statement completes ("short duration").
     Statement,
     /// Until the cursor moves on.
     Cursor,
@@ -46,7 +47,7 @@ pub struct LockRequest {
 }
 
 impl LockRequest {
-    /// The lock that a write needs: exclusive, until the transaction ends.
+    /// Returns the lock request for a write: exclusive, and held until the transaction ends.
     pub fn to_write(row: Row) -> Self {
         LockRequest { on: Target::Row(row), mode: Mode::Exclusive, duration: LockDuration::Transaction }
     }
@@ -56,7 +57,7 @@ impl LockRequest {
 pub struct Lock {
     pub tx: Tx,
     pub request: LockRequest,
-    /// When it was granted, by the database's clock, µs.
+    /// The time the lock was granted, on the database's clock, in µs.
     pub since: Micros,
 }
 
@@ -66,7 +67,8 @@ pub struct Locks {
 }
 
 impl Locks {
-    /// The holders of conflicting locks: they overlap, and at least one of the two locks is exclusive.
+    /// Returns the other transactions whose locks conflict with `request`. Two locks conflict if their
+    /// targets overlap and at least one is exclusive.
     pub fn conflicting(&self, tx: Tx, request: LockRequest) -> impl Iterator<Item = Tx> {
         let clash = move |lock: &&Lock| {
             lock.tx != tx
@@ -76,8 +78,8 @@ impl Locks {
         self.held.iter().filter(clash).map(|lock| lock.tx)
     }
 
-    /// Grants a lock without conflicts. If the transaction already has one on the same target, it keeps the
-    /// stronger mode and the longer duration.
+    /// Grants a lock, which the caller must have checked for conflicts. If the transaction already holds a
+    /// lock on the same target, it keeps the stronger mode and the longer duration.
     pub fn grant(&mut self, tx: Tx, request: LockRequest, now: Micros) {
         match self.held.iter_mut().find(|lock| lock.tx == tx && lock.request.on == request.on) {
             Some(lock) => {
@@ -88,12 +90,12 @@ impl Locks {
         }
     }
 
-    /// Releases a transaction's locks of this duration and shorter ones.
+    /// Releases a transaction's locks of the given duration or shorter.
     pub fn release(&mut self, tx: Tx, duration: LockDuration) {
         self.held.retain(|lock| lock.tx != tx || lock.request.duration > duration);
     }
 
-    /// In the order in which they were granted.
+    /// Iterates over the held locks in the order they were granted.
     pub fn iter(&self) -> impl Iterator<Item = &Lock> {
         self.held.iter()
     }

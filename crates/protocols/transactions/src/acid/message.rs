@@ -17,13 +17,13 @@ pub enum Body {
 pub enum Answer {
     /// The transaction that has begun.
     Begun(Tx),
-    /// `None` if there is no such row.
+    /// The value read, or `None` if there is no such row.
     Value(Option<Datum>),
     /// The row's new value.
     Written(Datum),
     Committed(Tx),
     Aborted(Tx, AbortReason),
-    /// An interim reply: the statement waits until this transaction has released its lock.
+    /// An interim reply: the statement is blocked until the given transaction releases its lock.
     Waits(Tx),
     /// There is no transaction to end.
     Nothing,
@@ -31,12 +31,12 @@ pub enum Answer {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum AbortReason {
-    /// Its client asked for it.
+    /// The client requested the abort.
     Requested,
-    /// It was the victim of a deadlock.
+    /// The transaction was chosen as a deadlock victim.
     Deadlock,
-    /// Its changes would have broken the constraint.
+    /// The transaction's changes would have broken the constraint.
     Constraint,
-    /// Another transaction has committed a change to a row that this one writes or locks, since it began.
+    /// Since this transaction began, another has committed a change to a row that this one writes or locks.
     FirstCommitter,
 }

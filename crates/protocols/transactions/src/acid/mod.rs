@@ -1,20 +1,20 @@
-//! One database, many clients: what atomic, consistent, isolated and durable mean, and what each of them
-//! costs.
+//! One database, many clients: what atomicity, consistency, isolation and durability mean, and what each of
+//! them costs.
 //!
-//! Sources: Jim Gray and Andreas Reuter, *Transaction Processing: Concepts and Techniques*, 1993, for locks and the
-//! log; Hal Berenson et al., *A Critique of ANSI SQL Isolation Levels*, 1995, for the levels, by locks and by snapshots;
-//! Mohan et al., *ARIES*, 1992, as far as a restart needs it.
+//! Sources: Jim Gray and Andreas Reuter, *Transaction Processing: Concepts and Techniques*, 1993, for locks
+//! and the log; Hal Berenson et al., *A Critique of ANSI SQL Isolation Levels*, 1995, for lock-based and
+//! snapshot isolation; Mohan et al., *ARIES*, 1992, for the parts needed to recover from a crash.
 //!
-//! | letter | means | file |
+//! | letter | meaning | modules |
 //! |---|---|---|
-//! | A | all of a transaction or nothing, whatever happens | `write_ahead_log`, `recovery` |
+//! | A | a transaction takes effect completely or not at all | `write_ahead_log`, `recovery` |
 //! | C | every transaction preserves the constraints on the data | `constraint` |
-//! | I | transactions don't see each other's unfinished work | `isolation`, by `locks` (`deadlock`) or by `snapshots`; `for_update` |
+//! | I | transactions don't see each other's unfinished work | `isolation`, using `locks` (`deadlock`) or `snapshots`; `for_update` |
 //! | D | a committed transaction survives any crash | `write_ahead_log`, `recovery` |
 //!
-//! `database` executes the clients' statements, or makes them wait; `terminal` is a client. `history`
-//! records what was read and written: `phenomena` finds the phenomena of Berenson et al. in it,
-//! `properties` judges the four letters.
+//! `database` executes or blocks the clients' statements, and `terminal` is a client. `history` records every
+//! read and write, `phenomena` searches that history for the phenomena of Berenson et al., and `properties`
+//! checks the four ACID guarantees.
 
 mod constraint;
 mod database;
@@ -86,7 +86,7 @@ impl Protocol for Acid {
     type Config = Config;
     type Disk = Disk;
 
-    /// When a connection breaks, both sides notice it, and the transaction is rolled back.
+    /// Clients use connections: when one breaks, both sides notice and the open transaction is rolled back.
     const LINK_KIND: LinkKind = LinkKind::Stream;
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {

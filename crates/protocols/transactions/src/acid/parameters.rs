@@ -3,9 +3,9 @@ use netsplit_sim::Unit;
 
 netsplit_sim::choices! {
     pub enum Dataset {
-        /// Accounts with money. No balance may be negative.
+        /// Bank accounts. Balances must not be negative.
         Accounts "accounts",
-        /// Doctors who are on call or not. At least one must be.
+        /// Doctors, who are on or off call. At least one must be on call.
         Doctors "doctors",
     }
 }
@@ -57,7 +57,7 @@ netsplit_sim::config! {
 }
 
 impl Config {
-    /// The initial value of each row.
+    /// Returns the initial value of each row.
     pub fn initial_value(&self) -> Datum {
         match self.keeps {
             Dataset::Accounts => Datum::Euros(self.balance as i64),
@@ -65,7 +65,7 @@ impl Config {
         }
     }
 
-    /// The sum of no rows.
+    /// Returns the starting value for a sum of rows.
     pub fn zero(&self) -> Datum {
         match self.keeps {
             Dataset::Accounts => Datum::Euros(0),
@@ -73,7 +73,7 @@ impl Config {
         }
     }
 
-    /// The value to which something is added if the row doesn't exist.
+    /// Returns the value that an addition starts from if the row doesn't exist.
     pub fn value_of_missing_row(&self) -> Datum {
         match self.keeps {
             Dataset::Accounts => Datum::Euros(0),
@@ -81,7 +81,7 @@ impl Config {
         }
     }
 
-    /// Converts a typed number to what the database stores: 1 is "on call".
+    /// Converts an entered value to the dataset's type. For doctors, 1 means on call.
     pub fn stored(&self, value: Datum) -> Datum {
         self.value_of_missing_row().plus(value.number())
     }

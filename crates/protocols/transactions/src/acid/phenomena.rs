@@ -1,28 +1,28 @@
-//! Finds the phenomena of Berenson et al. 1995 in what transactions have read and written.
+//! Detects the phenomena of Berenson et al. 1995 in a history of reads and writes.
 //!
-//! The paper defines them as patterns in a single-version history: `r1[x]…w2[x]…w1[x]…c1`. Here each read
-//! says whose version it saw, so a pattern only counts if it made a difference: T1 did not see what T2
-//! wrote. The paper reads snapshots in the same way, by placing all their reads at the start of the
-//! transaction (4.2).
+//! The paper defines them as patterns in a single-version history, such as `r1[x]…w2[x]…w1[x]…c1`. Here each
+//! read records which version it saw, so a pattern counts only if it made a difference: in this example, T1
+//! did not see T2's write. The paper treats snapshot isolation in the same way, by moving all of a
+//! transaction's reads to its start (4.2).
 
 use super::history::{Action, HistoryEvent, ReadMethod};
 use super::statement::{Row, Tx};
 use netsplit_text::msg;
 
-/// In the order of the paper's Table 4.
+/// The phenomena, in the order of the paper's Table 4.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Phenomenon {
     /// P0: `w1[x]…w2[x]…(c1 or a1)`.
     DirtyWrite,
     /// P1: `w1[x]…r2[x]…(c1 or a1)`.
     DirtyRead,
-    /// P4C: `rc1[x]…w2[x]…w1[x]…c1`, where `rc` reads through a cursor that stays there.
+    /// P4C: `rc1[x]…w2[x]…w1[x]…c1`, where `rc` is a read through a cursor that stays on x.
     CursorLostUpdate,
     /// P4: `r1[x]…w2[x]…w1[x]…c1`.
     LostUpdate,
     /// P2 in its strict reading, A2: `r1[x]…w2[x]…c2…r1[x]`.
     FuzzyRead,
-    /// P3: `r1[P]…w2[y in P]…(c1 or a1)`, where y was not there before.
+    /// P3: `r1[P]…w2[y in P]…(c1 or a1)`, where y is a newly inserted row.
     Phantom,
     /// A5A: `r1[x]…w2[x]…w2[y]…c2…r1[y]…(c1 or a1)`.
     ReadSkew,
@@ -42,7 +42,7 @@ impl Phenomenon {
         Phenomenon::WriteSkew,
     ];
 
-    /// The paper's short name and its long one.
+    /// Returns the phenomenon's code and name, as given in the paper.
     pub const fn title(self) -> &'static str {
         match self {
             Phenomenon::DirtyWrite => msg!("P0 dirty write"),
@@ -56,7 +56,7 @@ impl Phenomenon {
         }
     }
 
-    /// The variants in which it can occur. Some levels exclude only one of them.
+    /// Returns the variants in which the phenomenon can occur. Some levels prevent only one of them.
     pub const fn variants(self) -> &'static [Variant] {
         match self {
             Phenomenon::DirtyWrite => &[Variant::Named],
@@ -73,10 +73,9 @@ pub enum Variant {
     Named,
     /// Rows were read through cursors that moved no more than necessary.
     Cursor,
-    /// All rows were read twice, and the second time there was one more: the paper's strict reading, A3.
+    /// A repeated scan of all rows found a new row: the paper's strict reading, A3.
     Again,
-    /// Each of two transactions relied on all the rows that it had seen, and added one that the other did
-    /// not see.
+    /// Two transactions each scanned all rows, and each inserted a row that the other's scan missed.
     Relied,
 }
 
@@ -88,31 +87,31 @@ pub struct Occurrence {
     pub tx: Tx,
     /// T2 of the pattern.
     pub other: Tx,
-    /// The row that showed it.
+    /// The row on which the phenomenon was observed.
     pub row: Row,
 }
 
 #[derive(Clone, Debug)]
 pub struct WatchedTransaction {
     pub tx: Tx,
-    /// If it is not committed, it is still open.
+    /// Whether the transaction has committed. If not, it is still open.
     pub committed: bool,
-    /// The numbers of the events with which it began and ended.
+    /// The event numbers at which the transaction began and ended.
     life: (u32, u32),
-    /// In order.
+    /// The transaction's reads, in order.
     pub reads: Vec<RowRead>,
-    /// In the order of the first write; each row once.
+    /// The transaction's writes, one per row, in the order the rows were first written.
     pub writes: Vec<RowWrite>,
-    /// How often its cursor has moved.
+    /// The number of times the transaction's cursor has moved.
     cursor: u32,
-    /// Phenomena that were reported for it.
+    /// The phenomena already reported for this transaction.
     found: Vec<Occurrence>,
 }
 
 #[derive(Clone, Copy, Debug)]
 pub struct RowRead {
     pub row: Row,
-    /// The transaction that had written this version.
+    /// The transaction that wrote the version read, or `None` for the initial version.
     pub by: Option<Tx>,
     pub how: ReadMethod,
     pub number: i64,
@@ -121,13 +120,15 @@ pub struct RowRead {
 #[derive(Clone, Copy, Debug)]
 pub struct RowWrite {
     pub row: Row,
-    /// The transaction whose version it replaced.
+    /// The transaction whose version this write replaced.
     pub over: Option<Tx>,
-    /// The version that the transaction had read before, and how, if it had.
+    /// The writer of the version that the transaction read before this write, and how it was read. `None` for
+    /// a blind write.
     read: Option<(Option<Tx>, ReadMethod)>,
-    /// How often its cursor had moved.
+    /// The number of times the transaction's cursor had moved before this write.
     cursor: u32,
-    /// The value it started from: what it had read, or else what was there.
+    /// The value that the write was based on: the value last read, or the row's previous value for a blind
+    /// write.
     pub from: i64,
     /// The row's new value.
     pub number: i64,
@@ -138,7 +139,7 @@ pub struct RowWrite {
 pub struct PhenomenonDetector {
     /// Open transactions, and the committed ones that can still end up on a dependency cycle.
     known: Vec<WatchedTransaction>,
-    /// For each row, the order of its versions' writers.
+    /// The version order of each row, as a list of writers.
     order: [Vec<Tx>; Row::COUNT],
     events: u32,
 }
@@ -148,18 +149,18 @@ impl PhenomenonDetector {
         self.known.iter().find(|known| known.tx == tx)
     }
 
-    /// The committed transactions that this one might form a cycle with.
+    /// Returns the other committed transactions that might form a cycle with `tx`.
     pub fn committed_beside(&self, tx: Tx) -> impl Iterator<Item = &WatchedTransaction> {
         self.known.iter().filter(move |known| known.committed && known.tx != tx)
     }
 
-    /// Whether `than`'s version of a row came after this one.
+    /// Returns whether the version of `row` written by `than` is later than the one written by `version`.
     pub fn is_later(&self, row: Row, version: Option<Tx>, than: Tx) -> bool {
         let place = |tx: Tx| self.order[row.index()].iter().position(|by| *by == tx);
         place(than) > version.and_then(place)
     }
 
-    /// Handles an event; returns the phenomena that it completes.
+    /// Processes an event and returns the phenomena that it completes.
     pub fn on_event(&mut self, HistoryEvent { tx, action }: HistoryEvent) -> Vec<Occurrence> {
         self.events += 1;
         let found = match action {
@@ -182,7 +183,7 @@ impl PhenomenonDetector {
         self.remember(tx, found)
     }
 
-    /// Drops phenomena that were already reported for this transaction.
+    /// Records newly found phenomena for `tx` and returns them, omitting any that were already reported.
     fn remember(&mut self, tx: Tx, mut found: Vec<Occurrence>) -> Vec<Occurrence> {
         let Some(known) = self.known.iter_mut().find(|known| known.tx == tx) else { return found };
         found.retain(|new| {
@@ -194,7 +195,8 @@ impl PhenomenonDetector {
         found
     }
 
-    /// Whether `to` has read or replaced a version that `from` wrote, or replaced one that `from` read.
+    /// Returns whether `to` depends on `from`: it read or replaced a version that `from` wrote, or replaced a
+    /// version that `from` read.
     fn precedes(&self, from: &WatchedTransaction, to: &WatchedTransaction) -> bool {
         to.reads.iter().any(|read| read.by == Some(from.tx))
             || from.writes.iter().any(|change| self.is_later(change.row, Some(from.tx), to.tx))
@@ -231,7 +233,7 @@ impl PhenomenonDetector {
         Vec::new()
     }
 
-    /// Finds P1, P2, A5A, and P3 if all rows are read again.
+    /// Records a read. Detects P1, P2 and A5A, and P3 on a repeated scan.
     fn read(&mut self, tx: Tx, read: RowRead) -> Vec<Occurrence> {
         let RowRead { row, by, how, .. } = read;
         let Some(known) = self.known(tx) else { return Vec::new() };
@@ -271,7 +273,7 @@ impl PhenomenonDetector {
         all
     }
 
-    /// Whether this transaction has committed a later version than the one that was read.
+    /// Returns whether transaction `by` has committed a later version of the row than `read` saw.
     fn has_replaced(&self, by: Tx, read: RowRead) -> bool {
         let wrote = |known: &WatchedTransaction| {
             known.committed && known.writes.iter().any(|change| change.row == read.row)
@@ -279,7 +281,7 @@ impl PhenomenonDetector {
         self.known(by).is_some_and(wrote) && self.is_later(read.row, read.by, by)
     }
 
-    /// Finds P0.
+    /// Records a write and detects P0.
     fn write(&mut self, tx: Tx, mut change: RowWrite) -> Vec<Occurrence> {
         let (row, over) = (change.row, change.over);
         let open = over.filter(|by| *by != tx && self.known(*by).is_some_and(|other| !other.committed));
@@ -310,7 +312,7 @@ impl PhenomenonDetector {
         open.map(dirty).into_iter().collect()
     }
 
-    /// Finds P4, P4C, A5B, and P3 if others relied on the absence of a row.
+    /// Records a commit. Detects P4, P4C and A5B, and P3 where a transaction relied on the absence of a row.
     fn commit(&mut self, tx: Tx) -> Vec<Occurrence> {
         let now = self.events;
         let Some(known) = self.known.iter_mut().find(|known| known.tx == tx) else { return Vec::new() };
@@ -334,7 +336,7 @@ impl PhenomenonDetector {
         all
     }
 
-    /// The reads of `one` that missed a version written by `other`.
+    /// Returns the reads of `one` that missed a version written by `other`.
     fn missed<'a>(
         &self,
         one: &'a WatchedTransaction,
@@ -349,7 +351,8 @@ impl PhenomenonDetector {
         later.into_iter()
     }
 
-    /// Each of the two missed what the other wrote, in different rows.
+    /// Detects a write skew or phantom in which two transactions each missed the other's write, on different
+    /// rows.
     fn skew(&self, one: &WatchedTransaction, other: &WatchedTransaction) -> Option<Occurrence> {
         let others: Vec<&RowRead> = self.missed(other, one).collect();
         let pairs = self.missed(one, other).flat_map(|x| others.iter().map(move |y| (x, *y)));
@@ -363,7 +366,7 @@ impl PhenomenonDetector {
         Some(Occurrence { phenomenon, variant, tx: one.tx, other: other.tx, row: x.row })
     }
 
-    /// Its versions count as never written.
+    /// Forgets an aborted transaction, as if its versions had never been written.
     fn abort(&mut self, tx: Tx) -> Vec<Occurrence> {
         self.known.retain(|known| known.tx != tx);
         self.order.iter_mut().for_each(|order| order.retain(|by| *by != tx));

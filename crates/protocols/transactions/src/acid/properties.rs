@@ -1,9 +1,9 @@
-//! The four letters as properties, checked after every event: the effects of committed transactions must be
-//! there, complete and without anything else; they must satisfy the constraint; and transactions must not
-//! disturb each other more than their isolation level allows.
+//! The ACID properties, checked after every event. The rows must hold all the effects of committed
+//! transactions and nothing else, and must satisfy the constraint. Transactions must not interfere more than
+//! their isolation level allows.
 //!
-//! Isolation is judged by the cycles in Adya's dependency graph (`kit::transactions`). Dirty reads and
-//! writes need no graph, nor does what cursor stability rules out: the detector reports them directly.
+//! Isolation is checked by looking for cycles in Adya's dependency graph (`kit::transactions`). The detector
+//! reports dirty reads, dirty writes and violations of cursor stability directly, without the graph.
 
 use super::deadlock::cycle_text;
 use super::disk::Image;
@@ -33,15 +33,15 @@ netsplit_sim::properties! {
         "Once the database has committed a transaction, no crash can undo it.";
 }
 
-/// A larger graph is replaced by one with only the transactions that still matter.
+/// A graph with more transactions than this is rebuilt from those that can still be part of a cycle.
 const GRAPH_MAX: usize = 16;
 
 #[derive(Clone, Default)]
 pub struct Monitors {
-    /// How many events of the history were read.
+    /// The number of history events processed so far.
     seen: usize,
     detector: PhenomenonDetector,
-    /// For each row, the transaction that committed the last version, and its value.
+    /// The writer and value of each row's last committed version.
     expected: Rc<Vec<(Option<Tx>, Option<Datum>)>>,
     /// Transactions that have committed changes.
     committed: SharedVec<Tx>,
@@ -51,11 +51,12 @@ pub struct Monitors {
     pub graph: Rc<Graph>,
     /// The transactions in the graph.
     members: Rc<Vec<Tx>>,
-    /// How often each phenomenon has happened, in the order of Table 4.
+    /// The number of occurrences of each phenomenon, in the order of Table 4.
     pub occurrences: [u32; Phenomenon::ALL.len()],
-    /// Cycles of three or more transactions, which Table 4 doesn't list: those with a read-only one.
+    /// The number of read-only anomalies: cycles of three or more transactions, one of them read-only. Table
+    /// 4 doesn't list these.
     pub read_only_anomalies: u32,
-    /// The other cycles of three or more transactions.
+    /// The number of other cycles of three or more transactions.
     pub long_cycles: u32,
     /// The last anomaly in the graph.
     pub last_anomaly: Option<Rc<Anomaly>>,
@@ -113,7 +114,8 @@ impl Monitors {
         }
     }
 
-    /// A transaction has committed, so its writes must be there from now on.
+    /// Adds a committed transaction's writes to the expected state, and checks the properties that depend on
+    /// them.
     fn commit(&mut self, tx: Tx, config: &Config, report: &mut PropertyReport) {
         let Some(known) = self.detector.known(tx) else { return };
         let expected = Rc::make_mut(&mut self.expected);
@@ -132,8 +134,9 @@ impl Monitors {
         self.isolated(tx, config, report);
     }
 
-    /// Every row must have the last committed version, unless an open transaction has changed it. Damage is
-    /// judged by every property, but only once: after that, the monitors go on from what is actually there.
+    /// Checks that every row holds its last committed version, unless an open transaction has changed it. A
+    /// damaged row is checked against every property, but only once: afterwards, its actual contents become
+    /// the expected state.
     fn check_rows(
         &mut self,
         database: &Database,
@@ -164,8 +167,8 @@ impl Monitors {
         self.total = sum(&self.expected);
     }
 
-    /// A damaged row has lost every write that came after its present version. Losing a committed write
-    /// violates Durable, and also Atomic if another write by the same transaction has survived.
+    /// Reports the committed writes that damaged rows have lost: every write after the row's current version.
+    /// A lost write violates Durable, and also Atomic if another write by the same transaction has survived.
     fn check_lost_writes(
         &self,
         damaged: &[Row],
@@ -175,8 +178,8 @@ impl Monitors {
     ) {
         let mut is_reached = [false; Row::COUNT];
         let (mut kept, mut lost) = (Vec::new(), Vec::new());
-        // The last event might be this recovery. The one before it ended with a checkpoint, so no older write
-        // is at risk.
+        // Scan back to the previous recovery, which ended with a checkpoint, so older writes are safe. The
+        // newest event might be the current recovery, so don't stop there.
         let since_checkpoint = history.iter().rev().enumerate();
         let since_checkpoint =
             since_checkpoint.take_while(|(age, event)| *age == 0 || event.action != Action::Recovered);
@@ -204,8 +207,8 @@ impl Monitors {
         self.committed.iter().rev().any(|committed| *committed == tx)
     }
 
-    /// Isolated: adds the transaction's dependencies in both directions to the graph, and checks whether
-    /// they close a cycle.
+    /// Checks Isolated: adds the transaction's incoming and outgoing dependencies to the graph, and looks for
+    /// a new cycle.
     fn isolated(&mut self, tx: Tx, config: &Config, report: &mut PropertyReport) {
         let Some(known) = self.detector.known(tx) else { return };
         let level = config.isolation;
@@ -230,7 +233,8 @@ impl Monitors {
                 }
             }
             graph.add_dependency(edge.clone());
-            // A graph that was rebuilt closes its old cycles again.
+            // Rebuilding the graph closes its old cycles again, so count only cycles through this
+            // transaction.
             let new = graph.closed_by(&edge).filter(|new| new.cycle.iter().any(|edge| edge.from == tx.0));
             closed = closed.into_iter().chain(new).min_by_key(|found| (found.phenomenon, found.cycle.len()));
         }
@@ -246,8 +250,8 @@ impl Monitors {
         self.last_anomaly = Some(Rc::new(anomaly));
     }
 
-    /// The detector finds only phenomena between two transactions. The best-known longer cycle is the
-    /// read-only anomaly (Fekete, O'Neil and O'Neil 2004).
+    /// Counts and narrates a cycle of three or more transactions, which the pairwise detector can't find. The
+    /// best-known example is the read-only anomaly (Fekete, O'Neil and O'Neil 2004).
     fn narrate_long_cycle(&mut self, tx: Tx, anomaly: &Anomaly, report: &mut PropertyReport) {
         let mut members = anomaly.cycle.iter().filter_map(|edge| self.detector.known(Tx(edge.from)));
         let reader = members.find(|known| known.writes.is_empty()).map(|known| known.tx);
@@ -261,7 +265,7 @@ impl Monitors {
         report.add_story_line(sentence.fill_placeholders([subject.into(), anomaly.describe().into()]));
     }
 
-    /// Dependencies on transactions that the detector has forgotten.
+    /// Returns a transaction's dependencies on older transactions that the detector has already pruned.
     fn earlier(&self, known: &WatchedTransaction) -> Vec<Edge> {
         let reads = known.reads.iter().filter(|read| read.how != ReadMethod::Missed);
         let reads = reads.filter_map(|read| Some((read.by?, Dependency::WriteRead, read.row)));
@@ -271,8 +275,8 @@ impl Monitors {
         ended.map(|(by, how, row)| edge(by, known.tx, how, row)).collect()
     }
 
-    /// How `to` directly depends on `from`, by the versions that both have read and written (Adya 1999,
-    /// 3.1).
+    /// Returns the direct dependencies of `to` on `from`, based on the versions that they read and wrote
+    /// (Adya 1999, 3.1).
     fn dependencies(&self, from: &WatchedTransaction, to: &WatchedTransaction, level: Level) -> Vec<Edge> {
         let detector = &self.detector;
         let wrote = |known: &WatchedTransaction, row| known.writes.iter().any(|change| change.row == row);
@@ -300,7 +304,7 @@ fn edge(from: Tx, to: Tx, how: Dependency, row: Row) -> Edge {
     Edge { from: from.0, to: to.0, how, key: row.name().to_owned() }
 }
 
-/// The level by whose definition a cycle is judged. The graph doesn't know about cursors, so
+/// Returns the level whose definition is used to check cycles. The graph doesn't model cursors, so
 /// `narrate_phenomenon` checks what cursor stability adds to read committed.
 fn definition_of(level: Level) -> transactions::Level {
     match level {
@@ -312,9 +316,9 @@ fn definition_of(level: Level) -> transactions::Level {
     }
 }
 
-/// Adds a phenomenon to the story. No level allows dirty writes, and only read uncommitted allows dirty
-/// reads. Cursor stability also rules out whatever needs a row to change under a cursor (Berenson et al.
-/// 1995, 4.1).
+/// Adds a phenomenon to the story, and reports a violation if the level forbids it. No level allows dirty
+/// writes, and only read uncommitted allows dirty reads. Cursor stability also forbids any phenomenon in
+/// which a row changes under a cursor (Berenson et al. 1995, 4.1).
 fn narrate_phenomenon(found: &Occurrence, level: Level, report: &mut PropertyReport) {
     let Occurrence { phenomenon, variant, tx, other, row } = *found;
     let line = || {
@@ -325,7 +329,7 @@ fn narrate_phenomenon(found: &Occurrence, level: Level, report: &mut PropertyRep
         ])
     };
     let excluded = match phenomenon {
-        // It is also reported as a lost update.
+        // A cursor lost update is also reported as a plain lost update.
         Phenomenon::CursorLostUpdate => return,
         Phenomenon::DirtyWrite => true,
         Phenomenon::DirtyRead => level != Level::ReadUncommitted,
@@ -340,7 +344,7 @@ fn narrate_phenomenon(found: &Occurrence, level: Level, report: &mut PropertyRep
     }
 }
 
-/// Consistent: committed data satisfies the constraint.
+/// Checks Consistent: the committed data must satisfy the constraint.
 fn consistent(
     expected: &[(Option<Tx>, Option<Datum>)],
     no_doctor: StoryLine,
@@ -359,7 +363,8 @@ fn consistent(
     report.add_violation(CONSISTENT, &[DATABASE], line);
 }
 
-/// Total Money: the balances add up to the changes that transactions meant to make.
+/// Checks Total Money: the balances must add up to the initial total plus the changes that committed
+/// transactions intended.
 fn money(expected: &[(Option<Tx>, Option<Datum>)], total: i64, config: &Config, report: &mut PropertyReport) {
     let there = sum(expected);
     if config.keeps == Dataset::Accounts && there != total {

@@ -1,8 +1,7 @@
-//! Rolling back a transaction, and restarting after a crash (Mohan et al. 1992, *ARIES*): analysis, redo,
-//! undo.
+//! Transaction rollback and crash recovery (Mohan et al. 1992, *ARIES*): analysis, redo and undo.
 //!
-//! ARIES also makes a crash during a restart cheap. That is left out, because here a restart is a single
-//! event.
+//! ARIES also handles a crash during recovery efficiently. That is not modelled, because recovery is a single
+//! event here.
 
 use super::database::{BufferedRow, Database};
 use super::disk::{Image, Page};
@@ -13,8 +12,8 @@ use super::{Context, story};
 use netsplit_sim::{Value, narrate};
 
 impl Database {
-    /// Undoes a transaction's changes, the last one first. The log records this too, so repeating the whole
-    /// log after a crash leads to the same state.
+    /// Undoes a transaction's changes in reverse order. Each undo is logged, so replaying the log after a
+    /// crash produces the same state.
     pub(super) fn undo(&mut self, tx: Tx, cx: &mut Context) {
         let Some(first) = self.open.iter().find(|open| open.tx == tx).map(|open| open.first) else { return };
         let changes = changes_of(cx.disk.log.from(first), |by| by == tx);
@@ -48,8 +47,8 @@ impl Database {
         database
     }
 
-    /// Redo, or *repeating history*: repeats every logged change that is missing in its page, committed or
-    /// not.
+    /// The redo pass, or *repeating history*: reapplies every logged change that is missing from its page,
+    /// whether committed or not.
     fn redo(&mut self, log: &[Record], first: usize, cx: &mut Context) {
         let mut rows = Vec::new();
         for (lsn, record) in (1..).zip(log).skip(first) {
@@ -72,8 +71,8 @@ impl Database {
         }
     }
 
-    /// Undo: the losers are the transactions that had not ended according to the log. Their changes are
-    /// undone, the last one first.
+    /// The undo pass: rolls back the *losers*, the transactions with no commit or abort record in the log.
+    /// Their changes are undone in reverse order.
     fn undo_losers(&mut self, log: &[Record], cx: &mut Context) {
         let ended: Vec<Tx> = log.iter().filter_map(ended).collect();
         let changes = changes_of(log.iter(), |tx| !ended.contains(&tx));
@@ -93,7 +92,7 @@ impl Database {
         }
     }
 
-    /// A checkpoint, so that the next restart doesn't repeat this work.
+    /// Takes a checkpoint, so that the next recovery doesn't repeat this work.
     fn write_all(&mut self, cx: &mut Context) {
         self.log(Record::Checkpoint, cx);
         cx.disk.log.force();
@@ -101,7 +100,7 @@ impl Database {
     }
 }
 
-/// The transaction that a record ends.
+/// Returns the transaction of a commit or abort record.
 fn ended(record: &Record) -> Option<Tx> {
     match record {
         Record::Commit(tx) | Record::Abort(tx) => Some(*tx),
@@ -109,7 +108,8 @@ fn ended(record: &Record) -> Option<Tx> {
     }
 }
 
-/// The changes by some transactions in order: the transaction, the row, and its before-image.
+/// Returns the updates of the transactions selected by `whose`, in log order, as (transaction, row,
+/// before-image).
 fn changes_of<'a>(
     log: impl Iterator<Item = &'a Record>,
     whose: impl Fn(Tx) -> bool,

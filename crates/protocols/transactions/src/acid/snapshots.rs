@@ -1,5 +1,5 @@
-//! Snapshot isolation (Berenson et al. 1995, 4.2): a transaction reads the rows as they were committed when
-//! it began, so reads never wait. `PostgreSQL` calls it `REPEATABLE READ`.
+//! Snapshot isolation (Berenson et al. 1995, 4.2): a transaction reads the versions that were committed when
+//! it began, so reads never block. `PostgreSQL` calls this level `REPEATABLE READ`.
 
 use super::Context;
 use super::database::Database;
@@ -8,8 +8,9 @@ use super::history::{Action, HistoryEvent, ReadMethod};
 use super::statement::{Datum, Row, Tx};
 
 impl Database {
-    /// A row as a transaction sees it. With locks, that is the current version. With snapshots, it is the
-    /// transaction's own write, or else the version committed before it began.
+    /// Returns the version of a row that a transaction sees. With locking, this is the current version. Under
+    /// snapshot isolation, it is the transaction's own write, or else the last version committed before the
+    /// transaction began.
     pub(super) fn visible(&self, tx: Tx, row: Row) -> Image {
         let stored = &self.rows[row.index()];
         let Some(open) = self.open.iter().find(|open| open.tx == tx) else { return stored.image };
@@ -23,7 +24,7 @@ impl Database {
         old.map_or(stored.image, |(_, image)| *image)
     }
 
-    /// Reads the visible version of a row, and records that in the history.
+    /// Reads the visible version of a row, and records the read in the history.
     pub(super) fn read_version(
         &mut self,
         tx: Tx,
@@ -46,21 +47,22 @@ impl Database {
         open.writes.push((row, value));
     }
 
-    /// The first committer wins: a transaction must not commit a change to a row if another one has done so
-    /// since it began. Returns that row and the first committer.
+    /// Checks the first-committer-wins rule: a transaction must not commit a change to a row if another has
+    /// done so since it began. On a conflict, returns the row and the other transaction.
     pub(super) fn first_committer(&self, tx: Tx) -> Option<(Row, Option<Tx>)> {
         let open = self.open.iter().find(|open| open.tx == tx)?;
         let (row, _) = open.writes.iter().find(|(row, _)| self.changed_since_snapshot(tx, *row))?;
         Some((*row, self.rows[row.index()].image.by))
     }
 
-    /// Never true with locks, because only snapshots count commits.
+    /// Returns whether a newer version of `row` has been committed since the transaction's snapshot. Always
+    /// `false` with locking, where commits aren't counted.
     pub(super) fn changed_since_snapshot(&self, tx: Tx, row: Row) -> bool {
         self.open.iter().any(|open| open.tx == tx && self.rows[row.index()].committed > open.start)
     }
 
-    /// On commit, the transaction's versions become the newest ones, visible to all transactions that begin
-    /// later.
+    /// Installs a committing transaction's writes as the newest versions, visible to all transactions that
+    /// begin later.
     pub(super) fn install_versions(&mut self, tx: Tx, cx: &mut Context) {
         let Some(open) = self.open.iter().find(|open| open.tx == tx) else { return };
         let writes = open.writes.clone();
@@ -77,8 +79,8 @@ impl Database {
     pub(super) fn discard_old_versions(&mut self) {
         let oldest = self.open.iter().map(|open| open.start).min().unwrap_or(self.commits);
         for stored in &mut self.rows {
-            // A transaction that began at `oldest` sees the last version up to then; earlier ones are
-            // invisible to all.
+            // The oldest snapshot sees the last version committed up to `oldest`, so no transaction can see
+            // an earlier one.
             let seen = stored.old.iter().rposition(|(committed, _)| *committed <= oldest).unwrap_or(0);
             stored.old.drain(..seen);
             if stored.committed <= oldest {

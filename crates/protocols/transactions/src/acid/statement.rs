@@ -1,11 +1,11 @@
-//! Statements, rows, their values, and transaction ids.
+//! Statements, rows, row values and transaction IDs.
 
 use netsplit_sim::Value;
 use netsplit_text::t;
 use serde::Serialize;
 use std::fmt;
 
-/// All rows that can exist.
+/// The names of all rows that can exist.
 const NAMES: [&str; Row::COUNT] = ["alice", "bob", "carol", "dave"];
 
 /// A row, by its index in `NAMES`.
@@ -18,7 +18,7 @@ impl Row {
     pub const ALICE: Row = Row(0);
     pub const BOB: Row = Row(1);
 
-    /// All rows that can exist.
+    /// Iterates over all rows that can exist.
     pub fn all() -> impl DoubleEndedIterator<Item = Row> {
         (0..NAMES.len() as u8).map(Row)
     }
@@ -51,7 +51,7 @@ impl From<Row> for Value {
 /// The value of a row, or a sum of rows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Datum {
-    /// A balance, €.
+    /// A balance, in euros.
     Euros(i64),
     /// Whether a doctor is on call.
     OnCall(bool),
@@ -60,7 +60,7 @@ pub enum Datum {
 }
 
 impl Datum {
-    /// The number that counts towards a sum.
+    /// Returns the numeric value used in sums.
     pub fn number(self) -> i64 {
         match self {
             Datum::Euros(number) | Datum::Doctors(number) => number,
@@ -78,7 +78,7 @@ impl Datum {
     }
 }
 
-/// For example `€100` or `on call`.
+/// Formats the value as, for example, `€100` or `on call`.
 impl fmt::Display for Datum {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -113,7 +113,8 @@ impl From<Tx> for Value {
     }
 }
 
-/// Without a transaction, any statement begins one.
+/// A statement that a client sends to the database. If the client has no open transaction, the statement
+/// begins one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Statement {
     Begin,
@@ -132,7 +133,7 @@ pub enum Statement {
     ReadForUpdate(Row),
 }
 
-/// As it is typed: `add alice -50`.
+/// Formats the statement as it is typed: `add alice -50`.
 impl fmt::Display for Statement {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

@@ -41,7 +41,7 @@ netsplit_sim::story! {
     CIRCLE "acid.circle" "{0}: each of these transactions waits for the next, so none can continue.";
 }
 
-/// Its arguments are T1, T2 and the row.
+/// Returns the story template for a phenomenon. The template's arguments are T1, T2 and the row.
 pub fn phenomenon(phenomenon: Phenomenon, again: bool) -> &'static ArityCheckedTemplate<3> {
     match phenomenon {
         Phenomenon::DirtyWrite => &DIRTY_WRITE,

@@ -1,5 +1,5 @@
-//! A client: a terminal at which statements are typed. It sends one at a time and waits for the answer;
-//! further input is queued.
+//! A client is a terminal at which statements are typed. It sends one statement at a time and queues further
+//! input until the reply arrives.
 
 use super::message::{AbortReason, Answer, Body, Message};
 use super::parameters::Dataset;
@@ -13,38 +13,39 @@ use std::collections::VecDeque;
 
 /// The time between the clients' first transactions, µs: short enough for them to overlap.
 const STAGGER: Micros = 15 * MS;
-/// The client that begins with a transfer.
+/// The client whose first transaction is a transfer.
 const FIRST_CLIENT: NodeId = NodeId(1);
-/// How many lines its screen shows.
+/// The number of lines on a client's screen.
 const LINES: usize = 8;
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Terminal {
-    /// How many statements it has sent.
+    /// The number of statements sent so far.
     serial: u32,
     /// The current transaction, as far as the client knows.
     pub tx: Option<Tx>,
     pub sent: Option<SentStatement>,
     /// Statements to send next.
     pub typed: VecDeque<Statement>,
-    /// The last statements with their answers.
+    /// The most recent statements, with their replies.
     pub screen: VecDeque<ScreenLine>,
 }
 
-/// A statement that has not been answered.
+/// A statement that is awaiting its reply.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct SentStatement {
     pub statement: Statement,
-    /// Number in the history.
+    /// The statement's operation number in the history.
     operation: u32,
-    /// When it began to wait for a lock, by this node's clock, µs, and which transaction holds that lock.
+    /// If the statement is blocked: the local time at which it started waiting, in µs, and the transaction
+    /// that holds the lock.
     pub waits: Option<(Micros, Tx)>,
 }
 
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct ScreenLine {
     pub statement: Statement,
-    /// `None` if the connection was lost before.
+    /// The reply, or `None` if the connection was lost before it arrived.
     pub answer: Option<Answer>,
 }
 
@@ -97,7 +98,7 @@ impl Terminal {
         self.send_next(cx);
     }
 
-    /// The transaction is gone, so statements that were typed for it are dropped, up to the next `begin`.
+    /// Forgets the current transaction and drops its queued statements, up to the next `begin`.
     fn start_over(&mut self) {
         self.tx = None;
         while self.typed.front().is_some_and(|next| *next != Statement::Begin) {
@@ -113,8 +114,8 @@ impl Terminal {
         }
     }
 
-    /// The connection is lost, and with it the transaction. If the client had asked for a commit, it can't
-    /// know the outcome.
+    /// Handles a lost connection, which also ends the transaction. If a commit was pending, the client can't
+    /// know its outcome.
     pub(super) fn on_disconnect(&mut self, cx: &mut Context) {
         self.start_over();
         if let Some(SentStatement { statement, operation, .. }) = self.sent {
@@ -138,8 +139,8 @@ impl Terminal {
     }
 }
 
-/// A random transaction: usually it moves money from one account to another, or checks whether a doctor can
-/// go off call. A run begins with one transfer, during which the other clients add up the balances.
+/// Generates a random transaction, which usually transfers money between accounts, or counts the doctors on
+/// call and updates one. A run begins with one transfer, during which the other clients add up the balances.
 fn program(first: bool, cx: &mut Context) -> Vec<Statement> {
     let rows = [Row::ALICE, Row::BOB];
     let one = cx.random(0, 1) as usize;
@@ -159,7 +160,7 @@ fn program(first: bool, cx: &mut Context) -> Vec<Statement> {
     [vec![Statement::Begin], work, vec![Statement::Commit]].concat()
 }
 
-/// A statement as the operation history has it: function, row and value.
+/// Converts a statement to the operation history's format: function, row and value.
 fn history_entry(statement: Statement) -> (&'static str, &'static str, Option<String>) {
     let number = |value: Datum| Some(value.number().to_string());
     match statement {
@@ -174,7 +175,7 @@ fn history_entry(statement: Statement) -> (&'static str, &'static str, Option<St
     }
 }
 
-/// An answer as the operation history has it.
+/// Converts a reply to an outcome for the operation history.
 fn outcome(answer: Answer) -> Outcome {
     match answer {
         Answer::Value(value) => Outcome::Ok(value.map(|value| value.number().to_string())),

@@ -1,8 +1,8 @@
-//! The write-ahead log (Gray and Reuter 1993, 10.3): a change is in the log before it is anywhere else on
-//! disk.
+//! The write-ahead log (Gray and Reuter 1993, 10.3): a change reaches the log on disk before it reaches its
+//! page.
 //!
-//! Pages are written at any time, even with uncommitted changes (*steal*), and not necessarily when a
-//! transaction commits (*no force*). So after a crash, some changes have to be undone and others redone
+//! Pages can be written at any time, even with uncommitted changes (*steal*), and need not be written at
+//! commit (*no force*). After a crash, some changes therefore have to be undone and others redone
 //! (`recovery`).
 
 use super::database::Database;
@@ -20,16 +20,16 @@ pub enum Record {
     Update {
         tx: Tx,
         row: Row,
-        /// To undo the change.
+        /// The before-image, used to undo the change.
         before: Image,
-        /// To redo the change.
+        /// The after-image, used to redo the change.
         after: Image,
     },
     /// A change was undone: ARIES's *compensation log record*.
     Undo {
         tx: Tx,
         row: Row,
-        /// The restored state.
+        /// The image that the row was restored to.
         to: Image,
     },
     /// Once this record is on disk, the transaction is committed, whatever happens.
@@ -60,13 +60,14 @@ impl Database {
         cx.disk.log.append(record);
     }
 
-    /// Changes a row in memory, according to the last record.
+    /// Changes a row in memory, and stamps it with the LSN of the last log record.
     pub(super) fn change(&mut self, row: Row, image: Image, cx: &Context) {
         let stored = &mut self.rows[row.index()];
         (stored.image, stored.lsn, stored.dirty) = (image, cx.disk.log.len(), true);
     }
 
-    /// A transaction is committed once this record is on disk. Its client must not be told before.
+    /// Logs a commit record and forces it to disk. The transaction is committed only once the record is on
+    /// disk, so the client must not be notified earlier.
     pub(super) fn log_commit(&mut self, tx: Tx, cx: &mut Context) {
         self.log(Record::Commit(tx), cx);
         if cx.config.force_log {
@@ -74,8 +75,8 @@ impl Database {
         }
     }
 
-    /// Writes the changed pages. *Write-ahead log*: before a page goes to disk, the log does, up to that
-    /// page's last change. Otherwise a crash could leave a change that can't be undone.
+    /// Writes the dirty pages to disk. By the *write-ahead rule*, the log records for a page's changes must
+    /// reach the disk before the page does. Otherwise a crash could leave a change that can't be undone.
     pub(super) fn write_pages(&mut self, cx: &mut Context) {
         if cx.config.write_ahead {
             cx.disk.log.force();

@@ -1,5 +1,5 @@
-//! Clients: they ask a coordinator for transfers, and are told the outcome. They are not nodes of their
-//! own.
+//! Clients request transfers from a coordinator and receive the outcome. They are not simulated as separate
+//! nodes.
 
 use super::coordinator::Coordinator;
 use super::transaction::{Decision, Transfer, Tx};
@@ -12,14 +12,14 @@ use netsplit_text::msg;
 /// When the first random transfer begins, µs.
 const FIRST_TRANSFER: u64 = 300 * MS;
 
-/// A client requests a transfer.
+/// Records a client's request for a transfer.
 pub fn ask(tx: Tx, transfer: Transfer, cx: &mut Context) {
     let text = transfer.text(cx.config.coordinators);
     let operation = cx.begin_operation("transfer", &tx.to_string(), Some(&text));
     cx.disk.asked.push((tx, operation));
 }
 
-/// Tells the client the outcome of its transfer, unless it was told before.
+/// Reports a transfer's outcome to its client, unless it has already been reported.
 pub fn answer(tx: Tx, decision: Decision, cx: &mut Context) {
     let Some(place) = cx.disk.asked.iter().position(|(asked, _)| *asked == tx) else { return };
     let (_, operation) = cx.disk.asked.remove(place);
@@ -38,8 +38,8 @@ pub fn start_workload(cx: &mut Context) {
 }
 
 impl Coordinator {
-    /// Clients ask again about transfers that a crash left unanswered. A transfer without a record was
-    /// aborted: only with presumed abort can its start record be missing.
+    /// Answers the clients whose transfers were left unanswered by a crash. A transfer with no log record
+    /// counts as aborted: its start record can be missing only under presumed abort.
     pub(super) fn answer_again(&mut self, cx: &mut Context) {
         for (tx, _) in cx.disk.asked.clone() {
             if self.transaction(tx).is_none() {

@@ -1,4 +1,4 @@
-//! The coordinator: what it remembers of its transactions, and which rule it applies to which event.
+//! The coordinator's per-transaction state, and the dispatch of events to the protocol's rules.
 
 use super::disk::Event;
 use super::message::{Body, Message, State};
@@ -12,7 +12,7 @@ use serde::Serialize;
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Coordinator {
-    /// Transactions that it is not finished with, the oldest first.
+    /// The unfinished transactions, oldest first.
     pub active: Vec<ActiveTransaction>,
     pub(super) outbox: Outbox,
 }
@@ -26,29 +26,31 @@ pub struct ActiveTransaction {
 
 #[derive(Clone, Debug, Serialize)]
 pub enum Phase {
-    /// Collects votes.
+    /// The coordinator is collecting votes.
     Voting {
         /// Participants that have voted Yes.
         yes: Tally,
     },
-    /// Three-phase commit: all have voted Yes, and are told so before any process commits.
+    /// Three-phase commit: all participants have voted Yes, and PRE-COMMIT tells them so before any process
+    /// commits.
     PreCommitting {
-        /// Participants that have acknowledged it.
+        /// The participants that have acknowledged the PRE-COMMIT.
         acks: Tally,
     },
-    /// Three-phase commit: it crashed before it knew the decision, or missed its quorum, so it asks the banks.
+    /// Three-phase commit: the coordinator is asking the banks for the decision, because it crashed before
+    /// deciding or failed to reach a quorum.
     Asking {
-        /// Participants that crashed in doubt as well.
+        /// The participants that also crashed while in doubt.
         recovering: Tally,
-        /// How often it has asked.
+        /// The number of times the coordinator has asked.
         rounds: u32,
     },
     /// Presumed abort: committed, but not yet acknowledged by all participants.
     Committed {
-        /// Participants that have acknowledged it.
+        /// The participants that have acknowledged the COMMIT.
         acks: Tally,
     },
-    /// Paxos Commit: it tries to get the votes chosen.
+    /// Paxos Commit: the coordinator is leading a ballot to get the votes chosen.
     Leading(Ballot),
 }
 
@@ -62,8 +64,8 @@ impl Coordinator {
         coordinator
     }
 
-    /// Resumes transactions that it had begun but not decided, and, with presumed abort, commits that not all
-    /// participants have acknowledged.
+    /// Resumes the transactions that were started but not decided before the crash. With presumed abort, also
+    /// resumes commits that some participants haven't acknowledged.
     fn recover(&mut self, cx: &mut Context) {
         for (tx, event) in cx.disk.open() {
             let Event::Start(transfer) = event else { continue };
@@ -72,7 +74,7 @@ impl Coordinator {
                 self.take_over(tx, transfer, cx);
                 continue;
             }
-            // With two phases it doesn't need to ask, and decides immediately.
+            // With two phases, the coordinator doesn't need to ask and decides immediately.
             let phase = Phase::Asking { recovering: Tally::default(), rounds: 0 };
             self.active.push(ActiveTransaction { tx, transfer, phase });
             if cx.config.is_three_phase() {

@@ -1,6 +1,7 @@
 //! The distributed transaction log, or DT log (Bernstein et al. 1987, 7.4), and the database.
 //!
-//! `two_phase` says which process writes which record, and whether before or after it sends a message.
+//! See `two_phase` for which process writes each record, and whether it does so before or after sending a
+//! message.
 
 use super::paxos_commit_acceptor::Acceptor;
 use super::transaction::{Decision, Transfer, Tx};
@@ -16,10 +17,11 @@ pub struct Record {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Event {
-    /// A coordinator has begun, with these participants (`start-2PC`, `start-3PC`).
+    /// A coordinator has started the protocol for this transfer and its participants (`start-2PC`,
+    /// `start-3PC`).
     Start(Transfer),
     Yes(Prepared),
-    /// The decision as far as this process knows.
+    /// This process has made or learnt the decision.
     Decided(Decision),
     /// All participants have acknowledged the decision, so the coordinator may forget it (presumed abort).
     End,
@@ -29,11 +31,11 @@ pub enum Event {
     Acceptor(Acceptor),
 }
 
-/// What a participant must remember to keep its promise, even after a crash.
+/// The state that a participant must persist to honour its Yes vote after a crash.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Prepared {
     pub transfer: Transfer,
-    /// The balance if it commits (the after-image), €.
+    /// The balance if the transaction commits (the after-image), in euros.
     pub after: i64,
     /// When the account was locked, by the participant's clock, µs.
     pub locked: Micros,
@@ -42,18 +44,19 @@ pub struct Prepared {
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Disk {
     pub log: Wal<Record>,
-    /// The newest record of each transaction, to find it quickly.
+    /// An index of each transaction's newest record.
     #[serde(skip)]
     pub(super) newest: SharedMap<Tx, Event>,
-    /// The same for acceptor records, which say nothing about the transaction's progress at this node.
+    /// An index of each transaction's newest acceptor record. Kept separately, because acceptor records don't
+    /// reflect the transaction's progress at this node.
     #[serde(skip)]
     pub(super) acceptors: SharedMap<Tx, Acceptor>,
-    /// A bank's balance, €.
+    /// A bank's balance, in euros.
     pub balance: i64,
     /// How many transactions a coordinator has begun, so that no number is used twice.
     pub begun: u32,
-    /// Unanswered clients of a coordinator: their transfers, and the numbers in the history. Clients
-    /// survive the coordinator's crash, and ask again.
+    /// The transfers whose clients are still waiting for this coordinator's reply, with their operation
+    /// numbers in the history. Kept here because clients survive the coordinator's crash and ask again.
     pub asked: Vec<(Tx, u32)>,
 }
 
@@ -67,7 +70,7 @@ impl Disk {
         }
     }
 
-    /// After a crash: forgets what was not on disk yet.
+    /// Discards the unforced records after a crash, and rebuilds the indexes.
     pub fn recover(&mut self) {
         self.log.recover();
         (self.newest, self.acceptors) = (SharedMap::default(), SharedMap::default());
@@ -92,7 +95,7 @@ impl Disk {
         self.newest.get(&tx).copied()
     }
 
-    /// The decision about a transaction, as far as this log says.
+    /// Returns the decision that this log records for a transaction, if any.
     pub fn decision(&self, tx: Tx) -> Option<Decision> {
         match self.latest(tx) {
             Some(Event::Decided(decision)) => Some(decision),
@@ -100,7 +103,7 @@ impl Disk {
         }
     }
 
-    /// Transactions that have begun or were voted on but not decided, in the order of their first records.
+    /// Returns the undecided transactions that have a start or yes record, in log order.
     pub fn open(&self) -> Vec<(Tx, Event)> {
         let mut open: Vec<(Tx, Event)> = Vec::new();
         for record in self.log.iter() {
@@ -116,8 +119,8 @@ impl Disk {
         open
     }
 
-    /// Presumed abort: committed transactions of this coordinator that are not yet acknowledged by all
-    /// participants, in the order in which they began.
+    /// Presumed abort: returns this coordinator's committed transactions that some participants haven't
+    /// acknowledged, in the order they began.
     pub fn unacknowledged(&self) -> Vec<(Tx, Transfer)> {
         let mut begun: Vec<(Tx, Transfer, bool)> = Vec::new();
         for record in self.log.iter() {

@@ -1,5 +1,5 @@
-//! The lock on a bank's account: one transaction holds it from its vote to the decision, and the others
-//! wait.
+//! The lock on a bank's account. A transaction holds the lock from the bank's vote until the decision, and
+//! other transactions wait.
 
 use super::participant::{Participant, Stage};
 use super::transaction::Tx;
@@ -11,7 +11,8 @@ impl Participant {
         self.parts.iter().find(|part| part.locked).map(|part| part.tx)
     }
 
-    /// While the lock is free, gives it to the transaction that has waited longest, which is then voted on.
+    /// While the lock is free, grants it to the transaction that has waited longest and votes on that
+    /// transaction.
     pub(super) fn grant(&mut self, cx: &mut Context) {
         while self.holder().is_none() {
             let Some(place) = self.parts.iter().position(|part| part.stage == Stage::Waiting) else { return };
@@ -19,7 +20,7 @@ impl Participant {
         }
     }
 
-    /// The transaction could not get the lock in time. This timeout also resolves deadlocks.
+    /// Votes No on a transaction that could not get the lock in time. This timeout also resolves deadlocks.
     pub(super) fn on_lock_timeout(&mut self, tx: Tx, cx: &mut Context) {
         if self.part(tx).is_some_and(|part| part.stage == Stage::Waiting) {
             narrate!(cx, story::NO_LOCK, Value::Time(cx.config.lock_timeout), tx);

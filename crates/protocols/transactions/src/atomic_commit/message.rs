@@ -1,4 +1,5 @@
-//! The messages, with the names of Bernstein et al. 1987, chapter 7, and those of the variants.
+//! The protocol's messages, named as in Bernstein et al. 1987, chapter 7, and the extra messages of its
+//! variants.
 
 use super::paxos_commit_acceptor::{Acceptor, Proposal};
 use super::transaction::{Decision, Transfer, Tx};
@@ -14,11 +15,11 @@ pub struct Message {
 pub enum Body {
     /// The coordinator asks for a vote.
     VoteReq(Transfer),
-    /// True: Yes.
+    /// A participant's vote: `true` for Yes, `false` for No.
     Vote(bool),
     /// Three-phase commit: all participants have voted Yes.
     PreCommit,
-    /// Answers a `PRE-COMMIT`; with presumed abort also a `COMMIT`.
+    /// Acknowledges a `PRE-COMMIT` or, with presumed abort, a `COMMIT`.
     Ack,
     Decision(Decision),
     /// A process in doubt asks for the decision, as in the cooperative termination protocol.
@@ -34,29 +35,29 @@ pub enum Body {
     Prepared(Transfer),
     /// Paxos Commit: a bank in doubt asks the receiver to become the leader.
     TakeOver(Transfer),
-    /// Paxos Commit: a leader starts this ballot.
+    /// Paxos Commit: a leader starts the given ballot.
     Phase1a(u64),
     /// Paxos Commit: a promise, or a rejection if the promised ballot is higher than the leader's.
     Phase1b(Acceptor),
-    /// Paxos Commit: a leader proposes these votes.
+    /// Paxos Commit: a leader proposes the given votes.
     Phase2a(Proposal),
-    /// Paxos Commit: the votes of this ballot were accepted.
+    /// Paxos Commit: an acceptor has accepted the votes proposed in the given ballot.
     Phase2b(u64),
 }
 
 /// The states in the termination protocol of three-phase commit (7.5).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum State {
-    /// Has decided Abort, or still can.
+    /// The participant has decided Abort, or is still free to abort.
     Aborted,
-    /// Has voted Yes, and received nothing since.
+    /// The participant has voted Yes and has received nothing since.
     Uncertain,
-    /// Has received a `PRE-COMMIT`.
+    /// The participant has received a `PRE-COMMIT`.
     Committable,
-    /// Has decided Commit.
+    /// The participant has decided Commit.
     Committed,
-    /// Crashed in doubt, and takes no part until it is told the decision.
+    /// The participant crashed while in doubt, and stays out of the protocol until it learns the decision.
     Recovering,
-    /// Quorum-based commit: has received a `PRE-ABORT`.
+    /// Quorum-based commit: the participant has received a `PRE-ABORT`.
     Abortable,
 }

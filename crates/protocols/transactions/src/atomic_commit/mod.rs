@@ -1,13 +1,14 @@
 //! Atomic commitment: two-phase and three-phase commit, with the same nodes and the same transfers.
 //!
-//! Source: Philip Bernstein, Vassos Hadzilacos and Nathan Goodman, *Concurrency Control and Recovery in Database
-//! Systems*, 1987, chapter 7. Two-phase commit is Jim Gray's (*Notes on Data Base Operating Systems*, 1978),
-//! three-phase commit Dale Skeen's (*Nonblocking Commit Protocols*, 1981), presumed abort from Mohan, Lindsay and
-//! Obermarck (*Transaction Management in the R\* Distributed Database Management System*, 1986), Paxos
-//! Commit from Gray and Lamport (*Consensus on Transaction Commit*, 2006), and quorum-based commit from Skeen
-//! (*A Quorum-Based Commit Protocol*, 1982).
+//! Source: Philip Bernstein, Vassos Hadzilacos and Nathan Goodman, *Concurrency Control and Recovery in
+//! Database Systems*, 1987, chapter 7. Two-phase commit is due to Jim Gray (*Notes on Data Base Operating
+//! Systems*, 1978), three-phase commit to Dale Skeen (*Nonblocking Commit Protocols*, 1981), presumed abort
+//! to Mohan, Lindsay and Obermarck (*Transaction Management in the R\* Distributed Database Management
+//! System*, 1986), Paxos Commit to Gray and Lamport (*Consensus on Transaction Commit*, 2006), and
+//! quorum-based commit to Skeen (*A Quorum-Based Commit Protocol*, 1982).
 //!
-//! Read beside chapter 7: `properties` is the atomic commitment problem (7.3). Then come the protocols, each by itself:
+//! The modules follow chapter 7. `properties` states the atomic commitment problem (7.3), and each protocol
+//! has its own modules:
 //!
 //! | | two-phase commit (7.4) | three-phase commit (7.5) |
 //! |---|---|---|
@@ -16,10 +17,9 @@
 //! | recovery | `two_phase_recovery` | `three_phase_recovery` |
 //! | variants | `presumed_abort`, `paxos_commit` | `quorum_commit` |
 //!
-//! Both protocols share the rest: `coordinator` and
-//! `participant` hold the state of these processes, and apply the right rule to each event; `disk` is the
-//! DT log. Not from the chapter: who requests transactions (`client`), what they do (`transaction`), and
-//! when a bank can vote (`lock`).
+//! The remaining modules are shared. `coordinator` and `participant` hold each process's state and dispatch
+//! events to the rules, and `disk` is the DT log. The chapter doesn't cover `client` (which requests
+//! transactions), `transaction` (the money transfers) or `lock` (which determines when a bank can vote).
 
 mod client;
 mod coordinator;
@@ -73,7 +73,7 @@ pub enum Kind {
     Participant,
 }
 
-/// Most timers exist once for each transaction.
+/// A node's timers, most of which are per transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
     /// A coordinator stops waiting for votes.
@@ -86,9 +86,9 @@ pub enum Timer {
     Decision(Tx),
     /// A new coordinator stops waiting for states.
     States(Tx),
-    /// Sends the next of several messages.
+    /// Sends the next message in the outbox.
     Send,
-    /// Time for a random transfer.
+    /// Starts a random transfer.
     Workload,
 }
 

@@ -23,8 +23,9 @@ impl Outbox {
         self.waiting.len() as u64
     }
 
-    /// How long it can take until the last waiting message has left. A timeout that treats silence as a crash
-    /// must allow for this, or it would give up on a process that hasn't been asked yet.
+    /// Returns an upper bound on the time until the last queued message is sent. A timeout that treats
+    /// silence as a crash must include this time, or it could give up on a process that hasn't been asked
+    /// yet.
     pub(super) fn time_to_drain(&self, cx: &Context) -> Micros {
         self.backlog() * cx.config.send_gap
     }

@@ -88,14 +88,16 @@ impl Config {
         self.phases == Phases::Three
     }
 
-    /// The longest that it takes to ask every bank and get the last reply.
+    /// Returns the maximum time needed to send a request to every bank and receive the last reply.
     pub(super) fn round_trip(&self, network: &NetworkConfig) -> Micros {
         2 * network.delay_max + self.send_gap * self.participants
     }
 
-    /// How long a burst of random transfers can keep a message in a coordinator's outbox, µs. `None` if the queue grows without limit.
+    /// Estimates how long a burst of random transfers can delay a message in a coordinator's outbox, in µs.
+    /// Returns `None` if the queue grows without limit.
     pub(super) fn queueing_delay(&self) -> Option<Micros> {
-        /// A single queue's average wait is about `work * busy / idle`; the longest ones in a run are several times that.
+        /// The average wait in a single queue is about `work * busy / idle`. The longest waits in a run are
+        /// several times the average.
         const BURST: u64 = 8;
         let rounds = if self.is_three_phase() || self.replicated { 3 } else { 2 };
         // A random transfer involves two banks.

@@ -1,4 +1,4 @@
-//! A participant, a bank: what it remembers of its transactions, and which rule it applies to which event.
+//! A participant (a bank): its per-transaction state, and the dispatch of events to the protocol's rules.
 
 use super::disk::Event;
 use super::message::{Body, Message, State};
@@ -12,9 +12,9 @@ use serde::Serialize;
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Participant {
-    /// Transactions that it has not decided, in the order in which it heard of them.
+    /// The participant's undecided transactions, in order of arrival.
     pub parts: Vec<Participation>,
-    /// Whether it votes No on the next transaction.
+    /// Whether the participant will vote No on the next transaction.
     pub refuses: bool,
     pub(super) outbox: Outbox,
 }
@@ -25,34 +25,34 @@ pub struct Participation {
     pub tx: Tx,
     pub transfer: Transfer,
     pub stage: Stage,
-    /// Whether it holds the account's lock.
+    /// Whether the transaction holds the account's lock.
     pub locked: bool,
-    /// Since when it has waited for the lock or held it, by this node's clock, µs.
+    /// When the transaction acquired the lock or began waiting for it, in µs on the node's clock.
     pub since: Micros,
-    /// The balance if it commits, €.
+    /// The account's balance if the transaction commits, in euros.
     pub after: i64,
-    /// Three-phase commit: whether it has been up since it voted. Otherwise it takes no part in
-    /// termination.
+    /// Three-phase commit: whether the participant has stayed up since it voted. If not, it takes no part in
+    /// the termination protocol.
     pub operational: bool,
-    /// How often it has asked in vain.
+    /// The number of unsuccessful attempts to learn the decision.
     pub rounds: u32,
-    /// Three-phase commit: the process from which it expects the decision, at first the coordinator.
+    /// Three-phase commit: the process that is expected to send the decision, initially the coordinator.
     pub leader: NodeId,
-    /// Three-phase commit: participants that did not answer.
+    /// Three-phase commit: the participants that failed to reply.
     pub down: Tally,
-    /// Three-phase commit: set while it is the new coordinator.
+    /// Three-phase commit: set while this participant acts as the new coordinator.
     pub leading: Option<NewCoordinator>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Stage {
-    /// It waits for the lock and has not voted: it can still abort.
+    /// The participant is waiting for the lock. It hasn't voted, so it can still abort.
     Waiting,
-    /// It has voted Yes: it must neither commit nor abort by itself.
+    /// The participant has voted Yes, so it must not commit or abort unilaterally.
     Uncertain,
-    /// Three-phase commit: it knows that all have voted Yes.
+    /// Three-phase commit: the participant has learnt that every vote was Yes.
     Committable,
-    /// Quorum-based commit: it has promised never to become committable.
+    /// Quorum-based commit: the participant has promised never to become committable.
     Abortable,
 }
 

@@ -1,8 +1,9 @@
 //! Paxos Commit (Gray and Lamport 2006, §4.2): two-phase commit with a replicated coordinator.
 //!
 //! The banks send their Yes votes to all 2F + 1 coordinators (`paxos_commit_acceptor`). The outcome is fixed
-//! once F + 1 of them have accepted the votes in the same ballot, so any coordinator that reaches F + 1 can
-//! find it out. The one that tries is called the leader: at first, the one that began the transaction.
+//! once F + 1 coordinators have accepted the votes in the same ballot, so any coordinator that can reach F +
+//! 1 acceptors can learn it. A coordinator that tries to do so is called a leader. The first leader is the
+//! coordinator that began the transaction.
 
 use super::coordinator::{ActiveTransaction, Coordinator, Phase};
 use super::message::Body;
@@ -19,16 +20,17 @@ use serde::Serialize;
 #[derive(Clone, Copy, Debug, Default, Serialize)]
 pub struct Ballot {
     pub number: u64,
-    /// In phase 1, the newest votes that acceptors have reported. In phase 2, the votes that it proposes.
+    /// In phase 1, the newest votes that acceptors have reported. In phase 2, the votes that the leader
+    /// proposes.
     pub votes: Proposal,
     /// Acceptors that have replied in this phase.
     pub replied: Tally,
-    /// How often it has timed out, in this ballot and earlier ones.
+    /// The number of timeouts so far, including those in earlier ballots.
     pub rounds: u32,
 }
 
 impl Ballot {
-    /// Ballot 0, in which the banks propose their own votes and the leader waits for phase 2b.
+    /// Returns ballot 0, in which the banks propose their own votes and the leader waits for phase 2b.
     pub(super) fn first(transfer: Transfer) -> Self {
         Ballot { votes: Proposal { ballot: 0, yes: transfer.participants() }, ..Ballot::default() }
     }
@@ -46,7 +48,7 @@ impl Coordinator {
         }
     }
 
-    /// A bank in doubt asks this coordinator to become the leader.
+    /// Handles an in-doubt bank's request that this coordinator become the leader.
     pub(super) fn on_take_over(&mut self, from: NodeId, tx: Tx, transfer: Transfer, cx: &mut Context) {
         if let Some(decision) = cx.disk.decision(tx) {
             send(from, tx, Body::Decision(decision), cx);
@@ -56,13 +58,15 @@ impl Coordinator {
         }
     }
 
-    /// It must not abort by itself, even if it began the transaction: the votes might have been chosen.
+    /// Becomes the leader for `tx`. Even the coordinator that began the transaction must not abort
+    /// unilaterally, because the votes might already have been chosen.
     pub(super) fn take_over(&mut self, tx: Tx, transfer: Transfer, cx: &mut Context) {
         self.active.push(ActiveTransaction { tx, transfer, phase: Phase::Leading(Ballot::default()) });
         self.start_ballot(tx, cx);
     }
 
-    /// Phase 1a. Its own acceptor forces the promise, so no ballot is used twice, even after a crash.
+    /// Phase 1a: starts a new ballot. The leader's own acceptor forces the promise to disk, so no ballot is
+    /// used twice, even after a crash.
     fn start_ballot(&mut self, tx: Tx, cx: &mut Context) {
         let Some((_, ballot)) = self.ballot(tx) else { return };
         let number = ballot::next(cx.disk.acceptor(tx).promised, cx.me, cx.config.coordinators);
@@ -84,8 +88,8 @@ impl Coordinator {
         self.deliver(cx.me, tx, body, cx);
     }
 
-    /// Phase 2a, once a majority has promised: proposes the newest votes that they have accepted. A vote that
-    /// none of them has can't have been chosen, so the leader proposes No in its place.
+    /// Phase 2a: once a majority has promised, proposes the newest votes that those acceptors reported. A
+    /// vote that no acceptor reported can't have been chosen, so the leader proposes No in its place.
     pub(super) fn on_phase_1b(&mut self, from: NodeId, tx: Tx, acceptor: Acceptor, cx: &mut Context) {
         let Some((transfer, ballot)) = self.ballot(tx) else { return };
         if acceptor.promised > ballot.number {
@@ -114,7 +118,7 @@ impl Coordinator {
         self.ask_acceptors(tx, cx);
     }
 
-    /// The votes are chosen once a majority has accepted them, and the decision follows from them.
+    /// Decides the transaction once a majority has accepted the votes, which means that they are chosen.
     pub(super) fn on_phase_2b(&mut self, from: NodeId, tx: Tx, number: u64, cx: &mut Context) {
         let Some((transfer, ballot)) = self.ballot(tx).filter(|(_, ballot)| ballot.number == number) else {
             return;
@@ -127,7 +131,7 @@ impl Coordinator {
         }
     }
 
-    /// A No needs no consensus: only the bank itself could have proposed Yes.
+    /// Aborts on a No vote. This needs no consensus, because only the bank itself could have proposed Yes.
     pub(super) fn on_no(&mut self, from: NodeId, tx: Tx, cx: &mut Context) {
         if self.ballot(tx).is_some() {
             narrate!(cx, story::HEARS_NO, from, tx);
@@ -135,7 +139,7 @@ impl Coordinator {
         }
     }
 
-    /// Another leader has finished first.
+    /// Adopts the decision of another leader that finished first.
     pub(super) fn on_outcome(&mut self, from: NodeId, tx: Tx, decision: Decision, cx: &mut Context) {
         if self.ballot(tx).is_some() {
             narrate!(cx, story::LEARNS, from, decision, tx);
@@ -143,7 +147,8 @@ impl Coordinator {
         }
     }
 
-    /// Asks again. That takes a new ballot after ballot 0, or if another leader has started a higher one.
+    /// Retries after a timeout. A new ballot is needed after ballot 0, or if another leader has started a
+    /// higher ballot.
     pub(super) fn on_ballot_timeout(&mut self, tx: Tx, cx: &mut Context) {
         let Some((_, ballot)) = self.ballot(tx) else { return };
         ballot.rounds += 1;

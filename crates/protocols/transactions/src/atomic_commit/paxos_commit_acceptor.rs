@@ -1,6 +1,6 @@
-//! The acceptors of Paxos Commit (Gray and Lamport 2006, §4.2). Every coordinator is one.
+//! The acceptors of Paxos Commit (Gray and Lamport 2006, §4.2). Every coordinator is also an acceptor.
 //!
-//! There is one instance of Paxos for each bank's vote. Ballot 0 belongs to that bank, and needs no phase 1.
+//! There is one instance of Paxos for each bank's vote. Ballot 0 belongs to that bank and needs no phase 1.
 //! Higher ballots belong to the coordinators, and cover all instances of a transaction together.
 
 use super::coordinator::Coordinator;
@@ -17,19 +17,20 @@ use serde::Serialize;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Proposal {
     pub ballot: u64,
-    /// The banks whose vote is Yes. The other votes are missing in ballot 0, and No in any higher one.
+    /// The banks that voted Yes. Any other bank's vote counts as missing in ballot 0, and as No in higher
+    /// ballots.
     pub yes: Tally,
 }
 
-/// What an acceptor remembers of a transaction.
+/// An acceptor's state for one transaction.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Acceptor {
-    /// It ignores lower ballots.
+    /// The highest ballot promised. The acceptor ignores lower ballots.
     pub promised: u64,
     pub accepted: Proposal,
 }
 
-/// Makes this acceptor ignore all ballots below this one.
+/// Makes this acceptor ignore all ballots below `ballot`.
 pub fn promise(tx: Tx, ballot: u64, cx: &mut Context) {
     let acceptor = cx.disk.acceptor(tx);
     if ballot > acceptor.promised {
@@ -54,7 +55,7 @@ impl Coordinator {
         }
     }
 
-    /// Phase 1b: promises the ballot if it can, and reports what it has accepted.
+    /// Phase 1b: promises the ballot if possible, and replies with the accepted proposal.
     pub(super) fn on_phase_1a(&mut self, from: NodeId, tx: Tx, ballot: u64, cx: &mut Context) {
         if let Some(decision) = cx.disk.decision(tx) {
             return send(from, tx, Body::Decision(decision), cx);
@@ -63,7 +64,8 @@ impl Coordinator {
         self.deliver(from, tx, Body::Phase1b(cx.disk.acceptor(tx)), cx);
     }
 
-    /// Phase 2b: accepts the proposal. If it has promised a higher ballot, it reports that instead.
+    /// Phase 2b: accepts the proposal. An acceptor that has promised a higher ballot reports that promise
+    /// instead.
     pub(super) fn on_phase_2a(&mut self, from: NodeId, tx: Tx, proposal: Proposal, cx: &mut Context) {
         let acceptor = cx.disk.acceptor(tx);
         if proposal.ballot < acceptor.promised {
@@ -76,7 +78,8 @@ impl Coordinator {
         self.deliver(from, tx, Body::Phase2b(proposal.ballot), cx);
     }
 
-    /// A leader and its own acceptor share a node, so their messages don't cross the network.
+    /// Sends a message, or handles it directly if it is addressed to this node, as between a leader and its
+    /// own acceptor.
     pub(super) fn deliver(&mut self, to: NodeId, tx: Tx, body: Body, cx: &mut Context) {
         if to == cx.me {
             self.on_message(to, Message { tx, body }, cx);

@@ -1,15 +1,16 @@
-//! The atomic commitment problem, checked after every event, and its consequence: no money is lost.
+//! The properties of the atomic commitment problem, checked after every event, and their consequence that no
+//! money is lost.
 //!
-//! The properties are numbered as by Babaoglu and Toueg (*Understanding Non-Blocking Atomic Commitment*,
-//! 1993). Bernstein et al. (1987, 7.3) number the same conditions differently:
+//! The numbering follows Babaoglu and Toueg (*Understanding Non-Blocking Atomic Commitment*, 1993). Bernstein
+//! et al. (1987, 7.3) number the same conditions differently:
 //!
-//! | here | there | |
+//! | here | Bernstein et al. | condition |
 //! |---|---|---|
-//! | AC1 | AC1 | all decide the same |
-//! | AC2 | AC3 | Commit only if all have voted Yes |
-//! | AC3 | AC4 | Commit if all have voted Yes and nothing fails |
+//! | AC1 | AC1 | all processes reach the same decision |
+//! | AC2 | AC3 | Commit only if every vote is Yes |
+//! | AC3 | AC4 | Commit if every vote is Yes and nothing fails |
 //! | AC4 | AC2 | no process reverses a decision |
-//! | Termination | AC5 | once all failures are repaired, all decide |
+//! | Termination | AC5 | once all failures are repaired, every process decides |
 
 use super::disk::{Event, Record};
 use super::participant::{Participation, Stage};
@@ -22,13 +23,15 @@ use netsplit_sim::{
 };
 use std::collections::BTreeMap;
 
-/// How long a process may stay undecided once the faults are over, µs.
+/// How long a process may stay undecided after the last fault, in µs.
 const DECIDED_WITHIN: u64 = 5_000_000;
 
-/// A few timeouts longer than this use up the deadline, µs.
+/// The longest timeout that is compatible with the deadline, in µs. A few longer timeouts in a row would
+/// exceed it.
 const SLOW_TIMEOUT: Micros = DECIDED_WITHIN / 4;
 
-/// A shorter wait doesn't count as blocking, however often the bank has asked: a reply might be on its way, µs.
+/// The shortest wait that counts as blocking, in µs. Before then a reply might still be in flight, however
+/// often the bank has asked.
 const BLOCKED_AFTER: Micros = 1_000_000;
 
 netsplit_sim::properties! {
@@ -52,21 +55,21 @@ netsplit_sim::properties! {
 struct Decisions {
     transfer: Option<Transfer>,
     yes: Tally,
-    /// Processes that have ever decided so.
+    /// The processes that have ever decided Commit.
     commit: Tally,
     abort: Tally,
 }
 
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
-    /// How many records of each node's log were read, including lost ones.
+    /// The number of log records read so far from each node, including records that were later lost.
     seen: Vec<u64>,
-    /// The sum of each bank's committed transfers, €.
+    /// The sum of each bank's committed transfers, in euros.
     transferred: Vec<i64>,
     known: SharedMap<Tx, Decisions>,
-    /// Each node's undecided transactions, and since when it has had them.
+    /// Each node's undecided transactions, with the time at which each wait began.
     undecided: Vec<BTreeMap<Tx, Micros>>,
-    /// Until then a slow timer might be running, even if the setting has been lowered since.
+    /// The time until which a slow timer might still be running, even if its setting has since been lowered.
     excused_until: Micros,
 }
 
@@ -75,7 +78,7 @@ impl Properties for Commit {
 
     const PROPERTIES: &'static [PropertyDescription] = PROPERTIES;
 
-    /// Judges the new records in this node's log, its balance, and how long it has waited.
+    /// Checks the node's new log records, its balance, and how long it has been waiting.
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         let (node, place) = (seen.node, seen.node.index());
         let slot = &seen.nodes[place];
@@ -105,8 +108,9 @@ impl Properties for Commit {
         property != NON_BLOCKING || config.is_three_phase() && !config.quorum
     }
 
-    /// The deadline must leave time for every process to be tried in turn, and for queued messages to be sent.
-    /// A new coordinator must also get its replies before it's replaced. With message loss, no deadline is enough.
+    /// Returns whether the deadline is achievable. There must be time to try every process in turn and to
+    /// send the queued messages, and a new coordinator must get its replies before it is replaced. With
+    /// message loss, no deadline is long enough.
     fn do_liveness_assumptions_hold(
         slots: &[NodeState<Self>],
         config: &Config,
@@ -130,7 +134,8 @@ impl Properties for Commit {
             && (!replaces || config.decision_timeout >= 2 * round_trip)
     }
 
-    /// Slow timeouts excuse a wait of any length, but Termination doesn't hold meanwhile.
+    /// Slow timeouts excuse a wait of any length, but Termination isn't reported as fulfilled until the wait
+    /// ends.
     fn is_liveness_fulfilled(_: usize, slots: &[NodeState<Self>], config: &Config) -> bool {
         config.longest_timeout() <= SLOW_TIMEOUT || slots.iter().all(|slot| undecided(slot).is_empty())
     }
@@ -154,7 +159,8 @@ fn undecided(slot: &NodeState<Commit>) -> Vec<Tx> {
 }
 
 impl Monitors {
-    /// Termination: each wait is timed by itself, because a busy process is always waiting for something.
+    /// Termination: times each transaction's wait separately, because a busy process is always waiting for
+    /// something.
     fn observe_waits(&mut self, seen: &MonitorContext<Commit>) {
         let (now, place) = (seen.when.at, seen.node.index());
         self.undecided.resize_with(seen.nodes.len(), BTreeMap::new);
@@ -179,7 +185,8 @@ impl Monitors {
             Event::Start(transfer) => known.transfer = Some(transfer),
             Event::Yes(_) => known.yes.add(node),
             Event::Decided(decision) => {
-                // A process that forgot a commit in a crash and learns of it again repeats its effect.
+                // A process that loses a commit in a crash applies it again on relearning it, so count only
+                // the first.
                 let first = decision == Decision::Commit && !known.commit.contains(node);
                 if let (Some(transfer), true) = (known.transfer, first) {
                     self.transferred[node.index()] += transfer.change(node);
@@ -195,7 +202,8 @@ impl Monitors {
         abort_justified(known, tx, node, faulty, report);
     }
 
-    /// AC1 for clients: an answer counts as the coordinator's decision, even if its log has none.
+    /// AC1 for clients: the reply to a client counts as the coordinator's decision, even if no decision is in
+    /// the log.
     fn answer(&mut self, operation: &Operation, report: &mut PropertyReport) {
         let decision = match operation.ended {
             Some((_, Outcome::Ok(_))) => Decision::Commit,
@@ -208,7 +216,8 @@ impl Monitors {
         agreement(known, tx.coordinator, tx, decision, report);
     }
 
-    /// Money Conserved: a bank has its initial balance plus the sum of the transfers that it has committed.
+    /// Money Conserved: checks that a bank's balance is its initial balance plus the sum of its committed
+    /// transfers.
     fn balance(&self, node: NodeId, balance: i64, first: i64, report: &mut PropertyReport) {
         let due = first + self.transferred[node.index()];
         if balance != due {
@@ -226,7 +235,7 @@ impl Decisions {
         }
     }
 
-    /// The opposite decision, and the processes that have ever made it.
+    /// Returns the opposite decision and the processes that have ever made it.
     fn opposite(&self, decision: Decision) -> (Decision, Tally) {
         match decision {
             Decision::Commit => (Decision::Abort, self.abort),
@@ -235,7 +244,7 @@ impl Decisions {
     }
 }
 
-/// AC1: another process has decided differently.
+/// AC1: reports a violation if another process has decided differently.
 fn agreement(known: &Decisions, node: NodeId, tx: Tx, decision: Decision, report: &mut PropertyReport) {
     let (opposite, those) = known.opposite(decision);
     if let Some(first) = those.without(node).iter().next() {
@@ -244,7 +253,7 @@ fn agreement(known: &Decisions, node: NodeId, tx: Tx, decision: Decision, report
     }
 }
 
-/// AC2: a process commits although a participant has not voted Yes.
+/// AC2: reports a violation if a process commits although some participant has not voted Yes.
 fn commit_needs_all_yes(
     known: &Decisions,
     node: NodeId,
@@ -259,7 +268,8 @@ fn commit_needs_all_yes(
     }
 }
 
-/// AC3: checked with every decision and every vote, because a vote may follow the decision.
+/// AC3: reports an unjustified abort. Runs on every vote as well as every decision, because a vote can come
+/// after the decision.
 fn abort_justified(known: &Decisions, tx: Tx, node: NodeId, faulty: bool, report: &mut PropertyReport) {
     let all_yes = known.transfer.is_some_and(|transfer| transfer.participants() == known.yes);
     if !faulty && all_yes && known.abort != Tally::default() {
@@ -267,7 +277,7 @@ fn abort_justified(known: &Decisions, tx: Tx, node: NodeId, faulty: bool, report
     }
 }
 
-/// AC4: the process itself had decided differently.
+/// AC4: reports a violation if the process has reversed its own decision.
 fn stable(known: &Decisions, node: NodeId, tx: Tx, decision: Decision, report: &mut PropertyReport) {
     if known.opposite(decision).1.contains(node) {
         let args = [node.into(), decision.into(), tx.into()];
@@ -275,7 +285,7 @@ fn stable(known: &Decisions, node: NodeId, tx: Tx, decision: Decision, report: &
     }
 }
 
-/// Money Conserved: a transfer has taken effect at one bank but not at another.
+/// Money Conserved: reports a violation if a transfer was committed at one bank and aborted at another.
 fn all_or_nothing(known: &Decisions, tx: Tx, report: &mut PropertyReport) {
     let Some(transfer) = known.transfer else { return };
     let one = |those: Tally| those.among(transfer.participants()).iter().next();
@@ -285,7 +295,8 @@ fn all_or_nothing(known: &Decisions, tx: Tx, report: &mut PropertyReport) {
     }
 }
 
-/// Money Conserved: while no bank is down or in doubt, the balances add up to the initial sum.
+/// Money Conserved: checks that the balances add up to the initial total whenever no bank is down or in
+/// doubt.
 fn total(seen: &MonitorContext<Commit>, report: &mut PropertyReport) {
     let banks = &seen.nodes[seen.config.coordinators as usize..];
     let settled = |slot: &NodeState<Commit>| match &slot.state {
@@ -300,8 +311,8 @@ fn total(seen: &MonitorContext<Commit>, report: &mut PropertyReport) {
     }
 }
 
-/// Non-blocking: while a process of the transaction is down, a participant that has been up since it voted
-/// waits for each other process at most once, and then takes over itself.
+/// Non-blocking: checks that a crashed process doesn't block a participant that has stayed up since it voted.
+/// Such a participant should wait for each other process at most once, and then take over.
 fn non_blocking(seen: &MonitorContext<Commit>, report: &mut PropertyReport) {
     let node = seen.node;
     let Some(Commit::Participant(participant)) = &seen.nodes[node.index()].state else { return };

@@ -1,9 +1,9 @@
-//! Quorum-based commit (Skeen 1982): three-phase commit that doesn't take silence for a crash.
+//! Quorum-based commit (Skeen 1982): a variant of three-phase commit that doesn't treat silence as a crash.
 //!
-//! An uncertain bank can become committable or abortable, but never both, and it logs which. Commit needs a
-//! commit quorum of committable banks; the termination protocol's Abort needs an abort quorum of abortable
-//! ones. The two quorums overlap, so the sides of a partition can't decide differently. A side that has
-//! neither is blocked.
+//! An uncertain bank can become committable or abortable, but never both, and it logs its choice. Committing
+//! requires a commit quorum of committable banks, and aborting in the termination protocol requires an abort
+//! quorum of abortable banks. The two quorums overlap, so the sides of a partition can't decide differently.
+//! A side with neither quorum is blocked.
 
 use super::coordinator::{Coordinator, Phase};
 use super::disk::Event;
@@ -15,7 +15,8 @@ use netsplit_kit::quorum::{Tally, majority};
 use netsplit_sim::{NodeId, narrate};
 
 impl Transfer {
-    /// Every bank has weight 1, and the coordinator has none.
+    /// Returns the size of a commit quorum, a majority of the banks. Every bank has weight 1, and the
+    /// coordinator has weight 0.
     pub(super) fn commit_quorum(&self) -> u64 {
         majority(self.participants().count())
     }
@@ -27,7 +28,8 @@ impl Transfer {
 }
 
 impl Coordinator {
-    /// Too few ACKs have arrived. The banks might decide either way now, so it has to ask them.
+    /// Handles a timeout with too few ACKs. The banks might now decide either way, so the coordinator has to
+    /// ask them.
     pub(super) fn on_quorum_missed(&mut self, tx: Tx, cx: &mut Context) {
         let Some(run) = self.transaction(tx) else { return };
         run.phase = Phase::Asking { recovering: Tally::default(), rounds: 0 };
@@ -37,8 +39,8 @@ impl Coordinator {
 }
 
 impl Participation {
-    /// An uncertain bank joins one of the two quorums. It must remember which, or it could join the other
-    /// one after a crash.
+    /// Moves an uncertain bank into the commit or the abort quorum. The choice is logged, so that the bank
+    /// can't join the other quorum after a crash.
     pub(super) fn join_quorum(&mut self, decision: Decision, cx: &mut Context) {
         if self.stage == Stage::Uncertain {
             self.stage = Stage::ready_for(decision);
@@ -48,7 +50,8 @@ impl Participation {
 }
 
 impl Participant {
-    /// PRE-ABORT is answered with the bank's state, which a committable bank keeps.
+    /// Handles PRE-ABORT: an uncertain bank becomes abortable, and a committable bank stays committable. The
+    /// bank then replies with its state.
     pub(super) fn on_pre_abort(&mut self, from: NodeId, tx: Tx, cx: &mut Context) {
         if let Some(part) = self.part(tx).filter(|part| part.stage == Stage::Uncertain) {
             narrate!(cx, story::ABORTABLE, tx);
@@ -57,7 +60,7 @@ impl Participant {
         self.on_state_req(from, tx, cx);
     }
 
-    /// The new coordinator learns that a bank is uncertain, committable or abortable.
+    /// Records at the new coordinator that a bank is uncertain, committable or abortable.
     pub(super) fn on_quorum_state(&mut self, from: NodeId, tx: Tx, state: State, cx: &mut Context) {
         let Some(part) = self.part(tx) else { return };
         let others = part.transfer.participants().without(cx.me);
@@ -75,8 +78,9 @@ impl Participant {
         }
     }
 
-    /// The termination rule. It tries to commit if a bank is committable, which proves that all voted Yes, and
-    /// enough others can still follow. Otherwise it tries to abort, and if that is out of reach too, it waits.
+    /// Applies the termination rule. The new coordinator tries to commit if some bank is committable (which
+    /// proves that every vote was Yes) and a commit quorum is still possible. Otherwise it tries to abort, or
+    /// waits if an abort quorum is impossible too.
     pub(super) fn form_quorum(&mut self, tx: Tx, cx: &mut Context) {
         self.decide_by_quorum(tx, cx);
         let Some(part) = self.part(tx) else { return };
@@ -88,7 +92,7 @@ impl Participant {
         }
         let uncertain = uncertain.except(leading.committable).except(leading.abortable);
         cx.cancel_timer(Timer::States(tx));
-        // It asks again before the banks that follow it time out.
+        // Ask again before the other banks time out on this coordinator.
         cx.set_timer(Timer::Decision(tx), cx.config.decision_timeout / 2);
         let can_commit = leading.committable.union(uncertain).count() >= part.transfer.commit_quorum();
         let (decision, request) = if can_commit && leading.committable != Tally::default() {
@@ -109,7 +113,7 @@ impl Participant {
         self.decide_by_quorum(tx, cx);
     }
 
-    /// Decides if either quorum is complete, counting its own state.
+    /// Decides the transaction if either quorum is complete, counting the new coordinator's own state.
     fn decide_by_quorum(&mut self, tx: Tx, cx: &mut Context) {
         let Some(part) = self.part(tx) else { return };
         let Some(leading) = &mut part.leading else { return };

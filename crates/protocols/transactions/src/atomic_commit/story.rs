@@ -69,7 +69,7 @@ netsplit_sim::story! {
     STILL_BLOCKED "commit.still-blocked" "{0} is still blocked on {2} after asking {1} times.";
 }
 
-/// The sentence for a decision by a coordinator, or by rule TR4.
+/// Returns the narration template for a decision made by a coordinator or by rule TR4.
 pub fn decided(decision: Decision) -> &'static ArityCheckedTemplate<2> {
     match decision {
         Decision::Commit => &DECIDES_COMMIT,

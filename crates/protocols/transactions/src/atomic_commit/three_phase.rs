@@ -1,11 +1,11 @@
-//! Three-phase commit (Bernstein et al. 1987, 7.5; Skeen 1981): what happens between the votes and COMMIT,
-//! in order.
+//! Three-phase commit (Bernstein et al. 1987, 7.5; Skeen 1981): the steps between the votes and COMMIT, in
+//! order.
 //!
-//! `two_phase` explains how votes are requested, cast and counted (steps 1 to 3), and what a participant
-//! does with the decision (step 4). The new rule: no process may decide Commit while another that is up is
-//! uncertain. So the coordinator first tells all participants that all have voted Yes, which makes them
-//! committable. If it crashes, the participants that are up can decide without it
-//! (`three_phase_termination`).
+//! `two_phase` explains how votes are requested, cast and counted (steps 1 to 3), and what a participant does
+//! with the decision (step 4). Three-phase commit adds one rule: a process must not decide Commit while any
+//! operational process is uncertain. The coordinator therefore first announces that every vote was Yes, which
+//! makes the participants committable. If the coordinator crashes, the operational participants can decide
+//! without it (`three_phase_termination`).
 
 use super::coordinator::{ActiveTransaction, Coordinator, Phase};
 use super::message::Body;
@@ -17,7 +17,7 @@ use netsplit_kit::quorum::Tally;
 use netsplit_sim::{NodeId, narrate};
 
 impl Coordinator {
-    /// All participants have voted Yes. The coordinator tells them so before it commits.
+    /// Sends PRE-COMMIT, which announces to the participants that every vote was Yes.
     pub(super) fn pre_commit(&mut self, tx: Tx, cx: &mut Context) {
         let Some(run) = self.transaction(tx) else { return };
         run.phase = Phase::PreCommitting { acks: Tally::default() };
@@ -28,8 +28,8 @@ impl Coordinator {
 }
 
 impl Participant {
-    /// PRE-COMMIT has arrived, from the coordinator or, by TR4, from a new one: the participant is
-    /// committable now, and acknowledges it. Only a participant that has been up all the time counts.
+    /// Handles PRE-COMMIT from the coordinator, or from a new coordinator applying TR4: the participant
+    /// becomes committable and sends an ACK. A participant that is no longer operational ignores the message.
     pub(super) fn on_pre_commit(&mut self, from: NodeId, tx: Tx, cx: &mut Context) {
         let Some(part) = self.part(tx).filter(|part| part.operational) else { return };
         match part.stage {
@@ -47,8 +47,8 @@ impl Participant {
 }
 
 impl Coordinator {
-    /// After the last ACK no participant is uncertain any more, and the coordinator can commit. In
-    /// quorum-based commit, a commit quorum of ACKs is enough.
+    /// Commits after the last ACK, when no participant is uncertain any more. In quorum-based commit, a
+    /// commit quorum of ACKs is enough.
     pub(super) fn on_pre_commit_ack(&mut self, from: NodeId, tx: Tx, cx: &mut Context) {
         let Some(ActiveTransaction { transfer, phase: Phase::PreCommitting { acks }, .. }) =
             self.transaction(tx)
@@ -63,8 +63,8 @@ impl Coordinator {
         }
     }
 
-    /// A participant whose ACK doesn't arrive is assumed to have crashed: the coordinator doesn't wait for
-    /// it, and decides Commit.
+    /// Decides Commit without waiting for the missing ACKs, on the assumption that those participants have
+    /// crashed.
     pub(super) fn on_pre_commit_timeout(&mut self, tx: Tx, cx: &mut Context) {
         let Some(ActiveTransaction { transfer, phase: Phase::PreCommitting { acks }, .. }) =
             self.transaction(tx)
@@ -77,22 +77,22 @@ impl Coordinator {
     }
 }
 
-/// Timeouts of a participant.
+/// A participant's timeouts.
 impl Participant {
-    /// After its Yes it waits for PRE-COMMIT, after its ACK for COMMIT. If neither arrives, it assumes that
-    /// the coordinator has crashed, and starts the termination protocol: the participants that are up elect
-    /// a new coordinator (`three_phase_termination`).
+    /// Handles a timeout while waiting for PRE-COMMIT (after voting Yes) or for COMMIT (after the ACK). The
+    /// participant assumes that the coordinator has crashed and starts the termination protocol, in which the
+    /// operational participants elect a new coordinator (`three_phase_termination`).
     pub(super) fn on_coordinator_timeout(&mut self, tx: Tx, cx: &mut Context) {
         let Some(part) = self.part(tx) else { return };
         if cx.config.quorum && part.leading.is_some() {
-            // As the new coordinator, it keeps asking until it has a quorum.
+            // A new coordinator keeps asking until it has a quorum.
             part.rounds += 1;
             self.request_states(tx, cx);
         } else if part.operational && cx.config.elect && cx.config.wait_in_doubt {
             self.elect(tx, cx);
         } else {
-            // A participant that was down takes no part in that. It asks for the decision, as with two
-            // phases.
+            // A participant that has been down takes no part in the election. It asks for the decision, as in
+            // two-phase commit.
             self.on_decision_timeout(tx, cx);
         }
     }

@@ -1,9 +1,9 @@
-//! Recovery in three-phase commit (Bernstein et al. 1987, 7.5): the processes that stayed up may have
-//! decided in the meantime, so a process that crashed before it knew the decision asks for it, even the
-//! coordinator. A participant asks as in two-phase commit (`two_phase_recovery`), and takes no part in the
-//! termination protocol.
+//! Recovery in three-phase commit (Bernstein et al. 1987, 7.5). The processes that stayed up might have
+//! decided in the meantime, so any process that crashed before learning the decision must ask for it, even
+//! the coordinator. A recovered participant asks as in two-phase commit (`two_phase_recovery`), and takes no
+//! part in the termination protocol.
 //!
-//! After a total failure, it may be that no process knows the decision.
+//! After a total failure, it is possible that no process knows the decision.
 
 use super::coordinator::{ActiveTransaction, Coordinator, Phase};
 use super::disk::Event;
@@ -14,18 +14,19 @@ use netsplit_kit::quorum::Tally;
 use netsplit_sim::{NodeId, narrate};
 
 impl Coordinator {
-    /// A start-3PC record without a decision.
+    /// Recovers a transaction that has a start-3PC record but no decision, by asking the participants.
     pub(super) fn recover_in_doubt(&mut self, tx: Tx, cx: &mut Context) {
         narrate!(cx, story::COORDINATOR_ASKS, tx);
         self.ask_participants(tx, cx);
     }
 
-    /// Whether it crashed before it knew the decision, and still doesn't know it.
+    /// Returns whether the coordinator is in doubt about `tx` and is asking the participants for the
+    /// decision.
     pub(super) fn is_in_doubt(&self, tx: Tx) -> bool {
         self.active.iter().any(|run| run.tx == tx && matches!(run.phase, Phase::Asking { .. }))
     }
 
-    /// Asks all participants until one of them knows.
+    /// Asks all participants for the decision, and sets a timer to ask again.
     pub(super) fn ask_participants(&mut self, tx: Tx, cx: &mut Context) {
         let Some(ActiveTransaction { transfer, phase: Phase::Asking { rounds, .. }, .. }) =
             self.transaction(tx)
@@ -38,7 +39,7 @@ impl Coordinator {
         cx.set_timer(Timer::Decision(tx), cx.config.decision_timeout);
     }
 
-    /// A participant knows the decision.
+    /// Adopts the decision reported by a participant, if the coordinator is still in doubt.
     pub(super) fn on_decision(&mut self, from: NodeId, tx: Tx, decision: Decision, cx: &mut Context) {
         if self.is_in_doubt(tx) {
             narrate!(cx, story::LEARNS, from, decision, tx);
@@ -49,7 +50,8 @@ impl Coordinator {
         }
     }
 
-    /// A total failure: if all participants crashed in doubt, none has decided, so the coordinator may.
+    /// Detects a total failure. If every participant crashed while in doubt, no participant has decided, so
+    /// the coordinator can abort.
     pub(super) fn on_recovering(&mut self, from: NodeId, tx: Tx, cx: &mut Context) {
         let Some(ActiveTransaction { transfer, phase: Phase::Asking { recovering, .. }, .. }) =
             self.transaction(tx)

@@ -1,13 +1,12 @@
-//! The termination protocol of three-phase commit (Bernstein et al. 1987, 7.5): participants that wait in
-//! vain elect a new coordinator among those that are up. It collects their states and decides by the
-//! termination rules TR1 to TR4. So no process waits for one that is down.
+//! The termination protocol of three-phase commit (Bernstein et al. 1987, 7.5). Participants that time out
+//! elect a new coordinator from among the operational participants. The new coordinator collects their states
+//! and decides by the termination rules TR1 to TR4, so no process has to wait for a crashed process.
 //!
-//! It starts when a participant has waited long enough: `Participant::on_coordinator_timeout`, at the end
-//! of `three_phase`.
+//! The entry point is `Participant::on_coordinator_timeout`, at the end of `three_phase`.
 //!
-//! Skeen's protocol (1981) differs: its backup coordinator asks for no states, but decides from its own
-//! concurrency set, the states that other processes can be in at the same time. If that contains a commit
-//! state it commits, otherwise it aborts.
+//! Skeen's protocol (1981) differs: its backup coordinator doesn't collect states, but decides from its own
+//! concurrency set (the states that other processes can be in at the same time). The backup commits if that
+//! set contains a commit state, and aborts otherwise.
 
 use super::message::{Body, State};
 use super::outbox::send;
@@ -19,25 +18,25 @@ use netsplit_kit::quorum::Tally;
 use netsplit_sim::{NodeId, narrate};
 use serde::Serialize;
 
-/// What a new coordinator knows.
+/// A new coordinator's progress through the termination protocol.
 #[derive(Clone, Copy, Debug, Default, Serialize)]
 pub struct NewCoordinator {
-    /// Participants that have answered that they are uncertain.
+    /// The participants that have reported being uncertain.
     pub uncertain: Tally,
-    /// Participants that have answered that they are committable.
+    /// The participants that have reported being committable.
     pub committable: Tally,
-    /// By TR4: participants that have yet to acknowledge its PRE-COMMIT.
+    /// Under TR4, the participants that have yet to acknowledge the PRE-COMMIT.
     pub awaited: Option<Tally>,
-    /// Quorum-based commit: participants that have answered that they are abortable.
+    /// Quorum-based commit: the participants that have reported being abortable.
     pub abortable: Tally,
-    /// Quorum-based commit: whether its last attempt reached too few participants for either quorum.
+    /// Quorum-based commit: whether the last attempt reached too few participants for either quorum.
     pub blocked: bool,
 }
 
-/// The election.
+/// Electing a new coordinator.
 impl Participant {
-    /// The process that it waited for is down. The participant with the lowest number that is up takes its
-    /// place, and is told so by UR-ELECTED.
+    /// Replaces the unresponsive coordinator with the lowest-numbered participant that is believed to be up,
+    /// and notifies that participant with UR-ELECTED.
     pub(super) fn elect(&mut self, tx: Tx, cx: &mut Context) {
         let Some(part) = self.part(tx) else { return };
         part.rounds += 1;
@@ -57,7 +56,7 @@ impl Participant {
         cx.set_timer(Timer::Decision(tx), cx.config.decision_timeout);
     }
 
-    /// Another participant wants this one to be the new coordinator.
+    /// Handles UR-ELECTED, which asks this participant to become the new coordinator.
     pub(super) fn on_ur_elected(&mut self, from: NodeId, tx: Tx, cx: &mut Context) {
         if let Some(decision) = cx.disk.decision(tx) {
             return send_decision(from, tx, decision, cx);
@@ -78,7 +77,7 @@ impl Participant {
     }
 }
 
-/// The states.
+/// Collecting the participants' states.
 impl Participant {
     fn lead(&mut self, tx: Tx, cx: &mut Context) {
         let Some(part) = self.part(tx) else { return };
@@ -95,8 +94,8 @@ impl Participant {
         cx.set_timer(Timer::States(tx), self.outbox.time_to_drain(cx) + cx.config.ack_timeout);
     }
 
-    /// A participant answers with its state. One that crashed in the meantime doesn't: its state is out of
-    /// date.
+    /// Replies to STATE-REQ with the participant's state. An undecided participant that has crashed since
+    /// voting doesn't reply, because its state is out of date.
     pub(super) fn on_state_req(&mut self, from: NodeId, tx: Tx, cx: &mut Context) {
         let state = match (cx.disk.decision(tx), self.part(tx)) {
             (Some(Decision::Commit), _) => State::Committed,
@@ -139,7 +138,7 @@ impl Participant {
         }
     }
 
-    /// Participants that have not answered by now are down.
+    /// Proceeds without the participants that haven't replied, which are assumed to be down.
     pub(super) fn on_states_timeout(&mut self, tx: Tx, cx: &mut Context) {
         match self.part(tx).and_then(|part| part.leading) {
             Some(NewCoordinator { awaited: None, .. }) => self.on_states(tx, cx),
@@ -148,7 +147,7 @@ impl Participant {
         }
     }
 
-    /// All available states are there, including its own, and no participant has decided.
+    /// Applies TR3 or TR4, once all available states have been collected and no participant has decided.
     fn on_states(&mut self, tx: Tx, cx: &mut Context) {
         let Some(part) = self.part(tx) else { return };
         let Some(leading) = part.leading else { return };
@@ -162,27 +161,28 @@ impl Participant {
 
 /// The termination rules of Bernstein et al.: how a new coordinator decides.
 impl Participant {
-    /// TR1: a participant has aborted, so all must.
+    /// TR1: some participant has aborted, so the decision is Abort.
     fn tr1(&mut self, aborted: NodeId, tx: Tx, cx: &mut Context) {
         narrate!(cx, story::TR1, aborted, tx);
         self.finish(tx, Decision::Abort, cx);
     }
 
-    /// TR2: a participant has committed, so all must.
+    /// TR2: some participant has committed, so the decision is Commit.
     fn tr2(&mut self, committed: NodeId, tx: Tx, cx: &mut Context) {
         narrate!(cx, story::TR2, committed, tx);
         self.finish(tx, Decision::Commit, cx);
     }
 
-    /// TR3: all that answer are uncertain. No process commits while another that is up is uncertain, so it
-    /// is safe to abort.
+    /// TR3: every participant that replied is uncertain. No process commits while an operational process is
+    /// uncertain, so it is safe to abort.
     fn tr3(&mut self, tx: Tx, cx: &mut Context) {
         narrate!(cx, story::TR3, tx);
         self.finish(tx, Decision::Abort, cx);
     }
 
-    /// TR4: a participant is committable, so none has voted No, and it can commit. Before that it makes the
-    /// uncertain participants committable, too: if it crashes, the next coordinator must not apply TR3.
+    /// TR4: some participant is committable, so no vote was No and the transaction can commit. The new
+    /// coordinator first makes the uncertain participants committable, so that its successor won't apply TR3
+    /// if it crashes.
     fn tr4(&mut self, tx: Tx, cx: &mut Context) {
         let Some(part) = self.part(tx) else { return };
         let Some(leading) = &mut part.leading else { return };
@@ -197,7 +197,7 @@ impl Participant {
         cx.set_timer(Timer::States(tx), self.outbox.time_to_drain(cx) + cx.config.ack_timeout);
     }
 
-    /// An ACK for that PRE-COMMIT.
+    /// Handles an ACK for the PRE-COMMIT sent under TR4, and commits after the last ACK.
     pub(super) fn on_ack(&mut self, from: NodeId, tx: Tx, cx: &mut Context) {
         let Some(awaited) = self.part(tx).and_then(|part| part.leading.as_mut()?.awaited.as_mut()) else {
             return;
@@ -208,7 +208,7 @@ impl Participant {
         }
     }
 
-    /// All participants that are up are committable, so TR4 ends in a decision.
+    /// Completes TR4 by committing, now that all operational participants are committable.
     fn commit_by_tr4(&mut self, tx: Tx, cx: &mut Context) {
         narrate!(cx, story::decided(Decision::Commit), tx);
         self.finish(tx, Decision::Commit, cx);

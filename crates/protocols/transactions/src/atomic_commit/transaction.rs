@@ -1,29 +1,29 @@
-//! A transaction: a transfer of money from one bank to others, with its name and outcome.
+//! Transactions: transfers of money from one bank to others, with their ids and outcomes.
 
 use netsplit_kit::quorum::Tally;
 use netsplit_sim::{NodeId, Value};
 use serde::Serialize;
 use std::fmt;
 
-/// Names a transaction: its coordinator, and its number there.
+/// A transaction id, made up of the coordinator and a per-coordinator sequence number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Tx {
     pub coordinator: NodeId,
-    /// From 1.
+    /// The sequence number, starting at 1.
     pub number: u32,
 }
 
-/// The letters of the first, second and third coordinator's transactions.
+/// The letters that prefix the transaction names of the first, second and third coordinator.
 const LETTERS: [char; 3] = ['T', 'U', 'V'];
 
 impl Tx {
-    /// This coordinator's transaction with a name such as `T1`.
+    /// Parses a name such as `T1` into the id of one of `coordinator`'s transactions.
     pub(super) fn named(name: &str, coordinator: NodeId) -> Option<Self> {
         Some(Tx { coordinator, number: name.strip_prefix(LETTERS)?.parse().ok()? })
     }
 }
 
-/// For example `T1`, the first coordinator's first one.
+/// Formats the id as a name, such as `T1` for the first coordinator's first transaction.
 impl fmt::Display for Tx {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}{}", LETTERS[self.coordinator.index() % LETTERS.len()], self.number)
@@ -36,29 +36,30 @@ impl From<Tx> for Value {
     }
 }
 
-/// Money that goes from one bank to others.
+/// A payment from one bank to one or more other banks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Transfer {
     pub from: NodeId,
     pub to: Tally,
-    /// How much each receiver gets, €.
+    /// The amount that each recipient gets, in euros.
     pub amount: u32,
 }
 
 impl Transfer {
-    /// `p1 → p2 p3, €30`. The banks' ids follow those of this many coordinators.
+    /// Formats the transfer, as in `p1 → p2 p3, €30`. The number of coordinators is needed because the banks'
+    /// node ids come after theirs.
     pub fn text(&self, coordinators: u64) -> String {
         let name = |bank: NodeId| format!("p{}", u64::from(bank.0) + 1 - coordinators);
         let to: Vec<String> = self.to.iter().map(name).collect();
         format!("{} → {}, €{}", name(self.from), to.join(" "), self.amount)
     }
 
-    /// All banks whose balance it changes.
+    /// Returns the banks whose balances the transfer changes.
     pub fn participants(&self) -> Tally {
         self.to.with(self.from)
     }
 
-    /// How much it adds to the balance of `bank`, €.
+    /// Returns the change that the transfer makes to the balance of `bank`, in euros.
     pub fn change(&self, bank: NodeId) -> i64 {
         let amount = i64::from(self.amount);
         if bank == self.from {

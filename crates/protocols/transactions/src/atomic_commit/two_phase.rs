@@ -1,7 +1,7 @@
 //! Two-phase commit (Bernstein et al. 1987, 7.4; Gray 1978): its four steps in order, then the timeouts.
 //!
-//! Steps 1 and 2 are the voting phase, steps 3 and 4 the decision phase. Three-phase commit has these steps
-//! too, with others between the votes and COMMIT (`three_phase`).
+//! Steps 1 and 2 are the voting phase, and steps 3 and 4 are the decision phase. Three-phase commit uses the
+//! same steps, and adds more between the votes and COMMIT (`three_phase`).
 
 use super::coordinator::{ActiveTransaction, Coordinator, Phase};
 use super::disk::{Event, Prepared};
@@ -22,8 +22,8 @@ impl Coordinator {
         cx.disk.begun += 1;
         let tx = Tx { coordinator: cx.me, number: cx.disk.begun };
         client::ask(tx, transfer, cx);
-        // With presumed abort, a transaction without a record was aborted, so the log needs no record
-        // before the decision.
+        // With presumed abort, a transaction without a record counts as aborted, so the start record needn't
+        // be forced.
         cx.disk.write(tx, Event::Start(transfer), !cx.config.presumed_abort);
         narrate!(cx, story::BEGINS, tx, transfer.amount, transfer.from, transfer.to);
         let phase = if cx.config.replicated {
@@ -39,7 +39,7 @@ impl Coordinator {
 
 /// Step 2: the participants vote.
 impl Participant {
-    /// VOTE-REQ has arrived. Before it can vote, a bank needs its account's lock.
+    /// Handles VOTE-REQ. The bank must acquire its account's lock before it can vote.
     pub(super) fn on_vote_req(&mut self, from: NodeId, tx: Tx, transfer: Transfer, cx: &mut Context) {
         match (cx.disk.latest(tx), self.part(tx)) {
             (Some(Event::Yes(_)), _) => return self.send_yes(tx, transfer, cx),
@@ -55,7 +55,8 @@ impl Participant {
         self.grant(cx);
     }
 
-    /// The bank has the lock, and votes Yes if it can execute the transfer.
+    /// Votes on a transaction that has been granted the lock. The vote is Yes if the bank can execute the
+    /// transfer.
     pub(super) fn vote(&mut self, place: usize, cx: &mut Context) {
         let Participation { tx, transfer, .. } = self.parts[place];
         cx.cancel_timer(Timer::Lock(tx));
@@ -71,8 +72,8 @@ impl Participant {
         }
     }
 
-    /// The Yes goes to the log first and to the coordinator second, because it is a promise that must
-    /// survive a crash. From now on the bank is uncertain.
+    /// Votes Yes, which makes the bank uncertain. The vote is logged before it is sent, because it is a
+    /// promise that must survive a crash.
     fn vote_yes(&mut self, place: usize, after: i64, cx: &mut Context) {
         let part = &mut self.parts[place];
         let (tx, transfer) = (part.tx, part.transfer);
@@ -93,14 +94,14 @@ impl Participant {
         }
     }
 
-    /// A bank that votes No can abort immediately: without its Yes, no process can commit.
+    /// Votes No and aborts immediately, which is safe because no process can commit without this bank's Yes.
     pub(super) fn vote_no(&mut self, tx: Tx, cx: &mut Context) {
         self.abort_unilaterally(tx, cx);
         send(tx.coordinator, tx, Body::Vote(false), cx);
     }
 
-    /// This abort is forced even with presumed abort. VOTE-REQ carries the whole transfer, so a bank that
-    /// forgot the abort could still vote Yes on a late or duplicated request.
+    /// Aborts, forcing the record to disk even with presumed abort. VOTE-REQ carries the whole transfer, so a
+    /// bank that forgot the abort could still vote Yes on a late or duplicated request.
     pub(super) fn abort_unilaterally(&mut self, tx: Tx, cx: &mut Context) {
         self.close(tx, Decision::Abort, cx.config.force_decision, cx);
     }
@@ -108,7 +109,7 @@ impl Participant {
 
 /// Step 3: the coordinator collects the votes and decides.
 impl Coordinator {
-    /// The first No is enough to abort.
+    /// Counts a vote. A single No is enough to abort.
     pub(super) fn on_vote(&mut self, from: NodeId, tx: Tx, vote: bool, cx: &mut Context) {
         let Some(ActiveTransaction { transfer, phase: Phase::Voting { yes }, .. }) = self.transaction(tx)
         else {
@@ -125,7 +126,7 @@ impl Coordinator {
         }
     }
 
-    /// All have voted Yes, so it decides Commit. With three phases it sends PRE-COMMIT first.
+    /// Decides Commit now that every vote is Yes. Three-phase commit sends PRE-COMMIT first.
     fn on_all_yes(&mut self, tx: Tx, cx: &mut Context) {
         cx.cancel_timer(Timer::Votes(tx));
         if cx.config.is_three_phase() && cx.config.precommit {
@@ -135,8 +136,9 @@ impl Coordinator {
         }
     }
 
-    /// The decision is logged first and sent second. Participants in `know` have voted No and
-    /// aborted. Those whose vote is missing are told, too, because they might have voted Yes.
+    /// Logs the decision and then sends it to every participant except those in `know`, which have voted No
+    /// and already aborted. Participants whose votes are missing are included, because they might have voted
+    /// Yes.
     pub(super) fn decide(&mut self, tx: Tx, decision: Decision, know: Tally, cx: &mut Context) {
         let Some(run) = self.transaction(tx) else { return };
         let others = run.transfer.participants().except(know);
@@ -157,7 +159,7 @@ impl Coordinator {
 
 /// Step 4: the participants execute the decision.
 impl Participant {
-    /// The decision has arrived, from the coordinator or from another participant.
+    /// Handles a decision from the coordinator or from another participant.
     pub(super) fn on_decision(&mut self, from: NodeId, tx: Tx, decision: Decision, cx: &mut Context) {
         match self.part(tx).map(|part| part.stage) {
             Some(Stage::Waiting) => {
@@ -194,8 +196,8 @@ impl Participant {
     }
 }
 
-/// A decision about a transaction that it has already decided, or never voted on. No process may reverse a
-/// decision (7.3, AC2).
+/// Handles a decision on a transaction that the participant has already decided or never voted on. A process
+/// must not reverse its decision (7.3, AC2).
 fn on_late_decision(tx: Tx, decision: Decision, cx: &mut Context) {
     match (cx.disk.decision(tx), decision) {
         (None, Decision::Commit) => {
@@ -210,9 +212,9 @@ fn on_late_decision(tx: Tx, decision: Decision, cx: &mut Context) {
     }
 }
 
-/// Timeout of step 3.
+/// The timeout in step 3.
 impl Coordinator {
-    /// The coordinator has waited for votes long enough: it aborts, and tells all participants.
+    /// Aborts the transaction because some votes didn't arrive in time, and notifies all participants.
     pub(super) fn on_vote_timeout(&mut self, tx: Tx, cx: &mut Context) {
         let Some(ActiveTransaction { transfer, phase: Phase::Voting { yes }, .. }) = self.transaction(tx)
         else {
@@ -228,10 +230,11 @@ impl Coordinator {
     }
 }
 
-/// Timeout of step 4. Step 2 has none: here a bank only hears of a transaction by its VOTE-REQ.
+/// The timeout in step 4. Step 2 needs no timeout, because in this model a bank first learns of a transaction
+/// from its VOTE-REQ.
 impl Participant {
-    /// It has waited for the decision long enough. It must not decide alone, so it asks the others
-    /// (`two_phase_termination`).
+    /// Handles a timeout while waiting for the decision. An uncertain participant must not decide
+    /// unilaterally, so it asks the other processes (`two_phase_termination`).
     pub(super) fn on_decision_timeout(&mut self, tx: Tx, cx: &mut Context) {
         if self.part(tx).is_none() {
             return;
@@ -239,7 +242,7 @@ impl Participant {
         if cx.config.wait_in_doubt {
             self.initiate(tx, cx);
         } else {
-            // The rule is switched off, so it decides alone.
+            // The rule is switched off, so the participant aborts unilaterally.
             narrate!(cx, story::ABORTS_ALONE, Value::Time(cx.config.decision_timeout), tx);
             self.settle(tx, Decision::Abort, cx);
         }

@@ -1,7 +1,7 @@
 //! Recovery in two-phase commit (Bernstein et al. 1987, 7.4): how a process handles a transaction whose
 //! decision is not in its DT log.
 //!
-//! Without a yes record, a participant has promised nothing: it aborts when it is asked
+//! A participant without a yes record has promised nothing, so it aborts when asked about the transaction
 //! (`two_phase_termination`).
 
 use super::coordinator::Coordinator;
@@ -13,8 +13,8 @@ use netsplit_kit::quorum::Tally;
 use netsplit_sim::narrate;
 
 impl Coordinator {
-    /// A start-2PC record without a decision: no process can have committed, so it can decide alone, and
-    /// decides Abort.
+    /// Aborts a transaction that has a start-2PC record but no decision. No process can have committed, so
+    /// the coordinator can decide unilaterally.
     pub(super) fn recover_undecided(&mut self, tx: Tx, cx: &mut Context) {
         narrate!(cx, story::COORDINATOR_RECOVERS, tx);
         self.decide(tx, Decision::Abort, Tally::default(), cx);
@@ -22,8 +22,8 @@ impl Coordinator {
 }
 
 impl Participant {
-    /// A yes record without a decision: it crashed in its uncertainty period and is in it again, with the
-    /// account locked. So it starts the termination protocol.
+    /// Recovers a transaction that has a yes record but no decision. The participant crashed in its
+    /// uncertainty period, so it locks the account again and starts the termination protocol.
     pub(super) fn recover_in_doubt(&mut self, tx: Tx, prepared: Prepared, cx: &mut Context) {
         let stage = match cx.disk.latest(tx) {
             Some(Event::Ready(decision)) => Stage::ready_for(decision),
@@ -34,7 +34,7 @@ impl Participant {
             locked: true,
             since: prepared.locked,
             after: prepared.after,
-            // With quorums, its state is in the log, so it isn't out of date.
+            // With quorums, the participant's state is logged, so it isn't out of date after a crash.
             operational: cx.config.quorum || !cx.config.recovered_silent,
             ..Participation::new(tx, prepared.transfer, cx.now)
         });

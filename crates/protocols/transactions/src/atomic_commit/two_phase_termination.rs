@@ -1,7 +1,7 @@
-//! The cooperative termination protocol of two-phase commit (Bernstein et al. 1987, 7.4): a participant in
-//! doubt, the initiator, asks all other processes, the responders.
+//! The cooperative termination protocol of two-phase commit (Bernstein et al. 1987, 7.4). An in-doubt
+//! participant (the initiator) asks all other processes (the responders) for the decision.
 //!
-//! If all that answer are in doubt, too, it is blocked.
+//! If every responder is also in doubt, the initiator is blocked.
 
 use super::coordinator::Coordinator;
 use super::disk::Event;
@@ -13,10 +13,10 @@ use super::transaction::{Decision, Tx};
 use super::{Context, Timer, story};
 use netsplit_sim::{NodeId, Value, narrate};
 
-/// The initiator.
+/// The initiator's side.
 impl Participant {
-    /// The decision has not arrived in time. A participant that has already asked all others in vain is
-    /// blocked: it can only ask again.
+    /// Starts the termination protocol because the decision hasn't arrived in time. A participant that has
+    /// already asked every other process without success is blocked, and can only ask again.
     pub(super) fn initiate(&mut self, tx: Tx, cx: &mut Context) {
         let coordinators = if cx.config.replicated { cx.config.coordinators } else { 1 };
         match self.part(tx).map(|part| u64::from(part.rounds)) {
@@ -27,13 +27,13 @@ impl Participant {
         self.ask(tx, cx);
     }
 
-    /// Asks for the decision: the coordinator and, with cooperation, all other participants.
+    /// Asks the coordinator for the decision. With cooperative termination, also asks the other participants.
     pub(super) fn ask(&mut self, tx: Tx, cx: &mut Context) {
         let Some(part) = self.part(tx) else { return };
         part.rounds += 1;
         let others = part.transfer.participants().without(cx.me);
         if cx.config.replicated {
-            // Any coordinator can finish the transaction, so it tries them in turn.
+            // Any coordinator can finish the transaction, so try them in turn.
             let next = (u64::from(tx.coordinator.0) + u64::from(part.rounds)) % cx.config.coordinators;
             send(NodeId(next as u16), tx, Body::TakeOver(part.transfer), cx);
         } else {
@@ -46,16 +46,16 @@ impl Participant {
     }
 }
 
-/// The responder, if it is another participant.
+/// The responder's side, for a participant.
 impl Participant {
-    /// Another participant is in doubt.
+    /// Handles an in-doubt participant's request for the decision.
     pub(super) fn on_decision_req(&mut self, from: NodeId, tx: Tx, cx: &mut Context) {
         if let Some(decision) = cx.disk.decision(tx) {
             return send_decision(from, tx, decision, cx);
         }
         match self.part(tx) {
-            // This participant is in doubt itself, and can't help. With three phases it says whether it has
-            // recovered.
+            // This participant is also in doubt, so it can't help. In three-phase commit, it reports if it is
+            // recovering from a crash.
             Some(part) if part.stage != Stage::Waiting => {
                 if cx.config.is_three_phase() && !part.operational {
                     send(from, tx, Body::State(State::Recovering), cx);
@@ -68,7 +68,7 @@ impl Participant {
         }
     }
 
-    /// This participant has not voted, so no process can have committed: it aborts.
+    /// Aborts a transaction that this participant has not voted on, which no process can have committed.
     pub(super) fn abort_unvoted(&mut self, tx: Tx, cx: &mut Context) {
         narrate!(cx, story::NOT_VOTED, tx);
         if self.part(tx).is_some() {
@@ -79,20 +79,20 @@ impl Participant {
     }
 }
 
-/// Tells a participant in doubt what was decided.
+/// Sends the decision to an in-doubt participant.
 pub fn send_decision(from: NodeId, tx: Tx, decision: Decision, cx: &mut Context) {
     narrate!(cx, story::HELPS, decision, tx, from);
     send(from, tx, Body::Decision(decision), cx);
 }
 
-/// The responder, if it is the coordinator.
+/// The responder's side, for the coordinator.
 impl Coordinator {
-    /// The coordinator knows the decision, or will send it once it has one.
+    /// Replies with the decision if there is one. An undecided coordinator sends the decision later.
     pub(super) fn on_decision_req(&self, from: NodeId, tx: Tx, cx: &mut Context) {
         match cx.disk.latest(tx) {
             Some(Event::Decided(decision)) => send(from, tx, Body::Decision(decision), cx),
             None | Some(Event::End) => presume(from, tx, cx),
-            // Only with three phases can it be in doubt itself.
+            // The coordinator can only be in doubt in three-phase commit.
             Some(_) => {
                 if self.is_in_doubt(tx) {
                     send(from, tx, Body::State(State::Recovering), cx);

@@ -1,4 +1,4 @@
-//! The books of the services: money and lamps, and how a step moves them.
+//! The services' accounts of money and lamps, and the changes that each step makes to them.
 
 use super::work::{Purpose, Saga, Step};
 use netsplit_sim::{NodeId, SortedMap};
@@ -7,17 +7,17 @@ use smallvec::{SmallVec, smallvec};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub enum Account {
-    /// The shop's money, €.
+    /// The shop's money, in euros.
     Till,
-    /// A customer's money, €.
+    /// A customer's money, in euros.
     Customer(NodeId),
     /// Lamps for sale.
     Shelf,
-    /// Lamps that were sent.
+    /// Lamps that have been shipped.
     Sent,
 }
 
-/// How much a step adds to which accounts.
+/// The amounts that a step adds to the accounts it affects.
 type Changes = SmallVec<[(Account, i64); 2]>;
 
 #[derive(Clone, Debug, Default, Serialize)]
@@ -40,11 +40,11 @@ impl Books {
         self.0.iter().map(|(account, amount)| (*account, *amount))
     }
 
-    /// Applies a step, in which a lamp costs `price` €, or its compensation.
+    /// Applies a step, or its compensation if `undo` is set. A lamp costs `price` euros.
     ///
     /// # Errors
     ///
-    /// When an account would become negative: returns that account, and changes nothing.
+    /// If an account would become negative, returns that account and changes nothing.
     pub fn change(&mut self, saga: Saga, step: Step, price: u64, undo: bool) -> Result<(), Account> {
         let sign = if undo { -1 } else { 1 };
         let changes: Changes = changes_of(saga, step, price as i64)

@@ -1,5 +1,5 @@
-//! Choreography: no node is in charge. Each service tells the next one what it has done, or the previous
-//! one if it can't do its step.
+//! Choreography: a saga without a coordinator. Each service notifies the next service when it has executed
+//! its step, or the previous service if it can't.
 
 use super::disk::Event;
 use super::message::Signal;
@@ -26,7 +26,7 @@ impl Service {
             }
         } else if !seen {
             if !self.compensate(saga, cx) {
-                // The other service repeats the request, so this one tries again.
+                // Without an acknowledgement the sender repeats its message, which retries the compensation.
                 return;
             }
             send_until_answered(saga.before(self.step), saga, Signal::Undone, cx);

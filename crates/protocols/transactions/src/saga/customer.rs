@@ -1,4 +1,4 @@
-//! Customers: each orders one lamp after the other, and asks again until it hears how the order ended.
+//! Customers, who order one lamp at a time and retry each order until they learn its outcome.
 
 use super::message::Message;
 use super::{Context, FIRST_CUSTOMER, ORDER_SERVICE, Timer, story};
@@ -7,16 +7,16 @@ use netsplit_sim::{MS, Micros, Outcome, narrate};
 use netsplit_text::msg;
 use serde::Serialize;
 
-/// When the first customer orders without being asked, µs.
+/// The time of the first customer's first automatic order, in µs.
 const FIRST_ORDER: Micros = 20 * MS;
-/// How long a customer waits for an answer, µs.
+/// How long a customer waits for a reply before retrying, in µs.
 const ANSWER_TIMEOUT: Micros = 1_000 * MS;
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Customer {
-    /// Number in the history of the order that it waits for.
+    /// The pending order's operation number in the history.
     pub awaited: Option<u32>,
-    /// How many more lamps it will order after that.
+    /// The number of orders queued behind the pending order.
     pub queued: u32,
 }
 
@@ -59,7 +59,7 @@ impl Customer {
         self.order_next(cx);
     }
 
-    /// Asks again if there is no answer, or orders at random.
+    /// Retries an unanswered order, or places a random order.
     pub fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
         if timer == Timer::Answer {
             ask(cx);

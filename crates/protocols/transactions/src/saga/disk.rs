@@ -11,32 +11,32 @@ pub struct Record {
     pub event: Event,
 }
 
-/// The order service logs the progress of a saga, as the paper's saga execution component does; every other
-/// service logs what it has done itself.
+/// A logged event. The order service logs each saga's progress, like the paper's saga execution component.
+/// The other services log only their own steps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Event {
-    /// begin-saga.
+    /// The paper's begin-saga.
     Begin,
-    /// begin-transaction: this step was requested, and might be executed from now on.
+    /// The paper's begin-transaction: the step has been requested and might be executed at any time.
     Asked(Step),
     Done(Step),
     Refused(Step),
-    /// abort-saga: from now on the saga is undone.
+    /// The paper's abort-saga: from this point on, the saga's steps are compensated.
     Abort,
-    /// This step was undone, or must never be executed.
+    /// The step was undone, or must never be executed.
     Undone(Step),
-    /// This step could not be undone.
+    /// The step could not be undone.
     Stuck(Step),
-    /// end-saga.
+    /// The paper's end-saga.
     End,
 }
 
-/// Two-phase commit: a service's books are locked for this saga.
+/// Two-phase commit: the lock that a saga holds on a service's books.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Lock {
-    /// The saga whose decision it waits for.
+    /// The saga that holds the lock until its decision arrives.
     pub saga: Saga,
-    /// By the service's clock, µs.
+    /// When the lock was acquired, in µs on the service's clock.
     pub since: Micros,
 }
 
@@ -46,18 +46,18 @@ pub struct History {
     pub records: Vec<Event>,
 }
 
-/// Whatever a handler writes here is one transaction: all of it survives a crash.
+/// A node's durable state. A handler's writes form one transaction, and all of them survive a crash.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Disk {
     pub log: Wal<Record>,
-    /// The same records by the saga's number.
+    /// The log's records, indexed by saga number.
     pub sagas: SharedMap<u32, History>,
-    /// Messages that are repeated until they are answered.
+    /// Messages that are resent until a reply arrives.
     pub outbox: Vec<OutboxEntry>,
     pub books: Books,
     pub lock: Option<Lock>,
-    /// How many sagas the order service, or how many orders a customer, has begun, so that no number is
-    /// used twice.
+    /// The number of sagas (for the order service) or orders (for a customer) begun so far. Kept on disk so
+    /// that no number is reused.
     pub begun: u32,
 }
 
@@ -72,7 +72,7 @@ impl Disk {
         }
     }
 
-    /// The records of a saga, the oldest first.
+    /// Returns a saga's records, oldest first.
     fn of(&self, saga: Saga) -> &[Event] {
         self.sagas.get(&saga.number).map_or(&[], |history| &history.records)
     }
@@ -81,7 +81,7 @@ impl Disk {
         self.of(saga).last().copied()
     }
 
-    /// The newest saga that this customer has begun, and the number of that order.
+    /// Returns the customer's newest saga and the serial number of its order.
     pub fn newest_of(&self, buyer: NodeId) -> Option<(Saga, u32)> {
         self.sagas.iter().rev().find_map(|(_, History { saga, .. })| match saga.purpose {
             Purpose::Buy { customer, serial } if customer == buyer => Some((*saga, serial)),
@@ -97,7 +97,7 @@ impl Disk {
         self.latest(saga) == Some(Event::End)
     }
 
-    /// The steps of a saga that might have been executed and are not known to be undone, in their order.
+    /// Returns, in order, the steps of a saga that might have been executed and are not known to be undone.
     pub fn steps_in_effect(&self, saga: Saga) -> Vec<Step> {
         let mut steps = Vec::new();
         for record in self.of(saga) {

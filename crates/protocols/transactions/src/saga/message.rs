@@ -4,10 +4,10 @@ use serde::Serialize;
 #[derive(Clone, Copy, Debug, Serialize)]
 pub enum Message {
     Order {
-        /// Counts the customer's orders.
+        /// The order's per-customer sequence number.
         serial: u32,
     },
-    /// The order service tells the customer how the order ended.
+    /// The order service's reply to a customer, with the order's outcome.
     Answer {
         serial: u32,
         /// Whether the lamp is on its way.
@@ -22,17 +22,17 @@ pub enum Message {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Signal {
-    /// Orchestration: execute your step (T).
+    /// Orchestration: asks a service to execute its step (T).
     Do,
-    /// Orchestration: undo your step (C).
+    /// Orchestration: asks a service to undo its step (C).
     Undo,
-    /// The step was executed. Answers `Do`; in choreography it goes to the next service.
+    /// The step was executed. Sent in reply to `Do` or, in choreography, to the next service.
     Done,
     /// The step can't be executed. In choreography this goes to the previous service.
     Refused,
-    /// The step was undone. Answers `Undo`; in choreography it goes to the previous service.
+    /// The step was undone. Sent in reply to `Undo` or, in choreography, to the previous service.
     Undone,
-    /// Choreography: a customer has ordered.
+    /// Choreography: a customer has placed an order.
     Ordered,
     /// Choreography: acknowledges a message, once the receiver has acted on it.
     Heard,

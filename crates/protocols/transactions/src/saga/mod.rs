@@ -1,21 +1,25 @@
-//! Sagas: a long-lived transaction as a sequence of short ones, each with another that compensates for it.
+//! Sagas: a long-lived transaction split into a sequence of short transactions, each paired with a
+//! compensating transaction.
 //!
-//! Source: Hector Garcia-Molina and Kenneth Salem, *Sagas*, SIGMOD 1987. The paper runs a saga in one database; here each of
-//! its transactions is a service with a database of its own, as people build it now. Read beside the paper:
+//! Source: Hector Garcia-Molina and Kenneth Salem, *Sagas*, SIGMOD 1987. The paper runs a saga in one
+//! database. Here, as in modern systems, each transaction runs in a service with its own database. The
+//! modules correspond to the paper as follows:
 //!
 //! | in the paper | here |
 //! |---|---|
 //! | a saga, T1 to Tn | `work` |
 //! | a transaction T and its compensating transaction C | `service` |
 //! | the saga execution component; backward and forward recovery | `orchestration` |
-//! | its log; saving what is needed to resume | `disk`, `outbox` |
+//! | the log; saving the state needed to resume | `disk`, `outbox` |
 //! | other errors: a compensating transaction that fails | `service`, `outbox` |
 //! | T1 … Tn, or T1 … Tj Cj … C1 | `properties` |
 //!
-//! Not from the paper: `choreography`, without a coordinator, in which each service tells the next one; and
-//! `two_phase`, which does the same work as one atomic transaction (Gray 1978; its own lab is
-//! `atomic_commit`); and `pivot`, for a step that has no compensating transaction. `order_service` begins and ends all sagas, however they are coordinated; `books` is
-//! what the services store, `customer` places the orders.
+//! Three modules go beyond the paper. `choreography` has no coordinator, and each service notifies the next.
+//! `two_phase` does the same work in one atomic transaction (Gray 1978; see also the `atomic_commit` lab).
+//! `pivot` deals with a step that has no compensating transaction.
+//!
+//! `order_service` begins and ends all sagas, however they are coordinated. `books` holds the services' data,
+//! and `customer` places the orders.
 
 mod books;
 mod choreography;
@@ -52,7 +56,7 @@ use serde::Serialize;
 /// A node's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub enum Shop {
-    /// The order service. Everything it knows is on its disk.
+    /// The order service, which keeps all of its state on disk.
     Orders,
     Service(Service),
     Customer(Customer),
@@ -67,10 +71,10 @@ pub enum Kind {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
-    /// The message to this node about this saga has not been answered.
+    /// Resends the unanswered message about the given saga to the given node.
     Resend(u32, NodeId),
     Answer,
-    /// Time for a random order.
+    /// Places a random order.
     Workload,
 }
 
@@ -78,13 +82,13 @@ pub enum Timer {
 pub enum Command {
     Buy,
     Restock,
-    /// A service refuses the next step that it is asked for.
+    /// Makes a service refuse the next step that it is asked to execute.
     Refuse,
 }
 
 pub type Context<'a> = netsplit_sim::Context<'a, Shop>;
 
-/// The order service. After it come the services of the steps, then the customers.
+/// The order service's node id. The services for the steps come next, followed by the customers.
 pub const ORDER_SERVICE: NodeId = NodeId(0);
 
 const FIRST_CUSTOMER: NodeId = NodeId(Step::ALL.len() as u16 + 1);

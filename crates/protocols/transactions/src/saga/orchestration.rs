@@ -1,7 +1,7 @@
-//! Orchestration: the order service is the saga execution component. It requests one step after the other.
-//! If one fails, it compensates for the earlier ones in reverse order.
+//! Orchestration: the order service acts as the saga execution component. It requests the steps one at a
+//! time, and if a step fails, it compensates for the earlier steps in reverse order.
 //!
-//! The next step follows from its log alone, so a crash changes nothing.
+//! The next step is derived from the log alone, so a crash loses no progress.
 
 use super::disk::Event;
 use super::message::Signal;
@@ -11,8 +11,8 @@ use super::work::{Purpose, Saga, Step};
 use super::{Context, pivot, story};
 use netsplit_sim::{NodeId, narrate};
 
-/// Requests the next step: T after T or, after an abort, the C of the last T that might have been executed.
-/// If there is none, the saga is over.
+/// Requests the next transaction T or, after an abort, the compensation C of the last T that might have been
+/// executed. Ends the saga if there is nothing left to request.
 pub fn continue_saga(saga: Saga, cx: &mut Context) {
     let steps_in_effect = cx.disk.steps_in_effect(saga);
     let (next, signal) = if cx.disk.is_aborted(saga) {
@@ -48,13 +48,14 @@ pub fn on_answer(from: NodeId, saga: Saga, signal: Signal, cx: &mut Context) {
     continue_saga(saga, cx);
 }
 
-/// Whether a saga can be aborted although no service has refused. A restocked lamp might have been sold
-/// since, and a parcel might have left for good.
+/// Returns whether the saga can be aborted even though no service has refused. That isn't safe if a restocked
+/// lamp might already have been sold, or if a parcel might have been shipped irreversibly.
 pub fn is_undoable(saga: Saga, cx: &Context) -> bool {
     saga.purpose != Purpose::Restock && !pivot::is_requested(saga, cx)
 }
 
-/// A service doesn't answer. It might have executed its step, which must therefore be undone too.
+/// Aborts the saga because a service hasn't replied. The service might have executed its step, so that step
+/// must be undone too.
 pub fn on_no_answer(OutboxEntry { to, saga, .. }: OutboxEntry, cx: &mut Context) {
     narrate!(cx, story::GIVES_UP, saga, to);
     cx.disk.write(saga, Event::Abort);

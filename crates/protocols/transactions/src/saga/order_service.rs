@@ -1,5 +1,5 @@
-//! The order service: it begins sagas, and tells customers how they ended. In between it directs them
-//! (`orchestration`, `two_phase`) or waits (`choreography`).
+//! The order service, which begins sagas and reports their outcomes to customers. In between, it either
+//! directs the steps (`orchestration`, `two_phase`) or waits (`choreography`).
 
 use super::disk::Event;
 use super::message::{Message, Signal};
@@ -8,13 +8,14 @@ use super::work::{Purpose, Saga};
 use super::{Context, orchestration, outbox, pivot, story, two_phase};
 use netsplit_sim::{NodeId, narrate};
 
-/// After a crash, repeats the last message about each unfinished saga.
+/// After a crash, resends the last message about each unfinished saga, or aborts the saga if backward
+/// recovery applies.
 pub fn start(cx: &mut Context) {
     for entry in outbox::unanswered(cx) {
         if entry.signal == Signal::Do && cx.config.backward && orchestration::is_undoable(entry.saga, cx) {
             orchestration::abort_interrupted(entry.saga, cx);
         } else {
-            // A saga that is decided only needs to be acknowledged.
+            // A saga that is already decided is only waiting for acknowledgements.
             if !cx.disk.is_over(entry.saga) {
                 narrate!(cx, story::GOES_ON, entry.saga);
             }
@@ -23,7 +24,7 @@ pub fn start(cx: &mut Context) {
     }
 }
 
-/// A customer orders a lamp, or has not heard how the order ended.
+/// Handles a customer's new order, or the retry of an earlier order.
 pub fn on_order(customer: NodeId, serial: u32, cx: &mut Context) {
     let purpose = Purpose::Buy { customer, serial };
     match cx.disk.newest_of(customer) {
@@ -41,7 +42,7 @@ pub fn on_order(customer: NodeId, serial: u32, cx: &mut Context) {
     }
 }
 
-/// The shop buys a lamp, with money that it won't have to give back.
+/// Buys a lamp from the supplier, using only money that the shop won't have to refund.
 pub fn restock(cx: &mut Context) {
     if cx.config.earned && earned(cx) < 1 {
         narrate!(cx, story::NOT_EARNED);
@@ -52,7 +53,7 @@ pub fn restock(cx: &mut Context) {
     first_step(saga, cx);
 }
 
-/// The number of lamps for which the shop has money from completed orders.
+/// Returns the number of lamps that the shop can afford with money from completed orders.
 fn earned(cx: &Context) -> i64 {
     let sagas = cx.disk.sagas.iter().map(|(_, history)| history.saga);
     let worth = |saga: Saga| match saga.purpose {
@@ -63,7 +64,7 @@ fn earned(cx: &Context) -> i64 {
     sagas.map(worth).sum()
 }
 
-/// begin-saga.
+/// Starts a new saga and logs begin-saga.
 fn begin(purpose: Purpose, cx: &mut Context) -> Saga {
     cx.disk.begun += 1;
     let saga = Saga { number: cx.disk.begun, purpose, ships_early: pivot::ships_early(cx.config) };
@@ -116,13 +117,13 @@ pub fn on_answer_timeout(number: u32, to: NodeId, cx: &mut Context) {
     }
 }
 
-/// end-saga; the customer is told.
+/// Logs end-saga and replies to the customer.
 pub fn end(saga: Saga, cx: &mut Context) {
     close(saga, cx);
     answer(saga, cx);
 }
 
-/// end-saga.
+/// Logs end-saga.
 pub fn close(saga: Saga, cx: &mut Context) {
     cx.disk.write(saga, Event::End);
     if cx.disk.is_aborted(saga) {

@@ -1,6 +1,6 @@
-//! A *transactional outbox*: messages are written to disk together with the work that they report, and are
-//! repeated until they are answered, so a crash in between loses neither. A service may therefore receive
-//! everything more than once.
+//! A *transactional outbox*. Messages are written to disk together with the work that they report, so a crash
+//! can't lose one without the other. Each message is resent until a reply arrives, which means that a service
+//! can receive any message more than once.
 
 use super::message::{Message, Signal};
 use super::work::{Saga, Step};
@@ -8,20 +8,21 @@ use super::{Context, Timer};
 use netsplit_sim::{Micros, NodeId};
 use serde::Serialize;
 
-/// A message that waits for an answer.
+/// A message that is awaiting a reply.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct OutboxEntry {
     pub to: NodeId,
     pub saga: Saga,
     pub signal: Signal,
-    /// How often it was sent.
+    /// The number of times the message has been sent.
     pub tries: u32,
-    /// When it was sent first and last, by the sender's clock, µs. Only the properties read this.
+    /// When the message was first and last sent, in µs on the sender's clock. Only the property checks read
+    /// this field.
     pub sent: (Micros, Micros),
 }
 
-/// Sends a message about a saga once. It names the receiver's step if it tells a service what to do,
-/// otherwise the sender's own.
+/// Sends a message about a saga without retrying. An instruction names the receiver's step, and any other
+/// message names the sender's step.
 pub fn send_once(to: NodeId, saga: Saga, signal: Signal, cx: &mut Context) {
     let is_instruction = matches!(
         signal,
@@ -33,15 +34,15 @@ pub fn send_once(to: NodeId, saga: Saga, signal: Signal, cx: &mut Context) {
     }
 }
 
-/// Sends a message about a saga until it is answered. It replaces the previous message to the same node
-/// about that saga.
+/// Sends a message about a saga and resends it until a reply arrives. Replaces any earlier message to the
+/// same node about the same saga.
 pub fn send_until_answered(to: NodeId, saga: Saga, signal: Signal, cx: &mut Context) {
     cx.disk.outbox.retain(|entry| !entry.matches(saga.number, to));
     cx.disk.outbox.push(OutboxEntry { to, saga, signal, tries: 0, sent: (cx.now, cx.now) });
     resend(saga.number, to, cx);
 }
 
-/// Sends the message, for the first time or again.
+/// Sends or resends a message from the outbox, and sets its retry timer.
 pub fn resend(number: u32, to: NodeId, cx: &mut Context) {
     let Some(entry) = cx.disk.outbox.iter_mut().find(|entry| entry.matches(number, to)) else { return };
     entry.tries += 1;
@@ -51,7 +52,8 @@ pub fn resend(number: u32, to: NodeId, cx: &mut Context) {
     cx.set_timer(Timer::Resend(number, to), cx.config.retry);
 }
 
-/// Handles an answer. False if it doesn't answer the last message: then it is late.
+/// Removes the message that a reply answers from the outbox. Returns `false` for a late reply, which matches
+/// no pending message.
 pub fn take_answered(from: NodeId, saga: Saga, asked: impl Fn(Signal) -> bool, cx: &mut Context) -> bool {
     let awaited = |entry: &OutboxEntry| entry.matches(saga.number, from) && asked(entry.signal);
     let Some(place) = cx.disk.outbox.iter().position(awaited) else { return false };
@@ -60,7 +62,7 @@ pub fn take_answered(from: NodeId, saga: Saga, asked: impl Fn(Signal) -> bool, c
     true
 }
 
-/// The unanswered messages when a node restarts.
+/// Returns the unanswered messages that survive a restart.
 pub fn unanswered(cx: &mut Context) -> Vec<OutboxEntry> {
     if !cx.config.outbox {
         cx.disk.outbox.clear();
@@ -69,7 +71,7 @@ pub fn unanswered(cx: &mut Context) -> Vec<OutboxEntry> {
 }
 
 impl OutboxEntry {
-    /// Whether it is the message to this node about this saga.
+    /// Returns whether this entry is the message to node `to` about saga `number`.
     pub fn matches(&self, number: u32, to: NodeId) -> bool {
         self.saga.number == number && self.to == to
     }

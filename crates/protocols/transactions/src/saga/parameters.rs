@@ -3,11 +3,11 @@ use netsplit_sim::Unit;
 netsplit_sim::choices! {
     /// How the steps of a saga are coordinated.
     pub enum Coordination {
-        /// The order service requests one step after the other.
+        /// The order service requests the steps one at a time.
         Orchestration "orchestration" => "Orchestration",
-        /// Each service tells the next one.
+        /// Each service notifies the next service.
         Choreography "choreography" => "Choreography",
-        /// All steps are one transaction.
+        /// All steps form one atomic transaction.
         TwoPhaseCommit "two-phase commit" => "Two-phase commit",
     }
 }

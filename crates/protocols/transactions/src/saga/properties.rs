@@ -1,5 +1,5 @@
-//! What a saga guarantees, judged by the logs of all services: eventually it has executed all of its steps,
-//! or has undone those that it had executed, the last one first.
+//! The guarantees of a saga, checked against the logs of all services. Eventually a saga has either executed
+//! all of its steps or undone its executed steps in reverse order.
 
 use super::disk::{Event, Record};
 use super::parameters::Coordination;
@@ -10,10 +10,10 @@ use netsplit_sim::{
     PropertyReport, SharedMap,
 };
 
-/// How long after the last fault every saga must be over, µs.
+/// How soon after the last fault every saga must finish, in µs.
 const OVER_WITHIN: Micros = 5_000_000;
-/// How long a message may be repeated in vain without a fault, µs: with two-phase commit, sagas wait for
-/// each other.
+/// How long a message may go unanswered in the absence of faults, in µs. Some delay is normal, because sagas
+/// wait for each other under two-phase commit.
 const REPEATED_FOR: Micros = 3_000_000;
 
 netsplit_sim::properties! {
@@ -30,7 +30,7 @@ netsplit_sim::properties! {
 
 #[derive(Clone, Copy, Debug, Default)]
 struct SagaStatus {
-    /// How often each step is in effect.
+    /// For each step, the number of executions that are currently in effect.
     effects: [u8; Step::ALL.len()],
     aborted: bool,
     over: bool,
@@ -38,7 +38,7 @@ struct SagaStatus {
 
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
-    /// How many records of each node's log were read.
+    /// The number of log records read so far from each node.
     seen: Vec<u64>,
     known: SharedMap<u32, SagaStatus>,
     /// The last saga that was refused because no lamp was left.
@@ -50,7 +50,7 @@ impl Properties for Shop {
 
     const PROPERTIES: &'static [PropertyDescription] = PROPERTIES;
 
-    /// Judges the new records in this node's log.
+    /// Checks the new records in the node's log.
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         let (node, place) = (seen.node, seen.node.index());
         monitors.seen.resize(seen.nodes.len(), 0);
@@ -66,17 +66,18 @@ impl Properties for Shop {
         }
     }
 
-    /// Two-phase commit has no order in which steps are undone.
+    /// Disables the reverse-order property for two-phase commit, which undoes steps in no particular order.
     fn is_property_enabled(property: usize, config: &Config) -> bool {
         property != IN_REVERSE || config.way != Coordination::TwoPhaseCommit
     }
 
-    /// Where messages are lost at random, a correct saga can need any number of attempts.
+    /// With random message loss, even a correct saga can need any number of attempts.
     fn do_liveness_assumptions_hold(_: &[NodeState<Self>], _: &Config, network: &NetworkConfig) -> bool {
         network.loss == 0
     }
 
-    /// Every unfinished saga continues, and none repeats a message in vain.
+    /// Returns whether every unfinished saga has a message pending and no message has gone unanswered for too
+    /// long.
     fn is_liveness_fulfilled(_: usize, slots: &[NodeState<Self>], _: &Config) -> bool {
         let entries = || slots.iter().flat_map(|slot| &slot.disk.outbox);
         let continues = |saga: Saga| entries().any(|entry| entry.saga == saga);
@@ -150,7 +151,7 @@ impl Monitors {
     }
 }
 
-/// Nothing Half Done: checks every step of a saga that is over.
+/// Nothing Half Done: checks every step of a finished saga.
 fn check_nothing_half_done(known: SagaStatus, saga: Saga, node: NodeId, report: &mut PropertyReport) {
     let wrong = |step: &&Step| (known.effects[**step as usize] > 0) == known.aborted;
     if let Some(step) = saga.steps().iter().find(wrong).filter(|_| known.over) {

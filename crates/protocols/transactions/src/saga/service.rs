@@ -1,7 +1,8 @@
-//! A service: it executes one step of every saga as a transaction of its own, and undoes it by another.
+//! A service, which executes one step of each saga as a local transaction and undoes it with a second
+//! transaction.
 //!
-//! To undo a step is to compensate for it, for example by a refund. That doesn't turn back time: others might
-//! have seen the step, and acted on it.
+//! Undoing a step means compensating for it, for example with a refund. Compensation doesn't turn back time:
+//! other sagas might already have seen the step's effect and acted on it.
 
 use super::books::Account;
 use super::disk::Event;
@@ -15,14 +16,14 @@ use serde::Serialize;
 #[derive(Clone, Debug, Serialize)]
 pub struct Service {
     pub step: Step,
-    /// Whether it refuses the next step, because the user said so.
+    /// Whether the user has told the service to refuse its next step.
     pub refuses: bool,
-    /// Two-phase commit: sagas that wait for its lock, in order of arrival.
+    /// Two-phase commit: the sagas waiting for this service's lock, in order of arrival.
     pub waiting: Vec<Saga>,
 }
 
 impl Service {
-    /// Repeats its unanswered messages after a crash.
+    /// Starts the service, resending any messages that were unanswered before a crash.
     pub fn start(step: Step, cx: &mut Context) -> Self {
         for entry in outbox::unanswered(cx) {
             outbox::resend(entry.saga.number, entry.to, cx);
@@ -36,7 +37,7 @@ impl Service {
                 let signal = if self.transact(saga, cx) { Signal::Done } else { Signal::Refused };
                 outbox::send_once(from, saga, signal, cx);
             }
-            // A service that can't undo its step doesn't answer, and is asked again.
+            // A service that can't undo its step doesn't reply, so the request is retried.
             (Signal::Undo, _) => {
                 if self.compensate(saga, cx) {
                     outbox::send_once(from, saga, Signal::Undone, cx);
@@ -47,7 +48,7 @@ impl Service {
         }
     }
 
-    /// T: executes its step, at most once. Returns whether it succeeded.
+    /// Executes the service's step (the paper's T) at most once. Returns whether the step succeeded.
     pub(super) fn transact(&mut self, saga: Saga, cx: &mut Context) -> bool {
         match cx.disk.latest(saga) {
             Some(Event::Done(_) | Event::Stuck(_)) if cx.config.once => {
@@ -81,8 +82,8 @@ impl Service {
         done
     }
 
-    /// C: undoes its step. If the request hasn't arrived yet, the service must refuse it when it does.
-    /// Returns whether the step is now undone.
+    /// Undoes the service's step (the paper's C). If the step hasn't been requested yet, the service must
+    /// refuse the request when it arrives. Returns whether the step is now undone.
     pub(super) fn compensate(&mut self, saga: Saga, cx: &mut Context) -> bool {
         match cx.disk.latest(saga) {
             Some(Event::Done(_) | Event::Stuck(_)) => {}

@@ -37,7 +37,7 @@ netsplit_sim::story! {
     VOTES_YES "saga.votes-yes" "The {0} service locks its data, executes its step for {1} and votes Yes. It's now in doubt and has to wait for the decision.";
     WAITS "saga.waits" "Transaction {1} has to wait at the {0} service: {2} holds the lock." => "waits for a lock";
     UNLOCKS "saga.unlocks" "The {0} service learns the decision on {1} and releases its lock, which it has held for {2}.";
-    // Only an observer of all nodes can tell.
+    // No single node can detect this, so the monitor reports it.
     IN_VAIN "saga.in-vain" "Saga {0} was refused needlessly: the lamp that saga {1} had reserved is back in stock." => "refused in vain" => "needless refusal";
 }
 

@@ -1,6 +1,6 @@
-//! The same work as one transaction, by two-phase commit (Gray 1978): every service executes its step and
-//! keeps its books locked until it knows whether all of them can commit. No order sees another's intermediate state, but orders wait for each other.
-//! The protocol's own lab is `atomic_commit`.
+//! The same work as a single transaction, using two-phase commit (Gray 1978). Every service executes its step
+//! and keeps its books locked until it learns the decision. No order sees another order's intermediate state,
+//! but orders have to wait for each other. The `atomic_commit` lab covers the protocol in detail.
 
 use super::disk::{Event, Lock};
 use super::message::Signal;
@@ -11,8 +11,8 @@ use super::work::{Saga, Step};
 use super::{Context, ORDER_SERVICE, outbox, story};
 use netsplit_sim::{NodeId, Value, narrate};
 
-/// The first phase: the coordinator asks one service after the other, always in the same order, which
-/// prevents deadlocks.
+/// Phase 1: asks the next service for its vote. Services are always asked in the same order, which prevents
+/// deadlocks.
 pub fn ask(saga: Saga, cx: &mut Context) {
     let Some(step) = saga.steps().get(cx.disk.steps_in_effect(saga).len()) else {
         end(saga, cx);
@@ -39,7 +39,7 @@ pub fn on_answer(from: NodeId, saga: Saga, signal: Signal, cx: &mut Context) {
     }
 }
 
-/// A service doesn't vote.
+/// Aborts the transaction because a service hasn't voted in time.
 pub fn on_no_answer(OutboxEntry { saga, to, .. }: OutboxEntry, cx: &mut Context) {
     narrate!(cx, story::GIVES_UP, saga, to);
     abort(saga, cx);
@@ -52,14 +52,14 @@ fn abort(saga: Saga, cx: &mut Context) {
     close_if_known(saga, cx);
 }
 
-/// The second phase: sends the decision to all services that have voted Yes, or might have.
+/// Phase 2: sends the decision to every service that might have voted Yes.
 fn decide(saga: Saga, decision: Signal, cx: &mut Context) {
     for step in cx.disk.steps_in_effect(saga) {
         send_until_answered(step.service(), saga, decision, cx);
     }
 }
 
-/// An aborted transaction is over once all affected services have undone their steps.
+/// Ends an aborted transaction once all affected services have undone their steps.
 fn close_if_known(saga: Saga, cx: &mut Context) {
     let awaited = cx.disk.outbox.iter().any(|entry| entry.saga == saga);
     if !awaited && !cx.disk.is_over(saga) {
@@ -68,7 +68,7 @@ fn close_if_known(saga: Saga, cx: &mut Context) {
 }
 
 impl Service {
-    /// The coordinator asks for a vote, or sends its decision.
+    /// Handles a vote request or a decision from the coordinator.
     pub(super) fn on_coordinator(&mut self, from: NodeId, saga: Saga, signal: Signal, cx: &mut Context) {
         if signal == Signal::VoteReq {
             self.vote(saga, cx);
@@ -90,7 +90,8 @@ impl Service {
         }
     }
 
-    /// Executes its step and locks its books, unless they are locked already.
+    /// Executes the step, locks the books and votes. If another saga holds the lock, queues the request
+    /// instead.
     fn vote(&mut self, saga: Saga, cx: &mut Context) {
         if let Some(lock) = cx.disk.lock.filter(|lock| lock.saga != saga) {
             if !self.waiting.contains(&saga) {
@@ -101,7 +102,7 @@ impl Service {
         }
         let locked = cx.disk.lock.is_some();
         if !locked && matches!(cx.disk.latest(saga), Some(Event::Done(_))) {
-            // The service knows the decision, so this request is late.
+            // The service has already received the decision, so this request is stale.
             return;
         }
         let yes = self.transact(saga, cx);

@@ -10,16 +10,16 @@ use std::fmt;
 pub enum Step {
     /// Money changes hands.
     Payment,
-    /// A lamp leaves the shelf, or is put there.
+    /// A lamp is taken from the shelf or added to it.
     Inventory,
     Shipping,
 }
 
 impl Step {
-    /// In the order of their services' ids.
+    /// All steps, ordered by their services' node ids.
     pub const ALL: [Step; 3] = [Step::Payment, Step::Inventory, Step::Shipping];
 
-    /// The step of this service, if the node is one.
+    /// Returns the step that the node executes, or `None` if the node isn't one of the steps' services.
     pub fn of(service: NodeId) -> Option<Step> {
         Step::ALL.into_iter().find(|step| step.service() == service)
     }
@@ -34,7 +34,7 @@ pub enum Purpose {
     /// A customer buys a lamp.
     Buy {
         customer: NodeId,
-        /// Counts the customer's orders from 1, so that a repeated message is recognised.
+        /// The order's per-customer sequence number, starting at 1. Used to detect duplicate messages.
         serial: u32,
     },
     /// The shop buys a lamp from its supplier.
@@ -44,7 +44,7 @@ pub enum Purpose {
 /// A saga's number and purpose: everything a service must know to execute its step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Saga {
-    /// From 1.
+    /// The saga's sequence number, starting at 1.
     pub number: u32,
     pub purpose: Purpose,
     /// Whether shipping comes before payment. A saga keeps the order of steps with which it began.
@@ -52,7 +52,7 @@ pub struct Saga {
 }
 
 impl Saga {
-    /// T1 to Tn.
+    /// Returns the saga's steps, T1 to Tn.
     pub fn steps(self) -> &'static [Step] {
         match self.purpose {
             Purpose::Buy { .. } if self.ships_early => &[Step::Inventory, Step::Shipping, Step::Payment],
@@ -61,17 +61,17 @@ impl Saga {
         }
     }
 
-    /// The steps that come after this one, in their order.
+    /// Returns the steps that follow `step`, in order.
     pub fn later_steps(self, step: Step) -> impl Iterator<Item = Step> {
         self.steps().iter().copied().skip_while(move |other| *other != step).skip(1)
     }
 
-    /// The service of the next step; the order service after the last one.
+    /// Returns the service of the next step, or the order service if `step` is the last.
     pub fn after(self, step: Step) -> NodeId {
         self.later_steps(step).next().map_or(ORDER_SERVICE, Step::service)
     }
 
-    /// The service of the previous step; the order service before the first one.
+    /// Returns the service of the previous step, or the order service if `step` is the first.
     pub fn before(self, step: Step) -> NodeId {
         self.steps()
             .iter()
@@ -81,7 +81,7 @@ impl Saga {
     }
 }
 
-/// For example `#1`.
+/// Formats the saga as its number, such as `#1`.
 impl fmt::Display for Saga {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "#{}", self.number)

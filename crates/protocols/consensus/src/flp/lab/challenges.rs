@@ -1,4 +1,4 @@
-//! Challenges, and comparisons side by side.
+//! The lab's challenges and side-by-side comparisons.
 
 use super::scenes::{EVEN, P1, P2};
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
@@ -30,7 +30,7 @@ pub static CHALLENGES: &[Challenge] = &[
     },
 ];
 
-/// The comparisons, in the order of the page.
+/// The comparisons, in display order.
 pub static COMPARISONS: &[Comparison] = &[
     Comparison {
         id: "coin",

@@ -1,9 +1,10 @@
-//! How a search tries to break the agreement.
+//! The faults that a search may inject when looking for a violation.
 
 use netsplit_kit::lab::{FaultModel, Faults};
 use netsplit_sim::MS;
 
-/// Nothing that goes wrong makes two decide differently. With the coin all decide once it is over.
+/// No fault can make two processes decide differently. With the coin, every process decides once the faults
+/// stop.
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["process"],
     tolerated: |_| Faults::ALL,

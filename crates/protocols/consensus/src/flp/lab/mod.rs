@@ -1,4 +1,4 @@
-//! The impossible consensus as a lab: how people meet it.
+//! The FLP lab: its description, scenes, challenges and views.
 
 mod challenges;
 mod fault_model;
@@ -15,7 +15,7 @@ use netsplit_text::msg;
 
 pub static FACTORY: Factory = Factory::of::<super::Process>();
 
-/// The impossible consensus as a lab.
+/// The description of the FLP lab.
 pub static ABOUT: About = About {
     id: "flp",
     title: "FLP impossibility",

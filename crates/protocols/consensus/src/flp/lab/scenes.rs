@@ -8,10 +8,10 @@ pub(super) const P1: NodeId = NodeId(0);
 pub(super) const P2: NodeId = NodeId(1);
 pub(super) const P3: NodeId = NodeId(2);
 
-/// Every message takes 20 ms.
+/// Settings that give every message a delay of exactly 20 ms.
 pub(super) const EVEN: [(&str, i64); 2] = [("delay_min", 20_000), ("delay_max", 20_000)];
 
-/// The scenarios, in the order of the page.
+/// The scenarios, in display order.
 pub static SCENES: &[Scene] = &[
     Scene {
         id: "for-ever",
@@ -116,7 +116,8 @@ pub static SCENES: &[Scene] = &[
     },
 ];
 
-/// p1 and p2 hear each other first, and so does p3 p1; then they hear of each other's failure.
+/// Delivers four messages by hand: the reports from p1 to p2, p2 to p1 and p1 to p3, then p1's phase 2
+/// message to p2.
 fn by_hand() -> Vec<(Micros, Input)> {
     let message = |from, to, nth| Input::Deliver(MessageId { from, to, nth, copy: 0 });
     let order = [(P1, P2, 1), (P2, P1, 1), (P1, P3, 1), (P1, P2, 2)];

@@ -1,4 +1,4 @@
-//! How processes show themselves: glyphs, the inspector's fields, and what can still be decided.
+//! How processes are displayed: glyphs, inspector fields and the values that can still be decided.
 
 use crate::flp::message::digit;
 use crate::flp::{Config, Disk, Monitors, Process, Timer, Vote, only_value, valence};
@@ -71,7 +71,8 @@ impl ProtocolView for Process {
     }
 }
 
-/// A timeout that expires although no process is slow, and an adversary that has lost from the start.
+/// Warns if the timeout can expire within a normal round trip, or if the adversary faces a univalent initial
+/// configuration.
 pub fn warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
     let needless = config.patience <= 2 * network.delay_max;
     let warning = t!(

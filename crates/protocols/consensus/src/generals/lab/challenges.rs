@@ -1,4 +1,4 @@
-//! Challenges, and comparisons side by side.
+//! The lab's challenges and side-by-side comparisons.
 
 use super::scenes::{C, EVEN, L2, L3};
 use crate::generals::byzantine::{AS_TOLD, BYZANTINE_FAULTS, OPPOSITE, TWO_FACED};
@@ -6,7 +6,7 @@ use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::{byzantine, run_command};
 use netsplit_sim::MS;
 
-/// Nobody is a traitor at first.
+/// A setting that makes every general start out loyal.
 const LOYAL: (&str, i64) = ("liar", 0);
 
 pub static CHALLENGES: &[Challenge] = &[
@@ -50,7 +50,7 @@ pub static CHALLENGES: &[Challenge] = &[
     },
 ];
 
-/// The comparisons, in the order of the page.
+/// The comparisons, in display order.
 pub static COMPARISONS: &[Comparison] = &[
     Comparison {
         id: "signatures",

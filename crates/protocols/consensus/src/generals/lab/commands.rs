@@ -1,10 +1,10 @@
-//! What people can tell a general.
+//! The commands that the user can give a general.
 
 use crate::generals::{self, General};
 use netsplit_sim::{ArgumentKind, ArgumentSpec, CommandIssuer, CommandParser, CommandSpec};
 use netsplit_text::{msg, t};
 
-/// What people can tell a general.
+/// Each command's specification and parser.
 pub const COMMANDS: &[(CommandSpec, CommandParser<General>)] = &[(
     CommandSpec {
         name: "lie-to",

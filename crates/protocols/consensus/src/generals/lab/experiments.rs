@@ -1,4 +1,4 @@
-//! How many messages one order takes: the algorithm OM(m), counted.
+//! An experiment that counts the messages that OM(m) sends for one order.
 
 use crate::generals::{Config, General, Traitor};
 use netsplit_kit::experiment::{
@@ -7,18 +7,19 @@ use netsplit_kit::experiment::{
 use netsplit_sim::{MS, Micros, NetworkConfig, Unit, World};
 use netsplit_text::{msg, t};
 
-/// The experiments, in the order of the page.
+/// The experiments, in display order.
 pub static EXPERIMENTS: &[Experiment] = &[experiment::<Messages>()];
 
 netsplit_sim::config! {
-    /// As many generals as are needed for so many traitors.
+    /// The experiment's parameters. Each trial uses the fewest generals that tolerate `traitors` traitors,
+    /// but at least three.
     pub struct Messages {
         traitors: u64 = 1, 0..=2, Unit::Count, live, "Tolerated traitors (m)",
             "OM(m) needs 3m + 1 generals.";
     }
 }
 
-/// The first day is over by then, and the second has not begun.
+/// A time after the end of the first day and before the start of the second.
 const DAY: Micros = 500 * MS;
 
 impl Trial for Messages {

@@ -1,9 +1,10 @@
-//! How a search tries to break the agreement.
+//! The faults that a search may inject when looking for a violation.
 
 use netsplit_kit::lab::{FaultModel, Faults};
 use netsplit_sim::{MS, Sim};
 
-/// The generals cope with m traitors, where there are enough of them or they sign. Messages arrive in time (A1, A3).
+/// The generals tolerate m traitors if they number more than 3m or sign their messages. Every message must
+/// arrive in time (A1, A3).
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["commander", "lieutenant"],
     tolerated,

@@ -1,4 +1,4 @@
-//! What messages look like: their labels, and their fields.
+//! How messages are displayed: their styles, labels and inspector fields.
 
 use crate::generals::{Plan, Report};
 use netsplit_sim::{InspectorField, MessageRole, MessageStyle, NodeId, Tone, Value, label};

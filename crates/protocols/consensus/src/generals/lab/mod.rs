@@ -1,4 +1,4 @@
-//! The Byzantine generals as a lab: how people meet them.
+//! The Byzantine generals lab: its description, scenes, challenges and views.
 
 mod challenges;
 mod commands;
@@ -17,7 +17,7 @@ use netsplit_text::msg;
 
 pub static FACTORY: Factory = Factory::of::<super::General>();
 
-/// The Byzantine generals as a lab.
+/// The description of the Byzantine generals lab.
 pub static ABOUT: About = About {
     id: "generals",
     title: "Byzantine generals",

@@ -1,4 +1,4 @@
-//! One-click scenarios: the figures of the paper.
+//! One-click scenarios, based on the figures in the paper.
 
 use crate::generals::byzantine::{AS_TOLD, BYZANTINE_FAULTS, OPPOSITE, TWO_FACED};
 use netsplit_kit::lab::{Aim, Scene};
@@ -9,10 +9,10 @@ pub(super) const C: NodeId = NodeId(0);
 pub(super) const L2: NodeId = NodeId(2);
 pub(super) const L3: NodeId = NodeId(3);
 
-/// Every messenger takes 50 ms.
+/// Settings that give every message a delay of exactly 50 ms.
 pub(super) const EVEN: [(&str, i64); 2] = [("delay_min", 50_000), ("delay_max", 50_000)];
 
-/// The scenarios, in the order of the page.
+/// The scenarios, in display order.
 pub static SCENES: &[Scene] = &[
     Scene {
         id: "traitor-lieutenant",

@@ -1,4 +1,4 @@
-//! How generals show themselves: glyphs, the inspector's fields, and the panel of who said what.
+//! How generals are displayed: glyphs, inspector fields and the panel of who said what.
 
 use super::commands::COMMANDS;
 use crate::generals::parameters::Traitor;
@@ -55,7 +55,7 @@ impl ProtocolView for General {
     }
 }
 
-/// How often he has heard what: `attack 2× · retreat 1×`.
+/// Summarises how often a general has received each order, such as `attack 2× · retreat 1×`.
 fn heard(general: &General) -> Option<String> {
     let times = |plan: Plan| {
         let count = general.heard.iter().filter(|(_, heard)| *heard == plan).count();
@@ -65,7 +65,7 @@ fn heard(general: &General) -> Option<String> {
     (!all.is_empty()).then(|| all.join(" · "))
 }
 
-/// A row for each way by which the order has come, and what each general heard by it.
+/// Builds a table with a row for each path, showing the order that each general received along that path.
 fn who_said_what(slots: &[NodeState<General>]) -> Panel {
     let mut rows: SortedMap<Path, Vec<(Value, Value)>> = SortedMap::default();
     for (place, slot) in slots.iter().enumerate() {
@@ -82,7 +82,8 @@ fn who_said_what(slots: &[NodeState<General>]) -> Panel {
     Panel::Table { title: msg!("Who said what"), head, rows: rows.iter().map(row).collect() }
 }
 
-/// Too few generals, and rounds that end too early.
+/// Warns about settings that break the algorithm's assumptions: too few generals, a traitor with m = 0, short
+/// rounds or message loss.
 pub fn warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
     let mut warnings = Vec::new();
     if !config.signed && config.generals <= 3 * config.traitors {

@@ -1,4 +1,4 @@
-//! Challenges, and comparisons side by side.
+//! The lab's challenges and side-by-side comparisons.
 
 use super::scenes::{C1, C2, EVEN, N1, N2, N3, N4, N5, PATIENT, QUIET, lead, write};
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
@@ -18,7 +18,7 @@ pub static CHALLENGES: &[Challenge] = &[
             vec![(10 * MS, lead(N1)), (300 * MS, write(c1, "n1", "1")), (305 * MS, write(c2, "n1", "2"))]
         },
         aim: Aim::Reach("out of order"),
-        // The first command leaves n1 at 320 ms, after a question and five heartbeats.
+        // The first accept request leaves n1 at 320 ms, after one prepare request and five heartbeats.
         solution: || [N2, N3].map(|server| (325 * MS, lose(N1, server, 7))).to_vec(),
     },
     Challenge {
@@ -30,12 +30,12 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(10 * MS, lead(N1)), (300 * MS, write(C1, "n1", "1"))],
         aim: Aim::Violate("Agreement"),
-        // n1 alone knows at 360 ms that its command is chosen.
+        // At 360 ms, only n1 has learned that its command is chosen.
         solution: || vec![(361 * MS, cut(&[&[N1], &[N2, N3, N4, N5]])), (1_000 * MS, write(C2, "n2", "2"))],
     },
 ];
 
-/// The comparisons, in the order of the page.
+/// The comparisons, in display order.
 pub static COMPARISONS: &[Comparison] = &[
     Comparison {
         id: "raft",

@@ -1,4 +1,4 @@
-//! What people can tell a server to do.
+//! The commands that the user can give a server or a client.
 
 use crate::multi_paxos::{MultiPaxos, UserCommand};
 use netsplit_kit::client::parse_request;
@@ -7,7 +7,7 @@ use netsplit_kit::quorum::{MEMBERS, members};
 use netsplit_sim::{CommandCall, CommandError, CommandIssuer, CommandParser, CommandSpec};
 use netsplit_text::msg;
 
-/// What people can tell a server.
+/// Each command's specification and parser.
 pub const COMMANDS: &[(CommandSpec, CommandParser<MultiPaxos>)] = &[
     (WRITE, order),
     (READ, order),

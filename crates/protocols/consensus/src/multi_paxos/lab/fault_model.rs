@@ -1,15 +1,15 @@
-//! How a search tries to break the protocol.
+//! The faults that a search may inject when looking for a violation.
 
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::{cut, run_command};
 use netsplit_sim::{CommandCall, Input, MS, Micros, RandomStream};
 
-/// Paxos is safe whatever crashes and whatever the network does, as long as nobody lies.
+/// Paxos is safe under any crashes and network faults, as long as no node is Byzantine.
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["server"],
     tolerated: |_| Faults::ALL,
     required_settings: &[
-        // A client must ask again before its first request is lost for good.
+        // The client must retry while its first request can still be chosen.
         ("once", &[("client_timeout", 60_000), ("servers", 3)]),
         ("staged", &[("servers", 3), ("spares", 2)]),
     ],
@@ -20,7 +20,7 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
     gap: 100 * MS,
 };
 
-/// The members change, and those that do not know it yet are cut off.
+/// Starts a reconfiguration, then partitions off the old members before they learn of it.
 fn halves(cast: &Participants, _: Faults) -> Vec<(Micros, Input)> {
     let servers = cast.with("server");
     let [first, old @ .., four, five] = &*servers else { return Vec::new() };
@@ -32,7 +32,7 @@ fn halves(cast: &Participants, _: Faults) -> Vec<(Micros, Input)> {
     ]
 }
 
-/// Somebody makes a server want to lead, or changes the members, or a client asks one for something.
+/// Returns a random command: a client's read or write, a reconfiguration or a forced timeout.
 fn command(cast: &Participants, rng: &mut RandomStream) -> Option<Input> {
     let server = cast.random_with_role("server", rng)?;
     let to = cast.name(server);

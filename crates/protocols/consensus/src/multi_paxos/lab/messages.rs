@@ -1,4 +1,4 @@
-//! What messages look like: their labels, and their fields.
+//! How messages are displayed: their styles, labels and inspector fields.
 
 use crate::multi_paxos::{Entry, Message, Promise};
 use netsplit_kit::ballot::number;
@@ -84,7 +84,7 @@ impl netsplit_sim::Message for Message {
     }
 }
 
-/// `135: x←5 (#5)`.
+/// Formats an accepted proposal as slot, command and proposal number, such as `135: x←5 (#5)`.
 pub fn accepted((slot, entry): &(u64, Entry)) -> Value {
     Value::Text(format!("{slot}: {} (#{})", entry.command, entry.term))
 }

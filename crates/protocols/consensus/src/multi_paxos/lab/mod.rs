@@ -1,4 +1,4 @@
-//! Multi-Paxos as a lab: how people meet it.
+//! The Multi-Paxos lab: its description, scenes, challenges and views.
 
 mod challenges;
 mod commands;
@@ -18,7 +18,7 @@ use netsplit_text::msg;
 
 pub static FACTORY: Factory = Factory::of::<super::MultiPaxos>();
 
-/// Multi-Paxos as a lab.
+/// The description of the Multi-Paxos lab.
 pub static ABOUT: About = About {
     id: "multi-paxos",
     title: "Multi-Paxos",

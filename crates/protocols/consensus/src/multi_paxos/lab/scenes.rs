@@ -9,20 +9,20 @@ pub(super) const N2: NodeId = NodeId(1);
 pub(super) const N3: NodeId = NodeId(2);
 pub(super) const N4: NodeId = NodeId(3);
 pub(super) const N5: NodeId = NodeId(4);
-/// The first and second client beside five servers.
+/// The first client in a cluster of five servers.
 pub(super) const C1: NodeId = NodeId(5);
 pub(super) const C2: NodeId = NodeId(6);
 
-/// Every message takes 20 ms.
+/// Settings that give every message a delay of exactly 20 ms.
 pub(super) const EVEN: [(&str, i64); 2] = [("delay_min", 20_000), ("delay_max", 20_000)];
 
-/// Nobody wants to lead within a scene unless he is told to.
+/// Timeouts so long that no server tries to become leader during a scene unless the script makes it.
 pub(super) const PATIENT: [(&str, i64); 2] = [("timeout_min", 4_000_000), ("timeout_max", 8_000_000)];
 
-/// Clients ask only when they are told to.
+/// A setting that stops clients from sending requests on their own.
 pub(super) const QUIET: (&str, i64) = ("rate", 0);
 
-/// The scenarios, in the order of the page.
+/// The scenarios, in display order.
 pub static SCENES: &[Scene] = &[
     Scene {
         id: "steady",
@@ -172,7 +172,8 @@ fn gaps() -> Vec<(Micros, Input)> {
     vec![(0, kill(N5)), (100 * MS, lead(N1)), (400 * MS, write(C1, "n1", "141"))]
 }
 
-/// Only the leader itself accepts what it proposes for slot 1, until it proposes it again.
+/// Drops the accept requests for slot 1, so that only the leader has accepted that proposal until it is
+/// resent.
 fn out_of_order() -> Vec<(Micros, Input)> {
     let [c1, c2] = [N4, N5];
     let writes = [(10 * MS, lead(N1)), (110 * MS, write(c1, "n1", "1")), (115 * MS, write(c2, "n1", "2"))];
@@ -180,13 +181,14 @@ fn out_of_order() -> Vec<(Micros, Input)> {
     [writes.to_vec(), losses.to_vec()].concat()
 }
 
-/// n2 hears that slot 2 is chosen after it has heard that slot 1 is.
+/// Delays a message so that n2 learns slot 2 after slot 1, although slot 2 was chosen first.
 fn out_of_order_bug() -> Vec<(Micros, Input)> {
     let late = vec![(176 * MS, delay(N1, N2, 6, 75 * MS))];
     [out_of_order(), late].concat()
 }
 
-/// n3 leads and has two commands that nobody else hears of, then n2 leads and has one, then n1 leads and hears first of n2's.
+/// n3 leads and proposes two commands that reach no other server. Then n2 leads and proposes one. Finally n1
+/// leads, and hears of n2's command first.
 fn figure_1() -> Vec<(Micros, Input)> {
     let [c1, c2, c3] = [NodeId(3), NodeId(4), NodeId(5)];
     let alone: &[NodeId] = &[N3, c1, c2];

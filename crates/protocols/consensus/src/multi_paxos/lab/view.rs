@@ -1,4 +1,4 @@
-//! How servers show themselves: glyphs, the inspector's fields, and the panel of slots.
+//! How servers are displayed: glyphs, inspector fields and the panel of slots.
 
 use super::commands::COMMANDS;
 use super::messages::accepted;
@@ -12,13 +12,13 @@ use netsplit_sim::{
 };
 use netsplit_text::{msg, t};
 
-/// Cells beside a node.
+/// The number of log cells shown beside a node.
 const CELLS: u64 = 5;
 
-/// Of so many servers each has room for its data, too.
+/// The largest cluster in which there is room to show each server's data as well as its slots.
 const FEW: u64 = 3;
 
-/// Columns of the panel of slots.
+/// The number of columns in the panel of slots.
 const COLUMNS: u64 = 60;
 
 impl ProtocolView for MultiPaxos {
@@ -109,7 +109,7 @@ fn view_server(server: &Server, node: &NodeContext<MultiPaxos>, out: &mut NodeVi
     } else if !disk.beyond.is_empty() {
         out.caption = Some(t!("waiting for slot {slot}", slot = disk.first_unknown_slot()));
     }
-    // With more servers there is no room for both, and this is about slots.
+    // A larger cluster has no room for both data and slots, and the slots matter more in this lab.
     if node.config.total_servers() <= FEW {
         server.store.badges(out);
     }
@@ -117,14 +117,14 @@ fn view_server(server: &Server, node: &NodeContext<MultiPaxos>, out: &mut NodeVi
     out.add_memory_field(msg!("state machine"), Value::Map(pairs.collect()));
 }
 
-/// The last slot of which a server knows anything.
+/// Returns the highest slot for which the server has accepted or learned a command.
 fn last_slot(disk: &Disk) -> u64 {
     let last =
         |entries: &netsplit_sim::SortedMap<u64, Entry>| entries.iter().last().map_or(0, |(slot, _)| *slot);
     disk.log.last_index().max(last(&disk.accepted)).max(last(&disk.beyond))
 }
 
-/// What a server knows of the slots from this one on, in order.
+/// Returns a cell for each slot from `first` on, showing the chosen command, the accepted command or a gap.
 fn cells(disk: &Disk, first: u64) -> Vec<LogCell> {
     let cell = |index: u64| {
         let chosen = disk.chosen(index);
@@ -143,7 +143,7 @@ fn cells(disk: &Disk, first: u64) -> Vec<LogCell> {
     (first..=last_slot(disk)).map(cell).collect()
 }
 
-/// A row a server, a column a slot.
+/// Builds the panel of slots, with one row per server and one column per slot.
 fn log(servers: &[NodeState<MultiPaxos>]) -> Panel {
     let longest = servers.iter().map(|slot| last_slot(&slot.disk)).max().unwrap_or(0);
     let first = longest.saturating_sub(COLUMNS) + 1;
@@ -159,7 +159,7 @@ fn log(servers: &[NodeState<MultiPaxos>]) -> Panel {
     Panel::Grid { title: msg!("Slots"), first, rows: servers.iter().enumerate().map(row).collect() }
 }
 
-/// A patience that ends although nobody is at fault.
+/// Warns about timeouts that can expire even though nothing has failed.
 pub fn warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
     let mut warnings = Vec::new();
     let gap = config.heartbeat + network.delay_max.saturating_sub(network.delay_min);

@@ -1,13 +1,13 @@
-//! What people can tell a proposer.
+//! The commands that the user can give a proposer.
 
 use crate::paxos::{self, Paxos};
 use netsplit_sim::{ArgumentKind, ArgumentSpec, CommandIssuer, CommandParser, CommandSpec};
 use netsplit_text::msg;
 
-/// The longest value, in characters: it stands on the stage.
+/// The maximum length of a value, in characters, so that it fits on the stage.
 const VALUE_MAX: usize = 16;
 
-/// What people can tell a proposer.
+/// Each command's specification and parser.
 pub const COMMANDS: &[(CommandSpec, CommandParser<Paxos>)] = &[
     (
         CommandSpec {

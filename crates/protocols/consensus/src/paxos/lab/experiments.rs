@@ -1,4 +1,4 @@
-//! How many messages it takes to choose one value when nobody is in the way.
+//! An experiment that counts the messages needed to choose one value when there is no contention.
 
 use crate::paxos::{Config, Paxos};
 use netsplit_kit::experiment::{
@@ -7,11 +7,11 @@ use netsplit_kit::experiment::{
 use netsplit_sim::{MS, Micros, NetworkConfig, Unit, World};
 use netsplit_text::t;
 
-/// The experiments, in the order of the page.
+/// The experiments, in display order.
 pub static EXPERIMENTS: &[Experiment] = &[experiment::<Messages>()];
 
 netsplit_sim::config! {
-    /// One proposer, one value.
+    /// The experiment's parameters. There is always one proposer with one value.
     pub struct Messages {
         acceptors: u64 = 3, 1..=9, Unit::Count, live, "Acceptors",
             "Number of acceptors.";
@@ -20,7 +20,7 @@ netsplit_sim::config! {
     }
 }
 
-/// By then everything has been said.
+/// A time by which all messages have been sent.
 const LONG: Micros = 1_000 * MS;
 
 impl Trial for Messages {

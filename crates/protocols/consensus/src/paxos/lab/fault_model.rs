@@ -1,9 +1,9 @@
-//! How a search tries to break the protocol.
+//! The faults that a search may inject when looking for a violation.
 
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_sim::{CommandCall, Input, MS, RandomStream};
 
-/// Paxos is safe whatever crashes and whatever the network does, as long as nobody lies.
+/// Paxos is safe under any crashes and network faults, as long as no node is Byzantine.
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["proposer", "acceptor", "learner"],
     tolerated: |_| Faults::ALL,
@@ -15,7 +15,7 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
     gap: 60 * MS,
 };
 
-/// A proposer wants something else.
+/// Returns a command that makes a random proposer propose a random value.
 fn command(cast: &Participants, rng: &mut RandomStream) -> Option<Input> {
     let node = cast.random_with_role("proposer", rng)?;
     let value = format!("credit {}", rng.random_in_range(1, 99));

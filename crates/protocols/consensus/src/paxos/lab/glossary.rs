@@ -1,8 +1,8 @@
-//! The words that the texts of the protocol use.
+//! The lab's glossary.
 
 use netsplit_kit::glossary::{self, Word};
 
-/// Words and what they mean.
+/// The lab's terms and their definitions.
 pub static GLOSSARY: &[Word] = &[
     glossary::QUORUM,
     glossary::MESSAGE,

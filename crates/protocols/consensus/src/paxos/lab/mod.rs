@@ -1,4 +1,4 @@
-//! Paxos as a lab: how people meet it.
+//! The Paxos lab: its description, scenes, challenges and views.
 
 mod challenges;
 mod commands;
@@ -17,7 +17,7 @@ use netsplit_text::msg;
 
 pub static FACTORY: Factory = Factory::of::<super::Paxos>();
 
-/// Paxos as a lab.
+/// The description of the Paxos lab.
 pub static ABOUT: About = About {
     id: "paxos",
     title: "Paxos",

@@ -6,20 +6,21 @@ use netsplit_sim::{DelayDistribution, DelayRule, Input, MS, Micros, NodeId, Node
 
 pub(super) const P1: NodeId = NodeId(0);
 pub(super) const P2: NodeId = NodeId(1);
-/// The acceptors beside two proposers.
+/// The first acceptor in a run with two proposers.
 pub(super) const A1: NodeId = NodeId(2);
 pub(super) const A2: NodeId = NodeId(3);
 pub(super) const A3: NodeId = NodeId(4);
 const L1: NodeId = NodeId(5);
 const L2: NodeId = NodeId(6);
 
-/// Every message takes 20 ms, so that a script can say what is on its way.
+/// Settings that give every message a delay of exactly 20 ms, so that a script can rely on which messages are
+/// in flight.
 pub(super) const EVEN: [(&str, i64); 2] = [("delay_min", 20_000), ("delay_max", 20_000)];
 
-/// Two proposers that always come in between each other's phases.
+/// Settings under which each of two proposers keeps interrupting the other between phase 1 and phase 2.
 pub(super) const DUEL: &[(&str, i64)] = &[EVEN[0], EVEN[1], ("apart", 45_000), ("backoff", 0)];
 
-/// The scenarios, in the order of the page.
+/// The scenarios, in display order.
 pub static SCENES: &[Scene] = &[
     Scene {
         id: "debit",
@@ -120,7 +121,7 @@ pub static SCENES: &[Scene] = &[
     },
 ];
 
-/// The accept requests leave p1 at 90 ms.
+/// Drops two of the three accept requests that p1 sends at 90 ms, and crashes p1.
 fn halfway() -> Vec<(Micros, Input)> {
     vec![(100 * MS, lose(P1, A2, 2)), (100 * MS, lose(P1, A3, 2)), (100 * MS, kill(P1))]
 }
@@ -129,7 +130,8 @@ fn minority() -> Vec<(Micros, Input)> {
     vec![(0, cut(&[&[P1, A1, L1], &[P2, A2, A3, L2]])), (700 * MS, heal())]
 }
 
-/// So one's prepare requests always overtake the other's accept requests.
+/// Slows down accept requests, so that each proposer's prepare requests always overtake the other's accept
+/// requests.
 pub(super) fn slow_accepts() -> Vec<(Micros, Input)> {
     let slow = DelayDistribution::Uniform { min: 30 * MS, max: 30 * MS };
     let everybody = NodeSet::default;

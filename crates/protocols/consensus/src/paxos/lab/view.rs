@@ -1,4 +1,4 @@
-//! How nodes show themselves: glyphs, the inspector's fields, and the panel of proposals.
+//! How nodes are displayed: glyphs, inspector fields and the panel of proposals.
 
 use super::commands::COMMANDS;
 use crate::paxos::{Config, Disk, Kind, Monitors, Paxos, Proposer, Step, Timer};
@@ -11,7 +11,7 @@ use netsplit_sim::{
 use netsplit_text::{msg, t};
 use std::rc::Rc;
 
-/// Rows of the panel of proposals.
+/// The number of rows in the panel of proposals.
 const ROWS: usize = 20;
 
 impl ProtocolView for Paxos {
@@ -102,7 +102,7 @@ fn view_acceptor(disk: &Disk, out: &mut NodeView) {
     }
 }
 
-/// A patience that ends although nobody is at fault.
+/// Warns if a proposer's timeout can expire within a normal round trip.
 pub fn warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
     let needed = 2 * network.delay_max;
     let needless = config.timeout <= needed;

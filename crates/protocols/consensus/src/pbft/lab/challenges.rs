@@ -1,4 +1,4 @@
-//! Challenges, and comparisons side by side.
+//! The lab's challenges and side-by-side comparisons.
 
 use super::scenes::lying::lie;
 use super::scenes::{QUIET, R0, R1, R2, R3, time_out};
@@ -6,7 +6,7 @@ use crate::pbft::byzantine;
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_sim::MS;
 
-/// Clients that ask often enough.
+/// A setting that makes clients send requests frequently.
 const BUSY: (&str, i64) = ("rate", 400);
 
 pub static CHALLENGES: &[Challenge] = &[
@@ -47,7 +47,7 @@ pub static CHALLENGES: &[Challenge] = &[
     },
 ];
 
-/// The comparisons, in the order of the page.
+/// The comparisons, in display order.
 pub static COMPARISONS: &[Comparison] = &[
     Comparison {
         id: "price",

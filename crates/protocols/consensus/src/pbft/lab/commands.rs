@@ -1,11 +1,11 @@
-//! What people can tell replicas and clients to do.
+//! The commands that the user can give replicas and clients.
 
 use crate::pbft::{self, Pbft};
 use netsplit_kit::kv::{KEY, Op, VALUE};
 use netsplit_sim::{CommandCall, CommandError, CommandIssuer, CommandParser, CommandSpec};
 use netsplit_text::{msg, t};
 
-/// What people can tell a replica.
+/// Each command's specification and parser.
 pub const COMMANDS: &[(CommandSpec, CommandParser<Pbft>)] = &[
     (
         CommandSpec {

@@ -1,4 +1,4 @@
-//! How many messages one request takes when nobody is at fault: the pattern of Figure 1.
+//! An experiment that counts the messages for one request when no replica is faulty, as in Figure 1.
 
 use crate::pbft::{Config, Pbft};
 use netsplit_kit::experiment::{
@@ -7,18 +7,18 @@ use netsplit_kit::experiment::{
 use netsplit_sim::{CommandCall, Input, MS, Micros, NetworkConfig, NodeId, Unit, World};
 use netsplit_text::{msg, t};
 
-/// The experiments, in the order of the page.
+/// The experiments, in display order.
 pub static EXPERIMENTS: &[Experiment] = &[experiment::<Messages>()];
 
 netsplit_sim::config! {
-    /// One request to replicas of which none lies.
+    /// The experiment's parameters. Each trial sends one request to 3f + 1 honest replicas.
     pub struct Messages {
         f: u64 = 1, 1..=3, Unit::Count, live, "Tolerated faults (f)",
             "PBFT needs 3f + 1 replicas.";
     }
 }
 
-/// By then everything has been said.
+/// A time by which all messages have been sent.
 const LONG: Micros = 1_000 * MS;
 
 impl Trial for Messages {

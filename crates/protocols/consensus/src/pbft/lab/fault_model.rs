@@ -1,11 +1,11 @@
-//! How a search tries to break PBFT.
+//! The faults that a search may inject when looking for a violation of PBFT's properties.
 
 use super::scenes::lying::lie;
 use crate::pbft::byzantine::TWO_REQUESTS;
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_sim::{CommandCall, Input, MS, RandomStream, Sim};
 
-/// PBFT promises its properties whatever f replicas say, and whatever the network does.
+/// PBFT is safe with up to f Byzantine replicas and any network faults.
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["replica"],
     tolerated,
@@ -21,7 +21,8 @@ fn tolerated(world: &dyn Sim) -> Faults {
     Faults { liars: world.setting("f").unwrap_or_default() as u16, ..Faults::ALL }
 }
 
-/// A client sends a request or turns Byzantine, or a replica times out. Faulty clients don't count towards f.
+/// Returns a random input: a client sends a request or turns Byzantine, or a replica times out. Faulty
+/// clients don't count towards f.
 fn command(cast: &Participants, rng: &mut RandomStream) -> Option<Input> {
     let replica = cast.random_with_role("replica", rng)?;
     let client = cast.random_with_role("client", rng)?;

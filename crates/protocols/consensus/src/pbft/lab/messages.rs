@@ -1,17 +1,17 @@
-//! What messages look like: their labels, and their fields under the paper's names.
+//! How messages are displayed: their styles, labels and inspector fields, which use the paper's names.
 
 use crate::pbft::signature::digits;
 use crate::pbft::{Message, Phase, Request, Signed, Vote};
 use netsplit_sim::{Epoch, InspectorField, Label, MessageRole, MessageStyle, Tone, Value};
 use netsplit_text::{msg, t};
 
-/// A view as an epoch.
+/// Converts a view number to an `Epoch` for display.
 pub fn view_epoch(view: u64) -> Epoch {
     Epoch { word: msg!("view"), mark: "V", number: view }
 }
 
 impl Phase {
-    /// Its message's name.
+    /// Returns the name of this phase's message.
     pub fn name(self) -> &'static str {
         match self {
             Phase::PrePrepare => "PRE-PREPARE",
@@ -22,7 +22,7 @@ impl Phase {
 }
 
 impl Message {
-    /// Whether its author knows better.
+    /// Returns whether a Byzantine node falsified this message.
     fn is_lie(&self) -> bool {
         match self {
             Message::PrePrepare(vote, _) | Message::Vote(vote) => vote.is_lie(),
@@ -134,7 +134,7 @@ impl netsplit_sim::Message for Message {
     }
 }
 
-/// A number and the request that has it: `3: x←1`.
+/// Formats a vote's sequence number and request, such as `3: x←1`.
 fn proposal(vote: &Signed<Vote>) -> Value {
     Value::Text(format!("{}: {}", vote.n, vote.d))
 }

@@ -1,4 +1,4 @@
-//! PBFT as a lab: how people meet it.
+//! The PBFT lab: its description, scenes, challenges and views.
 
 mod challenges;
 mod commands;
@@ -20,7 +20,7 @@ use netsplit_text::msg;
 
 pub static FACTORY: Factory = Factory::of::<super::Pbft>();
 
-/// PBFT as a lab.
+/// The description of the PBFT lab.
 pub static ABOUT: About = About {
     id: "pbft",
     title: "PBFT",

@@ -11,14 +11,14 @@ pub(super) const R0: NodeId = NodeId(0);
 pub(super) const R1: NodeId = NodeId(1);
 pub(super) const R2: NodeId = NodeId(2);
 pub(super) const R3: NodeId = NodeId(3);
-/// The first and second client beside four replicas.
+/// The first client in a cluster of four replicas.
 pub(super) const C1: NodeId = NodeId(4);
 pub(super) const C2: NodeId = NodeId(5);
 
-/// Clients ask only when they are told to.
+/// A setting that stops clients from sending requests on their own.
 pub(super) const QUIET: (&str, i64) = ("rate", 0);
 
-/// The scenarios, in the order of the page.
+/// The scenarios, in display order.
 pub static SCENES: &[Scene] = &[
     Scene {
         id: "one-request",

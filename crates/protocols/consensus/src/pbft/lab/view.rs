@@ -1,4 +1,4 @@
-//! How PBFT shows itself: glyphs, the inspector's fields, who has been taken in.
+//! How PBFT's nodes are displayed: glyphs, inspector fields and a badge for nodes that have been deceived.
 
 use super::commands::COMMANDS;
 use super::messages::view_epoch;
@@ -11,7 +11,7 @@ use netsplit_sim::{
 };
 use netsplit_text::{msg, t};
 
-/// Cells beside a node.
+/// The number of log cells shown beside a node.
 const CELLS: usize = 5;
 
 impl ProtocolView for Pbft {
@@ -86,14 +86,14 @@ fn view_disk(disk: &Disk, config: &Config, out: &mut NodeView) {
         t!("{executed} executed, checkpoint {stable}", executed = disk.last_executed, stable = h);
     out.cells = cells(disk).take(CELLS).collect();
     out.cells.reverse();
-    // It has accepted from the primary what the primary knows to be false.
+    // A replica counts as deceived if it has accepted a PRE-PREPARE that the primary falsified.
     let believes = disk.log.iter().filter_map(|(_, entry)| entry.pre_prepare()).any(Signed::is_lie);
     if believes || disk.executed.last().and_then(Option::as_ref).is_some_and(|executed| executed.lie) {
         out.add_badge(t!("deceived"), Tone::Lie);
     }
 }
 
-/// What a replica has executed, and what it has accepted beyond that, the newest first.
+/// Returns a cell for each request that a replica has accepted or executed, newest first.
 pub(super) fn cells(disk: &Disk) -> impl Iterator<Item = LogCell> {
     let executed = (0..disk.executed.len()).rev().filter_map(|place| {
         let executed = disk.executed.get(place)?.as_ref()?;
@@ -118,7 +118,7 @@ fn view_replica(replica: &Replica, disk: &Disk, out: &mut NodeView) {
     );
 }
 
-/// What it waits for: votes on the next number, or a view.
+/// Describes what a replica is waiting for: votes for the next sequence number, or a NEW-VIEW.
 fn caption(disk: &Disk, config: &Config) -> Option<String> {
     if disk.changing {
         let primary = config.primary(disk.view).0;
@@ -164,10 +164,10 @@ fn view_client(client: &Client, config: &Config, out: &mut NodeView) {
     }
 }
 
-/// How many messages in a row a backup waits for, from the moment that it hears of a request.
+/// The number of message delays between a backup receiving a request and executing it.
 const STEPS: u64 = 4;
 
-/// Timeouts that pass although nobody is at fault.
+/// Warns about timeouts that can expire even though no node is faulty.
 pub fn warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
     let needed = STEPS * network.delay_max;
     let mut warnings = Vec::new();

@@ -1,16 +1,16 @@
-//! The panels: the replicas' logs side by side, and who has voted for what.
+//! The panels that show the replicas' logs side by side and the votes that each replica has received.
 
 use super::view::cells;
 use crate::pbft::{Config, Pbft, Phase};
 use netsplit_sim::{LogGridRow, LogIndexMarker, NodeId, NodeState, Panel, Value};
 use netsplit_text::{msg, t};
 
-/// Columns of the logs.
+/// The number of columns in the log panel.
 const COLUMNS: u64 = 60;
-/// Numbers in the table of votes, the newest first.
+/// How many of the latest sequence numbers the table of votes shows.
 const NUMBERS: usize = 3;
 
-/// A row a replica, a column a number.
+/// Builds the log panel, with one row per replica and one column per sequence number.
 pub fn log(slots: &[NodeState<Pbft>], config: &Config) -> Panel {
     let replicas = &slots[..slots.len().min(config.replicas() as usize)];
     let longest = replicas.iter().filter_map(|slot| Some(cells(&slot.disk).next()?.index)).max().unwrap_or(0);
@@ -25,7 +25,8 @@ pub fn log(slots: &[NodeState<Pbft>], config: &Config) -> Panel {
     Panel::Grid { title: msg!("Requests"), first, rows: replicas.iter().enumerate().map(row).collect() }
 }
 
-/// What each replica has in its log for the newest numbers: whose PREPAREs and COMMITs.
+/// Builds the table of votes: whose PREPAREs and COMMITs each replica has logged for the latest sequence
+/// numbers.
 pub fn certificates(slots: &[NodeState<Pbft>], config: &Config) -> Panel {
     let replicas = || slots.iter().enumerate().take(config.replicas() as usize);
     let mut numbers: Vec<u64> = Vec::new();

@@ -1,4 +1,4 @@
-//! Challenges, and comparisons side by side.
+//! The lab's challenges and side-by-side comparisons.
 
 use super::scenes::{V1, V2};
 use crate::proof_of_stake::byzantine::{BYZANTINE_FAULTS, TWO_FACED};
@@ -6,7 +6,7 @@ use netsplit_kit::lab::{Aim, Challenge, Comparison, Settings};
 use netsplit_kit::script::byzantine;
 use netsplit_sim::MS;
 
-/// Turns are short, and so is the time until something comes of an action.
+/// Short slots and delays, so that the effects of an action appear quickly.
 const FAST: Settings = &[("slot", 50_000), ("delay_min", 5_000), ("delay_max", 5_000)];
 
 pub static CHALLENGES: &[Challenge] = &[
@@ -38,7 +38,7 @@ pub static CHALLENGES: &[Challenge] = &[
     },
 ];
 
-/// The comparisons, in the order of the page.
+/// The comparisons, in display order.
 pub static COMPARISONS: &[Comparison] = &[
     Comparison {
         id: "half-or-two-thirds",

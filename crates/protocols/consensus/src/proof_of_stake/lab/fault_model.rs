@@ -1,11 +1,12 @@
-//! How a search tries to break what is final.
+//! The faults that a search may inject when trying to break finality.
 
 use crate::proof_of_stake::byzantine::{BYZANTINE_FAULTS, TWO_FACED};
 use netsplit_kit::lab::{FaultModel, Faults, Prologue};
 use netsplit_kit::script::{byzantine, cut};
 use netsplit_sim::{MS, Sim};
 
-/// What is final stays so whatever goes wrong, as long as fewer than a third lie; and those who do can be found.
+/// Finality holds under any crashes and network faults as long as fewer than a third of the validators are
+/// Byzantine. If it is broken, the culprits can be identified.
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["validator"],
     tolerated,
@@ -17,7 +18,7 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
     gap: 250 * MS,
 };
 
-/// A liar between two sides that do not hear each other.
+/// Partitions the honest validators into two sides, with an equivocating validator that can reach both.
 const SPLIT_BY_A_LIAR: Prologue = |cast, _| {
     let all = cast.with("validator");
     let [liar, others @ ..] = all.as_slice() else { return Vec::new() };

@@ -1,4 +1,4 @@
-//! What messages look like: their labels, and their fields.
+//! How messages are displayed: their styles, labels and inspector fields.
 
 use crate::proof_of_stake::Message;
 use netsplit_kit::blockchain;

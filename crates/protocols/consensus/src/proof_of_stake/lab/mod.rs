@@ -1,4 +1,4 @@
-//! Proof of stake as a lab: how people meet it.
+//! The proof-of-stake lab: its description, scenes, challenges and views.
 
 mod challenges;
 mod fault_model;
@@ -15,7 +15,7 @@ use netsplit_text::msg;
 
 pub static FACTORY: Factory = Factory::of::<super::Validator>();
 
-/// Proof of stake as a lab.
+/// The description of the proof-of-stake lab.
 pub static ABOUT: About = About {
     id: "proof-of-stake",
     title: "Proof of stake",

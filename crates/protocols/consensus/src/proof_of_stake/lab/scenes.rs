@@ -14,7 +14,7 @@ pub(super) const V5: NodeId = NodeId(4);
 /// An inactivity leak that is fast enough to watch.
 const LEAK: Settings = &[("leak", 1), ("leak_rate", 3_000)];
 
-/// The scenarios, in the order of the page.
+/// The scenarios, in display order.
 pub static SCENES: &[Scene] = &[
     Scene {
         id: "final",
@@ -132,7 +132,7 @@ pub static SCENES: &[Scene] = &[
     },
 ];
 
-/// The two sides do not hear each other, and v1 speaks with both.
+/// Partitions the honest validators into two sides, while v1 reaches both and equivocates.
 fn two_faced() -> Vec<(Micros, Input)> {
     vec![(0, cut(&[&[V2, V3], &[V4, V5]])), (0, byzantine(V1, &TWO_FACED, BYZANTINE_FAULTS))]
 }

@@ -1,4 +1,4 @@
-//! How validators show themselves: glyphs, the inspector's fields, the tree of blocks and the table of stakes.
+//! How validators are displayed: glyphs, inspector fields, the block tree and the table of stakes.
 
 use crate::proof_of_stake::stake::COIN;
 use crate::proof_of_stake::{Block, Config, Monitors, Timer, Validator};
@@ -89,12 +89,13 @@ impl ProtocolView for Validator {
     }
 }
 
-/// A stake in coins, rounded up to hundredths, so that only a slashed validator's is 0.
+/// Formats a stake in coins, rounded up to hundredths so that only a slashed validator shows 0.
 fn coins(stake: u64) -> Value {
     Value::Text(marked(format_decimal(stake.div_ceil(COIN / 100) as i64, 2)))
 }
 
-/// Each validator's stake. That depends on the chain, and validators that have crashed or are cut off have their own.
+/// Builds the table of stakes. A stake depends on the chain, and a crashed or partitioned validator can have
+/// a different chain from the rest.
 fn stakes(slots: &[NodeState<Validator>], config: &Config) -> Panel {
     let heads: Vec<&Block> = slots.iter().map(|slot| slot.disk.head_block()).collect();
     let row = |(place, own): (usize, &&Block)| {
@@ -113,7 +114,7 @@ fn stakes(slots: &[NodeState<Validator>], config: &Config) -> Panel {
     Panel::Table { title: msg!("Stakes"), head, rows: heads.iter().enumerate().map(row).collect() }
 }
 
-/// Slots that are over before a block has arrived.
+/// Warns if a block can arrive after its slot has ended, or a vote too late to avoid the inactivity leak.
 pub fn warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
     let (delay, slot) = (FormattedMs(network.delay_max), FormattedMs(config.slot));
     let mut warnings = Vec::new();

@@ -1,4 +1,4 @@
-//! Challenges, and comparisons side by side.
+//! The lab's challenges and side-by-side comparisons.
 
 use super::scenes::{M1, M2, M3, M4, M5};
 use crate::proof_of_work::SHOP;
@@ -7,7 +7,7 @@ use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::{byzantine, cut, run_command};
 use netsplit_sim::MS;
 
-/// Blocks come ten times as fast, and so does what somebody brings about.
+/// Settings that make blocks ten times as frequent, so that the effects of an action appear quickly.
 const FAST: [(&str, i64); 3] = [("interval", 100_000), ("delay_min", 2_000), ("delay_max", 2_000)];
 
 pub static CHALLENGES: &[Challenge] = &[
@@ -51,7 +51,7 @@ pub static CHALLENGES: &[Challenge] = &[
     },
 ];
 
-/// The comparisons, in the order of the page.
+/// The comparisons, in display order.
 pub static COMPARISONS: &[Comparison] = &[
     Comparison {
         id: "patience",

@@ -1,13 +1,13 @@
-//! What people can tell a miner.
+//! The commands that the user can give a miner.
 
 use crate::proof_of_work::{self, Node, SHOP};
 use netsplit_sim::{ArgumentKind, ArgumentSpec, CommandIssuer, CommandParser, CommandSpec};
 use netsplit_text::{msg, t};
 
-/// The longest text that is written into a block, in characters.
+/// The maximum length of a note in a block, in characters.
 const WORDS_MAX: usize = 40;
 
-/// What people can tell a miner.
+/// Each command's specification and parser.
 pub const COMMANDS: &[(CommandSpec, CommandParser<Node>)] = &[
     (
         CommandSpec {

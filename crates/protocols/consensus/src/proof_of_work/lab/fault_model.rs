@@ -1,4 +1,4 @@
-//! How a search tries to break the chain.
+//! The faults that a search may inject when looking for a violation.
 
 use super::scenes::A_MINUTE_AHEAD;
 use crate::proof_of_work::byzantine::{BYZANTINE_FAULTS, IDLE, THIEF};
@@ -6,13 +6,14 @@ use netsplit_kit::lab::{FaultModel, Faults, Participants, Prologue};
 use netsplit_kit::script::byzantine;
 use netsplit_sim::{ByzantineFault, CommandCall, Input, MS, Micros, RandomStream};
 
-/// The chain copes with miners that come and go, and with messages that are lost. In a long split there are two.
+/// The chain tolerates crashing miners and lost messages, but not partitions: a long partition produces two
+/// chains.
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["miner"],
     tolerated: |_| Faults { cut: false, ..Faults::ALL },
     required_settings: &[],
     prologues: &[("work", WITHOUT_WORK), ("check", A_THIEF), ("timestamps", A_WRONG_CLOCK)],
-    // Fewer hashes for a block: the search is quicker, and all else is the same.
+    // A lower hash rate speeds up the search and changes nothing else.
     clusters: &[&[("rate", 8)], &[("rate", 8), ("miners", 3)]],
     command,
     length: 8_000 * MS,
@@ -27,7 +28,7 @@ fn lying(cast: &Participants, kind: &ByzantineFault) -> Vec<(Micros, Input)> {
     cast.with("miner").first().map(|node| (0, byzantine(*node, kind, BYZANTINE_FAULTS))).into_iter().collect()
 }
 
-/// Somebody pays.
+/// Returns a command that makes a random miner pay the shop.
 fn command(cast: &Participants, rng: &mut RandomStream) -> Option<Input> {
     Some(Input::Command { node: cast.random_with_role("miner", rng)?, command: CommandCall::new("pay", &[]) })
 }

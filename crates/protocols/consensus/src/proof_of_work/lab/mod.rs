@@ -1,4 +1,4 @@
-//! Proof of work as a lab: how people meet it.
+//! The proof-of-work lab: its description, scenes, challenges and views.
 
 mod challenges;
 mod commands;
@@ -18,7 +18,7 @@ use netsplit_text::msg;
 
 pub static FACTORY: Factory = Factory::of::<super::Node>();
 
-/// Proof of work as a lab.
+/// The description of the proof-of-work lab.
 pub static ABOUT: About = About {
     id: "proof-of-work",
     title: "Proof of work",

@@ -1,4 +1,4 @@
-//! The panels: the tree of all blocks, what each miner has earned, and how safe a payment is.
+//! The panels: the block tree, each miner's revenue and the odds of a double spend.
 
 use crate::proof_of_work::odds::{nakamoto, rosenfeld};
 use crate::proof_of_work::properties::Validity;
@@ -9,17 +9,17 @@ use netsplit_kit::sha256::Hash;
 use netsplit_sim::{BlockBranchStatus, BlockTreeNode, NodeId, NodeState, Panel, Value, format_decimal};
 use netsplit_text::{marked, msg, t};
 
-/// How deep the table goes.
+/// The highest number of confirmations in the table of odds.
 const DEPTHS: u64 = 10;
 
-/// All panels.
+/// Builds all of the lab's panels.
 pub fn all(slots: &[NodeState<Node>], monitors: &Monitors, config: &Config) -> Vec<Panel> {
     let (tree, longest) = tree(slots, monitors);
     let earned = Revenue::of(&monitors.blocks, longest.unwrap_or_default(), config);
     vec![tree, revenue(&earned, config), odds(config)]
 }
 
-/// All blocks that anybody has found, and the end of the chain that counts.
+/// Builds the tree of every block found so far, and also returns the tip of the longest valid public chain.
 fn tree(slots: &[NodeState<Node>], monitors: &Monitors) -> (Panel, Option<Hash>) {
     let blocks = &monitors.blocks;
     let at = blockchain::nodes_by_head(slots.iter().map(|slot| slot.disk.head));
@@ -29,7 +29,7 @@ fn tree(slots: &[NodeState<Node>], monitors: &Monitors) -> (Panel, Option<Hash>)
             secret.extend(&miner.secret);
         }
     }
-    // The longest valid chain that is public; of several, the one on which most work.
+    // Pick the longest valid public chain, breaking ties by the number of nodes that follow it.
     let counts = |place: &usize| monitors.judged[*place] == Validity::VALID;
     let rank = |place: &usize| {
         let entry = blocks.entry(*place as u32);
@@ -54,7 +54,7 @@ fn tree(slots: &[NodeState<Node>], monitors: &Monitors) -> (Panel, Option<Hash>)
     (tree, best)
 }
 
-/// Each miner's share of the revenue, beside its share of the hash rate.
+/// Builds a table that compares each miner's share of the revenue with its share of the hash rate.
 fn revenue(revenue: &Revenue, config: &Config) -> Panel {
     let share = |share: u64| Value::Text(t!("{share}%", share = percent(share)));
     let coins = |amount: u64| Value::Text(marked(format_decimal(amount as i64, 4)));
@@ -75,7 +75,7 @@ fn revenue(revenue: &Revenue, config: &Config) -> Panel {
     Panel::Table { title: msg!("Revenue"), head, rows: (1..=config.miners).map(row).collect() }
 }
 
-/// How likely the first miner can undo a payment that is so deep.
+/// Builds a table of the probability that the first miner can reverse a payment, by number of confirmations.
 fn odds(config: &Config) -> Panel {
     let q = config.first_share() as f64 / 10_000.0;
     let row = |z: u64| {

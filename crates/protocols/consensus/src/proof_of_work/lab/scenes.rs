@@ -15,7 +15,7 @@ pub(super) const M5: NodeId = NodeId(5);
 /// Sets m1's clock a minute ahead.
 pub(super) const A_MINUTE_AHEAD: Input = Input::Skew { node: M1, offset: 60_000_000, drift: 0 };
 
-/// The scenarios, in the order of the page.
+/// The scenarios, in display order.
 pub static SCENES: &[Scene] = &[
     Scene {
         id: "chain",

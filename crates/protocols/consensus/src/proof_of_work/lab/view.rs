@@ -1,4 +1,4 @@
-//! How nodes show themselves: glyphs, the inspector's fields.
+//! How nodes are displayed: their glyphs and inspector fields.
 
 use super::commands::COMMANDS;
 use super::panels;
@@ -70,7 +70,7 @@ fn view_chain(disk: &Disk, config: &Config, out: &mut NodeView) {
         committed: height - block.height + 1 >= config.confirmations,
     };
     blockchain::view(&disk.chain, disk.head, cell, out);
-    // Where there is no room for cells, one sees by the hash who is on which branch.
+    // When there is no room for cells, the head's hash still shows which branch a node is on.
     out.cells_summary = disk.head.short();
 }
 
@@ -101,7 +101,7 @@ fn view_shop(shop: &Shop, config: &Config, out: &mut NodeView) {
     }
 }
 
-/// An attacker who is stronger than all others, and messages that take as long as finding a block.
+/// Warns if one miner has at least half of the hash rate, or if slow or lost messages will cause many forks.
 pub fn warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
     let mut warnings = Vec::new();
     if config.miners > 1 && config.first_share() >= 5_000 {

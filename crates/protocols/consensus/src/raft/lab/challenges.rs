@@ -1,4 +1,4 @@
-//! Challenges, and comparisons side by side.
+//! The lab's challenges and side-by-side comparisons.
 
 use super::scenes::{C1, C2, N1, N2, N3, N4, N5, client_write_input, election_timeout_input};
 use crate::raft::parameters::CheckQuorum;
@@ -6,10 +6,10 @@ use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::{cut, lose};
 use netsplit_sim::{Input, MS, Micros};
 
-/// Timeouts that do not pass while somebody thinks.
+/// Election timeouts long enough not to expire while the user is thinking.
 const PATIENT: [(&str, i64); 2] = [("timeout_min", 30_000_000), ("timeout_max", 60_000_000)];
 
-/// The five challenges, in rising difficulty.
+/// The five challenges, from easiest to hardest.
 pub static CHALLENGES: &[Challenge] = &[
     Challenge {
         id: "two-leaders",
@@ -42,7 +42,8 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 14,
         script: Vec::new,
         aim: Aim::Reach("log repaired"),
-        // n2 stands while n1's entry is on its way: who has voted for n2 refuses it.
+        // n2 starts an election while n1's entry is in flight, so the servers that have voted for n2 reject
+        // the entry.
         solution: || {
             vec![(400 * MS, client_write_input(C1, "n1", "1")), (408 * MS, election_timeout_input(N2))]
         },
@@ -56,7 +57,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 5,
         script: n1_leads,
         aim: Aim::Violate("Leader Completeness"),
-        // n2 stands between the commit and the arrival of the entry.
+        // n2 starts an election after the entry is committed but before it reaches n2.
         solution: || {
             vec![(300 * MS, client_write_input(C1, "n1", "1")), (332 * MS, election_timeout_input(N2))]
         },
@@ -71,7 +72,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 3,
         script: Vec::new,
         aim: Aim::Violate("Leader Completeness"),
-        // n5 never gets what n1 repairs its log with.
+        // Drop the message with which n1 would repair n5's log.
         solution: || {
             vec![
                 (300 * MS, election_timeout_input(N1)),
@@ -82,12 +83,12 @@ pub static CHALLENGES: &[Challenge] = &[
     },
 ];
 
-/// n1 stands at once, and is elected.
+/// A script that makes n1 start an election early and win it.
 fn n1_leads() -> Vec<(Micros, Input)> {
     vec![(100 * MS, election_timeout_input(N1))]
 }
 
-/// The comparisons, in the order of the page.
+/// The comparisons, in display order.
 pub static COMPARISONS: &[Comparison] = &[
     Comparison {
         id: "pbft",

@@ -1,4 +1,4 @@
-//! What people can tell a server to do.
+//! The commands that the user can give a server or a client.
 
 use crate::raft::{MembershipRequest, Raft, UserCommand};
 use netsplit_kit::kv::{Op, READ, WRITE};
@@ -10,7 +10,7 @@ use netsplit_text::{msg, t};
 
 const SERVER: ArgumentSpec = ArgumentSpec { name: msg!("server"), default: "n6", kind: ArgumentKind::Node };
 
-/// What people can tell a server.
+/// Each command's specification and parser.
 pub const COMMANDS: &[(CommandSpec, CommandParser<Raft>)] = &[
     (WRITE, request),
     (READ, request),
@@ -78,7 +78,7 @@ fn request(line: &CommandCall, names: &[String]) -> Result<UserCommand, CommandE
     Ok(UserCommand::Request { op: Op::of(line)?, to: server(line, "to", names)? })
 }
 
-/// The server that an argument names, if it names one.
+/// Parses an optional argument that names a server.
 fn server(
     line: &CommandCall,
     argument: &'static str,
@@ -87,7 +87,7 @@ fn server(
     line.node_arg(argument, "n", names, t!("a server, for example n2"))
 }
 
-/// The server that a command is about.
+/// Parses the required `server` argument.
 fn the_server(line: &CommandCall, names: &[String]) -> Result<NodeId, CommandError> {
     server(line, "server", names)?
         .ok_or_else(|| line.invalid_argument_error("server", t!("a server, for example n6")))

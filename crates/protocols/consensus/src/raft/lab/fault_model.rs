@@ -1,21 +1,22 @@
-//! How a search tries to break Raft.
+//! The faults that a search may inject when looking for a violation of Raft's properties.
 
 use crate::raft::leases::HUNDRED_PERCENT;
 use crate::raft::reads::ReadMode;
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_sim::{CommandCall, Input, MS, Micros, NodeId, RandomStream, Sim};
 
-/// Raft promises its properties whatever servers and network do, short of lying (§2).
+/// Raft is safe under all non-Byzantine server and network faults (§2).
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["server"],
     tolerated,
     required_settings: &[
-        // A new leader's no-op would be replicated with every older entry, so none would be counted alone.
+        // A new leader's no-op would be replicated along with the older entries, so an old entry would never
+        // be counted on its own.
         ("commit_own_term", &[("noop", 0)]),
         ("joint_consensus", &[("servers", 3), ("spares", 2)]),
-        // A no-op that others have would keep the earlier leader out.
+        // Once other servers had the new leader's no-op, the earlier leader couldn't be re-elected.
         ("change_in_own_term", &[("servers", 4), ("spares", 1), ("noop", 0), ("clients", 0)]),
-        // What the clocks make of a lease must be longer than an election and a write.
+        // Clock drift must stretch a lease by more than the time for an election and a write.
         (
             "lease_drift",
             &[
@@ -35,19 +36,19 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
     gap: 100 * MS,
 };
 
-/// Leases are the one part that rests on clocks (dissertation, §6.4.1): nobody may set them, and they may drift only as
-/// far as the bound allows.
+/// Leases are the only part of the protocol that relies on clocks (dissertation, §6.4.1). With leases, clocks
+/// must not jump, and may drift only within the bound.
 fn tolerated(world: &dyn Sim) -> Faults {
     let setting = |key| world.setting(key).unwrap_or_default().unsigned_abs();
     if setting("reads") != ReadMode::Lease as u64 {
         return Faults::ALL;
     }
-    // One clock slow and another fast by d parts: (1 + d) / (1 − d) is at most 1 + bound.
+    // With one clock slow and another fast by a fraction d, (1 + d) / (1 − d) must be at most 1 + bound.
     let bound = setting("drift_bound");
     Faults { offset: 0, drift: (1_000_000 * bound / (2 * HUNDRED_PERCENT + bound)) as u32, ..Faults::ALL }
 }
 
-/// The slowest clock leads. By itself it would not: the others stand before it does.
+/// Makes the server with the slowest clock the leader. Left alone, the others would time out first.
 fn slow_leader(cast: &Participants, faults: Faults) -> Vec<(Micros, Input)> {
     let servers = cast.with("server");
     let Some(first) = servers.first().copied() else { return Vec::new() };
@@ -60,7 +61,7 @@ fn slow_leader(cast: &Participants, faults: Faults) -> Vec<(Micros, Input)> {
     inputs
 }
 
-/// Somebody makes a server stand for election, or a client asks one for something.
+/// Returns a random input: a client's read or write, or a command to a server.
 fn command(cast: &Participants, rng: &mut RandomStream) -> Option<Input> {
     let server = cast.random_with_role("server", rng)?;
     let client = cast.random_with_role("client", rng);
@@ -78,7 +79,7 @@ fn command(cast: &Participants, rng: &mut RandomStream) -> Option<Input> {
     }
 }
 
-/// What somebody may tell a server.
+/// Returns a random command for a server: a forced timeout, a leadership transfer or a membership change.
 fn order(cast: &Participants, rng: &mut RandomStream) -> CommandCall {
     let about =
         cast.random_with_role("server", rng).map(|server| cast.name(server).to_owned()).unwrap_or_default();

@@ -1,4 +1,4 @@
-//! What messages look like: their labels, and their fields under the paper's names.
+//! How messages are displayed: their styles, labels and inspector fields, which use the paper's names.
 
 use crate::raft::disk::Entry;
 use crate::raft::message::{
@@ -8,12 +8,12 @@ use netsplit_kit::client::{Answer, request_fields};
 use netsplit_sim::{Epoch, InspectorField, Label, MessageRole, MessageStyle, Tone, Value, label};
 use netsplit_text::{msg, t};
 
-/// A term as an epoch.
+/// Converts a term to an `Epoch` for display.
 pub fn term_epoch(term: u64) -> Epoch {
     Epoch { word: msg!("term"), mark: "T", number: term }
 }
 
-/// A number that is 0 when there is none.
+/// Converts a number for display, treating 0 as absent.
 fn some(number: u64) -> Value {
     Some(number).filter(|number| *number > 0).into()
 }

@@ -1,4 +1,4 @@
-//! Raft as a lab: how people meet it.
+//! The Raft lab: its description, scenes, challenges and views.
 
 mod challenges;
 mod commands;
@@ -20,7 +20,7 @@ use netsplit_text::msg;
 
 pub static FACTORY: Factory = Factory::of::<super::Raft>();
 
-/// Raft as a lab.
+/// The description of the Raft lab.
 pub static ABOUT: About = About {
     id: "raft",
     title: "Raft",

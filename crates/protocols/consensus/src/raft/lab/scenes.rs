@@ -1,7 +1,7 @@
 //! One-click scenarios.
 //!
-//! Where a scene must go exactly as in the paper, election timeouts are long and `timeout-now` says who stands when;
-//! elsewhere the seed decides who leads, and the golden tests hold it to that.
+//! A scene that must follow the paper exactly uses long election timeouts and starts each election with
+//! `timeout-now`. In the other scenes the seed determines the leader, and the golden tests pin the result.
 
 mod membership;
 mod partitions;
@@ -17,14 +17,14 @@ pub(super) const N2: NodeId = NodeId(1);
 pub(super) const N3: NodeId = NodeId(2);
 pub(super) const N4: NodeId = NodeId(3);
 pub(super) const N5: NodeId = NodeId(4);
-/// The first and second client beside five servers.
+/// The first client in a cluster of five servers.
 pub(super) const C1: NodeId = NodeId(5);
 pub(super) const C2: NodeId = NodeId(6);
 
-/// Timeouts that never pass within a scene.
+/// Election timeouts long enough not to expire during a scene.
 const PATIENT: [(&str, i64); 2] = [("timeout_min", 4_000_000), ("timeout_max", 8_000_000)];
 
-/// The scenarios, in the order of the page.
+/// The scenarios, in display order.
 pub static SCENES: &[Scene] = &[
     Scene {
         id: "leader-dies",
@@ -208,12 +208,13 @@ fn figure_7() -> Vec<(Micros, Input)> {
     vec![(100 * MS, election_timeout_input(N1))]
 }
 
-/// Figure 8 from (c) on: n1 leads term 4 and reaches n2 and n3, but not n4.
+/// Figure 8 from (c) on: n1 is elected in term 4 and can reach n2 and n3, but not n4.
 fn n1_leads_term_4() -> Vec<(Micros, Input)> {
     vec![(0, kill(N5)), (0, cut(&[&[N4], &[N1, N2, N3]])), (100 * MS, election_timeout_input(N1))]
 }
 
-/// n1 dies, n5 is back and stands in term 4, in which n2 and n3 have voted, and then in term 5.
+/// Crashes n1 and restarts n5, which starts an election in term 4, where n2 and n3 have already voted, and
+/// then another in term 5.
 fn n5_stands(from: Micros) -> Vec<(Micros, Input)> {
     vec![
         (from, kill(N1)),

@@ -1,4 +1,4 @@
-//! How Raft shows itself: glyphs, the inspector's fields, the panel of logs.
+//! How Raft's nodes are displayed: glyphs, inspector fields and the panel of logs.
 
 use super::commands::COMMANDS;
 use super::messages::term_epoch;
@@ -16,10 +16,10 @@ use netsplit_sim::{
 };
 use netsplit_text::{msg, t};
 
-/// Cells beside a node.
+/// The number of log cells shown beside a node.
 const CELLS: u64 = 5;
 
-/// Columns of the panel of logs.
+/// The number of columns in the panel of logs.
 const COLUMNS: u64 = 60;
 
 impl ProtocolView for Raft {
@@ -53,7 +53,7 @@ impl ProtocolView for Raft {
                 }
                 Role::Follower => (label!("follower"), GlyphShape::Plain, Tone::Follow),
             },
-            // A crashed server has no role: that was in its memory.
+            // A crashed server has no role, because the role is volatile state.
             _ => (label!("server"), GlyphShape::Plain, Tone::Follow),
         };
         Glyph { role, shape, tone, epoch: Some(term_epoch(node.disk.current_term)) }
@@ -68,7 +68,8 @@ impl ProtocolView for Raft {
                 view_server(server, node.config, out);
                 out.caption = caption(server, disk.configurations.latest());
             }
-            // A crashed client has nothing on disk; nor has a server that crashed before anything happened.
+            // A crashed client has nothing on disk to show, and neither does a server that crashed before
+            // anything happened.
             None if disk.current_term == 0 && disk.log.last_index() == 0 => {}
             None => view_disk(disk, 0, out),
         }
@@ -107,7 +108,7 @@ fn view_disk(disk: &Disk, commit_index: u64, out: &mut NodeView) {
     };
 }
 
-/// The members that this server goes by.
+/// Adds the server's current configuration to the inspector.
 fn view_configuration(configuration: Configuration, out: &mut NodeView) {
     match configuration.next {
         None => out.add_disk_field(msg!("configuration"), configuration.members),
@@ -118,7 +119,7 @@ fn view_configuration(configuration: Configuration, out: &mut NodeView) {
     }
 }
 
-/// The terms of the last entries, after how many more there are.
+/// Summarises a log: the number of earlier entries, then the term and command of the last few.
 fn log_in_short(disk: &Disk) -> String {
     let (base, last) = (disk.log.last_discarded(), disk.log.last_index());
     if last == base {
@@ -204,7 +205,8 @@ fn caption(server: &Server, configuration: Configuration) -> Option<String> {
     }
 }
 
-/// What a leader keeps for reads: the readIndex of each that waits, and until when its lease runs.
+/// Adds a leader's read state to the inspector: each pending read's `readIndex`, the heartbeat rounds and the
+/// lease expiry.
 fn view_reads(reads: &LeaderReadState, config: &Config, out: &mut NodeView) {
     if !config.reads.uses_rounds() {
         return;
@@ -221,15 +223,15 @@ fn view_reads(reads: &LeaderReadState, config: &Config, out: &mut NodeView) {
     }
 }
 
-/// What a leader keeps of each other server.
+/// Maps each other server to one field of the leader's `FollowerProgress` for it.
 fn by_server(server: &Server, leader: &LeaderState, what: fn(&FollowerProgress) -> u64) -> Value {
     let peers = leader.peers.iter().enumerate().map(|(i, peer)| (NodeId::from(i), peer));
-    // A leader's own id is that of its leader.
+    // On a leader, `leader_id` is the server's own ID.
     let others = peers.filter(|(id, _)| Some(*id) != server.leader_id);
     Value::Map(others.map(|(id, peer)| (id.into(), what(peer).into())).collect())
 }
 
-/// The panel of logs: a row a server, a column an index.
+/// Builds the panel of logs, with one row per server and one column per index.
 fn logs(slots: &[NodeState<Raft>], config: &Config) -> Panel {
     let servers = &slots[..slots.len().min(config.total_servers() as usize)];
     let longest = servers.iter().map(|slot| slot.disk.log.last_index()).max().unwrap_or(0);
@@ -263,7 +265,7 @@ fn server_of(slot: &NodeState<Raft>) -> Option<&Server> {
     }
 }
 
-/// The leader of the highest term, and its place.
+/// Returns the index and state of the leader with the highest term.
 fn newest_leader(servers: &[NodeState<Raft>]) -> Option<(usize, &LeaderState)> {
     let leaders = servers.iter().enumerate().filter_map(|(i, slot)| match &server_of(slot)?.role {
         Role::Leader(leader) => Some((slot.disk.current_term, i, leader)),

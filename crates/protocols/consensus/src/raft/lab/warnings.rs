@@ -1,15 +1,15 @@
-//! What is questionable about settings.
+//! Warnings about questionable settings.
 
 use crate::raft::Config;
 use crate::raft::leases::{lease_duration, uses_leases};
 use netsplit_sim::{FormattedMs, NetworkConfig};
 use netsplit_text::{t, tn};
 
-/// Fewer entries than this are not worth a snapshot.
+/// The smallest number of entries for which a snapshot is worthwhile.
 const SNAPSHOT_ENTRIES_MIN: u64 = 4;
 
-/// The paper's timing requirement, broadcastTime ≪ electionTimeout (§5.6), and what else makes for needless or
-/// undecided elections.
+/// Warns about settings that break the paper's timing requirement, `broadcastTime ≪ electionTimeout` (§5.6),
+/// or otherwise cause needless or failed elections.
 pub fn setting_warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
     let mut warnings = Vec::new();
     let (shortest, longest) = (FormattedMs(config.timeout_min), FormattedMs(config.timeout_max));
@@ -76,7 +76,7 @@ pub fn setting_warnings(config: &Config, network: &NetworkConfig) -> Vec<String>
     warnings
 }
 
-/// What makes reads outside the log wait.
+/// Warns about settings that delay the reads that bypass the log.
 fn about_reads(config: &Config, network: &NetworkConfig) -> Vec<String> {
     let mut warnings = Vec::new();
     if config.reads.uses_rounds() && !config.noop {

@@ -1,4 +1,4 @@
-//! What people can tell a server to do.
+//! The commands that the user can give to nodes.
 
 use crate::zab::{self, Zab};
 use netsplit_kit::client::parse_request;
@@ -6,7 +6,7 @@ use netsplit_kit::kv::{READ, WRITE};
 use netsplit_sim::{CommandCall, CommandError, CommandIssuer, CommandParser, CommandSpec};
 use netsplit_text::msg;
 
-/// What people can tell a server.
+/// The available commands and their parsers.
 pub const COMMANDS: &[(CommandSpec, CommandParser<Zab>)] = &[
     (WRITE, order),
     (READ, order),

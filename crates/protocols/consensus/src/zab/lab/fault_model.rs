@@ -1,16 +1,16 @@
-//! How a search tries to break the protocol.
+//! The faults and commands that the search uses to try to break the protocol.
 
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_sim::{CommandCall, Input, MS, RandomStream};
 
-/// Zab keeps its promises whatever crashes and whatever is cut off, as long as nobody lies.
+/// Zab's properties hold under any crashes and network partitions, but not under Byzantine faults.
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["server"],
     tolerated: |_| Faults::ALL,
     required_settings: &[
-        // A leader must be able to crash before its followers have its history.
+        // A leader must be able to crash before its followers have received its history.
         ("synchronize", &[("servers", 3), ("settle", 0), ("timeout_min", 100_000)]),
-        // A deposed leader must stay in office until its successor has committed something.
+        // A deposed leader must keep acting as leader until its successor has committed a transaction.
         ("confirm_sync", &[("servers", 3), ("sync", 1), ("timeout_max", 900_000)]),
     ],
     prologues: &[],
@@ -20,7 +20,7 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
     gap: 100 * MS,
 };
 
-/// Somebody makes a server look for a leader, or a client asks one for something.
+/// Generates a random command: a client's read or write, or a forced timeout on a server.
 fn command(cast: &Participants, rng: &mut RandomStream) -> Option<Input> {
     let server = cast.random_with_role("server", rng)?;
     let to = cast.name(server);

@@ -1,11 +1,11 @@
-//! What messages look like: their labels, and their fields, under the paper's names.
+//! How messages are displayed: their labels and fields, named as in the paper.
 
 use crate::zab::{Message, zxid};
 use netsplit_kit::client::{Answer, request_fields};
 use netsplit_sim::{Epoch, InspectorField, Label, MessageRole, MessageStyle, Tone, Value, label};
 use netsplit_text::{msg, t};
 
-/// An epoch.
+/// Wraps an epoch number for display.
 pub fn epoch(number: u64) -> Epoch {
     Epoch { word: msg!("epoch"), mark: "E", number }
 }
@@ -50,7 +50,7 @@ impl netsplit_sim::Message for Message {
         };
         let routine = match self {
             Message::Ping { .. } | Message::Pong => true,
-            // While nobody has anything, nothing is at stake.
+            // Election and recovery messages are routine as long as there are no transactions to lose.
             Message::Notification { vote, .. } => vote.zxid.counter == 0,
             Message::CEpoch { accepted_epoch } => *accepted_epoch == 0,
             Message::NewEpoch { epoch } => *epoch == 1,

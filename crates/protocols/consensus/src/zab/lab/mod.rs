@@ -1,4 +1,4 @@
-//! Zab as a lab: how people meet it.
+//! The Zab lab: its description, scenes, commands and views.
 
 mod challenges;
 mod commands;
@@ -18,7 +18,7 @@ use netsplit_text::msg;
 
 pub static FACTORY: Factory = Factory::of::<super::Zab>();
 
-/// Zab as a lab.
+/// The description of the Zab lab.
 pub static ABOUT: About = About {
     id: "zab",
     title: "Zab (ZooKeeper)",

@@ -7,23 +7,23 @@ use netsplit_sim::{DelayDistribution, DelayRule, Input, MS, Micros, NodeId, Node
 pub(super) const N1: NodeId = NodeId(0);
 pub(super) const N2: NodeId = NodeId(1);
 pub(super) const N3: NodeId = NodeId(2);
-/// The first and second client beside three servers.
+/// The first client's id in a cluster of three servers.
 pub(super) const C1: NodeId = NodeId(3);
 pub(super) const C2: NodeId = NodeId(4);
 
-/// Of three n3 leads first: nobody has a newer history, and it has the highest number.
+/// Three servers. The first leader is n3, because all histories are equal and it has the highest id.
 pub(super) const THREE: (&str, i64) = ("servers", 3);
 
 /// Every message takes 20 ms.
 pub(super) const EVEN: [(&str, i64); 2] = [("delay_min", 20_000), ("delay_max", 20_000)];
 
-/// Slow news do not make a server look for another leader.
+/// Timeouts long enough that delayed messages don't trigger an election.
 const PATIENT: [(&str, i64); 2] = [("timeout_min", 500_000), ("timeout_max", 900_000)];
 
-/// Clients ask only when they are told to.
+/// Clients send requests only on command.
 pub(super) const QUIET: (&str, i64) = ("rate", 0);
 
-/// The scenarios, in the order of the page.
+/// The scenarios, in display order.
 pub static SCENES: &[Scene] = &[
     Scene {
         id: "leader-dies",
@@ -126,7 +126,7 @@ fn leader_dies() -> Vec<(Micros, Input)> {
     ]
 }
 
-/// The leader's messages to n1 are slow, and `reader` reads there.
+/// A script that delays the leader's messages to n1, then has `reader` read from n1.
 fn past(reader: NodeId) -> Vec<(Micros, Input)> {
     let only = |node: NodeId| [node].into_iter().collect::<NodeSet>();
     let slow = DelayDistribution::Uniform { min: 150 * MS, max: 150 * MS };

@@ -1,4 +1,4 @@
-//! How servers show themselves: glyphs, the inspector's fields, and the panel of histories.
+//! How servers are displayed: glyphs, inspector fields and the histories panel.
 
 use super::commands::COMMANDS;
 use super::messages::epoch;
@@ -11,13 +11,13 @@ use netsplit_sim::{
 };
 use netsplit_text::{msg, t, tr};
 
-/// Cells beside a node.
+/// The number of history cells shown beside a node.
 const CELLS: u64 = 5;
 
-/// Of so many servers each has room for its history beside its data.
+/// The largest cluster in which there is room to show each server's history beside its data.
 const FEW: u64 = 3;
 
-/// Columns of the panel of histories.
+/// The number of columns in the histories panel.
 const COLUMNS: u64 = 60;
 
 impl ProtocolView for Zab {
@@ -93,7 +93,7 @@ fn view_disk(node: &NodeContext<Zab>, delivered: u64, out: &mut NodeView) {
     out.add_disk_field("acceptedEpoch", Value::Epoch(epoch(disk.accepted_epoch)));
     out.add_disk_field("currentEpoch", Value::Epoch(epoch(disk.current_epoch)));
     out.add_disk_field(msg!("last zxid"), Value::Text(disk.last_zxid().to_string()));
-    // With more servers there is no room for both, and this is about the data.
+    // Larger clusters have no room for both history and data, and the data matters more here.
     if node.config.servers > FEW {
         return;
     }
@@ -129,7 +129,7 @@ fn view_server(server: &Server, out: &mut NodeView) {
     out.add_memory_field(msg!("data"), Value::Map(pairs.collect()));
 }
 
-/// A phase's name.
+/// Returns the display name of a phase.
 fn in_words(step: Step) -> &'static str {
     match step {
         Step::Lost => msg!("connection lost"),
@@ -150,7 +150,7 @@ fn cells(history: &History, first: u64, delivered: u64) -> Vec<LogCell> {
     history.from(first).zip(first..).map(cell).collect()
 }
 
-/// A row a server, a column a transaction.
+/// Builds the histories panel, with one row per server and one column per transaction.
 fn histories(servers: &[NodeState<Zab>]) -> Panel {
     let longest = servers.iter().map(|slot| slot.disk.history.last_index()).max().unwrap_or(0);
     let first = longest.saturating_sub(COLUMNS) + 1;
@@ -166,7 +166,7 @@ fn histories(servers: &[NodeState<Zab>]) -> Panel {
     Panel::Grid { title: msg!("Histories"), first, rows: servers.iter().enumerate().map(row).collect() }
 }
 
-/// A patience that ends although nobody is at fault.
+/// Warns about timeouts so short that they can expire without any fault.
 pub fn warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
     let mut warnings = Vec::new();
     let gap = config.heartbeat + network.delay_max.saturating_sub(network.delay_min);

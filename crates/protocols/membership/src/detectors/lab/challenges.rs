@@ -1,4 +1,4 @@
-//! Challenges, and comparisons side by side.
+//! Challenges and side-by-side comparisons.
 
 use super::scenes::{N1, N3};
 use netsplit_kit::lab::{Aim, Challenge, Comparison};

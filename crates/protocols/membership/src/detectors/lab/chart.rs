@@ -1,4 +1,4 @@
-//! The chart of one member's suspicion of another, with a line for each level at which something happens.
+//! The chart of one member's suspicion of another, with a horizontal line for each threshold.
 
 use crate::detectors::suspicion_log::{SPAN, SuspicionLog};
 use crate::detectors::{Config, Member, Method};
@@ -15,7 +15,8 @@ fn seconds(time: Micros) -> f64 {
     time as f64 / 1e6
 }
 
-/// The panel. With φ accrual, it shows φ and the applications' thresholds; otherwise, the timeout that is running.
+/// Builds the chart panel. With φ accrual, it shows φ and the applications' thresholds; otherwise, it shows
+/// the running timeout.
 pub fn suspicion_chart(slots: &[NodeState<Member>], log: &SuspicionLog, config: &Config) -> Panel {
     let (name, axis, lines): (_, _, Vec<Line>) = match config.method {
         Method::Accrual => (
@@ -60,7 +61,8 @@ pub fn suspicion_chart(slots: &[NodeState<Member>], log: &SuspicionLog, config: 
     })
 }
 
-/// The level over time. Both ends of each segment are included, so that a heartbeat shows as a vertical drop.
+/// Samples the suspicion level over time. Both ends of each segment are included, so that a heartbeat shows
+/// as a vertical drop.
 fn points(log: &SuspicionLog, cap: f64) -> Vec<(f64, f64)> {
     let left = log.now.saturating_sub(SPAN);
     let ends = log.segments.iter().skip(1).map(|next| next.start).chain([log.now]);

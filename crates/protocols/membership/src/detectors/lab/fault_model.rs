@@ -3,7 +3,8 @@
 use netsplit_kit::lab::{FaultModel, Faults};
 use netsplit_sim::MS;
 
-/// Any fault but a wrong clock: the time limits of the properties assume that timers run at the right speed.
+/// Tolerates every fault except clock errors, because the properties' time limits assume that timers run at
+/// the correct speed.
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["member"],
     tolerated: |_| Faults { offset: 0, drift: 0, ..Faults::ALL },

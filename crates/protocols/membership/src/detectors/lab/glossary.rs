@@ -1,8 +1,8 @@
-//! The words that the texts of this lab use.
+//! The glossary for this lab.
 
 use netsplit_kit::glossary::{self, Word};
 
-/// Words and what they mean.
+/// The terms used in this lab, with their definitions.
 pub static GLOSSARY: &[Word] = &[
     (
         "failure detector",

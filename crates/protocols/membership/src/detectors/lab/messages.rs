@@ -1,15 +1,15 @@
-//! What messages look like.
+//! How messages are displayed.
 
 use crate::detectors::{Message, Opinion, Update};
 use netsplit_sim::{InspectorField, Label, MessageRole, MessageStyle, NodeId, Tone, Value, label};
 use netsplit_text::{msg, t, tr};
 
-/// What a member is called.
+/// Returns a member's display name.
 pub fn name(member: NodeId) -> String {
     format!("n{}", member.0 + 1)
 }
 
-/// An opinion in a word.
+/// Returns the one-word label for an opinion.
 pub fn word(opinion: Opinion) -> &'static str {
     match opinion {
         Opinion::Trusted => msg!("alive"),

@@ -1,4 +1,4 @@
-//! Failure detectors as a lab.
+//! The failure detectors lab.
 
 mod challenges;
 mod chart;
@@ -17,7 +17,7 @@ use netsplit_text::msg;
 
 pub static FACTORY: Factory = Factory::of::<super::Member>();
 
-/// Failure detectors as a lab.
+/// The description of the failure detectors lab.
 pub static ABOUT: About = About {
     id: "detectors",
     title: "Failure detectors",

@@ -7,12 +7,12 @@ use netsplit_sim::{DelayDistribution, DelayRule, Input, MS, Micros, NodeId};
 pub(super) const N1: NodeId = NodeId(0);
 pub(super) const N3: NodeId = NodeId(2);
 
-/// From now on, messages to `to` take this long. If `from` is empty, that applies to all senders.
+/// Returns an input that delays messages to `to` by `time`. An empty `from` matches all senders.
 fn slow(from: &[NodeId], to: NodeId, time: Micros) -> Input {
     delays(from, &[to], time, time)
 }
 
-/// From now on, n3's messages take anything up to `max`.
+/// Returns an input that gives n3's messages a random delay of up to `max`.
 fn jitter(max: Micros) -> Input {
     delays(&[N3], &[], 10 * MS, max)
 }
@@ -24,12 +24,12 @@ fn delays(from: &[NodeId], to: &[NodeId], min: Micros, max: Micros) -> Input {
 
 const ACCRUAL: (&str, i64) = ("method", 1);
 const SWIM: (&str, i64) = ("method", 2);
-/// The pace follows the usual delay of messages. With this one, a run plays in real time.
+/// Playback speed depends on the typical message delay. With these delays, a run plays in real time.
 const REAL_TIME: [(&str, i64); 2] = [("delay_min", 50_000), ("delay_max", 200_000)];
 /// By this time, φ accrual's sampling windows are full.
 const WINDOWS_FULL: Micros = 17_000 * MS;
 
-/// The scenarios, in the order of the page.
+/// The scenarios, in display order.
 pub static SCENES: &[Scene] = &[
     Scene {
         id: "dies",

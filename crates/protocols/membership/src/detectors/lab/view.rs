@@ -1,4 +1,4 @@
-//! How members look: badges for their suspicions, and a table of all their opinions.
+//! How members are displayed: badges for their suspicions, and a table of all their opinions.
 
 use super::chart::suspicion_chart;
 use super::messages::name;
@@ -82,7 +82,7 @@ impl ProtocolView for Member {
     }
 }
 
-/// The peers of which a member has this opinion.
+/// Returns the peers about which `member` holds the given opinion.
 fn with(member: &Member, opinion: Opinion) -> impl Iterator<Item = NodeId> {
     member.peers.iter().filter(move |(_, peer)| peer.opinion == opinion).map(|(peer, _)| *peer)
 }

@@ -1,10 +1,10 @@
-//! What people can tell a node to do.
+//! The commands that the user can give to nodes.
 
 use crate::gossip::{Command, Gossip};
 use netsplit_sim::{CommandIssuer, CommandParser, CommandSpec};
 use netsplit_text::msg;
 
-/// What people can tell nodes to do.
+/// The available commands and their parsers.
 pub const COMMANDS: &[(CommandSpec, CommandParser<Gossip>)] = &[
     (
         CommandSpec {

@@ -1,4 +1,4 @@
-//! How a search tries to break gossip.
+//! The faults and commands that the search uses to try to break gossip.
 
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_sim::{CommandCall, Input, MS, RandomStream, Sim};
@@ -23,7 +23,7 @@ fn tolerated(_: &dyn Sim) -> Faults {
     Faults::ALL
 }
 
-/// A client changes or deletes the item.
+/// Generates a random command that updates or deletes the item.
 fn command(cast: &Participants, rng: &mut RandomStream) -> Option<Input> {
     let node = cast.random_with_role("node", rng)?;
     let name = if rng.random_in_range(0, 2) == 0 { "delete" } else { "tell" };

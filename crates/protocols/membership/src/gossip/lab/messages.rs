@@ -1,4 +1,4 @@
-//! What messages look like: their labels, and their fields.
+//! How messages are displayed: their labels and fields.
 
 use crate::gossip::{Message, Update};
 use netsplit_sim::{InspectorField, MessageRole, MessageStyle, Tone, Value, label};

@@ -1,4 +1,4 @@
-//! Gossip as a lab.
+//! The gossip lab.
 
 mod challenges;
 mod commands;
@@ -17,7 +17,7 @@ use netsplit_text::msg;
 
 pub static FACTORY: Factory = Factory::of::<super::Gossip>();
 
-/// Gossip as a lab.
+/// The description of the gossip lab.
 pub static ABOUT: About = About {
     id: "gossip",
     title: "Gossip",

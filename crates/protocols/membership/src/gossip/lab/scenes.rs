@@ -20,10 +20,10 @@ pub(super) const RUMOUR: [(&str, i64); 3] = [("nodes", 20), ("mode", 0), ("k", 1
 /// Ten nodes that run push-pull anti-entropy.
 const TEN: [(&str, i64); 3] = [("nodes", 10), ("spread", 1), ("mode", 2)];
 
-/// The same, with death certificates that are discarded after seven cycles.
+/// Ten nodes that run push-pull anti-entropy and discard death certificates after seven cycles.
 pub(super) const SHORT_RETENTION: [(&str, i64); 4] = [TEN[0], TEN[1], TEN[2], ("retention", 700_000)];
 
-/// The scenarios, in the order of the page.
+/// The scenarios, in display order.
 pub static SCENES: &[Scene] = &[
     Scene {
         id: "push",
@@ -201,7 +201,7 @@ pub static SCENES: &[Scene] = &[
 /// Twenty nodes that run push-pull anti-entropy.
 pub(super) const SPLIT: [(&str, i64); 3] = [("nodes", 20), ("spread", 1), ("mode", 2)];
 
-/// A partition, an update on each side, and then the network heals.
+/// A script that partitions the network, makes an update on each side, and then heals the partition.
 fn split() -> Vec<(Micros, Input)> {
     let half = |first: u16| (first..first + 10).map(NodeId).collect::<Vec<_>>();
     vec![

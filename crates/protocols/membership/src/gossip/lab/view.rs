@@ -1,4 +1,4 @@
-//! How gossip looks: glyphs, the inspector's fields, the chart of the epidemic and warnings about settings.
+//! How gossip is displayed: glyphs, inspector fields, the epidemic chart and warnings about settings.
 
 use super::commands::COMMANDS;
 use crate::gossip::epidemic::{Counts, Epidemic, pittel};
@@ -81,7 +81,7 @@ impl ProtocolView for Gossip {
     }
 }
 
-/// The panel of the epidemic: how many are susceptible, infective, removed, cycle by cycle.
+/// Builds the chart of susceptible, infective and removed nodes per cycle.
 fn epidemic(epidemic: &Epidemic, config: &Config) -> Panel {
     let runs = config.running();
     let curve = |name, tone, of: fn(Counts) -> u32| {
@@ -106,7 +106,7 @@ fn epidemic(epidemic: &Epidemic, config: &Config) -> Panel {
     })
 }
 
-/// The measures of §1.4, of the newest update so far.
+/// Returns the metrics of §1.4 for the newest update.
 fn measures(epidemic: &Epidemic) -> Vec<(&'static str, Value)> {
     let total = u64::from(epidemic.counts.total()).max(1);
     let share = |part: u64, whole: u64, scale: u64, places| {

@@ -10,11 +10,11 @@ use netsplit_kit::script::run_command;
 use netsplit_sim::{MS, Micros, NetworkConfig, NodeId, RandomStream, Sim, Unit, When, World};
 use netsplit_text::{msg, t};
 
-/// The experiments, in the order of the page.
+/// The experiments, in display order.
 pub static EXPERIMENTS: &[Experiment] = &[experiment::<Throughput>()];
 
 netsplit_sim::config! {
-    /// Clients that keep the servers as busy as they can.
+    /// A workload that keeps the servers as busy as possible.
     pub struct Throughput {
         updates: u64 = 15, 0..=100, Unit::Count, live, "Updates per 100 requests",
             "How many of every 100 requests are updates, on average. The others are reads.";
@@ -29,11 +29,11 @@ const QUERY_TIME: Micros = 5 * MS;
 const UPDATE_TIME: Micros = 50 * MS;
 const APPLY_TIME: Micros = 20 * MS;
 
-/// Replies count only once the queues have filled.
+/// Replies are counted only after this time, once the queues have filled.
 const WARM_UP: Micros = 2_000 * MS;
 const SECONDS_MEASURED: u64 = 5;
 const END: Micros = WARM_UP + SECONDS_MEASURED * 1_000 * MS;
-/// More than a client can get through before `END`.
+/// More requests than a client can complete before `END`.
 const REQUESTS_PER_CLIENT: u64 = 120;
 
 impl Trial for Throughput {

@@ -1,4 +1,4 @@
-//! How a search tries to break the protocol.
+//! The faults and commands that the search uses to try to break the protocol.
 
 use netsplit_kit::lab::{FaultModel, Faults};
 use netsplit_sim::{MS, Sim};

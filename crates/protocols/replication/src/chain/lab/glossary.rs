@@ -2,7 +2,7 @@
 
 use netsplit_kit::glossary::{self, Word};
 
-/// Words and what they mean.
+/// The terms used in this lab, with their definitions.
 pub static GLOSSARY: &[Word] = &[
     glossary::SERVER,
     glossary::CLIENT,

@@ -1,4 +1,4 @@
-//! What messages look like: their labels, and their fields.
+//! How messages are displayed: their labels and fields.
 
 use crate::chain::Message;
 use netsplit_kit::client::request_fields;

@@ -7,7 +7,7 @@ use netsplit_sim::{Input, MS, Micros, NodeId};
 pub(super) const N1: NodeId = NodeId(0);
 pub(super) const N2: NodeId = NodeId(1);
 pub(super) const N3: NodeId = NodeId(2);
-/// The clients and the master beside three servers.
+/// The ids of the clients and the master in a cluster of three servers.
 pub(super) const C1: NodeId = NodeId(3);
 pub(super) const C2: NodeId = NodeId(4);
 pub(super) const M: NodeId = NodeId(5);
@@ -18,7 +18,7 @@ const EVEN: [(&str, i64); 2] = [("delay_min", 20_000), ("delay_max", 20_000)];
 /// Clients send only the requests in the script.
 pub(super) const QUIET: (&str, i64) = ("rate", 0);
 
-/// The scenarios, in the order of the page.
+/// The scenarios, in display order.
 pub static SCENES: &[Scene] = &[
     Scene {
         id: "down-the-chain",
@@ -173,17 +173,17 @@ pub static SCENES: &[Scene] = &[
     },
 ];
 
-/// c1 writes at n1.
+/// Returns a command that makes c1 write x at n1.
 pub(super) fn write(value: &str) -> Input {
     run_command(C1, "write", &[("to", "n1"), ("key", "x"), ("value", value)])
 }
 
-/// A client reads at n3.
+/// Returns a command that makes `client` read x at n3.
 pub(super) fn read(client: NodeId) -> Input {
     run_command(client, "read", &[("to", "n3"), ("key", "x")])
 }
 
-/// n3 and c2 are cut off; meanwhile c1 writes, and c2 reads.
+/// A script that cuts off n3 and c2, then has c1 write and c2 read during the partition.
 fn cut_off() -> Vec<(Micros, Input)> {
     vec![
         (30 * MS, write("1")),

@@ -62,7 +62,7 @@ impl ProtocolView for ChainReplication {
     }
 }
 
-/// A server's role, which follows from its position.
+/// Returns the label, shape and colour for a server's position in the chain.
 fn place(server: &Server) -> (Label, GlyphShape, Tone) {
     if server.is_head() {
         (label!("head"), GlyphShape::Crown, Tone::Lead)

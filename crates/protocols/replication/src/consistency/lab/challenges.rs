@@ -1,4 +1,4 @@
-//! Challenges, and comparisons side by side.
+//! Challenges and side-by-side comparisons.
 
 use super::scenes::{C1, C3, EVEN, N1, N3, read, write};
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
@@ -32,7 +32,7 @@ pub static CHALLENGES: &[Challenge] = &[
     },
 ];
 
-/// The comparisons, in the order of the page.
+/// The comparisons, in display order.
 pub static COMPARISONS: &[Comparison] = &[
     Comparison {
         id: "old-or-late",

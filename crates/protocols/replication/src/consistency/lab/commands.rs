@@ -1,4 +1,4 @@
-//! The requests that people can make a client send.
+//! The requests that the user can make a client send.
 
 use crate::consistency::SharedMemory;
 use netsplit_kit::client::parse_request;

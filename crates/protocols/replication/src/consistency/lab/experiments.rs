@@ -9,11 +9,11 @@ use netsplit_kit::script::run_command;
 use netsplit_sim::{MS, Micros, NetworkConfig, NodeId, Outcome, Sim, Unit, When, World};
 use netsplit_text::msg;
 
-/// The experiments, in the order of the page.
+/// The experiments, in display order.
 pub static EXPERIMENTS: &[Experiment] = &[experiment::<ResponseTimes>()];
 
 netsplit_sim::config! {
-    /// One client, whose server isn't the sequencer.
+    /// Measures response times for one client whose server isn't the sequencer.
     pub struct ResponseTimes {
         promise: Promise = Promise::Sequential, live, "Consistency",
             "The consistency model that the store guarantees.";
@@ -22,7 +22,7 @@ netsplit_sim::config! {
     }
 }
 
-/// When the client writes and when it reads, µs.
+/// The times of the client's write and read, in µs.
 const WRITE: Micros = 100 * MS;
 const READ: Micros = 2_000 * MS;
 
@@ -67,7 +67,8 @@ impl Trial for ResponseTimes {
         [took(0), took(1)].map(|time| time.map_or(Sample::Never, Sample::After)).into()
     }
 
-    /// One round trip to the server, and one more to the sequencer if the operation needs a number.
+    /// The expected time is one round trip to the server, plus one to the sequencer if the operation needs a
+    /// sequence number.
     fn published(&self, measure: usize) -> Option<PublishedFigure> {
         let in_turn =
             self.promise == Promise::Linearizable || (self.promise == Promise::Sequential && measure == 0);

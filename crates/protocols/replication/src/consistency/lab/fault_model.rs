@@ -1,9 +1,9 @@
-//! How a search tries to break the store.
+//! The faults and commands that the search uses to try to break the store.
 
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_sim::{Input, MS, RandomStream};
 
-/// The properties hold despite crashes, network faults and wrong clocks.
+/// The properties hold despite crashes, network faults and clock errors.
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["server"],
     tolerated: |_| Faults::ALL,
@@ -25,7 +25,8 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
     gap: 100 * MS,
 };
 
-/// A read or write that names no server, so that the rule *Sticky sessions* decides where it goes.
+/// Generates a random read or write that names no server, so that the *Sticky sessions* rule decides where it
+/// goes.
 fn command(cast: &Participants, rng: &mut RandomStream) -> Option<Input> {
     let mut request = cast.request(2, rng)?;
     if let Input::Command { command, .. } = &mut request {

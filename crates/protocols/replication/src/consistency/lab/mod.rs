@@ -1,4 +1,4 @@
-//! The consistency models as a lab.
+//! The consistency models lab.
 
 mod challenges;
 mod commands;

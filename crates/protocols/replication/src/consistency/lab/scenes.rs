@@ -14,12 +14,12 @@ pub(super) const C3: NodeId = NodeId(5);
 /// Clients send only scripted requests, and every message takes 20 ms.
 pub(super) const EVEN: [(&str, i64); 3] = [("rate", 0), ("delay_min", 20_000), ("delay_max", 20_000)];
 
-/// A client writes at its own server.
+/// Returns a command that makes `client` write at its usual server.
 pub(super) fn write(client: NodeId, key: &str, value: &str) -> Input {
     run_command(client, "write", &[("to", &own(client)), ("key", key), ("value", value)])
 }
 
-/// A client reads at its own server.
+/// Returns a command that makes `client` read at its usual server.
 pub(super) fn read(client: NodeId, key: &str) -> Input {
     run_command(client, "read", &[("to", &own(client)), ("key", key)])
 }
@@ -28,12 +28,14 @@ fn own(client: NodeId) -> String {
     format!("n{}", client.0 - 2)
 }
 
-/// c1's write is acknowledged. Then c3 reads at a server that doesn't have it yet.
+/// A script in which c1's write is acknowledged, and c3 then reads at a server that doesn't have the write
+/// yet.
 pub(super) fn old_answer() -> Vec<(Micros, Input)> {
     vec![(10 * MS, write(C1, "x", "1")), (35 * MS, delay(N1, N3, 1, 60 * MS)), (55 * MS, read(C3, "x"))]
 }
 
-/// c1 asks something, c2 reads it and answers; the question is late at n3, where c3 reads.
+/// A script in which c1 posts a question and c2 replies. The question reaches n3 late, so c3 reads the reply
+/// there first.
 pub(super) fn answer_first() -> Vec<(Micros, Input)> {
     vec![
         (10 * MS, write(C1, "ann", "lunch?")),
@@ -50,7 +52,7 @@ fn at_once() -> Vec<(Micros, Input)> {
     vec![(10 * MS, write(C1, "x", "1")), (13 * MS, write(C2, "x", "2"))]
 }
 
-/// n3 and c3 are cut off, and c3 reads and writes there.
+/// A script that cuts off n3 and c3, then has c3 read and write at n3.
 fn split() -> Vec<(Micros, Input)> {
     vec![
         (10 * MS, write(C1, "x", "1")),
@@ -61,7 +63,7 @@ fn split() -> Vec<(Micros, Input)> {
     ]
 }
 
-/// From now on, messages from n1 to n3 take 150 ms.
+/// Returns an input that delays messages from n1 to n3 by 150 ms.
 fn slow_link_to_n3() -> Input {
     Input::Rule(DelayRule {
         from: [N1].into_iter().collect(),
@@ -71,7 +73,7 @@ fn slow_link_to_n3() -> Input {
     })
 }
 
-/// c1 writes at its own server, then reads at one that lags behind.
+/// A script in which c1 writes at its usual server, then reads at a lagging server.
 fn changes_servers() -> Vec<(Micros, Input)> {
     vec![
         (0, slow_link_to_n3()),
@@ -80,7 +82,7 @@ fn changes_servers() -> Vec<(Micros, Input)> {
     ]
 }
 
-/// The scenarios, in the order of the page.
+/// The scenarios, in display order.
 pub static SCENES: &[Scene] = &[
     Scene {
         id: "old-answer",

@@ -1,4 +1,4 @@
-//! How the lab is drawn: each server's data, and the requests that wait there.
+//! How the lab is drawn: each server's data and waiting requests.
 
 use super::commands::COMMANDS;
 use crate::consistency::client::usual_server;
@@ -10,7 +10,7 @@ use netsplit_sim::{
 use netsplit_text::{msg, t};
 use std::rc::Rc;
 
-/// Columns of the panel.
+/// The number of columns in the panel.
 const COLUMNS: u64 = 60;
 
 impl ProtocolView for SharedMemory {
@@ -78,7 +78,8 @@ fn data(disk: &Disk) -> Value {
     Value::Map(disk.store.iter().map(pair).collect())
 }
 
-/// A server's log from position `first` on. Each cell shows the number that the update got when it was created.
+/// Returns the cells for a server's log from position `first` onwards. Each cell shows the number that its
+/// update was given on creation.
 fn cells(disk: &Disk, first: u64) -> Vec<LogCell> {
     let cell = |(index, update): (u64, &Rc<Update>)| {
         let epoch = update.dot.count.into();

@@ -41,7 +41,7 @@ pub static CHALLENGES: &[Challenge] = &[
     },
 ];
 
-/// The comparisons, in the order of the page.
+/// The comparisons, in display order.
 pub static COMPARISONS: &[Comparison] = &[
     Comparison {
         id: "mark-or-no-mark",

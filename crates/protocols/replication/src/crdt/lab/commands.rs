@@ -8,7 +8,7 @@ use netsplit_text::{msg, t};
 
 /// The maximum length of one insertion, in letters.
 const TEXT_MAX: usize = 20_000;
-/// The longest title, and the longest element of the list, in letters.
+/// The maximum length of a title or a list element, in letters.
 const WORD_MAX: usize = 12;
 /// The most guests that one command can add or remove.
 const GUESTS_MAX: i64 = 1_000;
@@ -24,7 +24,7 @@ const TITLE: ArgumentSpec =
 const THING: ArgumentSpec =
     ArgumentSpec { name: msg!("thing"), default: "juice", kind: ArgumentKind::Text(WORD_MAX) };
 
-/// A command that the user gives to a device.
+/// Builds the specification of a command that the user can give to a device.
 const fn command(
     name: &'static str,
     label: &'static str,

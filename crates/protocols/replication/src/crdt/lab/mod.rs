@@ -16,7 +16,7 @@ use netsplit_text::msg;
 
 pub static FACTORY: Factory = Factory::of::<super::Replica>();
 
-/// Replicated data types as a lab.
+/// The description of the lab on replicated data types.
 pub static ABOUT: About = About {
     id: "crdt",
     title: "CRDTs",

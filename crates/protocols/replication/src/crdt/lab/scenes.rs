@@ -81,7 +81,7 @@ fn last_seat() -> Vec<(Micros, Input)> {
     ]
 }
 
-/// The scenarios, in the order of the page.
+/// The scenarios, in display order.
 pub static SCENES: &[Scene] = &[
     Scene {
         id: "same-place",
@@ -101,7 +101,8 @@ pub static SCENES: &[Scene] = &[
         about: "A network partition cuts off the phone, but both it and the laptop go on editing. When the \
             partition heals, they merge their changes, and all replicas converge on “big cake, tea” and 2 \
             guests.",
-        // The lab opens on this scene, so devices go on by themselves. At this rate, none starts before 333 ms.
+        // The lab opens on this scene, so devices keep making random edits afterwards. At this rate, the
+        // first comes no earlier than 333 ms.
         settings: &[("rate", 150), SCRIPTED[1], SCRIPTED[2], ("catch_up", 100_000)],
         seed: 1,
         script: || {

@@ -62,7 +62,7 @@ impl ProtocolView for Replica {
     }
 }
 
-/// A device's note with its buttons.
+/// Builds the view of a device's note, with its buttons.
 fn sheet(node: NodeId, slot: &NodeState<Replica>, config: &Config) -> DocumentReplica {
     let Note { text, guests, title, list, .. } = &slot.disk.note;
     let written = text.letters().map(|letter| DocumentCharacter {

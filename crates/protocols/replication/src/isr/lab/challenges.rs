@@ -1,11 +1,11 @@
-//! Challenges, and comparisons side by side.
+//! Challenges and side-by-side comparisons.
 
 use super::scenes::{B1, B2, B3, P1, QUIET, UNCLEAN, produce};
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::{cut, kill, run_command};
 use netsplit_sim::{Input, MS, NodeId};
 
-/// The controller beside three brokers, a producer and a consumer.
+/// The controller's id in a cluster with three brokers, one producer and one consumer.
 const CONTROLLER: NodeId = NodeId(5);
 
 pub static CHALLENGES: &[Challenge] = &[
@@ -19,7 +19,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: Vec::new,
         aim: Aim::Reach("log truncated"),
-        // b2 leads before b1's copy of x reaches it.
+        // b2 becomes the leader before it has received x from b1.
         solution: || vec![(300 * MS, produce(P1, "x")), (305 * MS, elect("b2"))],
     },
     Challenge {
@@ -54,7 +54,7 @@ fn elect(broker: &str) -> Input {
     run_command(CONTROLLER, "elect", &[("broker", broker)])
 }
 
-/// The comparisons, in the order of the page.
+/// The comparisons, in display order.
 pub static COMPARISONS: &[Comparison] = &[
     Comparison {
         id: "acks",

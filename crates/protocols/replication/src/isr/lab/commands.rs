@@ -1,13 +1,13 @@
-//! What people can tell nodes to do.
+//! The commands that the user can give to nodes.
 
 use crate::isr::{self, Isr};
 use netsplit_sim::{ArgumentKind, ArgumentSpec, CommandIssuer, CommandParser, CommandSpec};
 use netsplit_text::{msg, t};
 
-/// The longest value, in characters.
+/// The maximum length of a record's value, in characters.
 const VALUE_MAX: usize = 12;
 
-/// What people can tell nodes to do.
+/// The available commands and their parsers.
 pub const COMMANDS: &[(CommandSpec, CommandParser<Isr>)] = &[
     (
         CommandSpec {

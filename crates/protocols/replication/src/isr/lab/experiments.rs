@@ -1,4 +1,4 @@
-//! What `acks` costs: how long a producer waits, in delays of a message.
+//! The cost of `acks`: how long a producer waits, measured in message delays.
 
 use crate::isr::{Acks, Config, Isr};
 use netsplit_kit::experiment::{
@@ -8,7 +8,7 @@ use netsplit_kit::script::run_command;
 use netsplit_sim::{MS, Micros, NetworkConfig, NodeId, RandomStream, Unit, When, World};
 use netsplit_text::{msg, t};
 
-/// The experiments, in the order of the page.
+/// The experiments, in display order.
 pub static EXPERIMENTS: &[Experiment] = &[experiment::<AcksLatency>()];
 
 netsplit_sim::config! {
@@ -23,9 +23,9 @@ netsplit_sim::config! {
     }
 }
 
-/// By then, all nodes know the leader, and the followers are waiting for records.
+/// The time by which all nodes know the leader and the followers are waiting for records.
 const SETTLED: Micros = 2_000 * MS;
-/// An unused id, whose random stream decides when the record is sent.
+/// An unused node id, whose random stream decides when the record is sent.
 const TIMING: NodeId = NodeId(u16::MAX);
 
 impl Trial for AcksLatency {
@@ -77,7 +77,8 @@ impl Trial for AcksLatency {
         vec![waited.map_or(Sample::Never, |waited| Sample::Counted(waited * 1_000_000 / self.delay))]
     }
 
-    /// One round trip to the leader, and another if it has to wait for followers.
+    /// The expected latency is one round trip to the leader, plus another if the leader has to wait for
+    /// followers.
     fn published(&self, _: usize) -> Option<PublishedFigure> {
         let delays = match self.acks {
             Acks::Zero => 0.0,
@@ -96,7 +97,7 @@ impl Trial for AcksLatency {
 }
 
 impl AcksLatency {
-    /// Runs until the producer counts its record as stored; returns when.
+    /// Runs until the producer considers its record stored, and returns that time.
     fn acknowledged(world: &mut World<Isr>, limit: Micros) -> Option<Micros> {
         loop {
             let done =

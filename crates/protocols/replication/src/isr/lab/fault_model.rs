@@ -1,4 +1,4 @@
-//! How a search tries to break the protocol.
+//! The faults and commands that the search uses to try to break the protocol.
 
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::run_command;
@@ -16,7 +16,7 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
     gap: 100 * MS,
 };
 
-/// A new record, a manual election, or a consumer's seek.
+/// Generates a random command: a new record, a manual election or a consumer's seek.
 fn command(cast: &Participants, rng: &mut RandomStream) -> Option<Input> {
     match rng.random_in_range(0, 9) {
         0 => Some(run_command(cast.random_with_role("consumer", rng)?, "seek", &[("offset", "0")])),

@@ -1,15 +1,16 @@
-//! What messages look like: records go by their names, so that one can be followed from node to node.
+//! How messages are displayed. Records are labelled with their values, so that the user can follow a record
+//! from node to node.
 
 use crate::isr::{Batch, EpochEnd, Fetch, Message, Partition, Refusal};
 use netsplit_sim::{Epoch, InspectorField, Label, MessageRole, MessageStyle, Tone, Value};
 use netsplit_text::{msg, t};
 
-/// A leader epoch.
+/// Wraps a leader epoch number for display.
 pub fn leader_epoch(number: u64) -> Epoch {
     Epoch { word: msg!("leader epoch"), mark: "E", number }
 }
 
-/// Kafka's error code.
+/// Returns Kafka's error code for a refusal.
 fn code(refusal: Refusal) -> &'static str {
     match refusal {
         Refusal::NotLeader => "NOT_LEADER_OR_FOLLOWER",
@@ -21,7 +22,7 @@ fn code(refusal: Refusal) -> &'static str {
     }
 }
 
-/// The same in words.
+/// Returns a plain-language description of a refusal.
 fn why(refusal: Refusal) -> &'static str {
     match refusal {
         Refusal::NotLeader => t!("not the leader"),
@@ -32,7 +33,7 @@ fn why(refusal: Refusal) -> &'static str {
     }
 }
 
-/// The values of records: `a b c`.
+/// Formats the values of a batch's records, as in `a b c`.
 fn values(batch: &Batch) -> String {
     batch.records.iter().map(|entry| &*entry.command.value).collect::<Vec<_>>().join(" ")
 }
@@ -41,7 +42,7 @@ fn answer<T>(result: &Result<T, Refusal>, tone: Tone) -> (MessageRole, Tone) {
     if result.is_ok() { (MessageRole::Reply, tone) } else { (MessageRole::Rejection, Tone::Bad) }
 }
 
-/// The partition's state, as fields.
+/// Returns the inspector fields for the partition's state.
 fn partition_fields(partition: &Partition) -> Vec<(&'static str, Value)> {
     vec![
         ("leader", partition.leader.into()),
@@ -52,7 +53,7 @@ fn partition_fields(partition: &Partition) -> Vec<(&'static str, Value)> {
     ]
 }
 
-/// The error, or what a successful answer says.
+/// Returns the inspector fields for a response: its error code, or its contents on success.
 fn result_fields<T>(
     result: &Result<T, Refusal>,
     fields: impl FnOnce(&T) -> Vec<(&'static str, Value)>,
@@ -212,7 +213,7 @@ impl netsplit_sim::Message for Message {
     }
 }
 
-/// The names of brokers: `b1 b3`.
+/// Formats a set of brokers by name, as in `b1 b3`.
 fn names(brokers: netsplit_kit::quorum::Tally) -> String {
     brokers.iter().map(|broker| format!("b{}", broker.0 + 1)).collect::<Vec<_>>().join(" ")
 }

@@ -1,4 +1,4 @@
-//! The lab on in-sync replicas: its texts, scenarios and views.
+//! The in-sync replicas lab: its texts, scenarios and views.
 
 mod challenges;
 mod commands;

@@ -10,22 +10,22 @@ use netsplit_sim::{DelayDistribution, DelayRule, Input, MS, Micros, NodeId, Node
 pub(super) const B1: NodeId = NodeId(0);
 pub(super) const B2: NodeId = NodeId(1);
 pub(super) const B3: NodeId = NodeId(2);
-/// The first producer beside three brokers, and a second one.
+/// The ids of the first two producers in a cluster of three brokers.
 pub(super) const P1: NodeId = NodeId(3);
 const P2: NodeId = NodeId(4);
 
-/// One producer, which writes only what it is told.
+/// One producer, which sends records only on command.
 pub(super) const QUIET: [(&str, i64); 2] = [("producers", 1), ("rate", 0)];
-/// Every message takes equally long.
+/// Every message takes 15 ms.
 pub(super) const EVEN: [(&str, i64); 2] = [("delay_min", 15_000), ("delay_max", 15_000)];
-/// A short session timeout, so that readers needn't wait long after a crash.
+/// A short session timeout, so that the user doesn't have to wait long after a crash.
 pub(super) const SHORT_SESSION: (&str, i64) = ("session_timeout", 120_000);
 /// `min.insync.replicas=2`.
 const TWO_IN_SYNC: (&str, i64) = ("min_insync_replicas", 2);
 /// Unclean leader elections are allowed.
 pub(super) const UNCLEAN: (&str, i64) = ("clean_election", 0);
 
-/// The scenarios, in the order of the page.
+/// The scenarios, in display order.
 pub static SCENES: &[Scene] = &[
     Scene {
         id: "record",
@@ -210,7 +210,7 @@ fn slow_follower() -> Vec<(Micros, Input)> {
     ]
 }
 
-/// y comes while the followers are still busy with x.
+/// A script in which y arrives while the followers are still replicating x, and the leader then crashes.
 fn leader_dies() -> Vec<(Micros, Input)> {
     vec![(200 * MS, produce(P1, "x")), (207 * MS, produce(P2, "y")), (240 * MS, kill(B1))]
 }

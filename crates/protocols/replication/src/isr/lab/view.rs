@@ -13,12 +13,12 @@ use netsplit_sim::{
 };
 use netsplit_text::{msg, t};
 
-/// Cells beside a node.
+/// The number of log cells shown beside a node.
 const CELLS: u64 = 5;
-/// Columns of the panel of logs.
+/// The number of columns in the logs panel.
 const COLUMNS: u64 = 60;
 
-/// The first letter of a record's value is printed in its cells, before the epoch.
+/// Cell marks. A record's cell shows the first letter of its value, followed by the epoch.
 const LETTERS: [&str; 26] = [
     "a", "b", "c", "d", "e", "f", "g", "h", "i", "j", "k", "l", "m", "n", "o", "p", "q", "r", "s", "t", "u",
     "v", "w", "x", "y", "z",
@@ -121,7 +121,7 @@ fn view_broker(me: NodeId, broker: &Broker, out: &mut NodeView) {
     }
 }
 
-/// What a leader knows about its followers, under Kafka's names.
+/// Shows a leader's state about its followers, using Kafka's field names.
 fn view_leader(leader: &Leader, out: &mut NodeView) {
     let known = leader.replicas.iter().enumerate();
     let ends = known.filter_map(|(id, replica)| {
@@ -133,7 +133,7 @@ fn view_leader(leader: &Leader, out: &mut NodeView) {
     out.add_memory_field(msg!("awaiting commit"), leader.pending.len() as u64);
 }
 
-/// A log, of which everything before an offset is committed.
+/// Shows a log, marking the records before `high_watermark` as committed.
 fn view_log(disk: &Disk, high_watermark: u64, out: &mut NodeView) {
     let end = disk.log_end_offset();
     out.add_disk_field("logEndOffset", end);
@@ -193,7 +193,7 @@ fn view_partition(partition: &Partition, out: &mut NodeView) {
     }
 }
 
-/// The panel of logs: one row per broker or consumer, one column per offset.
+/// Builds the logs panel, with one row per broker or consumer and one column per offset.
 fn logs(slots: &[NodeState<Isr>], config: &Config) -> Panel {
     let longest = slots.iter().map(|slot| slot.disk.log_end_offset()).max().unwrap_or(0);
     let first = longest.saturating_sub(COLUMNS);
@@ -215,7 +215,7 @@ fn logs(slots: &[NodeState<Isr>], config: &Config) -> Panel {
     Panel::Grid { title: "Logs", first, rows: slots.iter().enumerate().filter_map(row).collect() }
 }
 
-/// The panel of the partition: the controller's state, and each broker's copy of it.
+/// Builds the partition panel, which shows the controller's state and each broker's copy of it.
 fn partition(slots: &[NodeState<Isr>], config: &Config) -> Panel {
     let row = |node: NodeId, partition: &Partition| {
         vec![

@@ -15,7 +15,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: one_after_the_other,
         aim: Aim::Reach("conflict"),
-        // n1's write is on its way to n2.
+        // At 65 ms, n1's write is in flight to n2.
         solution: || vec![(65 * MS, delay(N1, N2, 1, 100 * MS))],
     },
     Challenge {
@@ -31,7 +31,7 @@ pub static CHALLENGES: &[Challenge] = &[
     },
 ];
 
-/// The comparisons, in the order of the page.
+/// The side-by-side comparisons, in display order.
 pub static COMPARISONS: &[Comparison] = &[
     Comparison {
         id: "arrival-or-stamp",

@@ -1,4 +1,4 @@
-//! The commands: clients read and write, and a data centre can burn down.
+//! The lab's commands: read, write and destroy a data centre.
 
 use crate::multi_leader::{Command, MultiLeader};
 use netsplit_kit::client::parse_request;

@@ -3,8 +3,8 @@
 use netsplit_kit::lab::{FaultModel, Faults};
 use netsplit_sim::MS;
 
-/// Crashes are left out because asynchronous replication can't keep acknowledged writes available through
-/// one. All other properties hold despite crashes, as `tests/native/labs/multi_leader.rs` checks.
+/// Crashes are excluded because, with asynchronous replication, a crash can make acknowledged writes
+/// unavailable. All other properties hold despite crashes, as `tests/native/labs/multi_leader.rs` checks.
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["server"],
     tolerated: |_| Faults { crash: false, ..Faults::ALL },

@@ -18,7 +18,7 @@ use netsplit_text::msg;
 
 pub static FACTORY: Factory = Factory::of::<super::MultiLeader>();
 
-/// Multi-leader replication as a lab.
+/// The description of the multi-leader lab.
 pub static ABOUT: About = About {
     id: "multi-leader",
     title: "Multi-leader",

@@ -13,7 +13,7 @@ const C2: NodeId = NodeId(4);
 /// Clients send only scripted requests, and every message takes 20 ms.
 pub(super) const SCRIPTED: [(&str, i64); 3] = [("rate", 0), ("delay_min", 20_000), ("delay_max", 20_000)];
 
-/// A client writes at its nearest leader.
+/// Returns a command that makes `client` write at its nearest leader.
 fn write(client: NodeId, key: &str, value: &str) -> Input {
     let near = format!("n{}", client.0 - 2);
     run_command(client, "write", &[("to", &near), ("key", key), ("value", value)])
@@ -29,7 +29,8 @@ pub(super) fn one_after_the_other() -> Vec<(Micros, Input)> {
     vec![(30 * MS, write(C1, "x", "1")), (60 * MS, write(C2, "x", "2"))]
 }
 
-/// c2 answers c1's question, which is delayed on its way to n3.
+/// c1 writes a question and c2 writes the answer. The question is delayed on its way to n3, so the answer
+/// arrives there first.
 fn answer_first() -> Vec<(Micros, Input)> {
     vec![
         (30 * MS, write(C1, "ann", "lunch?")),
@@ -38,7 +39,8 @@ fn answer_first() -> Vec<(Micros, Input)> {
     ]
 }
 
-/// Both sides of a partition write. It starts late enough for Raft to elect a leader in the comparison.
+/// Clients write on both sides of a partition. The partition starts late enough for Raft to elect a leader in
+/// the side-by-side comparison.
 fn split() -> Vec<(Micros, Input)> {
     vec![
         (500 * MS, cut(&[&[N1, C1], &[N2, N3, C2]])),
@@ -48,7 +50,7 @@ fn split() -> Vec<(Micros, Input)> {
     ]
 }
 
-/// The scenarios, in the order of the page.
+/// The scenarios, in display order.
 pub static SCENES: &[Scene] = &[
     Scene {
         id: "near",
@@ -75,7 +77,8 @@ pub static SCENES: &[Scene] = &[
         about: "c1 and c2 write x at almost the same time, each at its own leader. Both writes are \
             acknowledged, but every leader keeps only the one with the later timestamp, so c1's write is \
             lost.",
-        // The lab opens on this scene, so clients go on by themselves. At this rate, none starts before 125 ms.
+        // The lab opens with this scene, so clients keep generating requests. At this rate, the first one
+        // comes no earlier than 125 ms.
         settings: &[("rate", 400), SCRIPTED[1], SCRIPTED[2]],
         seed: 1,
         script: both_write,

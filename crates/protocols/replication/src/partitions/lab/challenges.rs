@@ -27,12 +27,12 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(50 * MS, write(C1, "1")), (80 * MS, write(C2, "2"))],
         aim: Aim::Reach("conflict"),
-        // x←1 is on its way to n2.
+        // At 85 ms, the write x←1 is in flight to n2.
         solution: || vec![(85 * MS, delay(N1, N2, 1, 100 * MS))],
     },
 ];
 
-/// The comparisons, in the order of the page.
+/// The side-by-side comparisons, in display order.
 pub static COMPARISONS: &[Comparison] = &[
     Comparison {
         id: "right-or-at-all",

@@ -1,4 +1,4 @@
-//! The requests that clients can be told to send.
+//! The commands that make a client send a request.
 
 use crate::partitions::{Level, Register};
 use netsplit_kit::client::{PendingRequest, parse_request};

@@ -9,11 +9,11 @@ use netsplit_kit::script::{cut, heal, run_command};
 use netsplit_sim::{Input, MS, Micros, NetworkConfig, NodeId, Outcome, Sim, Unit, When, World};
 use netsplit_text::msg;
 
-/// The experiments, in the order of the page.
+/// The experiments, in display order.
 pub static EXPERIMENTS: &[Experiment] = &[experiment::<SameSplit>()];
 
 netsplit_sim::config! {
-    /// Two clients, one on each side of a partition.
+    /// The settings of an experiment with one client on each side of a partition.
     pub struct SameSplit {
         strategy: Strategy = Strategy::AskMajority, live, "Strategy",
             "Whether servers coordinate before they reply and, if they don't, how they resolve conflicts.";
@@ -22,7 +22,7 @@ netsplit_sim::config! {
     }
 }
 
-/// When the partition begins and heals, and when the replicas have converged, µs.
+/// The times, in µs, at which the partition begins, the partition heals, and the replicas have converged.
 const SPLIT: Micros = 2_000 * MS;
 const HEALED: Micros = 4_000 * MS;
 const SETTLED: Micros = 8_000 * MS;

@@ -1,8 +1,7 @@
-//! The terms that this lab uses.
+//! The glossary of the CAP lab.
 
 use netsplit_kit::glossary::{self, Word};
 
-/// Terms and their definitions.
 pub static GLOSSARY: &[Word] = &[
     glossary::SERVER,
     glossary::CLIENT,

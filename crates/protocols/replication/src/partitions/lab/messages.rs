@@ -69,7 +69,7 @@ impl netsplit_sim::Message for Message {
     }
 }
 
-/// The stored values, or a dash if there are none.
+/// Returns the stored values as text, or a dash if there are none.
 fn text(stored: &Siblings) -> String {
     stored.text().unwrap_or_else(|| "–".to_owned())
 }

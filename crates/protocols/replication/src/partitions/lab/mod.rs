@@ -19,7 +19,7 @@ use netsplit_text::msg;
 
 pub static FACTORY: Factory = Factory::of::<super::Register>();
 
-/// The CAP theorem as a lab.
+/// The description of the CAP lab.
 pub static ABOUT: About = About {
     id: "partitions",
     title: "The CAP theorem",

@@ -1,4 +1,4 @@
-//! One-click scenarios. Five of them put the same partition to each strategy.
+//! One-click scenarios. Five of them run the same partition, one for each strategy.
 
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, heal, kill, restart, run_command};
@@ -13,7 +13,7 @@ pub(super) const C2: NodeId = NodeId(4);
 /// Clients send only scripted requests, and every message takes 20 ms.
 pub(super) const SCRIPTED: [(&str, i64); 3] = [("rate", 0), ("delay_min", 20_000), ("delay_max", 20_000)];
 
-/// Just long enough for both phases of a request, which take 80 ms.
+/// A timeout just long enough for both phases of a request, which together take 80 ms.
 const QUICK_TIMEOUT: (&str, i64) = ("patience", 90_000);
 
 /// Separates n1 and its client from the other nodes.
@@ -21,7 +21,7 @@ pub(super) fn isolate_n1() -> Input {
     cut(&[&[N1, C1], &[N2, N3, C2]])
 }
 
-/// A client writes at its own server.
+/// Returns a command that makes `client` write `value` to x at its own server.
 pub(super) fn write(client: NodeId, value: &str) -> Input {
     let to = format!("n{}", client.0 - 2);
     run_command(client, "write", &[("to", &to), ("key", "x"), ("value", value)])
@@ -32,7 +32,7 @@ fn split(healed: Micros) -> Vec<(Micros, Input)> {
     vec![(10 * MS, isolate_n1()), (15 * MS, write(C1, "1")), (20 * MS, write(C2, "2")), (healed, heal())]
 }
 
-/// What the five strategies' scenes have in common.
+/// The fields that the scenes for the five strategies share.
 const SPLIT: Scene = Scene {
     id: "",
     title: "",
@@ -45,7 +45,7 @@ const SPLIT: Scene = Scene {
     opens: 140 * MS,
 };
 
-/// The scenarios, in the order of the page.
+/// The scenarios, in display order.
 pub static SCENES: &[Scene] = &[
     Scene {
         id: "split-majority",
@@ -103,7 +103,8 @@ pub static SCENES: &[Scene] = &[
         title: "On the minority side",
         about: "A network partition leaves n1 without a majority, so it refuses all of c1's requests, while c2's \
             succeed. The store has chosen consistency over availability. The partition lasts until you heal it.",
-        // The lab opens on this scene, so clients go on by themselves. At the default rate, none starts before 250 ms.
+        // The lab opens with this scene, so clients keep generating requests. At the default rate, the first
+        // one comes no earlier than 250 ms.
         settings: &[SCRIPTED[1], SCRIPTED[2], QUICK_TIMEOUT],
         script: || vec![(5 * MS, isolate_n1()), (6 * MS, write(C1, "1")), (110 * MS, write(C2, "2"))],
         until: 245 * MS,

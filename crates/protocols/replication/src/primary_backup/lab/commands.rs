@@ -1,4 +1,4 @@
-//! What people can tell a server to do.
+//! The commands that the user can give to clients and servers.
 
 use crate::primary_backup::{self, PrimaryBackup};
 use netsplit_kit::client::parse_request;
@@ -6,7 +6,6 @@ use netsplit_kit::kv::{READ, WRITE};
 use netsplit_sim::{CommandCall, CommandError, CommandIssuer, CommandParser, CommandSpec};
 use netsplit_text::msg;
 
-/// The lab's commands.
 pub const COMMANDS: &[(CommandSpec, CommandParser<PrimaryBackup>)] = &[
     (WRITE, request),
     (READ, request),

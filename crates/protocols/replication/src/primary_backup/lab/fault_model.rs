@@ -1,4 +1,4 @@
-//! How a search tries to break the protocol.
+//! The faults and commands that the search uses to try to break the protocol.
 
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_sim::{CommandCall, Input, MS, RandomStream};
@@ -15,7 +15,7 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
     gap: 100 * MS,
 };
 
-/// A switchover, or a client's request.
+/// Picks a random command: either a switchover or a client's request.
 fn command(cast: &Participants, rng: &mut RandomStream) -> Option<Input> {
     let server = cast.random_with_role("server", rng)?;
     let to = cast.name(server);

@@ -2,7 +2,6 @@
 
 use netsplit_kit::glossary::{self, Word};
 
-/// Words and what they mean.
 pub static GLOSSARY: &[Word] = &[
     glossary::SERVER,
     glossary::CLIENT,

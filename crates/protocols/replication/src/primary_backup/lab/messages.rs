@@ -1,4 +1,4 @@
-//! What messages look like: their labels, and their fields.
+//! How messages are drawn and inspected.
 
 use crate::primary_backup::{Message, State, view as epoch};
 use netsplit_kit::client::{Answer, request_fields};

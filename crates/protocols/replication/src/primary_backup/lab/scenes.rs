@@ -7,7 +7,7 @@ use netsplit_sim::{Input, MS, Micros, NodeId};
 pub(super) const N1: NodeId = NodeId(0);
 pub(super) const N2: NodeId = NodeId(1);
 pub(super) const N3: NodeId = NodeId(2);
-/// The first and second client beside three servers.
+/// The IDs of the first two clients in a cluster of three servers.
 pub(super) const C1: NodeId = NodeId(3);
 pub(super) const C2: NodeId = NodeId(4);
 
@@ -17,7 +17,7 @@ const EVEN: [(&str, i64); 2] = [("delay_min", 20_000), ("delay_max", 20_000)];
 /// Clients send only the requests in the script.
 pub(super) const QUIET: (&str, i64) = ("rate", 0);
 
-/// The scenarios, in the order of the page.
+/// The scenarios, in display order.
 pub static SCENES: &[Scene] = &[
     Scene {
         id: "copied",
@@ -44,7 +44,7 @@ pub static SCENES: &[Scene] = &[
                 (90 * MS, kill(N1)),
                 (340 * MS, read(C2, "n2")),
                 (450 * MS, restart(N1)),
-                // The lab opens on this scene, so the clients carry on afterwards.
+                // The lab opens with this scene, so the clients start sending random requests once it ends.
                 (600 * MS, set("patience", 300_000)),
                 (600 * MS, set("rate", 200)),
             ]
@@ -246,7 +246,7 @@ fn write_then_crash() -> Vec<(Micros, Input)> {
     ]
 }
 
-/// n3 is cut off for a while, and c1 writes.
+/// A script in which c1 writes while n3 is temporarily cut off.
 fn cut_off() -> Vec<(Micros, Input)> {
     vec![
         (30 * MS, write(C1, "n1", "1")),

@@ -1,4 +1,4 @@
-//! How servers are drawn: glyphs, inspector fields and the panel of logs.
+//! How servers are drawn: glyphs, inspector fields and the log panel.
 
 use super::commands::COMMANDS;
 use crate::primary_backup::{Config, Disk, Kind, Monitors, PrimaryBackup, Role, Server, Timer, view};
@@ -67,7 +67,7 @@ impl ProtocolView for PrimaryBackup {
     }
 }
 
-/// The last update that a primary has acknowledged; 0 for any other server.
+/// Returns the index of the last update that a primary has acknowledged, or 0 for any other node.
 fn acknowledged(state: Option<&PrimaryBackup>) -> u64 {
     match state {
         Some(PrimaryBackup::Server(Server { role: Role::Primary(primary), .. })) => primary.acknowledged,
@@ -110,12 +110,13 @@ fn view_server(server: &Server, node: &NodeContext<PrimaryBackup>, out: &mut Nod
     out.add_memory_field(msg!("data"), Value::Map(pairs.collect()));
 }
 
-/// A server's log, with each update labelled by its view.
+/// Returns a server's log for display, with each update labelled by its view.
 fn updates(disk: &Disk, answered: u64) -> LogDisplay<'_> {
     LogDisplay { log: &disk.log, answered, number: |_, entry| entry.term }
 }
 
-/// Warns of a timeout that expires without any fault, and of the fallback.
+/// Returns warnings about risky settings: a timeout that can expire without any fault, and an enabled
+/// fallback to asynchronous replication.
 pub fn warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
     let gap = config.heartbeat + network.delay_max.saturating_sub(network.delay_min);
     let shortest = config.patience * 3 / 2;

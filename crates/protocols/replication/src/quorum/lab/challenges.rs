@@ -1,4 +1,4 @@
-//! Challenges, and comparisons side by side.
+//! Challenges and side-by-side comparisons.
 
 use super::scenes::{C1, C2, N1, N2, N3, N4, N5, delete, read, write};
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
@@ -57,7 +57,7 @@ fn x_is_1() -> Vec<(Micros, Input)> {
     vec![(100 * MS, write(C1, "n1", "x", "1"))]
 }
 
-/// The comparisons, in the order of the page.
+/// The side-by-side comparisons, in display order.
 pub static COMPARISONS: &[Comparison] = &[
     Comparison {
         id: "quorum-sizes",

@@ -1,4 +1,4 @@
-//! The requests that people can make a client send.
+//! The commands that make a client send a request.
 
 use crate::quorum::tombstones::TOMBSTONE;
 use crate::quorum::{self, Quorum};
@@ -6,7 +6,7 @@ use netsplit_kit::kv::{KEY, Op, VALUE};
 use netsplit_sim::{CommandCall, CommandError, CommandIssuer, CommandParser, CommandSpec};
 use netsplit_text::{msg, t};
 
-/// Writes, reads and deletes.
+/// The lab's commands: write, read and delete.
 pub const COMMANDS: &[(CommandSpec, CommandParser<Quorum>)] = &[
     (
         CommandSpec {
@@ -50,7 +50,7 @@ fn request(line: &CommandCall, names: &[String]) -> Result<quorum::Command, Comm
     })
 }
 
-/// A delete is a write whose value is a tombstone.
+/// Parses a delete as a write whose value is a tombstone.
 fn delete(line: &CommandCall, names: &[String]) -> Result<quorum::Command, CommandError> {
     let mut args = vec![(VALUE.name.to_owned(), TOMBSTONE.to_owned())];
     args.extend(line.args.iter().filter(|(name, _)| name != VALUE.name).cloned());

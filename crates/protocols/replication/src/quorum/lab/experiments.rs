@@ -1,5 +1,5 @@
-//! How long after a write reads may miss it: what Bailis et al. 2012 call t-visibility (§3), with latencies from
-//! production (§5).
+//! Measures how long after a write a read can still miss it. Bailis et al. 2012 call this t-visibility (§3);
+//! the latencies are modelled on production systems (§5).
 
 use crate::quorum::wars::Distribution;
 use crate::quorum::{Config, Quorum};
@@ -13,11 +13,11 @@ use netsplit_sim::{
 };
 use netsplit_text::msg;
 
-/// The experiments, in the order of the page.
+/// The experiments, in display order.
 pub static EXPERIMENTS: &[Experiment] = &[experiment::<Staleness>()];
 
 netsplit_sim::config! {
-    /// A write, and a read that starts when it is acknowledged.
+    /// The settings of a trial in which a read starts as soon as a write is acknowledged.
     pub struct Staleness {
         distribution: Distribution = Distribution::Ssd, 1..=2, Distribution::UNIT, live, "Latency distribution",
             "Latencies between nodes, modelled on production systems at LinkedIn with SSDs or with hard \
@@ -84,18 +84,19 @@ impl Trial for Staleness {
     }
 }
 
-/// The results of a trial; times in µs.
+/// The results of a trial. Times are in µs.
 struct Seen {
     /// Whether the read found the write.
     consistent: bool,
-    /// How much later the read would have had to start to find it.
+    /// How much later the read would have had to start in order to find the write.
     t: Micros,
     read: Micros,
     write: Micros,
 }
 
 impl Staleness {
-    /// The coordinator isn't a replica, so all N replies cross the network. Clients reach it without delay.
+    /// Returns the store's configuration. The coordinator isn't a replica, so all N replies cross the
+    /// network. Clients reach the coordinator with no delay.
     fn config(&self) -> Config {
         Config {
             nodes: self.n + 1,
@@ -138,7 +139,7 @@ impl Staleness {
     }
 }
 
-/// Makes a client send a request, and runs until it has completed.
+/// Makes a client send a request, and runs the simulation until the request has completed.
 fn ask(world: &mut World<Quorum>, what: &Input, trace: &mut Trace) -> Option<Operation> {
     let number = world.client_operations().len();
     world.apply_input(what, Some(trace)).expect("a client is there, and can write and read");
@@ -154,8 +155,8 @@ fn lasted(operation: &Operation) -> Option<Micros> {
     operation.ended.as_ref().map(|(at, _)| at - operation.invoked)
 }
 
-/// How much later a read would have had to start to find the write at one of the first `r` replicas to reply: the
-/// smallest lead that the read had over the write at any of them.
+/// Returns how much later the read would have had to start to find the write at one of the first `r` replicas
+/// to reply. This is the smallest margin by which the read arrived before the write at any of those replicas.
 fn later(trace: &Trace, asked: Micros, r: u64) -> Micros {
     let of =
         |kind: &'static str| trace.messages.iter().filter(move |message| message.style.kind.id() == kind);
@@ -176,7 +177,8 @@ fn later(trace: &Trace, asked: Micros, r: u64) -> Micros {
     early.min().unwrap_or(0)
 }
 
-/// How much earlier a read arrived than a write; at least 1 µs where it was before it in the same µs.
+/// Returns how long before `write` the `read` arrived. If the read was delivered first within the same µs,
+/// the result is 1 µs.
 fn ahead(read: &MessageRecord, write: &MessageRecord) -> Micros {
     let least = match (read.fate, write.fate) {
         (DeliveryStatus::Arrived(read), DeliveryStatus::Arrived(write)) => Micros::from(read < write),
@@ -189,7 +191,7 @@ fn ahead(read: &MessageRecord, write: &MessageRecord) -> Micros {
 mod tests {
     use super::*;
 
-    /// The t that trials compute predicts how often delayed reads are fresh.
+    /// The t computed by the trials predicts how often a read that is actually delayed returns fresh data.
     #[test]
     fn reads_so_much_later_are_as_often_up_to_date_as_trials_say() {
         const TRIALS: u64 = 2_000;
@@ -207,7 +209,8 @@ mod tests {
                 let said = first.iter().filter(|seen| seen.t <= wait).count() as f64;
                 let found =
                     (TRIALS..2 * TRIALS).map(seen(wait)).filter(|seen| seen.consistent).count() as f64;
-                // Each is off by at most half the root of the trials, as a standard deviation.
+                // Each count has a standard deviation of at most √`TRIALS` / 2, which gives this bound for
+                // their difference.
                 let error = libm::sqrt(TRIALS as f64 / 2.0);
                 assert!(
                     (said - found).abs() < 3.0 * error,

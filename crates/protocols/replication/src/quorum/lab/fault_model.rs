@@ -1,16 +1,16 @@
-//! How a search tries to break the store.
+//! The faults and commands that the search uses to try to break the store.
 
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_sim::{CommandCall, Input, MS, RandomStream, Sim};
 
-/// The properties hold under all faults except Byzantine ones. None of them depends on clocks.
+/// The properties hold under all faults except Byzantine ones. No property depends on clocks.
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["node"],
     tolerated,
     required_settings: &[
         // With overlapping quorums, a client reads its own writes anyway.
         ("own_writes", &[("session", 1), ("r", 1), ("w", 1)]),
-        // Read repair would hide that anti-entropy is off.
+        // Read repair would mask the effect of turning anti-entropy off.
         ("anti_entropy", &[("read_repair", 0)]),
     ],
     prologues: &[],

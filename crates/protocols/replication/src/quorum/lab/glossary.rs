@@ -1,8 +1,7 @@
-//! The words of the field that the texts of this lab use.
+//! The glossary of this lab.
 
 use netsplit_kit::glossary::{self, Word};
 
-/// Words and what they mean.
 pub static GLOSSARY: &[Word] = &[
     glossary::QUORUM,
     glossary::DISTRIBUTED_SYSTEM,

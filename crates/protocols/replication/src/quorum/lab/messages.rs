@@ -1,4 +1,4 @@
-//! What messages look like: their labels, and their fields.
+//! How messages are drawn and inspected.
 
 use super::super::story::named;
 use crate::quorum::message::{Answer, Entry, Message, Purpose};
@@ -136,7 +136,7 @@ fn versions(stored: &Siblings) -> [(&'static str, Value); 2] {
     [(msg!("values"), stored.text().as_deref().into()), (msg!("version vector"), stored.history().vector())]
 }
 
-/// Hashes, each after its range and its place in the tree: `n1/4 5e2a91c0`.
+/// Lists hashes, each prefixed with its range and its index in the tree, such as `n1/4 5e2a91c0`.
 fn hashes_listed(hashes: &[(NodeId, TreeIndex, u64)]) -> Value {
     let one = |(home, place, hash): &(NodeId, TreeIndex, u64)| {
         Value::Text(format!("n{}/{place} {}", home.0 + 1, short(*hash)))
@@ -144,7 +144,7 @@ fn hashes_listed(hashes: &[(NodeId, TreeIndex, u64)]) -> Value {
     Value::List(hashes.iter().map(one).collect())
 }
 
-/// The first digits of a hash, or a dash for 0, the hash of an empty subtree.
+/// Returns the first eight hex digits of a hash, or a dash for 0, the hash of an empty subtree.
 pub fn short(hash: u64) -> String {
     if hash == 0 { "–".to_owned() } else { format!("{:08x}", hash >> 32) }
 }

@@ -1,4 +1,4 @@
-//! The store as a lab.
+//! The lab for the replicated store: its description, scenarios and views.
 
 mod challenges;
 mod commands;

@@ -9,18 +9,18 @@ pub(super) const N2: NodeId = NodeId(1);
 pub(super) const N3: NodeId = NodeId(2);
 pub(super) const N4: NodeId = NodeId(3);
 pub(super) const N5: NodeId = NodeId(4);
-/// The first and second client beside five nodes.
+/// The IDs of the first two clients in a cluster of five nodes.
 pub(super) const C1: NodeId = NodeId(5);
 pub(super) const C2: NodeId = NodeId(6);
 
-/// Clients do only what they are told.
+/// Clients send only scripted requests.
 const QUIET: (&str, i64) = ("rate", 0);
-/// Coordinators wait longer than anything here takes.
+/// A coordinator timeout that is longer than any delay in these scenarios.
 const PATIENT: (&str, i64) = ("patience", 1_000_000);
-/// Anti-entropy is off, so that another mechanism gets to repair the replica.
+/// Turns anti-entropy off, so that another mechanism has the chance to repair the replica.
 const NO_COMPARING: (&str, i64) = ("anti_entropy", 0);
 
-/// The scenarios, in the order of the page.
+/// The scenarios, in display order.
 pub static SCENES: &[Scene] = &[
     Scene {
         id: "stale-read",
@@ -289,7 +289,7 @@ fn handoff() -> Vec<(Micros, Input)> {
     ]
 }
 
-/// n3 misses x = 2, and n1, which would have noticed, crashes.
+/// A script in which n3 misses x = 2, and the coordinator, n1, crashes before it can notice.
 fn x_is_missed(from: Micros) -> Vec<(Micros, Input)> {
     vec![
         (from, cut(&[&[N1], &[N3]])),

@@ -35,7 +35,7 @@ impl ProtocolView for Quorum {
         }
     }
 
-    /// A node wears the crown while it coordinates a request.
+    /// A node is drawn with a crown while it's coordinating a request.
     fn glyph(node: &NodeContext<Self>) -> Glyph {
         let (role, shape, tone) = match (node.kind, node.state) {
             (Kind::Client, _) => (label!("client"), GlyphShape::Square, Tone::Client),
@@ -87,7 +87,7 @@ fn view_disk(disk: &Disk, config: &Config, out: &mut NodeView) {
     let age = |stored: &Siblings| stored.iter().map(|version| u64::MAX - version.stamp).min();
     for place in sorted_indices(disk.store.iter().map(|(_, stored)| age(stored).unwrap_or(u64::MAX))) {
         let Some((key, stored)) = disk.store.iter().nth(place) else { continue };
-        // Siblings stand out, because a client has to merge them.
+        // Siblings are highlighted because a client has to merge them.
         let tone = if stored.len() > 1 { Tone::Candidate } else { Tone::Follow };
         out.add_badge(named(key, stored), tone);
     }
@@ -150,7 +150,7 @@ fn view_client(client: &Client, out: &mut NodeView) {
     out.caption = request.map(|request| t!("waiting for {request}", request = request.what.op));
 }
 
-/// Each node's versions of each key: replicas first, then nodes with hints.
+/// Builds a table of each node's versions of each key, listing replicas first and then nodes that hold hints.
 fn keys(slots: &[NodeState<Quorum>], config: &Config) -> Panel {
     let ring = &slots[..slots.len().min(config.nodes as usize)];
     let stored = ring.iter().flat_map(|slot| slot.disk.store.iter().map(|(key, _)| key.clone()));
@@ -191,7 +191,8 @@ fn keys(slots: &[NodeState<Quorum>], config: &Config) -> Panel {
     Panel::Table { title: "Keys", head, rows }
 }
 
-/// The trees of each range, from the root down, as far as the replicas differ.
+/// Builds a table of each range's Merkle trees, descending from the root wherever the replicas' hashes
+/// differ.
 fn trees(slots: &[NodeState<Quorum>], config: &Config) -> Panel {
     let mut rows = Vec::new();
     for range in (0..config.nodes as u16).map(NodeId) {

@@ -1,4 +1,4 @@
-//! Challenges, and comparisons side by side.
+//! Challenges and side-by-side comparisons.
 
 use super::scenes::{NO_FENCING, NO_MAJORITY, NO_STONITH, QUIET, R1, R2, R3, STEADY, W1, W2, ask, w1_asks};
 use netsplit_kit::lab::{Aim, Challenge, Comparison};
@@ -45,7 +45,7 @@ pub static CHALLENGES: &[Challenge] = &[
     },
 ];
 
-/// What is worth seeing side by side.
+/// The side-by-side comparisons.
 pub static COMPARISONS: &[Comparison] = &[
     Comparison {
         id: "split",

@@ -1,10 +1,10 @@
-//! What people can tell a worker to do.
+//! The commands that the user can give to a worker.
 
 use crate::split_brain::SplitBrain;
 use netsplit_sim::{CommandIssuer, CommandParser, CommandSpec};
 use netsplit_text::msg;
 
-/// What people can tell nodes to do.
+/// The lab's only command, which makes a worker request the lease.
 pub const COMMANDS: &[(CommandSpec, CommandParser<SplitBrain>)] = &[(
     CommandSpec {
         name: "ask",

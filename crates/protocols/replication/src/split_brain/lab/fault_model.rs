@@ -1,4 +1,4 @@
-//! How a search tries to break it.
+//! The faults and commands that the search uses to try to break the protocol.
 
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::run_command;
@@ -8,7 +8,7 @@ use netsplit_sim::{Input, MS, RandomStream, Sim};
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["replica", "worker", "storage", "power switch"],
     tolerated: |world| Faults { offset: 0, drift: drift(world), ..Faults::ALL },
-    // Either rule is enough, so the absence of one only shows if the other is off, too.
+    // Either rule is enough on its own, so turning one off only causes a violation if the other is off too.
     required_settings: &[("fencing", &[("stonith", 0)]), ("stonith", &[("fencing", 0)])],
     prologues: &[],
     clusters: &[&[], &[("workers", 3)], &[("replicas", 5)]],
@@ -17,8 +17,8 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
     gap: 150 * MS,
 };
 
-/// How much clocks may drift, ppm: a slow holder stops relying on its lease before a fast replica lets it
-/// expire, if ε is at least twice the lease's drift.
+/// Returns the maximum tolerable clock drift, in ppm. A slow holder stops relying on its lease before a fast
+/// replica expires it, as long as ε is at least twice the drift that accumulates over one lease.
 fn drift(world: &dyn Sim) -> u32 {
     let of = |key| world.setting(key).unwrap_or_default();
     (of("epsilon") * 1_000_000 / (2 * of("lease").max(1))).min(i64::from(Faults::ALL.drift)) as u32

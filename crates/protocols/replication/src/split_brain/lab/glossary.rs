@@ -1,8 +1,7 @@
-//! The words that the lab's texts use.
+//! The glossary of this lab.
 
 use netsplit_kit::glossary::{self, Word};
 
-/// Words and what they mean.
 pub static GLOSSARY: &[Word] = &[
     glossary::LOST_UPDATE,
     glossary::SPLIT,

@@ -1,10 +1,10 @@
-//! What messages look like: their labels and their fields.
+//! How messages are drawn and inspected.
 
 use crate::split_brain::message::{Answer, Message, Request, StorageOperation, WorkerLife};
 use netsplit_sim::{InspectorField, Label, MessageRole, MessageStyle, Tone, Value};
 use netsplit_text::{msg, t};
 
-/// The workers of these lives.
+/// Returns the workers that `lives` belong to, as a list for display.
 pub fn workers<'a>(lives: impl IntoIterator<Item = &'a WorkerLife>) -> Value {
     Value::List(lives.into_iter().map(|life| life.worker.into()).collect())
 }

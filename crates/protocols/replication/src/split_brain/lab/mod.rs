@@ -1,4 +1,4 @@
-//! Split brain as a lab: how people meet it.
+//! The split-brain lab: its description, scenarios and views.
 
 mod challenges;
 mod commands;
@@ -16,7 +16,7 @@ use netsplit_text::msg;
 
 pub static FACTORY: Factory = Factory::of::<super::SplitBrain>();
 
-/// Split brain as a lab.
+/// The description of the split-brain lab.
 pub static ABOUT: About = About {
     id: "split-brain",
     title: "Split brain",

@@ -1,4 +1,4 @@
-//! One-click scenarios. Workers ask only when they are told to, and every message takes 20 ms.
+//! One-click scenarios. Workers request the lease only on command, and every message takes 20 ms.
 
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, delay, drift, heal, run_command};
@@ -11,7 +11,7 @@ pub(super) const W1: NodeId = NodeId(3);
 pub(super) const W2: NodeId = NodeId(4);
 const BANK: NodeId = NodeId(5);
 
-/// Workers only ask for the lease when they are told to.
+/// Workers request the lease only on command.
 pub(super) const QUIET: (&str, i64) = ("asks", 0);
 /// Every message takes 20 ms.
 pub(super) const STEADY: [(&str, i64); 2] = [("delay_min", 20_000), ("delay_max", 20_000)];
@@ -20,7 +20,7 @@ pub(super) const NO_FENCING: (&str, i64) = ("fencing", 0);
 pub(super) const NO_STONITH: (&str, i64) = ("stonith", 0);
 const CONDITIONAL: (&str, i64) = ("conditional", 1);
 
-/// The scenarios, in the order of the page.
+/// The scenarios, in display order.
 pub static SCENES: &[Scene] = &[
     Scene {
         id: "hand-over",
@@ -164,7 +164,7 @@ pub(super) fn ask(worker: NodeId) -> Input {
     run_command(worker, "ask", &[])
 }
 
-/// w1 gets the lease.
+/// A script in which w1 acquires the lease.
 pub(super) fn w1_asks() -> Vec<(Micros, Input)> {
     vec![(20 * MS, ask(W1))]
 }
@@ -173,7 +173,7 @@ fn hand_over() -> Vec<(Micros, Input)> {
     vec![(20 * MS, ask(W1)), (500 * MS, ask(W2)), (1_000 * MS, ask(W2))]
 }
 
-/// Both sides reach the bank and the power switch.
+/// A partition that separates the workers. Both sides can still reach the bank and the power switch.
 fn split() -> Vec<(Micros, Input)> {
     vec![
         (20 * MS, ask(W1)),

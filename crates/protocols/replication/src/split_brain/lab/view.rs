@@ -1,4 +1,4 @@
-//! How nodes look, and the tables of requests and leases.
+//! How nodes are drawn, and the tables of requests and leases.
 
 use super::commands::COMMANDS;
 use super::messages::{euros, workers};
@@ -114,7 +114,7 @@ impl ProtocolView for SplitBrain {
     }
 }
 
-/// A worker's role at the moment, and how that looks.
+/// Returns the label, shape and tone for a worker's current role.
 fn worker_glyph(worker: &Worker) -> (Label, GlyphShape, Tone) {
     match worker {
         Worker { off: true, .. } => (label!("without power" => "powered off"), GlyphShape::Plain, Tone::Bad),
@@ -137,7 +137,7 @@ fn view_replica(grants: &Grants, config: &Config, out: &mut NodeView) {
     }
 }
 
-/// A worker's name on the stage.
+/// Returns a worker's display name, such as `w1`.
 fn name(worker: NodeId, config: &Config) -> String {
     format!("w{}", u64::from(worker.0).saturating_sub(config.replicas) + 1)
 }

@@ -1,4 +1,4 @@
-//! How many requests fail while a bad canary is being watched.
+//! Measures how many requests fail while a bad canary is being watched.
 
 use crate::deployment::{BALANCER, Config, Deployment, Strategy};
 use netsplit_kit::experiment::{
@@ -63,7 +63,8 @@ impl Trial for BadCanary {
         world.run(When::after_all_events_at(begin), None);
         let release = netsplit_kit::script::run_command(BALANCER, "release", &[]);
         world.apply_input(&release, None).expect("the balancer runs");
-        // The server restarts, and the balancer checks it ten times a second.
+        // Run for the bake time, during which the canary restarts and the balancer checks the rollout ten
+        // times a second.
         world.run(When::after_all_events_at(begin + self.time), None);
         let failed = match &world.nodes()[0].state {
             Some(Deployment::People(people)) => people.failed,

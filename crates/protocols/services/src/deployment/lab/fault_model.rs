@@ -2,9 +2,9 @@ use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, MS, RandomStream};
 
-/// A rollout survives any crash and any network fault. How long a version is watched is measured on a
-/// clock, which must not jump. The searches use a version that always fails: the analysis can miss a
-/// subtler one by chance.
+/// A rollout survives any crash and any network fault. The bake time is measured on a clock, so clocks must
+/// not jump. The searches use a version that always fails, because the analysis can miss a subtler bug by
+/// chance.
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["balancer", "server", "database"],
     tolerated: |_| Faults { offset: 0, drift: 0, ..Faults::ALL },

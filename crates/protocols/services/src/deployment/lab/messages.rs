@@ -38,7 +38,7 @@ impl netsplit_sim::Message for Message {
             Message::Record { .. } => (label!("Record"), MessageRole::Reply, Tone::Follow),
             Message::Write { .. } => (label!("Write"), MessageRole::Request, Tone::Follow),
         };
-        // Playback slows down only for the steps of the rollout. Requests are a stream.
+        // Playback slows down only for the steps of the rollout, not for the steady stream of requests.
         let routine =
             !matches!(self, Message::Stop { repeated: false, .. } | Message::Install { repeated: false, .. });
         MessageStyle { kind, form, tone, routine }

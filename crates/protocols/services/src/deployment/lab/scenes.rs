@@ -7,7 +7,7 @@ pub(super) fn release() -> Input {
     run_command(BALANCER, "release", &[])
 }
 
-/// In the order in which the page shows them.
+/// The scenarios, in display order.
 pub static SCENES: &[Scene] = &[
     Scene {
         id: "one-by-one",

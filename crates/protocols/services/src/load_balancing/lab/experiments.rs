@@ -1,4 +1,4 @@
-//! How long customers spend in the system if each compares d queues before joining one.
+//! Measures how long customers spend in the system if each compares d queues before joining one.
 
 use crate::load_balancing::{Algorithm, Balancing, Config};
 use netsplit_kit::experiment::{
@@ -23,7 +23,7 @@ netsplit_sim::config! {
     }
 }
 
-/// The mean service time, µs.
+/// The mean service time, in µs.
 const WORK: Micros = 100 * MS;
 
 impl Trial for Supermarket {
@@ -60,7 +60,7 @@ impl Trial for Supermarket {
         let network = NetworkConfig { delay_min: 0, delay_max: 0, ..NetworkConfig::default() };
         let mut world = World::<Balancing>::new(config, network, seed).without_monitors();
         let (from, to) = (self.time * WORK, 2 * self.time * WORK);
-        // The last customers must have left, too.
+        // Run past the end of the measurement, so that the last customers have time to leave.
         world.run(When::after_all_events_at(to + 100 * WORK), None);
         let history = world.client_operations();
         let counted = history.iter().filter(|operation| (from..to).contains(&operation.invoked));
@@ -73,8 +73,8 @@ impl Trial for Supermarket {
         vec![Sample::Counted(sum * 1_000_000 / (count * WORK).max(1))]
     }
 
-    /// Expected time in the system for very many servers: Σ λ^((dⁱ − d) / (d − 1)) for i from 1, and 1 / (1
-    /// − λ) for d = 1.
+    /// Returns the expected time in the system as the number of servers grows large: Σ λ^((dⁱ − d) / (d − 1))
+    /// over i ≥ 1, or 1 / (1 − λ) for d = 1.
     fn published(&self, _: usize) -> Option<PublishedFigure> {
         let (load, d) = (self.load as f64 / 10_000.0, self.choices as f64);
         let term = |i: i32| libm::pow(load, (libm::pow(d, f64::from(i)) - d) / (d - 1.0));

@@ -2,8 +2,8 @@ use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, MS, RandomStream};
 
-/// The properties hold whatever happens to servers and network. A clock that drifts makes a server slower
-/// for good, so it is not tolerated.
+/// The properties hold despite any crash or network fault. Clock drift isn't tolerated, because it makes a
+/// server permanently slower.
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["server", "balancer"],
     tolerated: |_| Faults { drift: 0, ..Faults::ALL },

@@ -31,7 +31,8 @@ impl netsplit_sim::Message for Message {
             Message::Start => (label!("Start"), MessageRole::Request, Tone::Candidate),
             Message::Closed => (label!("Connection closed"), MessageRole::Rejection, Tone::Bad),
         };
-        // First requests and those sent by hand can be followed one by one. The rest is a stream.
+        // Each client's first request, and any request sent by hand, is worth following individually. The
+        // rest are routine traffic.
         let routine =
             self.job().map_or(!matches!(self, Message::Start), |job| job.serial > 1 && !job.by_hand);
         MessageStyle { kind, form, tone, routine }

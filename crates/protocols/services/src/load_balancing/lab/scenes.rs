@@ -6,14 +6,14 @@ use netsplit_sim::{Input, MS, Micros, NodeId};
 pub(super) const SHOP1: NodeId = NodeId(1);
 pub(super) const SHOP2: NodeId = NodeId(2);
 
-/// The first client, where there are four servers.
+/// The ID of the first client when there are four servers.
 const C1: NodeId = NodeId(5);
 
 fn shop1_breaks() -> Vec<(Micros, Input)> {
     vec![(1_000 * MS, set("broken", 1))]
 }
 
-/// In the order in which the page shows them.
+/// The scenarios, in display order.
 pub static SCENES: &[Scene] = &[
     Scene {
         id: "round-robin",

@@ -71,7 +71,7 @@ fn view_client(client: &Client, out: &mut NodeView) {
     out.add_memory_field(msg!("requests sent"), client.made);
     out.add_memory_field(msg!("open"), client.open.len() as u64);
     let open = client.open.len() as u64;
-    // Always shown, so that the layout doesn't move when a request has to wait.
+    // Always show the badge, so that the layout doesn't shift when a request has to wait.
     out.add_badge(describe_queue(open), Tone::Client);
     out.add_memory_field(msg!("errors"), client.errors);
 }

@@ -3,7 +3,7 @@ use netsplit_kit::script::run_command;
 use netsplit_kit::shop::CUSTOMERS;
 use netsplit_sim::{Input, MS, RandomStream};
 
-/// The properties hold whatever crashes and whatever the network does.
+/// The properties hold despite any crash or network fault.
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["shop", "queue", "packer"],
     tolerated: |_| Faults::ALL,

@@ -5,17 +5,18 @@ use netsplit_sim::{Input, MS, Micros, NodeId};
 
 pub(super) const PACK1: NodeId = NodeId(2);
 const PACK2: NodeId = NodeId(3);
-/// Its place when there are two packers.
+/// The ID of the database when there are two packers.
 const DATABASE: NodeId = NodeId(4);
 
-/// Only the script orders, and every message takes 20 ms, so that a script knows what is in flight.
+/// Only the script places orders, and every message takes 20 ms, so that a script can predict what is in
+/// flight.
 pub(super) const EVEN: [(&str, i64); 3] = [("rate", 0), ("delay_min", 20_000), ("delay_max", 20_000)];
 
 pub(super) fn orders(customer: &str) -> Input {
     run_command(SHOP, "order", &[("customer", customer)])
 }
 
-/// Messages from one node to another are lost from now on.
+/// Returns a fault that drops all further messages from `from` to `to`.
 pub(super) fn cut_one_way(from: NodeId, to: NodeId) -> Input {
     Input::Cut { sides: vec![[from].into_iter().collect(), [to].into_iter().collect()], one_way: true }
 }
@@ -25,13 +26,13 @@ fn one_order() -> Vec<(Micros, Input)> {
     vec![(60 * MS, orders("ann"))]
 }
 
-/// The same, but the packer crashes while it packs.
+/// Ann places an order, and the packer crashes while packing it.
 fn crash_at_work() -> Vec<(Micros, Input)> {
     [one_order(), vec![(300 * MS, kill(PACK1)), (700 * MS, restart(PACK1))]].concat()
 }
 
-/// The same, but the packer's acknowledgement is lost, whether it is sent at 500 ms or after the database's
-/// reply at 540 ms.
+/// Ann places an order, and the packer's acknowledgement is lost, whether it is sent at 500 ms or after the
+/// database's reply at 540 ms.
 fn acknowledgement_lost() -> Vec<(Micros, Input)> {
     [one_order(), vec![(490 * MS, cut_one_way(PACK1, QUEUE)), (560 * MS, heal())]].concat()
 }

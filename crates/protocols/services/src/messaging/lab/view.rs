@@ -98,7 +98,7 @@ fn cell(order: Order, committed: bool) -> LogCell {
     }
 }
 
-/// Orders that the queue has not acknowledged.
+/// Shows the orders that the queue hasn't acknowledged yet.
 fn view_shop(disk: &Disk, out: &mut NodeView) {
     let open = disk.orders.from(disk.acknowledged.into()).take(CELLS);
     out.cells = open.map(|order| cell(*order, false)).collect();
@@ -109,7 +109,7 @@ fn view_shop(disk: &Disk, out: &mut NodeView) {
     out.add_disk_field(msg!("acknowledged"), disk.acknowledged);
 }
 
-/// Unfinished orders, filled while a packer has them.
+/// Shows the unfinished orders. An order's cell is filled while a packer has it.
 fn view_queue(disk: &Disk, out: &mut NodeView) {
     out.cells = disk.jobs.iter().take(CELLS).map(|(_, job)| cell(job.order, job.packer.is_some())).collect();
     out.cells_total = disk.jobs.len() as u64;

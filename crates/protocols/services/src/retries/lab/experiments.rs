@@ -1,5 +1,5 @@
-//! Clients that contend for a row: how many attempts it takes until all of them have changed it, and how
-//! long.
+//! Measures how many attempts, and how much time, contending clients need until all of them have updated the
+//! row.
 
 use crate::retries::{Backoff, Config, Retries, Row};
 use netsplit_kit::experiment::{
@@ -23,10 +23,10 @@ netsplit_sim::config! {
     }
 }
 
-/// A message takes 10 ms with a standard deviation of 2 ms, as in the source. There the delay is normally
-/// distributed, here uniformly.
+/// The range of message delays, in µs: a mean of 10 ms and a standard deviation of 2 ms, as in the source.
+/// The source's delays are normally distributed, whereas these are uniform.
 const DELAY: (Micros, Micros) = (6_536, 13_464);
-/// Longer than any run takes.
+/// A time limit that no run should reach.
 const LIMIT: Micros = 600_000 * MS;
 
 impl Trial for Jitter {

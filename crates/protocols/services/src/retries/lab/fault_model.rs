@@ -2,8 +2,8 @@ use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, MS, RandomStream};
 
-/// However long a fault lasts, the load comes down afterwards. A clock that drifts makes a
-/// service slower for good, so it is not tolerated.
+/// The load returns to normal after a fault, however long the fault lasts. Clock drift isn't tolerated,
+/// because it makes a service permanently slower.
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["service", "crowd"],
     tolerated: |_| Faults { drift: 0, ..Faults::ALL },

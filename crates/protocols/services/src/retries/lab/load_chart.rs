@@ -1,4 +1,5 @@
-//! The picture of a metastable failure: after the trigger, load stays above capacity and goodput at zero.
+//! The chart that shows a metastable failure: after the trigger, load stays above capacity and goodput stays
+//! at zero.
 
 use crate::retries::{Config, Sample};
 use netsplit_sim::{Curve, LineChart, Micros, SharedVec, Tone};
@@ -38,7 +39,7 @@ pub fn load_chart(samples: &SharedVec<Sample>, config: &Config) -> LineChart {
     }
 }
 
-/// A horizontal line, with a step wherever the service time was changed.
+/// Returns the capacity curve: a horizontal line, with a step wherever the service time was changed.
 fn capacity(samples: &SharedVec<Sample>, config: &Config) -> Curve {
     let point = |at: f64, service_time| (at, 1.0 / seconds(service_time));
     let mut current = samples.get(0).map_or(config.work, |first| first.service_time);

@@ -16,7 +16,8 @@ impl netsplit_sim::Message for Message {
             Message::Written(_, true) => (label!("Changed" => "Success"), MessageRole::Reply, Tone::Good),
             Message::Written(_, false) => (label!("Conflict"), MessageRole::Rejection, Tone::Bad),
         };
-        // The first call can be followed, and so can the start of an order placed by hand. The rest is a stream.
+        // The first call, and the first attempt of an order placed by hand, are worth following individually.
+        // Other calls are routine traffic.
         let routine = match self {
             Message::Call { attempt: 1, by_hand: true, .. } => false,
             Message::Call { call, .. } | Message::Answer { call, .. } => *call > 1,

@@ -2,14 +2,14 @@ use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{kill, run_command};
 use netsplit_sim::{Input, MS, Micros, NodeId};
 
-/// The service, where there is only one.
+/// The ID of the service when there is only one.
 pub(super) const PAYMENT: NodeId = NodeId(0);
 const CROWD: NodeId = NodeId(1);
 /// The last service in a chain of four.
 pub(super) const LEDGER: NodeId = NodeId(3);
 pub(super) const CHAIN_CROWD: NodeId = NodeId(4);
 
-/// A user in this crowd orders a lamp.
+/// Returns a command that makes a user in `crowd` order a lamp.
 pub(super) fn orders(crowd: NodeId) -> Input {
     run_command(crowd, "order", &[])
 }

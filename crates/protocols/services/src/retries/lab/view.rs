@@ -100,8 +100,8 @@ fn view_caller(caller: &Caller, config: &Config, out: &mut NodeView) {
         out.add_badge(t!("breaker {state}", state = tr(word)), tone);
     }
     let open = caller.open.len() as u64;
-    // With several services, what matters is how much is sent on. Always shown, so that the layout doesn't
-    // move when a request has to wait.
+    // With several services, the number of calls sent downstream matters more than the queue. Always show the
+    // badge, so that the layout doesn't shift when a request has to wait.
     let words = if config.layers > 1 { t!("calls sent: {n}", n = caller.sent) } else { describe_queue(open) };
     out.add_badge(words, Tone::Client);
 }

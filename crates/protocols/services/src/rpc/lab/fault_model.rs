@@ -2,7 +2,7 @@ use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, MS, RandomStream};
 
-/// The properties hold whatever crashes and whatever the network does.
+/// The properties hold despite any crash or network fault.
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["server", "customer"],
     tolerated: |_| Faults::ALL,

@@ -5,28 +5,30 @@ use netsplit_sim::{Input, MS, Micros, NodeId};
 
 pub(super) const ANN: NodeId = NodeId(1);
 
-/// Only the script makes payments, and every message takes 20 ms, so that a script knows what is in flight.
+/// Only the script makes payments, and every message takes 20 ms, so that a script can predict what is in
+/// flight.
 pub(super) const EVEN: [(&str, i64); 3] = [("rate", 0), ("delay_min", 20_000), ("delay_max", 20_000)];
 
-/// Calls wait at the server for longer than their deadline allows, and none is retransmitted meanwhile.
+/// Calls are queued at the server for longer than their deadline allows, and aren't retransmitted in the
+/// meantime.
 const BUSY: [(&str, i64); 3] = [("deadline", 150_000), ("queueing", 200_000), ("patience", 300_000)];
 
-/// A customer pays for a lamp. From 40 ms on, customers know the export.
+/// Returns a command that makes `customer` pay for a lamp. Customers are bound to the export by 40 ms.
 pub(super) fn pays(customer: NodeId) -> Input {
     run_command(customer, "pay", &[])
 }
 
-/// Ann pays. payment takes her money at 80 ms; its reply at 90 ms is lost.
+/// Ann pays. The server takes her money at 80 ms, but the reply that it sends at 90 ms is lost.
 fn answer_lost() -> Vec<(Micros, Input)> {
     vec![(60 * MS, pays(ANN)), (100 * MS, lose(PAYMENT, ANN, 2))]
 }
 
-/// Ann pays. payment crashes after it has taken her money, before it replies.
+/// Ann pays. The server crashes after taking her money but before replying.
 fn crash_between() -> Vec<(Micros, Input)> {
     vec![(60 * MS, pays(ANN)), (85 * MS, kill(PAYMENT)), (130 * MS, restart(PAYMENT))]
 }
 
-/// In the order in which the page shows them.
+/// The scenarios, in display order.
 pub static SCENES: &[Scene] = &[
     Scene {
         id: "call",

@@ -99,7 +99,8 @@ fn view_caller(caller: &Caller, out: &mut NodeView) {
     });
 }
 
-/// Warns of calls that are repeated although the reply is on its way.
+/// Returns a warning if the timeout is so short that calls can be retransmitted while the reply is still on
+/// its way.
 pub fn warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
     let answered = 2 * network.delay_max + config.queueing + config.work;
     let needless = (config.patience <= answered).then(|| {

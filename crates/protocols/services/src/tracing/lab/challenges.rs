@@ -23,7 +23,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(60 * MS, order())],
         aim: Aim::Reach("before its cause"),
-        // orders has a clock that runs ahead of the services it calls.
+        // Set the order service's clock ahead of the clocks of the services it calls.
         solution: || vec![(70 * MS, Input::Skew { node: NodeId(3), offset: 500_000, drift: 0 })],
     },
 ];

@@ -2,7 +2,7 @@ use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, MS, RandomStream};
 
-/// Crashes and wrong clocks never change what caused what.
+/// Tracing tolerates every fault, because crashes and clock skew don't change causality.
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["service", "collector"],
     tolerated: |_| Faults::ALL,

@@ -2,7 +2,7 @@ use crate::tracing::{Message, SpanContext};
 use netsplit_sim::{InspectorField, MessageRole, MessageStyle, Tone, Value, label};
 use netsplit_text::{msg, t};
 
-/// The first digits of an id, enough to tell it from others.
+/// Returns the first four hex digits of an ID, enough to distinguish it from other IDs.
 pub fn short(id: u64) -> String {
     format!("{:04x}", id >> 48)
 }

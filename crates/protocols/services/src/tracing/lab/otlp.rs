@@ -1,14 +1,14 @@
-//! A trace as OTLP JSON (OpenTelemetry Protocol 1.x), a file that Jaeger opens.
+//! Exports a trace as OTLP JSON (OpenTelemetry Protocol 1.x), which Jaeger can open.
 
 use crate::tracing::{SERVICES, Span, service_spec};
 use netsplit_sim::{DownloadableFile, Micros};
 use netsplit_text::msg;
 
-/// The simulation begins on 1 January 2026, in s since 1970, so that traces have a plausible date.
+/// The start of the simulation as a Unix timestamp (1 January 2026), so that traces have a plausible date.
 const BEGINNING: u64 = 1_767_225_600;
-/// `SPAN_KIND_SERVER`.
+/// OTLP's `SPAN_KIND_SERVER`.
 const SERVER: u32 = 2;
-/// `STATUS_CODE_ERROR`.
+/// OTLP's `STATUS_CODE_ERROR`.
 const ERROR: u32 = 2;
 
 pub fn document(spans: &[Span]) -> DownloadableFile {
@@ -21,7 +21,7 @@ pub fn document(spans: &[Span]) -> DownloadableFile {
     }
 }
 
-/// A span and its service. All names are plain letters, so nothing needs escaping.
+/// Serialises a span and its service as JSON. Service names contain only letters, so nothing needs escaping.
 fn resource(span: &Span) -> String {
     let name = service_spec(span.service).map_or(SERVICES[0].name, |part| part.name);
     let context = span.context;

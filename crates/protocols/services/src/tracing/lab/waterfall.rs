@@ -1,5 +1,5 @@
-//! The panels: the current order as a waterfall that grows while it runs, the trace that the collector has
-//! stored, and the services' logs.
+//! The tracing panels: a live waterfall of the current order, the trace stored by the collector, and the
+//! services' logs.
 
 use super::messages::short;
 use super::otlp;
@@ -9,17 +9,18 @@ use crate::tracing::{
 use netsplit_sim::{Micros, NodeId, NodeState, Panel, SpanWaterfall, Tone, Value, WaterfallBar};
 use netsplit_text::{msg, t};
 
-/// How many log lines of each service are searched.
+/// The number of recent log lines to search in each service's log.
 const LINES: usize = 60;
 
 /// The colour of a busy service on the stage.
 pub const RUNNING: Tone = Tone::Lead;
 /// The colour of the collector on the stage.
 pub const COLLECTED: Tone = Tone::Follow;
-/// Over, but on its way, lost, not sampled or dropped.
+/// The colour of a span that has ended but is not at the collector: in flight, lost, not sampled or dropped.
 const NOT_COLLECTED: Tone = Tone::Candidate;
 
-/// The current order as the observer sees it. The colours say how much of that the collector knows.
+/// Builds the live waterfall of the current order, as the observer sees it. Colours show which spans have
+/// reached the collector.
 pub fn live(slots: &[NodeState<Tracing>], monitors: &Monitors, config: &Config) -> Panel {
     let row = |seen: &TrueSpan| {
         let (began, until) = true_times(seen, monitors.now);
@@ -36,8 +37,8 @@ pub fn live(slots: &[NodeState<Tracing>], monitors: &Monitors, config: &Config) 
     Panel::Waterfall(SpanWaterfall { title: msg!("Waterfall"), bars, file: None })
 }
 
-/// What a tracing tool would show: the current order's trace if the collector has stored it, or else
-/// the newest.
+/// Builds the waterfall that a tracing tool would show: the current order's trace if the collector has stored
+/// it, or else the newest stored trace.
 pub fn stored(slots: &[NodeState<Tracing>], monitors: &Monitors, config: &Config) -> Panel {
     let kept = &slots[COLLECTOR.index()].disk.kept;
     let trace = kept.iter().find(|kept| Some(kept.trace) == followed_trace(monitors)).or(kept.last());
@@ -52,7 +53,7 @@ fn followed_trace(monitors: &Monitors) -> Option<u64> {
     monitors.followed_spans().first().map(|span| span.context.trace)
 }
 
-/// The collector's copy of a span, whether stored or buffered for tail sampling.
+/// Returns the collector's copy of a span, whether stored or buffered for tail sampling.
 fn collected<'a>(seen: &TrueSpan, collector: &'a NodeState<Tracing>) -> Option<&'a Span> {
     let id = seen.context.trace;
     let stored = collector.disk.kept.iter().find(|kept| kept.trace == id).map(|kept| &kept.spans);
@@ -74,7 +75,7 @@ fn true_times(seen: &TrueSpan, now: Micros) -> (Micros, Micros) {
     }
 }
 
-/// One bar for each span, in the order of a tree.
+/// Returns one bar per span, in depth-first order.
 fn bars(spans: &[Span], tones: &[Tone], monitors: &Monitors, config: &Config) -> Vec<WaterfallBar> {
     let signed = |(from, to): (Micros, Micros)| (from as i64, to as i64);
     let truth = |span: &Span| {
@@ -106,7 +107,7 @@ fn parent(span: &Span, spans: &[Span]) -> Option<usize> {
     spans.iter().position(|other| other.context.span == parent)
 }
 
-/// What the services have logged under the current order's trace ID, sorted by their clocks.
+/// Builds a table of the log lines with the current order's trace ID, sorted by local timestamp.
 pub fn logs(slots: &[NodeState<Tracing>], monitors: &Monitors) -> Panel {
     let trace = followed_trace(monitors);
     let mut lines = Vec::new();

@@ -34,7 +34,7 @@ impl Trial for Steps {
     };
 
     fn run(&self, seed: u64) -> Vec<Sample> {
-        // Nothing but the lookup is sent: the ring is perfect from the start, and stays so.
+        // The ring starts out correct and never changes, so the only messages are the lookup's.
         let config = Config {
             nodes: self.nodes,
             successors: 1,
@@ -53,7 +53,7 @@ impl Trial for Steps {
             )
             .expect("every node can look something up");
         world.run(When::after_all_events_at(2_000 * MS), None);
-        // A request and a reply for each node.
+        // Each hop takes one request and one reply.
         vec![Sample::Counted(world.message_count() / 2 * 1_000_000)]
     }
 

@@ -6,20 +6,20 @@ const fn n(number: u16) -> NodeId {
     NodeId(number - 1)
 }
 
-/// Only the script looks anything up.
+/// Turns off random lookups, leaving only the script's.
 pub(super) const QUIET: (&str, i64) = ("rate", 0);
 
 pub(super) fn looks_up(node: NodeId, key: &str) -> Input {
     run_command(node, "look-up", &[("key", key)])
 }
 
-/// Half of the ring is cut off for three seconds.
+/// Cuts off half of the ring for three seconds.
 fn split() -> Vec<(Micros, Input)> {
     let sides = [&[n(1), n(2), n(3), n(4)][..], &[n(5), n(6), n(7), n(8)]];
     vec![(500 * MS, cut(&sides)), (3_500 * MS, heal())]
 }
 
-/// In the order in which the page shows them.
+/// The lab's scenes, in display order.
 pub static SCENES: &[Scene] = &[
     Scene {
         id: "look-up",
@@ -29,7 +29,7 @@ pub static SCENES: &[Scene] = &[
             has the key.",
         settings: &[QUIET, ("nodes", 12), ("successors", 2)],
         seed: 1,
-        // The lab opens on this scene, so random lookups follow it.
+        // This is the lab's opening scene, so turn on random lookups once it ends.
         script: || vec![(50 * MS, looks_up(n(8), "bird")), (400 * MS, set("rate", 20))],
         until: 400 * MS,
         point: Aim::Reach("found"),

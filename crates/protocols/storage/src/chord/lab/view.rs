@@ -91,7 +91,8 @@ fn caption(node: &NodeContext<Chord>) -> Option<String> {
     Some(t!("“{key}” is on {node}", key = wanted.key, node = owner.name()))
 }
 
-/// Fingers are drawn only during a lookup: those of all nodes would hide the ring.
+/// Builds a node's view of the ring. Fingers are drawn only during a lookup, because drawing every node's
+/// fingers would hide the ring.
 fn hash_ring(node: &NodeContext<Chord>) -> HashRingView {
     let Disk { me, successors, fingers, .. } = node.disk;
     let mut ring =

@@ -2,7 +2,7 @@ use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, MS, RandomStream};
 
-/// Any node can crash, and the network can do anything. Leases are measured on clocks, which must not jump.
+/// Tolerates crashes and all network faults, but not clock faults, because leases depend on clocks.
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["master", "chunk server", "client"],
     tolerated: |_| Faults { offset: 0, drift: 0, ..Faults::ALL },

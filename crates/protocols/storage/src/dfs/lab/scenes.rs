@@ -10,7 +10,7 @@ const U2: NodeId = NodeId(4);
 pub(super) const V1: NodeId = NodeId(5);
 const V2: NodeId = NodeId(6);
 
-/// Only the script writes, and every message takes 10 ms.
+/// Settings with no random requests and a fixed message delay of 10 ms.
 pub(super) const EVEN: [(&str, i64); 3] = [("rate", 0), ("delay_min", 10_000), ("delay_max", 10_000)];
 
 pub(super) fn append(client: NodeId) -> Input {
@@ -21,7 +21,7 @@ fn read(client: NodeId) -> Input {
     run_command(client, "read", &[])
 }
 
-/// Ann has written a line. At 300 ms it is on u1, v1 and v2.
+/// Ann appends one line, which is on u1, v1 and v2 by 300 ms.
 fn one_line() -> Vec<(Micros, Input)> {
     vec![(60 * MS, append(ANN))]
 }
@@ -31,12 +31,12 @@ fn missed_write() -> Vec<(Micros, Input)> {
     [one_line(), vec![(300 * MS, append(ANN)), (375 * MS, lose(U1, V2, 3))]].concat()
 }
 
-/// After that, both clients read, each from a random replica.
+/// Runs `missed_write`, then has both clients read, each from a random replica.
 fn missed_write_and_reads() -> Vec<(Micros, Input)> {
     [missed_write(), vec![(1_000 * MS, read(ANN)), (1_000 * MS, read(BEN))]].concat()
 }
 
-/// In the order in which the page shows them.
+/// The lab's scenes, in display order.
 pub static SCENES: &[Scene] = &[
     Scene {
         id: "append",
@@ -71,7 +71,7 @@ pub static SCENES: &[Scene] = &[
         seed: 1,
         script: || {
             let fire = vec![(400 * MS, kill(V1)), (400 * MS, kill(V2))];
-            // The lab opens on this scene, so the clients carry on by themselves afterwards.
+            // This is the lab's opening scene, so turn on random requests once it ends.
             let afterwards = vec![(2_000 * MS, read(BEN)), (2_200 * MS, set("rate", 100))];
             [one_line(), fire, afterwards].concat()
         },

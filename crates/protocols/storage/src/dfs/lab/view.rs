@@ -10,7 +10,7 @@ use netsplit_sim::{
 };
 use netsplit_text::{msg, t, tn};
 
-/// How many of a replica's lines its caption spells out.
+/// The number of a replica's lines shown in its caption.
 const LINES_SHOWN: usize = 3;
 
 impl ProtocolView for Files {
@@ -72,7 +72,7 @@ impl ProtocolView for Files {
 fn cell(index: u64, record: Option<Record>) -> LogCell {
     LogCell {
         index,
-        // A3 is ann's third line.
+        // For example, A3 is ann's third line.
         mark: record.map_or(LogCell::GAP, |record| if record.by == FIRST_CLIENT { "A" } else { "B" }),
         epoch: record.map_or(0, |record| record.serial.into()),
         value: record.map_or_else(|| t!("padding").to_owned(), name),
@@ -118,7 +118,7 @@ fn view_replicas<'a>(replicas: impl DoubleEndedIterator<Item = &'a (u32, Replica
     out.cells = cells(replica);
     out.cells_total = out.cells.len() as u64;
     out.cells_summary = tn!(replica.records.iter().flatten().count() as u64, "{n} line", "{n} lines");
-    // The stage is usually too crowded for cells, and it should still show where replicas differ.
+    // The stage is usually too crowded for cells, so use the caption to show where replicas differ.
     let skipped = out.cells.len().saturating_sub(LINES_SHOWN);
     let last: Vec<&str> = out.cells[skipped..].iter().map(|cell| cell.value.as_str()).collect();
     let more = if skipped > 0 { "… " } else { "" };
@@ -137,7 +137,7 @@ fn view_chunks(chunks: &[Chunk], out: &mut NodeView) {
     out.add_disk_field(msg!("chunks"), chunks.len() as u64);
 }
 
-/// The last chunk on all its servers, one below the other.
+/// Builds a grid of a chunk's replicas, one row per server.
 fn replicas_panel(chunk: u32, slots: &[NodeState<Files>]) -> Panel {
     let row = |(slot, node): (&NodeState<Files>, u16)| {
         let replica = slot.disk.replicas.get(&chunk)?;
@@ -147,7 +147,7 @@ fn replicas_panel(chunk: u32, slots: &[NodeState<Files>]) -> Panel {
     Panel::Grid { title: msg!("Last chunk"), first: 1, rows: servers.filter_map(row).collect() }
 }
 
-/// Where each chunk is, as far as the master knows.
+/// Builds a table of chunk locations, as recorded by the master.
 fn chunk_table(chunks: &[Chunk]) -> Panel {
     let row = |(number, chunk): (u32, &Chunk)| {
         let members = chunk.members.iter().map(|member| (*member).into()).collect();

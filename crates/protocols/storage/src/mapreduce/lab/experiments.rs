@@ -1,4 +1,4 @@
-//! How much longer a job takes without backup tasks.
+//! Measures how much longer a job takes without backup tasks.
 
 use crate::mapreduce::{Config, MASTER, MapReduce, TEXTS};
 use netsplit_kit::experiment::{
@@ -23,7 +23,7 @@ netsplit_sim::config! {
     }
 }
 
-/// How often the default text is repeated, so that there is enough work for all workers.
+/// The number of times the default text is repeated, so that there is enough work for all workers.
 const REPEATED: usize = 12;
 
 impl Trial for SlowMachine {
@@ -63,7 +63,7 @@ impl Trial for SlowMachine {
         vec![took.map_or(Sample::Never, Sample::After)]
     }
 
-    /// The paper's times are those of other machines; only the ratio can be compared.
+    /// The paper's times were measured on different hardware, so only their ratio is comparable.
     fn published(&self, _: usize) -> Option<PublishedFigure> {
         None
     }

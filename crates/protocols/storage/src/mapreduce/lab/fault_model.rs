@@ -1,8 +1,8 @@
 use netsplit_kit::lab::{FaultModel, Faults};
 use netsplit_sim::MS;
 
-/// Any node can crash, and the network can do anything. Timeouts are measured on the master's clock, which
-/// must not jump.
+/// Tolerates crashes and all network faults, but not clock faults, because timeouts depend on the master's
+/// clock.
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["master", "worker"],
     tolerated: |_| Faults { offset: 0, drift: 0, ..Faults::ALL },

@@ -11,7 +11,7 @@ pub fn all(slots: &[NodeState<MapReduce>]) -> Vec<Panel> {
     vec![words(job), tasks(job), shuffle(job, slots)]
 }
 
-/// The words counted so far, the most frequent first.
+/// Builds a table of the words counted so far, most frequent first.
 fn words(job: Option<&Job>) -> Panel {
     let counts = job.map(Job::counts).unwrap_or_default();
     let rows = counts.0.into_iter().map(|(word, count)| vec![word.into(), count.into()]).collect();
@@ -41,7 +41,7 @@ fn tasks(job: Option<&Job>) -> Panel {
     Panel::Table { title: msg!("Tasks"), head, rows: rows.unwrap_or_default() }
 }
 
-/// Every intermediate file that is on a mapper's disk, and the reducer that it is meant for.
+/// Builds a table of the intermediate files on the mappers' disks, with the reducer that each file is for.
 fn shuffle(job: Option<&Job>, slots: &[NodeState<MapReduce>]) -> Panel {
     let mut rows = Vec::new();
     if let Some(job) = job {

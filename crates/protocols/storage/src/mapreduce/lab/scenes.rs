@@ -6,17 +6,17 @@ use netsplit_sim::{Input, MS, Micros, NodeId};
 pub(super) const W1: NodeId = NodeId(1);
 pub(super) const W2: NodeId = NodeId(2);
 
-/// Every message takes 20 ms, so that a script knows what is in flight.
+/// Fixes the message delay at 20 ms, so that scripts can predict which messages are in flight.
 pub(super) const EVEN: [(&str, i64); 2] = [("delay_min", 20_000), ("delay_max", 20_000)];
 
 const ONE_JOB: (&str, i64) = ("next", 0);
 
-/// Replaces the rhyme before any worker has been given a task.
+/// Replaces the default rhyme with `text` before any task has been assigned.
 fn count(text: &str) -> Vec<(Micros, Input)> {
     vec![(10 * MS, run_command(MASTER, "count", &[("text", text)]))]
 }
 
-/// In the order in which the page shows them.
+/// The lab's scenes, in display order.
 pub static SCENES: &[Scene] = &[
     Scene {
         id: "count",

@@ -50,7 +50,7 @@ impl ProtocolView for MapReduce {
     }
 }
 
-/// A cell for each task, filled once it is completed.
+/// Draws one cell per task, filled once the task is completed.
 fn view_job(job: &Job, out: &mut NodeView) {
     let cell = |mark: &'static str, value: fn(usize) -> String| {
         move |(nth, task): (usize, &Task)| LogCell {
@@ -77,7 +77,7 @@ fn view_job(job: &Job, out: &mut NodeView) {
     out.add_memory_field(msg!("job"), job.id);
 }
 
-/// The caption shows the data that a worker holds, and the badge what it is doing with it.
+/// Draws a worker: the caption shows the data that it holds, and the badge shows its current activity.
 fn view_worker(worker: &Worker, out: &mut NodeView) {
     let data = match &worker.activity {
         Activity::Idle => {

@@ -2,7 +2,7 @@ use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, MS, RandomStream};
 
-/// No key is lost, whatever crashes and whatever the network does.
+/// No key is lost under any combination of crashes and network faults.
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["node", "keeper"],
     tolerated: |_| Faults::ALL,

@@ -13,13 +13,13 @@ fn joins() -> Vec<(Micros, Input)> {
     vec![(50 * MS, change_map("take-in", "n6"))]
 }
 
-/// n1, n3 and n5 crash together. Then c1 reads a key whose first replica is on one of them.
+/// Crashes n1, n3 and n5 together, then has c1 read a key whose first replica is on one of them.
 fn rack_a_fails() -> Vec<(Micros, Input)> {
     let crashes = [1, 3, 5].map(|node| (50 * MS, kill(NodeId(node))));
     crashes.into_iter().chain([(60 * MS, run_command(NodeId(7), "read", &[("key", "k1")]))]).collect()
 }
 
-/// In the order in which the page shows them.
+/// The lab's scenes, in display order.
 pub static SCENES: &[Scene] = &[
     Scene {
         id: "modulo",
@@ -41,7 +41,7 @@ pub static SCENES: &[Scene] = &[
             When n6 joins, it takes over ten short arcs, and only the 8 keys on them have to move.",
         settings: &[QUIET],
         seed: 1,
-        // The lab opens on this scene, so random reads follow it.
+        // This is the lab's opening scene, so turn on random reads once it ends.
         script: || [joins(), vec![(800 * MS, set("rate", 200))]].concat(),
         until: 800 * MS,
         point: Aim::Reach("keys move"),

@@ -1,4 +1,4 @@
-//! How long it takes until all peers have the file, by the number of peers.
+//! Measures how the time for all peers to get the file depends on the number of peers.
 
 use crate::swarm::{Config, Peer};
 use netsplit_kit::experiment::{
@@ -18,10 +18,10 @@ netsplit_sim::config! {
     }
 }
 
-/// How long a piece takes to upload, µs.
+/// The time to upload one piece, in µs.
 const UPLOAD: Micros = 50 * MS;
 const PIECES: u64 = 20;
-/// When a trial gives up, µs.
+/// The time after which a trial is abandoned, in µs.
 const TIME_LIMIT: Micros = 120_000 * MS;
 
 impl Trial for Spread {
@@ -62,7 +62,7 @@ impl Trial for Spread {
         vec![done.map_or(Sample::Never, Sample::After)]
     }
 
-    /// One server sends each piece to each peer, one after the other.
+    /// A single server needs one upload per piece per peer, one after the other.
     fn published(&self, _: usize) -> Option<PublishedFigure> {
         (!self.together).then(|| PublishedFigure::Mean((self.peers * PIECES * UPLOAD) as f64 / 1e3))
     }

@@ -17,7 +17,7 @@ impl netsplit_sim::Message for Message {
             Message::Describe => (label!("Describe" => "metainfo"), MessageRole::Request, Tone::Follow),
             Message::Described(_) => (Label::untranslated("torrent"), MessageRole::Reply, Tone::Candidate),
         };
-        // The first pieces of each peer can be followed one by one; after that they are a stream.
+        // Only a peer's first piece is worth following individually; later pieces are routine.
         let routine = !matches!(self, Message::Piece { sent: ..=1, .. } | Message::Described(_));
         MessageStyle { kind, form, tone, routine }
     }

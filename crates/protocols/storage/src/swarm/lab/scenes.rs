@@ -11,7 +11,7 @@ fn corrupt(peer: NodeId) -> Input {
     byzantine(peer, &CORRUPT_DATA, &[CORRUPT_DATA])
 }
 
-/// In the order in which the page shows them.
+/// The lab's scenes, in display order.
 pub static SCENES: &[Scene] = &[
     Scene {
         id: "spreads",

@@ -55,7 +55,7 @@ impl ProtocolView for Peer {
         out.add_memory_field(msg!("uploads queued"), peer.uploads.len() as u64);
     }
 
-    /// The lines show who is uploading to whom at the moment.
+    /// Lines on the stage connect each peer to the peers that it has unchoked.
     fn talks_to(from: &NodeContext<Self>, to: &NodeContext<Self>) -> bool {
         from.state.and_then(|peer| peer.neighbours.get(&to.me)).is_some_and(|other| other.unchoked.is_some())
     }
@@ -84,7 +84,7 @@ impl ProtocolView for Peer {
     }
 }
 
-/// Who has unchoked whom and why, and how many pieces have gone in each direction.
+/// Builds a table of which peers are unchoked and why, with the number of pieces sent in each direction.
 fn uploads(slots: &[NodeState<Peer>]) -> Panel {
     let mut rows = Vec::new();
     for (peer, node) in slots.iter().zip(0..).filter_map(|(slot, node)| Some((slot.state.as_ref()?, node))) {
@@ -119,7 +119,7 @@ fn uploads(slots: &[NodeState<Peer>]) -> Panel {
     Panel::Table { title: msg!("Uploads"), head, rows }
 }
 
-/// The file as far as the peer has it, with dots for missing pieces.
+/// Returns the text that a peer has downloaded so far, with dots for missing pieces.
 fn so_far(disk: &Disk) -> String {
     let piece = |number: usize| disk.pieces.get(&(number as u8)).map_or("··", String::as_str);
     (0..disk.torrent.count()).map(piece).collect()

@@ -1,4 +1,4 @@
-//! How wrong a clock is if the reply takes longer than the request.
+//! Measures the clock error caused by a reply that takes longer than its request.
 
 use crate::clock_sync::{Config, Node};
 use netsplit_kit::experiment::{
@@ -16,7 +16,7 @@ netsplit_sim::config! {
     }
 }
 
-/// How long the request takes, µs.
+/// The request's delay, in µs.
 const THERE: Micros = 10 * MS;
 
 impl Trial for Asymmetry {
@@ -38,7 +38,7 @@ impl Trial for Asymmetry {
         let network = NetworkConfig { delay_min: THERE, delay_max: THERE, ..NetworkConfig::default() };
         let mut world = World::<Node>::new(config, network, seed);
         world.run(When::after_all_events_at(1_000 * MS), None);
-        // The clock doesn't drift and was right, so the whole correction is an error.
+        // The clock started out correct and doesn't drift, so the whole correction is error.
         let off = match world.nodes().get(NodeId(1).index()).and_then(|slot| slot.state.as_ref()) {
             Some(Node::Computer(computer)) => computer.last.as_ref().map(|last| last.offset.unsigned_abs()),
             _ => None,

@@ -2,8 +2,8 @@ use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, MS, RandomStream, Sim};
 
-/// Setting a clock by hand would invalidate the computed error bounds. Fewer than half of the time servers
-/// may be wrong.
+/// Clock faults are excluded, because they would invalidate the computed error bounds. Fewer than half of the
+/// time servers can be faulty.
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["computer", "time server"],
     tolerated: |world| Faults { offset: 0, drift: 0, liars: liars(world), ..Faults::ALL },

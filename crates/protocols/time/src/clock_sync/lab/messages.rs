@@ -39,7 +39,7 @@ impl netsplit_sim::Message for Message {
     }
 }
 
-/// In seconds and milliseconds, as on a stopwatch.
+/// Formats a time in seconds and milliseconds, as on a stopwatch.
 pub fn clock(time: i64) -> String {
     let (sign, ms) = (if time < 0 { "-" } else { "" }, time.unsigned_abs() / 1_000);
     netsplit_text::marked(format!("{sign}{}.{:03} s", ms / 1_000, ms % 1_000))

@@ -16,17 +16,17 @@ pub(super) const EVEN: [(&str, i64); 4] =
 /// Two computers that correct their clocks like NTP: n1 is 120 ms behind, and n2 is 160 ms ahead.
 const LIKE_NTP: [(&str, i64); 2] = [("computers", 2), ("adjust", 1)];
 
-/// n2 starts a job shortly before it corrects its clock.
+/// Starts a job on n2 shortly before n2 corrects its clock.
 fn job_at_n2() -> Vec<(Micros, Input)> {
     vec![(50 * MS, run_command(N2, "job", &[]))]
 }
 
-/// Makes a time server tell a wrong time.
+/// Makes a time server report the wrong time.
 pub(super) fn make_falseticker(server: NodeId) -> Input {
     byzantine(server, &FALSETICKER, &[FALSETICKER])
 }
 
-/// In the order in which the page shows them.
+/// The lab's scenes, in display order.
 pub static SCENES: &[Scene] = &[
     Scene {
         id: "drift",

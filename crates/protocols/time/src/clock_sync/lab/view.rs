@@ -71,11 +71,11 @@ fn view_computer(computer: &Computer, config: &Config, out: &mut NodeView) {
     out.caption = slewing.or(computer.lease.map(|_| t!("running a job"))).map(str::to_owned);
 }
 
-/// The last replies, with their four timestamps.
+/// Builds a table of the latest replies, each with its four timestamps.
 fn answers(slots: &[NodeState<Node>]) -> Panel {
     let row = |asker: NodeId, server: NodeId, sample: &Sample| {
         let (t1, t2, t3, t4) = sample.times;
-        // The column headings say that these are seconds.
+        // Show the four timestamps in seconds, without the unit.
         let times = [t1 as i64, t2, t3, t4 as i64].map(|time| Value::Text(clock(time).replace(" s", "")));
         let found = [Value::Text(FormattedClockOffset(sample.offset).to_string()), Value::Time(sample.delay)];
         [asker.into(), server.into()].into_iter().chain(times).chain(found).collect::<Vec<Value>>()
@@ -91,7 +91,8 @@ fn answers(slots: &[NodeState<Node>]) -> Panel {
     Panel::Table { title: msg!("Answers"), head, rows }
 }
 
-/// Each computer's log entries in the order in which it wrote them, if there are any.
+/// Builds a table of each computer's log entries in the order they were written, or returns `None` if there
+/// are none.
 fn log(slots: &[NodeState<Node>]) -> Option<Panel> {
     let mut rows = Vec::new();
     for (slot, node) in slots.iter().zip(0..) {

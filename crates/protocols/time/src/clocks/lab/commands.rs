@@ -4,7 +4,7 @@ use netsplit_sim::{
 };
 use netsplit_text::{msg, t};
 
-/// The longest name of an item, in characters.
+/// The maximum length of an item's name, in characters.
 const ITEM_MAX: usize = 12;
 
 pub const ITEM: ArgumentSpec =

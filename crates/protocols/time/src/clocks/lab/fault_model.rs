@@ -1,7 +1,8 @@
 use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_sim::{CommandCall, Input, MS, RandomStream};
 
-/// The properties hold whatever happens: a lost message orders nothing, and the disk is durable.
+/// The properties hold under every fault: a lost message creates no causal order, and the clocks are stored
+/// on disk.
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["process"],
     tolerated: |_| Faults::ALL,

@@ -16,7 +16,7 @@ pub(super) const BOTH: (&str, i64) = ("shown", 2);
 const LAMPORT: (&str, i64) = ("shown", 1);
 const HYBRID: (&str, i64) = ("shown", 4);
 
-/// In the order in which the page shows them.
+/// The lab's scenes, in display order.
 pub static SCENES: &[Scene] = &[
     Scene {
         id: "worked-example",

@@ -64,7 +64,7 @@ fn recent_events(slots: &[NodeState<Process>]) -> Vec<(NodeId, &Event)> {
     events
 }
 
-/// All remembered events in the order of their hybrid timestamps, each with its physical time.
+/// Builds a table of recent events, sorted by hybrid timestamp, with each event's physical time.
 fn hybrid_timestamps(slots: &[NodeState<Process>]) -> Panel {
     let mut events = recent_events(slots);
     events.sort_by_key(|(process, event)| (event.hybrid, *process));
@@ -79,8 +79,8 @@ fn hybrid_timestamps(slots: &[NodeState<Process>]) -> Panel {
     }
 }
 
-/// All remembered events in Lamport's total order, the newest last. The last column says whether the
-/// previous event happened before this one, or whether their order is arbitrary.
+/// Builds a table of recent events in Lamport's total order, newest last. The last column shows whether the
+/// previous row's event happened before this one, or the two are ordered arbitrarily.
 fn all_events(slots: &[NodeState<Process>]) -> Panel {
     let mut events = recent_events(slots);
     // Events of one process only have equal clocks if a rule is switched off.
@@ -124,7 +124,7 @@ fn describe(kind: &EventKind) -> Value {
     }
 }
 
-/// The versions of the cart that each process keeps, with the writes they contain.
+/// Builds a table of each process's cart versions and their version vectors.
 fn carts(slots: &[NodeState<Process>], config: &Config) -> Panel {
     let rows = slots
         .iter()
@@ -137,7 +137,7 @@ fn carts(slots: &[NodeState<Process>], config: &Config) -> Panel {
     }
 }
 
-/// A row for each version that a process keeps.
+/// Returns one table row for each version that a process keeps.
 fn versions(process: NodeId, cart: &Cart, config: &Config) -> Vec<Vec<Value>> {
     let siblings = cart.0.len();
     if siblings == 0 {

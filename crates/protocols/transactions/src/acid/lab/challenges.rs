@@ -57,7 +57,7 @@ pub static CHALLENGES: &[Challenge] = &[
     },
 ];
 
-/// In the order in which the page shows them.
+/// The lab's comparisons, in display order.
 pub static COMPARISONS: &[Comparison] = &[
     Comparison {
         id: "doctors",

@@ -4,7 +4,7 @@ use netsplit_sim::{
 };
 use netsplit_text::{msg, t};
 
-/// The longest name of a row, and the longest number, in characters.
+/// The maximum length of a row name or a number, in characters.
 const TEXT_MAX: usize = 7;
 
 const ROW: ArgumentSpec =
@@ -101,14 +101,14 @@ fn row(line: &CommandCall) -> Result<Row, CommandError> {
 }
 
 fn number(line: &CommandCall, argument: &'static str) -> Result<i64, CommandError> {
-    // Values can be typed as the screen shows them: `€50`.
+    // Accept values as they are displayed, such as `€50`.
     let text = line.arg(argument).map(|text| text.replace('€', ""));
     let text = text.as_deref().map(str::trim).filter(|text| text.len() <= TEXT_MAX);
     text.and_then(|text| text.parse().ok())
         .ok_or_else(|| line.invalid_argument_error(argument, t!("a whole number of up to 7 characters")))
 }
 
-/// `on`, `off`, or a number.
+/// Parses the `value` argument: `on`, `off` or a number.
 fn value(line: &CommandCall) -> Result<Datum, CommandError> {
     match line.arg("value").map(str::trim) {
         Some("on" | "on call") => Ok(Datum::OnCall(true)),

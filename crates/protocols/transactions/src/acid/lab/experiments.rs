@@ -1,5 +1,5 @@
-//! Which phenomena each isolation level allows: two clients run small random transactions side by side in
-//! the lab's own world, and a phenomenon that never occurs counts as impossible.
+//! Finds out which phenomena each isolation level allows. Two simulated clients run small random transactions
+//! concurrently, and a phenomenon that never occurs counts as impossible.
 
 use crate::acid::lab::table_4::PUBLISHED;
 use crate::acid::{Acid, Config, DATABASE, Level, Occurrence, Phenomenon, PhenomenonDetector};
@@ -44,8 +44,8 @@ impl Trial for Phenomena {
         axis: "isolation",
         heading: None,
         points: &[0, 1, 2, 3, 4, 5],
-        // A fifth of them finds nearly everything. With this many, two hundred seeds in a row have missed
-        // nothing.
+        // A fifth as many trials find nearly every phenomenon. At this count, 200 consecutive seeds missed
+        // none.
         trials: 4_000,
     };
 
@@ -70,13 +70,13 @@ impl Trial for Phenomena {
     }
 }
 
-/// How long a trial may take, µs. Two short transactions end long before, even if they wait for each other.
+/// The duration of a trial, in µs. Two short transactions finish much sooner, even if they block each other.
 const LENGTH: Micros = 1_000 * MS;
 
-/// The two clients, and the row that only this client adds.
+/// The two clients, each with a row that only that client inserts.
 const CLIENTS: [(NodeId, &str); 2] = [(NodeId(1), "carol"), (NodeId(2), "dave")];
 
-/// Runs two random transactions side by side, and returns the phenomena between them.
+/// Runs two random transactions concurrently, and returns the phenomena that occurred.
 fn happens(level: Level, seed: u64) -> Vec<Occurrence> {
     let config = Config { isolation: level, rate: 0, ..Config::default() };
     let network = NetworkConfig { delay_min: MS, delay_max: 20 * MS, ..NetworkConfig::default() };
@@ -95,8 +95,8 @@ fn happens(level: Level, seed: u64) -> Vec<Occurrence> {
     world.nodes()[DATABASE.index()].disk.history.iter().flat_map(|event| detector.on_event(*event)).collect()
 }
 
-/// A random transaction: two to four statements about alice and bob, about all rows, and about a row that
-/// only this client adds.
+/// Generates a random transaction of two to four statements and a commit. Each statement accesses alice or
+/// bob, sums all rows, or writes the row `own`.
 fn program(own: &str, by_cursor: bool, rng: &mut RandomStream) -> Vec<CommandCall> {
     let count = rng.random_in_range(2, 4);
     let mut program: Vec<CommandCall> = (0..count)

@@ -6,7 +6,7 @@ use netsplit_sim::{Input, MS, RandomStream};
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["database", "client"],
     tolerated: |_| Faults { network: false, offset: 0, drift: 0, ..Faults::ALL },
-    // Only with snapshots can two versions of a row compete.
+    // Write conflicts at commit only arise under snapshot isolation.
     required_settings: &[("first_committer", &[("isolation", 4)])],
     prologues: &[],
     clusters: &[&[], &[("clients", 3)]],

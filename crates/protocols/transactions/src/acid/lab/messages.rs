@@ -69,7 +69,7 @@ fn tone(statement: Statement) -> Tone {
     }
 }
 
-/// An answer in a few words.
+/// Formats a reply as a short label.
 pub fn answer_text(answer: Answer) -> String {
     match answer {
         Answer::Begun(tx) => t!("{tx} begins", tx),

@@ -1,5 +1,5 @@
-//! The panels: the clients' screens, the rows with their versions and locks, the log, the dependency graph,
-//! the phenomena, and the levels of real databases.
+//! The lab's panels: the clients' screens, the rows with their versions and locks, the log, the dependency
+//! graph, the phenomena, and the isolation levels of real databases.
 
 use super::super::parameters::Dataset;
 use super::messages::answer_text;
@@ -45,7 +45,7 @@ const EXAMPLES: &[&str] = &[
     "commit",
     "abort",
 ];
-/// The same for doctors.
+/// The clickable example statements for the doctors dataset.
 const DOCTORS: &[&str] = &[
     "begin",
     "sum",
@@ -59,7 +59,7 @@ const DOCTORS: &[&str] = &[
     "abort",
 ];
 
-/// One screen for each client, with its statements and the database's answers.
+/// Builds one screen per client, showing its statements and the database's replies.
 fn screens(slots: &[NodeState<Acid>], config: &Config) -> Vec<TerminalScreen> {
     let examples = if config.keeps == Dataset::Accounts { EXAMPLES } else { DOCTORS };
     let terminals = slots.iter().enumerate().filter_map(|(place, slot)| match &slot.state {
@@ -83,7 +83,7 @@ fn screens(slots: &[NodeState<Acid>], config: &Config) -> Vec<TerminalScreen> {
     terminals.map(screen).collect()
 }
 
-/// The rows in memory and on disk, and their locks.
+/// Builds a table of the rows in memory and on disk, with their locks.
 fn rows(database: Option<&Database>, disk: &Disk) -> Panel {
     let row = |row: Row| {
         let stored = database.map(|database| &database.rows[row.index()]);
@@ -102,7 +102,7 @@ fn rows(database: Option<&Database>, disk: &Disk) -> Panel {
     Panel::Table { title: msg!("Rows"), head, rows: Row::all().map(row).collect() }
 }
 
-/// For example `€50 (T3)`.
+/// Formats a version with its writer, such as `€50 (T3)`.
 fn version(image: Image) -> Value {
     match (image.value, image.by) {
         (None, _) => Value::None,
@@ -124,7 +124,7 @@ fn locks(database: &Database, row: Row) -> Vec<Value> {
     held.map(Value::Text).collect()
 }
 
-/// The write-ahead log, the newest record first.
+/// Builds a table of the write-ahead log, newest record first.
 fn log(disk: &Disk) -> Panel {
     let log = &disk.log;
     let first = log.len().saturating_sub(RECORDS);
@@ -136,7 +136,7 @@ fn log(disk: &Disk) -> Panel {
     Panel::Table { title: msg!("Log"), head: vec![msg!("Record"), msg!("Contents"), msg!("On disk")], rows }
 }
 
-/// For example `T1 alice €100 → €50`.
+/// Formats a log record, such as `T1 alice €100 → €50`.
 pub fn describe(record: &Record) -> String {
     let value = |image: &Image| image.value.map_or_else(|| "–".to_owned(), |value| value.to_string());
     match record {
@@ -150,7 +150,7 @@ pub fn describe(record: &Record) -> String {
     }
 }
 
-/// How often each phenomenon has occurred, and whether it is possible at this level.
+/// Builds a table of how often each phenomenon has occurred, and whether the current level allows it.
 fn phenomena(monitors: &Monitors, config: &Config) -> Panel {
     let published = PUBLISHED[config.isolation as usize];
     let in_table_4 = Phenomenon::ALL.map(|phenomenon| {
@@ -158,7 +158,7 @@ fn phenomena(monitors: &Monitors, config: &Config) -> Panel {
     });
     let longer = match config.isolation {
         Level::Serializable => Possibility::No,
-        // Only through phantoms.
+        // Repeatable read allows longer cycles only through phantoms.
         Level::RepeatableRead => Possibility::Sometimes,
         _ => Possibility::Yes,
     };

@@ -9,8 +9,8 @@ use netsplit_text::{msg, t, tr};
 struct Product {
     name: &'static str,
     default: Level,
-    /// The level that a client asks for, what it gets, and the level of this lab that allows much the same
-    /// anomalies.
+    /// For each level that a client can request: what the product provides, and this lab's closest level in
+    /// terms of anomalies.
     levels: &'static [(Level, &'static str, Option<Level>)],
 }
 

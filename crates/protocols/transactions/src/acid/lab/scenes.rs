@@ -1,4 +1,4 @@
-//! What is typed at each terminal, and when.
+//! The lab's scenes, each a script of statements typed at the terminals.
 
 use crate::acid::DATABASE as DB;
 use netsplit_kit::lab::{Aim, Scene};
@@ -11,10 +11,10 @@ const C3: NodeId = NodeId(3);
 
 /// No random transactions.
 pub const QUIET: (&str, i64) = ("rate", 0);
-/// Every message takes 20 ms, so that a script knows what has been answered.
+/// Settings with a fixed message delay of 20 ms, so that scripts can predict when replies arrive.
 pub const EVEN: [(&str, i64); 3] = [QUIET, ("delay_min", 20_000), ("delay_max", 20_000)];
 
-/// The same with this isolation level.
+/// Returns the `EVEN` settings with the given isolation level.
 const fn at(level: i64) -> [(&'static str, i64); 4] {
     [EVEN[0], EVEN[1], EVEN[2], ("isolation", level)]
 }
@@ -22,11 +22,11 @@ const fn at(level: i64) -> [(&'static str, i64); 4] {
 pub const READ_UNCOMMITTED: [(&str, i64); 4] = at(0);
 pub const READ_COMMITTED: [(&str, i64); 4] = at(1);
 const REPEATABLE_READ: [(&str, i64); 4] = at(3);
-/// Doctors on call, with snapshots.
+/// Settings for the doctors dataset under snapshot isolation.
 pub const DOCTORS: [(&str, i64); 5] = [EVEN[0], EVEN[1], EVEN[2], ("isolation", 4), ("keeps", 1)];
 const DOCTORS_SERIALIZABLE: [(&str, i64); 5] = [EVEN[0], EVEN[1], EVEN[2], ("isolation", 5), ("keeps", 1)];
 
-/// For example `add alice -50`.
+/// Turns a line such as `add alice -50` into an input for `client` at `at` ms.
 pub fn type_line(at: Micros, client: NodeId, line: &str) -> (Micros, Input) {
     let mut words = line.split(' ');
     let command = words.next().unwrap_or_default();
@@ -35,13 +35,13 @@ pub fn type_line(at: Micros, client: NodeId, line: &str) -> (Micros, Input) {
     (at * MS, run_command(client, command, &args))
 }
 
-/// Each line has a time in ms and a terminal.
+/// Builds a script from (time in ms, client, statement) triples.
 fn dialogue(lines: &[(Micros, NodeId, &str)]) -> Vec<(Micros, Input)> {
     lines.iter().map(|(at, client, line)| type_line(*at, *client, line)).collect()
 }
 
-/// In the order in which the page shows them. A message takes 20 ms, so an answer arrives 40 ms after its
-/// statement was typed.
+/// The lab's scenes, in display order. A message takes 20 ms, so a reply arrives 40 ms after its statement is
+/// typed.
 pub static SCENES: &[Scene] = &[
     Scene {
         id: "transfer",
@@ -65,7 +65,7 @@ pub static SCENES: &[Scene] = &[
         script: crash,
         until: 350 * MS,
         point: Aim::Reach("undone"),
-        // c1's first change is made, and its answer is on its way.
+        // Open just after c1's first change, while the reply is in flight.
         opens: 30 * MS,
     },
     Scene {
@@ -78,7 +78,7 @@ pub static SCENES: &[Scene] = &[
         script: power_goes,
         until: 350 * MS,
         point: Aim::Violate("Durable"),
-        // alice has paid.
+        // Open once the money has left alice's account.
         opens: 50 * MS,
     },
     Scene {
@@ -139,7 +139,7 @@ pub static SCENES: &[Scene] = &[
         },
         until: 250 * MS,
         point: Aim::Violate("Total Money"),
-        // Both clients are about to learn alice's balance.
+        // Open just before both clients receive alice's balance.
         opens: 35 * MS,
     },
     Scene {
@@ -299,13 +299,13 @@ pub static SCENES: &[Scene] = &[
     },
 ];
 
-/// €50 from alice to bob, statement by statement.
+/// Transfers €50 from alice to bob, one statement at a time.
 pub fn transfer() -> Vec<(Micros, Input)> {
     dialogue(&[(10, C1, "add alice -50"), (50, C1, "add bob 50"), (90, C1, "commit")])
 }
 
-/// Rows reach the disk 70 ms after the first change: alice's at 100 ms, before c1 commits; bob's not before
-/// the crash, although c2 has committed.
+/// Crashes the database mid-transfer. Rows are flushed 70 ms after the first change, so alice's uncommitted
+/// change reaches the disk at 100 ms, but c2's committed change to bob's row doesn't before the crash.
 fn crash() -> Vec<(Micros, Input)> {
     let typed =
         [(10, C1, "add alice -50"), (85, C2, "add bob 20"), (125, C2, "commit"), (150, C1, "add bob 50")];
@@ -316,7 +316,7 @@ fn power_goes() -> Vec<(Micros, Input)> {
     [transfer(), vec![(140 * MS, kill(DB)), (250 * MS, restart(DB))]].concat()
 }
 
-/// Each of them checks who is on call, and goes off call.
+/// Each doctor checks how many doctors are on call, then goes off call.
 fn doctors() -> Vec<(Micros, Input)> {
     dialogue(&[
         (10, C1, "sum"),

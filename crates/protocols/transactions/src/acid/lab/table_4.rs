@@ -1,5 +1,5 @@
-//! Berenson et al. 1995, Table 4: which phenomena each isolation level allows. The experiment finds the
-//! same by trying (`experiments`).
+//! Berenson et al. 1995, Table 4: which phenomena each isolation level allows. `experiments` reproduces the
+//! table by running random transactions.
 
 use crate::acid::{Level, Phenomenon};
 use netsplit_kit::experiment::Possibility;

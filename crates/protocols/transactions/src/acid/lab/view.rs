@@ -50,7 +50,7 @@ impl ProtocolView for Acid {
     }
 }
 
-/// Rows are red while the transaction that has changed them can still be rolled back.
+/// Draws the database. A row is red while the transaction that changed it can still be rolled back.
 fn view_database(database: &Database, disk: &Disk, out: &mut NodeView) {
     for (row, stored) in Row::all().zip(&database.rows) {
         let Some(value) = stored.image.value else { continue };
@@ -67,7 +67,7 @@ fn view_database(database: &Database, disk: &Disk, out: &mut NodeView) {
     view_pages(disk, out);
 }
 
-/// What would survive a power failure now.
+/// Draws the pages on disk and the log, showing what would survive a power failure.
 fn view_pages(disk: &Disk, out: &mut NodeView) {
     for (row, page) in Row::all().zip(&disk.pages) {
         if let Some(value) = page.image.value {
@@ -92,7 +92,7 @@ fn row_field(row: Row, text: String, disk: bool) -> netsplit_sim::InspectorField
     netsplit_sim::InspectorField { name: row.name(), value: Value::Text(text), disk }
 }
 
-/// A record's letter in the log beside the database, and the number of its transaction.
+/// Returns the letter and transaction number that label a log record beside the database.
 fn letter(record: &Record) -> (&'static str, u64) {
     match record {
         Record::Update { tx, .. } => ("W", tx.0.into()),

@@ -3,10 +3,10 @@ use netsplit_kit::lab::{Aim, Challenge, Comparison};
 use netsplit_kit::script::{cut, kill, restart};
 use netsplit_sim::MS;
 
-/// Leaves enough time between two sends to interfere.
+/// Leaves the player enough time to intervene between two sends.
 const SLOW: (&str, i64) = ("send_gap", 20_000);
 
-/// In order of difficulty.
+/// The lab's challenges, in order of difficulty.
 pub static TWO_PHASE: &[Challenge] = &[
     Challenge {
         id: "block",
@@ -17,7 +17,7 @@ pub static TWO_PHASE: &[Challenge] = &[
         seed: 1,
         script: transfer,
         aim: Aim::Reach("blocked"),
-        // Both votes are on their way.
+        // Crash the coordinator while both votes are in flight.
         solution: || vec![(130 * MS, kill(TM))],
     },
     Challenge {
@@ -46,7 +46,7 @@ pub static TWO_PHASE: &[Challenge] = &[
     },
 ];
 
-/// In order of difficulty.
+/// The lab's challenges, in order of difficulty.
 pub static THREE_PHASE: &[Challenge] = &[
     Challenge {
         id: "commit-and-abort",
@@ -74,7 +74,7 @@ pub static THREE_PHASE: &[Challenge] = &[
     },
 ];
 
-/// With two-phase commit on the left.
+/// The comparisons with two-phase commit on the left.
 pub static TWO_PHASE_COMPARISONS: &[Comparison] = &[
     Comparison {
         id: "coordinator-crash",
@@ -106,7 +106,7 @@ pub static TWO_PHASE_COMPARISONS: &[Comparison] = &[
     },
 ];
 
-/// With three-phase commit on the left.
+/// The comparisons with three-phase commit on the left.
 pub static THREE_PHASE_COMPARISONS: &[Comparison] = &[
     Comparison {
         id: "split",

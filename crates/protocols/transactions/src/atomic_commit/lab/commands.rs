@@ -7,7 +7,7 @@ use netsplit_sim::{
 use netsplit_text::{msg, t};
 
 const AMOUNT_DIGITS: usize = 6;
-/// In characters.
+/// The maximum length of the list of receiving banks, in characters.
 const BANKS_MAX: usize = 40;
 
 pub const COMMANDS: &[(CommandSpec, CommandParser<Commit>)] = &[

@@ -2,7 +2,7 @@ use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::{kill, restart, run_command};
 use netsplit_sim::{Input, MS, Micros, NodeId, RandomStream};
 
-/// Two-phase commit is safe whatever happens to nodes and network.
+/// Two-phase commit is safe under all node and network faults.
 pub const TWO_PHASE_FAULT_MODEL: FaultModel = FaultModel {
     targets: &["coordinator", "participant"],
     tolerated: |_| Faults::ALL,
@@ -17,8 +17,8 @@ pub const TWO_PHASE_FAULT_MODEL: FaultModel = FaultModel {
     gap: 100 * MS,
 };
 
-/// Three-phase commit treats silence as a crash: it is only safe where nothing else silences a process.
-/// With quorums, it is always safe.
+/// Three-phase commit treats silence as a crash, so it is safe only if crashes are the sole cause of silence.
+/// With quorums, it is safe under all faults.
 pub const THREE_PHASE_FAULT_MODEL: FaultModel = FaultModel {
     tolerated: |world| {
         let crashes = Faults { pause: false, cut: false, network: false, offset: 0, drift: 0, ..Faults::ALL };
@@ -52,10 +52,11 @@ fn command(participants: &Participants, rng: &mut RandomStream) -> Option<Input>
     ))
 }
 
-/// An action at a time, µs, on the coordinator (0) or the first or second bank.
+/// A scripted step: a time in µs, an action, and its target (0 for the coordinator, 1 or 2 for a bank).
 type Step = (Micros, fn(NodeId) -> Input, usize);
 
-/// A transfer between the first two banks at 100 ms, followed by these steps.
+/// Builds a script that starts a transfer between the first two banks at 100 ms, followed by the steps in
+/// `then`.
 fn transfer_and(participants: &Participants, then: &[Step]) -> Vec<(Micros, Input)> {
     let (coordinators, banks) = (participants.with("coordinator"), participants.with("participant"));
     let who: Vec<NodeId> = coordinators.iter().take(1).chain(banks.iter()).copied().collect();
@@ -68,7 +69,7 @@ fn transfer_and(participants: &Participants, then: &[Step]) -> Vec<(Micros, Inpu
     std::iter::once((100 * MS, begin)).chain(rest).collect()
 }
 
-/// The coordinator crashes between two sends, and so does the bank that it has told.
+/// The coordinator crashes after sending to only one bank, and then that bank crashes too.
 fn crash_between_decisions(participants: &Participants, _: Faults) -> Vec<(Micros, Input)> {
     transfer_and(participants, &[(141 * MS, kill, 0), (165 * MS, kill, 1)])
 }
@@ -80,7 +81,8 @@ fn all_crash(participants: &Participants, _: Faults) -> Vec<(Micros, Input)> {
     transfer_and(participants, &[all, back].concat())
 }
 
-/// A bank crashes in doubt. The others continue without it, commit and crash; then it recovers alone.
+/// A bank crashes while in doubt. The other processes commit without it and crash, and then the bank recovers
+/// alone.
 fn left_behind(participants: &Participants, _: Faults) -> Vec<(Micros, Input)> {
     transfer_and(
         participants,

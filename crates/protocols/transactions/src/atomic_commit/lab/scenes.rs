@@ -1,5 +1,5 @@
-//! Both labs have the same nodes and transfers. Where a scene needs the same crash at the same moment, it
-//! uses the same script.
+//! The scenes of both commit labs. The labs have the same nodes and transfers, so scenes with the same crash
+//! share a script.
 
 mod three_phase;
 mod two_phase;
@@ -11,14 +11,14 @@ use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{kill, restart, run_command};
 use netsplit_sim::{Input, MS, Micros, NodeId};
 
-/// The coordinator; the first banks follow it if there is only one.
+/// The first coordinator. If it is the only one, the banks' IDs follow directly.
 pub(super) const TM: NodeId = NodeId(0);
 pub(super) const P1: NodeId = NodeId(1);
 pub(super) const P2: NodeId = NodeId(2);
 
-/// Only the script begins transfers.
+/// Turns off random transfers, leaving only the script's.
 const QUIET: (&str, i64) = ("rate", 0);
-/// Every message takes 20 ms, so that a script knows what is in flight.
+/// Settings with a fixed message delay of 20 ms, so that scripts can predict which messages are in flight.
 pub(super) const EVEN: [(&str, i64); 3] = [QUIET, ("delay_min", 20_000), ("delay_max", 20_000)];
 
 /// At 100 ms p1 pays p2 €30.
@@ -30,7 +30,7 @@ pub(super) fn transfer() -> Vec<(Micros, Input)> {
     vec![pays()]
 }
 
-/// The same in both protocols.
+/// A scene that plays out the same way in both protocols.
 const ONE_NO: Scene = Scene {
     id: "one-no",
     title: "One No is enough",

@@ -12,7 +12,7 @@ use netsplit_text::{msg, t};
 
 /// How many records are drawn beside a node.
 const CELLS: u64 = 5;
-/// How many records the panel of logs shows.
+/// The number of records per node shown in the logs panel.
 const COLUMNS: u64 = 60;
 
 impl ProtocolView for Commit {
@@ -73,7 +73,7 @@ impl ProtocolView for Commit {
     }
 }
 
-/// The role of a bank with an undecided transaction.
+/// Returns the role to display for a bank with an undecided transaction.
 fn role_of(part: &Participation) -> Option<(Label, GlyphShape, Tone)> {
     match part.stage {
         _ if part.leading.is_some() => Some((label!("new coordinator"), GlyphShape::Crown, Tone::Lead)),
@@ -91,7 +91,7 @@ fn view_coordinator(coordinator: &Coordinator, out: &mut NodeView) {
     out.caption = coordinator.active.first().map(phase);
 }
 
-/// For example `T1 asks for the decision`.
+/// Describes a transaction's phase, such as `T1: asking for the decision`.
 fn phase(run: &ActiveTransaction) -> String {
     let (tx, all) = (run.tx, run.transfer.participants().count());
     let full = |those: Tally| (vote_dots(those.count(), all), those.count());
@@ -197,7 +197,7 @@ fn view_log(disk: &Disk, out: &mut NodeView) {
     }
 }
 
-/// For example `T1 yes`.
+/// Formats a log record, such as `T1 yes`.
 fn describe(record: &Record) -> String {
     let word = match record.event {
         Event::Start(_) => t!(record: "start"),
@@ -227,7 +227,8 @@ fn letter(event: Event) -> &'static str {
     }
 }
 
-/// The records from index `first` on, counted from 0. Forced records are solid.
+/// Returns cells for the log records from the zero-based index `first` onwards. Forced records are drawn
+/// solid.
 fn cells(disk: &Disk, first: u64) -> Vec<LogCell> {
     let forced = disk.log.forced();
     let cell = |(record, index): (&Record, u64)| LogCell {
@@ -240,7 +241,7 @@ fn cells(disk: &Disk, first: u64) -> Vec<LogCell> {
     disk.log.from(first).zip(first..).map(cell).collect()
 }
 
-/// One row per node, one column per record.
+/// Builds a grid of the logs, with one row per node and one column per record.
 fn logs(slots: &[NodeState<Commit>]) -> Panel {
     let longest = slots.iter().map(|slot| slot.disk.log.len()).max().unwrap_or(0);
     let first = longest.saturating_sub(COLUMNS);
@@ -267,7 +268,8 @@ fn account(bank: NodeId, slot: &NodeState<Commit>) -> Vec<Value> {
     ]
 }
 
-/// Warns of timeouts that are too short, which cause needless aborts, or make silence look like a crash.
+/// Returns warnings about timeouts that are short enough to cause needless aborts or make a slow node look
+/// crashed.
 pub fn warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
     let round_trip = config.round_trip(network);
     let mut warnings = Vec::new();

@@ -25,7 +25,7 @@ pub static CHALLENGES: &[Challenge] = &[
         seed: 1,
         script: || vec![(50 * MS, buys(ANN))],
         aim: Aim::Violate("Nothing Half Done"),
-        // The request to payment is late.
+        // Delay the request to the payment service.
         solution: || vec![(80 * MS, delay(ORDER_SERVICE, PAYMENT, 1, 120 * MS))],
     },
 ];

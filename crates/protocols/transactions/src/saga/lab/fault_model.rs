@@ -2,7 +2,7 @@ use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, MS, RandomStream};
 
-/// Sagas end correctly whatever crashes and whatever the network does.
+/// Sagas end correctly despite any crash or network fault.
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["order service", "service"],
     tolerated: |_| Faults::ALL,

@@ -8,16 +8,16 @@ pub(super) const SHIPPING: NodeId = NodeId(3);
 pub(super) const ANN: NodeId = NodeId(4);
 pub(super) const BEN: NodeId = NodeId(5);
 
-/// No random orders.
+/// Turns off random orders.
 pub(super) const QUIET: (&str, i64) = ("rate", 0);
-/// Every message takes 20 ms, so that a script knows what is in flight.
+/// Makes every message take 20 ms, so that scripts can predict which messages are in flight.
 pub(super) const EVEN: [(&str, i64); 3] = [QUIET, ("delay_min", 20_000), ("delay_max", 20_000)];
 
 pub(super) fn buys(customer: NodeId) -> Input {
     run_command(customer, "buy", &[])
 }
 
-/// The next parcel can't be sent.
+/// Makes the shipping service refuse the next parcel.
 pub(super) fn refuse_next_parcel() -> Input {
     run_command(SHIPPING, "refuse", &[])
 }
@@ -32,7 +32,7 @@ fn last_lamp() -> Vec<(Micros, Input)> {
     vec![(5 * MS, refuse_next_parcel()), (10 * MS, buys(ANN)), (15 * MS, buys(BEN))]
 }
 
-/// In the order in which the page shows them.
+/// The scenes, in display order.
 pub static SCENES: &[Scene] = &[
     Scene {
         id: "lamp",

@@ -10,9 +10,9 @@ use netsplit_sim::{
 };
 use netsplit_text::{msg, t, tn, tr};
 
-/// How many sagas are drawn beside the order service.
+/// The number of sagas drawn beside the order service.
 const CELLS: usize = 5;
-/// How many sagas the panel lists.
+/// The number of sagas listed in the panel.
 const ROWS: usize = 40;
 
 impl ProtocolView for Shop {
@@ -61,7 +61,7 @@ impl ProtocolView for Shop {
     }
 }
 
-/// The sagas, each solid once it is over.
+/// Shows the order service's newest sagas as cells. A finished saga is drawn solid.
 fn view_orders(disk: &Disk, out: &mut NodeView) {
     let cell = |saga: Saga| {
         let (over, aborted) = (disk.is_over(saga), disk.is_aborted(saga));
@@ -99,12 +99,12 @@ fn word(step: Step) -> &'static str {
     }
 }
 
-/// The newest sagas, the oldest of them first.
+/// Returns the `count` newest sagas, oldest first.
 fn newest(disk: &Disk, count: usize) -> impl Iterator<Item = Saga> {
     disk.sagas.iter().map(|(_, history)| history.saga).skip(disk.sagas.len().saturating_sub(count))
 }
 
-/// For example `till €40`.
+/// Formats an account's balance, as in `till €40`.
 fn amount(account: Account, amount: i64) -> String {
     match account {
         Account::Till => t!("till €{amount}", amount),
@@ -144,7 +144,7 @@ fn view_customer(customer: &Customer, out: &mut NodeView) {
     out.caption = customer.awaited.map(|_| t!("waiting for a reply").to_owned());
 }
 
-/// One row per saga, the newest first, and one column per step.
+/// Builds a table with one row per saga, newest first, and one column per step.
 fn sagas(slots: &[NodeState<Shop>]) -> Panel {
     let orders = &slots[ORDER_SERVICE.index()].disk;
     let row = |saga: Saga| {
@@ -186,7 +186,7 @@ fn books(slots: &[NodeState<Shop>]) -> Panel {
     Panel::Table { title: msg!("Books"), head, rows: Step::ALL.into_iter().map(row).collect() }
 }
 
-/// Warns of requests that are repeated although the answer is on its way.
+/// Warns if the retry interval is so short that requests are resent while their replies are still in flight.
 pub fn warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
     let round_trip = 2 * network.delay_max;
     let needless = (config.retry <= round_trip).then(|| {

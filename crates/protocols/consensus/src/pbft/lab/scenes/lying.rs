@@ -1,4 +1,4 @@
-//! Scenes with liars: one is borne, two are not.
+//! Scenes with Byzantine nodes. Four replicas can tolerate one liar, but not two.
 
 use super::{C1, C2, QUIET, R0, R1, R2, R3, read, time_out, write};
 use crate::pbft::byzantine::{self, BYZANTINE_FAULTS};
@@ -6,7 +6,8 @@ use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{self, cut, heal};
 use netsplit_sim::{ByzantineFault, Input, MS, Micros, NodeId};
 
-/// Replicas seldom ask for what they lack: nothing gets lost here, and it would only fill the stage.
+/// Makes replicas rarely ask for retransmissions. Nothing is lost in these scenes, so the requests would only
+/// clutter the stage.
 const RARELY: (&str, i64) = ("resend", 400_000);
 
 pub(super) const SILENT: Scene = Scene {
@@ -146,7 +147,7 @@ pub(super) const QUORUM_BUG: Scene = Scene {
     opens: 45 * MS,
 };
 
-/// A node lies in this way.
+/// Returns an input that gives `node` the Byzantine fault `way`.
 pub fn lie(node: NodeId, way: &ByzantineFault) -> Input {
     script::byzantine(node, way, BYZANTINE_FAULTS)
 }

@@ -1,11 +1,12 @@
-//! The trap: executing a request as soon as it is prepared.
+//! Scenes that show why a request must not be executed as soon as it is prepared.
 
 use super::{C1, C2, QUIET, R0, R1, R2, R3, write};
 use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{kill, lose};
 use netsplit_sim::{Input, MS, Micros};
 
-/// Every message takes 15 ms, so that a script can say what is on its way; nobody asks again.
+/// Settings with a fixed 15 ms delay and no retransmissions, so that a script can rely on which messages are
+/// in flight.
 const EVEN: [(&str, i64); 5] = [
     ("delay_min", 15_000),
     ("delay_max", 15_000),
@@ -42,7 +43,8 @@ pub(super) const COMMIT: Scene = Scene {
     opens: 79 * MS,
 };
 
-/// r1 never hears of the first request; r2 and r3 accept it, but do not hear that of each other.
+/// r1 misses the first request's PRE-PREPARE, and r2 and r3 miss each other's PREPAREs, so the request
+/// prepares only at r0. Then r0 crashes.
 fn lost_prepares() -> Vec<(Micros, Input)> {
     vec![
         (50 * MS, write(C1, "r0", "1")),

@@ -1,4 +1,4 @@
-//! How often a payment is undone.
+//! An experiment that measures how often a double spend succeeds.
 
 use super::part;
 use crate::proof_of_work::byzantine::{BYZANTINE_FAULTS, TWICE};
@@ -10,7 +10,7 @@ use netsplit_sim::{NetworkConfig, NodeId, Unit, World};
 use netsplit_text::msg;
 
 netsplit_sim::config! {
-    /// An attacker, a shop and everybody else.
+    /// The experiment's parameters. Each trial has an attacker, a shop and the honest miners.
     pub struct DoubleSpending {
         share: u64 = 1_000, 100..=4_500, Unit::Percent, live, "Attacker's hash rate",
             "The attacker's share of the total hash rate.";
@@ -51,7 +51,7 @@ impl Trial for DoubleSpending {
             if shop.orders.iter().any(|(_, order)| order.stands == OrderStatus::Cheated) {
                 return vec![Sample::Happened(true)];
             }
-            // He gives up, and begins anew.
+            // The attacker has abandoned this attempt and is starting a new one.
             let races = attacker.heist != DoubleSpend::Prepares;
             if has_paid && !races {
                 break;

@@ -1,4 +1,4 @@
-//! How often two find a block at once.
+//! An experiment that measures how often two miners find competing blocks.
 
 use super::part;
 use crate::proof_of_work::odds::fork_rate;
@@ -8,7 +8,7 @@ use netsplit_sim::{MS, Micros, NetworkConfig, SortedSet, Unit, When, World};
 use netsplit_text::{marked, msg};
 
 netsplit_sim::config! {
-    /// A hundred miners, and blocks that take a while to reach them.
+    /// The experiment's parameters. Each trial has 100 miners and a fixed propagation delay.
     pub struct Forks {
         delay: u64 = 1_000, 0..=20_000, Unit::Percent, live, "Propagation delay",
             "How long a block takes to reach the other miners, as a percentage of the block interval. \

@@ -1,4 +1,4 @@
-//! Experiments: what the papers calculate, in the lab's own world.
+//! Experiments that compare simulated runs with the papers' formulas.
 
 mod double_spending;
 mod forks;
@@ -6,14 +6,14 @@ mod selfish;
 
 use netsplit_kit::experiment::{Experiment, experiment};
 
-/// The experiments, in the order of the page.
+/// The experiments, in display order.
 pub static EXPERIMENTS: &[Experiment] = &[
     experiment::<double_spending::DoubleSpending>(),
     experiment::<selfish::Selfish>(),
     experiment::<forks::Forks>(),
 ];
 
-/// In per cent: what a stored value in hundredths of a per cent is as a part of one.
+/// Converts hundredths of a per cent to a fraction of 1.
 fn part(hundredths: u64) -> f64 {
     hundredths as f64 / 10_000.0
 }

@@ -1,4 +1,4 @@
-//! What selfish mining brings in.
+//! An experiment that measures the revenue from selfish mining.
 
 use super::part;
 use crate::proof_of_work::byzantine::{BYZANTINE_FAULTS, SELFISH};
@@ -12,7 +12,7 @@ use netsplit_sim::{
 use netsplit_text::{marked, msg, t};
 
 netsplit_sim::config! {
-    /// A selfish pool, and many honest miners.
+    /// The experiment's parameters. Each trial has one selfish pool and many honest miners.
     pub struct Selfish {
         alpha: u64 = 3_000, 100..=4_900, Unit::Percent, live, "Pool's hash rate (α)",
             "The selfish pool's share of the total hash rate. The honest miners share the rest equally.";
@@ -23,7 +23,7 @@ netsplit_sim::config! {
 }
 
 const POOL: NodeId = NodeId(1);
-/// Honest miners, and how long a run is, in blocks.
+/// The number of honest miners.
 const OTHERS: u64 = 40;
 const BLOCKS: u64 = 500;
 const INTERVAL: Micros = 1_000 * MS;
@@ -79,7 +79,7 @@ impl Trial for Selfish {
             world.apply_input(&input, None).expect("an experiment does what can be done");
         }
         world.run(When::after_all_events_at(BLOCKS * INTERVAL), None);
-        // It ends when the pool begins anew: then no blocks are still to be decided.
+        // Run on until all miners agree on the head again, so that no block's fate is still open.
         while is_ahead(&world) && advance(&mut world, u64::MAX, None).is_some() {}
         let honest = &world.nodes().last().expect("there are honest miners").disk;
         let blocks = honest.chain.ancestors(honest.head).filter(|entry| entry.block.height > 0);
@@ -98,7 +98,8 @@ impl Trial for Selfish {
     }
 }
 
-/// Whether the pool works on another chain than the others.
+/// Returns whether the miners are working on different chains, as they are while the pool has a private
+/// branch.
 fn is_ahead(world: &World<Node>) -> bool {
     let heads = world.nodes().iter().skip(1).map(|slot| slot.disk.head);
     let mut heads = heads.collect::<Vec<_>>();

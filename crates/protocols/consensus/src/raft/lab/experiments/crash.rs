@@ -1,4 +1,5 @@
-//! How long a cluster is without a leader after its leader has crashed: the paper's §9.3 and Figure 16.
+//! An experiment that measures how long a cluster has no leader after its leader crashes (the paper's §9.3
+//! and Figure 16).
 
 use super::{cluster, first_leader, range};
 use crate::raft::{Config, Raft};
@@ -10,7 +11,7 @@ use netsplit_sim::{
 use netsplit_text::msg;
 
 netsplit_sim::config! {
-    /// A cluster of five whose leader crashes.
+    /// The experiment's parameters. Each trial crashes the leader of a five-server cluster.
     pub struct LeaderCrashExperiment {
         timeout_min: u64 = 150_000, 2_000..=10_000_000, Unit::Ms, live, "Minimum election timeout",
             "The shortest time that a server waits to hear from a leader before it starts an election. The \
@@ -38,13 +39,14 @@ const N5: NodeId = NodeId(4);
 /// Not a real node: its random stream decides when the leader crashes.
 const CHANCE: NodeId = NodeId(u16::MAX);
 
-/// While the logs are being made uneven nobody stands by itself.
+/// Timeouts long enough that no server starts an election while the logs are being set up.
 const PATIENT: (Micros, Micros) = (30_000 * MS, 60_000 * MS);
-/// After such a time whatever was sent has arrived: the longest delay is 100 ms, and a vote goes there and back.
+/// A time long enough for all messages in flight to arrive. The longest delay is 100 ms, and a vote takes a
+/// round trip.
 const SETTLED: Micros = 350 * MS;
-/// Longer than any trial.
+/// A delay longer than any trial.
 const NEVER: Micros = 3_600_000 * MS;
-/// How long the paper watched.
+/// How long a trial waits for a new leader, as in the paper.
 const PATIENCE: Micros = 10_000 * MS;
 
 impl Trial for LeaderCrashExperiment {
@@ -98,8 +100,9 @@ impl Trial for LeaderCrashExperiment {
 }
 
 impl LeaderCrashExperiment {
-    /// The leader of before comes back, is elected again and speaks to all at once; from here on timeouts are those
-    /// of the trial. It crashes at a random instant before its next heartbeat. Returns when.
+    /// Restarts n1, gets it re-elected so that its heartbeat resets all election timers together, and applies
+    /// the trial's timeouts. Then crashes n1 at a random instant before its next heartbeat, and returns the
+    /// time of the crash.
     fn lead_and_crash(&self, world: &mut World<Raft>, seed: u64) -> Micros {
         let heartbeat = self.timeout_min / 2;
         act(world, &[kill(N1), restart(N1), run_command(N1, "timeout-now", &[])]);
@@ -115,8 +118,8 @@ impl LeaderCrashExperiment {
     }
 }
 
-/// Leaves n1 and n2 with three entries, n3 with two, n4 with one and n5 with none: of n2 to n5 only n2 and n3 can
-/// find three votes. n1 never hears what the others lack, and so doesn't send it.
+/// Leaves n1 and n2 with three entries, n3 with two, n4 with one and n5 with none, so that of n2 to n5, only
+/// n2 and n3 can get three votes. The followers' replies never reach n1, so it doesn't repair their logs.
 fn make_logs_uneven(world: &mut World<Raft>) {
     let deaf = DelayRule {
         from: NodeSet::default(),
@@ -133,13 +136,13 @@ fn make_logs_uneven(world: &mut World<Raft>) {
     act(world, &[heal()]);
 }
 
-/// Lets whatever was sent arrive.
+/// Runs until the messages in flight have arrived.
 fn settle(world: &mut World<Raft>) {
     let at = world.when().at + SETTLED;
     world.run(When::after_all_events_at(at), None);
 }
 
-/// Applies inputs at once, in this order.
+/// Applies `inputs` in order, all at the current time.
 fn act(world: &mut World<Raft>, inputs: &[Input]) {
     for input in inputs {
         world.apply_input(input, None).expect("the inputs of a trial can be");

@@ -1,4 +1,5 @@
-//! How long an election takes once nobody leads: the dissertation's setting of a wide-area network.
+//! An experiment that measures how long a leaderless cluster takes to elect a leader, using the
+//! dissertation's wide-area network.
 
 use super::{CHAPTER_9, cluster, conflict, first_leader, range};
 use crate::raft::Config;
@@ -7,7 +8,7 @@ use netsplit_sim::{Input, MS, Micros, NodeId, Unit};
 use netsplit_text::msg;
 
 netsplit_sim::config! {
-    /// Servers whose timers all begin at 0.
+    /// The experiment's parameters. All servers start their election timers at time 0.
     pub struct ElectionTimeExperiment {
         servers: u64 = 5, 1..=31, Unit::Count, live, "Servers",
             "Number of servers in the cluster, including those that are down.";
@@ -73,7 +74,7 @@ impl Trial for ElectionTimeExperiment {
     }
 }
 
-/// Lets the last servers fail before they have done anything.
+/// Crashes all but the first `up` servers before they have done anything.
 pub fn crash_all_but_first_n(up: u64, servers: u64, world: &mut netsplit_sim::World<crate::raft::Raft>) {
     for server in up..servers {
         world.apply_input(&Input::Crash(NodeId(server as u16)), None).expect("a server can crash");

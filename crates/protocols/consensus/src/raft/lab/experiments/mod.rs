@@ -1,4 +1,5 @@
-//! Experiments with elections: the paper's §9.3 and chapter 9 of the dissertation, run in the lab's own world.
+//! Experiments that reproduce the election measurements in §9.3 of the paper and chapter 9 of the
+//! dissertation.
 
 mod crash;
 mod election;
@@ -10,27 +11,28 @@ use netsplit_kit::quorum::majority;
 use netsplit_sim::{FormattedMs, Micros, NetworkConfig, NodeState, World};
 use netsplit_text::{marked, t};
 
-/// The experiments, in the order of the page.
+/// The experiments, in display order.
 pub static EXPERIMENTS: &[Experiment] = &[
     experiment::<election::ElectionTimeExperiment>(),
     experiment::<crash::LeaderCrashExperiment>(),
     experiment::<split_vote::SplitVoteExperiment>(),
 ];
 
-/// The chapter that the formula and the wide-area figure are from.
+/// The source of the split-vote formula and the wide-area measurements.
 const CHAPTER_9: &str = "Ongaro, Consensus: Bridging Theory and Practice, 2014, chapter 9";
 
-/// A shortest and a longest time, µs.
+/// A minimum and a maximum time, in µs.
 type Range = (Micros, Micros);
 
-/// A cluster at time 0, without clients, and without judging its properties, which no trial looks at.
+/// Creates a cluster with no clients and no property monitors, because the trials need neither.
 fn cluster(mut config: Config, delays: Range, seed: u64) -> World<Raft> {
     let network = NetworkConfig { delay_min: delays.0, delay_max: delays.1, ..NetworkConfig::default() };
     config.clients = 0;
     World::new(config, network, seed).without_monitors()
 }
 
-/// Runs until somebody leads, or until `limit`; returns when that began, and in which term.
+/// Runs until a leader is elected, and returns the time and the term. Returns `None` if there is still no
+/// leader at `limit`.
 fn first_leader(world: &mut World<Raft>, limit: Micros) -> Option<(Micros, u64)> {
     let leads = |slot: &&NodeState<Raft>| matches!(&slot.state, Some(Raft::Server(server)) if matches!(server.role, Role::Leader(_)));
     loop {
@@ -41,7 +43,8 @@ fn first_leader(world: &mut World<Raft>, limit: Micros) -> Option<(Micros, u64)>
     }
 }
 
-/// Why so many of so many servers cannot elect anybody, or such ranges cannot be.
+/// Returns an error message if `up` of `servers` servers can't elect a leader, or if a range's minimum
+/// exceeds its maximum.
 fn conflict(servers: u64, up: u64, ranges: &[(&'static str, Range)]) -> Option<String> {
     if up > servers {
         return Some(t!("A cluster of {servers} can't have {up} running servers", up, servers));
@@ -65,7 +68,7 @@ fn conflict(servers: u64, up: u64, ranges: &[(&'static str, Range)]) -> Option<S
     })
 }
 
-/// A range as the name of a line: `150–300 ms`.
+/// Formats a range as a row label, such as `150–300 ms`.
 fn range(times: Range) -> String {
     let ms = |time: Micros| marked(netsplit_sim::format_decimal(time as i64, 3));
     format!("{}–{} ms", ms(times.0), ms(times.1))
@@ -76,7 +79,8 @@ mod tests {
     use super::*;
     use netsplit_sim::{MS, Trace, When};
 
-    /// With servers down, what comes next after an election is a message to one of them, a long delay later.
+    /// With servers down, the next event after an election can be a message to one of them, a long delay
+    /// later. The reported time must still be that of the election.
     #[test]
     fn a_leader_is_found_when_the_story_says_that_it_was_elected() {
         for seed in 0..50 {

@@ -1,4 +1,4 @@
-//! How often an election is won by nobody, beside the dissertation's formula.
+//! An experiment that measures the rate of split votes and compares it with the dissertation's formula.
 
 use super::election::crash_all_but_first_n;
 use super::{CHAPTER_9, cluster, conflict, first_leader};
@@ -8,7 +8,8 @@ use netsplit_sim::{Micros, Unit};
 use netsplit_text::{marked, msg};
 
 netsplit_sim::config! {
-    /// A first election with a latency that is a part of the timeouts' range.
+    /// The experiment's parameters. Each trial is a cluster's first election, with a latency given as a
+    /// fraction of the timeout range.
     pub struct SplitVoteExperiment {
         servers: u64 = 5, 1..=31, Unit::Count, live, "Servers",
             "Number of servers in the cluster, including those that are down.";
@@ -27,7 +28,7 @@ netsplit_sim::config! {
     );
 }
 
-/// After so many of the longest timeouts without a leader the vote counts as split, as it surely was.
+/// A trial that has no leader after this many maximum timeouts counts as a split vote.
 const PATIENCE: u64 = 20;
 
 impl Trial for SplitVoteExperiment {
@@ -71,14 +72,15 @@ impl Trial for SplitVoteExperiment {
 }
 
 impl SplitVoteExperiment {
-    /// How long a message takes, µs.
+    /// Returns the one-way message delay, in µs.
     fn delay(&self) -> Micros {
         (self.timeout_max - self.timeout_min) * self.latency / 10_000
     }
 }
 
-/// The chance of a split vote with `up` of `n` servers running and a latency that is a part `l` of the timeouts'
-/// range: the sum over k from c − 1 to `up` of C(up, k) l^k (1 − l)^(up − k), with c = up − ⌊n/2⌋ + 1.
+/// Returns the probability of a split vote when `up` of `n` servers are running and the latency is a fraction
+/// `l` of the timeout range. It is the sum over k from c − 1 to `up` of C(up, k) l^k (1 − l)^(up − k), where
+/// c = up − ⌊n/2⌋ + 1.
 fn chance_of_split(n: u32, up: u32, l: f64) -> f64 {
     let power = |base: f64, exponent: u32| (0..exponent).fold(1.0, |product, _| product * base);
     let choose = |k: u32| (0..k).fold(1.0, |product, i| product * f64::from(up - i) / f64::from(i + 1));

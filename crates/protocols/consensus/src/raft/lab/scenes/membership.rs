@@ -1,4 +1,4 @@
-//! Scenes of membership changes.
+//! Scenes about membership changes.
 
 use super::{C1, C2, N1, N2, N3, N4, N5, PATIENT, client_write_input, election_timeout_input};
 use netsplit_kit::lab::{Aim, Scene};

@@ -1,4 +1,4 @@
-//! Scenes of partial partitions.
+//! Scenes about partial partitions.
 
 use super::{C1, N1, N2, N3, N4, N5, client_write_input};
 use crate::raft::parameters::CheckQuorum;

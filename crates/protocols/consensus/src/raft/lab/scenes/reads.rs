@@ -1,4 +1,4 @@
-//! Scenes of leadership transfer and of reads that do not go through the log.
+//! Scenes about leadership transfer and reads that bypass the log.
 
 use super::{C1, C2, N1, N2, N3, N4, N5, client_write_input, election_timeout_input, read};
 use crate::raft::reads::ReadMode;
@@ -6,7 +6,8 @@ use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, drift, heal, kill, restart, run_command};
 use netsplit_sim::{Input, MS, Micros};
 
-/// Leases that one can see: long timeouts, so that what the clocks make of them is longer than a write takes.
+/// Lease settings with long timeouts, so that clock drift can stretch a lease by more than the time that a
+/// write takes.
 const LEASES: [(&str, i64); 4] =
     [("reads", 2), ("timeout_min", 1_000_000), ("timeout_max", 8_000_000), ("drift_bound", 5_000)];
 

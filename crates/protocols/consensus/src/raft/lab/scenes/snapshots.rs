@@ -1,4 +1,4 @@
-//! Scenes of log compaction.
+//! Scenes about log compaction.
 
 use super::{C1, N3, N5, client_write_input};
 use netsplit_kit::lab::{Aim, Scene};

@@ -1,4 +1,4 @@
-//! How many periods pass until the first member notices a crash.
+//! Measures how many periods pass before any member detects a crash.
 
 use crate::detectors::parameters::Method;
 use crate::detectors::{Config, Member};
@@ -14,7 +14,7 @@ netsplit_sim::config! {
     }
 }
 
-/// A period, µs.
+/// The length of a protocol period, in µs.
 const PERIOD: Micros = 1_000 * MS;
 /// A trial gives up after this many periods.
 const PERIODS: u64 = 40;
@@ -47,7 +47,7 @@ impl Trial for Detection {
             ..Config::default()
         };
         let mut world = World::<Member>::new(config, NetworkConfig::default(), seed).without_monitors();
-        // Probes start a quarter of the way into each period, so this is just before one.
+        // Probes start a quarter of the way into each period, so the crash comes just before a probe.
         let crash = 3 * PERIOD + PERIOD / 4 - 1;
         world.run(When::after_all_events_at(crash), None);
         let victim = NodeId(0);
@@ -62,7 +62,8 @@ impl Trial for Detection {
         vec![Sample::Never]
     }
 
-    /// In each period, it is pinged with probability 1 − (1 − 1/(n − 1))^(n − 1), which tends to 1 − 1/e.
+    /// In each period, the crashed member is pinged with probability 1 − (1 − 1/(n − 1))^(n − 1), which tends
+    /// to 1 − 1/e.
     fn published(&self, _: usize) -> Option<PublishedFigure> {
         let others = self.members as f64 - 1.0;
         let asked = 1.0 - libm::pow(1.0 - 1.0 / others, others);

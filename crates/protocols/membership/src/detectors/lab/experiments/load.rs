@@ -1,4 +1,4 @@
-//! How many messages each member sends to monitor the others.
+//! Measures how many messages each member sends to monitor the others.
 
 use crate::detectors::parameters::Method;
 use crate::detectors::{Config, Member};

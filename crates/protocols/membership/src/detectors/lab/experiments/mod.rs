@@ -1,9 +1,9 @@
-//! What can be measured over many runs.
+//! Experiments that gather statistics over many runs.
 
 mod detection;
 mod load;
 
 use netsplit_kit::experiment::{Experiment, experiment};
 
-/// The experiments, in the order of the page.
+/// The experiments, in display order.
 pub static EXPERIMENTS: &[Experiment] = &[experiment::<detection::Detection>(), experiment::<load::Load>()];

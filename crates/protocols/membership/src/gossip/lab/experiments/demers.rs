@@ -29,7 +29,7 @@ netsplit_sim::config! {
     }
 }
 
-/// How many nodes are in this phase.
+/// Returns the number of nodes in the given phase.
 fn count_in_phase(slots: &[NodeState<Gossip>], phase: Phase) -> u64 {
     let at = |slot: &&NodeState<Gossip>| slot.state.as_ref().is_some_and(|node| node.phase == phase);
     slots.iter().filter(at).count() as u64
@@ -101,7 +101,7 @@ impl Trial for Demers {
     }
 }
 
-/// s, m, `t_ave`, `t_last` for k = 1, 2… with 1,000 nodes: push, feedback and counter.
+/// Table 1 (push, feedback, counter; 1,000 nodes): s, m, `t_ave` and `t_last` for k = 1, 2 and so on.
 const TABLE_1: &[[f64; 4]] = &[
     [0.18, 1.7, 11.0, 16.8],
     [0.037, 3.3, 12.1, 16.9],
@@ -109,7 +109,7 @@ const TABLE_1: &[[f64; 4]] = &[
     [0.0036, 5.6, 12.7, 17.5],
     [0.0012, 6.7, 12.8, 17.7],
 ];
-/// Push, blind and coin.
+/// Table 2: push, blind, coin.
 const TABLE_2: &[[f64; 4]] = &[
     [0.96, 0.04, 19.0, 38.0],
     [0.20, 1.6, 17.0, 33.0],
@@ -117,6 +117,6 @@ const TABLE_2: &[[f64; 4]] = &[
     [0.021, 3.9, 14.1, 32.0],
     [0.008, 4.9, 13.8, 32.0],
 ];
-/// Pull, feedback and counter.
+/// Table 3: pull, feedback, counter.
 const TABLE_3: &[[f64; 4]] =
     &[[0.031, 2.7, 9.97, 17.6], [0.000_58, 4.5, 10.07, 15.4], [0.000_004, 6.1, 10.08, 14.0]];

@@ -7,10 +7,10 @@ use crate::gossip::{Config, FIRST, Gossip};
 use netsplit_kit::experiment::{Experiment, experiment};
 use netsplit_sim::{MS, Micros, NetworkConfig, NodeId, NodeState, When, World};
 
-/// The experiments, in the order of the page.
+/// The experiments, in display order.
 pub static EXPERIMENTS: &[Experiment] = &[experiment::<demers::Demers>(), experiment::<pittel::Pittel>()];
 
-/// The default cycle, which is long enough for an exchange of three messages.
+/// The default cycle length, which is long enough for an exchange of three messages.
 const PERIOD: Micros = 100 * MS;
 
 /// A trial stops after this many cycles, even if the rumour is still spreading.
@@ -19,14 +19,14 @@ const CYCLES_MAX: u64 = 1_000;
 /// Samples are counted in millionths.
 const MILLION: u64 = 1_000_000;
 
-/// A world in which one node makes an update. It has no monitors, to save time.
+/// Creates a world in which one node makes an update. Monitors are disabled for speed.
 fn world(config: Config, seed: u64) -> World<Gossip> {
     World::new(config, NetworkConfig::default(), seed).without_monitors()
 }
 
-/// Runs cycle by cycle until `done`.
+/// Runs one cycle at a time until `done` returns true.
 fn run_until(world: &mut World<Gossip>, done: impl Fn(&[NodeState<Gossip>]) -> bool) {
-    // The update is made when the first cycle begins, and told from the second on.
+    // The update is made at the start of the first cycle and spreads from the second cycle on.
     for cycle in 1..=CYCLES_MAX {
         world.run(When::after_all_events_at((cycle + 1) * PERIOD), None);
         if done(world.nodes()) {

@@ -1,4 +1,5 @@
-//! The two scenarios of KIP-101: why a new follower no longer truncates its log by its high watermark.
+//! The two scenarios from KIP-101, which show why a new follower no longer truncates its log to its high
+//! watermark.
 
 use super::{B1, B2, EVEN, P1, QUIET, SHORT_SESSION, produce};
 use netsplit_kit::lab::{Aim, Scene};
@@ -7,9 +8,9 @@ use netsplit_sim::{Input, MS, Micros};
 
 /// New followers truncate to their high watermark.
 const BY_WATERMARK: (&str, i64) = ("truncate_by_epoch", 0);
-/// Brokers write their logs to disk now and then.
+/// Brokers flush their logs to disk only periodically.
 const FLUSH: (&str, i64) = ("flush_interval", 600_000);
-/// The producer soon looks for another leader.
+/// A short request timeout, so that the producer quickly looks for a new leader.
 const SHORT_TIMEOUT: (&str, i64) = ("request_timeout", 300_000);
 
 pub(super) const LOSS: Scene = Scene {
@@ -43,7 +44,7 @@ pub(super) const DIVERGE: Scene = Scene {
         leader and stores z at the offset that y had. Then b1 restarts. It truncates its log only to its \
         high watermark, so it keeps y. The two logs differ, and neither broker notices.",
     settings: &[("brokers", 2), QUIET[0], QUIET[1], EVEN[0], EVEN[1], FLUSH, SHORT_TIMEOUT, BY_WATERMARK],
-    // With this seed b1 writes to its disk between y and the crash, and b2 does not.
+    // With this seed, b1 flushes its log between storing y and the crash, but b2 doesn't.
     seed: 4,
     script: power_fails,
     until: 2_600 * MS,

@@ -1,4 +1,5 @@
-//! KIP-966: the high watermark stops below `min.insync.replicas`, which keeps further replicas fit to lead.
+//! KIP-966: the high watermark stops advancing while the ISR is smaller than `min.insync.replicas`, so
+//! replicas that drop out remain eligible to lead.
 
 use super::{B1, B2, B3, EVEN, P1, QUIET, SHORT_SESSION, TWO_IN_SYNC, produce};
 use netsplit_kit::lab::{Aim, Scene};
@@ -32,7 +33,7 @@ pub(super) const ELIGIBLE: Scene = Scene {
     about: "b3 crashes and b2 freezes, so only b1 is in sync. Nothing can be committed without b2, so b2 stays \
         eligible. Then b1 loses power, and with it x, which it hadn't flushed. The controller passes over \
         b1 and waits for b2, so x survives.",
-    // No broker gets round to flushing during the scene.
+    // The flush interval is so long that no broker flushes during the scene.
     settings: &[
         QUIET[0],
         QUIET[1],

@@ -1,4 +1,4 @@
-//! How many keys move when a node joins.
+//! Measures how many keys move when a node joins.
 
 use crate::placement::Member;
 use crate::placement::schemes::{Scheme, find_owner, hash};
@@ -17,7 +17,7 @@ netsplit_sim::config! {
     }
 }
 
-/// Sets the hash of a trial's key apart from those of its nodes.
+/// A salt that keeps the hash of a trial's key distinct from the hashes of its nodes.
 const KEY_SALT: u64 = 500;
 
 impl Trial for Moved {
@@ -51,7 +51,7 @@ impl Trial for Moved {
         match self.way {
             Scheme::Modulo => Some(PublishedFigure::Share(1.0 - share)),
             Scheme::Ring | Scheme::Rendezvous => Some(PublishedFigure::Share(share)),
-            // A heavier rack also gets keys from the other racks; how many depends on the racks.
+            // A heavier rack also takes keys from the other racks, so the share depends on the rack layout.
             Scheme::Crush => None,
         }
     }

@@ -1,4 +1,4 @@
-//! How evenly a ring distributes keys.
+//! Measures how evenly a hash ring distributes keys.
 
 use crate::placement::schemes::hash;
 use netsplit_kit::experiment::{About, Kind, Measure, PublishedFigure, Sample, Trial};

@@ -3,7 +3,7 @@ use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{cut, delay, heal, kill, restart, run_command};
 use netsplit_sim::{Input, MS, Micros, NodeId};
 
-/// In the order in which the page shows them.
+/// The lab's scenes, in display order.
 pub static THREE_PHASE: &[Scene] = &[
     Scene {
         id: "transfer",
@@ -148,7 +148,8 @@ pub static THREE_PHASE: &[Scene] = &[
 const QUORUM: [(&str, i64); 5] = [EVEN[0], EVEN[1], EVEN[2], ("participants", 3), ("quorum", 1)];
 const P3: NodeId = NodeId(3);
 
-/// p1 pays both other banks. The network is split just after the first PRE-COMMIT has left, at 144 ms.
+/// p1 pays both other banks. The first PRE-COMMIT leaves at 144 ms, and the network is partitioned just
+/// afterwards.
 fn split_three_banks(sides: &[&[NodeId]]) -> Vec<(Micros, Input)> {
     let pays = run_command(TM, "transfer", &[("from", "p1"), ("to", "p2,p3"), ("amount", "30")]);
     vec![(100 * MS, pays), (145 * MS, cut(sides)), (2_200 * MS, heal())]
@@ -162,7 +163,8 @@ fn majority_cut_off() -> Vec<(Micros, Input)> {
     split_three_banks(&[&[TM, P1], &[P2, P3]])
 }
 
-/// The votes have arrived at 142 ms. PRE-COMMIT goes to p1, and 2 ms later it would go to p2.
+/// Crashes the coordinator between its two PRE-COMMITs: p1's is sent at 142 ms, and p2's would follow 2 ms
+/// later.
 fn between_pre_commits() -> Vec<(Micros, Input)> {
     vec![pays(), (143 * MS, kill(TM))]
 }
@@ -185,7 +187,8 @@ fn late() -> Vec<(Micros, Input)> {
     vec![pays(), (130 * MS, delay(P2, TM, 1, 600 * MS))]
 }
 
-/// COMMIT goes to p1 at 244 ms, and 2 ms later it would go to p2.
+/// Delays p2's PRE-COMMIT, then crashes the coordinator between its two COMMITs: p1's is sent at 244 ms, and
+/// p2's would follow 2 ms later.
 fn late_pre_commit() -> Vec<(Micros, Input)> {
     vec![pays(), (150 * MS, delay(TM, P2, 2, 1_300 * MS)), (245 * MS, kill(TM)), (400 * MS, kill(P1))]
 }

@@ -3,7 +3,7 @@ use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{kill, restart, run_command};
 use netsplit_sim::{Input, MS, Micros, NodeId};
 
-/// In the order in which the page shows them.
+/// The lab's scenes, in display order.
 pub static TWO_PHASE: &[Scene] = &[
     Scene {
         id: "transfer",
@@ -140,7 +140,7 @@ pub static TWO_PHASE: &[Scene] = &[
 
 const REPLICATED: [(&str, i64); 5] = [EVEN[0], EVEN[1], EVEN[2], ("coordinators", 3), ("replicated", 1)];
 
-/// Only in scenes with several coordinators.
+/// The second coordinator, in scenes that have several.
 const TM2: NodeId = NodeId(1);
 const TM3: NodeId = NodeId(2);
 
@@ -159,7 +159,7 @@ fn crash_before_vote() -> Vec<(Micros, Input)> {
     vec![pays(), (110 * MS, kill(P2)), (600 * MS, restart(P2))]
 }
 
-/// The votes have arrived at 142 ms. COMMIT goes to p1, and 2 ms later it would go to p2.
+/// Crashes the coordinator between its two COMMITs: p1's is sent at 142 ms, and p2's would follow 2 ms later.
 fn between_commits() -> Vec<(Micros, Input)> {
     vec![pays(), (143 * MS, kill(TM))]
 }
