@@ -7,19 +7,19 @@ fn scene(id: &str) -> Played {
 }
 
 #[test]
-fn what_is_not_lost_is_sent_once() {
+fn without_loss_no_message_is_retransmitted() {
     let played = scene("exchange");
     assert_eq!((played.told("bit.delivers").len(), played.milestones("sent again")), (4, 0));
 }
 
 #[test]
-fn by_its_bit_a_repetition_is_recognised() {
+fn the_receiver_recognises_a_duplicate_by_its_bit() {
     let played = scene("lost-ack");
     assert_eq!((played.milestones("sent again"), played.told("bit.knows").len()), (1, 1));
     assert!(played.violated().is_empty());
 }
 
 #[test]
-fn without_the_bit_a_repetition_is_delivered() {
+fn without_the_bit_a_duplicate_is_delivered() {
     assert_eq!(scene("lost-ack-bug").violated(), ["In Order, Once"]);
 }

@@ -5,13 +5,13 @@ const clean = async (page, where, within) => assert.deepEqual(await axe(page, { 
 // What a tab shows; the rest of the page is looked at once.
 const PANEL = ["[role=tabpanel]"];
 
-pageTest("axe finds nothing on the lab while it runs", { route: "#/raft?seed=42", quick: true }, async ({ page }) => {
+pageTest("axe finds no violations in a running lab", { route: "#/raft?seed=42", quick: true }, async ({ page }) => {
   await eventually("a leader", async () => (await leaders(page)).length === 1);
   assert.equal((await state(page)).running, true);
   await clean(page, "running");
 });
 
-pageTest("axe finds nothing on the lab with faults, in any tab", { route: "#/raft?seed=42" }, async ({ page }) => {
+pageTest("axe finds no violations in any tab of a lab with faults", { route: "#/raft?seed=42" }, async ({ page }) => {
   const leader = await oneLeader(page);
   await write(page, { value: "5" });
   await split(page, { n1: "A", n2: "A", n3: "B", n4: "B", n5: "B", c1: "A", c2: "B" });
@@ -29,7 +29,7 @@ pageTest("axe finds nothing on the lab with faults, in any tab", { route: "#/raf
   await clean(page, "the tables", PANEL);
 });
 
-pageTest("axe finds nothing on the dialogs", { route: "#/raft?seed=42" }, async ({ page }) => {
+pageTest("axe finds no violations in five dialogs", { route: "#/raft?seed=42" }, async ({ page }) => {
   await oneLeader(page);
   const bar = await select(page, "n2");
   for (const [open, name] of [
@@ -55,7 +55,7 @@ for (const [lab, scenario, ms, tabs] of sample([
   ["two-phase-commit", "coordinator-crash", 1_500, ["Clients", "Logs", "Accounts"]],
   ["quorum", "sloppy-stale", 1_300, ["Clients", "Keys", "Merkle trees"]],
 ], 2)) {
-  pageTest(`axe finds nothing on ${lab}`, { route: `#/${lab}?scenario=${scenario}` }, async ({ page }) => {
+  pageTest(`axe finds no violations in the ${lab} lab`, { route: `#/${lab}?scenario=${scenario}` }, async ({ page }) => {
     await seek(page, ms);
     await clean(page, "Inspector");
     for (const name of tabs) {
@@ -65,7 +65,7 @@ for (const [lab, scenario, ms, tabs] of sample([
   });
 }
 
-pageTest("axe finds nothing on the other pages", {}, async ({ page, url }) => {
+pageTest("axe finds no violations on the benchmark page, an error page and a buggy scenario", {}, async ({ page, url }) => {
   for (const route of ["#/bench", "#/m/nothing", "#/raft?scenario=figure-8-bug"]) {
     await page.goto("about:blank");
     await open(page, url(route));
@@ -73,7 +73,7 @@ pageTest("axe finds nothing on the other pages", {}, async ({ page, url }) => {
   }
 });
 
-pageTest("the button changes the theme, and a reload keeps it", { theme: "light", route: "#/raft?seed=42" }, async ({ page }) => {
+pageTest("the theme button switches the theme, and a reload keeps it", { theme: "light", route: "#/raft?seed=42" }, async ({ page }) => {
   const ground = () => page.evaluate(() => getComputedStyle(document.body).backgroundColor);
   const before = await ground();
   await button(page, "Switch theme").click();

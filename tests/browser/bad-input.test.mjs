@@ -21,7 +21,7 @@ const REFUSED = [
   ["#/raft?servers=<b>bold</b>", /`servers` is `<b>bold<\/b>`|%3Cb%3E/],
 ];
 
-pageTest("an address that cannot be followed says why and offers a way on", {}, async ({ page, url }) => {
+pageTest("an invalid address shows the reason and links to the labs", {}, async ({ page, url }) => {
   for (const [route, why] of REFUSED) {
     await page.goto(url(route));
     await page.getByRole("heading", { name: "This link can't be opened" }).waitFor();
@@ -35,7 +35,7 @@ pageTest("an address that cannot be followed says why and offers a way on", {}, 
   await page.locator('[data-topic="raft"]').waitFor();
 });
 
-pageTest("a link that was cut short or changed anywhere is refused, never half opened", { route: "#/raft?seed=42" }, async ({ page, url }) => {
+pageTest("five truncated or altered links are rejected, and the intact link opens", { route: "#/raft?seed=42" }, async ({ page, url }) => {
   await seek(page, 700);
   const whole = new URL(page.url()).hash;
   assert.match(whole, /^#\/m\/.{20,}$/);
@@ -50,7 +50,7 @@ pageTest("a link that was cut short or changed anywhere is refused, never half o
   await eventually("the moment", async () => (await state(page)).time === 700);
 });
 
-pageTest("a setting out of range says what would do, and the run stays as it is", { route: "#/raft?seed=42" }, async ({ page }) => {
+pageTest("an invalid setting is rejected with a reason and leaves the run unchanged", { route: "#/raft?seed=42" }, async ({ page }) => {
   const before = await seek(page, 700);
   for (const [label, value, why] of [
     [/^Servers/, "99", "`servers` is 99, but should be 1 to 31"],
@@ -70,7 +70,7 @@ pageTest("a setting out of range says what would do, and the run stays as it is"
   }
 });
 
-pageTest("a cut that leaves everyone alone: nobody leads, and healing brings a leader", { route: "#/raft?seed=42" }, async ({ page }) => {
+pageTest("no new leader is elected while every node is isolated, and healing leaves one leader", { route: "#/raft?seed=42" }, async ({ page }) => {
   await oneLeader(page);
   for (const name of ["n1", "n2", "n3", "n4", "n5", "c1", "c2"]) {
     const bar = await select(page, name);
@@ -84,7 +84,7 @@ pageTest("a cut that leaves everyone alone: nobody leads, and healing brings a l
   await seekUntil(page, "one leader", async () => (await leaders(page)).length === 1);
 });
 
-pageTest("one server, and the most servers there can be, both run", { route: "#/raft?servers=1&clients=0" }, async ({ page, url }) => {
+pageTest("clusters of 1 and of 31 servers both elect a leader", { route: "#/raft?servers=1&clients=0" }, async ({ page, url }) => {
   await oneLeader(page);
   await go(page, url("#/raft?servers=31&clients=8&seed=3"));
   await eventually("31 servers", async () => (await page.locator("[data-node]").count()) === 39);

@@ -8,7 +8,7 @@ async function assertBelowStage(page, element) {
   assert.ok(box.y >= nodes.y + nodes.height - 1, `it begins at ${box.y}, but the stage ends at ${nodes.y + nodes.height}`);
 }
 
-pageTest("the retry storm is drawn without a click, also on a phone", { route: "#/retries", size: "phone" }, async ({ page }) => {
+pageTest("on a phone the retry storm chart appears below the stage without a click", { route: "#/retries", size: "phone" }, async ({ page }) => {
   const chart = page.getByRole("group", { name: "Live: Load" });
   await assertBelowStage(page, chart);
   await pause(page);
@@ -17,7 +17,7 @@ pageTest("the retry storm is drawn without a click, also on a phone", { route: "
   assert.deepEqual(await axe(page, { within: [".featured"] }), []);
 });
 
-pageTest("a warning and a violation cover no node", { route: "#/load-balancing?scenario=none-left-bug" }, async ({ page }) => {
+pageTest("a warning and a violation appear below the stage", { route: "#/load-balancing?scenario=none-left-bug" }, async ({ page }) => {
   await assertBelowStage(page, page.getByText("so queues keep growing"));
   await assertBelowStage(page, alert(page));
 });

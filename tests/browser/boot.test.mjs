@@ -10,7 +10,7 @@ for (const base of ["/", SUB_PATH]) {
 }
 
 pageTest(
-  "a page whose WebAssembly does not arrive says so",
+  "the page shows an error if its WebAssembly fails to load",
   { problems: /wasm|Failed to (fetch|load)|ERR_FAILED|NetworkError/i },
   async ({ page }) => {
     await page.route(/\.wasm$/, (route) => route.abort());
@@ -19,6 +19,6 @@ pageTest(
   },
 );
 
-pageTest("axe finds nothing on the first page", { quick: true }, async ({ page }) => {
+pageTest("axe finds no violations on the home page", { quick: true }, async ({ page }) => {
   assert.deepEqual(await axe(page), []);
 });

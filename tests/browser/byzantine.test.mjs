@@ -3,7 +3,7 @@ import { eventually, nodes, seek, seekUntil, select, tab } from "./support/lab.m
 
 const spoken = async (page, name) => (await nodes(page)).find((node) => node.name === name).spoken;
 
-pageTest("a replica is made to lie, one sees who lies and how, and it can be honest again", { route: "#/pbft" }, async ({ page }) => {
+pageTest("a replica can be made Byzantine, is labelled with its fault, and can be made honest again", { route: "#/pbft" }, async ({ page }) => {
   await seek(page, 100);
   const bar = await select(page, "r3");
   await bar.getByRole("button", { name: "Make it lie…" }).click();
@@ -15,7 +15,7 @@ pageTest("a replica is made to lie, one sees who lies and how, and it can be hon
   await eventually("r3 is honest", async () => !(await spoken(page, "r3")).includes("Byzantine"));
 });
 
-pageTest("a client is offered only its own way of lying", { route: "#/pbft" }, async ({ page }) => {
+pageTest("a client is offered equivocation but not the wrong-result fault of replicas", { route: "#/pbft" }, async ({ page }) => {
   await seek(page, 100);
   const bar = await select(page, "c1");
   await bar.getByRole("button", { name: "Make it lie…" }).click();
@@ -23,7 +23,7 @@ pageTest("a client is offered only its own way of lying", { route: "#/pbft" }, a
   assert.equal(await bar.getByRole("button", { name: "wrong result", exact: true }).count(), 0);
 });
 
-pageTest("two liars of four break Safety", { route: "#/pbft?scenario=two-liars" }, async ({ page }) => {
+pageTest("two Byzantine replicas out of four violate Safety", { route: "#/pbft?scenario=two-liars" }, async ({ page }) => {
   const verdict = async () => (await tab(page, "Checks")).locator('[data-check="Safety"]').getAttribute("data-verdict");
   assert.equal(await verdict(), "holds");
   await seekUntil(page, "Safety is violated", async () => (await verdict()) === "violated", { step: 200 });

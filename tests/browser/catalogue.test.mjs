@@ -16,7 +16,7 @@ pageTest("every topic is a card with its lesson and its lab", {}, async ({ page 
   await page.waitForSelector('[data-lab="raft"]');
 });
 
-pageTest("what people call it is found, and opened from the keyboard", {}, async ({ page }) => {
+pageTest("search finds labs and scenarios by related terms, and Enter opens a result", {}, async ({ page }) => {
   await page.keyboard.press("/");
   await page.keyboard.type("cassandra");
   await options(page).filter({ hasText: "Quorum" }).waitFor();
@@ -33,7 +33,7 @@ pageTest("what people call it is found, and opened from the keyboard", {}, async
   await page.waitForSelector('[data-lab="gossip"]');
 });
 
-pageTest("German words and English ones are found on the German page", { locale: "de-DE" }, async ({ page }) => {
+pageTest("search on the German page finds a lab by its German or English name", { locale: "de-DE" }, async ({ page }) => {
   const field = page.getByRole("searchbox", { name: "Suchen" });
   for (const word of ["Zwei-Phasen", "two-phase"]) {
     await field.fill(word);
@@ -41,7 +41,7 @@ pageTest("German words and English ones are found on the German page", { locale:
   }
 });
 
-pageTest("all lessons stand in order, with those for whoever has ninety minutes", { route: "#/lessons" }, async ({ page }) => {
+pageTest("the Quick exam revision filter shortens the lesson list to at most 90 minutes", { route: "#/lessons" }, async ({ page }) => {
   const lessons = page.locator("[data-lesson]");
   const all = await lessons.count();
   await page.getByRole("button", { name: "Quick exam revision" }).click();
@@ -50,7 +50,7 @@ pageTest("all lessons stand in order, with those for whoever has ninety minutes"
   assert.ok(Number(/(\d+) minutes/.exec(minutes)[1]) <= 90, minutes);
 });
 
-pageTest("axe finds nothing on the map, while it finds something", {}, async ({ page, url }) => {
+pageTest("axe finds no violations in the search results or the lesson list", {}, async ({ page, url }) => {
   await find(page).fill("raft");
   await options(page).first().waitFor();
   assert.deepEqual(await axe(page), []);
@@ -59,7 +59,7 @@ pageTest("axe finds nothing on the map, while it finds something", {}, async ({ 
   assert.deepEqual(await axe(page), []);
 });
 
-pageTest("at 320 px nothing scrolls sideways", { size: { width: 320, height: 640 } }, async ({ page }) => {
+pageTest("the home page does not scroll sideways at 320 px", { size: { width: 320, height: 640 } }, async ({ page }) => {
   await page.locator("[data-topic]").first().waitFor();
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
 });

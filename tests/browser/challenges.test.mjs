@@ -29,7 +29,7 @@ async function breakElectionSafety(page) {
   await card(page).waitFor();
 }
 
-pageTest("a challenge opens by its address and is solved by clicks; sharing says what was done", { route: "#/raft?challenge=same-term" }, async ({ page, context }) => {
+pageTest("a challenge opens from its address and is solved by clicks, and the shared link shows the result", { route: "#/raft?challenge=same-term" }, async ({ page, context }) => {
   await pause(page);
   assert.deepEqual(await about(page), { goal: "Election Safety", par: "2", deeds: "0", reached: "false" });
   await page.locator(".caption").getByText("a server can vote for more than one candidate in a term").waitFor();
@@ -57,7 +57,7 @@ pageTest("a challenge opens by its address and is solved by clicks; sharing says
   await other.context().close();
 });
 
-pageTest("going back and undoing lower the count; a reload keeps goal and count", { route: "#/raft?challenge=same-term" }, async ({ page }) => {
+pageTest("rewinding and undoing lower the action count, and a reload keeps the goal and the count", { route: "#/raft?challenge=same-term" }, async ({ page }) => {
   await breakElectionSafety(page);
   const { time } = await state(page);
   await seek(page, 200);
@@ -79,7 +79,7 @@ pageTest("going back and undoing lower the count; a reload keeps goal and count"
   assert.equal((await about(page)).deeds, "0");
 });
 
-pageTest("a challenge opens by a click, and the next one follows", { route: "#/raft" }, async ({ page }) => {
+pageTest("a challenge opens from the list, and Next challenge opens the following one", { route: "#/raft" }, async ({ page }) => {
   assert.equal(await goal(page).count(), 0);
   assert.equal(await page.locator("[data-challenge]").count(), 5);
   await item(page, "two-leaders").click();
@@ -94,7 +94,7 @@ pageTest("a challenge opens by a click, and the next one follows", { route: "#/r
   await eventually("the next one", async () => (await about(page)).goal === "Election Safety");
 });
 
-pageTest("whoever does not reach the goal is told what is missing, and can start over", { route: "#/raft?challenge=two-leaders" }, async ({ page }) => {
+pageTest("a missed goal is reported, and Start over resets the challenge", { route: "#/raft?challenge=two-leaders" }, async ({ page }) => {
   await seek(page, 400);
   const bar = await select(page, "n5");
   await bar.getByRole("button", { name: "Kill", exact: true }).click();
@@ -111,7 +111,7 @@ pageTest("whoever does not reach the goal is told what is missing, and can start
 });
 
 for (const size of ["laptop", "phone"]) {
-  pageTest(`on a ${size} a challenge waits for its reader, and the result covers nothing of the stage`, { size, route: "#/pbft?challenge=one-liar" }, async ({ page }) => {
+  pageTest(`on a ${size} a challenge starts paused, and the result card appears above the stage`, { size, route: "#/pbft?challenge=one-liar" }, async ({ page }) => {
     await page.getByRole("status").filter({ hasText: "It's your turn." }).waitFor();
     const { time, running } = await state(page);
     assert.deepEqual([time, running], [100, false]);
@@ -123,7 +123,7 @@ for (const size of ["laptop", "phone"]) {
   });
 }
 
-pageTest("with the keyboard alone", { route: "#/raft?challenge=two-leaders" }, async ({ page }) => {
+pageTest("a challenge is solved and shared with the keyboard", { route: "#/raft?challenge=two-leaders" }, async ({ page }) => {
   await seek(page, 400);
   await slider(page, "Speed").fill("0");
   await lab(page).focus();
@@ -143,7 +143,7 @@ pageTest("with the keyboard alone", { route: "#/raft?challenge=two-leaders" }, a
   await page.getByRole("button", { name: "Hide the caption" }).waitFor({ state: "detached" });
 });
 
-pageTest("a caption is text, never markup, and goes with the link", { route: "#/raft?seed=42" }, async ({ page, url }) => {
+pageTest("a caption is stored in the link and shown as text, not as HTML", { route: "#/raft?seed=42" }, async ({ page, url }) => {
   const hostile = `<img src=x onerror="document.title='owned'"> & <b>bold</b>`;
   await seek(page, 500);
   await button(page, "Share this moment").click();
@@ -177,7 +177,7 @@ pageTest("links of version 1 still open", {}, async ({ page, url }) => {
   }
 });
 
-pageTest("axe finds nothing on a goal that is reached", { route: "#/raft?challenge=same-term" }, async ({ page }) => {
+pageTest("axe finds no violations after a goal is reached", { route: "#/raft?challenge=same-term" }, async ({ page }) => {
   await breakElectionSafety(page);
   assert.deepEqual(await axe(page), []);
 });

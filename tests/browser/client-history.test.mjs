@@ -5,7 +5,7 @@ import { eventually, oneLeader, seek, state, tab, write } from "./support/lab.mj
 const check = (panel, name) => panel.locator(`[data-check="${name}"]`);
 const verdict = (panel, name) => check(panel, name).getAttribute("data-verdict");
 
-pageTest("a healthy run is linearizable: every answered operation has a point", { route: "#/raft?seed=42&rate=2" }, async ({ page }) => {
+pageTest("a run without faults is shown as linearizable, with linearization points", { route: "#/raft?seed=42&rate=2" }, async ({ page }) => {
   await seek(page, 4_000);
   const panel = await tab(page, "Clients");
   await eventually("it holds", async () => (await verdict(panel, "Linearizability")) === "holds");
@@ -24,7 +24,7 @@ pageTest("a healthy run is linearizable: every answered operation has a point", 
   assert.ok((await state(page)).time < 4_000);
 });
 
-pageTest("without a rule a write is lost: the answer that nothing explains is marked", { route: "#/raft?challenge=lost-write" }, async ({ page }) => {
+pageTest("a lost write violates linearizability, and the unexplained read is marked", { route: "#/raft?challenge=lost-write" }, async ({ page }) => {
   await oneLeader(page);
   await seek(page, 300);
   await write(page, { to: "n1", value: "1" });

@@ -17,7 +17,7 @@ async function logs(page) {
   return Object.fromEntries(texts.filter(([name]) => SERVERS.includes(name)).map(([name, log]) => [name, log]));
 }
 
-pageTest("a write to the leader is appended, committed everywhere, and answered", { route: "#/raft" }, async ({ page }) => {
+pageTest("a write to the leader is appended, committed on all servers and acknowledged", { route: "#/raft" }, async ({ page }) => {
   const leader = await oneLeader(page);
   await button(page, "Write").click();
   const form = dialog(page, "Write");
@@ -46,7 +46,7 @@ pageTest("a write to the leader is appended, committed everywhere, and answered"
   }
 });
 
-pageTest("a read gives what was written", { route: "#/raft" }, async ({ page }) => {
+pageTest("a read returns the written value", { route: "#/raft" }, async ({ page }) => {
   const leader = await oneLeader(page);
   await write(page, { value: "7" });
   await seekUntil(page, "committed", () => agree(page, 2), { step: 20 });
@@ -58,7 +58,7 @@ pageTest("a read gives what was written", { route: "#/raft" }, async ({ page }) 
   await seekUntil(page, "the answer", async () => (await row.getByText("→ 7").count()) > 0, { step: 20 });
 });
 
-pageTest("both sides of a split are written to; healed, the logs converge", { route: "#/raft" }, async ({ page }) => {
+pageTest("after writes on both sides of a partition, healing makes the logs converge", { route: "#/raft" }, async ({ page }) => {
   const old = await oneLeader(page);
   const friend = SERVERS.find((name) => name !== old.name);
   const rest = SERVERS.filter((name) => ![old.name, friend].includes(name));
@@ -90,7 +90,7 @@ pageTest("both sides of a split are written to; healed, the logs converge", { ro
   assert.equal(await checks.locator('[data-verdict="violated"]').count(), 0);
 });
 
-pageTest("a write with no leader waits, and is answered once there is one", { route: "#/raft" }, async ({ page }) => {
+pageTest("a write without a leader stays pending and is acknowledged later", { route: "#/raft" }, async ({ page }) => {
   await seek(page, 1);
   assert.equal((await leaders(page)).length, 0);
   await write(page, { value: "early" });
@@ -100,7 +100,7 @@ pageTest("a write with no leader waits, and is answered once there is one", { ro
   await seekUntil(page, "the answer", async () => (await row.getByText("ok", { exact: true }).count()) > 0);
 });
 
-pageTest("nine servers, all dead: a write stays open, nothing breaks, and they come back", { route: "#/raft?servers=9" }, async ({ page }) => {
+pageTest("a write stays pending while all nine servers are down, and succeeds after five restart", { route: "#/raft?servers=9" }, async ({ page }) => {
   await oneLeader(page);
   await tool(page, "Kill");
   for (const { name } of await servers(page)) {
@@ -117,7 +117,7 @@ pageTest("nine servers, all dead: a write stays open, nothing breaks, and they c
     (await clients.getByRole("row").filter({ hasText: "write(x, void)" }).getByText("ok", { exact: true }).count()) > 0);
 });
 
-pageTest("without clients a write says what is missing", { route: "#/raft?clients=0" }, async ({ page }) => {
+pageTest("a write in a run without clients shows an error", { route: "#/raft?clients=0" }, async ({ page }) => {
   await oneLeader(page);
   await button(page, "Write").click();
   const form = dialog(page, "Write");

@@ -31,7 +31,7 @@ async function field(page, name, label) {
   return texts.find(([term]) => term.startsWith(label))?.[1].replaceAll(/\s+/g, " ");
 }
 
-pageTest("the worked example by dragging: [1,0,0], [1,1,0], [1,2,0], [1,2,1]", { route: QUIET }, async ({ page }) => {
+pageTest("dragging messages from A to B to C gives the vector clocks [1,0,0], [1,1,0], [1,2,0], [1,2,1]", { route: QUIET }, async ({ page }) => {
   await seek(page, 20);
   await drag(page, node(page, "A"), node(page, "B"));
   await eventually("a message to B", async () => (await messages(page).getAttribute("data-to")) === "B");
@@ -55,7 +55,7 @@ async function swipe(page, from, to) {
   await touch("touchEnd", []);
 }
 
-pageTest("on a phone a message is sent with a finger", { size: "phone", touch: true, route: QUIET, chromium: "nothing else here can drag with a finger" }, async ({ page }) => {
+pageTest("on a phone a touch drag sends a message", { size: "phone", touch: true, route: QUIET, chromium: "nothing else here can drag with a finger" }, async ({ page }) => {
   await seek(page, 20);
   await swipe(page, node(page, "A"), node(page, "B"));
   await eventually("a message to B", async () => (await messages(page).getAttribute("data-to")) === "B");
@@ -66,7 +66,7 @@ pageTest("on a phone a message is sent with a finger", { size: "phone", touch: t
   assert.deepEqual(labels.sort(), ["[1,0,0]", "[1,2,0]", "[1,2,1]"]);
 });
 
-pageTest("a message is sent by the keyboard, waits, and is delivered by the keyboard", { route: "#/clocks?rate=0&by_hand=on" }, async ({ page }) => {
+pageTest("the keyboard sends a message, which waits until a key delivers it", { route: "#/clocks?rate=0&by_hand=on" }, async ({ page }) => {
   await pause(page);
   await lab(page).focus();
   await page.keyboard.press("1");
@@ -87,7 +87,7 @@ pageTest("a message is sent by the keyboard, waits, and is delivered by the keyb
   await eventually("C has done something", async () => (await field(page, "C", "V (vector clock)")) === "1 0 2");
 });
 
-pageTest("two events are compared: by Shift+click, by the list, and a pair is found", { route: QUIET }, async ({ page }) => {
+pageTest("events are compared by Shift+click and from the list, and a button finds a concurrent pair", { route: QUIET }, async ({ page }) => {
   await seek(page, 20);
   await drag(page, node(page, "A"), node(page, "B"));
   await seek(page, 60);
@@ -123,7 +123,7 @@ pageTest("two events are compared: by Shift+click, by the list, and a pair is fo
   assert.match(await pair(page).innerText(), /C\([ab]\) = 1 < C\([ab]\) = 2, yet a and b are concurrent/);
 });
 
-pageTest("a message is dragged from lane to lane in the diagram", { route: QUIET }, async ({ page }) => {
+pageTest("dragging between lanes of the diagram sends a message", { route: QUIET }, async ({ page }) => {
   await seek(page, 50);
   const handles = page.locator(".st-send circle");
   assert.equal(await handles.count(), 3);

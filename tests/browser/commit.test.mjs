@@ -4,7 +4,7 @@ import { button, dialog, eventually, noDialog, seek, seekUntil, state, tab } fro
 const badges = (page, node) => page.locator(`[data-badge="${node}"]`).allTextContents();
 const verdict = async (page, name) => (await tab(page, "Checks")).locator(`[data-check="${name}"]`).getAttribute("data-verdict");
 
-pageTest("a lock that is blocked says on the stage for how long it has been held", { route: "#/two-phase-commit?scenario=coordinator-crash" }, async ({ page }) => {
+pageTest("the badge of a blocked lock shows how long the lock has been held", { route: "#/two-phase-commit?scenario=coordinator-crash" }, async ({ page }) => {
   await seek(page, 1_500);
   assert.deepEqual(await badges(page, "p1"), ["€100", "T1 lock 1.3 s", "U1 waiting 580 ms"]);
   assert.equal(await verdict(page, "AC1 Agreement"), "holds");
@@ -14,19 +14,19 @@ pageTest("a lock that is blocked says on the stage for how long it has been held
   await eventually("the stopwatch runs", async () => (await badges(page, "p2"))[1] !== before);
 });
 
-pageTest("a split makes three-phase commit commit on one side and abort on the other", { route: "#/three-phase-commit?scenario=split" }, async ({ page }) => {
+pageTest("a partition makes three-phase commit commit on one side and abort on the other", { route: "#/three-phase-commit?scenario=split" }, async ({ page }) => {
   await seekUntil(page, "AC1 is violated", async () => (await verdict(page, "AC1 Agreement")) === "violated", { step: 400 });
   assert.ok((await state(page)).time >= 1_222);
   assert.deepEqual([await badges(page, "p1"), await badges(page, "p2")], [["€70"], ["€100"]]);
 });
 
-pageTest("what is fixed in one lab is no setting there", { route: "#/two-phase-commit" }, async ({ page }) => {
+pageTest("the two-phase commit lab does not offer the PRE-COMMIT rule", { route: "#/two-phase-commit" }, async ({ page }) => {
   const panel = page.getByRole("region", { name: "Rules" });
   await panel.getByText("Hold the lock until the decision").first().waitFor();
   assert.equal(await page.getByText("PRE-COMMIT before COMMIT").count(), 0);
 });
 
-pageTest("a transfer is asked for in the toolbar, and its client is answered", { route: "#/two-phase-commit?rate=0" }, async ({ page }) => {
+pageTest("a transfer requested from the toolbar commits, and the client gets a reply", { route: "#/two-phase-commit?rate=0" }, async ({ page }) => {
   await seek(page, 100);
   await button(page, "Transfer").click();
   const form = dialog(page, "Transfer");

@@ -52,7 +52,7 @@ const killIn = async (page, name, node) => {
   await bar.getByRole("button", { name: "Kill", exact: true }).click();
 };
 
-pageTest("a one-click comparison shows what a setting changes", { route: "#/raft", quick: true }, async ({ page }) => {
+pageTest("the pre-vote comparison opens with one click and shows a lower term with pre-vote", { route: "#/raft", quick: true }, async ({ page }) => {
   await page.getByRole("link", { name: "The difference pre-vote makes" }).click();
   await page.getByRole("region", { name: "Left: Raft" }).waitFor();
   await page.getByRole("region", { name: "Right: Raft" }).waitFor();
@@ -71,7 +71,7 @@ pageTest("a one-click comparison shows what a setting changes", { route: "#/raft
   assert.deepEqual(await axe(page), []);
 });
 
-pageTest("what is done on one side is done on both, undone on both, and stands in the address", { route: "#/compare?left=raft&seed=42&right.prevote=on" }, async ({ page, url }) => {
+pageTest("an action and its undo apply to both sides, and the address restores both runs", { route: "#/compare?left=raft&seed=42&right.prevote=on" }, async ({ page, url }) => {
   const before = await seekBoth(page, 900);
   await killIn(page, "right", "n2");
   await eventually("n2 is down on both", async () => (await statusOf(page, "left", "n2")) === "crashed" && (await statusOf(page, "right", "n2")) === "crashed");
@@ -97,7 +97,7 @@ pageTest("what is done on one side is done on both, undone on both, and stands i
   assert.deepEqual(opened.map(({ digest, time }) => [digest, time]), then.map(({ digest, time }) => [digest, time]));
 });
 
-pageTest("a deed that one side does not have is left out there, and said", { route: "#/compare?left=raft&seed=42&right.servers=3" }, async ({ page }) => {
+pageTest("an action that is impossible on one side is skipped there with a notice", { route: "#/compare?left=raft&seed=42&right.servers=3" }, async ({ page }) => {
   await seekBoth(page, 400);
   await killIn(page, "left", "n4");
   await page.getByRole("status").filter({ hasText: "Right: not possible (there is no node called `n4`" }).waitFor();
@@ -106,7 +106,7 @@ pageTest("a deed that one side does not have is left out there, and said", { rou
   assert.equal(now[0].time, now[1].time);
 });
 
-pageTest("a violation on one side pauses both", { route: "#/compare?left=raft&comparison=figure-8" }, async ({ page }) => {
+pageTest("a violation on one side pauses both runs", { route: "#/compare?left=raft&comparison=figure-8" }, async ({ page }) => {
   await slider(page, "Speed").fill("0");
   await alert(page).filter({ hasText: /^Left: .* is violated/ }).waitFor();
   const now = await stand(page);
@@ -115,7 +115,7 @@ pageTest("a violation on one side pauses both", { route: "#/compare?left=raft&co
   assert.equal(await side(page, "right").locator('[data-verdict="violated"]').count(), 0);
 });
 
-pageTest("keys move both", { route: "#/compare?left=raft&seed=42&right.prevote=on" }, async ({ page }) => {
+pageTest("keyboard shortcuts control both runs", { route: "#/compare?left=raft&seed=42&right.prevote=on" }, async ({ page }) => {
   await seekBoth(page, 600);
   await page.locator("#lab").focus();
   await page.keyboard.press("Alt+ArrowRight");
@@ -133,7 +133,7 @@ pageTest("keys move both", { route: "#/compare?left=raft&seed=42&right.prevote=o
   await stand(page);
 });
 
-pageTest("a run is put beside itself with a rule off, from the lab's own panel", { route: "#/raft?seed=42" }, async ({ page }) => {
+pageTest("the Compare dialog compares a run with a copy that has one rule off", { route: "#/raft?seed=42" }, async ({ page }) => {
   await seek(page, 700);
   const bar = await select(page, "n1");
   await bar.getByRole("button", { name: "Kill", exact: true }).click();
@@ -155,7 +155,7 @@ pageTest("a run is put beside itself with a rule off, from the lab's own panel",
   assert.ok(!(await page.getByRole("switch", { name: "One vote per term" }).isChecked()));
 });
 
-pageTest("on a phone one stands above the other", { route: "#/compare?left=raft&comparison=prevote", size: "phone", touch: true }, async ({ page }) => {
+pageTest("on a phone the two runs are stacked, and the kill tool affects both", { route: "#/compare?left=raft&comparison=prevote", size: "phone", touch: true }, async ({ page }) => {
   await stand(page);
   const [upper, lower] = await Promise.all(sides(page).map((one) => one.boundingBox()));
   assert.ok(lower.y >= upper.y + upper.height - 1);

@@ -8,7 +8,7 @@ const drawn = (page) => page.locator("[data-board]").getAttribute("data-board");
 const verdicts = (page) => page.locator("[data-model]").evaluateAll((all) => Object.fromEntries(all.map(({ dataset }) => [dataset.model, dataset.verdict])));
 const says = async (page, model) => (await verdicts(page))[model];
 
-pageTest("a read that is moved under its write is no longer too old", { route: "#/board" }, async ({ page }) => {
+pageTest("dragging a stale read to overlap its write makes the history linearizable", { route: "#/board" }, async ({ page }) => {
   assert.equal(await drawn(page), "c1:0-3:x=1;c2:4-7:x?", "it opens on something");
   assert.deepEqual([await says(page, "linearizable"), await says(page, "sequential")], ["violated", "holds"]);
   await page.getByText("But B read no value, although A had already written one.").waitFor();
@@ -25,7 +25,7 @@ pageTest("a read that is moved under its write is no longer too old", { route: "
   assert.deepEqual(await axe(page), []);
 });
 
-pageTest("with the keyboard a bar is moved, stretched, changed and taken away", { route: "#/board?bars=c1:0-3:x=1;c2:4-7:x?" }, async ({ page }) => {
+pageTest("the keyboard moves and resizes a bar, and buttons edit, delete and add bars", { route: "#/board?bars=c1:0-3:x=1;c2:4-7:x?" }, async ({ page }) => {
   await bar(page, 1).focus();
   for (const key of ["ArrowLeft", "Shift+ArrowRight", "ArrowDown"]) await page.keyboard.press(key);
   assert.equal(await drawn(page), "c1:0-3:x=1;c3:3-7:x?");
@@ -39,7 +39,7 @@ pageTest("with the keyboard a bar is moved, stretched, changed and taken away", 
   assert.equal(await drawn(page), "c1:0-3:x=1;c1:4-8:x?1");
 });
 
-pageTest("an edge of the map shows what tells two models apart, and the address has it", { route: "#/board" }, async ({ page }) => {
+pageTest("the write skew example separates snapshot isolation from serializability and survives a reload", { route: "#/board" }, async ({ page }) => {
   await page.getByRole("combobox", { name: "Examples" }).selectOption({ label: "Write skew" });
   const now = await verdicts(page);
   assert.deepEqual([now.serialisable, now["snapshot-isolation"]], ["violated", "holds"]);
@@ -50,14 +50,14 @@ pageTest("an edge of the map shows what tells two models apart, and the address 
   assert.equal(page.url(), address);
 });
 
-pageTest("what the clients of a lab were told opens on the board", { route: "#/quorum?scenario=stale-read" }, async ({ page }) => {
+pageTest("the client history of a lab opens on the board", { route: "#/quorum?scenario=stale-read" }, async ({ page }) => {
   await seek(page, 1_400);
   await (await tab(page, "Clients")).getByRole("button", { name: "Open the board" }).click();
   await page.locator("[data-bar]").first().waitFor();
   assert.equal(await says(page, "linearizable"), "violated");
 });
 
-pageTest("a file that `judge` reads opens, and one that it doesn't is refused with its line", { route: "#/board" }, async ({ page }) => {
+pageTest("a history file opens, and an invalid file is rejected with a line number", { route: "#/board" }, async ({ page }) => {
   const event = (process, type, value) => JSON.stringify({ process, type, f: "write", key: "x", value });
   const open = (text) => page.locator("input[type=file]").setInputFiles({ name: "mine.jsonl", mimeType: "text/plain", buffer: Buffer.from(text) });
   await open([event(0, "invoke", 7), event(0, "ok", 7)].join("\n"));
@@ -67,6 +67,6 @@ pageTest("a file that `judge` reads opens, and one that it doesn't is refused wi
   assert.equal(await drawn(page), "0:0-1:x=7", "nothing is lost");
 });
 
-pageTest("an address that is no board says where and why", { route: "#/board?bars=c1:0-4:x=1;c1:2-6:x?1" }, async ({ page }) => {
+pageTest("an address with overlapping bars is rejected and names the bars", { route: "#/board?bars=c1:0-4:x=1;c1:2-6:x?1" }, async ({ page }) => {
   await page.getByRole("alert").getByText("bars 1 and 2 of c1 overlap").waitFor();
 });

@@ -11,7 +11,7 @@ const caret = (page, name) => field(page, name).evaluate((field) => [field.selec
 // The lab opens with its notes.
 const route = "#/crdt?rate=0&catch_up=50";
 
-pageTest("two people write in one text without a connection, and it comes together under their carets", { route }, async ({ page }) => {
+pageTest("offline edits on two devices converge and preserve the selection", { route }, async ({ page }) => {
   await seek(page, 20);
   await field(page, "laptop").pressSequentially("cake");
   await later(page, 100);
@@ -35,7 +35,7 @@ pageTest("two people write in one text without a connection, and it comes togeth
   assert.deepEqual(await caret(page, "phone"), [14, 15]);
 });
 
-pageTest("undo takes back one's own words, also by keys, and deletes what is selected", { route }, async ({ page }) => {
+pageTest("undo and redo affect only local edits, and undo restores deleted text", { route }, async ({ page }) => {
   await seek(page, 20);
   await field(page, "laptop").pressSequentially("two ");
   await later(page, 100);
@@ -57,7 +57,7 @@ pageTest("undo takes back one's own words, also by keys, and deletes what is sel
   await reads(page, "phone", "my two cakes");
 });
 
-pageTest("ten thousand letters can be pasted, and one goes on writing in them", { route }, async ({ page }) => {
+pageTest("a text of 10,000 characters replicates and can still be edited", { route }, async ({ page }) => {
   await seek(page, 20);
   const text = "All happy notes are alike. ".repeat(371);
   await field(page, "laptop").fill(text);

@@ -9,7 +9,7 @@ async function press(page, mark) {
   await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
 }
 
-pageTest("a click on an event goes there, selects it and lights up its causes; Escape clears", { route: "#/raft?seed=42" }, async ({ page }) => {
+pageTest("clicking an event seeks to it and shows its clocks, and Escape clears the selection", { route: "#/raft?seed=42" }, async ({ page }) => {
   await oneLeader(page);
   const now = await seek(page, 500);
   const events = page.locator("[data-event]");
@@ -26,7 +26,7 @@ pageTest("a click on an event goes there, selects it and lights up its causes; E
   await panel.getByText("What just happened").waitFor();
 });
 
-pageTest("the diagram is dragged, zoomed and searched without changing the run", { route: "#/raft?seed=42" }, async ({ page }) => {
+pageTest("panning and zooming the diagram leave the run unchanged", { route: "#/raft?seed=42" }, async ({ page }) => {
   await oneLeader(page);
   const before = await seek(page, 900);
   const box = await drawing(page).boundingBox();

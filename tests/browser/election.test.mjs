@@ -1,7 +1,7 @@
 import { assert, pageTest } from "./support/lib.mjs";
 import { another, button, eventually, frames, leaders, node, nodes, oneLeader, pause, play, seek, select, servers, state, tab } from "./support/lab.mjs";
 
-pageTest("five servers elect a leader by themselves within the first seconds", { route: "#/raft", quick: true }, async ({ page }) => {
+pageTest("five servers elect a leader within two simulated seconds", { route: "#/raft", quick: true }, async ({ page }) => {
   const began = await state(page);
   assert.equal(began.lab, "raft");
   assert.match(began.seed, /^\d+$/);
@@ -35,7 +35,7 @@ pageTest("five servers elect a leader by themselves within the first seconds", {
   assert.ok(verdicts.every(({ check, verdict }) => verdict === "holds" || (check === "Liveness" && verdict === "pending")));
 });
 
-pageTest("the run goes on and stands still when it is told to", { route: "#/raft?seed=7", quick: true }, async ({ page }) => {
+pageTest("Pause stops the run, Play resumes it, and New run takes the next seed", { route: "#/raft?seed=7", quick: true }, async ({ page }) => {
   const first = await pause(page);
   assert.equal(first.seed, "7");
   await frames(page);
@@ -47,7 +47,7 @@ pageTest("the run goes on and stands still when it is told to", { route: "#/raft
   await eventually("the next seed", async () => (await state(page)).seed === "8");
 });
 
-pageTest("a screen reader is told what was done and what came of it", { route: "#/raft?seed=42", quick: true }, async ({ page }) => {
+pageTest("the live region names the killed leader and then the new leader", { route: "#/raft?seed=42", quick: true }, async ({ page }) => {
   const leader = await oneLeader(page);
   const told = page.locator('[aria-live="polite"]');
   assert.equal(await told.count(), 1, "one live region");
@@ -59,7 +59,7 @@ pageTest("a screen reader is told what was done and what came of it", { route: "
   await eventually("the new leader is told of", async () => (await told.innerText()).includes(next.name));
 });
 
-pageTest("dragging a node aside changes the view, never the run", { route: "#/raft?seed=42", quick: true }, async ({ page }) => {
+pageTest("dragging a node moves it without changing the run", { route: "#/raft?seed=42", quick: true }, async ({ page }) => {
   await oneLeader(page);
   const before = await state(page);
   const box = await node(page, "n3").boundingBox();

@@ -29,7 +29,7 @@ const record = (page, id = "one") =>
 const modules = (requests) => requests.filter((url) => url.endsWith(".wasm"));
 const told = (page, wanted) => page.evaluate((wanted) => globalThis.told.filter(([name]) => name === wanted).map(([, detail]) => detail), wanted);
 
-hostTest("ten labs on a page under the strict policy: one module, each begins in view and rests out of view", page10, {}, async ({ page, requests }) => {
+hostTest("ten embeds share one module under the strict CSP, and run only while in view", page10, {}, async ({ page, requests }) => {
   await ready(page, "lab0");
   assert.equal(await page.evaluate(() => document.getElementById("lab9").state), undefined, "nothing runs before it is in view");
   for (let i = 1; i < 10; i++) {
@@ -48,7 +48,7 @@ hostTest("ten labs on a page under the strict policy: one module, each begins in
   await eventually("it goes on in view", async () => (await time(page, "lab0")) > before);
 });
 
-if (THOROUGH) hostTest("removed labs give back what they held", page10, { chromium: "Firefox does not tell what it holds" }, async ({ page }) => {
+if (THOROUGH) hostTest("removing embeds frees their DOM nodes, listeners and WebAssembly memory", page10, { chromium: "Firefox does not tell what it holds" }, async ({ page }) => {
   const cdp = await page.context().newCDPSession(page);
   const held = async () => {
     await cdp.send("HeapProfiler.collectGarbage");
@@ -93,7 +93,7 @@ if (THOROUGH) hostTest("removed labs give back what they held", page10, { chromi
   assert.ok(rounds[2].wasm <= rounds[0].wasm + 10 * 65_536, said);
 });
 
-hostTest("a lab that is removed before it has come never runs", one('lab="raft"'), {}, async ({ page }) => {
+hostTest("a removed embed rejects pending and later commands and has no state", one('lab="raft"'), {}, async ({ page }) => {
   const said = await page.evaluate(async () => {
     const lab = document.getElementById("one");
     const asked = lab.input("play").then(() => "done", (error) => error.message);
@@ -103,7 +103,7 @@ hostTest("a lab that is removed before it has come never runs", one('lab="raft"'
   assert.deepEqual(said, ["the lab was removed from its page", "the lab is on no page", undefined]);
 });
 
-hostTest("attributes say what runs", one('lab="raft" seed="9" servers="3" autoplay="off" theme="dark" controls="full"'), { quick: true }, async ({ page }) => {
+hostTest("attributes configure the embed, and changing them updates it", one('lab="raft" seed="9" servers="3" autoplay="off" theme="dark" controls="full"'), { quick: true }, async ({ page }) => {
   const lab = await ready(page);
   const now = await state(page);
   assert.deepEqual([now.lab, now.seed, now.running], ["raft", "9", false]);
@@ -116,7 +116,7 @@ hostTest("attributes say what runs", one('lab="raft" seed="9" servers="3" autopl
   await eventually("it is higher", async () => (await lab.boundingBox()).height === 600);
 });
 
-hostTest("it plays, pauses, seeks, does what it is asked, and tells what happens", one('lab="raft" seed="7" autoplay="off"'), { quick: true }, async ({ page, url }) => {
+hostTest("the element API plays, pauses, seeks, takes input, emits events and returns a link", one('lab="raft" seed="7" autoplay="off"'), { quick: true }, async ({ page, url }) => {
   const lab = await ready(page);
   await record(page);
   await page.evaluate(() => document.getElementById("one").seek(1_000));
@@ -142,7 +142,7 @@ hostTest("it plays, pauses, seeks, does what it is asked, and tells what happens
   assert.deepEqual([opened.time, opened.digest], [shown, digest], "the link is this very moment");
 });
 
-hostTest("words in the prose drive it, by click and by key, and bring it into view",
+hostTest("action links in the host page control the embed by click or key and scroll it into view",
   one('lab="raft" seed="7" autoplay="off"', `<p><a data-netsplit="one" data-do="seek 1000">Go on</a>, then <a data-netsplit="one" data-do="kill leader">kill it</a>,
    <button data-netsplit="one" data-do="start over">again</button></p><div id="gap"></div>`), {}, async ({ page }) => {
   await page.evaluate(() => (document.getElementById("gap").style.height = "3000px"));
@@ -158,7 +158,7 @@ hostTest("words in the prose drive it, by click and by key, and bring it into vi
   await eventually("it began anew", async () => (await time(page)) < 1_000);
 });
 
-hostTest("a deed in the prose waits for whoever it names", one('lab="raft" seed="7" autoplay="off"', `<p><a data-netsplit="one" data-do="kill leader">kill the leader</a></p>`), {}, async ({ page }) => {
+hostTest("an action link that kills the leader waits until a leader is elected", one('lab="raft" seed="7" autoplay="off"', `<p><a data-netsplit="one" data-do="kill leader">kill the leader</a></p>`), {}, async ({ page }) => {
   const lab = await ready(page);
   await record(page);
   // Looked for in the page itself, in every frame: it stands there only until somebody is elected.
@@ -170,7 +170,7 @@ hostTest("a deed in the prose waits for whoever it names", one('lab="raft" seed=
   assert.equal(await lab.locator("[data-status=crashed]").getAttribute("data-node"), elected.node);
 });
 
-hostTest("what needs a page of its own opens beside the host's", one('lab="raft" seed="7" autoplay="off"'), {}, async ({ page, context, url }) => {
+hostTest("Compare in an embed opens a new tab and leaves the host page unchanged", one('lab="raft" seed="7" autoplay="off"'), {}, async ({ page, context, url }) => {
   const lab = await ready(page);
   await ask(page, "seek 2000");
   await ask(page, "seek 1000");
@@ -184,7 +184,7 @@ hostTest("what needs a page of its own opens beside the host's", one('lab="raft"
 });
 
 for (const [theme, tone] of [["light", [0x3b, 0x66, 0xb8]], ["dark", [0x8f, 0xb2, 0xf5]]]) {
-  hostTest(`a swarm is painted in the colours of its own theme, ${theme}`, one(`lab="gossip" nodes="300" theme="${theme}" autoplay="off"`), {}, async ({ page }) => {
+  hostTest(`an embedded swarm uses the colours of the ${theme} theme`, one(`lab="gossip" nodes="300" theme="${theme}" autoplay="off"`), {}, async ({ page }) => {
     const lab = await ready(page);
     await eventually(`the canvas has --follow of the ${theme} theme`, () =>
       lab.locator("canvas").first().evaluate((canvas, tone) => {
@@ -195,7 +195,7 @@ for (const [theme, tone] of [["light", [0x3b, 0x66, 0xb8]], ["dark", [0x8f, 0xb2
   });
 }
 
-hostTest("its style neither leaks in nor out",
+hostTest("styles leak neither into nor out of an embed",
   one('lab="raft" autoplay="off"', `<h2 id="outside">Outside</h2><button id="button">Button</button><div class="lab">A lab of the host's</div>`)
     .replace("</head>", `<link rel="stylesheet" href="/host.css"></head>`), { files: { "/host.css": "* { color: rgb(1, 2, 3) !important; letter-spacing: 7px; } button { font-size: 40px !important; } svg { display: none !important; } .transport { display: none; } body { font-size: 30px; line-height: 3; text-transform: uppercase; }" } },
   async ({ page }) => {
@@ -218,7 +218,7 @@ hostTest("its style neither leaks in nor out",
     assert.ok(await lab.locator("svg.drawing").isVisible());
   });
 
-hostTest("scrolling and the keys that it does not use stay the page's", one('lab="raft"', `<p><input aria-label="Host"></p>`).replace("</main>", `<div id="below"></div></main>`), { still: true }, async ({ page }) => {
+hostTest("an embed leaves scrolling and unused keys to the host page", one('lab="raft"', `<p><input aria-label="Host"></p>`).replace("</main>", `<div id="below"></div></main>`), { still: true }, async ({ page }) => {
   await page.evaluate(() => (document.getElementById("below").style.height = "3000px"));
   const lab = await ready(page);
   const box = await lab.boundingBox();
@@ -240,7 +240,7 @@ hostTest("scrolling and the keys that it does not use stay the page's", one('lab
   await eventually("the page scrolls", () => page.evaluate(() => scrollY > 0 && heard.includes("PageDown")));
 });
 
-hostTest("a click kills and restarts a node; the few controls do what they say; the whole is one click away", one('lab="raft" seed="7" autoplay="off"'), {}, async ({ page, context, url }) => {
+hostTest("in an embed a click kills a node, Undo restores it, and Full page opens the same moment", one('lab="raft" seed="7" autoplay="off"'), {}, async ({ page, context, url }) => {
   const lab = await ready(page);
   await lab.locator("[data-node=n2]").click();
   await lab.locator("[data-node=n2][data-status=crashed]").waitFor();
@@ -258,7 +258,7 @@ hostTest("a click kills and restarts a node; the few controls do what they say; 
   assert.equal(Number(await full.locator("[data-lab]").getAttribute("data-time")), 2_000);
 });
 
-hostTest("on a phone a lab is a picture until somebody wants it", page10, { size: "phone", touch: true }, async ({ page, requests }) => {
+hostTest("on a phone an embed shows a preview image until a tap, a command or autoplay starts it", page10, { size: "phone", touch: true }, async ({ page, requests }) => {
   const lab = (i) => page.locator(`#lab${i}`);
   const runs = (i) => page.evaluate((i) => document.getElementById(`lab${i}`).state?.running, i);
   for (let i = 0; i < 4; i++) {
@@ -302,7 +302,7 @@ async function swipe(page, element) {
 }
 
 for (const [lab, places] of [["raft", ["[data-message]", "[data-node=n3]", ".scrub"]], ["clocks", ["[data-message]", "[data-node]"]]]) {
-  hostTest(`a swipe past ${lab} scrolls the page and does nothing else`, one(`lab="${lab}" seed="7" autoplay`).replace("</main>", `<div id="below"></div></main>`),
+  hostTest(`a swipe over an embedded ${lab} lab scrolls the page without pausing the run or killing a node`, one(`lab="${lab}" seed="7" autoplay`).replace("</main>", `<div id="below"></div></main>`),
     { size: "phone", touch: true, chromium: "a stock Firefox takes no touches from a test" }, async ({ page }) => {
       await page.evaluate(() => (document.getElementById("below").style.height = "3000px"));
       const lab = await ready(page);
@@ -324,7 +324,7 @@ for (const [lab, places] of [["raft", ["[data-message]", "[data-node=n3]", ".scr
     });
 }
 
-hostTest("it takes the page's own colours and letters", one('lab="raft" autoplay="off"').replace("</head>", `<link rel="stylesheet" href="/host.css"></head>`),
+hostTest("CSS variables of the host page set the colours, font and corner radius of an embed", one('lab="raft" autoplay="off"').replace("</head>", `<link rel="stylesheet" href="/host.css"></head>`),
   { files: { "/host.css": ":root { --netsplit-paper: #f6ecd9; --netsplit-ink: #3b2a1e; --netsplit-accent: #9a3412; --netsplit-font: Georgia, serif; --netsplit-radius: 0px; }" } },
   async ({ page }) => {
     const lab = await ready(page);
@@ -341,7 +341,7 @@ hostTest("it takes the page's own colours and letters", one('lab="raft" autoplay
     assert.equal(await style(".transport", "backgroundColor"), "rgb(255, 255, 255)");
   });
 
-hostTest("only the one last touched speaks", page10, {}, async ({ page }) => {
+hostTest("only the embed that last received input announces in its live region", page10, {}, async ({ page }) => {
   await ready(page, "lab0");
   await page.locator("#lab1").scrollIntoViewIfNeeded();
   await ready(page, "lab1");
@@ -353,7 +353,7 @@ hostTest("only the one last touched speaks", page10, {}, async ({ page }) => {
   }
 });
 
-hostTest("what cannot be is said in its place and told", one('lab="raft" servers="99"'), {}, async ({ page }) => {
+hostTest("invalid attributes show an alert and emit error events", one('lab="raft" servers="99"'), {}, async ({ page }) => {
   await page.locator("#one").getByRole("alert").getByText("`servers` is 99, but should be 1 to 31").waitFor();
   await record(page);
   await page.evaluate(() => document.getElementById("one").setAttribute("servers", "3"));
@@ -371,7 +371,7 @@ hostTest("what cannot be is said in its place and told", one('lab="raft" servers
   }
 });
 
-hostTest("a lesson from the author's own file, gone through by keyboard", one('lesson="mine.md" height="520"'),
+hostTest("an embedded custom lesson can be finished with the keyboard", one('lesson="mine.md" height="520"'),
   { files: { "/mine.md": "---\nlab: raft\nseed: 7\ntopic: Mine\nabout: A lesson of the author's own.\n---\n\n# Mine\n\n## First\n\nOne server leads.\n\n```netsplit\nwait 1 s\n```\n\n## Second\n\nIt is over.\n" } }, async ({ page }) => {
     const lab = await ready(page);
     const lesson = lab.getByRole("region", { name: "Lesson" });
@@ -384,7 +384,7 @@ hostTest("a lesson from the author's own file, gone through by keyboard", one('l
     });
   });
 
-hostTest("a lesson in an embed says at once whether an answer is right, and shows the diagram", one('lesson="mine.md" height="520"'),
+hostTest("an embedded lesson shows feedback on a wrong answer in view, and then the diagram", one('lesson="mine.md" height="520"'),
   { size: "phone", files: { "/mine.md": "---\nlab: raft\nseed: 7\ntopic: Mine\nabout: A lesson of the author's own.\n---\n\n# Mine\n\n## First\n\nOne server leads, and the others follow it.\n\n```netsplit\nwait 200 ms\nask What happens when the leader dies?\n- [ ] Nothing is ever committed again | A majority is still there, and soon has a leader of its own.\n- [x] The others elect another one | They hear nothing for a while, and one of them stands.\n- [ ] A person has to restart it | Nobody needs to.\nwait 100 ms\n```\n\n## Second\n\nTime goes to the right.\n\n```netsplit\nshow diagram\nwait 100 ms\n```\n" } }, async ({ page }) => {
     const lab = await ready(page);
     await lab.getByRole("button", { name: "Nothing is ever committed again" }).click();
@@ -397,7 +397,7 @@ hostTest("a lesson in an embed says at once whether an answer is right, and show
     await eventually("the diagram is there", async () => ((await lab.locator(".timeline-place svg.st-svg").boundingBox())?.height ?? 0) > 100);
   });
 
-hostTest("a double click on a deed means it once, and whoever crashed can be brought back", one('lab="raft" seed="7"', `<p><a data-netsplit="one" data-do="kill leader">kill the leader</a>
+hostTest("double-clicking an action link acts once, and other links restart and isolate nodes", one('lab="raft" seed="7"', `<p><a data-netsplit="one" data-do="kill leader">kill the leader</a>
 <a data-netsplit="one" data-do="restart crashed">bring it back</a> <a data-netsplit="one" data-do="cut leader">cut the leader off</a></p>`), {}, async ({ page }) => {
   const lab = await ready(page);
   await ask(page, "seek 1000");
@@ -411,7 +411,7 @@ hostTest("a double click on a deed means it once, and whoever crashed can be bro
   await lab.locator("[data-cut]").first().waitFor();
 });
 
-hostTest("an own lesson on a phone has the picture of its lab, and its links lead to it", one('lesson="/lessons/mine.md" height="520"'),
+hostTest("on a phone a custom lesson shows the preview of its lab, and Full page opens the lesson", one('lesson="/lessons/mine.md" height="520"'),
   { size: "phone", touch: true, files: { "/lessons/mine.md": "---\nlab: two-phase-commit\ntopic: Mine\nabout: Mine.\n---\n\n# Mine\n\nOne asks all.\n" } }, async ({ page, context, url }) => {
     const lab = page.locator("#one");
     await eventually("its picture is there", () => lab.getByRole("presentation").evaluate(({ src, naturalWidth }) => /two-phase-commit-narrow/.test(src) && naturalWidth > 0));
@@ -422,7 +422,7 @@ hostTest("an own lesson on a phone has the picture of its lab, and its links lea
     assert.ok(whole.url().startsWith(url("/")), whole.url());
   });
 
-hostTest("a run is shown again and again until the reader does something", one('lab="raft" seed="7" loop="400"'), {}, async ({ page }) => {
+hostTest("a looping embed repeats until the reader acts", one('lab="raft" seed="7" loop="400"'), {}, async ({ page }) => {
   await ready(page);
   await ask(page, "seek 390");
   await ask(page, "play");
@@ -444,7 +444,7 @@ const send = (page, message) => page.evaluate((message) => document.getElementBy
 const got = (page, fits) => eventually("a message", async () => (await page.evaluate(() => got)).find(fits));
 
 for (const sandbox of ["", 'sandbox="allow-scripts"']) {
-  hostTest(`a frame ${sandbox || "without a sandbox"} tells its parent and hears it alone`, framed(sandbox), { before: listenAll, problems: /localStorage|sandbox/i }, async ({ page }) => {
+  hostTest(`an iframe ${sandbox || "without a sandbox"} exchanges messages with its parent only and rejects invalid ones`, framed(sandbox), { before: listenAll, problems: /localStorage|sandbox/i }, async ({ page }) => {
     const ready = await got(page, ({ type }) => type === "ready");
     assert.deepEqual([ready.netsplit, ready.lab, ready.seed], [1, "raft", "7"]);
     await send(page, { netsplit: 1, type: "seek", time: 1_000, id: 1 });
@@ -495,7 +495,7 @@ for (const sandbox of ["", 'sandbox="allow-scripts"']) {
   });
 }
 
-hostTest("a frame on a phone is a picture until it is touched or told something", `<!doctype html><html lang="en"><head><title>Frames</title>
+hostTest("on a phone an iframe shows a preview image until Play is pressed or a message arrives", `<!doctype html><html lang="en"><head><title>Frames</title>
 <meta name="viewport" content="width=device-width"><link rel="icon" href="data:,"></head><body><h1>Framed</h1>
 ${["touched", "told"].map((id) => `<iframe id="${id}" title="${id}" width="100%" height="420" src="/?embed#/raft?seed=7"></iframe>`).join("\n")}</body></html>`,
 { size: "phone", touch: true }, async ({ page, requests }) => {
@@ -512,7 +512,7 @@ ${["touched", "told"].map((id) => `<iframe id="${id}" title="${id}" width="100%"
   await toldOne.locator('[data-node="n2"][data-status="crashed"]').waitFor();
 });
 
-pageTest("the app writes what to copy, and that shows the same moment", { route: "#/raft?seed=7" }, async ({ page }) => {
+pageTest("snippets from the Embed dialog show the same moment on another site", { route: "#/raft?seed=7" }, async ({ page }) => {
   await seek(page, 1_000);
   const { digest } = await state(page);
   await button(page, "Embed").click();
@@ -552,7 +552,7 @@ pageTest("the app writes what to copy, and that shows the same moment", { route:
   await server.close();
 });
 
-test("a lab works on a page of another origin, under a policy that names Netsplit's", { timeout: LIMIT }, async () => {
+test("an embed works on another origin whose CSP allows the Netsplit origin", { timeout: LIMIT }, async () => {
   const netsplit = await serve();
   const policy = `default-src 'self'; script-src 'self' 'wasm-unsafe-eval' ${netsplit.url}; style-src 'self'; connect-src ${netsplit.url}; img-src 'self' data: ${netsplit.url}`;
   const html = one('lab="raft" seed="7" controls="full"').replace("/netsplit.js", `${netsplit.url}/netsplit.js`);

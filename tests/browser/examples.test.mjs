@@ -23,7 +23,7 @@ async function inView(page, id) {
 }
 const ask = (page, id, line) => page.evaluate(([id, line]) => document.getElementById(id).input(line).then(() => ""), [id, line]);
 
-exampleTest("the tutorial in plain HTML", "tutorial/", {}, async ({ page }) => {
+exampleTest("the plain HTML tutorial runs its four labs, and its action links work", "tutorial/", {}, async ({ page }) => {
   assert.equal((await inView(page, "leader")).lab, "raft");
   // Three leaders are killed, one after the other; then two of five are no majority.
   for (const [i, word] of ["kill the leader", "once more", "one more"].entries()) {
@@ -44,7 +44,7 @@ exampleTest("the tutorial in plain HTML", "tutorial/", {}, async ({ page }) => {
   assert.deepEqual(await axe(page), []);
 });
 
-if (THOROUGH) exampleTest("the page in React, its types checked", "react/dist/", {
+if (THOROUGH) exampleTest("the React example builds and controls its lab", "react/dist/", {
   before: () => {
     // Each time, because the package is new.
     run("npm", ["ci", "--prefer-offline", "--no-audit", "--no-fund", "--ignore-scripts"], folder("react"));
@@ -63,7 +63,7 @@ if (THOROUGH) exampleTest("the page in React, its types checked", "react/dist/",
   await lab.locator("[data-status=crashed]").waitFor();
 });
 
-test("the package's command replaces what it wrote, and touches nothing else", () => {
+test("the copy command of the package replaces its own files and leaves other files alone", () => {
   const site = mkdtempSync(join(tmpdir(), "netsplit-site-"));
   const copy = (to) => run("node", [join(packed, "copy.mjs"), to], site);
   try {
@@ -79,7 +79,7 @@ test("the package's command replaces what it wrote, and touches nothing else", (
   }
 });
 
-exampleTest("the chapter of an mdBook", "mdbook/book/majority.html", { before: () => run("mdbook", ["build"], folder("mdbook")) }, async ({ page }) => {
+exampleTest("the mdBook example builds, and its element and iframe show a lab", "mdbook/book/majority.html", { before: () => run("mdbook", ["build"], folder("mdbook")) }, async ({ page }) => {
   await inView(page, "leader");
   await ask(page, "leader", "seek 1000");
   await page.getByRole("button", { name: "kill the leader" }).click();
@@ -88,6 +88,6 @@ exampleTest("the chapter of an mdBook", "mdbook/book/majority.html", { before: (
   await page.frameLocator("iframe").locator("[data-node=n1]").waitFor();
 });
 
-exampleTest("the gallery leads to all of them", "", {}, async ({ page }) => {
+exampleTest("the gallery links to all three examples", "", {}, async ({ page }) => {
   assert.deepEqual(await page.getByRole("link").evaluateAll((links) => links.map((link) => link.getAttribute("href"))), ["tutorial/", "react/dist/", "mdbook/book/"]);
 });

@@ -27,7 +27,7 @@ async function copied(page, open) {
   return rows.map((row) => Object.fromEntries(row.map((cell, i) => [head[i], cell])));
 }
 
-pageTest("split votes are measured on the formula's line, as on the command line", { route: "#/raft?seed=1" }, async ({ page }) => {
+pageTest("the split vote experiment shows the formula and matches the command line", { route: "#/raft?seed=1" }, async ({ page }) => {
   const open = await experiment(page, "How often the vote is split", { Trials: "400", Seed: "7" });
   assert.equal((await state(page)).running, false, "the lab waits meanwhile");
   assert.equal(await progress(open), 0);
@@ -48,7 +48,7 @@ pageTest("split votes are measured on the formula's line, as on the command line
   );
 });
 
-pageTest("election times are the command line's", { route: "#/raft?seed=1" }, async ({ page }) => {
+pageTest("the election time experiment matches the command line", { route: "#/raft?seed=1" }, async ({ page }) => {
   const settings = { Trials: "150", "Maximum election timeout": "400, 600" };
   const open = await experiment(page, "How long an election takes", settings);
   await open.getByRole("button", { name: "Run", exact: true }).click();
@@ -62,7 +62,7 @@ pageTest("election times are the command line's", { route: "#/raft?seed=1" }, as
   );
 });
 
-pageTest("a run is cancelled at once, and what it has measured stays", { route: "#/raft?seed=1" }, async ({ page }) => {
+pageTest("cancelling an experiment stops it and keeps the results so far", { route: "#/raft?seed=1" }, async ({ page }) => {
   const open = await experiment(page, "Time to replace a crashed leader", { Trials: "1000000" });
   const run = open.getByRole("button", { name: "Run", exact: true });
   await run.click();
@@ -79,7 +79,7 @@ pageTest("a run is cancelled at once, and what it has measured stays", { route: 
   assert.equal(await run.isDisabled(), false);
 });
 
-pageTest("what cannot be is said, and nothing runs", { route: "#/raft?seed=1" }, async ({ page }) => {
+pageTest("invalid experiment settings are rejected with a reason, and no trial runs", { route: "#/raft?seed=1" }, async ({ page }) => {
   const open = await experiment(page, "How often the vote is split", { Latency: "10, 120" });
   await open.getByRole("alert").getByText("`latency` is 120%, but should be 0 to 100%.").waitFor();
   assert.equal(await open.getByRole("textbox", { name: "Latency" }).inputValue(), "2.5, 5, 10, 15, 20, 30, 40, 50");
@@ -90,7 +90,7 @@ pageTest("what cannot be is said, and nothing runs", { route: "#/raft?seed=1" },
 });
 
 // It takes a browser half a minute; tests/native/labs/acid.rs checks the same table.
-if (THOROUGH) pageTest("a table of what can happen fills as it was published", { route: "#/acid?seed=1" }, async ({ page }) => {
+if (THOROUGH) pageTest("the isolation phenomena experiment agrees with the published table and the command line", { route: "#/acid?seed=1" }, async ({ page }) => {
   const title = "Phenomena at each isolation level";
   const open = await experiment(page, title);
   const table = open.getByRole("table", { name: title });
@@ -107,7 +107,7 @@ if (THOROUGH) pageTest("a table of what can happen fills as it was published", {
   );
 });
 
-pageTest("axe finds nothing on the experiments, at a desk and on a phone", { route: "#/raft?seed=1" }, async ({ page }) => {
+pageTest("axe finds no violations in the experiments dialog at laptop and phone sizes", { route: "#/raft?seed=1" }, async ({ page }) => {
   const open = await experiment(page, "Time to replace a crashed leader", { Trials: "40" });
   await open.getByRole("button", { name: "Run", exact: true }).click();
   await finished(open);

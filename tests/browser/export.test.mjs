@@ -78,7 +78,7 @@ pageTest("the stage, the diagram and both are saved as SVG and PNG", { route: "#
   }
 });
 
-pageTest("a diagram shows the span that is asked for, in the other colours", { route: "#/raft?seed=7", chromium: DOWNLOADS }, async ({ page }) => {
+pageTest("an exported diagram uses the chosen time range and theme, and invalid fields are rejected", { route: "#/raft?seed=7", chromium: DOWNLOADS }, async ({ page }) => {
   await seek(page, 600);
   const { form } = await exporting(page);
   await choose(form, "Content", "Space-time diagram");
@@ -95,7 +95,7 @@ pageTest("a diagram shows the span that is asked for, in the other colours", { r
   assert.deepEqual(await axe(page), []);
 });
 
-pageTest("a swarm is saved too", { route: "#/gossip?seed=7&nodes=1000", chromium: DOWNLOADS }, async ({ page }) => {
+pageTest("a swarm exports as PNG, but its diagram and ShiViz log are refused", { route: "#/gossip?seed=7&nodes=1000", chromium: DOWNLOADS }, async ({ page }) => {
   await seek(page, 300);
   const { form } = await exporting(page);
   const { bytes } = await saved(page, form, "Save picture");
@@ -107,7 +107,7 @@ pageTest("a swarm is saved too", { route: "#/gossip?seed=7&nodes=1000", chromium
   await form.getByText("only for runs with up to 100 nodes").waitFor();
 });
 
-pageTest("logs are those of the command line, byte for byte, and other programs read them", { route: "#/raft?seed=7", chromium: DOWNLOADS }, async ({ page }) => {
+pageTest("the JSON trace and the ShiViz log match the command line byte for byte and can be parsed", { route: "#/raft?seed=7", chromium: DOWNLOADS }, async ({ page }) => {
   await oneLeader(page);
   await seek(page, 1_500);
   const { form, link } = await exporting(page);
@@ -153,7 +153,7 @@ const frames = (page, bytes) => page.evaluate(async (data) => {
   return { frameCount, repetitionCount, size, different: sums.size };
 }, [...bytes]);
 
-pageTest("the run between two moments is an animated picture", { route: "#/raft?scenario=leader-dies", chromium: DOWNLOADS }, async ({ page, url }) => {
+pageTest("a time range exports as an animated GIF, and invalid fields are rejected", { route: "#/raft?scenario=leader-dies", chromium: DOWNLOADS }, async ({ page, url }) => {
   await seek(page, 1_200);
   const { form } = await exporting(page);
   await form.getByRole("textbox", { name: "Scale" }).fill("0.5");

@@ -1,7 +1,7 @@
 import { assert, pageTest } from "./support/lib.mjs";
 import { another, button, cuts, eventually, leaders, node, noDialog, oneLeader, seek, seekUntil, select, servers, state, status, tab, tool } from "./support/lab.mjs";
 
-pageTest("a leader is killed by its bar, another is elected, and the first comes back", { route: "#/raft", quick: true }, async ({ page }) => {
+pageTest("after the leader is killed another is elected, and the old leader restarts as a follower", { route: "#/raft", quick: true }, async ({ page }) => {
   const leader = await oneLeader(page);
   const bar = await select(page, leader.name);
   assert.equal(await node(page, leader.name).getAttribute("aria-pressed"), "true");
@@ -34,7 +34,7 @@ pageTest("the kill tool kills and restarts with a click each", { route: "#/raft"
   assert.equal(await node(page, "n5").getAttribute("data-status"), "crashed");
 });
 
-pageTest("a node is paused and resumed", { route: "#/raft", quick: true }, async ({ page }) => {
+pageTest("a paused leader is replaced, and steps down when it resumes", { route: "#/raft", quick: true }, async ({ page }) => {
   const leader = await oneLeader(page);
   const bar = await select(page, leader.name);
   await bar.getByRole("button", { name: "Pause node", exact: true }).click();
@@ -49,7 +49,7 @@ pageTest("a node is paused and resumed", { route: "#/raft", quick: true }, async
   });
 });
 
-pageTest("an isolated leader leads nobody, and the others elect another", { route: "#/raft", quick: true }, async ({ page }) => {
+pageTest("an isolated leader is replaced, and steps down when the partition heals", { route: "#/raft", quick: true }, async ({ page }) => {
   const leader = await oneLeader(page);
   const bar = await select(page, leader.name);
   await bar.getByRole("button", { name: "Isolate", exact: true }).click();
@@ -61,7 +61,7 @@ pageTest("an isolated leader leads nobody, and the others elect another", { rout
   await seekUntil(page, "the old one steps down", async () => (await leaders(page)).length === 1);
 });
 
-pageTest("what the pointer can do the tables of the inspector can do", { route: "#/raft", quick: true }, async ({ page }) => {
+pageTest("the inspector tables kill and restart nodes, cut and heal links, and drop messages", { route: "#/raft", quick: true }, async ({ page }) => {
   await oneLeader(page);
   const inspect = await tab(page, "Inspector");
   await inspect.getByText("All nodes", { exact: true }).click();
@@ -84,7 +84,7 @@ pageTest("what the pointer can do the tables of the inspector can do", { route: 
   await eventually(`${name} is gone`, async () => (await inspect.getByRole("button", { name, exact: true }).count()) === 0);
 });
 
-pageTest("a message on the stage is selected by a press near it, and dropped", { route: "#/raft", quick: true }, async ({ page }) => {
+pageTest("a click near a message selects it, and Drop marks it as lost", { route: "#/raft", quick: true }, async ({ page }) => {
   await oneLeader(page);
   const flying = page.locator('[data-message][data-fate="arrives"]');
   await seekUntil(page, "a message halfway", async () => (await flying.count()) > 0, { step: 7 });
@@ -94,7 +94,7 @@ pageTest("a message on the stage is selected by a press near it, and dropped", {
   await eventually("it will be lost", async () => (await page.locator('[data-message][data-fate="lost"]').count()) > 0);
 });
 
-pageTest("a clock is set, and what is no number is refused with a reason", { route: "#/raft", quick: true }, async ({ page }) => {
+pageTest("the clock dialog sets an offset and rejects a value that is not a number", { route: "#/raft", quick: true }, async ({ page }) => {
   await seek(page, 300);
   const bar = await select(page, "n3");
   const form = page.getByRole("dialog", { name: "Set the clock" });

@@ -1,6 +1,6 @@
 import { assert, axe, pageTest } from "./support/lib.mjs";
 
-pageTest("the glossary lists every word once by the alphabet, and axe finds nothing", { route: "#/" }, async ({ page }) => {
+pageTest("the glossary has no duplicate terms, links terms to labs and passes axe", { route: "#/" }, async ({ page }) => {
   await page.getByRole("link", { name: "Glossary" }).click();
   await page.getByRole("heading", { name: "Glossary", level: 1 }).waitFor();
   const words = (await page.locator("[data-word] dt").allInnerTexts()).map((word) => word.toLowerCase());

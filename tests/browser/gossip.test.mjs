@@ -8,7 +8,7 @@ const count = async (page, role) => (await nodes(page)).filter((node) => node.ro
 // The length of each curve that is drawn.
 const lengths = (panel) => panel.locator('[data-item="curve"] path.steps').evaluateAll((all) => all.map((path) => path.getTotalLength()));
 
-pageTest("the curves of the epidemic grow as it goes on, beside log n + ln n, and shrink when it is rewound", { route: "#/gossip?seed=1" }, async ({ page }) => {
+pageTest("the epidemic curves grow, match the stage and return to earlier values on rewind", { route: "#/gossip?seed=1" }, async ({ page }) => {
   await seek(page, 350);
   const panel = await tab(page, "Epidemic");
   await panel.locator("[data-curve]").first().waitFor();
@@ -27,7 +27,7 @@ pageTest("the curves of the epidemic grow as it goes on, beside log n + ln n, an
   await eventually("what was there before", async () => JSON.stringify(await curves(panel)) === JSON.stringify(early.shown));
 });
 
-pageTest("a split keeps one half ignorant until it is healed", { route: "#/gossip?seed=1&nodes=10&spread=anti-entropy&mode=push-pull" }, async ({ page }) => {
+pageTest("a partition keeps the update from half of the nodes until it heals", { route: "#/gossip?seed=1&nodes=10&spread=anti-entropy&mode=push-pull" }, async ({ page }) => {
   await seek(page, 50);
   const side = (i) => (i < 5 ? "A" : "B");
   await split(page, Object.fromEntries(Array.from({ length: 10 }, (_, i) => [`n${i + 1}`, side(i)])));
@@ -39,7 +39,7 @@ pageTest("a split keeps one half ignorant until it is healed", { route: "#/gossi
   assert.deepEqual(await roles(), Array(10).fill("infective"));
 });
 
-pageTest("an update that is started at a node spreads from there", { route: "#/gossip?seed=1&nodes=10&spread=anti-entropy&mode=push-pull" }, async ({ page }) => {
+pageTest("after an update at n7, the inspector of another node mentions n7", { route: "#/gossip?seed=1&nodes=10&spread=anti-entropy&mode=push-pull" }, async ({ page }) => {
   await seek(page, 1_500);
   const bar = await select(page, "n7");
   await bar.getByRole("button", { name: "Make an update", exact: true }).click();
@@ -49,7 +49,7 @@ pageTest("an update that is started at a node spreads from there", { route: "#/g
   await panel.getByText("n7", { exact: true }).first().waitFor();
 });
 
-pageTest("the paper's experiment runs, and says what was published", { route: "#/gossip?seed=1" }, async ({ page }) => {
+pageTest("the gossip experiment finishes and shows the published figures", { route: "#/gossip?seed=1" }, async ({ page }) => {
   await button(page, "Run experiments").click();
   const open = dialog(page, "Run experiments");
   for (const [label, value] of [["k", "1, 2"], ["Trials", "3"]]) {

@@ -4,7 +4,7 @@ import { button, eventually, frames, leaders, node, record, stage, state, status
 const hero = (page) => page.getByRole("region", { name: "Try it" });
 const link = (page, name) => hero(page).getByRole("link", { name, exact: true });
 
-pageTest("the first page shows a cluster in trouble that runs and can be killed right there", { quick: true }, async ({ page }) => {
+pageTest("the home page demo runs with two leaders, and a click kills or restarts a node", { quick: true }, async ({ page }) => {
   await hero(page).waitFor();
   assert.equal((await leaders(page)).length, 2, "who is right?");
   await page.locator("[data-cut]").first().waitFor();
@@ -21,7 +21,7 @@ pageTest("the first page shows a cluster in trouble that runs and can be killed 
   await eventually("it begins again", async () => (await times()).some((now) => now < time + 100));
 });
 
-pageTest("the cluster goes on in its lab at this very moment", { route: "#/" }, async ({ page }) => {
+pageTest("Open the lab continues the home page demo at the same moment", { route: "#/" }, async ({ page }) => {
   await hero(page).waitFor();
   await node(page, "n1").click();
   await status(page, "n1", "crashed");
@@ -39,7 +39,7 @@ pageTest("the first lesson is one click away", { route: "#/" }, async ({ page })
   await page.waitForSelector('[data-lesson="distributed-systems"][data-step="1"]');
 });
 
-pageTest("the cluster rests when it is out of view, and takes no keys and no scrolling", { route: "#/" }, async ({ page }) => {
+pageTest("the home page demo pauses out of view and lets the page scroll", { route: "#/" }, async ({ page }) => {
   await hero(page).waitFor();
   await eventually("it runs", async () => (await state(page)).running);
   const nodes = () => page.locator("[data-node][data-status=up]").count();
@@ -58,7 +58,7 @@ pageTest("the cluster rests when it is out of view, and takes no keys and no scr
   assert.equal(await nodes(), before);
 });
 
-pageTest("with reduced motion nothing moves until it is played", { route: "#/", reducedMotion: true }, async ({ page }) => {
+pageTest("with reduced motion the home page demo stays paused until Play is pressed", { route: "#/", reducedMotion: true }, async ({ page }) => {
   await hero(page).waitFor();
   const { time, running } = await state(page);
   assert.equal(running, false);
@@ -82,7 +82,7 @@ pageTest("the keyboard alone kills a node and opens the lab", { route: "#/", red
 });
 
 for (const size of ["laptop", "phone"]) {
-  pageTest(`the place of the cluster does not jump, ${size}`, { size, touch: size === "phone" }, async ({ page, url }) => {
+  pageTest(`the home page demo keeps its height while it loads, on a ${size}`, { size, touch: size === "phone" }, async ({ page, url }) => {
     const place = () => page.locator(".hero-place").evaluate((one) => one.getBoundingClientRect().height);
     let arrive;
     const held = new Promise((resolve) => { arrive = resolve; });
@@ -97,7 +97,7 @@ for (const size of ["laptop", "phone"]) {
   });
 }
 
-pageTest("axe finds nothing on the first page while its cluster runs", {}, async ({ page }) => {
+pageTest("axe finds no violations on the home page while its demo runs", {}, async ({ page }) => {
   await hero(page).waitFor();
   await node(page, "n1").click();
   assert.deepEqual(await axe(page), []);

@@ -27,7 +27,7 @@ pageTest("the nodes are one tab stop: arrows move, Enter opens, Escape clears", 
   assert.equal((await state(page)).time, 400, "arrows on a node do not move through time");
 });
 
-pageTest("everything is done with keys alone: kill, restart, pause, split, heal, write, share", { route: "#/raft" }, async ({ page }) => {
+pageTest("keyboard shortcuts kill, restart, pause, split, heal, write and share", { route: "#/raft" }, async ({ page }) => {
   await oneLeader(page);
   await lab(page).focus();
   const press = (key) => page.keyboard.press(key);
@@ -84,7 +84,7 @@ pageTest("everything is done with keys alone: kill, restart, pause, split, heal,
   await press("f");
 });
 
-pageTest("keys do nothing while one types, and can be switched off", { route: "#/raft" }, async ({ page }) => {
+pageTest("shortcuts are ignored in text fields and can be switched off", { route: "#/raft" }, async ({ page }) => {
   const before = await seek(page, 400);
   const find = page.getByRole("searchbox", { name: "Find in the diagram" });
   await find.focus();

@@ -51,7 +51,7 @@ async function german(page, where) {
   assert.deepEqual(english, [], where);
 }
 
-pageTest("the first page speaks the language that the browser prefers", { ...GERMAN, route: "#/" }, async ({ page }) => {
+pageTest("the home page is in German if the browser prefers German", { ...GERMAN, route: "#/" }, async ({ page }) => {
   await page.getByRole("heading", { level: 2 }).first().waitFor();
   assert.equal(await page.locator("html").getAttribute("lang"), "de");
   await page.locator("[data-node]").first().waitFor();
@@ -59,7 +59,7 @@ pageTest("the first page speaks the language that the browser prefers", { ...GER
   assert.deepEqual(await axe(page), []);
 });
 
-pageTest("a language is chosen for good, and the moment stays", { route: "#/raft?seed=42", quick: true }, async ({ page, url }) => {
+pageTest("switching the language keeps the moment, and the choice survives a reload", { route: "#/raft?seed=42", quick: true }, async ({ page, url }) => {
   await seek(page, 700);
   const before = await state(page);
   await page.getByRole("combobox", { name: "Language" }).selectOption("de");
@@ -73,7 +73,7 @@ pageTest("a language is chosen for good, and the moment stays", { route: "#/raft
   await page.getByRole("heading", { name: "Glossary" }).waitFor();
 });
 
-pageTest("an address may ask for a language", { route: "?lang=de#/raft" }, async ({ page }) => {
+pageTest("the lang parameter in the address selects the language", { route: "?lang=de#/raft" }, async ({ page }) => {
   await page.getByRole("button", { name: "Moment teilen", exact: true }).waitFor();
   assert.equal(await page.locator("html").getAttribute("lang"), "de");
 });
@@ -88,7 +88,7 @@ for (const [lab, scenario, ms] of sample([
   ["gossip", "split", 1_300],
   ["clocks", "cart", 215],
 ], 3)) {
-  pageTest(`${lab} is German all through, and the same run`, { ...GERMAN, route: `?lang=en#/${lab}?scenario=${scenario}` }, async ({ page, url }) => {
+  pageTest(`${lab} shows no English on the German page and has the same digest`, { ...GERMAN, route: `?lang=en#/${lab}?scenario=${scenario}` }, async ({ page, url }) => {
     await seek(page, ms);
     const { digest } = await state(page);
     await page.goto(url(`#/${lab}?scenario=${scenario}`));
@@ -118,7 +118,7 @@ async function germanSeek(page, ms) {
   await eventually(`${ms} ms`, async () => (await state(page)).time === ms);
 }
 
-pageTest("the dialogs are German", { ...GERMAN, route: "#/raft?seed=42" }, async ({ page }) => {
+pageTest("four dialogs show no English on the German page", { ...GERMAN, route: "#/raft?seed=42" }, async ({ page }) => {
   await germanSeek(page, 700);
   for (const name of ["Moment teilen", "Netz teilen", "Schreiben", "Einbetten"]) {
     await button(page, name).first().click();
@@ -130,7 +130,7 @@ pageTest("the dialogs are German", { ...GERMAN, route: "#/raft?seed=42" }, async
   }
 });
 
-pageTest("numbers are written and read as German writes them", { ...GERMAN, route: "#/raft?loss=2.5" }, async ({ page }) => {
+pageTest("the German page shows and accepts decimal commas", { ...GERMAN, route: "#/raft?loss=2.5" }, async ({ page }) => {
   await germanSeek(page, 185);
   await page.locator("[data-node=n1]").click();
   const clock = page.getByRole("toolbar", { name: "n1", exact: true }).getByRole("button", { name: /^Uhr stellen/ });
@@ -149,7 +149,7 @@ pageTest("numbers are written and read as German writes them", { ...GERMAN, rout
 });
 
 for (const route of sample(["#/glossary", "#/bench", "#/m/nothing", "#/raft?timeout_min=9999999", "#/print/leader-election", "#/notes/nobody", "#/compare?left=two-phase-commit&comparison=coordinator-crash"], 2, 1)) {
-  pageTest(`${route} is German`, { ...GERMAN, route }, async ({ page }) => {
+  pageTest(`${route} shows no English on the German page`, { ...GERMAN, route }, async ({ page }) => {
     await page.getByRole("main").first().waitFor();
     await page.waitForFunction(() => !document.querySelector(".loading"));
     assert.equal(await page.locator(".refusal").isVisible(), /nothing$|9999999$/.test(route));
@@ -158,7 +158,7 @@ for (const route of sample(["#/glossary", "#/bench", "#/m/nothing", "#/raft?time
   });
 }
 
-pageTest("a lesson is German, and is gone through with one key", { ...GERMAN, route: "#/lesson/leader-election" }, async ({ page }) => {
+pageTest("a German lesson shows no English in any step and can be finished with PageDown", { ...GERMAN, route: "#/lesson/leader-election" }, async ({ page }) => {
   const card = page.locator("[data-lesson]");
   await card.waitFor();
   const steps = Number(await card.getAttribute("data-steps"));
@@ -173,7 +173,7 @@ pageTest("a lesson is German, and is gone through with one key", { ...GERMAN, ro
 });
 
 hostTest(
-  "an embedded lab speaks the language of the text around it",
+  "an embed uses the language of the surrounding element",
   `<!doctype html><html lang="en"><title>x</title><link rel="icon" href="data:,"><p lang="de"><script type="module" src="/netsplit.js"></script><netsplit-lab id="one" lab="raft" height="420"></netsplit-lab></p>`,
   {},
   async ({ page }) => {

@@ -32,7 +32,7 @@ async function point(page, dx = 0, dy = 0) {
   return { x: box.x + box.width / 2 + dx, y: box.y + box.height / 2 + dy };
 }
 
-pageTest("a thousand nodes: more and more know", { route: ROUTE }, async ({ page }) => {
+pageTest("an update spreads through a swarm of 1,000 nodes, and the canvas shows it", { route: ROUTE }, async ({ page }) => {
   await pause(page);
   await seek(page, 150);
   const early = { ...(await census(page)), pixels: await painted(page, "--ok") };
@@ -42,7 +42,7 @@ pageTest("a thousand nodes: more and more know", { route: ROUTE }, async ({ page
   await eventually("the canvas shows it", async () => (await painted(page, "--ok")) > early.pixels + 500);
 });
 
-pageTest("hover names a node, a click selects it, its bar kills it", { route: ROUTE }, async ({ page }) => {
+pageTest("in a swarm, hovering names a node, a click selects it and its toolbar kills it", { route: ROUTE }, async ({ page }) => {
   await pause(page);
   assert.equal(await page.locator("[data-node]").count(), 0, "nobody is hovered or selected");
   const at = await point(page);
@@ -57,7 +57,7 @@ pageTest("hover names a node, a click selects it, its bar kills it", { route: RO
   assert.equal((await census(page)).crashed, 1);
 });
 
-pageTest("keys move from node to node", { route: ROUTE }, async ({ page }) => {
+pageTest("the keyboard moves the focus between the nodes of a swarm", { route: ROUTE }, async ({ page }) => {
   await pause(page);
   const focused = () => page.evaluate(() => document.activeElement?.getAttribute("aria-label"));
   await page.getByRole("button", { name: /^n1, / }).focus();
@@ -69,7 +69,7 @@ pageTest("keys move from node to node", { route: ROUTE }, async ({ page }) => {
   await page.getByRole("toolbar", { name: "n1000", exact: true }).waitFor();
 });
 
-pageTest("a stroke across splits the swarm", { route: ROUTE }, async ({ page }) => {
+pageTest("a stroke across the swarm partitions it, and the button on the cut heals it", { route: ROUTE }, async ({ page }) => {
   await pause(page);
   await button(page, "Draw a cut").click();
   const [from, to] = [await point(page, -300, 10), await point(page, 300, 10)];

@@ -9,7 +9,7 @@ const loaded = (page) =>
 
 const LABS = native("list").map(({ id }) => id.replaceAll("-", "_"));
 
-pageTest("the first page loads the lab of its hero, no other, and no lesson", {}, async ({ page }) => {
+pageTest("the home page loads only the Raft lab and no lesson module", {}, async ({ page }) => {
   await page.getByRole("heading", { name: "Foundations" }).waitFor();
   await page.getByRole("region", { name: "Try it" }).locator("[data-node]").first().waitFor();
   const modules = await loaded(page);
@@ -17,7 +17,7 @@ pageTest("the first page loads the lab of its hero, no other, and no lesson", {}
   for (const other of ["lessons", "dialogs", "search", "bench", "export", "talk"]) assert.ok(!modules.includes(other), `${modules}`);
 });
 
-pageTest("a lab loads only its own, and dialogs come when one is opened", { route: "#/split-brain", fresh: true }, async ({ page }) => {
+pageTest("a lab loads no other lab, and dialogs load on demand", { route: "#/split-brain", fresh: true }, async ({ page }) => {
   await lab(page).waitFor();
   const modules = await loaded(page);
   assert.deepEqual(modules.filter((name) => LABS.includes(name)), ["split_brain"]);
@@ -27,14 +27,14 @@ pageTest("a lab loads only its own, and dialogs come when one is opened", { rout
   assert.ok((await loaded(page)).includes("dialogs"));
 });
 
-pageTest("the glossary loads words, and no lab", { route: "#/glossary", fresh: true }, async ({ page }) => {
+pageTest("the glossary loads its own module and no lab", { route: "#/glossary", fresh: true }, async ({ page }) => {
   await page.locator("[data-word]").first().waitFor();
   const modules = await loaded(page);
   assert.ok(modules.includes("words"));
   assert.deepEqual(modules.filter((name) => LABS.includes(name)), []);
 });
 
-pageTest("a comparison loads its partner once that is chosen", { route: "#/two-phase-commit", fresh: true }, async ({ page }) => {
+pageTest("a comparison loads the second lab only when it is chosen", { route: "#/two-phase-commit", fresh: true }, async ({ page }) => {
   await button(page, "Compare…").click();
   const beside = page.getByRole("combobox", { name: "Compare with" });
   await beside.waitFor();
@@ -49,7 +49,7 @@ const places = (nodes) =>
   nodes.evaluateAll((all) => all.map((node) => node.querySelector(".body").getBoundingClientRect()).map(({ x, y, width }) => [x, y, width]));
 
 for (const size of ["laptop", "phone"]) {
-  pageTest(`a picture stands where the stage will be, on a ${size}`, { size }, async ({ page, url }) => {
+  pageTest(`the placeholder shows nodes within 4 px of their final positions, on a ${size}`, { size }, async ({ page, url }) => {
     let arrive;
     const held = new Promise((resolve) => { arrive = resolve; });
     await page.route(/-raft\.wasm$/, async (route) => (await held, route.continue()));
@@ -67,7 +67,7 @@ for (const size of ["laptop", "phone"]) {
   });
 }
 
-pageTest("a lab that does not arrive is said to be missing, and comes on reloading", { problems: /wasm|fetch|ERR_FAILED/i }, async ({ page }) => {
+pageTest("a lab that fails to load shows an error, and Try again loads it", { problems: /wasm|fetch|ERR_FAILED/i }, async ({ page }) => {
   await page.route(/-quorum\.wasm$/, (route) => route.abort());
   await page.evaluate(() => { location.hash = "#/quorum"; });
   await page.getByRole("alert").getByText("could not be loaded").waitFor();
@@ -76,7 +76,7 @@ pageTest("a lab that does not arrive is said to be missing, and comes on reloadi
   await lab(page).waitFor();
 });
 
-pageTest("the stage runs without what stands around it, which comes when it is asked for again", { problems: /wasm|fetch|ERR_FAILED/i }, async ({ page }) => {
+pageTest("the stage runs if the panels fail to load, and Try again loads them", { problems: /wasm|fetch|ERR_FAILED/i }, async ({ page }) => {
   await page.route(/-desk\.wasm$/, (route) => route.abort());
   await page.evaluate(() => { location.hash = "#/split-brain"; });
   await page.getByRole("alert").getByText("could not be loaded").waitFor();
@@ -88,7 +88,7 @@ pageTest("the stage runs without what stands around it, which comes when it is a
   await button(page, "Share this moment").waitFor();
 });
 
-pageTest("a dialog that does not arrive says so, and comes when it is asked for again", { route: "#/split-brain", problems: /wasm|fetch|ERR_FAILED/i }, async ({ page }) => {
+pageTest("a dialog that fails to load shows an error, and Try again loads it", { route: "#/split-brain", problems: /wasm|fetch|ERR_FAILED/i }, async ({ page }) => {
   await page.route(/-dialogs\.wasm$/, (route) => route.abort());
   await button(page, "Share this moment").click();
   await page.getByRole("alert").getByText("could not be loaded").waitFor();

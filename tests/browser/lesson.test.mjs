@@ -66,7 +66,7 @@ async function clickThrough() {
 // Every lesson is played natively (tests/native/lessons.rs), but only this test sees whether it fits.
 for (const id of sample(lessons, 3)) {
   const options = { route: `#/lesson/${id}`, size: "phone", still: true, reducedMotion: true };
-  pageTest(`the lesson ${id} is given to its end by a clicker, word for word, and each step fits`, options, async ({ page, url }) => {
+  pageTest(`PageDown plays the lesson ${id} to its end, the text matches the command line, and each step fits`, options, async ({ page, url }) => {
     const words = [...transcript(id)].filter((line) => !line.startsWith("* "));
     const misfits = [];
     // A laptop has the most room.
@@ -89,7 +89,7 @@ for (const id of sample(lessons, 3)) {
   });
 }
 
-pageTest("a lesson is gone through with the keyboard, and remembered", { route: "#/lesson/leader-election", quick: true }, async ({ page }) => {
+pageTest("the keyboard moves between lesson steps, and progress is remembered", { route: "#/lesson/leader-election", quick: true }, async ({ page }) => {
   const first = await stands(page);
   assert.equal(first.step, "1");
   await becomes(page, "resting");
@@ -113,7 +113,7 @@ pageTest("a lesson is gone through with the keyboard, and remembered", { route: 
   await page.waitForSelector('[data-lesson][data-step="2"]');
 });
 
-pageTest("a reader's own deed leaves the lesson, and there are two ways on", { route: "#/lesson/leader-election" }, async ({ page }) => {
+pageTest("an action by the reader interrupts the lesson, which offers to go back or continue", { route: "#/lesson/leader-election" }, async ({ page }) => {
   await becomes(page, "resting");
   const before = await state(page);
   const name = await page.locator("[data-node]").first().getAttribute("data-node");
@@ -145,7 +145,7 @@ about: Mine.
 {follower} waits.
 `;
 
-pageTest("an author's own lesson is read from beside the page, and again when it changes", { route: "#/" }, async ({ page, url }) => {
+pageTest("a custom lesson loads from the same site and reloads when its file changes", { route: "#/" }, async ({ page, url }) => {
   let text = own;
   await page.route("**/mine.md", (route) => route.fulfill({ body: text, contentType: "text/markdown" }));
   await page.goto(url("#/lesson?from=mine.md&watch=on"));
@@ -160,16 +160,16 @@ pageTest("an author's own lesson is read from beside the page, and again when it
   await page.getByRole("alert").getByText(/`https:\/\/example\.org\/x\.md`.*a file on this site/).waitFor();
 });
 
-pageTest("an unknown lesson is refused with those there are", { route: "#/lesson/flying" }, async ({ page }) => {
+pageTest("an unknown lesson shows an error that lists the available lessons", { route: "#/lesson/flying" }, async ({ page }) => {
   await page.getByRole("alert").getByText(/no lesson called `flying`.*leader-election/).waitFor();
 });
 
-pageTest("axe finds nothing in a lesson", { route: "#/lesson/leader-election?step=2", quick: true }, async ({ page }) => {
+pageTest("axe finds no violations in a lesson", { route: "#/lesson/leader-election?step=2", quick: true }, async ({ page }) => {
   await card(page).waitFor();
   assert.deepEqual(await axe(page), []);
 });
 
-pageTest("an answer is marked at once, and so is the right one", { route: "#/lesson/leader-election?step=5" }, async ({ page }) => {
+pageTest("choosing a wrong answer marks both that answer and the right one", { route: "#/lesson/leader-election?step=5" }, async ({ page }) => {
   await becomes(page, "asking");
   const answer = (name) => card(page).getByRole("group", { name: "Question" }).getByRole("button", { name });
   await answer("Two").click();
@@ -178,7 +178,7 @@ pageTest("an answer is marked at once, and so is the right one", { route: "#/les
   assert.deepEqual(marks, ["wrong", "right", null]);
 });
 
-pageTest("a lesson has only the controls that it needs, until one asks for all", { route: "#/lesson/leader-election" }, async ({ page }) => {
+pageTest("a lesson hides extra controls until All controls is pressed", { route: "#/lesson/leader-election" }, async ({ page }) => {
   await becomes(page, "resting");
   const speed = page.getByRole("slider", { name: "Speed" });
   assert.deepEqual([await speed.isVisible(), await button(page, "Kill nodes").isVisible()], [false, false]);
@@ -200,7 +200,7 @@ async function skipTo(page, ...wanted) {
 
 const PHONE = { size: "phone", touch: true };
 
-pageTest("on a phone the conclusion after a wrong answer is scrolled to", { ...PHONE, route: "#/lesson/before?step=21" }, async ({ page }) => {
+pageTest("on a phone the feedback on a wrong answer and the conclusion scroll into view", { ...PHONE, route: "#/lesson/before?step=21" }, async ({ page }) => {
   await skipTo(page, "asking");
   await card(page).locator("[data-letter=a]").tap();
   assert.ok(await inSight(card(page).locator(".feedback").first()));
@@ -208,7 +208,7 @@ pageTest("on a phone the conclusion after a wrong answer is scrolled to", { ...P
   assert.ok(await inSight(page.locator(".lesson-text > p").last()));
 });
 
-pageTest("where the reader is to type, time runs, and a phone has the panels", { ...PHONE, route: "#/lesson/crdt?step=21" }, async ({ page }) => {
+pageTest("on a phone text typed offline in the CRDT lesson reaches the other device", { ...PHONE, route: "#/lesson/crdt?step=21" }, async ({ page }) => {
   await skipTo(page, "over");
   const [one, other] = [0, 1].map((i) => page.getByRole("textbox", { name: /^Text on/ }).nth(i));
   await button(page, "Go offline").first().tap();
@@ -217,7 +217,7 @@ pageTest("where the reader is to type, time runs, and a phone has the panels", {
   await eventually("the other device has it", async () => (await other.inputValue()) === "We bring cake");
 });
 
-pageTest("a click on an event in the diagram answers with its node", { route: "#/lesson/before?step=16" }, async ({ page }) => {
+pageTest("clicking an event in the diagram answers a question with the node of that event", { route: "#/lesson/before?step=16" }, async ({ page }) => {
   await skipTo(page, "asking");
   // The newest event on the middle one of three lanes is the friend's.
   const { x, y } = await page.locator("[data-event]").evaluateAll((all) => {
@@ -234,7 +234,7 @@ pageTest("a click on an event in the diagram answers with its node", { route: "#
   assert.equal((await stands(page)).state, "resting");
 });
 
-pageTest("the summary keeps its model answer back, and leads to the sheet and to the next lesson", { ...PHONE, route: "#/lesson/leader-election?step=99" }, async ({ page }) => {
+pageTest("the summary hides the model answer at first, and links to the summaries and the next lesson", { ...PHONE, route: "#/lesson/leader-election?step=99" }, async ({ page }) => {
   await page.locator('[data-summary="terms"]').waitFor();
   await button(page, "Exam question").tap();
   await page.locator('[data-summary="question"]').waitFor();
@@ -247,18 +247,18 @@ pageTest("the summary keeps its model answer back, and leads to the sheet and to
   await page.getByRole("button", { name: "Consensus", pressed: true }).waitFor();
 });
 
-pageTest("the lab after a lesson names the rule that is off, and offers to break it", { ...PHONE, route: "#/lesson/crdt?step=21" }, async ({ page }) => {
+pageTest("Run without this rule opens a lab that names the rule and offers Try to break it", { ...PHONE, route: "#/lesson/crdt?step=21" }, async ({ page }) => {
   await skipTo(page, "over");
   await card(page).getByRole("link", { name: "Run without this rule" }).tap();
   const line = page.locator("[data-rule-off]").filter({ hasText: "Keep tombstones" });
   await line.getByRole("button", { name: "Try to break it" }).waitFor();
 });
 
-pageTest("a client keeps showing its last reply", { route: "#/lesson/distributed-systems?step=3" }, async ({ page }) => {
+pageTest("a client shows its last reply on the stage", { route: "#/lesson/distributed-systems?step=3" }, async ({ page }) => {
   await page.locator(".stage").getByText("reply: ok").waitFor();
 });
 
-pageTest("a page that the reader has left doesn't write its address any more", { route: "#/lesson/leader-election", still: true }, async ({ page }) => {
+pageTest("a lesson does not overwrite the address after the reader has left it", { route: "#/lesson/leader-election", still: true }, async ({ page }) => {
   await card(page).waitFor();
   await page.evaluate(() => {
     location.hash = "#/lessons";

@@ -45,7 +45,7 @@ const build = (page) => page.evaluate(() => document.querySelector('meta[name="n
 const caches = (page) => page.evaluate(() => globalThis.caches.keys());
 
 // Under a path, which is the harder case.
-offlineTest("after one visit all is there without a server", { base: SUB_PATH }, async ({ context, page, server, base }) => {
+offlineTest("after one visit, labs, a lesson and the export dialog work offline", { base: SUB_PATH }, async ({ context, page, server, base }) => {
   await open(page, base);
   await kept(page);
   await server.close();
@@ -77,7 +77,7 @@ offlineTest("after one visit all is there without a server", { base: SUB_PATH },
   await page.getByRole("img", { name: "Preview of the picture" }).waitFor();
 });
 
-offlineTest("exercises are kept only once the reader has practised", {}, async ({ context, page, server, base }) => {
+offlineTest("exercises are cached only after the practice page is visited", {}, async ({ context, page, server, base }) => {
   const keptForPractice = () => page.evaluate(async () => {
     const requests = await (await globalThis.caches.open((await globalThis.caches.keys())[0])).keys();
     return requests.filter(({ url }) => url.includes("practice")).length;
@@ -105,7 +105,7 @@ offlineTest("a log opens offline once its page has been visited", {}, async ({ c
 });
 
 for (const [when, first] of sample([["first", "#/playground"], ["later", "#/lessons"]], 2, 1)) {
-  offlineTest(`all of the playground works offline if it was opened ${when}`, {}, async ({ context, page, server, base }) => {
+  offlineTest(`the playground is fully cached and works offline if it was opened ${when}`, {}, async ({ context, page, server, base }) => {
     await open(page, base + first);
     await kept(page);
     await go(page, `${base}#/playground`);
@@ -161,7 +161,7 @@ function release(from) {
   return { folder, version: fresh };
 }
 
-offlineTest("a new version is fetched whole, said to be ready, and never mixed with the old one", {}, async ({ context, page, base, swap, problems }) => {
+offlineTest("a new version is cached in full, announced, and never mixed with the old one", {}, async ({ context, page, base, swap, problems }) => {
   await open(page, base);
   await kept(page);
   const [first, firstBuild] = [await offline(page), await build(page)];
@@ -198,7 +198,7 @@ offlineTest("a new version is fetched whole, said to be ready, and never mixed w
   assert.deepEqual(problems, []);
 });
 
-if (THOROUGH) offlineTest("a version that waits comes into force when the page is next opened", {}, async ({ page, base, swap }) => {
+if (THOROUGH) offlineTest("a postponed update takes effect on a later visit", {}, async ({ page, base, swap }) => {
   await open(page, base);
   await kept(page);
   const next = release(DIST);
@@ -216,7 +216,7 @@ if (THOROUGH) offlineTest("a version that waits comes into force when the page i
   assert.equal((await caches(page)).length, 1);
 });
 
-if (THOROUGH) offlineTest("a version of which a file is missing or another is not taken", {}, async ({ page, base, swap }) => {
+if (THOROUGH) offlineTest("a new version with a corrupt file is not installed", {}, async ({ page, base, swap }) => {
   await open(page, base);
   await kept(page);
   const first = await offline(page);
@@ -238,14 +238,14 @@ if (THOROUGH) offlineTest("a version of which a file is missing or another is no
   await eventually("what there was of it is thrown away", async () => (await caches(page)).length === 1);
 });
 
-offlineTest("nothing is kept for an embed", {}, async ({ page, base }) => {
+offlineTest("an embed registers no service worker", {}, async ({ page, base }) => {
   await open(page, `${base}?embed#/raft`);
   // Behind whatever the page itself does once it is idle (static/boot.js).
   await page.evaluate(() => new Promise((done) => requestIdleCallback(() => setTimeout(done, 1_000), { timeout: 5_000 })));
   assert.equal(await page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length), 0);
 });
 
-offlineTest("it can be installed", { chromium: "Firefox installs no pages" }, async ({ page, base }) => {
+offlineTest("the manifest and icons are valid, and Chromium reports the app as installable", { chromium: "Firefox installs no pages" }, async ({ page, base }) => {
   await open(page, base);
   const client = await page.context().newCDPSession(page);
   const { errors, data } = await client.send("Page.getAppManifest");

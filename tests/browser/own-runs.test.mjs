@@ -10,7 +10,7 @@ const findings = (page) => page.getByRole("region", { name: "Findings" });
 const link = (page, name) => page.getByRole("link", { name });
 const shown = (page) => lines(page).getByRole("option").allTextContents();
 
-pageTest("a log dropped on a lab opens without leaving the browser, and is still there after a look at ours", { route: "#/gossip", fresh: true }, async ({ page }) => {
+pageTest("a log dropped on a lab opens without an upload, and is still open after a visit to the Raft lab", { route: "#/gossip", fresh: true }, async ({ page }) => {
   const requests = [];
   page.on("request", (request) => requests.push(request));
   await page.evaluate((text) => {
@@ -33,7 +33,7 @@ pageTest("a log dropped on a lab opens without leaving the browser, and is still
   await selected(page, 282);
 });
 
-pageTest("a finding leads to its likely cause", { route: "#/open", fresh: true, quick: true }, async ({ page }) => {
+pageTest("a finding links to the log line of its likely cause", { route: "#/open", fresh: true, quick: true }, async ({ page }) => {
   const said = ["S0 became candidate T3", "S0 <- S2 vote granted in T2", "S0 became leader T3", "S1 became leader T3"];
   await choose(page, "stale.log", said.map((words, i) => `00${i}000 VOTE ${words}\n`).join(""));
   await findings(page).getByText("a stale vote from term 2").waitFor();
@@ -70,7 +70,7 @@ pageTest("a click on the diagram selects an event, and Why? keeps only its cause
   await eventually("only the causes", async () => (await shown(page)).map(parseFloat).join() === "3,33,5,35");
 });
 
-pageTest("each example opens, and leads on to the board or its lab", { route: "#/open", fresh: true }, async ({ page }) => {
+pageTest("OpenTelemetry, Porcupine, Jepsen and Netsplit examples open, with links to the board and a replay", { route: "#/open", fresh: true }, async ({ page }) => {
   assert.deepEqual(await axe(page, { bothThemes: true }), []);
   await link(page, /OpenTelemetry/).click();
   await findings(page).getByText(/payments.*38 ms/).waitFor();
@@ -86,7 +86,7 @@ pageTest("each example opens, and leads on to the board or its lab", { route: "#
   await eventually("the end of the exported run", async () => (await state(page)).time > 2_000);
 });
 
-pageTest("an unknown format is explained, and an expression for it is tried while typing and kept in the link", { route: "#/open", size: "phone", fresh: true }, async ({ page }) => {
+pageTest("an unknown log format shows an error, and a custom regular expression is previewed and kept in the link", { route: "#/open", size: "phone", fresh: true }, async ({ page }) => {
   const text = "alpha says <img src=x onerror=alert(1)>\nbeta says hello\nnoise\n";
   await choose(page, "odd.txt", text);
   await page.getByRole("alert").getByText(/odd\.txt/).waitFor();
@@ -104,7 +104,7 @@ pageTest("an unknown format is explained, and an expression for it is tried whil
   await page.locator('[data-lane="beta"]').waitFor({ state: "attached" });
 });
 
-pageTest("of 200,000 lines only those in view are on the page, down to the last", { route: "#/open", fresh: true }, async ({ page }) => {
+pageTest("a log of 200,000 lines scrolls to its end with fewer than 3,000 elements", { route: "#/open", fresh: true }, async ({ page }) => {
   await choose(page, "long.log", LONG.course(200_000));
   await findings(page).getByText("No findings").waitFor({ timeout: 60_000 });
   await button(page, "Whole run").click();

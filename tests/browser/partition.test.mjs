@@ -20,7 +20,7 @@ pageTest("dragging across the stage splits the network, and the pill on the cut 
   await count(page, 0);
 });
 
-pageTest("a loop round one node cuts it off", { route: "#/raft" }, async ({ page }) => {
+pageTest("drawing a loop around a node isolates it", { route: "#/raft" }, async ({ page }) => {
   await oneLeader(page);
   await tool(page, "Cut");
   const box = await node(page, "n3").boundingBox();
@@ -31,7 +31,7 @@ pageTest("a loop round one node cuts it off", { route: "#/raft" }, async ({ page
   assert.match(await pill(page).getAttribute("aria-label"), /between (n3 and|.* and n3$)/);
 });
 
-pageTest("a stroke beside all nodes makes no cut and says why", { route: "#/raft" }, async ({ page }) => {
+pageTest("a stroke that separates no nodes makes no cut and shows the reason", { route: "#/raft" }, async ({ page }) => {
   await oneLeader(page);
   await tool(page, "Cut");
   await stroke(page, [[0.01, 0.3], [0.01, 0.8]]);
@@ -43,7 +43,7 @@ pageTest("a stroke beside all nodes makes no cut and says why", { route: "#/raft
   assert.equal(await cuts(page).count(), 0);
 });
 
-pageTest("the list splits into groups, and one button heals everything", { route: "#/raft", quick: true }, async ({ page }) => {
+pageTest("the Split dialog partitions nodes into groups, and one button heals all partitions", { route: "#/raft", quick: true }, async ({ page }) => {
   await oneLeader(page);
   await button(page, "Split the network").click();
   const list = dialog(page, "Split the network");

@@ -16,7 +16,7 @@ const sideways = (page) =>
 
 for (const size of PHONES) {
   const name = `${size.width} × ${size.height}`;
-  pageTest(`on a phone of ${name} nothing scrolls sideways`, { size, touch: true }, async ({ page, url }) => {
+  pageTest(`on a phone of ${name} four main pages do not scroll sideways`, { size, touch: true }, async ({ page, url }) => {
     for (const route of ["", "#/raft?seed=42", "#/bench", "#/m/nothing"]) {
       await go(page, url(route));
       assert.deepEqual(await sideways(page), [], route);
@@ -65,7 +65,7 @@ pageTest("a tap selects a node, and a scenario is chosen in its drawer", { size:
   await page.getByRole("heading", { name: "Scenarios" }).waitFor({ state: "hidden" });
 });
 
-pageTest("axe finds nothing on a phone", { size: "phone", touch: true, route: "#/raft?seed=42" }, async ({ page }) => {
+pageTest("axe finds no violations in a lab and its drawers on a phone", { size: "phone", touch: true, route: "#/raft?seed=42" }, async ({ page }) => {
   await oneLeader(page);
   assert.deepEqual(await axe(page), []);
   for (const drawer of ["Scenarios", "Diagram", "Panels"]) {
@@ -76,7 +76,7 @@ pageTest("axe finds nothing on a phone", { size: "phone", touch: true, route: "#
   }
 });
 
-pageTest("a comparison opened from far down the first page starts at its top, and both runs are reached", { size: "phone", touch: true, route: "#/" }, async ({ page, url }) => {
+pageTest("on a phone a comparison opens at its top and scrolls to the second run", { size: "phone", touch: true, route: "#/" }, async ({ page, url }) => {
   await page.evaluate(() => scrollTo(0, 3000));
   await go(page, url("#/compare?left=raft&comparison=prevote"));
   const [left, right] = ["Left: Raft", "Right: Raft"].map((name) => page.getByRole("region", { name }));
@@ -94,7 +94,7 @@ pageTest("a comparison opened from far down the first page starts at its top, an
   assert.deepEqual(await root(), [0, 0]);
 });
 
-pageTest("a page that a link opens starts at its top, and the way back leads to where the reader was", { size: "phone", touch: true, route: "#/" }, async ({ page, url }) => {
+pageTest("a new page opens at its top, and Back restores the scroll position", { size: "phone", touch: true, route: "#/" }, async ({ page, url }) => {
   await page.evaluate(() => scrollTo(0, 1500));
   await go(page, url("#/lessons"));
   await page.getByRole("link", { name: "Print Leader election" }).waitFor();

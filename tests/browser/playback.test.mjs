@@ -14,7 +14,7 @@ const changed = (page, before) =>
     return (now.events !== before.events || now.time !== before.time) && now;
   });
 
-pageTest("steps go along the story; with Alt, from event to event", { route: "#/raft?rate=20" }, async ({ page }) => {
+pageTest("the step buttons move through the story, or by one event with Alt", { route: "#/raft?rate=20" }, async ({ page }) => {
   const start = await seek(page, 500);
   await button(page, "Step forward").click();
   const one = await changed(page, start);
@@ -34,7 +34,7 @@ pageTest("steps go along the story; with Alt, from event to event", { route: "#/
   await eventually("back by one", async () => (await state(page)).digest === event.digest);
 });
 
-pageTest("milestones are gone to, forward and back", { route: "#/raft" }, async ({ page }) => {
+pageTest("the milestone buttons move forward and back", { route: "#/raft" }, async ({ page }) => {
   await seek(page, 0);
   const seen = [await state(page)];
   for (let i = 0; i < 2; i += 1) {
@@ -49,7 +49,7 @@ pageTest("milestones are gone to, forward and back", { route: "#/raft" }, async 
   await eventually("a milestone of the past", async () => (await state(page)).time < 1_500);
 });
 
-pageTest("any instant can be returned to, and everything shows it", { route: "#/raft?rate=20", quick: true }, async ({ page }) => {
+pageTest("seeking to an earlier moment restores the stage and the panels", { route: "#/raft?rate=20", quick: true }, async ({ page }) => {
   await seek(page, 1_500);
   const later = await picture(page);
   assert.equal(await button(page, "Back to now").count(), 0);
@@ -93,7 +93,7 @@ pageTest("any instant can be returned to, and everything shows it", { route: "#/
   assert.ok((await (await tab(page, "Clients")).getByRole("row").count()) > before);
 });
 
-pageTest("play replays the past and then goes on", { route: "#/raft", quick: true }, async ({ page }) => {
+pageTest("Play replays the recorded past and then continues live", { route: "#/raft", quick: true }, async ({ page }) => {
   await seek(page, 1_000);
   const then = await state(page);
   await seek(page, 900);
@@ -104,7 +104,7 @@ pageTest("play replays the past and then goes on", { route: "#/raft", quick: tru
   assert.equal((await seek(page, 1_000)).digest, then.digest);
 });
 
-pageTest("a line of the story goes to its instant, and Why? shows how it came about", { route: "#/raft" }, async ({ page }) => {
+pageTest("Go to on a story line seeks to its moment, and Why? seeks to another moment", { route: "#/raft" }, async ({ page }) => {
   const leader = await oneLeader(page);
   await seek(page, 1_500);
   const story = await tab(page, "Story");
@@ -125,7 +125,7 @@ pageTest("a line of the story goes to its instant, and Why? shows how it came ab
   await page.keyboard.press("Escape");
 });
 
-pageTest("keys move through time", { route: "#/raft" }, async ({ page }) => {
+pageTest("keyboard shortcuts step, seek, play and pause", { route: "#/raft" }, async ({ page }) => {
   await seek(page, 1_000);
   const edge = await state(page);
   await lab(page).focus();

@@ -16,7 +16,7 @@ const badge = (page, words) => page.locator("[data-badge]", { hasText: words }).
 const solution = (id) => readFileSync(new URL(`../native/playground/solutions/${id}.js`, import.meta.url), "utf8");
 const PING = "#/playground?example=ping";
 
-pageTest("an edit replays the same faults up to the same moment, and a link carries it all", { route: PING, fresh: true, quick: true }, async ({ page, context }) => {
+pageTest("an edit replays the same faults to the same moment, and the link includes the code", { route: PING, fresh: true, quick: true }, async ({ page, context }) => {
   await seek(page, 100);
   await (await select(page, "n3")).getByRole("button", { name: "Kill", exact: true }).click();
   await seek(page, 600);
@@ -37,7 +37,7 @@ pageTest("an edit replays the same faults up to the same moment, and a link carr
   assert.match(await text(other), /\+= 10/);
 });
 
-pageTest("a mistake is marked, and loses neither the code nor the run", { route: PING, fresh: true, quick: true }, async ({ page, url }) => {
+pageTest("runtime and syntax errors are shown without losing the code or the run", { route: PING, fresh: true, quick: true }, async ({ page, url }) => {
   await seek(page, 600);
   const { digest } = await state(page);
   await edit(page, "send(from", 'send("n9"');
@@ -63,7 +63,7 @@ pageTest("a mistake is marked, and loses neither the code nor the run", { route:
   assert.match(await text(page), /\{\{\{/);
 });
 
-pageTest("the keyboard types, completes and leaves the editor, and an event shows its handler", { route: PING, fresh: true }, async ({ page }) => {
+pageTest("the editor supports typing, completion and leaving by keyboard, and highlights the handler that ran", { route: PING, fresh: true }, async ({ page }) => {
   await seek(page, 80);
   const ran = page.getByRole("region", { name: "The code that ran" });
   await ran.getByRole("row", { name: "pongs 1 2" }).waitFor();
@@ -83,7 +83,7 @@ pageTest("the keyboard types, completes and leaves the editor, and an event show
 
 for (const [index, id] of sample(samples("exercise"), 3).entries()) {
   const screen = index % 2 ? { size: { width: 390, height: 844 }, touch: true } : {};
-  pageTest(`the exercise ${id}: a worker finds what the command line does, and the solution repairs that run`, { route: `#/playground?exercise=${id}`, fresh: true, ...screen }, async ({ page }) => {
+  pageTest(`exercise ${id}: the search finds the same violation as the command line, and the solution fixes that run`, { route: `#/playground?exercise=${id}`, fresh: true, ...screen }, async ({ page }) => {
     await tryIt(page);
     await found(page);
     const expected = await Promise.resolve().then(() => nativeText("explore", `#/playground?exercise=${id}`, "--json")).catch(({ stdout }) => JSON.parse(stdout).violation);
@@ -100,7 +100,7 @@ for (const [index, id] of sample(samples("exercise"), 3).entries()) {
   });
 }
 
-pageTest("hostile code is stopped as on the command line, and nothing of it becomes HTML", { route: PING, fresh: true }, async ({ page }) => {
+pageTest("hostile code is stopped with the expected errors, and its text is not rendered as HTML", { route: PING, fresh: true }, async ({ page }) => {
   await code(page).waitFor();
   assert.deepEqual(wrongExplanations(await page.evaluate(explanations, MISTAKES.map(([, code]) => inStart(code)))), []);
   await setText(page, inStart('node.say("<img src=x>"); throw "<img src=x>";'));
@@ -135,7 +135,7 @@ pageTest("a property that reads a missing field gets a hint", { route: "#/playgr
   assert.deepEqual(await axe(page, { bothThemes: true }), []);
 });
 
-pageTest("a solved exercise is marked, and leads to the next", { route: `${addressOf(solution("vote-once"))}&exercise=vote-once`, fresh: true }, async ({ page }) => {
+pageTest("a solved exercise is marked as solved and links to the next exercise", { route: `${addressOf(solution("vote-once"))}&exercise=vote-once`, fresh: true }, async ({ page }) => {
   await tryIt(page);
   await button(page, "Cancel").click();
   await enter(page.getByRole("textbox", { name: "Schedules" }), "1000");
@@ -182,7 +182,7 @@ pageTest("code is saved as a file and opened again", { route: PING, fresh: true,
 const article = (body) => `<!doctype html><html lang="en"><title>Article</title><link rel="icon" href="data:,">${body}`;
 const files = { "/mine.js": nativeText("playground", "raft-election") };
 
-hostTest("three lines of HTML run an author's protocol, without the editor", article(`
+hostTest("an embed runs a custom protocol without loading the editor", article(`
   <script type="module" src="/netsplit.js"></script>
   <netsplit-lab id="mine" protocol="mine.js"></netsplit-lab>
   <a data-netsplit="mine" data-do="kill leader">Kill the leader</a>`), { files }, async ({ page, requests }) => {
@@ -222,16 +222,16 @@ hostTest("a host page stays responsive while its commands wait for a slow protoc
   assert.match(refusal, /closed/);
 });
 
-hostTest("a broken protocol is refused instead of shown", article('<script type="module" src="/netsplit.js"></script><netsplit-lab protocol="broken.js"></netsplit-lab>'),
+hostTest("an embed shows an error for a protocol with a syntax error", article('<script type="module" src="/netsplit.js"></script><netsplit-lab protocol="broken.js"></netsplit-lab>'),
   { files: { "/broken.js": "\nexport const nodes = ;" } }, async ({ page }) => {
     await alert(page).getByText("This protocol can't be loaded. Line 2: SyntaxError").waitFor();
   });
 
-hostTest("a frame runs a protocol of its site", article('<iframe title="Mine" width="700" height="420" src="/?embed#/playground?from=/mine.js"></iframe>'), { files }, async ({ page }) => {
+hostTest("an iframe runs a protocol file from the same site", article('<iframe title="Mine" width="700" height="420" src="/?embed#/playground?from=/mine.js"></iframe>'), { files }, async ({ page }) => {
   await node(page.frameLocator("iframe"), "n3").waitFor();
 });
 
-hostTest("other pages download nothing of it", article(""), {}, async ({ page, requests, url }) => {
+hostTest("other pages download no playground files", article(""), {}, async ({ page, requests, url }) => {
   for (const route of ["#/", "#/quorum", "#/lesson/leader-election"]) {
     await page.goto(url(`/${route}`));
     await page.locator("[data-node]").first().waitFor();
@@ -241,7 +241,7 @@ hostTest("other pages download nothing of it", article(""), {}, async ({ page, r
   assert.deepEqual(requests.map((address) => new URL(address).pathname).filter((path) => path.includes("playground")), []);
 });
 
-hostTest("on a phone, a protocol that waits to be played shows its title", article(`<script type="module" src="/netsplit.js"></script>
+hostTest("on a phone the preview of an embedded protocol shows its title and loads no WebAssembly", article(`<script type="module" src="/netsplit.js"></script>
   <netsplit-lab protocol="mine.js" height="300"></netsplit-lab><iframe title="Mine" width="360" height="300" src="/?embed#/playground?from=/mine.js"></iframe>`),
 { files, size: "phone", touch: true }, async ({ page, requests }) => {
   for (const place of [page, page.frameLocator("iframe")]) await place.getByText("Raft election").waitFor();
@@ -257,7 +257,7 @@ export const on = {
 };
 export const properties = { "One leader": (all) => all.filter(({ role }) => role === "leader").length < 2 };`;
 
-hostTest("a violation in an embed stands below the nodes", article(`<script type="module" src="/netsplit.js"></script>
+hostTest("a violation in an embed appears below the nodes", article(`<script type="module" src="/netsplit.js"></script>
   <netsplit-lab id="mine" protocol="mine.js"></netsplit-lab>`), { files: { "/mine.js": TAKEOVER } }, async ({ page }) => {
   await node(page, "n1").waitFor();
   await page.evaluate(async () => {
@@ -285,7 +285,7 @@ pageTest("the causes of a violation include the fault, and the list follows the 
   await inspector.waitFor();
 });
 
-hostTest("links in the prose run in order during the warm-up, and resume a run after its violation", article(`<script type="module" src="/netsplit.js"></script>
+hostTest("action links run in order while an embed loads, and resume a run after a violation", article(`<script type="module" src="/netsplit.js"></script>
   <netsplit-lab id="mine" protocol="mine.js"></netsplit-lab>
   <a data-netsplit="mine" data-do="cut n2">Cut</a> <a data-netsplit="mine" data-do="kill n4">Crash</a> <a data-netsplit="mine" data-do="heal">Repair</a>`),
 { files: { "/mine.js": TAKEOVER }, size: "phone", touch: true }, async ({ page }) => {
@@ -303,7 +303,7 @@ hostTest("links in the prose run in order during the warm-up, and resume a run a
 });
 
 for (const [kind, id] of sample(["example", "exercise"].flatMap((kind) => samples(kind).map((id) => [kind, id])), 14, 1)) {
-  hostTest(`${id} gives the command line's run in an article and in the page, on a phone`, article(`<script type="module" src="/netsplit.js"></script>
+  hostTest(`on a phone ${id} has the same digest in an embed, in the playground and on the command line`, article(`<script type="module" src="/netsplit.js"></script>
     <netsplit-lab id="mine" protocol="playground/${kind}s/${id}.js"></netsplit-lab>`), { size: "phone", touch: true }, async ({ page, url }) => {
     const route = `#/playground?${kind}=${id}`;
     const { digest } = native("run", route, "--until", "600ms");

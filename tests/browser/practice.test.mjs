@@ -34,7 +34,7 @@ async function solve(page, exercise, from = 0) {
   }
 }
 
-pageTest("every kind can be solved with the key from the command line", { route: "#/practice" }, async ({ page, url }) => {
+pageTest("sampled exercises are solved with the answer key from the command line", { route: "#/practice" }, async ({ page, url }) => {
   // Every fourth is each level in turn, of three kinds in four.
   for (const exercise of sample(exercises("all", "--levels", "1,2,3"), 4)) {
     await show(page, url, exercise);
@@ -43,7 +43,7 @@ pageTest("every kind can be solved with the key from the command line", { route:
   }
 });
 
-pageTest("a wrong answer leads to its run and back, and decides what comes next", { route: "#/practice", fresh: true, quick: true }, async ({ page, url }) => {
+pageTest("a wrong answer links to its run and back, and the next exercise is of the same kind", { route: "#/practice", fresh: true, quick: true }, async ({ page, url }) => {
   await link(page, "Start practising").waitFor();
   assert.deepEqual(await axe(page), []);
   const [exercise] = exercises("vector-clocks:2");
@@ -75,7 +75,7 @@ pageTest("a wrong answer leads to its run and back, and decides what comes next"
   await link(page, "Start practising").waitFor();
 });
 
-pageTest("on a phone, events are tapped, arrows drawn and bars dragged", { route: "#/practice", size: "phone", touch: true, chromium: "only Chromium can be told to drag a finger" }, async ({ page, context, url }) => {
+pageTest("on a phone exercises are answered by tapping events, drawing arrows and dragging bars", { route: "#/practice", size: "phone", touch: true, chromium: "only Chromium can be told to drag a finger" }, async ({ page, context, url }) => {
   const [events, graph, history] = exercises("concurrency:1,serializability:2,consistency:3");
   for (const [exercise, names] of [[events, (option) => [option]], [graph, (option) => option.split(" → ")]]) {
     await show(page, url, exercise);
@@ -126,7 +126,7 @@ pageTest("a worksheet is answered with keys alone", { route: "#/practice?kinds=s
   assert.deepEqual(await axe(page), []);
 });
 
-pageTest("a teacher makes thirty variants, and gets what the command line makes", { route: "#/exam?seed=2027", chromium: DOWNLOADS }, async ({ page, url }) => {
+pageTest("the exam page makes 30 variants, and its JSON matches the command line", { route: "#/exam?seed=2027", chromium: DOWNLOADS }, async ({ page, url }) => {
   const boxes = page.getByRole("row").getByRole("checkbox");
   for (const index of [1, 7]) await boxes.nth(index).check();
   const variants = page.getByRole("textbox", { name: "Variants" });
@@ -157,7 +157,7 @@ pageTest("a teacher makes thirty variants, and gets what the command line makes"
   assert.doesNotMatch(await page.locator("body").innerText(), /2027|Make an exam|Solutions/);
 });
 
-pageTest("a lesson ends with its exercises, and downloads nothing of them before", { route: "#/lesson/before?step=999", fresh: true }, async ({ page }) => {
+pageTest("a lesson ends with a link to its exercises and does not download them earlier", { route: "#/lesson/before?step=999", fresh: true }, async ({ page }) => {
   const practice = link(page, "Practice");
   await page.getByRole("region", { name: "Lesson" }).waitFor();
   await eventually("the summary", async () => (await practice.isVisible()) || page.keyboard.press("PageDown"));
@@ -168,6 +168,6 @@ pageTest("a lesson ends with its exercises, and downloads nothing of them before
   await page.locator("[data-exercise=vector-clocks]").waitFor();
 });
 
-pageTest("an address with a kind that doesn't exist lists those that do", { route: "#/practice/election" }, async ({ page }) => {
+pageTest("an unknown exercise kind shows an error that lists the available kinds", { route: "#/practice/election" }, async ({ page }) => {
   await page.getByRole("alert").getByText("Available kinds: vector-clocks").waitFor();
 });

@@ -20,7 +20,7 @@ async function rest(page) {
   while (await hurry(page)) await frames(page, 1);
 }
 
-pageTest("the notes window shows a lesson to its speaker and drives the audience's window", { route: "#/lesson/leader-election", size: "projector" }, async ({ page, context }) => {
+pageTest("the notes window shows speaker notes and controls the audience window", { route: "#/lesson/leader-election", size: "projector" }, async ({ page, context }) => {
   const notes = await present(page, context);
   await notesSay(notes, "step 1 of");
   await notesSay(notes, "Ask who gets the last ticket at a ticket office");
@@ -40,7 +40,7 @@ pageTest("the notes window shows a lesson to its speaker and drives the audience
   await notes.waitForSelector(`[data-step="${step}"]`);
 });
 
-pageTest("the notes tell the answer to a question that is answered with a node", { route: "#/lesson/leader-election?step=3", size: "projector" }, async ({ page, context }) => {
+pageTest("the notes window shows the answer to a question that asks for a node", { route: "#/lesson/leader-election?step=3", size: "projector" }, async ({ page, context }) => {
   const notes = await present(page, context);
   await rest(page);
   assert.equal((await stands(page)).state, "asking");
@@ -49,7 +49,7 @@ pageTest("the notes tell the answer to a question that is answered with a node",
   await card(page).locator(".feedback").getByText(/\bn\d\b/.exec(answer)[0]).first().waitFor();
 });
 
-pageTest("what the speaker does to the system happens before the audience, and there is a way back", { route: "#/lesson/leader-election", size: "projector" }, async ({ page, context }) => {
+pageTest("actions in the notes window apply in the audience window, and Back to the lesson undoes a kill", { route: "#/lesson/leader-election", size: "projector" }, async ({ page, context }) => {
   const notes = await present(page, context);
   await rest(page);
   await notes.getByRole("button", { name: "Kill n1", exact: true }).click();
@@ -73,7 +73,7 @@ pageTest("what the speaker does to the system happens before the audience, and t
   await eventually("it plays", async () => (await state(page)).running);
 });
 
-pageTest("closing either window is noticed by the other, and the notes come back", { route: "#/raft?seed=42", size: "projector" }, async ({ page, context, url }) => {
+pageTest("each window notices when the other closes, and the notes window reconnects", { route: "#/raft?seed=42", size: "projector" }, async ({ page, context, url }) => {
   const notes = await present(page, context);
   await notesSay(notes, "No lesson is open");
   await notes.close();
@@ -90,7 +90,7 @@ pageTest("closing either window is noticed by the other, and the notes come back
   await notesSay(again, "Can't reach the audience's window.");
 });
 
-pageTest("two talks on one machine do not cross, and what is no message is ignored", { route: "#/raft?seed=42", size: "projector" }, async ({ page, context, url }) => {
+pageTest("two talks in one browser do not interfere, and malformed messages are ignored", { route: "#/raft?seed=42", size: "projector" }, async ({ page, context, url }) => {
   const notes = await present(page, context);
   const other = await context.newPage();
   await other.goto(url("#/raft?seed=7"));
@@ -131,7 +131,7 @@ pageTest("a spotlight dims everything but a node and its links", { route: "#/raf
   await eventually("nothing is dim", async () => (await dimmed()).length === 0);
 });
 
-pageTest("a question in presenter mode is large and fits, and the next key reveals", { route: "#/lesson/leader-election?step=5", size: "projector" }, async ({ page }) => {
+pageTest("answer options in presenter mode are large and fit, and PageDown moves past the question", { route: "#/lesson/leader-election?step=5", size: "projector" }, async ({ page }) => {
   await card(page).waitFor();
   await page.keyboard.press("f");
   await rest(page);
@@ -149,11 +149,11 @@ pageTest("a question in presenter mode is large and fits, and the next key revea
   await page.waitForSelector('[data-lesson]:not([data-state="asking"])');
 });
 
-pageTest("an address that names no talk says what does", { route: "#/notes/<b>" }, async ({ page }) => {
+pageTest("an invalid talk name in the address shows an error", { route: "#/notes/<b>" }, async ({ page }) => {
   await page.getByRole("alert").getByText("isn't a valid talk name").waitFor();
 });
 
-pageTest("axe finds nothing in the notes window", { route: "#/lesson/leader-election?step=5", size: "projector" }, async ({ page, context }) => {
+pageTest("axe finds no violations in the notes window or the audience window", { route: "#/lesson/leader-election?step=5", size: "projector" }, async ({ page, context }) => {
   const notes = await present(page, context);
   await rest(page);
   assert.equal((await stands(page)).state, "asking");
@@ -161,7 +161,7 @@ pageTest("axe finds nothing in the notes window", { route: "#/lesson/leader-elec
   await axe(page).then((found) => assert.deepEqual(found, [], "the audience's window"));
 });
 
-pageTest("a comparison is shown to a room: large, with what differs, by clicker, with notes", { route: "#/compare?left=raft&comparison=prevote", size: "projector" }, async ({ page, context }) => {
+pageTest("a comparison in presenter mode has large text and responds to keys and the notes window", { route: "#/compare?left=raft&comparison=prevote", size: "projector" }, async ({ page, context }) => {
   const notes = await present(page, context);
   await notesSay(notes, "n5 is cut off for a while.");
   // Legible from 4 m: whatever is written there, but for the marks on the stage, has at least 20 px.
@@ -184,7 +184,7 @@ pageTest("a comparison is shown to a room: large, with what differs, by clicker,
   await page.getByRole("button", { name: "Open this run" }).first().waitFor();
 });
 
-pageTest("a projector that is loaded anew goes on as it was, with its notes", { route: "#/lesson/leader-election", size: "projector" }, async ({ page, context }) => {
+pageTest("reloading the audience window keeps presenter mode and reconnects the notes", { route: "#/lesson/leader-election", size: "projector" }, async ({ page, context }) => {
   const notes = await present(page, context);
   await page.reload();
   await page.waitForSelector(".presenting [data-lesson]");
@@ -195,7 +195,7 @@ pageTest("a projector that is loaded anew goes on as it was, with its notes", { 
   await page.waitForSelector('[data-lesson][data-step="2"]');
 });
 
-pageTest("a clicker leads back from what somebody asked to see, and its arrows go through the lesson", { route: "#/lesson/leader-election", size: "projector" }, async ({ page, context }) => {
+pageTest("in presenter mode PageDown returns to an interrupted lesson, and keys change steps and blank the screen", { route: "#/lesson/leader-election", size: "projector" }, async ({ page, context }) => {
   const notes = await present(page, context);
   await rest(page);
   await notes.getByRole("button", { name: "Kill n1", exact: true }).click();

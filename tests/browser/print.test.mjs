@@ -33,7 +33,7 @@ function parted(pages) {
 }
 
 for (const [id, format] of sample([["leader-election", "A4"], ["leader-election", "Letter"], ["rumours", "A4"], ["before", "Letter"]], 3)) {
-  pageTest(`the lesson ${id} on ${format}: every step whole on a page, with its figure, and no page half empty`, { route: `#/print/${id}` }, async ({ page }) => {
+  pageTest(`the lesson ${id} prints on ${format} with each step on the same page as its figure and no half-empty pages`, { route: `#/print/${id}` }, async ({ page }) => {
     await ready(page);
     const steps = Number(await page.locator("[data-handout]").getAttribute("data-sheets"));
     const parts = parted(await printed(page, format));
@@ -54,7 +54,7 @@ for (const [id, format] of sample([["leader-election", "A4"], ["leader-election"
   });
 }
 
-pageTest("a question on paper does not give its answer away", { route: "#/print/leader-election" }, async ({ page }) => {
+pageTest("a printed question does not reveal its answer", { route: "#/print/leader-election" }, async ({ page }) => {
   await ready(page);
   const [steps, answers] = parted(await printed(page)).map((pages) => pages.map(({ text }) => text).join(" "));
   assert.ok(steps.includes("What do the other servers notice?") && steps.includes("That they hear nothing"));
@@ -70,7 +70,7 @@ pageTest("a question on paper does not give its answer away", { route: "#/print/
   assert.notEqual(...times.map((caption) => caption.match(/[\d.]+ s$/)[0]));
 });
 
-pageTest("a hand-out has the words of its lesson, and its address, also for phones", { route: "#/print/leader-election" }, async ({ page, context, url }) => {
+pageTest("a handout has the glossary terms, address and QR code of its lesson, but no speaker notes", { route: "#/print/leader-election" }, async ({ page, context, url }) => {
   await ready(page);
   const text = (await printed(page)).map(({ text }) => text).join(" ");
   assert.match(text.slice(text.indexOf("Words")), /heartbeat A message.*majority More than half.*term A numbered period/);
@@ -84,7 +84,7 @@ pageTest("a hand-out has the words of its lesson, and its address, also for phon
   await blank.context().close();
 });
 
-pageTest("the hand-out is reached from the contents and from the end of a lesson, and its button prints", { route: "#/lessons" }, async ({ page, url }) => {
+pageTest("the lesson list and the end of a lesson link to the handout, and its Print button prints", { route: "#/lessons" }, async ({ page, url }) => {
   await page.getByRole("link", { name: "Print Leader election" }).click();
   await ready(page);
   await page.evaluate(() => {
@@ -106,7 +106,7 @@ pageTest("the hand-out is reached from the contents and from the end of a lesson
   assert.match(page.url(), /#\/print\/quorums$/);
 });
 
-pageTest("a hand-out is light in the dark, too, axe finds nothing, nothing scrolls sideways", { route: "#/print/two-phase-commit", theme: "dark" }, async ({ page, url }) => {
+pageTest("a handout stays light in the dark theme, passes axe and does not scroll sideways", { route: "#/print/two-phase-commit", theme: "dark" }, async ({ page, url }) => {
   await ready(page);
   for (const size of [SIZES.laptop, SIZES.phone]) {
     await page.setViewportSize(size);
@@ -119,11 +119,11 @@ pageTest("a hand-out is light in the dark, too, axe finds nothing, nothing scrol
   assert.equal(await page.locator("html").getAttribute("data-theme"), "dark");
 });
 
-pageTest("an unknown lesson is no hand-out", { route: "#/print/flying" }, async ({ page }) => {
+pageTest("the handout of an unknown lesson shows an error", { route: "#/print/flying" }, async ({ page }) => {
   await page.getByRole("alert").getByText("no lesson called `flying`", { exact: false }).waitFor();
 });
 
-pageTest("the summaries are a sheet, whose topics stay in its link", { route: "#/lessons" }, async ({ page }) => {
+pageTest("the summary sheet keeps its topic filter in the link and prints with or without answers", { route: "#/lessons" }, async ({ page }) => {
   await page.locator("[data-lesson]").first().waitFor();
   const lessons = await page.locator("[data-lesson]").count();
   await page.getByRole("link", { name: "Summaries and exam questions to print" }).click();

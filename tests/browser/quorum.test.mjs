@@ -11,7 +11,7 @@ async function keys(page) {
   return texts.slice(1);
 }
 
-pageTest("it opens with something to see within five seconds", { route: "#/quorum" }, async ({ page }) => {
+pageTest("the quorum lab has client operations within two simulated seconds and passes axe", { route: "#/quorum" }, async ({ page }) => {
   await seek(page, 2_000);
   const panel = await tab(page, "Clients");
   assert.ok((await panel.locator(".op").count()) > 0, "clients ask by themselves");
@@ -21,7 +21,7 @@ pageTest("it opens with something to see within five seconds", { route: "#/quoru
 // How the story tells of the stale read.
 const STALE = /c2 reads stale data: x = 2/;
 
-pageTest("a stale read is told, seen and judged; with R + W > N the same read is fresh", { route: "#/quorum?scenario=stale-read" }, async ({ page }) => {
+pageTest("a stale read is reported and violates linearizability, and is gone with R + W > N", { route: "#/quorum?scenario=stale-read" }, async ({ page }) => {
   await seek(page, 1_400);
   assert.match(await (await tab(page, "Story")).innerText(), STALE);
   const panel = await tab(page, "Clients");
@@ -36,7 +36,7 @@ pageTest("a stale read is told, seen and judged; with R + W > N the same read is
   assert.doesNotMatch(await (await tab(page, "Story")).innerText(), STALE);
 });
 
-pageTest("N, R and W change while it runs, and what cannot be is refused", { route: "#/quorum?rate=0" }, async ({ page }) => {
+pageTest("R and W can change during a run, and an N below W is rejected", { route: "#/quorum?rate=0" }, async ({ page }) => {
   await seek(page, 500);
   for (const [name, value] of [["W: write quorum", "3"], ["R: read quorum", "1"]]) {
     await slider(page, name).fill(value);
@@ -48,14 +48,14 @@ pageTest("N, R and W change while it runs, and what cannot be is refused", { rou
   assert.equal(await slider(page, "N: replicas per key").inputValue(), "3");
 });
 
-pageTest("siblings are shown with their vectors, and merge", { route: "#/quorum?scenario=siblings" }, async ({ page }) => {
+pageTest("the Keys table shows siblings and later their merged value", { route: "#/quorum?scenario=siblings" }, async ({ page }) => {
   await seek(page, 400);
   for (const row of await keys(page)) assert.deepEqual([row[2], row[4]], ["milk | eggs", "siblings"], row.join());
   await seek(page, 1_500);
   for (const row of await keys(page)) assert.deepEqual([row[2], row[4]], ["eggs+milk", "up to date"], row.join());
 });
 
-pageTest("Merkle trees differ from the root to one leaf, and then no more", { route: "#/quorum?scenario=anti-entropy" }, async ({ page }) => {
+pageTest("Merkle trees differ from the root to one leaf until anti-entropy repairs them", { route: "#/quorum?scenario=anti-entropy" }, async ({ page }) => {
   const differing = async () => (await tab(page, "Merkle trees")).getByRole("cell", { name: "differ", exact: true }).count();
   await seek(page, 950);
   assert.equal(await differing(), 4, "root, two nodes below it, and a leaf");

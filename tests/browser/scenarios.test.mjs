@@ -56,7 +56,7 @@ for (const { id, scenarios: [scene] } of sample(native("list"), 3)) {
   });
 }
 
-pageTest("a scenario stops at its end and says so, and Play carries on", { route: "#/raft?scenario=leader-dies" }, async ({ page }) => {
+pageTest("a scenario pauses at its end with a notice, and Play continues the run", { route: "#/raft?scenario=leader-dies" }, async ({ page }) => {
   await slider(page, "Speed").fill("0");
   const notice = page.getByRole("status").filter({ hasText: "The scenario ends here." });
   await notice.waitFor();
@@ -67,7 +67,7 @@ pageTest("a scenario stops at its end and says so, and Play carries on", { route
   await eventually("it runs on", async () => (await state(page)).time > time);
 });
 
-pageTest("a violated property pauses the run, says what happened, and shows how it came about", { route: "#/raft?scenario=figure-8-bug" }, async ({ page }) => {
+pageTest("a violation pauses the run, names the property and can replay its causes", { route: "#/raft?scenario=figure-8-bug" }, async ({ page }) => {
   await slider(page, "Speed").fill("0");
   const notice = alert(page).filter({ hasText: "Leader Completeness is violated" });
   await notice.waitFor();
@@ -93,7 +93,7 @@ pageTest("a violated property pauses the run, says what happened, and shows how 
   assert.equal(await check.getAttribute("data-verdict"), "holds");
 });
 
-pageTest("a rule is switched off in the left panel, and on again", { route: "#/raft?seed=42" }, async ({ page }) => {
+pageTest("a rule can be switched off, and Undo switches it back on", { route: "#/raft?seed=42" }, async ({ page }) => {
   await seek(page, 300);
   const rule = page.getByRole("switch", { name: /^One vote per term/ });
   assert.ok(await rule.isChecked());

@@ -19,7 +19,7 @@ async function crowd(page) {
 }
 
 for (const [width, height] of sample(SIZES, 2)) {
-  pageTest(`at ${width} × ${height} no control is cut off or covered`, { size: { width, height }, touch: width < 900, route: "#/raft?seed=42" }, async ({ page }) => {
+  pageTest(`at ${width} × ${height} the main controls are not cut off or covered`, { size: { width, height }, touch: width < 900, route: "#/raft?seed=42" }, async ({ page }) => {
     await crowd(page);
     const controls = [
       ...["Select", "Kill nodes", "Draw a cut", "Cut links", "Split the network", "Heal the network", "Write"].map((name) => button(page, name)),
@@ -44,7 +44,7 @@ for (const [width, height] of sample(SIZES, 2)) {
   });
 }
 
-pageTest("presenter mode hides the panels and enlarges what is left", { size: "projector", route: "#/raft?seed=42" }, async ({ page }) => {
+pageTest("presenter mode hides the panels and enlarges the node labels", { size: "projector", route: "#/raft?seed=42" }, async ({ page }) => {
   await seek(page, 700);
   await button(page, "Present").click();
   await page.getByRole("tab", { name: "Story" }).waitFor({ state: "hidden" });

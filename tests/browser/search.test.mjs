@@ -82,7 +82,7 @@ async function playOut(page) {
   });
 }
 
-pageTest("a rule is turned off, the search finds how that breaks the protocol, and it plays", { route: "#/raft?seed=42", chromium: DOWNLOADS, quick: true }, async ({ page }) => {
+pageTest("with a rule off the search finds a violation, which plays and can be saved and shared", { route: "#/raft?seed=42", chromium: DOWNLOADS, quick: true }, async ({ page }) => {
   await page.getByRole("switch", { name: "Keep term and vote on disk", exact: true }).uncheck();
   const before = await state(page);
   await button(page, "Try to break it").click();
@@ -125,7 +125,7 @@ pageTest("a rule is turned off, the search finds how that breaks the protocol, a
   assert.equal((await search(page)).phase, "found", "what was found stays");
 });
 
-pageTest("with all rules on the search finds nothing and says how much it tried", { route: "#/raft?seed=42" }, async ({ page }) => {
+pageTest("with all rules on the search finds no violation and reports the number of schedules", { route: "#/raft?seed=42" }, async ({ page }) => {
   await tryIt(page);
   await searchFor(page, { schedules: 300 });
   await phase(page, "nothing");
@@ -138,7 +138,7 @@ pageTest("with all rules on the search finds nothing and says how much it tried"
   assert.equal(await field(page, "Seed").inputValue(), "2");
 });
 
-pageTest("cancel stops at once", { route: "#/raft?seed=42" }, async ({ page }) => {
+pageTest("Cancel stops the search and its workers", { route: "#/raft?seed=42" }, async ({ page }) => {
   await tryIt(page);
   await searchOn(page);
   const bar = region(page).getByRole("progressbar", { name: "Search" });
@@ -165,7 +165,7 @@ pageTest("leaving the lab stops its search", { route: "#/raft?seed=42" }, async 
   await eventually("no worker is left", () => page.workers().length === 0);
 });
 
-pageTest("the page goes on drawing while workers search", { route: "#/raft?seed=42" }, async ({ page }) => {
+pageTest("the run keeps playing while workers search", { route: "#/raft?seed=42" }, async ({ page }) => {
   await tryIt(page);
   await searchOn(page);
   assert.ok(page.workers().length >= 1);
@@ -179,7 +179,7 @@ pageTest("the page goes on drawing while workers search", { route: "#/raft?seed=
 const cores = (page, count) =>
   page.addInitScript((count) => Object.defineProperty(Navigator.prototype, "hardwareConcurrency", { get: () => count }), count);
 
-if (THOROUGH) pageTest("the same seed finds the same with one worker, with two, and with none", { route: "#/m/nothing" }, async ({ context, url }) => {
+if (THOROUGH) pageTest("the same seed finds the same schedule with one worker, two workers or none", { route: "#/m/nothing" }, async ({ context, url }) => {
   const results = [];
   for (const [prepare, hands] of [
     [(page) => cores(page, 2), /1 worker,/],
@@ -206,21 +206,21 @@ if (THOROUGH) pageTest("the same seed finds the same with one worker, with two, 
   assert.ok(results[0].steps.length > 0);
 });
 
-pageTest("where the worker cannot be loaded the page searches itself", { route: "#/", problems: /worker\.js|ERR_FAILED/ }, async ({ page, url }) => {
+pageTest("the search falls back to the main thread if the worker fails to load", { route: "#/", problems: /worker\.js|ERR_FAILED/ }, async ({ page, url }) => {
   await page.route(/worker\.js$/, (route) => route.abort());
   await go(page, url("#/raft?seed=42&vote_once=off"));
   await tryIt(page);
   await phase(page, "found");
 });
 
-pageTest("in a sandboxed frame the page searches itself", { route: "#/", problems: /sandbox|Worker|SecurityError|origin/i }, async ({ page, url }) => {
+pageTest("the search finds a violation in a sandboxed iframe", { route: "#/", problems: /sandbox|Worker|SecurityError|origin/i }, async ({ page, url }) => {
   await page.setContent(`<iframe sandbox="allow-scripts" width="1400" height="800" src="${url("#/raft?seed=42&vote_once=off")}"></iframe>`);
   const frame = page.frameLocator("iframe");
   await frame.getByRole("button", { name: "Try to break it", exact: true }).click();
   await frame.locator('[data-search="found"]').waitFor();
 });
 
-pageTest("a search from the moment shown finds what may still happen, and plays from there", { route: "#/raft?seed=42&vote_log_check=off" }, async ({ page }) => {
+pageTest("a search from the current moment finds a later violation and plays from that moment", { route: "#/raft?seed=42&vote_log_check=off" }, async ({ page }) => {
   const { time } = await seek(page, 2_000);
   await tryIt(page);
   await phase(page, "found");
@@ -244,7 +244,7 @@ const found = [...golden.matchAll(/^(\S+) without (\S+): (.+), in schedule (\d+)
 const soonest = new Map(found.sort((one, other) => other[4] - one[4]).map((one) => [one[1], one]));
 
 for (const [, lab, rule, property, , inputs] of sample([...soonest.values()], 12)) {
-  pageTest(`${lab} without ${rule}: the search finds and shortens what it does natively`, { route: `#/${lab}?seed=1&${rule}=off` }, async ({ page }) => {
+  pageTest(`${lab} without ${rule}: the search finds the same property and action count as the native search`, { route: `#/${lab}?seed=1&${rule}=off` }, async ({ page }) => {
     const { label } = native("list", lab).params.find(({ key }) => key === rule);
     await tryIt(page);
     await phase(page, "found");
@@ -254,7 +254,7 @@ for (const [, lab, rule, property, , inputs] of sample([...soonest.values()], 12
   });
 }
 
-pageTest("a search is made with the keyboard alone, and a wrong number is refused", { route: "#/raft?seed=42&vote_once=off" }, async ({ page }) => {
+pageTest("the search works with the keyboard, and an invalid number is rejected", { route: "#/raft?seed=42&vote_once=off" }, async ({ page }) => {
   await button(page, "Try to break it").focus();
   await page.keyboard.press("Enter");
   // The focus is in the card, on what cancels.
@@ -274,7 +274,7 @@ pageTest("a search is made with the keyboard alone, and a wrong number is refuse
   assert.equal(await field(page, "Schedules").inputValue(), "100000");
 });
 
-pageTest("axe finds nothing on the search", { route: "#/raft?seed=42&vote_once=off" }, async ({ page }) => {
+pageTest("axe finds no violations in any phase of the search", { route: "#/raft?seed=42&vote_once=off" }, async ({ page }) => {
   const clean = async (where, within = ["[data-search]"]) => assert.deepEqual(await axe(page, { within }), [], where);
   await clean("the button at the rules", ["[data-lab]"]);
   await tab(page, "Checks");
@@ -295,7 +295,7 @@ pageTest("axe finds nothing on the search", { route: "#/raft?seed=42&vote_once=o
   assert.equal((await search(page)).phase, "nothing");
 });
 
-pageTest("on a phone the card fits its drawer", { size: "phone", touch: true, route: "#/raft?seed=42&vote_once=off" }, async ({ page }) => {
+pageTest("on a phone the search card fits its drawer", { size: "phone", touch: true, route: "#/raft?seed=42&vote_once=off" }, async ({ page }) => {
   await button(page, "Try to break it").tap();
   await phase(page, "found");
   const wide = await region(page).evaluate((region) => {

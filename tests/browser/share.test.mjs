@@ -30,7 +30,7 @@ async function shared(page) {
 const same = ({ lab, seed, time, events, digest }) => ({ lab, seed, time, events, digest });
 
 for (const base of ["/", SUB_PATH]) {
-  pageTest(`the link of a moment shows that moment to somebody else, at ${base}`, { route: "#/raft?seed=11", base, quick: true }, async ({ page, context }) => {
+  pageTest(`a shared link opens the same moment in another browser context, at ${base}`, { route: "#/raft?seed=11", base, quick: true }, async ({ page, context }) => {
     const moment = await story(page);
     const seen = await nodes(page);
     const { link } = await shared(page);
@@ -52,7 +52,7 @@ for (const base of ["/", SUB_PATH]) {
   });
 }
 
-pageTest("the address holds the moment: a reload loses nothing", { route: "#/raft?seed=11", quick: true }, async ({ page }) => {
+pageTest("a reload and the Back button restore the moment from the address", { route: "#/raft?seed=11", quick: true }, async ({ page }) => {
   const moment = await story(page);
   await page.reload();
   await ready(page);
@@ -62,7 +62,7 @@ pageTest("the address holds the moment: a reload loses nothing", { route: "#/raf
   await eventually("the same moment", async () => (await state(page)).digest === moment.digest);
 });
 
-pageTest("a scenario that is shared halfway still does what it has to do", { route: "#/raft?scenario=leader-dies" }, async ({ page, context }) => {
+pageTest("a scenario shared halfway through continues identically from the link", { route: "#/raft?scenario=leader-dies" }, async ({ page, context }) => {
   await seek(page, 300);
   const { link } = await shared(page);
   const { page: other } = await newPage(context.browser());
@@ -73,7 +73,7 @@ pageTest("a scenario that is shared halfway still does what it has to do", { rou
 });
 
 for (const theme of ["light", "dark"]) {
-  pageTest(`a phone reads the QR code of the link, in ${theme}`, { route: "#/raft?scenario=leader-dies", theme }, async ({ page, context }) => {
+  pageTest(`the QR code decodes to the link, in the ${theme} theme`, { route: "#/raft?scenario=leader-dies", theme }, async ({ page, context }) => {
     await seek(page, 300);
     const { share, link } = await shared(page);
     assert.ok(link.length <= 300, `${link.length} characters`);
@@ -94,7 +94,7 @@ for (const theme of ["light", "dark"]) {
   });
 }
 
-pageTest("of a link that is too long the code holds the start of the run", { route: "#/raft?seed=11&servers=7" }, async ({ page, context, url }) => {
+pageTest("if the link is too long, the QR code links to the start of the run", { route: "#/raft?seed=11&servers=7" }, async ({ page, context, url }) => {
   await story(page);
   for (let i = 0; i < 6; i++) await write(page, { key: `key ${i}`, value: `value ${"x".repeat(6)}` });
   const { share, link } = await shared(page);

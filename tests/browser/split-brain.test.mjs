@@ -4,7 +4,7 @@ import { seek, tab } from "./support/lab.mjs";
 const badges = (page, node) => page.locator(`[data-badge="${node}"]`).allTextContents();
 const verdict = async (page, name) => (await tab(page, "Checks")).locator(`[data-check="${name}"]`).getAttribute("data-verdict");
 
-pageTest("with everything off the balance is visibly wrong after the heal", { route: "#/split-brain?scenario=split" }, async ({ page }) => {
+pageTest("with all safeguards off the balance is wrong after the partition heals", { route: "#/split-brain?scenario=split" }, async ({ page }) => {
   await seek(page, 1_500);
   assert.deepEqual([(await badges(page, "w1"))[0], (await badges(page, "w2"))[0]], ["lease T2 300 ms", "lease T2 210 ms"]);
   await seek(page, 2_400);
@@ -20,7 +20,7 @@ pageTest("with fencing tokens a late write is rejected", { route: "#/split-brain
   assert.equal(await rejected.count(), 1);
 });
 
-pageTest("a lease that has ended says so", { route: "#/split-brain?scenario=pause" }, async ({ page }) => {
+pageTest("the badges show when a lease has expired", { route: "#/split-brain?scenario=pause" }, async ({ page }) => {
   await seek(page, 1_000);
   assert.deepEqual(await badges(page, "r1"), ["T1 w1 960 ms"]);
   await seek(page, 1_100);

@@ -12,7 +12,7 @@ const answered = (page, name, wanted) =>
   seekUntil(page, `${name} is told ${wanted}`, async () => (await lines(page, name)).at(-1)?.includes(wanted), { step: 20, most: 1_000 });
 
 // Berenson's P4, by hand. The lab opens with its terminals.
-pageTest("two people type transactions against each other, and one update is lost", { route: "#/acid?rate=0&isolation=read-committed" }, async ({ page }) => {
+pageTest("transactions typed in two terminals cause a lost update under read committed", { route: "#/acid?rate=0&isolation=read-committed" }, async ({ page }) => {
   await seek(page, 20);
   for (const name of ["c1", "c2"]) {
     await type(page, name, "read alice");
@@ -26,7 +26,7 @@ pageTest("two people type transactions against each other, and one update is los
   assert.match(await phenomena.innerText(), /Lost update/i);
 });
 
-pageTest("a terminal says what it does not understand, and offers lines to press", { route: "#/acid?rate=0" }, async ({ page }) => {
+pageTest("a terminal rejects an unknown command and runs a suggested one", { route: "#/acid?rate=0" }, async ({ page }) => {
   await seek(page, 20);
   await type(page, "c2", "dance");
   await page.getByText("`dance` isn't a command here").waitFor();

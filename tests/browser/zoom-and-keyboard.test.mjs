@@ -48,7 +48,7 @@ const ENLARGED = { "200 % on a laptop": { width: 720, height: 450 }, "200 % on a
 
 // The glossary has a thousand links, all alike; glossary.test.mjs looks at it too.
 for (const [name, route, prepare] of sample(PAGES.filter(([name]) => THOROUGH || name !== "glossary"), 2)) {
-  pageTest(`${name}: Tab reaches everything, the focus can be seen, and enlarged everything fits and can be pressed`, { route, reducedMotion: true }, async ({ page }) => {
+  pageTest(`${name}: Tab reaches every control with a visible focus, and the page fits when zoomed`, { route, reducedMotion: true }, async ({ page }) => {
     await page.getByRole("main").first().waitFor();
     assert.equal(await page.locator(".refusal").isVisible(), name === "refusal");
     await page.waitForFunction(() => !document.querySelector(".loading"));
@@ -64,7 +64,7 @@ for (const [name, route, prepare] of sample(PAGES.filter(([name]) => THOROUGH ||
 }
 
 for (const [zoom, size] of Object.entries(ENLARGED)) {
-  pageTest(`dialogs: everything fits and can be pressed at ${zoom}`, { size, route: "#/raft?seed=42" }, async ({ page }) => {
+  pageTest(`dialogs fit and their controls can be pressed at ${zoom}`, { size, route: "#/raft?seed=42" }, async ({ page }) => {
     await seek(page, 600);
     for (const [title, open] of DIALOGS) {
       await open(page);
@@ -78,7 +78,7 @@ for (const [zoom, size] of Object.entries(ENLARGED)) {
 
 const live = (page) => page.locator('[data-lab] [aria-live="polite"]').first();
 
-pageTest("whoever hears the page is told where each step leads, and what a node has become", { route: "#/raft?scenario=leader-dies", reducedMotion: true }, async ({ page }) => {
+pageTest("the live region announces each step, and node labels give name, role and status", { route: "#/raft?scenario=leader-dies", reducedMotion: true }, async ({ page }) => {
   await seek(page, 200);
   await page.getByRole("tab", { name: "Story", exact: true }).click();
   await page.locator("[data-lab]").focus();

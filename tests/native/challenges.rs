@@ -43,7 +43,7 @@ fn play(lab: &'static Lab, challenge: &Challenge, actions: &[(Micros, Input)]) -
 }
 
 #[test]
-fn every_lab_has_some_of_rising_difficulty() {
+fn every_lab_has_challenges_sorted_by_par() {
     assert_eq!(raft().about.challenges.len(), 5);
     for lab in chosen_labs() {
         let challenges = lab.about.challenges;
@@ -59,7 +59,7 @@ fn every_lab_has_some_of_rising_difficulty() {
 }
 
 #[test]
-fn each_is_done_in_par_and_not_with_less() {
+fn each_solution_reaches_the_goal_and_needs_all_its_actions() {
     for (lab, challenge) in
         chosen_labs().into_iter().flat_map(|lab| lab.about.challenges.iter().map(move |it| (lab, it)))
     {
@@ -82,7 +82,7 @@ fn each_is_done_in_par_and_not_with_less() {
 /// The search only finds property violations, so this covers the challenges that ask for one. Each listed run
 /// is the first that shrinks to the par.
 #[test]
-fn the_shrinker_gives_the_par() {
+fn the_shrinker_matches_but_does_not_beat_par_in_three_raft_challenges() {
     for (id, run) in [("same-term", 2422), ("lost-write", 920), ("commit-rule", 36_411)] {
         let challenge = raft().challenge(id).expect("the challenge exists");
         let scenario = route::from_challenge(raft(), id).expect("the challenge exists");
@@ -133,7 +133,7 @@ fn playing_stops_where_the_goal_is_reached() {
 }
 
 #[test]
-fn the_count_follows_the_branch_and_the_instant() {
+fn the_action_count_follows_undo_seeking_and_branches() {
     let challenge = raft().challenge("same-term").expect("the challenge exists");
     let scenario = route::from_challenge(raft(), challenge.id).expect("the challenge exists");
     let (mut player, _) = Player::from_scenario(&scenario).expect("a challenge can be opened");
@@ -154,7 +154,7 @@ fn the_count_follows_the_branch_and_the_instant() {
 }
 
 #[test]
-fn what_is_given_is_no_deed_and_who_leaves_before_it_has_no_goal() {
+fn acting_before_the_given_inputs_are_done_drops_the_goal() {
     let scenario = route::from_challenge(raft(), "lost-write").expect("the challenge exists");
     assert_eq!(scenario.goal.as_ref().map(|goal| goal.given), Some(1));
     let (mut player, _) = Player::from_scenario(&scenario).expect("a challenge can be opened");
@@ -167,7 +167,7 @@ fn what_is_given_is_no_deed_and_who_leaves_before_it_has_no_goal() {
 }
 
 #[test]
-fn a_goal_goes_with_the_link_and_the_file() {
+fn a_goal_is_preserved_in_links_and_files() {
     let challenge = raft().challenge("lost-write").expect("the challenge exists");
     let scenario = route::from_challenge(raft(), challenge.id).expect("the challenge exists");
     let (mut player, _) = Player::from_scenario(&scenario).expect("a challenge can be opened");
@@ -188,7 +188,7 @@ fn a_goal_goes_with_the_link_and_the_file() {
 }
 
 #[test]
-fn a_link_without_a_goal_is_of_version_1() {
+fn a_link_uses_version_1_unless_it_has_a_goal() {
     let scenario = Scenario { lab: "raft".to_owned(), ..Scenario::default() };
     let version = |scenario: &Scenario| link::encode(scenario)[..2].to_owned();
     assert_eq!(version(&scenario), "AQ");
@@ -197,7 +197,7 @@ fn a_link_without_a_goal_is_of_version_1() {
 }
 
 #[test]
-fn what_cannot_be_a_goal_is_refused_with_what_would_do() {
+fn an_invalid_goal_is_rejected_with_the_valid_options() {
     let with = |goal: &str, rest: &str| {
         let text = format!(r#"{{ "version": 1, "lab": "raft", "goal": {goal}{rest} }}"#);
         file::read(&text).map(|scenario| scenario.goal).map_err(|why| why.to_string())
@@ -249,7 +249,7 @@ fn published_goals_stay_readable() {
 }
 
 #[test]
-fn concurrent_events_count_in_whichever_order_they_come() {
+fn concurrent_events_solve_the_clocks_challenge_in_either_order() {
     let clocks = find("clocks").expect("the lab is registered");
     let challenge = clocks.challenge("not-before").expect("the challenge exists");
     let (send, local) =

@@ -43,7 +43,7 @@ fn good_files_and_links_pass() {
 }
 
 #[test]
-fn every_error_of_every_file_is_told() {
+fn every_error_in_every_file_is_reported() {
     let bad = written(
         "bad.json",
         "{ \"version\": 1, \"lab\": \"raft\",\n  \"inputs\": [ { \"at_ms\": 1, \"do\": \"kill n9\" },\n    { \"at_ms\": 2, \"do\": \"jump\" } ] }\n",
@@ -70,7 +70,7 @@ fn every_error_of_every_file_is_told() {
 }
 
 #[test]
-fn for_machines() {
+fn json_output_has_a_result_for_each_argument() {
     let bad = written("bad-too.json", "{ \"version\": 2, \"lab\": \"raft\" }");
     let (code, out, errors) = check(&["--json", &bad, &link()]);
     assert_eq!((code, errors.as_str()), (Some(1), ""));
@@ -81,7 +81,7 @@ fn for_machines() {
 }
 
 #[test]
-fn bad_usage() {
+fn bad_usage_exits_with_code_2() {
     for (args, said) in [(&["no-such-file.json"][..], "cannot read no-such-file.json"), (&[], "required")] {
         let (code, out, errors) = check(args);
         assert_eq!((code, out.as_str(), errors.contains(said)), (Some(2), "", true), "{errors}");
@@ -124,7 +124,7 @@ fn a_good_lesson_passes() {
 
 /// Introduces each kind of mistake, one at a time, into an otherwise valid lesson.
 #[test]
-fn each_mistake_in_a_lesson_is_told_with_its_place() {
+fn mistakes_in_a_lesson_are_reported_with_line_and_column() {
     let long = "one two three four five six seven eight nine ten eleven twelve thirteen fourteen fifteen sixteen \
         seventeen eighteen nineteen twenty one two three four five six.";
     for (right, mistaken, said) in [

@@ -211,7 +211,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(3_000))]
 
     #[test]
-    fn single_operations_are_judged_as_by_the_other_judges(board in singles().prop_filter("the future", is_timely)) {
+    fn verdicts_on_single_operations_match_the_history_checkers(board in singles().prop_filter("the future", is_timely)) {
         let history = history(&board);
         let other = |judged: &linearizability::Judged| matches!(judged, linearizability::Judged::Linearizable(_));
         let linearizable = linearizability::judge(&history, 1_000_000).iter().all(other);
@@ -227,14 +227,14 @@ proptest! {
     }
 
     #[test]
-    fn causal_and_eventual_are_judged_as_by_the_command_line(board in singles()) {
+    fn causal_and_eventual_verdicts_match_the_history_checkers(board in singles()) {
         let history = history(&board);
         prop_assert_eq!(allows(&board, Consistency::Causal), kept(&sessions::causal(&history, 1_000_000)), "{}", write(&board));
         prop_assert_eq!(allows(&board, Consistency::Eventual), kept(&sessions::eventual(&history)), "{}", write(&board));
     }
 
     #[test]
-    fn transactions_are_judged_as_by_going_through_all_orders(board in transactions().prop_filter("the future", is_timely)) {
+    fn verdicts_on_transactions_match_brute_force(board in transactions().prop_filter("the future", is_timely)) {
         let text = write(&board);
         prop_assert_eq!(allows(&board, Consistency::StrictSerializable), Some(serialisable(&board, true)), "{}", text);
         prop_assert_eq!(allows(&board, Consistency::Serializable), Some(serialisable(&board, false)), "{}", text);
@@ -253,7 +253,7 @@ proptest! {
     }
 
     #[test]
-    fn the_smallest_part_is_forbidden_and_nothing_of_it_can_go(board in singles()) {
+    fn a_counterexample_is_forbidden_and_cites_only_its_own_bars(board in singles()) {
         for model in Consistency::ALL {
             let Some(part) = smallest_forbidden_part(&board, model, LIMIT) else { continue };
             prop_assert_eq!(allows(&board.only(&part.bars), model), Some(false));
@@ -264,7 +264,7 @@ proptest! {
     }
 
     #[test]
-    fn a_board_survives_its_address(one in singles(), two in transactions()) {
+    fn a_board_survives_writing_and_reading(one in singles(), two in transactions()) {
         for board in [one, two] {
             let text = write(&board);
             let again = read(&text).unwrap();
@@ -289,7 +289,7 @@ fn expected(verdicts: &str) -> Vec<(Consistency, bool)> {
 
 /// Runs the litmus tests from the literature on memory models and isolation levels.
 #[test]
-fn litmus_tests() {
+fn litmus_tests_get_their_expected_verdicts() {
     for line in include_str!("../cases/litmus.txt").lines() {
         let [name, bars, verdicts] = line.split(" | ").collect::<Vec<_>>()[..] else { panic!("{line}") };
         let expected = expected(verdicts.trim());
@@ -301,7 +301,7 @@ fn litmus_tests() {
 }
 
 #[test]
-fn nobody_reads_what_is_still_to_come() {
+fn no_model_allows_reading_a_value_before_it_is_written() {
     for model in Consistency::ALL {
         assert_eq!(allows(&board("a:0-3:x?1;b:4-7:x=1"), model), Some(false), "{model:?}");
         assert_eq!(allows(&board("a:0-3:x?1;b:2-7:x=1"), model), Some(true), "{model:?}");
@@ -309,7 +309,7 @@ fn nobody_reads_what_is_still_to_come() {
 }
 
 #[test]
-fn all_four_guarantees_together_are_causal_consistency() {
+fn an_effect_before_its_cause_breaks_causal_but_not_read_your_writes() {
     // Client c sees an effect without its cause, yet each session is consistent with its own past.
     let answer_first = board("a:0-2:x=1;b:3-5:x?1;b:6-8:y=2;c:9-10:y?2;c:11-12:x?");
     assert_eq!(allows(&answer_first, Consistency::Causal), Some(false));
@@ -341,7 +341,7 @@ fn boards(steps: usize) -> Vec<String> {
 }
 
 #[test]
-fn each_edge_has_a_smallest_history_that_tells_its_models_apart() {
+fn each_edge_has_a_small_history_that_separates_its_two_models() {
     let tells = |edge: &Edge, board: &Board| {
         allows(board, edge.weaker) == Some(true) && allows(board, edge.stronger) == Some(false)
     };

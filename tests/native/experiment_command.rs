@@ -23,7 +23,7 @@ fn number(value: &Value) -> f64 {
 }
 
 #[test]
-fn the_published_figures_come_out() {
+fn split_votes_and_election_times_match_the_published_figures() {
     let split = json("split-vote --servers 5 --up 4 --latency 10,20 --trials 20000 --seed 7 --json");
     assert_eq!((&split["name"], &split["axis"]), (&"split-vote".into(), &"latency".into()));
     assert_eq!((&split["seed"], &split["trials"]), (&7.into(), &20_000.into()));
@@ -85,7 +85,7 @@ fn ends(line: &str) -> Vec<usize> {
 }
 
 #[test]
-fn threads_change_nothing() {
+fn results_do_not_depend_on_the_number_of_threads() {
     let one = json("election-time-lan --trials 150 --jobs 1 --json");
     assert_eq!(one, json("election-time-lan --trials=150 --jobs=3 --json"));
     assert_ne!(one["series"], json("election-time-lan --trials 150 --seed 2 --json")["series"]);
@@ -100,7 +100,7 @@ fn threads_change_nothing() {
 }
 
 #[test]
-fn it_lists_what_there_is() {
+fn experiments_are_listed_with_their_options_and_sources() {
     let listed = json("list --json");
     let ids: Vec<&str> =
         listed.as_array().expect("a list").iter().filter_map(|one| one["id"].as_str()).collect();
@@ -117,7 +117,7 @@ fn it_lists_what_there_is() {
 }
 
 #[test]
-fn what_cannot_be_is_refused_with_the_remedy() {
+fn invalid_arguments_are_rejected_with_an_explanation() {
     for (words, why) in [
         ("warp", "there is no experiment `warp`; there are election-time, election-time-lan, split-vote"),
         (

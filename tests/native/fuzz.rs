@@ -146,22 +146,22 @@ fn mutate(data: &mut Vec<u8>, corpus: &[Vec<u8>], rng: &mut RandomStream) {
 }
 
 #[test]
-fn link() {
+fn mutated_links_cause_no_panic() {
     fuzz("link", bodies::link);
 }
 
 #[test]
-fn scenario() {
+fn mutated_scenario_files_cause_no_panic() {
     fuzz("scenario", bodies::scenario);
 }
 
 #[test]
-fn input_line() {
+fn mutated_input_lines_cause_no_panic() {
     fuzz("input_line", bodies::input_line);
 }
 
 #[test]
-fn history() {
+fn mutated_histories_cause_no_panic() {
     for (name, data) in bodies::examples("history") {
         let read = |model: &Model| events::read(&data, *model).is_ok();
         assert!(Model::ALL.iter().any(read), "no model reads {name}");

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 const PLAIN: [&str; 3] = ["x", "Yes", "refuses"];
 
 #[test]
-fn no_word_is_defined_twice() {
+fn every_term_has_a_single_definition_across_labs() {
     let mut known: BTreeMap<String, (&str, &str)> = BTreeMap::new();
     for lab in labs::all() {
         let id = lab.about.id;
@@ -29,7 +29,7 @@ fn no_word_is_defined_twice() {
 }
 
 #[test]
-fn what_a_lesson_sets_off_is_in_the_glossary() {
+fn emphasised_terms_in_lessons_match_a_glossary_word() {
     let mut unknown = Vec::new();
     for id in lesson::ids() {
         let lesson = lesson::find(id).expect("it was compiled");

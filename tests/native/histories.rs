@@ -267,36 +267,36 @@ fn exhaust(model: Model, operations: u32, processes: usize) -> (u64, u64) {
 }
 
 #[test]
-fn every_small_history_of_a_register() {
+fn checkers_match_brute_force_on_all_small_register_histories() {
     let (all, bad) = exhaust(Model::Register, 3, 3);
     assert!(all > 10_000 && bad > 1_000);
 }
 
 #[test]
-fn every_history_of_four_operations_by_two_processes() {
+fn checkers_match_brute_force_on_four_operations_by_two_processes() {
     assert!(exhaust(Model::Register, 4, 2).1 > 10_000);
 }
 
 #[test]
-fn every_small_history_of_a_compare_and_set_register() {
+fn checkers_match_brute_force_on_all_small_compare_and_set_histories() {
     let (all, bad) = exhaust(Model::CasRegister, 3, 2);
     assert!(all > 10_000 && bad > 1_000);
 }
 
 #[test]
-fn every_small_history_of_a_queue() {
+fn checkers_match_brute_force_on_all_small_queue_histories() {
     let (all, bad) = exhaust(Model::Queue, 3, 3);
     assert!(all > 10_000 && bad > 1_000);
 }
 
 #[test]
-fn every_small_history_of_a_counter_and_of_a_mutex() {
+fn checkers_match_brute_force_on_all_small_counter_and_mutex_histories() {
     assert!(exhaust(Model::Counter, 3, 2).1 > 1_000);
     assert!(exhaust(Model::Mutex, 4, 3).1 > 1_000);
 }
 
 #[test]
-fn every_small_history_is_sequentially_consistent_or_not() {
+fn the_sequential_checker_matches_brute_force_on_all_small_histories() {
     for model in [Model::Register, Model::Queue] {
         let (mut all, mut bad, mut apart) = (0, 0, 0);
         grow(&World::of(model), &Growing::new(model), 3, 3, &mut |growing| {
@@ -321,7 +321,7 @@ fn every_small_history_is_sequentially_consistent_or_not() {
 /// A write of the current value changes nothing, but the search must still save it in case it is needed
 /// later.
 #[test]
-fn a_write_that_changes_nothing_yet_is_not_wasted() {
+fn the_sequential_checker_can_postpone_a_redundant_write() {
     let mut growing = Growing::new(Model::CasRegister);
     let done = End::Answer(Answer::Done);
     for (process, call, end) in [
@@ -342,7 +342,7 @@ proptest! {
 
     /// Checks longer, randomly generated histories.
     #[test]
-    fn random_histories(
+    fn checkers_match_brute_force_on_random_histories(
         model in prop::sample::select(vec![
             Model::Register, Model::CasRegister, Model::Queue, Model::Counter, Model::Mutex,
         ]),
@@ -401,7 +401,7 @@ fn points_explain(run: &SharedVec<Operation>, model: Model, points: &[Option<f64
 }
 
 #[test]
-fn the_monitor_and_the_search_agree_on_runs() {
+fn the_online_monitor_and_the_offline_search_agree_on_raft_runs() {
     let model = labs::find("raft").and_then(|lab| lab.about.judged).expect("its clients are judged");
     let rules = [None, Some("vote_log_check"), Some("vote_once"), Some("append_check")];
     let mut violated = 0;

@@ -56,7 +56,7 @@ fn verdicts(model: Model, events: &[&str]) -> String {
 
 /// Herlihy and Wing 1990, Figure 1: four histories of a FIFO queue.
 #[test]
-fn herlihy_and_wing_figure_1() {
+fn verdicts_match_figure_1_of_herlihy_and_wing() {
     let a = [
         "A invoke enqueue x",
         "B invoke enqueue y",
@@ -120,7 +120,7 @@ fn sequential_consistency_is_not_local() {
 
 /// The two register histories from Porcupine's README and tests, with null instead of 0 as the initial value.
 #[test]
-fn porcupine_readme() {
+fn verdicts_match_the_examples_in_porcupines_readme() {
     let good = [
         "0 invoke write 100",
         "1 invoke read",
@@ -143,7 +143,7 @@ fn porcupine_readme() {
 
 /// Based on Porcupine's key–value tests: put, append and get on strings, with several keys.
 #[test]
-fn porcupine_key_value() {
+fn put_append_and_get_are_checked_as_in_porcupines_tests() {
     let good = [
         "0 invoke put k:a",
         "1 invoke append k:b",
@@ -162,7 +162,7 @@ fn porcupine_key_value() {
 
 /// Based on Jepsen's etcd tests, which use Knossos: compare-and-set with failures and crashes.
 #[test]
-fn jepsen_etcd() {
+fn failed_and_timed_out_cas_operations_are_checked_as_in_jepsen() {
     let events = [
         "0 invoke write 3",
         "0 ok write 3",
@@ -188,7 +188,7 @@ fn jepsen_etcd() {
 
 /// Store buffering (Dekker): both processes miss the other's write.
 #[test]
-fn store_buffering() {
+fn store_buffering_is_not_sequentially_consistent() {
     let events = [
         "0 invoke write x:1",
         "1 invoke write y:1",
@@ -203,7 +203,7 @@ fn store_buffering() {
 }
 
 #[test]
-fn locks_counters_and_sets() {
+fn histories_of_locks_counters_and_sets_get_the_expected_verdicts() {
     let lock = ["0 invoke acquire", "1 invoke acquire", "0 ok acquire", "0 invoke release", "1 ok acquire"];
     assert_eq!(verdicts(Model::Mutex, &lock), "yy", "the release may come first");
     assert_eq!(verdicts(Model::Mutex, &[&lock[..3], &["1 ok acquire"]].concat()), "nn", "two hold it");
@@ -217,7 +217,7 @@ fn locks_counters_and_sets() {
 
 /// Violates each of Terry's session guarantees in turn.
 #[test]
-fn session_guarantees() {
+fn each_session_guarantee_detects_its_own_violation() {
     let kept = |events: &[&str]| {
         let file = read(Model::KeyValue, &lines(events));
         sessions::judge(&file.history, LIMIT).map(|(_, kept)| match kept {
@@ -306,7 +306,7 @@ fn errors_name_line_reason_and_remedy() {
 }
 
 #[test]
-fn a_generous_reader() {
+fn the_parser_accepts_jepsen_keywords_a_bom_and_extra_fields() {
     let text = concat!(
         "\u{feff}{\"process\":\":nemesis\",\"type\":\":info\",\"f\":\":start\",\"value\":null}\r\n",
         "\r\n",
@@ -329,7 +329,7 @@ fn a_generous_reader() {
 }
 
 #[test]
-fn a_run_can_be_written_and_judged() {
+fn an_exported_raft_history_is_read_back_and_is_linearizable() {
     let lab = labs::find("raft").expect("the lab is registered");
     let settings = [("rate".to_owned(), 1_000), ("vote_log_check".to_owned(), 1)];
     let mut world = lab.build(&settings, 3).expect("the settings can be");
@@ -372,7 +372,7 @@ proptest! {
     /// Sets with the same contents must be equal regardless of how they were built, or the search would visit
     /// the same state twice.
     #[test]
-    fn items_are_a_set(steps in prop::collection::vec((any::<bool>(), 0_u8..30), 0..60)) {
+    fn items_behave_like_a_btree_set(steps in prop::collection::vec((any::<bool>(), 0_u8..30), 0..60)) {
         let (mut items, mut set) = (Items::default(), BTreeSet::new());
         for (add, item) in steps {
             items = if add { items.with(item) } else { items.without(&item) };
@@ -387,13 +387,13 @@ proptest! {
 
     /// Arbitrary bytes are either parsed or rejected.
     #[test]
-    fn bytes_never_panic(bytes in prop::collection::vec(any::<u8>(), 0..300), which in 0_usize..7) {
+    fn arbitrary_bytes_cause_no_panic(bytes in prop::collection::vec(any::<u8>(), 0..300), which in 0_usize..7) {
         let _ = events::read(&bytes, Model::ALL[which]);
     }
 
     /// A valid file with corrupted bytes or swapped lines is either rejected or checked without a panic.
     #[test]
-    fn spoilt_files_never_panic(
+    fn corrupted_files_cause_no_panic(
         edits in prop::collection::vec((any::<prop::sample::Index>(), any::<u8>()), 0..6),
         swaps in prop::collection::vec((any::<prop::sample::Index>(), any::<prop::sample::Index>()), 0..4),
         which in 0_usize..7,

@@ -26,7 +26,7 @@ fn text(bytes: &[u8]) -> String {
 
 /// The examples in `docs/histories.md` produce the output shown there.
 #[test]
-fn the_documents_examples() {
+fn the_documented_examples_print_the_documented_output() {
     let doc = include_str!("../../docs/histories.md");
     let blocks = |fence: &str| -> Vec<&str> {
         doc.split(fence).skip(1).map(|rest| rest.split_once("```").unwrap().0).collect()
@@ -42,7 +42,7 @@ fn the_documents_examples() {
 }
 
 #[test]
-fn transactions_are_held_to_a_level() {
+fn transactions_are_checked_against_the_chosen_isolation_level() {
     let doc = include_str!("../../docs/histories.md");
     let skew = doc.rsplit_once("```json\n").unwrap().1.split_once("```").unwrap().0;
     let path = file("skew.jsonl", skew);
@@ -87,7 +87,7 @@ fn case(name: &str, model: &str, more: &[&str]) -> (Option<i32>, Value) {
 }
 
 #[test]
-fn a_failed_cas_compared_only_if_you_say_so() {
+fn a_failed_cas_counts_as_a_comparison_only_with_the_flag() {
     assert_eq!(case("failed-cas", "cas", &[]).0, Some(0));
     assert_eq!(case("failed-cas", "cas", &["--failed-cas-compared"]).0, Some(1));
 }
@@ -102,7 +102,7 @@ fn write_skew_on_registers_is_found() {
 }
 
 #[test]
-fn each_session_guarantee_is_blamed_only_for_its_own() {
+fn only_the_violated_session_guarantee_is_reported() {
     let verdicts = |name| {
         let (_, json) = case(name, "register", &["--consistency", "sessions"]);
         [0, 1, 2, 3].map(|part| json["parts"][part]["verdict"].as_str().unwrap().to_owned())
@@ -125,7 +125,7 @@ fn the_command_line_has_every_model_of_the_board() {
 /// Regression test: each of these histories used several gigabytes when every operation copied the whole
 /// object.
 #[test]
-fn large_objects_are_judged() {
+fn large_sets_queues_and_strings_can_be_checked() {
     let judge = |model, calls: Vec<Call>, last: (Call, Answer)| {
         let mut history = History::new(model);
         let key = history.key("x");
@@ -163,7 +163,7 @@ fn a_long_property_name_leaves_room_before_its_verdict() {
 }
 
 #[test]
-fn exit_codes_and_json() {
+fn exit_codes_and_json_output_reflect_the_verdict() {
     let good = lines(&["0 invoke write x:1", "1 invoke write y:2", "0 ok write x:1", "1 ok write y:2"]);
     let path = file("good.jsonl", &good);
     let good = path.to_str().unwrap();
@@ -216,7 +216,7 @@ fn exit_codes_and_json() {
 }
 
 #[test]
-fn a_run_of_the_command_line_can_be_judged() {
+fn the_history_from_netsplit_run_can_be_judged_from_stdin() {
     let path = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("run.jsonl");
     let path = path.to_str().unwrap();
     let out = netsplit(&["run", "raft", "--set", "rate=10", "--until", "5s", "--history", path]);

@@ -8,7 +8,7 @@ use netsplit_sim::When;
 pub mod alternating_bit;
 
 #[test]
-fn the_sample_breaks_its_promise_only_without_a_rule() {
+fn the_sample_lab_violates_a_property_only_in_its_bug_scenes() {
     for scene in ABOUT.scenes {
         let settings: Vec<_> =
             scene.settings.iter().map(|(key, value)| ((*key).to_owned(), *value)).collect();

@@ -85,7 +85,7 @@ fn tells_all(End { transcript, told, .. }: &End) -> bool {
 }
 
 #[test]
-fn every_scene_is_the_same_run_in_every_language() {
+fn every_scene_runs_the_same_in_every_language_with_no_common_english_words() {
     let scenes =
         || labs::all().into_iter().flat_map(|lab| lab.about.scenes.iter().map(move |scene| (lab, scene)));
     let english: Vec<End> = scenes().map(|(lab, scene)| play(lab, scene)).collect();

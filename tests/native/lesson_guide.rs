@@ -43,7 +43,7 @@ fn up(player: &Player, node: NodeId) -> bool {
 }
 
 #[test]
-fn who_watches_sees_the_same_as_who_skips() {
+fn watching_and_skipping_reach_the_same_states() {
     let (mut watched, mut slow) = begin();
     let (mut skipped, mut quick) = begin();
     slow.set_pace(SpeedMode::Fixed(0.0));
@@ -62,7 +62,7 @@ fn who_watches_sees_the_same_as_who_skips() {
 }
 
 #[test]
-fn a_deed_of_the_readers_own_leaves_the_lesson_as_it_is() {
+fn returning_to_the_lesson_discards_the_readers_action() {
     let (mut guide, mut player) = begin();
     watch(&mut guide, &mut player);
     let (rested, digest) = (player.current_instant(), player.digest());
@@ -79,7 +79,7 @@ fn a_deed_of_the_readers_own_leaves_the_lesson_as_it_is() {
 }
 
 #[test]
-fn the_lesson_carries_on_where_the_rest_of_it_still_happens() {
+fn a_lesson_continues_after_an_action_if_its_steps_still_work() {
     let (mut guide, mut player) = begin();
     watch(&mut guide, &mut player);
     let others = (0..5).map(NodeId).filter(|node| *node != guide.focus()[0]).collect::<Vec<_>>();
@@ -95,7 +95,7 @@ fn the_lesson_carries_on_where_the_rest_of_it_still_happens() {
 }
 
 #[test]
-fn where_the_rest_cannot_happen_it_says_why() {
+fn a_lesson_that_cannot_continue_says_why() {
     let (mut guide, mut player) = begin();
     watch(&mut guide, &mut player);
     let others = (0..5).map(NodeId).filter(|node| *node != guide.focus()[0]).collect::<Vec<_>>();
@@ -113,7 +113,7 @@ fn where_the_rest_cannot_happen_it_says_why() {
 }
 
 #[test]
-fn a_question_is_answered_by_a_node_and_judged_at_once() {
+fn picking_a_node_as_the_answer_gives_immediate_feedback() {
     for right in [false, true] {
         let (mut guide, mut player) = begin();
         watch(&mut guide, &mut player);
@@ -143,7 +143,7 @@ fn a_question_is_answered_by_a_node_and_judged_at_once() {
 }
 
 #[test]
-fn a_step_can_be_begun_again_and_comes_out_the_same() {
+fn replaying_a_step_gives_the_same_result() {
     let (mut guide, mut player) = begin();
     watch(&mut guide, &mut player);
     let first = (player.current_instant(), player.digest());
@@ -165,7 +165,7 @@ fn a_step_can_be_begun_again_and_comes_out_the_same() {
 }
 
 #[test]
-fn another_moment_at_rest_is_noticed_and_left_again() {
+fn after_seeking_the_reader_can_return_to_the_lesson_or_continue() {
     let (mut guide, mut player) = begin();
     watch(&mut guide, &mut player);
     let rested = player.current_instant();
@@ -194,7 +194,7 @@ fn a_step_that_begins_with_a_wait_shows_its_first_sentence_meanwhile() {
 }
 
 #[test]
-fn time_runs_when_a_lesson_hands_over_its_panels() {
+fn playback_resumes_if_a_lesson_ends_by_showing_the_panels() {
     for (last, runs) in [("hide {others}", false), ("show panels", true)] {
         let (mut guide, mut player) = begin_with(&LESSON.replace("hide {others}", last));
         skip_to_the_end(&mut guide, &mut player);

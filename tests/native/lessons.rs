@@ -62,7 +62,7 @@ fn blanked(mut lesson: Lesson) -> Lesson {
 }
 
 #[test]
-fn every_lesson_is_its_golden_transcript() {
+fn every_lesson_matches_its_golden_transcript() {
     speak_without_words();
     let mut differ = Vec::new();
     for id in chosen_lessons() {
@@ -91,7 +91,7 @@ fn every_lesson_is_in_the_table_of_contents() {
 }
 
 #[test]
-fn no_lesson_has_anything_to_mend() {
+fn every_lesson_passes_the_lesson_checker() {
     for id in chosen_lessons() {
         let path = folder("static/lessons").join(format!("{id}.md"));
         let text = std::fs::read_to_string(&path).expect("a lesson can be read");
@@ -100,14 +100,14 @@ fn no_lesson_has_anything_to_mend() {
 }
 
 #[test]
-fn the_example_for_authors_is_a_good_lesson() {
+fn the_example_in_the_authors_guide_passes_the_lesson_checker() {
     let guide = std::fs::read_to_string(folder("docs/lessons.md")).expect("the guide can be read");
     let example = guide.split("````markdown\n").nth(1).and_then(|rest| rest.split("````").next());
     assert_eq!(check::findings(example.expect("it has an example")), []);
 }
 
 #[test]
-fn every_lesson_can_be_handed_out() {
+fn every_handout_has_all_steps_questions_and_answers_of_its_lesson() {
     for id in chosen_lessons() {
         let lesson = lesson::find(id).expect("it was compiled");
         let steps = lesson.steps.len();
@@ -162,7 +162,7 @@ fn watch(guide: &mut Guide, player: &mut Player, place: &str) -> f64 {
 }
 
 #[test]
-fn the_sentence_comes_first_and_nothing_moves_for_long_without_a_word() {
+fn lessons_show_text_before_playing_and_new_text_at_least_every_5_seconds() {
     let mut silent = Vec::new();
     // Skip `rumours`, which has ten thousand nodes and takes minutes to play.
     for id in chosen_lessons().filter(|id| *id != "rumours") {
@@ -197,7 +197,7 @@ fn every_lesson_has_its_terms_and_a_summary_in_every_language() {
 }
 
 #[test]
-fn lessons_in_other_languages_take_the_same_course() {
+fn translated_lessons_have_the_same_steps_and_states_as_the_english_ones() {
     let english: Vec<_> = chosen_lessons().map(|id| (id, course(id), lesson::find(id))).collect();
     for (code, _) in languages::names().skip(1) {
         let folder = folder("static/lessons").join(code);

@@ -48,7 +48,7 @@ fn seen(player: &Player) -> String {
 }
 
 #[test]
-fn what_was_forgotten_comes_back_as_it_was() {
+fn seeking_restores_discarded_trace_details_exactly() {
     let (mut thin, mut whole) = (long_run(KEPT), long_run(u64::MAX));
     assert!(thin.current_instant().events > 30_000, "{}", thin.current_instant());
     assert!(
@@ -70,7 +70,7 @@ fn what_was_forgotten_comes_back_as_it_was() {
 }
 
 #[test]
-fn time_passes_from_the_forgotten_part_to_the_rest() {
+fn playback_through_discarded_history_matches_a_full_recording() {
     let (mut thin, mut whole) = (long_run(KEPT), long_run(u64::MAX));
     for player in [&mut thin, &mut whole] {
         player.seek_time(10 * SECOND);
@@ -91,7 +91,7 @@ fn time_passes_from_the_forgotten_part_to_the_rest() {
 }
 
 #[test]
-fn steps_lead_through_the_forgotten_part() {
+fn stepping_through_discarded_history_matches_a_full_recording() {
     let (mut thin, mut whole) = (long_run(KEPT), long_run(u64::MAX));
     for step in [StepSize::Event, StepSize::Story, StepSize::Milestone, StepSize::Mark] {
         for player in [&mut thin, &mut whole] {
@@ -111,7 +111,7 @@ fn steps_lead_through_the_forgotten_part() {
 }
 
 #[test]
-fn one_can_act_undo_and_share_in_the_forgotten_part() {
+fn actions_undo_and_links_work_in_discarded_history() {
     let (mut thin, mut whole) = (long_run(KEPT), long_run(u64::MAX));
     let mut links = Vec::new();
     for player in [&mut thin, &mut whole] {
@@ -135,7 +135,7 @@ fn one_can_act_undo_and_share_in_the_forgotten_part() {
 
 /// Inactive branches are compacted to save memory, and restored in full when the user switches back.
 #[test]
-fn other_branches_are_put_away_and_come_back() {
+fn inactive_branches_are_compacted_and_restored_on_switching() {
     let mut player = long_run(KEPT);
     player.seek_time(100 * SECOND);
     let first = seen(&player);
@@ -155,7 +155,7 @@ fn other_branches_are_put_away_and_come_back() {
 }
 
 #[test]
-fn a_run_keeps_so_much_and_no_more() {
+fn the_trace_of_a_long_run_stays_bounded_and_keeps_its_faults() {
     let mut player = long_run(KEPT);
     for minute in 3..10 {
         player.seek_time(minute * 60 * SECOND);
@@ -178,7 +178,7 @@ fn a_run_keeps_so_much_and_no_more() {
 
 /// With zero message delay, processes that disagree exchange messages for ever without time advancing.
 #[test]
-fn a_run_that_is_stuck_says_so_and_can_be_helped() {
+fn a_stuck_run_shows_a_notice_and_resumes_once_messages_have_a_delay() {
     let flp = labs::find("flp").expect("the lab is in the catalogue");
     let at_once = ["delay_min", "delay_max"].map(|key| (key.to_owned(), 0)).to_vec();
     let player = Player::new(Setup::new(flp, at_once, 1)).expect("valid settings");
@@ -220,7 +220,7 @@ fn error(playback: &Playback) -> &str {
 /// Messages in this run take up to a minute, so every snapshot holds a hundred thousand of them.
 #[cfg(target_os = "linux")]
 #[test]
-fn a_link_with_very_many_messages_in_flight_fits_into_memory() {
+fn a_link_with_many_messages_in_flight_reaches_the_event_limit_within_1_gb() {
     let link = include_str!("../cases/memory-raft.link").trim();
     let mut shell = std::process::Command::new("sh");
     shell.args(["-c", r#"ulimit -v 1000000; exec "$0" render "$1""#, env!("CARGO_BIN_EXE_netsplit"), link]);
@@ -230,7 +230,7 @@ fn a_link_with_very_many_messages_in_flight_fits_into_memory() {
 }
 
 #[test]
-fn a_run_stops_before_its_messages_fill_the_memory() {
+fn too_many_messages_in_flight_stop_the_run_with_an_error() {
     let playback =
         &mut opened("#/raft?servers=31&delay_min=60000&delay_max=60000&timeout_min=20&timeout_max=20");
     playback.handle_msg(Side::Left, Msg::SeekTime(60 * SECOND));
@@ -238,7 +238,7 @@ fn a_run_stops_before_its_messages_fill_the_memory() {
 }
 
 #[test]
-fn a_jump_that_goes_too_far_says_where_it_stopped() {
+fn a_seek_that_goes_too_far_stops_early_with_an_error() {
     let mut playback = opened("#/raft");
     playback.handle_msg(Side::Left, Msg::SeekTime(1_000_000 * SECOND));
     assert!(playback.player().current_instant().events < EVENTS_MAX);
@@ -246,7 +246,7 @@ fn a_jump_that_goes_too_far_says_where_it_stopped() {
 }
 
 #[test]
-fn the_link_of_a_very_long_run_opens_as_late_as_it_can_and_says_so() {
+fn a_link_to_a_very_long_run_opens_at_the_event_limit_with_an_error() {
     let shown = When { at: 100_000 * SECOND, events: 2 * EVENTS_MAX };
     let playback =
         opened(&route::address(&Scenario { lab: "raft".to_owned(), shown, ..Scenario::default() }));
@@ -264,7 +264,7 @@ fn a_file_that_ends_after_thirty_years_is_refused() {
 }
 
 #[test]
-fn a_long_recording_opens_shortly_before_what_it_is_about() {
+fn replaying_a_long_recording_reaches_its_target_in_5_to_11_seconds() {
     let busy = vec![("rate".to_owned(), 1_000)];
     let run = Scenario {
         lab: "raft".to_owned(),

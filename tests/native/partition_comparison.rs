@@ -22,7 +22,7 @@ fn linearizability(scenario: Scenario) -> PropertyStatus {
 }
 
 #[test]
-fn the_table_says_the_same_for_every_seed() {
+fn each_strategy_has_the_expected_partition_outcome_for_20_seeds() {
     for (way, borne) in (1..=20).flat_map(table) {
         let linearizable =
             ["Wait for all servers", "From head to tail", "Leader and majority", "Wait for a majority"]
@@ -57,7 +57,7 @@ fn kafka_stores_the_minoritys_record_only_after_healing() {
 }
 
 #[test]
-fn links_open_what_the_table_says() {
+fn scenarios_are_valid_and_counterexamples_except_kafkas_are_not_linearizable() {
     for (way, borne) in table(1) {
         assert_eq!(way.scenario(1).map(|scenario| scenario.check().is_ok()), Some(true), "{way:?}");
         let Some(address) = borne.counterexample else { continue };

@@ -34,7 +34,7 @@ fn cut() -> Input {
 }
 
 #[test]
-fn every_instant_can_be_returned_to() {
+fn seeking_to_an_earlier_instant_restores_its_exact_state() {
     let mut player = player(4);
     let mut seen = Vec::new();
     for round in 0..30 {
@@ -65,7 +65,7 @@ fn every_instant_can_be_returned_to() {
 }
 
 #[test]
-fn acting_in_the_past_makes_a_second_future_and_keeps_the_first() {
+fn acting_in_the_past_creates_a_branch_and_keeps_the_original() {
     let mut player = player(5);
     play(&mut player, 900);
     player.act(&Input::Crash(N1)).expect("n1 is there");
@@ -89,7 +89,7 @@ fn acting_in_the_past_makes_a_second_future_and_keeps_the_first() {
 }
 
 #[test]
-fn undo_stands_where_the_run_stood_before_the_deed() {
+fn undo_restores_the_time_and_state_from_before_the_action() {
     let mut player = player(6);
     play(&mut player, 700);
     let (when, digest) = (player.current_instant(), player.world().digest());
@@ -107,7 +107,7 @@ fn undo_stands_where_the_run_stood_before_the_deed() {
 }
 
 #[test]
-fn an_input_that_cannot_be_changes_nothing() {
+fn an_invalid_input_changes_nothing() {
     let mut player = player(6);
     play(&mut player, 300);
     let digest = player.world().digest();
@@ -206,7 +206,7 @@ fn settings_changed_one_after_the_other_can_be_shared() {
 /// A scene's scripted inputs are dropped if they conflict with settings that the user has changed. Otherwise
 /// the run couldn't be shared.
 #[test]
-fn what_a_scene_can_no_longer_do_is_left_out() {
+fn a_scripted_input_that_conflicts_with_a_changed_setting_is_dropped() {
     let later = TimedInput { when: When::after_all_events_at(900 * MS), input: set("timeout_max", 400_000) };
     let mut player =
         Player::from_recording(setup(3), vec![later], When::after_all_events_at(0)).expect("valid settings");
@@ -222,7 +222,7 @@ fn what_a_scene_can_no_longer_do_is_left_out() {
 /// Validating a link takes time proportional to its length, regardless of the number of nodes. Otherwise this
 /// test would take minutes.
 #[test]
-fn a_long_link_to_a_swarm_is_checked_at_once() {
+fn a_scenario_with_10000_nodes_and_the_maximum_number_of_inputs_is_valid() {
     let input = |n: u64| TimedInput { when: When::after_all_events_at(n), input: Input::Crash(N1) };
     let scenario = Scenario {
         lab: "gossip".to_owned(),
@@ -234,7 +234,7 @@ fn a_long_link_to_a_swarm_is_checked_at_once() {
 }
 
 #[test]
-fn follow_is_slow_where_something_flies_and_gets_past_the_rest() {
+fn follow_mode_slows_down_for_notable_messages_and_speeds_through_the_rest() {
     let mut player = Player::new(Setup { settings: Vec::new(), ..setup(42) }).expect("valid settings");
     player.set_playing(true);
     let mut seconds = 0.0;
@@ -257,7 +257,7 @@ fn follow_is_slow_where_something_flies_and_gets_past_the_rest() {
 }
 
 #[test]
-fn broken_links_say_why() {
+fn broken_links_are_refused_with_a_reason() {
     let good = encode(&player(1).to_scenario());
     for (link, why) in [
         (String::new(), LinkError::Empty),
@@ -286,7 +286,7 @@ fn broken_links_say_why() {
 /// Before parsing an address, the page loads the labs that `route::lab_ids` returns for it. Labs in the same
 /// family are loaded together.
 #[test]
-fn an_address_names_the_labs_that_it_is_about() {
+fn the_labs_to_load_are_derived_from_the_address() {
     let moment = encode(&Scenario { lab: "gossip".into(), ..Scenario::default() });
     for (hash, labs) in [
         ("#/raft?seed=7".to_owned(), vec!["raft"]),
@@ -320,7 +320,7 @@ fn old_links_stay_readable() {
 
 /// A hand-crafted link can ask for a time that lies beyond the event limit.
 #[test]
-fn a_link_cannot_ask_for_more_than_can_be_held() {
+fn a_link_to_a_very_late_time_stops_at_the_event_limit() {
     let shown = When::after_all_events_at(u64::MAX / 2);
     let scenario = Scenario { lab: "raft".to_owned(), seed: 1, shown, ..Scenario::default() };
     let (player, _) = Player::from_scenario(&scenario).expect("it fits its lab");
@@ -329,7 +329,7 @@ fn a_link_cannot_ask_for_more_than_can_be_held() {
 
 /// The trace's indexed traffic totals match a message-by-message count, even after acting in the past.
 #[test]
-fn traffic_is_counted() {
+fn traffic_totals_match_a_message_by_message_count() {
     let lossy = vec![("rate".into(), 1_000), ("loss".into(), 1_000), ("duplicate".into(), 1_000)];
     let setup = Setup::new(labs::all()[0], lossy, 3);
     let mut player = Player::new(setup).expect("valid settings");
@@ -396,7 +396,7 @@ fn a_slow_machine_shows_the_same_run_more_slowly() {
 
 /// A swarm takes snapshots only rarely, but the player can still seek back to any instant.
 #[test]
-fn a_swarm_can_be_rewound_and_split() {
+fn a_run_with_2000_nodes_can_be_rewound_and_partitioned() {
     let mut player = swarm(2_000);
     let mut seen = Vec::new();
     for at in [200, 400, 600, 900] {

@@ -57,7 +57,7 @@ fn structure(svg: &str) -> String {
 }
 
 #[test]
-fn the_structure_of_a_split() {
+fn the_figure_of_a_partition_matches_its_golden_structure() {
     speak_without_words();
     let scenario = file::read(SPLIT).expect("a scenario");
     let (player, _) = Player::from_scenario(&scenario).expect("it fits its lab");
@@ -71,7 +71,7 @@ fn the_structure_of_a_split() {
 
 /// Figures must display correctly in programs that lack style sheets, scripts and the page's fonts.
 #[test]
-fn nothing_is_left_to_resolve() {
+fn a_stage_figure_is_self_contained_and_has_a_title_and_description() {
     for theme in ["light", "dark"] {
         for svg in [split(&["--theme", theme]), figure(&["raft", "--at", "3.2s", "--theme", theme, "--big"])]
         {
@@ -126,7 +126,7 @@ fn without_colours(svg: &str) -> String {
 /// Computes each text's position by adding up its ancestors' transforms, which are always translations in our
 /// drawings.
 #[test]
-fn nothing_is_off_the_page() {
+fn every_text_anchor_lies_inside_the_figure_and_every_server_is_named() {
     for (servers, width, height) in [("3", 240, 240), ("5", 390, 520), ("7", 1280, 720), ("31", 960, 640)] {
         let (w, h) = (width.to_string(), height.to_string());
         let set = format!("servers={servers}");
@@ -154,7 +154,7 @@ fn number(node: &roxmltree::Node, name: &str) -> f64 {
 }
 
 #[test]
-fn what_cannot_be_drawn_is_said() {
+fn invalid_render_arguments_are_refused_with_a_reason() {
     for (args, said) in [
         (&["raft", "--at", "soon"][..], "--at soon: should be a time such as `60s`"),
         (&["poxas", "--at", "1s"], "there is no lab called `poxas`"),
@@ -177,7 +177,7 @@ fn diagram(args: &[&str]) -> String {
 
 /// A diagram must be self-contained, with its appearance fully specified by attributes in the file.
 #[test]
-fn a_diagram_needs_nothing_else_either() {
+fn a_diagram_is_self_contained_in_both_themes() {
     for theme in ["light", "dark"] {
         let svg = diagram(&["--theme", theme]);
         for foreign in ["var(", "calc(", "<style", "<script", "class=", "style=", "data-", "paint-order"] {
@@ -203,7 +203,7 @@ fn a_diagram_needs_nothing_else_either() {
 
 /// As on the page, each event is drawn as a circle, and future events aren't drawn.
 #[test]
-fn a_diagram_shows_the_span_asked_for() {
+fn a_diagram_draws_more_events_for_a_longer_span_and_omits_the_future() {
     let circles = |args: &[&str]| diagram(args).matches("<circle").count();
     let (early, all) =
         (circles(&["--from", "0s", "--until", "200ms"]), circles(&["--from", "0s", "--until", "400ms"]));
@@ -213,7 +213,7 @@ fn a_diagram_shows_the_span_asked_for() {
 }
 
 #[test]
-fn both_are_one_below_the_other() {
+fn adding_the_diagram_makes_the_figure_taller_and_scale_multiplies_its_size() {
     let height = |args: &[&str]| {
         let svg = figure(&[&["raft", "--at", "3.14s"], args].concat());
         let document = roxmltree::Document::parse(&svg).expect("well formed");
@@ -229,7 +229,7 @@ fn both_are_one_below_the_other() {
 
 /// As on the page, swarm nodes that look alike are drawn as a single path.
 #[test]
-fn a_swarm_has_a_figure() {
+fn a_figure_of_1000_nodes_has_a_description_and_stays_under_400_kb() {
     let svg = figure(&["gossip", "--set", "nodes=1000", "--at", "400ms"]);
     let document = roxmltree::Document::parse(&svg).expect("well formed");
     let said = document.descendants().find(|node| node.has_tag_name("desc")).and_then(|node| node.text());
@@ -241,7 +241,7 @@ fn a_swarm_has_a_figure() {
 /// Checks the placeholder images that an embed shows until it starts (`static/netsplit.js`).
 /// `UPDATE_GOLDEN=1 cargo test --test all render` regenerates them.
 #[test]
-fn every_lab_has_a_picture_for_embeds() {
+fn the_embed_placeholders_of_every_lab_are_up_to_date() {
     let mut differ = Vec::new();
     for lab in netsplit_core::labs::all() {
         let id = lab.about.id;
@@ -270,7 +270,7 @@ fn every_lab_has_a_picture_for_embeds() {
 /// Checks the placeholder images of the stage that the page shows while it loads (`static/boot.js`).
 /// `UPDATE_GOLDEN=1 cargo test --test all render` regenerates them.
 #[test]
-fn every_lab_has_a_still_for_its_page() {
+fn the_page_placeholders_of_every_lab_are_up_to_date() {
     // The stage's size on a 1440 × 900 desktop and a 390 × 844 phone, with the insets that the page's
     // controls cover.
     let shapes = [("wide", (860.0, 561.0), (50.0, 8.0)), ("tall", (390.0, 626.0), (50.0, 54.0))];
@@ -290,7 +290,7 @@ fn every_lab_has_a_still_for_its_page() {
 /// Checks the thumbnails on the home page (`src/page/catalogue/thumbnail.rs`).
 /// `UPDATE_GOLDEN=1 cargo test --test all render` regenerates them.
 #[test]
-fn every_lab_has_a_sketch_for_the_map() {
+fn the_catalogue_thumbnail_of_every_lab_is_up_to_date() {
     let sketch = |lab| {
         let player = Player::new(Setup::new(lab, Vec::new(), 1)).expect("the lab's own settings");
         format!("{}|{}\n", lab.about.id, sketch(&player, (160.0, 80.0)))
@@ -304,7 +304,7 @@ fn every_lab_has_a_sketch_for_the_map() {
 
 /// At 675 ms, c1 is waiting in the corner, and the coordinator next to it also has a caption.
 #[test]
-fn a_caption_in_the_corner_keeps_out_from_under_the_page_s_chips() {
+fn a_caption_in_the_corner_stays_below_the_pages_top_inset() {
     let Ok(Route::Lab(mut run)) = route::parse("#/quorum?seed=1") else { panic!("it is a lab") };
     run.shown = When::after_all_events_at(675 * MS);
     let (player, _) = Player::from_scenario(&run).expect("the lab's own settings");

@@ -25,7 +25,7 @@ fn shortest(search: &Search, found: &Failure) -> Failure {
 }
 
 #[test]
-fn a_rule_turned_off_on_the_way_is_off() {
+fn a_rule_turned_off_during_the_run_stays_off_in_the_search() {
     let off = Input::Set { key: "vote_once".to_owned(), value: 0 };
     let shown = When { at: 400 * MS, events: 60 };
     let inputs = vec![TimedInput { when: When { at: 300 * MS, events: 40 }, input: off }];
@@ -34,7 +34,7 @@ fn a_rule_turned_off_on_the_way_is_off() {
 }
 
 #[test]
-fn from_a_moment_on_what_happened_before_is_kept() {
+fn a_search_from_the_current_moment_keeps_earlier_inputs() {
     let kill = TimedInput { when: When::after_all_events_at(500 * MS), input: Input::Crash(NodeId(0)) };
     let shown = When { at: 900 * MS, events: 200 };
     let run = Scenario { inputs: vec![kill.clone()], shown, ..scenario(&[("vote_once", 0)]) };
@@ -52,7 +52,7 @@ fn from_a_moment_on_what_happened_before_is_kept() {
 
 /// The search's own choice of settings can conflict with the user's, and that must not make it fail.
 #[test]
-fn any_settings_can_be_searched() {
+fn settings_that_could_conflict_with_the_searchs_own_are_accepted() {
     for (lab, settings) in [
         ("raft", vec![("lease_drift", 0), ("timeout_max", 400_000)]),
         ("flp", vec![("majority", 0), ("processes", 3)]),
@@ -65,13 +65,13 @@ fn any_settings_can_be_searched() {
 }
 
 #[test]
-fn with_all_rules_nothing_is_found() {
+fn the_search_finds_no_violation_in_raft_with_all_rules_on() {
     let search = Search::new(&question(&scenario(&[]))).expect("a question that can be asked");
     assert_eq!(find(&search, 3_000), None);
 }
 
 #[test]
-fn what_cannot_be_searched_is_refused() {
+fn a_search_of_a_damaged_link_or_an_unknown_lab_is_refused() {
     let broken = SearchQuestion { run: "AQ".to_owned(), ..question(&scenario(&[])) };
     assert!(Search::new(&broken).is_err());
     let unknown = Scenario { lab: "rift".to_owned(), ..scenario(&[]) };
@@ -83,7 +83,7 @@ fn what_cannot_be_searched_is_refused() {
 /// With zero message delay, simulated time can stop advancing. That isn't a violation, so the search
 /// continues.
 #[test]
-fn a_schedule_that_gets_stuck_is_left_out() {
+fn a_stuck_schedule_is_not_reported_as_a_failure() {
     let at_once =
         Scenario { lab: "flp".to_owned(), ..scenario(&[("coin", 0), ("delay_min", 0), ("delay_max", 0)]) };
     let search = Search::new(&question(&at_once)).expect("valid settings");
@@ -107,7 +107,7 @@ fn a_safety_violation_is_preferred_to_a_stall() {
 
 /// The failure detectors' properties assume accurate clocks, while Casper's make no assumptions about clocks.
 #[test]
-fn clocks_drift_whether_or_not_the_properties_tolerate_much_of_it() {
+fn the_search_injects_clock_drift_into_failure_detectors_and_casper() {
     for (lab, rule) in [("detectors", "trust"), ("proof-of-stake", "once")] {
         let run = Scenario { lab: lab.to_owned(), ..scenario(&[(rule, 0)]) };
         let search = Search::new(&question(&run)).expect("a question");
@@ -118,7 +118,7 @@ fn clocks_drift_whether_or_not_the_properties_tolerate_much_of_it() {
 }
 
 #[test]
-fn faults_of_any_kind_include_one_liar_too_many() {
+fn the_any_fault_option_adds_a_byzantine_node_to_pbft_but_not_to_raft() {
     let liars = |lab: &str, any_fault| {
         let question = question(&Scenario { lab: lab.to_owned(), ..scenario(&[]) });
         Search::new(&SearchQuestion { any_fault, ..question }).expect("a question").faults().liars

@@ -198,7 +198,7 @@ fn exhaust_sessions(operations: usize, keys: usize) {
 }
 
 #[test]
-fn every_small_history_keeps_its_session_guarantees_or_not() {
+fn the_session_checker_agrees_with_brute_force_on_every_small_history() {
     exhaust_sessions(crate::effort::effort(4, 5), 1);
     exhaust_sessions(4, 2);
 }
@@ -208,7 +208,7 @@ proptest! {
 
     /// Checks longer, randomly generated sessions.
     #[test]
-    fn random_sessions(
+    fn the_session_checker_agrees_with_brute_force_on_random_histories(
         drawn in prop::collection::vec((0_u32..3, 0_usize..3, 0_usize..2, any::<prop::sample::Index>()), 4..11),
     ) {
         // Each read returns either nothing or a value that is written to its key.

@@ -65,7 +65,7 @@ fn delays(player: &Player) -> Vec<(NodeId, NodeId, u64, Micros)> {
 }
 
 #[test]
-fn message_k_of_a_link_takes_as_long_on_both_sides() {
+fn the_nth_message_between_two_nodes_has_the_same_delay_on_both_sides() {
     let pair = pair("#/compare?left=raft&seed=5&right.prevote=on&rate=5");
     play(&pair, 2_000);
     assert_ne!(digests(&pair)[0], digests(&pair)[1], "the settings make a difference");
@@ -81,7 +81,7 @@ fn message_k_of_a_link_takes_as_long_on_both_sides() {
 
 /// A slow machine slows both sides equally, so neither runs ahead and has to be rewound.
 #[test]
-fn a_side_waits_for_one_that_has_more_to_do() {
+fn both_sides_stay_in_step_when_one_is_throttled() {
     let pair = pair("#/compare?left=gossip&nodes=400&seed=3&right.nodes=100");
     pair.for_both(|player| player.set_pace(SpeedMode::Fixed(1.0)));
     pair.for_both(|player| player.set_playing(true));
@@ -101,7 +101,7 @@ fn a_side_waits_for_one_that_has_more_to_do() {
 }
 
 #[test]
-fn two_runs_that_do_not_differ_stay_the_same_whatever_is_done() {
+fn identical_sides_stay_identical_after_a_crash_a_write_and_a_restart() {
     let pair = pair("#/compare?left=raft&seed=7&rate=5");
     play(&pair, 400);
     let write = CommandCall::new("write", &[("to", "n3"), ("key", "x"), ("value", "5")]);
@@ -121,7 +121,7 @@ fn two_runs_that_do_not_differ_stay_the_same_whatever_is_done() {
 }
 
 #[test]
-fn a_side_of_a_pair_is_the_run_alone() {
+fn each_side_matches_the_same_run_played_alone() {
     let sides = compared("#/compare?left=raft&seed=3&scenario=rejoin&right.prevote=on");
     let pair = PlayerPair::from_scenarios(&sides).expect("checked").0;
     pair.seek_both_to_time(2_200 * MS);
@@ -158,7 +158,7 @@ fn acting_in_the_past_branches_both_and_undo_takes_both_back() {
 }
 
 #[test]
-fn nodes_keep_their_names_not_their_numbers() {
+fn actions_match_nodes_across_sides_by_name_rather_than_index() {
     let pair = pair("#/compare?left=raft&seed=42&right.servers=3");
     play(&pair, 300);
     // The ID of c1 is 5 with five servers and 3 with three.
@@ -204,7 +204,7 @@ fn a_violation_on_one_side_pauses_both() {
 }
 
 #[test]
-fn steps_stop_at_what_happens_on_either_side() {
+fn stepping_stops_at_the_milestones_of_both_sides() {
     let pair = pair("#/compare?left=raft&scenario=rejoin&right.prevote=on");
     pair.seek_both_to_time(0);
     let mut seen = Vec::new();
@@ -282,7 +282,7 @@ fn every_comparison_can_be_opened_and_differs() {
 }
 
 #[test]
-fn labs_of_a_family_seat_the_same_clients() {
+fn comparable_labs_have_the_same_client_names() {
     for lab in labs::all() {
         for other in labs::all().into_iter().filter(|other| other.card().is_comparable(lab.card())) {
             let clients = [lab, other].map(|lab| {
@@ -296,7 +296,7 @@ fn labs_of_a_family_seat_the_same_clients() {
 
 /// PBFT's replicas are numbered from `r0`.
 #[test]
-fn what_is_done_to_a_server_is_done_to_its_counterpart() {
+fn actions_on_a_raft_server_map_to_the_matching_pbft_replica() {
     let Ok(Route::Lab(run)) = route::parse("#/raft?scenario=leader-dies") else { panic!() };
     let (made, left_out) =
         counterpart(&run, find_lab("pbft").expect("there is PBFT"), &[]).expect("it can be");
@@ -311,7 +311,7 @@ fn what_is_done_to_a_server_is_done_to_its_counterpart() {
 }
 
 #[test]
-fn what_cannot_be_done_on_the_other_side_is_left_out_of_it() {
+fn inputs_that_are_invalid_on_the_other_side_are_left_out() {
     let Ok(Route::Lab(run)) = route::parse("#/raft?scenario=leader-in-minority") else { panic!() };
     let lab = find_lab("raft").expect("there is Raft");
     let (made, left_out) = counterpart(&run, lab, &[("servers".into(), 3)]).expect("three servers can be");
@@ -322,7 +322,7 @@ fn what_cannot_be_done_on_the_other_side_is_left_out_of_it() {
 
 /// Setting changes that are valid only in their original order are replayed in that order on the other side.
 #[test]
-fn settings_changed_one_after_the_other_are_compared() {
+fn dependent_setting_changes_carry_over_to_the_other_side_in_order() {
     let set = |key: &str, value| Input::Set { key: key.to_owned(), value };
     let Ok(Route::Lab(run)) = route::parse("#/raft?seed=3") else { panic!() };
     let mut player = Player::from_scenario(&run).expect("it fits its lab").0;
@@ -342,7 +342,7 @@ fn settings_changed_one_after_the_other_are_compared() {
 
 /// Starting over restores both sides' initial settings, while a new run keeps the current ones.
 #[test]
-fn another_run_of_both_keeps_the_settings() {
+fn a_new_seed_keeps_changed_settings_and_starting_over_resets_them() {
     let pair = pair("#/compare?left=raft&scenario=leader-dies&seed=7&right.prevote=on");
     let begun = pair.scenarios();
     play(&pair, 300);
@@ -362,7 +362,7 @@ fn another_run_of_both_keeps_the_settings() {
 }
 
 #[test]
-fn addresses_that_compare_nothing_say_why() {
+fn invalid_comparison_addresses_are_refused_with_a_reason() {
     for (hash, why) in [
         ("#/compare", "`left=raft`"),
         ("#/compare?left=nosuchlab", "there is no lab called `nosuchlab`"),
@@ -387,7 +387,7 @@ fn held(player: &Player) -> usize {
 }
 
 #[test]
-fn two_phases_block_where_three_do_not() {
+fn a_coordinator_crash_blocks_two_phase_but_not_three_phase_commit() {
     let pair = pair("#/compare?left=two-phase-commit&comparison=coordinator-crash");
     assert_eq!(
         Side::BOTH.map(|side| pair.player(side).lab().about.id),
@@ -402,7 +402,7 @@ fn two_phases_block_where_three_do_not() {
 
 /// The third phase makes a bank's clients wait one more round trip.
 #[test]
-fn what_the_third_phase_costs_is_counted() {
+fn three_phase_commit_costs_more_messages_and_latency_than_two_phase() {
     let pair = pair("#/compare?left=two-phase-commit&comparison=price");
     pair.seek_both_to_time(400 * MS);
     let [two, three] = Side::BOTH.map(|side| pair.player(side).run_stats());

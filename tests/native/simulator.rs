@@ -44,7 +44,7 @@ fn messages_take_their_delay_and_are_answered() {
 }
 
 #[test]
-fn a_crash_takes_memory_and_keeps_the_disk() {
+fn a_crash_clears_memory_and_keeps_the_disk() {
     let mut world = letters(fixed(10 * MS));
     run(&mut world, 150);
     act(&mut world, Input::Crash(N2));
@@ -61,7 +61,7 @@ fn a_crash_takes_memory_and_keeps_the_disk() {
 }
 
 #[test]
-fn a_paused_node_does_at_once_what_came_due_meanwhile() {
+fn a_resumed_node_immediately_handles_overdue_messages_and_timers() {
     let mut world = letters(fixed(10 * MS));
     run(&mut world, 105);
     act(&mut world, Input::Pause(N2));
@@ -81,7 +81,7 @@ fn a_paused_node_does_at_once_what_came_due_meanwhile() {
 }
 
 #[test]
-fn cuts_lose_what_is_in_flight_and_what_is_sent_and_can_be_one_way() {
+fn a_partition_drops_in_flight_and_new_messages_and_can_be_one_way() {
     let mut world = letters(fixed(10 * MS));
     run(&mut world, 105);
     act(&mut world, Input::Cut { sides: vec![side(&[N1]), side(&[N2])], one_way: false });
@@ -98,7 +98,7 @@ fn cuts_lose_what_is_in_flight_and_what_is_sent_and_can_be_one_way() {
 }
 
 #[test]
-fn a_three_way_split_separates_all_three() {
+fn a_three_way_partition_cuts_the_sender_off_from_both_other_nodes() {
     let mut world = letters(fixed(10 * MS));
     act(&mut world, Input::Cut { sides: vec![side(&[N1]), side(&[N2]), side(&[N3])], one_way: false });
     run(&mut world, 300);
@@ -117,7 +117,7 @@ fn a_fast_clock_lets_its_timers_fire_early() {
 }
 
 #[test]
-fn held_messages_wait_for_somebody_to_deliver_them() {
+fn held_messages_arrive_only_when_delivered_manually() {
     let mut world = letters(fixed(10 * MS));
     act(&mut world, Input::Hold(true));
     run(&mut world, 250);
@@ -128,7 +128,7 @@ fn held_messages_wait_for_somebody_to_deliver_them() {
 }
 
 #[test]
-fn one_message_can_be_dropped_doubled_and_delayed() {
+fn a_single_message_can_be_dropped_duplicated_or_delayed() {
     let mut world = letters(fixed(10 * MS));
     run(&mut world, 105);
     let name = |to| MessageId { from: N1, to, nth: 1, copy: 0 };
@@ -155,7 +155,7 @@ fn dropping_one_message_does_not_change_the_others() {
 }
 
 #[test]
-fn loss_and_duplication_come_as_often_as_they_should() {
+fn loss_and_duplication_occur_at_the_configured_rates() {
     let config = ToyConfig { period: 1_000, ..ToyConfig::default() };
     let pings = |network: NetworkConfig| {
         let mut world: World<Letters> = World::new(config.clone(), network, 3);
@@ -169,7 +169,7 @@ fn loss_and_duplication_come_as_often_as_they_should() {
 }
 
 #[test]
-fn a_stream_keeps_its_order_and_says_when_it_breaks() {
+fn a_stream_delivers_in_order_and_reports_a_broken_connection() {
     let network =
         NetworkConfig { delay_min: MS, delay_max: 90 * MS, loss: 5_000, ..NetworkConfig::default() };
     let config = ToyConfig { period: 10 * MS, ..ToyConfig::default() };
@@ -203,7 +203,7 @@ fn a_stream_breaks_for_both_ends() {
 }
 
 #[test]
-fn clocks_tick_once_an_event_and_survive_a_crash() {
+fn vector_clocks_tick_once_per_event_and_survive_a_crash() {
     let mut world = letters(fixed(10 * MS));
     let mut trace = Trace::default();
     world.run(When::after_all_events_at(111 * MS), Some(&mut trace));
@@ -271,7 +271,7 @@ fn a_violated_property_stops_the_run_and_is_reported_once() {
 }
 
 #[test]
-fn an_eventual_property_is_judged_so_long_after_the_last_fault() {
+fn a_liveness_property_is_judged_a_fixed_time_after_the_last_fault() {
     let mut world = letters(fixed(10 * MS));
     let standing = |world: &World<Letters>| {
         let sim: &dyn Sim = world;
@@ -293,7 +293,7 @@ fn an_eventual_property_is_judged_so_long_after_the_last_fault() {
 }
 
 #[test]
-fn a_fork_goes_the_same_way_and_a_trace_can_be_cut_back() {
+fn a_fork_with_a_truncated_trace_matches_an_uninterrupted_run() {
     let network =
         NetworkConfig { delay_max: 200 * MS, loss: 500, duplicate: 500, ..NetworkConfig::default() };
     let mut world = letters(network);
@@ -357,7 +357,7 @@ fn a_run_in_which_time_no_longer_passes_is_stopped() {
 
 /// A resumed node handles its whole backlog in one instant, which must not be mistaken for a stuck run.
 #[test]
-fn a_long_backlog_is_no_standstill() {
+fn a_long_backlog_after_a_pause_does_not_count_as_a_stuck_run() {
     let config = ToyConfig { period: 1_000, nodes: 2, ..ToyConfig::default() };
     let mut world = World::<Letters>::new(config, fixed(0), 7);
     act(&mut world, Input::Pause(N2));

@@ -64,7 +64,7 @@ fn scan(layers: &[&str], why: &str, find: impl Fn(&Source, &str) -> Option<Strin
 }
 
 #[test]
-fn imports_point_one_way() {
+fn each_layer_imports_only_the_layers_it_is_allowed_to() {
     let rules: BTreeMap<&str, &[&str]> = MAY_USE.iter().copied().collect();
     let mut complaints = Vec::new();
     for source in sources() {
@@ -84,7 +84,7 @@ fn imports_point_one_way() {
 }
 
 #[test]
-fn modules_of_a_large_layer_use_each_other_one_way() {
+fn modules_of_a_large_layer_have_no_import_cycles() {
     let mut complaints = Vec::new();
     for layer in LARGE {
         let mut uses: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
@@ -100,7 +100,7 @@ fn modules_of_a_large_layer_use_each_other_one_way() {
 }
 
 #[test]
-fn no_protocol_is_named_outside_its_folder() {
+fn protocol_independent_layers_name_no_protocol() {
     let protocols = tidy_support::protocol_names();
     let why = "the world, the player and the page must serve protocols they do not know";
     let mut complaints = Vec::new();
@@ -117,7 +117,7 @@ fn no_protocol_is_named_outside_its_folder() {
 }
 
 #[test]
-fn nothing_in_a_run_depends_on_hash_order_or_the_clock() {
+fn deterministic_layers_use_no_hash_collections_system_time_or_thread_rng() {
     // A bare `Instant` could be one of our own names. `.clippy.toml` bans the standard type, however it is
     // imported.
     let banned =
@@ -130,7 +130,7 @@ fn nothing_in_a_run_depends_on_hash_order_or_the_clock() {
 }
 
 #[test]
-fn floats_go_through_libm() {
+fn deterministic_layers_call_no_platform_dependent_float_functions() {
     let banned = [
         "ln", "ln_1p", "log", "log2", "log10", "exp", "exp2", "exp_m1", "powf", "powi", "sqrt", "cbrt",
         "hypot", "sin", "cos", "tan", "sin_cos", "atan", "atan2", "tanh",
@@ -148,7 +148,7 @@ fn floats_go_through_libm() {
 }
 
 #[test]
-fn only_the_page_touches_the_browser() {
+fn browser_crates_and_yew_are_used_only_in_their_allowed_layers() {
     let sources = sources();
     let layers: BTreeSet<&str> = sources.iter().map(|source| source.layer.as_str()).collect();
     // On the web, the playground uses browser APIs to run its interpreter.
@@ -190,7 +190,7 @@ fn every_file_is_compiled() {
 }
 
 #[test]
-fn comments_quote_nobody() {
+fn comments_contain_no_long_quotations() {
     let why = "say it in your own words and name the section, as in `/// Phase 1b (§2.2): promises to ignore lower \
                numbers, and reports the newest proposal that it has accepted.` Code stands in `backticks`, titles and names \
                on the page in *asterisks*";
@@ -214,7 +214,7 @@ fn the_top_level_stays_small() {
 }
 
 #[test]
-fn one_version_of_rust() {
+fn the_toolchain_the_manifest_and_ci_name_the_same_rust_version() {
     let read = |path: &str| std::fs::read_to_string(path).unwrap_or_else(|why| panic!("{path}: {why}"));
     let toolchain = read("rust-toolchain.toml");
     let version = toolchain.split('"').nth(1).expect("the first value is the version");
@@ -281,7 +281,7 @@ const SHAPES: &[(&str, &[&str])] = &[
 ];
 
 #[test]
-fn colours_can_be_told_apart() {
+fn listed_colour_pairs_meet_wcag_contrast_ratios_in_both_themes() {
     let mut complaints = Vec::new();
     for (theme, tokens) in themes() {
         for (pairs, wanted) in [(TEXT, 4.5), (SHAPES, 3.0)] {
@@ -306,7 +306,7 @@ fn colours_can_be_told_apart() {
 }
 
 #[test]
-fn both_ways_into_the_dark_theme_agree() {
+fn the_system_dark_themes_tokens_match_the_chosen_dark_theme() {
     for (name, tokens) in tidy_support::system_dark() {
         let chosen = &themes()[1].1;
         assert_eq!(
@@ -318,7 +318,7 @@ fn both_ways_into_the_dark_theme_agree() {
 }
 
 #[test]
-fn the_rules_see_what_they_look_for() {
+fn the_tidy_helpers_detect_names_colours_imports_and_cycles() {
     for named in ["a raft", "Raft's", "raft_lab", "RaftNode", "aRaft", "RAFT"] {
         assert!(tidy_support::names(named, "raft"), "{named}");
     }

@@ -30,7 +30,7 @@ fn written(link: &str, option: &str) -> String {
 }
 
 #[test]
-fn a_reader_and_the_command_line_write_the_same() {
+fn the_player_and_the_command_line_export_identical_traces() {
     let mut player = player(SPLIT);
     let scenario = player.to_scenario();
     // Seek ahead and back, so that the recording extends past the exported instant.
@@ -56,7 +56,7 @@ fn events(log: &str) -> Vec<(String, String, BTreeMap<String, u64>)> {
 /// ShiViz requires that a node's own clock entry counts its events, and that the other entries count only
 /// events that are in the log.
 #[test]
-fn the_clocks_are_those_of_a_run() {
+fn the_shiviz_log_has_consistent_vector_clocks() {
     let player = player(SPLIT);
     let events = events(&out::shiviz(&player).expect("few nodes"));
     assert_eq!(events.len() as u64, player.current_instant().events);
@@ -74,7 +74,7 @@ fn the_clocks_are_those_of_a_run() {
 }
 
 #[test]
-fn a_swarm_has_no_clocks_to_write() {
+fn shiviz_export_is_refused_for_more_than_100_nodes() {
     let file = r#"{ "version": 1, "lab": "gossip", "config": { "nodes": "101" }, "seed": 1, "inputs": [],
         "show": { "at_ms": 100 } }"#;
     let player = player(file);
@@ -84,7 +84,7 @@ fn a_swarm_has_no_clocks_to_write() {
 }
 
 #[test]
-fn files_are_named_by_what_they_show() {
+fn export_file_names_give_the_lab_the_seed_or_scene_and_the_time() {
     assert_eq!(out::stem(&player(SPLIT)), "raft-seed3-1.740s");
     let scene = route::parse("#/raft?scenario=figure-8").expect("a scene");
     let route::Route::Lab(scene) = scene else { panic!("a scene is of a lab") };
@@ -170,7 +170,7 @@ fn raft() -> Scenario {
 /// If the output pipe is closed early, as by `head`, the command exits silently with the shell's status for
 /// `SIGPIPE`.
 #[test]
-fn who_is_not_read_any_more_ends_quietly() {
+fn a_command_exits_quietly_on_a_broken_pipe() {
     let unread = || {
         let (reader, writer) = std::io::pipe().expect("a pipe");
         drop(reader);
@@ -188,7 +188,7 @@ fn who_is_not_read_any_more_ends_quietly() {
 }
 
 #[test]
-fn the_columns_of_lists_stand_apart() {
+fn the_lab_and_lesson_lists_have_three_separate_columns() {
     for (args, columns) in [(&["list"][..], 3), (&["lesson"], 3)] {
         let output = Command::new(env!("CARGO_BIN_EXE_netsplit")).args(args).output();
         let text = String::from_utf8(output.expect("the command line runs").stdout).expect("UTF-8");

@@ -74,7 +74,7 @@ fn said(text: &str) -> String {
 /// The example from Elle's README: three transactions commit, and each of the first two must precede the
 /// other.
 #[test]
-fn elle_readme() {
+fn the_example_in_elles_readme_is_a_g1c_anomaly() {
     let text = together(&["ok append x 1, r y 1+", "ok append x 2, append y 1", "ok r x 1+2"]);
     assert_eq!(shown(&text), ("G1c".to_owned(), Some(Level::ReadUncommitted)));
     assert_eq!(said(&text), "T1 read T2's write to y, T2 overwrote T1's write to x");
@@ -82,7 +82,7 @@ fn elle_readme() {
 
 /// Cases from Elle's `list_append_test.clj`.
 #[test]
-fn elle_list_append() {
+fn elles_list_append_cases_show_the_expected_anomalies() {
     let level = |all: &[&str]| shown(&together(all));
     let names = |all: &[&str]| level(all).0;
     // G0: a write cycle.
@@ -130,7 +130,7 @@ fn elle_list_append() {
 
 /// Adya, Liskov and O'Neil 2000, *Generalized Isolation Level Definitions*: the histories of §3 to §5.
 #[test]
-fn adya() {
+fn adyas_histories_show_the_expected_anomalies_and_levels() {
     let level = |all: &[&str]| shown(&together(all));
     // H_serial (Figure 3), using lists so that the version order is visible.
     let serial = [
@@ -169,7 +169,7 @@ fn adya() {
 
 /// Berenson et al. 1995, *A Critique of ANSI SQL Isolation Levels*: histories H1 to H5.
 #[test]
-fn berenson() {
+fn berensons_histories_show_the_expected_anomalies_and_levels() {
     let level = |all: &[&str]| shown(&together(all));
     let first = "ok w x 50, w y 51";
     // H1: `r1[x=50] w1[x=10] r2[x=10] r2[y=50] c2 r1[y=50] w1[y=90] c1`.
@@ -194,14 +194,14 @@ fn berenson() {
 /// isolation doesn't. See Sovran et al. 2011, *Transactional Storage for Geo-Replicated Systems* (§4, *long
 /// fork*).
 #[test]
-fn long_fork() {
+fn a_long_fork_violates_snapshot_isolation() {
     let fork = ["ok w x 1", "ok w y 1", "ok r x 1, r y -", "ok r x -, r y 1"];
     assert_eq!(shown(&together(&fork)), ("G-nonadjacent".to_owned(), Some(Level::ReadCommitted)));
 }
 
 /// These histories are serializable, but violate real-time or client order.
 #[test]
-fn stale_reads() {
+fn stale_reads_are_serializable_but_not_strictly_serializable() {
     let stale = [(0, "ok w x 1"), (1, "ok w y 1"), (1, "ok w y 2"), (2, "ok r x -")];
     assert_eq!(shown(&in_turn(&stale)), ("real-time violation".to_owned(), Some(Level::Serializable)));
     assert_eq!(said(&in_turn(&stale)), "T4 didn't see T1's write to x, T1 had ended before T4 began");
@@ -227,7 +227,7 @@ fn as_registers(mut history: History) -> History {
 }
 
 #[test]
-fn no_level_holds_without_an_order() {
+fn a_level_holds_only_if_the_checker_finds_a_valid_transaction_order() {
     // Either order of the two writes contradicts one of the reads, but no read reveals the actual order.
     let torn = ["ok w x 1, w y 1", "ok w x 2, w y 2", "ok r x 1, r y 2"];
     assert_eq!(shown(&together(&torn)), (String::new(), Some(Level::ReadCommitted)));
@@ -249,7 +249,7 @@ fn no_level_holds_without_an_order() {
 /// Regression test: when every read missed every write, the graph grew quadratically with the history's
 /// length.
 #[test]
-fn a_store_that_loses_every_write() {
+fn the_dependency_graph_stays_small_when_every_read_misses_every_write() {
     let transaction = |number: u32| Transaction {
         process: 0,
         end: End::Committed,
@@ -269,7 +269,7 @@ fn a_store_that_loses_every_write() {
 /// Each simulated database shows none of the anomalies that its isolation level forbids, and some that it
 /// allows.
 #[test]
-fn databases_keep_their_level() {
+fn simulated_databases_show_only_anomalies_that_their_isolation_level_allows() {
     let shown = |isolation, level: Level| {
         let mut all: Vec<&str> = Vec::new();
         for seed in 0..10 {
@@ -294,7 +294,7 @@ fn databases_keep_their_level() {
 }
 
 #[test]
-fn errors_name_line_reason_and_remedy() {
+fn parse_errors_give_the_line_and_the_reason() {
     let wrong = |text: &str| match file::read(text.as_bytes()) {
         Err(why) => why.to_string(),
         Ok(_) => panic!("this should not be readable:\n{text}"),
@@ -458,7 +458,7 @@ proptest! {
     /// list gets its own order of writers, and a transaction that doesn't append to a list reads a random
     /// prefix of it.
     #[test]
-    fn every_order_agrees_with_the_judge(
+    fn the_checker_agrees_with_brute_force_on_random_small_histories(
         plan in plan(4..=5),
         x in Just([0, 1, 2, 3, 4]).prop_shuffle(),
         y in Just([0, 1, 2, 3, 4]).prop_shuffle(),
@@ -494,7 +494,7 @@ proptest! {
     /// Uses short transactions, mostly with blind writes, so that the search has to choose an order. A read
     /// can return any write.
     #[test]
-    fn blind_writes_are_judged_as_by_every_order(
+    fn the_checker_agrees_with_brute_force_on_blind_writes(
         plan in prop::collection::vec((1_u8..10, prop::collection::vec((0_u8..2, any::<bool>()), 1..3)), 4..=7),
         choices in prop::collection::vec(any::<prop::sample::Index>(), 14),
     ) {
@@ -511,7 +511,7 @@ proptest! {
 
     /// Transactions that run one after another show no anomalies, on either lists or registers.
     #[test]
-    fn serial_histories_are_strictly_serialisable(plan in plan(1..=30), registers in any::<bool>()) {
+    fn serial_histories_are_strictly_serializable(plan in plan(1..=30), registers in any::<bool>()) {
         let mut history = history(&plan, |_, _, _| Vec::new());
         let mut lists = [Vec::new(), Vec::new()];
         for (place, transaction) in history.transactions.iter_mut().enumerate() {
@@ -534,7 +534,7 @@ proptest! {
 
     /// A corrupted file is either rejected or checked without a panic.
     #[test]
-    fn spoilt_files_never_panic(edits in prop::collection::vec((any::<prop::sample::Index>(), any::<u8>()), 0..6)) {
+    fn randomly_corrupted_files_cause_no_panic(edits in prop::collection::vec((any::<prop::sample::Index>(), any::<u8>()), 0..6)) {
         let mut bytes = together(&["ok append x 1, r y 1+", "fail append x 2, append y 1", "info r x 1+2"]).into_bytes();
         for (at, byte) in edits {
             let at = at.index(bytes.len());

@@ -121,13 +121,13 @@ fn find<'a>(catalogue: &'a Catalog, message: &Message) -> Option<&'a dyn Message
 }
 
 #[test]
-fn nothing_on_the_page_is_unmarked() {
+fn the_source_scan_finds_no_text_that_is_not_marked_for_translation() {
     report(&unmarked(&sources()));
 }
 
 /// Every user-visible string that a lab declares is extracted from the sources as a message.
 #[test]
-fn every_text_of_a_lab_is_a_message() {
+fn every_text_that_a_lab_declares_is_extracted_for_translation() {
     let known: BTreeSet<String> = messages(&sources()).into_iter().map(|message| message.text).collect();
     let mut texts: Vec<&str> = Vec::new();
     for lab in labs::all() {
@@ -154,7 +154,7 @@ fn every_text_of_a_lab_is_a_message() {
 /// The strings that scripts show without the Wasm module are translated into every language in
 /// `static/words.js`.
 #[test]
-fn scripts_say_everything_in_every_language() {
+fn every_script_message_has_an_entry_in_every_language() {
     let read = |name: &str| std::fs::read_to_string(root().join("static").join(name)).expect("it is there");
     let words = read("words.js");
     let mut complaints = Vec::new();
@@ -178,7 +178,7 @@ fn scripts_say_everything_in_every_language() {
 }
 
 #[test]
-fn marks_and_what_lacks_one_are_seen() {
+fn the_extractor_finds_marked_texts_and_reports_unmarked_ones() {
     let code = r#"
         story! { all STORY; STANDS "x.stands" "{0} stands." => "stands" => "newer"; }
         config! { pub struct Config { beat: Beat = Beat::Fast, live, "Beat", "How \

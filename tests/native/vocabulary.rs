@@ -14,7 +14,7 @@ fn says(text: &str, term: &str) -> bool {
 }
 
 #[test]
-fn every_lab_says_the_words_of_its_subject() {
+fn every_listed_lab_uses_the_standard_terms_of_its_topic() {
     let messages = messages(&sources());
     let mut missing = Vec::new();
     for line in include_str!("vocabulary.txt").lines().filter(|line| !line.starts_with('#')) {

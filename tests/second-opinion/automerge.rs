@@ -136,7 +136,7 @@ proptest! {
     /// In each round, one device or all of them are disconnected while editing continues, and then the
     /// network heals. Half of the runs use state-based replication.
     #[test]
-    fn automerge_shows_the_same(whole in any::<bool>(), rounds in prop::collection::vec((0..=DEVICES, prop::collection::vec((0..DEVICES, action()), 1..8)), 1..12)) {
+    fn our_crdts_match_automerge_after_random_edits_and_partitions(whole in any::<bool>(), rounds in prop::collection::vec((0..=DEVICES, prop::collection::vec((0..DEVICES, action()), 1..8)), 1..12)) {
         let config = Config { rate: 0, sends: if whole { ReplicationMethod::State } else { ReplicationMethod::Operations }, catch_up: 50 * MS, ..Config::default() };
         let mut ours: World<Replica> = World::new(config, NetworkConfig::default(), 1);
         pass(&mut ours, 0);

@@ -88,7 +88,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn points_keep_to_the_order_and_the_spans() {
+    fn linearization_points_are_in_order_and_within_their_operations() {
         let spans = [(0, 100), (50, 60), (10, 60), (58, 200), (0, Micros::MAX)];
         let points = effect_times(&spans);
         for ((from, to), point) in spans.iter().zip(&points) {

@@ -141,7 +141,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn bits_are_a_set(
+        fn the_bit_set_behaves_like_a_btree_set(
             start in 0_usize..200,
             steps in prop::collection::vec((any::<bool>(), 0_usize..300), 0..80),
             other in prop::collection::btree_set(0_usize..300, 0..60),
@@ -165,7 +165,7 @@ mod tests {
     }
 
     #[test]
-    fn fewer_that_may_is_as_good() {
+    fn a_configuration_is_subsumed_by_one_with_fewer_optional_operations() {
         let make = |must: &[usize], may: &[usize]| Configuration {
             must: bits(&must.iter().copied().collect()),
             may: bits(&may.iter().copied().collect()),

@@ -158,7 +158,7 @@ mod tests {
     }
 
     #[test]
-    fn a_film_is_what_was_put_in() {
+    fn a_gif_decodes_to_its_frames_with_only_rare_colours_approximated() {
         let mut film = Film::new((64, 32)).unwrap();
         for at in [0, 4, 4, 40] {
             film.add(picture(at)).unwrap();
@@ -191,7 +191,7 @@ mod tests {
     }
 
     #[test]
-    fn pictures_are_taken_evenly_and_at_both_ends() {
+    fn frames_are_evenly_spaced_and_include_both_ends() {
         let instants = instants(1_000, 101_000, 4.0);
         assert_eq!((instants.len(), instants[0], instants[49]), (50, 1_000, 101_000));
         assert!(instants.is_sorted());

@@ -39,7 +39,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbers_read_well() {
+    fn numbers_are_formatted_without_trailing_zeros_or_negative_zero() {
         assert_eq!(milliseconds(4_218_499), "4218.4 ms");
         assert_eq!([number(2.0, 1), number(-0.04, 1), number(-1.254, 2)], ["2", "0", "-1.25"]);
         assert_eq!([px(3.0), px(-0.04), px(12.345), px(-1.25)], ["3", "0", "12.3", "-1.3"]);

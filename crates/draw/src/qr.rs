@@ -51,7 +51,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_long_link_gives_way_to_that_of_the_start() {
+    fn a_link_that_is_too_long_falls_back_to_the_start_link() {
         let (short, long) = ("https://x.example/#/m/AAAA", "x".repeat(LINK_MAX + 1));
         let code = of(short, Some("start")).unwrap();
         assert_eq!((code.link.as_str(), code.of_start), (short, false));
@@ -63,7 +63,7 @@ mod tests {
     }
 
     #[test]
-    fn the_path_covers_the_dark_squares() {
+    fn the_path_draws_as_many_squares_as_the_code_has_dark_modules() {
         let code = QrCode::encode_text("netsplit", QrCodeEcc::Low).unwrap();
         let dark = (0..code.size()).flat_map(|y| (0..code.size()).map(move |x| (x, y)));
         let dark = dark.filter(|(x, y)| code.get_module(*x, *y)).count() as i32;

@@ -189,7 +189,7 @@ mod tests {
     }
 
     #[test]
-    fn two_events_entry_by_entry() {
+    fn the_relation_of_two_events_is_explained_by_their_clocks() {
         let names = ["A", "B", "C"].map(str::to_owned);
         let sent = relation((1, &[1, 0, 0]), (2, &[1, 1, 0]));
         assert_eq!(word(sent.truth), "before");
@@ -203,7 +203,7 @@ mod tests {
     }
 
     #[test]
-    fn clocks_that_are_wrong_are_said_to_be() {
+    fn clocks_that_contradict_causality_are_reported_as_wrong() {
         let apart = relation((2, &[1, 0]), (1, &[0, 1]));
         let wrong = Relation { truth: Causality::Before, ..apart };
         let told = wrong.wrong().expect("the vectors say otherwise");

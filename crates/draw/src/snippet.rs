@@ -123,7 +123,7 @@ mod tests {
     }
 
     #[test]
-    fn an_element_asks_for_what_the_address_asks_for() {
+    fn the_element_snippet_has_attributes_that_match_the_url() {
         for (address, attributes) in [
             ("#/beacon?seed=7&servers=5", "lab=\"beacon\" seed=\"7\" servers=\"5\""),
             ("#/m/AbC_-9", "moment=\"AbC_-9\""),
@@ -152,7 +152,7 @@ mod tests {
     }
 
     #[test]
-    fn a_frame_leads_to_the_address() {
+    fn the_iframe_snippet_points_to_the_url() {
         let dark = Look { theme: "dark", language: "de", ..look() };
         assert_eq!(
             snippet(Form::Frame, "#/beacon?seed=7&servers=5", &dark, HOME),

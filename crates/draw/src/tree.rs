@@ -259,7 +259,7 @@ mod tests {
     }
 
     #[test]
-    fn branches_stand_below_what_counts_and_never_on_each_other() {
+    fn side_branches_are_drawn_below_the_main_chain_without_overlapping() {
         let main = |parent, level| node(parent, level, BlockBranchStatus::Main);
         let side = |parent, level| node(Some(parent), level, BlockBranchStatus::Side);
         // The main chain is 0 – 1 – 2 – 3 – 4. Blocks 1' and 2' fork from 0, 2" from 1, and 4' from 3.
@@ -278,7 +278,7 @@ mod tests {
     }
 
     #[test]
-    fn arrow_keys_lead_along_the_branches() {
+    fn arrow_keys_move_along_the_branches() {
         // The main chain is 0 – 1 – 2, and 1' forks from 0.
         let side = node(Some(0), 1, BlockBranchStatus::Side);
         let nodes = [
@@ -294,7 +294,7 @@ mod tests {
     }
 
     #[test]
-    fn what_follows_an_altered_one_is_broken() {
+    fn altering_a_block_breaks_it_and_its_descendants() {
         let nodes = vec![
             node(None, 0, BlockBranchStatus::Main),
             node(Some(0), 1, BlockBranchStatus::Main),

@@ -125,7 +125,7 @@ mod tests {
     }
 
     #[test]
-    fn whole_words_are_found_the_longest_first() {
+    fn glossary_terms_match_whole_words_and_the_longest_wins() {
         assert_eq!(marked("the log entry of term 4"), "the [log entry:2] of [term:0] 4");
         assert_eq!(
             marked("logs, Terms; determine the catalog"),
@@ -136,7 +136,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_is_lost_whatever_the_text() {
+    fn splitting_at_terms_preserves_the_text() {
         for text in ["", "x←5 in a log", "{n1 n2 | n3}", "…", "logé", "logss", "élog"] {
             let all: String = split_at_terms(text, WORDS)
                 .into_iter()
@@ -150,14 +150,14 @@ mod tests {
     }
 
     #[test]
-    fn text_is_found_whatever_its_case() {
+    fn text_search_is_case_insensitive() {
         assert!(contains("AppendEntries T4", "entries"));
         assert!(contains("AppendEntries T4", "t4"));
         assert!(!contains("Vote", "voter") && !contains("", "x"));
     }
 
     #[test]
-    fn formulas_are_found_whole() {
+    fn a_formula_is_kept_in_one_piece() {
         let parts: Vec<_> = split_at_formulas("So n − f ≥ 2f + 1, or R > W").collect();
         assert_eq!(parts, [("So ", false), ("n − f ≥ 2f + 1,", true), (" or ", false), ("R > W", true)]);
         assert!(split_at_formulas("a +").eq([("a +", false)]));

@@ -294,7 +294,7 @@ mod tests {
     }
 
     #[test]
-    fn branches_have_their_last_common_block() {
+    fn finds_ancestors_and_the_common_ancestor_of_two_branches() {
         let chain = chain();
         assert_eq!(chain.len(), 5);
         assert_eq!(chain.common_ancestor(Hash::of("d"), Hash::of("c'")).block.0, "b");
@@ -308,7 +308,7 @@ mod tests {
     }
 
     #[test]
-    fn what_follows_a_forgotten_block_is_forgotten() {
+    fn forgetting_a_block_also_forgets_its_descendants() {
         let mut chain = chain();
         chain.forget(Hash::of("c"));
         assert_eq!((chain.len(), chain.place(Hash::of("d"))), (3, None));

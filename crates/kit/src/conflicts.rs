@@ -86,7 +86,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_merged_list_has_everything_once() {
+    fn a_merged_list_has_each_item_once() {
         assert_eq!(merged(&["milk", "eggs, milk,"]), "eggs, milk");
     }
 }

@@ -285,7 +285,7 @@ mod tests {
     /// After two blind writes at one node, a client that has seen only the second must not overwrite the
     /// first.
     #[test]
-    fn a_version_that_nobody_saw_is_not_overwritten() {
+    fn a_write_does_not_overwrite_a_version_that_it_has_not_seen() {
         let (first, second) = (version("1", (0, 1), &[]), version("2", (0, 2), &[]));
         let third = version("3", (1, 1), &[(0, 2)]);
         assert_eq!(third.history().vector().display_text(&["n1".into(), "n2".into()]), "n1→#2  n2→1");
@@ -293,7 +293,7 @@ mod tests {
     }
 
     #[test]
-    fn the_last_writer_wins_whatever_it_had_seen() {
+    fn last_writer_wins_follows_timestamps_and_ignores_causality() {
         let mut siblings = version("1", (0, 7), &[]);
         siblings.merge_by_time(&version("2", (1, 3), &[(0, 7)]));
         assert_eq!(siblings.text().as_deref(), Some("1"));
@@ -301,7 +301,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn a_history_is_a_set(one in prop::collection::vec((0_u16..3, 1_u32..9), 0..12), two in prop::collection::vec((0_u16..3, 1_u32..9), 0..12)) {
+        fn a_version_set_behaves_like_a_set_of_dots(one in prop::collection::vec((0_u16..3, 1_u32..9), 0..12), two in prop::collection::vec((0_u16..3, 1_u32..9), 0..12)) {
             let sets = [&one, &two].map(|dots| dots.iter().copied().collect::<BTreeSet<_>>());
             let (left, right) = (history(&one), history(&two));
             prop_assert_eq!(left.covers(&right), sets[0].is_superset(&sets[1]));
@@ -315,7 +315,7 @@ mod tests {
 
         /// Each writer has seen a random subset of the existing versions.
         #[test]
-        fn merging_knows_no_order(writes in prop::collection::vec((0_u16..3, 0_u8..255), 1..9), turn in 0_usize..9) {
+        fn merging_siblings_is_commutative_and_idempotent(writes in prop::collection::vec((0_u16..3, 0_u8..255), 1..9), turn in 0_usize..9) {
             let mut all: Vec<Siblings> = Vec::new();
             for (node, seen) in writes {
                 let past = all.iter().enumerate().filter(|(place, _)| seen >> place & 1 == 1);

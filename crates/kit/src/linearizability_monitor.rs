@@ -411,7 +411,7 @@ mod tests {
     }
 
     #[test]
-    fn an_answer_must_be_possible() {
+    fn a_read_must_not_return_the_old_value_after_the_new_one() {
         let mut history = Register::new();
         history.write(1, 1);
         assert_eq!(history.read(2, None), Finding::Explained, "the write may come later");
@@ -426,7 +426,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_client_gave_up_may_happen_late_but_once() {
+    fn an_abandoned_write_can_take_effect_late_but_only_once() {
         let mut history = Register::new();
         history.write(1, 1);
         history.0.give_up(NodeId(1), None);
@@ -438,7 +438,7 @@ mod tests {
     }
 
     #[test]
-    fn what_had_no_effect_must_not_be_seen() {
+    fn a_write_that_had_no_effect_must_not_be_read() {
         let mut history = Register::new();
         history.write(1, 1);
         let mut other = Register(history.0.clone());
@@ -449,7 +449,7 @@ mod tests {
     }
 
     #[test]
-    fn many_writes_that_nobody_waits_for_cost_little() {
+    fn many_abandoned_writes_stay_within_the_search_limit() {
         let mut history = Register::new();
         for number in 0..200 {
             history.write(number, number.into());
@@ -460,7 +460,7 @@ mod tests {
     }
 
     #[test]
-    fn too_much_to_look_at_is_unknown() {
+    fn too_many_concurrent_writes_make_the_verdict_unknown() {
         let mut history = Register::new();
         (0..20).for_each(|number| history.write(number, number.into()));
         assert_eq!(history.wrote(3), Finding::Unsure);

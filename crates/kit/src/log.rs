@@ -171,7 +171,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_discarded_is_out_of_reach() {
+    fn discarded_entries_are_visible_only_to_checkers() {
         let mut log = log(&[1, 1, 4, 4]);
         let whole = log.clone();
         log.discard_to(2);

@@ -65,7 +65,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_difference_shows_on_its_way_to_the_root_and_nowhere_else() {
+    fn a_changed_key_changes_only_the_hashes_on_its_path_to_the_root() {
         let keys = ["a", "b", "c", "d", "e", "f", "g", "h", "i", "j"];
         let tree = |changed: &str| Tree::of(keys.map(|key| (key, if key == changed { 2 } else { 1 })));
         let usual = tree("");

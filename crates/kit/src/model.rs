@@ -326,7 +326,7 @@ mod tests {
     }
 
     #[test]
-    fn a_register_holds_what_was_written_last() {
+    fn a_register_holds_the_last_value_written() {
         let calls = [
             Call::Read,
             Call::Write(int(1)),
@@ -365,7 +365,7 @@ mod tests {
     }
 
     #[test]
-    fn a_model_knows_its_calls() {
+    fn a_model_accepts_only_its_own_operations() {
         assert_eq!(Model::Counter.call("add", int(2)), Some(Call::Add(2)));
         assert_eq!(Model::Set.call("add", int(2)), Some(Call::Insert(int(2))));
         assert_eq!(Model::Register.call("cas", int(2)), None);

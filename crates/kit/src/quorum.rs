@@ -133,12 +133,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn majorities() {
+    fn a_majority_is_more_than_half() {
         assert_eq!([1, 2, 3, 4, 5, 31].map(majority), [1, 2, 2, 3, 3, 16]);
     }
 
     #[test]
-    fn what_a_majority_has_reached() {
+    fn finds_the_highest_value_that_a_majority_has_reached() {
         assert_eq!(reached_by_majority([7]), 7);
         assert_eq!(reached_by_majority([7, 3]), 3);
         assert_eq!(reached_by_majority([7, 3, 5]), 5);

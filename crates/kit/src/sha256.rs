@@ -81,13 +81,13 @@ mod tests {
 
     /// FIPS 180-4's example, as `printf abc | sha256sum` prints it.
     #[test]
-    fn it_is_what_sha256sum_says() {
+    fn the_hash_of_abc_matches_the_fips_example() {
         let known = "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad";
         assert_eq!(Hash::of("abc").to_string(), known);
     }
 
     #[test]
-    fn a_search_hashes_the_whole_text() {
+    fn a_nonce_search_hashes_the_prefix_followed_by_the_nonce() {
         let search = NonceSearch::new("nonce=");
         for number in [0, 7, 10, 1_234_567, u64::MAX] {
             assert_eq!(search.with(number), Hash::of(&format!("nonce={number}")));

@@ -69,7 +69,7 @@ mod tests {
     /// Figure 3 of the Dynamo paper: D2 descends from D1, D3 and D4 are concurrent descendants of D2, and D5
     /// is written by a client that has read D3 and D4.
     #[test]
-    fn figure_3_of_the_dynamo_paper() {
+    fn siblings_arise_and_merge_as_in_figure_3_of_the_dynamo_paper() {
         let mut kept = Vec::new();
         for (entries, siblings) in [(&[1][..], 1), (&[2], 1), (&[2, 1], 1), (&[2, 0, 1], 2), (&[3, 1, 1], 1)]
         {
@@ -81,7 +81,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_missing_at_the_end_is_nothing() {
+    fn missing_entries_count_as_zero() {
         assert!(vector(&[1]).covers(&vector(&[1, 0])) && vector(&[1, 0]).covers(&vector(&[1])));
         let mut merged = vector(&[1]);
         merged.merge(&vector(&[0, 2]));

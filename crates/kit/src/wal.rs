@@ -76,7 +76,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_crash_loses_what_was_not_forced() {
+    fn a_crash_loses_records_that_were_not_forced_to_disk() {
         let mut wal = Wal::default();
         wal.append("yes");
         wal.force();

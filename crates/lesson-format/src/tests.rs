@@ -29,7 +29,7 @@ fn one(name: &str) -> Role {
 }
 
 #[test]
-fn a_lesson_has_a_table_a_title_and_steps() {
+fn a_lesson_has_front_matter_a_title_and_steps() {
     let lesson =
         lesson("One *server*\nis **{leader}**.\n\n## Then\n\n- a `b`\n- [c](https://d.e)\n\n---\nEnd.\n");
     assert_eq!((&*lesson.lab, &*lesson.topic, lesson.seed), ("raft", "Consensus", Some(7)));
@@ -50,7 +50,7 @@ fn a_lesson_has_a_table_a_title_and_steps() {
 }
 
 #[test]
-fn every_directive_can_be_read() {
+fn directives_are_parsed_into_actions() {
     let read = moves(
         "say It *dies*.\ndo kill {leader}\nwait 1.5 s\nwait for leader elected within 500 ms, otherwise Nobody {leader}.\n\
          show diagram, {follower 2}\nhide {others}\nfocus {all followers}\nfocus nothing\npace follow\npace 1/10×\n\
@@ -79,7 +79,7 @@ fn every_directive_can_be_read() {
 }
 
 #[test]
-fn questions_are_answered_by_choosing_or_by_a_node() {
+fn multiple_choice_and_pick_a_node_questions_are_parsed() {
     let read = moves(
         "ask Who?\n- [ ] {leader} | No.\n- [x] Nobody | Yes.\nask Which?\nanswer {candidate}\nright Well done.\nwrong Not so.",
     );
@@ -92,7 +92,7 @@ fn questions_are_answered_by_choosing_or_by_a_node() {
 }
 
 #[test]
-fn each_mistake_is_told_with_its_place() {
+fn mistakes_are_reported_with_line_and_column() {
     for (body, line, column, why) in [
         ("<b>no</b>\n", 9, 1, "HTML can't be used here"),
         ("a ![x](y.png)\n", 9, 3, "an image can't be used here"),
@@ -127,7 +127,7 @@ fn each_mistake_is_told_with_its_place() {
 }
 
 #[test]
-fn the_table_is_read_with_care() {
+fn mistakes_in_the_front_matter_are_reported() {
     let found = |text: &str| -> Vec<String> {
         let (_, problems) = read(text);
         problems.into_iter().map(|p| format!("{}:{}: {}", p.place.line, p.place.column, p.wrong)).collect()

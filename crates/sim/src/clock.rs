@@ -109,7 +109,7 @@ mod tests {
 
     /// A worked example: A sends [1,0,0]; B receives [1,1,0]; B sends [1,2,0]; C receives [1,2,1].
     #[test]
-    fn the_worked_example() {
+    fn vector_clocks_match_the_worked_example() {
         let [mut a, mut b, mut c] = [0, 1, 2].map(|_| LogicalClock::new(3));
         a.tick(NodeId(0));
         b.merge(&a);

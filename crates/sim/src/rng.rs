@@ -193,7 +193,7 @@ mod tests {
 
     /// Reference vectors: a new version of a library, or another platform, must not change a run.
     #[test]
-    fn the_draws_are_pinned() {
+    fn random_draws_match_the_reference_vectors() {
         let mut stream = RandomStream::new(42, NodeId(3));
         let rolls: Vec<_> = (0..6).map(|_| stream.random_in_range(150_000, 300_000)).collect();
         let draws = MessageRandomDraws::for_message(42, NodeId(0), NodeId(1), 7);
@@ -217,7 +217,7 @@ mod tests {
 
     /// The mean of a mixture is the weighted mean of its components.
     #[test]
-    fn a_mixture_is_of_its_parts() {
+    fn the_mean_of_a_mixture_is_the_weighted_mean_of_its_parts() {
         let mut rng = RandomStream::new(3, NodeId(0));
         let mut mean = |delay: DelayDistribution| {
             (0..100_000).map(|_| delay.sample(rng.random_in_range(0, u64::MAX)) as f64).sum::<f64>()
@@ -241,7 +241,7 @@ mod tests {
 
     /// Across many seeds, the first draws of two nodes are uncorrelated.
     #[test]
-    fn streams_are_independent() {
+    fn the_first_draws_of_two_nodes_are_uncorrelated() {
         let draw =
             |seed, node| RandomStream::new(seed, NodeId(node)).random_in_range(0, 2_000) as f64 - 1_000.0;
         let both = |seed| draw(seed, 0) * draw(seed, 1);
@@ -251,7 +251,7 @@ mod tests {
     }
 
     #[test]
-    fn a_chance_is_what_it_says() {
+    fn random_booleans_are_true_with_the_given_probability() {
         let mut stream = RandomStream::new(1, NodeId(0));
         let hits = (0..100_000).filter(|_| stream.random_bool(Probability(250_000))).count();
         assert!((24_500..25_500).contains(&hits), "{hits}");

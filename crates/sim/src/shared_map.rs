@@ -123,7 +123,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn it_is_what_a_tree_map_is(keys in prop::collection::vec((any::<bool>(), 0_u32..2_000), 0..1_500)) {
+        fn a_shared_map_and_its_forks_behave_like_a_btree_map(keys in prop::collection::vec((any::<bool>(), 0_u32..2_000), 0..1_500)) {
             let (mut map, mut tree) = (SharedMap::default(), BTreeMap::new());
             let mut forks = Vec::new();
             for (counts, key) in keys {

@@ -148,7 +148,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_fork_shares_and_then_parts() {
+    fn a_clone_and_its_original_change_independently() {
         let mut one: SharedVec<u32> = (0..200).collect();
         let mut two = one.clone();
         two.push(200);
@@ -163,7 +163,7 @@ mod tests {
     }
 
     #[test]
-    fn a_curve_never_gets_long() {
+    fn downsampling_bounds_the_length_and_keeps_both_ends() {
         let mut curve = SharedVec::new();
         (0..100_000).for_each(|x| curve.push_with_downsampling(x));
         assert!((POINTS_MAX / 2..=POINTS_MAX).contains(&curve.len()), "{}", curve.len());
@@ -172,7 +172,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_forgotten_keeps_its_numbers() {
+    fn forgetting_a_prefix_keeps_the_remaining_indexes() {
         let mut list: SharedVec<u32> = (0..200).collect();
         let whole = list.clone();
         list.forget_before(130);

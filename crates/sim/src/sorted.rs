@@ -171,7 +171,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn it_is_what_a_tree_map_is(steps in prop::collection::vec((0_u8..3, 0_u16..20, 0_u32..9), 0..60)) {
+        fn a_sorted_map_behaves_like_a_btree_map(steps in prop::collection::vec((0_u8..3, 0_u16..20, 0_u32..9), 0..60)) {
             let (mut map, mut tree) = (SortedMap::default(), BTreeMap::new());
             for (what, key, value) in steps {
                 match what {
@@ -187,13 +187,13 @@ mod tests {
         }
 
         #[test]
-        fn numbers_order_as_their_keys(a in -1e9..1e9_f64, b in -1e9..1e9_f64) {
+        fn float_sort_keys_preserve_the_order(a in -1e9..1e9_f64, b in -1e9..1e9_f64) {
             prop_assert_eq!(a.partial_cmp(&b), Some(float_sort_key(a).cmp(&float_sort_key(b))));
         }
     }
 
     #[test]
-    fn equal_keys_keep_their_places() {
+    fn sorting_is_stable() {
         assert_eq!(sorted_indices([3, 1, 3, 0, 1]), [3, 1, 4, 0, 2]);
         assert_eq!(float_sort_key(0.0), float_sort_key(-0.0));
     }

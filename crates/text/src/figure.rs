@@ -93,12 +93,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn thousands_stand_apart() {
+    fn thousands_are_separated_by_commas() {
         assert_eq!([0, 999, 1_284, 1_000_000].map(thousands), ["0", "999", "1,284", "1,000,000"]);
     }
 
     #[test]
-    fn numbers_read_well() {
+    fn seconds_and_decimals_are_padded_and_rounded() {
         assert_eq!((seconds(4_218_400), seconds(83_000_000)), ("04.218".to_owned(), "83.000".to_owned()));
         assert_eq!(
             [fixed(2.0, 1), fixed(-0.04, 1), fixed(-1.256, 2), fixed(7.5, 0)],

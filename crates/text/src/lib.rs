@@ -243,7 +243,7 @@ mod tests {
     static GERMAN: Catalogue = Catalogue { code: "de", marks: (',', '.'), ..ENGLISH };
 
     #[test]
-    fn english_is_said_as_it_stands() {
+    fn english_texts_get_their_placeholders_and_plurals_without_a_translation() {
         let time = "4.2 s";
         assert_eq!(t!("Play"), "Play");
         assert_eq!(t!("Go to {time}", time), "Go to 4.2 s");
@@ -257,7 +257,7 @@ mod tests {
     }
 
     #[test]
-    fn another_language_has_its_own_words_order_and_numbers() {
+    fn a_translation_has_its_own_text_word_order_plurals_and_number_format() {
         speak(&GERMAN);
         assert_eq!(t!("Play"), "Play", "nothing is learnt yet");
         let part = written(&[
@@ -282,7 +282,7 @@ mod tests {
     }
 
     #[test]
-    fn a_language_is_learnt_in_parts_and_forgotten_for_another() {
+    fn catalogue_parts_load_once_and_are_dropped_when_the_language_changes() {
         static FRENCH: Catalogue = Catalogue { code: "fr", ..GERMAN };
         speak(&GERMAN);
         let part = |text, said| written(&[(None, text, &[said])]);

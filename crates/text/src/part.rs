@@ -61,7 +61,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_written_is_found_again() {
+    fn a_catalogue_part_round_trips_and_truncation_causes_no_panic() {
         let texts = |texts: &[&str]| texts.iter().map(|text| (*text).to_owned()).collect();
         let messages = BTreeMap::from([
             (u32::MAX, texts(&["Größe"])),

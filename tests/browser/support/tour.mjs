@@ -178,7 +178,7 @@ export function tour(engine, launch, missing) {
     assert.deepEqual(wrongExplanations(await browser.run(explanations, MISTAKES.map(([, code]) => inStart(code)))), []);
   });
   for (const page of PAGES) {
-    stop(`the page ${page[0]}`, async () => {
+    stop(`the page ${page[0]} opens without errors`, async () => {
       await home();
       assert.deepEqual(await browser.run(visit, page), []);
     });
@@ -188,19 +188,19 @@ export function tour(engine, launch, missing) {
     await browser.run(visit, ["#/lessons", "[data-lesson]"]);
     assert.deepEqual(await browser.run(drop, "000010 LEAD S0 became leader T1\n000020 LEAD S1 became leader T1\n"), []);
   });
-  stop("every dialog", async () => {
+  stop("nine lab dialogs open and close without errors", async () => {
     await home();
     await browser.run(visit, ["#/raft?seed=7", "[data-lab] [data-node]"]);
     for (const [title, steps] of Object.entries(DIALOGS)) assert.deepEqual(await browser.run(opened, title, steps), [], title);
   });
-  stop("nothing comes from another site", async () => {
+  stop("the CSP blocks a script from another origin", async () => {
     await home();
     const url = server.url.replace("127.0.0.1", "localhost");
     const [told] = await browser.run(stranger, `${url}/worker.js`);
     assert.match(told, /script-src.* blocked http:\/\/localhost/);
   });
   for (const sandbox of ["", 'sandbox="allow-scripts"']) {
-    stop(`a frame ${sandbox || "without a sandbox"}`, async () => {
+    stop(`an iframe ${sandbox || "without a sandbox"} reports the same time and event count as the native run`, async () => {
       await home();
       const { link, events } = native("run", "raft", "--seed", "7", "--until", `${LAB_MS}ms`);
       hosts["/host.html"] = framed(sandbox, `/?embed${link}`);

@@ -43,7 +43,7 @@ fn the_experiment_fills_table_4_as_it_was_published() {
 }
 
 #[test]
-fn a_crash_leaves_all_or_nothing() {
+fn crash_recovery_undoes_one_transaction_and_redoes_another() {
     let played = scene("crash");
     assert_eq!((played.milestones("undone"), played.milestones("redone")), (1, 1));
     assert_eq!((played.field(0, "alice"), played.field(0, "bob")), ("€100".to_owned(), "€120".to_owned()));
@@ -51,7 +51,7 @@ fn a_crash_leaves_all_or_nothing() {
 }
 
 #[test]
-fn each_weakness_shows_where_it_is_told() {
+fn scenes_violate_exactly_the_expected_properties() {
     for (id, violated) in [
         ("transfer", None),
         ("power-goes", Some("Durable")),
@@ -84,7 +84,7 @@ fn holds_but(settings: &[(&str, i64)], may: &[&str]) {
 }
 
 #[test]
-fn every_level_keeps_its_promise() {
+fn under_random_faults_only_the_weak_levels_can_lose_money() {
     for level in [0, 1, 2] {
         // The weaker levels lose updates.
         holds_but(&[("isolation", level)], &["Total Money"]);
@@ -95,7 +95,7 @@ fn every_level_keeps_its_promise() {
 }
 
 #[test]
-fn only_lasting_read_locks_keep_the_last_doctor_on_call() {
+fn long_read_locks_keep_a_doctor_on_call_under_random_faults() {
     for level in 0..=5 {
         let may: &[&str] = if matches!(level, 3 | 5) { &[] } else { &["Consistent"] };
         holds_but(&[("isolation", level), ("keeps", 1)], may);
@@ -169,7 +169,7 @@ fn table(world: &dyn Sim, name: &str) -> Vec<Vec<String>> {
 }
 
 #[test]
-fn the_read_only_anomaly_is_told_and_counted() {
+fn the_read_only_anomaly_is_reported_and_counted() {
     let file = include_str!("../../cases/acid-read-only-anomaly.json");
     let (world, told) = told_in_file(file, 200, "acid.read-only-anomaly");
     assert!(matches!(&told[..], [(101, facts)] if facts[0] == "T3"), "{told:?}");
@@ -181,7 +181,7 @@ fn the_read_only_anomaly_is_told_and_counted() {
 }
 
 #[test]
-fn write_skew_among_three_transactions_is_told() {
+fn write_skew_among_three_transactions_is_a_serialization_anomaly() {
     let inputs = [
         (10, "c1 read row=alice"),
         (10, "c2 read row=bob"),
@@ -199,7 +199,7 @@ fn write_skew_among_three_transactions_is_told() {
 
 /// Hermitage found snapshot isolation under two other names.
 #[test]
-fn real_databases_have_other_names_for_snapshot_isolation() {
+fn the_table_lists_postgresql_and_oracle_names_for_snapshot_isolation() {
     let rows = table(&*world(acid(), &[], 1), "Real databases");
     let names: Vec<_> = rows.iter().filter(|row| row[3] == "snapshot").map(|row| &row[..2]).collect();
     assert_eq!(names, [["PostgreSQL", "repeatable read"], ["Oracle", "serializable"]]);

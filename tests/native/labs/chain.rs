@@ -11,7 +11,7 @@ fn scene(id: &str) -> Played {
 
 /// §3.1: the tail replies to every request.
 #[test]
-fn the_tail_answers_what_went_in_at_the_head() {
+fn the_tail_acknowledges_a_write_sent_to_the_head() {
     let played = scene("down-the-chain");
     assert_eq!(played.facts("chain.answers"), [["n3", "c1", "x←1"]]);
     assert_eq!(played.told("chain.answers")[0].0, 90);
@@ -21,7 +21,7 @@ fn the_tail_answers_what_went_in_at_the_head() {
 /// §4: once a head or tail failure is detected, the chain is unavailable for two message delays: one to
 /// notify the neighbour and the clients, and one for their next message.
 #[test]
-fn an_end_that_fails_is_missed_for_two_message_delays() {
+fn service_resumes_two_delays_after_a_head_or_tail_is_declared_dead() {
     let delays = 2 * 20;
     let head = scene("head-fails");
     let noticed = head.told("chain.taken-for-dead")[0].0;
@@ -33,7 +33,7 @@ fn an_end_that_fails_is_missed_for_two_message_delays() {
 }
 
 #[test]
-fn what_was_on_its_way_to_the_middle_is_sent_again() {
+fn updates_reach_the_tail_although_the_middle_server_fails() {
     let played = scene("middle-fails");
     assert_eq!(played.told("client.answered").len(), 2);
     assert_eq!(played.field(2, "updates"), "2");
@@ -47,7 +47,7 @@ fn a_server_rejoins_as_the_tail_with_every_update() {
 }
 
 #[test]
-fn only_one_tail_answers_reads() {
+fn replacing_a_live_tail_is_safe_but_bug_scenes_violate_consistency() {
     assert_eq!(scene("taken-for-dead").violated(), Vec::<&str>::new());
     let found = scene("taken-for-dead").reads(4).pop().and_then(|(_, value)| value);
     assert_eq!(found.as_deref(), Some("2"), "once n3 is let in again");
@@ -58,7 +58,7 @@ fn only_one_tail_answers_reads() {
 
 /// §5.1: with three servers, an update takes 94 ms and a query 7 ms.
 #[test]
-fn latencies_are_the_papers() {
+fn latencies_match_the_paper() {
     let played = scene("shared-work");
     let requests = played.world.client_operations().iter();
     let latencies = requests.filter_map(|request| Some((request.ended.as_ref()?.0 - request.invoked) / MS));
@@ -67,7 +67,7 @@ fn latencies_are_the_papers() {
 
 /// With 10% updates, a request costs the tail 6.5 ms on average, and a primary 9.5 ms.
 #[test]
-fn a_chain_has_more_throughput_than_a_primary() {
+fn chain_and_primary_throughput_match_their_work_per_request() {
     let plan = Plan::new(&lab("chain").about.experiments[0]);
     let point = plan.points().iter().position(|updates| *updates == 10).expect("it is measured");
     let [Sample::Counted(chain), Sample::Counted(primary)] = plan.run(point as u64).1[..] else {
@@ -107,13 +107,13 @@ fn is_consistent(case: &str) -> bool {
 }
 
 #[test]
-fn a_replaced_tail_is_only_wrong_about_keys_that_have_changed() {
+fn a_replaced_tail_is_stale_only_for_keys_that_have_changed() {
     let case = include_str!("../../cases/chain-other-key.json");
     assert!(is_consistent(case));
     assert!(!is_consistent(&case.replace("read to=n3 key=y", "read to=n3 key=x")));
 }
 
 #[test]
-fn a_read_can_miss_a_concurrent_write() {
+fn a_read_concurrent_with_a_write_does_not_violate_consistency() {
     assert!(is_consistent(include_str!("../../cases/chain-concurrent-read.json")));
 }

@@ -8,7 +8,7 @@ use netsplit_sim::{MS, NodeId, PropertyStatus, When};
 
 /// A partition leaves two rings behind unless nodes contact peers that they knew before it.
 #[test]
-fn two_rings_become_one_only_by_old_acquaintances() {
+fn two_rings_merge_only_if_nodes_contact_former_neighbours() {
     let closed = |id: &str| played(lab("chord"), id).violated().is_empty();
     assert_eq!(["ring-split", "two-rings-bug"].map(closed), [true, false]);
 }
@@ -45,7 +45,7 @@ fn a_join_that_meets_a_crashed_successor_is_repeated() {
 
 /// Timing out on live nodes breaks the paper's assumptions, so it must not count as a violation.
 #[test]
-fn timeouts_that_are_too_short_refute_nothing() {
+fn timeouts_that_are_too_short_cause_a_warning_but_no_violation() {
     for setting in [("patience", 25_000), ("period", 10_000)] {
         let mut world = world(lab("chord"), &[("nodes", 5), ("rate", 200), setting], 1);
         world.run(When::after_all_events_at(12_100 * MS), None);
@@ -59,7 +59,7 @@ fn timeouts_that_are_too_short_refute_nothing() {
 
 /// Stoica et al. 2001, §6.3: a lookup takes half of log₂ N steps on average.
 #[test]
-fn a_look_up_asks_half_of_log_n_nodes() {
+fn a_lookup_takes_half_of_log_n_hops_on_average() {
     for row in measured(lab("chord"), "steps", &[("nodes", "64,256,1024"), ("trials", "100")]) {
         let (Some(PublishedFigure::Mean(published)), Some(mean)) = (row.published[0], row.tallies[0].mean())
         else {
@@ -70,7 +70,7 @@ fn a_look_up_asks_half_of_log_n_nodes() {
 }
 
 #[test]
-fn timers_left_from_a_long_interval_refute_nothing() {
+fn timers_left_from_a_long_interval_cause_no_violation() {
     let inputs = [(100, run_command(NodeId(8), "join", &[])), (500, set("period", 200_000))];
     let played =
         scripted(lab("chord"), &[("rate", 0), ("outside", 1), ("period", 100_000_000)], 1, &inputs, 14_000);
@@ -78,7 +78,7 @@ fn timers_left_from_a_long_interval_refute_nothing() {
 }
 
 #[test]
-fn a_node_without_a_route_says_so_and_is_not_suspected() {
+fn a_lookup_routes_around_only_the_crashed_node() {
     let inputs = [(100, "kill n2"), (150, "n1 look-up key=lamp")];
     let played = leaders::scripted("chord", "rate=0 successors=1", 1, &inputs, 3_000);
     let detours = played.facts("chord.goes-round");

@@ -11,7 +11,7 @@ fn scene(id: &str) -> Played {
 
 /// The clock is off by half the difference between the two delays, and the computer can't detect the error.
 #[test]
-fn a_slower_way_back_is_never_noticed() {
+fn asymmetric_delays_offset_a_clock_by_half_their_difference() {
     let slow = scene("slow-back");
     let off = slow.facts("clock-sync.off-after-all");
     assert!(!off.is_empty() && off.iter().all(|facts| facts[2] == "20 ms"), "{off:?}");
@@ -27,7 +27,7 @@ fn a_slower_way_back_is_never_noticed() {
 
 /// A wrong time server is outvoted by three others, but misleads every computer if it is the only server.
 #[test]
-fn a_wrong_server_counts_only_where_it_is_the_only_one() {
+fn a_wrong_time_server_misleads_alone_but_is_outvoted_among_four() {
     assert_eq!(scene("wrong-server").violated(), ["Within Its Bound"]);
     let four = scene("one-of-four");
     assert!(four.violated().is_empty() && four.milestones("left out") > 0);
@@ -84,7 +84,7 @@ fn a_restarted_berkeley_master_is_obeyed() {
 }
 
 #[test]
-fn the_servers_that_are_left_set_the_clock_if_they_are_a_majority() {
+fn surviving_servers_set_the_clock_only_if_they_are_a_majority() {
     let three = [(0, "kill time1"), (0, "kill time2"), (0, "kill time3")];
     for (sources, dead, is_set) in [(3, 1, true), (3, 2, false), (5, 2, true), (5, 3, false)] {
         let settings = format!("method=several-servers computers=1 sources={sources}");
@@ -134,7 +134,7 @@ fn on_slow_links_the_master_goes_on_averaging_without_a_dead_computer() {
 }
 
 #[test]
-fn a_master_with_a_wrong_clock_leaves_its_own_out() {
+fn a_master_leaves_its_own_wrong_clock_out_of_the_average() {
     let inputs = [(10, "skew n1 offset=3000 drift=0")];
     let played = scripted("clock-sync", "method=each-other computers=4", 1, &inputs, 20_000);
     assert!(!played.told("clock-sync.leaves-itself-out").is_empty());

@@ -50,7 +50,7 @@ impl Played {
 
 /// A sends [1,0,0]; B receives [1,1,0]; B sends [1,2,0]; C receives [1,2,1].
 #[test]
-fn the_worked_example() {
+fn clocks_match_the_worked_example() {
     let played = played("worked-example");
     let events: Vec<_> = ["A1", "B1", "B2", "C1"].map(|name| played.own(name)).into();
     assert_eq!(events, [(1, vec![1, 0, 0]), (2, vec![1, 1, 0]), (3, vec![1, 2, 0]), (4, vec![1, 2, 1]),]);
@@ -63,7 +63,7 @@ fn the_worked_example() {
 /// The simulator counts the same events as the processes, so the clocks on screen never contradict each
 /// other.
 #[test]
-fn the_clocks_that_processes_keep_are_those_of_the_world() {
+fn the_clocks_of_the_processes_match_those_of_the_simulator() {
     for scene in lab("clocks").about.scenes.iter().filter(|scene| !scene.id.ends_with("-bug")) {
         let played = support::play(lab("clocks"), scene);
         for event in played.trace.events.iter() {
@@ -75,7 +75,7 @@ fn the_clocks_that_processes_keep_are_those_of_the_world() {
 
 /// The vectors [2,0,0] and [0,2,0] are concurrent.
 #[test]
-fn a_concurrent_pair() {
+fn concurrent_events_have_incomparable_vectors() {
     let played = played("concurrent");
     let (a, b) =
         (played.clock_at("A2").displayed_logical_clock(), played.clock_at("B2").displayed_logical_clock());
@@ -84,7 +84,7 @@ fn a_concurrent_pair() {
 }
 
 #[test]
-fn ordered_yet_concurrent() {
+fn lamport_timestamps_can_order_concurrent_events() {
     let played = played("ordered-yet-concurrent");
     let (a, b) =
         (played.clock_at("A1").displayed_logical_clock(), played.clock_at("B2").displayed_logical_clock());
@@ -94,7 +94,7 @@ fn ordered_yet_concurrent() {
 
 /// Ordering by (C, process) is consistent with happened-before and lists every event exactly once.
 #[test]
-fn the_total_order() {
+fn the_total_order_respects_causality_and_breaks_ties_by_process() {
     let played = played("total-order");
     let rows = played.table("Total order");
     assert_eq!(rows.len(), 10);
@@ -113,7 +113,7 @@ fn the_total_order() {
 }
 
 #[test]
-fn messages_that_wait_to_be_delivered() {
+fn messages_are_held_for_delivery_by_hand() {
     let played = played("by-hand");
     assert!(played.world.holds_messages());
     assert_eq!(played.trace.messages.iter().filter(|message| message.due == Micros::MAX).count(), 3);
@@ -121,7 +121,7 @@ fn messages_that_wait_to_be_delivered() {
 }
 
 #[test]
-fn siblings_that_merge() {
+fn concurrent_carts_become_siblings_and_are_merged() {
     let played = played("cart");
     assert_eq!((played.milestones("siblings"), played.milestones("siblings merged")), (1, 1));
     assert!(played.told("clocks.siblings")[0].1.contains("bread milk ∥ eggs milk"));
@@ -131,7 +131,7 @@ fn siblings_that_merge() {
 
 /// Merging siblings never loses a write, but it can bring back a deleted item.
 #[test]
-fn what_was_taken_out_is_back() {
+fn a_removed_item_reappears_when_carts_are_merged() {
     let played = played("cart-comes-back");
     let carts = played.table("Carts");
     let of = |process: &str| carts.iter().find(|row| row[0] == process).map(|row| row[1].clone());
@@ -139,7 +139,7 @@ fn what_was_taken_out_is_back() {
 }
 
 #[test]
-fn the_last_write_wins() {
+fn last_write_wins_loses_a_concurrent_write() {
     let played = played("last-write-wins-bug");
     assert_eq!(played.violated(), ["No Write Lost"]);
     let c: Vec<_> = played.table("Carts").into_iter().filter(|row| row[0] == "C").collect();
@@ -148,7 +148,7 @@ fn the_last_write_wins() {
 }
 
 #[test]
-fn each_bug_breaks_what_its_rule_is_for() {
+fn bug_scenes_violate_the_expected_clock_conditions() {
     assert_eq!(played("no-tick-bug").violated(), ["Clock Condition", "Strong Clock Condition"]);
     assert_eq!(played("no-maximum-bug").violated(), ["Clock Condition"]);
     assert_eq!(played("no-merge-bug").violated(), ["Strong Clock Condition"]);
@@ -177,7 +177,7 @@ fn settings(seed: u64) -> Vec<(&'static str, i64)> {
 }
 
 #[test]
-fn two_thousand_schedules_violate_nothing() {
+fn random_schedules_violate_nothing() {
     let length = 5 * SECOND;
     let setup = |seed| {
         let world = world(&settings(seed), seed);
@@ -190,7 +190,7 @@ fn two_thousand_schedules_violate_nothing() {
 /// For every pair of events in random runs, V(a) < V(b) if and only if the trace has a causal chain from a to
 /// b, made of messages and of consecutive events in one process.
 #[test]
-fn vectors_tell_exactly_what_the_trace_recorded() {
+fn vector_clocks_capture_exactly_the_happened_before_relation() {
     for seed in 0..20 {
         let mut world = world(&settings(seed), seed);
         let inputs = support::schedule(&plan(lab("clocks"), &*world, SECOND, 30 * MS), seed);
@@ -244,7 +244,7 @@ fn every_property_can_be_violated() {
 
 /// Starting a process is not an event for either the processes' clocks or the simulator's.
 #[test]
-fn starting_does_not_tick() {
+fn starting_a_process_does_not_advance_its_clock() {
     let world = world(&[("rate", 0)], 1);
     let mut fork = world.fork();
     let mut trace = netsplit_sim::Trace::default();
@@ -257,7 +257,7 @@ fn starting_does_not_tick() {
 /// A held message that is delivered while the run is paused arrives within the same instant, and the delivery
 /// can be undone.
 #[test]
-fn what_is_delivered_arrives_at_once() {
+fn delivering_a_held_message_is_immediate_and_can_be_undone() {
     let scenario = netsplit_core::scenario::route::from_scene(lab("clocks"), "by-hand").expect("the scene exists");
     let (mut player, _) = netsplit_core::player::Player::from_scenario(&scenario).expect("a scene can be opened");
     player.seek_time(100 * MS);
@@ -272,7 +272,7 @@ fn what_is_delivered_arrives_at_once() {
 /// The diagram's chunks are drawn from left to right, so a label that extended into the next chunk would be
 /// crossed by that chunk's lines.
 #[test]
-fn no_label_in_the_diagram_reaches_into_the_next_piece() {
+fn no_label_in_the_diagram_extends_into_the_next_chunk() {
     use netsplit_draw::diagram::causal::Highlighter;
     use netsplit_draw::diagram::scale::{CHUNK, Lanes};
     use netsplit_draw::diagram::scene::{ChunkContext, Detail, clock_width};

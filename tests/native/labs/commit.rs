@@ -36,7 +36,7 @@ fn standing(world: &dyn Sim, name: &str) -> PropertyStatus {
 }
 
 #[test]
-fn a_transfer_commits_in_both() {
+fn a_transfer_commits_in_both_protocols() {
     for lab in [two(), three()] {
         let played = played(lab, "transfer");
         assert_eq!(balances(&played, 1), ["€70", "€130"]);
@@ -45,7 +45,7 @@ fn a_transfer_commits_in_both() {
 }
 
 #[test]
-fn one_no_aborts_all() {
+fn a_single_no_vote_aborts_the_transaction() {
     for lab in [two(), three()] {
         let played = played(lab, "one-no");
         assert_eq!(balances(&played, 1), ["€100", "€100"]);
@@ -81,7 +81,7 @@ fn two_phases_cost_3n_messages_and_three_cost_5n() {
 /// The coordinator crashes while the votes are in flight. Both banks block until it restarts at 2.2 s, and so
 /// does the other coordinator's transfer, which needs a locked account.
 #[test]
-fn two_phase_commit_blocks() {
+fn two_phase_commit_blocks_when_the_coordinator_crashes() {
     let played = played(two(), "coordinator-crash");
     assert_eq!(played.milestones("blocked"), 2);
     assert_eq!(played.told("commit.waits").len(), 2, "{:?}", played.told("commit.waits"));
@@ -94,7 +94,7 @@ fn two_phase_commit_blocks() {
 /// While the coordinator is down, Termination is pending rather than violated, and the lock's badge shows how
 /// long it has been held.
 #[test]
-fn blocked_is_pending_and_seen() {
+fn while_banks_are_blocked_termination_is_pending_and_the_lock_is_shown() {
     let lab = two();
     let scene = lab.scene("coordinator-crash").expect("the scene exists");
     let mut world = world(lab, scene.settings, scene.seed);
@@ -121,7 +121,7 @@ fn answers(played: &Played) -> Vec<(u64, u64, String)> {
 }
 
 #[test]
-fn clients_are_answered_when_the_coordinator_knows() {
+fn clients_are_answered_when_the_coordinator_has_decided() {
     let answer = |from, to, word: &str| (from, to, word.to_owned());
     assert_eq!(answers(&played(two(), "bank-recovers")), [answer(100, 142, "committed")]);
     assert_eq!(answers(&played(three(), "bank-recovers")), [answer(100, 244, "committed")]);
@@ -132,7 +132,7 @@ fn clients_are_answered_when_the_coordinator_knows() {
 }
 
 #[test]
-fn a_bank_keeps_its_promise_after_a_crash() {
+fn a_bank_that_recovers_in_doubt_still_commits() {
     let played = played(two(), "bank-recovers");
     assert_eq!(played.milestones("recovered in doubt"), 1);
     assert_eq!(balances(&played, 1), ["€70", "€130"]);
@@ -140,14 +140,14 @@ fn a_bank_keeps_its_promise_after_a_crash() {
 }
 
 #[test]
-fn a_bank_that_crashed_before_its_vote_makes_it_abort() {
+fn a_bank_that_crashes_before_voting_causes_an_abort() {
     let played = played(two(), "bank-crashes-before-vote");
     assert_eq!((played.milestones("votes missing"), played.milestones("aborted")), (1, 1));
     assert_eq!(balances(&played, 1), ["€100", "€100"]);
 }
 
 #[test]
-fn a_bank_that_knows_helps() {
+fn cooperative_termination_commits_without_the_coordinator() {
     let played = played(two(), "cooperative");
     assert_eq!(balances(&played, 1), ["€70", "€130"]);
     assert_eq!(played.milestones("helped"), 1);
@@ -155,7 +155,7 @@ fn a_bank_that_knows_helps() {
 }
 
 #[test]
-fn what_is_not_in_the_log_was_aborted() {
+fn a_transaction_missing_from_the_log_is_presumed_aborted() {
     let played = played(two(), "presumed-abort");
     assert_eq!(played.milestones("presumed abort"), 2);
     assert_eq!(played.told("commit.forgets").len(), 1);
@@ -226,7 +226,7 @@ fn with_quorums_the_majority_decides_and_the_minority_waits() {
 }
 
 #[test]
-fn quorums_survive_everything_that_breaks_plain_three_phase_commit() {
+fn quorums_survive_the_four_scenes_that_break_three_phase_commit() {
     for id in ["split", "pause", "late", "late-pre-commit"] {
         let scene = three().scene(id).expect("the scene exists");
         let mut world = world(three(), &[scene.settings, &[("quorum", 1)]].concat(), scene.seed);
@@ -237,18 +237,18 @@ fn quorums_survive_everything_that_breaks_plain_three_phase_commit() {
 }
 
 #[test]
-fn an_abort_without_a_reason_is_seen() {
+fn an_unjustified_abort_violates_ac3() {
     assert_eq!(played(two(), "impatient").violated(), ["AC3 Abort Justified"]);
 }
 
 #[test]
-fn deciding_alone_loses_money() {
+fn deciding_unilaterally_violates_agreement_and_conservation_of_money() {
     assert_eq!(played(two(), "alone-bug").violated(), [AC1, "Money Conserved"]);
 }
 
 /// Uses the same crash, at the same time, as the two-phase commit scene.
 #[test]
-fn three_phase_commit_does_not_block() {
+fn three_phase_commit_does_not_block_when_the_coordinator_crashes() {
     let played = played(three(), "coordinator-crash");
     let aborts = told_at(&played, "commit.aborts");
     assert!(aborts.len() == 2 && aborts.iter().all(|at| *at < 1_000), "{aborts:?}");
@@ -257,7 +257,7 @@ fn three_phase_commit_does_not_block() {
 }
 
 #[test]
-fn a_new_coordinator_makes_the_uncertain_committable_first() {
+fn a_new_coordinator_makes_uncertain_banks_committable_and_commits() {
     let played = played(three(), "crash-between");
     assert_eq!((played.told("commit.tr4").len(), played.told("commit.committable").len()), (1, 2));
     assert_eq!(balances(&played, 1), ["€70", "€130"]);
@@ -265,14 +265,14 @@ fn a_new_coordinator_makes_the_uncertain_committable_first() {
 }
 
 #[test]
-fn a_recovered_bank_asks() {
+fn a_recovered_bank_commits_in_three_phase_commit() {
     let played = played(three(), "bank-recovers");
     assert_eq!(balances(&played, 1), ["€70", "€130"]);
     assert!(played.violated().is_empty());
 }
 
 #[test]
-fn a_total_failure_is_decided_when_all_are_back() {
+fn after_a_total_failure_the_decision_waits_for_recovery() {
     let played = played(three(), "total-failure");
     let decided = told_at(&played, "commit.total-failure");
     assert!(decided.len() == 1 && decided[0] > 1_400, "{decided:?}");
@@ -282,7 +282,7 @@ fn a_total_failure_is_decided_when_all_are_back() {
 /// With faults other than crashes, three-phase commit can commit at one bank and abort at another, and the
 /// checker reports it.
 #[test]
-fn silence_that_is_no_crash_breaks_agreement() {
+fn partitions_pauses_and_delays_break_agreement_in_three_phase_commit() {
     for scene in ["split", "pause", "late", "late-pre-commit"] {
         let played = played(three(), scene);
         assert!(played.violated().contains(&AC1), "{scene}: {:?}", played.violated());
@@ -294,7 +294,7 @@ fn silence_that_is_no_crash_breaks_agreement() {
 
 /// The late message is the only cause of the violation: without it, the scene's crashes are harmless.
 #[test]
-fn one_late_message_is_what_breaks_it() {
+fn without_the_late_message_the_same_crashes_violate_nothing() {
     for scene in ["late", "late-pre-commit"] {
         let scene = three().scene(scene).expect("the scene exists");
         let script = (scene.script)();
@@ -339,17 +339,17 @@ fn random_schedules_hold(lab: &'static Lab) {
 }
 
 #[test]
-fn two_phase_commit_withstands_everything() {
+fn two_phase_commit_violates_nothing_under_random_faults() {
     random_schedules_hold(two());
 }
 
 #[test]
-fn three_phase_commit_withstands_crashes() {
+fn three_phase_commit_violates_nothing_within_its_fault_model() {
     random_schedules_hold(three());
 }
 
 #[test]
-fn a_transfer_that_can_t_be_says_why() {
+fn an_invalid_transfer_is_rejected_with_an_explanation() {
     let mut world = world(two(), &[], 1);
     for (args, wanted) in [
         ([("from", "p9"), ("to", "p2"), ("amount", "1")], ["`transfer`", "`from`", "p1"]),
@@ -366,7 +366,7 @@ fn a_transfer_that_can_t_be_says_why() {
 /// Short timeouts make the banks ask for the decision often, but that must not count as blocking or as a long
 /// wait.
 #[test]
-fn asking_often_is_not_waiting_long() {
+fn short_decision_timeouts_are_not_mistaken_for_blocking() {
     for (lab, timeout, property) in [(two(), 10_000, "Termination"), (three(), 5_000, "Non-blocking")] {
         let mut world = world(lab, &[("decision_timeout", timeout), ("rate", 200)], 1);
         for at in (5_000..6_000).step_by(10) {

@@ -21,7 +21,7 @@ fn scene(id: &str) -> Played {
 
 /// Each scene shows behaviour that its consistency model allows but the next stronger model forbids.
 #[test]
-fn the_board_says_of_each_scene_what_was_promised() {
+fn the_board_gives_the_expected_verdicts_on_histories_from_scenes() {
     let standing = |id: &str, model: Consistency| {
         let played = scene(id);
         let board = consistency_board::of_run(played.world.client_operations(), played.world.node_names())
@@ -79,7 +79,7 @@ fn violated_without_tokens(model: (&str, i64), requests: &[Input]) -> Vec<&'stat
 }
 
 #[test]
-fn clients_are_judged_across_servers_and_keys() {
+fn violations_across_servers_and_keys_are_found_and_tokens_prevent_them() {
     let goes_back = [ask(C2, "n2", "x", None), ask(C2, "n3", "x", None)];
     assert_eq!(violated_without_tokens(("promise", 3), &goes_back), ["Monotonic Reads"]);
     let effect_first = [ask(C1, "n3", "y", Some("1")), ask(C3, "n3", "y", None), ask(C3, "n3", "x", None)];
@@ -102,7 +102,7 @@ fn a_request_made_by_hand_comes_from_the_servers_own_client() {
 /// Attiya and Welch 1994: apart from the round trip to the server, an operation either completes immediately
 /// or takes one broadcast.
 #[test]
-fn each_promise_costs_what_was_published() {
+fn response_times_of_each_model_match_attiya_and_welch() {
     let rows = measured(lab("consistency"), "response-times", &[("trials", "3")]);
     assert_eq!(rows.len(), 4);
     for row in &rows {

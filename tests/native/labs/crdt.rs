@@ -21,7 +21,7 @@ fn texts(id: &str) -> Vec<String> {
 }
 
 #[test]
-fn all_read_what_the_scenes_say() {
+fn scenes_end_with_the_expected_text_on_every_replica() {
     for (scene, text) in [
         ("same-place", "red big cake"),
         ("no-connection", "big cake, tea"),
@@ -49,7 +49,7 @@ fn replicas_converge_on_an_overbooked_party_unless_seats_are_in_escrow() {
 }
 
 #[test]
-fn choosing_the_same_title_twice_loses_nothing() {
+fn concurrent_writes_of_the_same_title_are_not_reported_as_a_conflict() {
     let (mut world, mut trace) = (world(lab("crdt"), &[("rate", 0)], 1), Trace::default());
     run(&mut *world, 10 * MS, &mut trace);
     for device in [NodeId(0), NodeId(1)] {
@@ -91,7 +91,7 @@ fn merged(copies: &[&(Note, netsplit_kit::dotted_versions::VersionSet)]) -> Stri
 proptest! {
     /// Shapiro et al. 2011, §2.3: the states form a semilattice.
     #[test]
-    fn merging_ignores_order_and_repetition(actions in prop::collection::vec((0_u16..3, 0_usize..6, 0_u32..7), 0..12)) {
+    fn merging_is_commutative_and_idempotent(actions in prop::collection::vec((0_u16..3, 0_usize..6, 0_u32..7), 0..12)) {
         let command = |(device, what, at): &(u16, usize, u32)| {
             let (at, thing) = (at.to_string(), ["tea", "cups"][*at as usize % 2]);
             let (name, args) = [
@@ -115,7 +115,7 @@ proptest! {
 }
 
 #[test]
-fn a_device_removes_only_guests_that_it_counts() {
+fn a_device_cannot_remove_more_guests_than_it_has_counted() {
     let guests = |by| run_command(NodeId(0), "guests", &[("guests", by)]);
     let inputs = [(10, guests("2")), (20, guests("-3")), (30, guests("-2")), (40, guests("-1"))];
     let played = scripted(lab("crdt"), &[("rate", 0)], 1, &inputs, 500);

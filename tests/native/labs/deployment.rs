@@ -12,7 +12,7 @@ fn scene(id: &str) -> Played {
 
 /// Rolling out a good version causes no failed requests, unless all servers restart at the same time.
 #[test]
-fn one_by_one_nobody_notices() {
+fn rolling_and_blue_green_fail_no_requests_but_restarting_all_does() {
     let failed = |id: &str| scene(id).field(0, "failed");
     assert_eq!(["one-by-one", "blue-green"].map(failed), ["0", "0"]);
     assert_ne!(failed("all-at-once"), "0");
@@ -21,7 +21,7 @@ fn one_by_one_nobody_notices() {
 /// The number of failed requests is the canary's share of the traffic, times its error rate, times how long
 /// it serves.
 #[test]
-fn a_canary_hurts_its_share() {
+fn a_bad_canary_fails_requests_in_proportion_to_its_traffic() {
     for row in measured(lab("deployment"), "hurt", &[("servers", "2,5"), ("trials", "40")]) {
         let Some(Some(PublishedFigure::Mean(published))) = row.published.first() else {
             panic!("{}", row.label)
@@ -38,7 +38,7 @@ const CANARY: (&str, i64) = ("strategy", 3);
 const PROMOTED: &str = "A Bad Version Reaches Few";
 
 #[test]
-fn silence_promotes_no_canary() {
+fn a_canary_with_too_little_traffic_is_not_promoted() {
     let played = scene("too-little-traffic");
     assert_eq!(played.facts("deployment.too-few"), [["balancer", "0", "20"]]);
     assert_eq!((played.milestones("does well"), played.milestones("does badly")), (0, 1));
@@ -170,7 +170,7 @@ fn a_request_is_not_dropped_if_its_duplicate_is_served() {
 }
 
 #[test]
-fn going_back_with_a_feature_flag_restarts_no_server() {
+fn rolling_back_with_a_feature_flag_reinstalls_no_old_version() {
     let inputs = [(7_000, "balancer back")];
     let played = leaders::scripted("deployment", "strategy=a-feature-flag rate=30", 1, &inputs, 12_000);
     assert_eq!(played.milestones("switched off"), 1);

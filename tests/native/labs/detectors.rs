@@ -23,21 +23,21 @@ fn compare(id: &str, settings: &[(&str, &str)]) {
 /// Das, Gupta and Motivala 2002, §3.1: a crash is first detected after e / (e − 1) periods on average,
 /// regardless of group size.
 #[test]
-fn the_first_one_notices_soon() {
+fn swims_time_to_first_detection_matches_the_paper() {
     compare("detection", &[("members", "5,40"), ("trials", "300")]);
 }
 
 /// Das, Gupta and Motivala 2002: each member sends two messages per period, regardless of group size. With
 /// heartbeats, it sends one to every other member.
 #[test]
-fn watching_costs_each_the_same() {
+fn load_per_member_is_constant_with_swim_and_linear_with_heartbeats() {
     compare("load", &[("members", "5,40")]);
     compare("load", &[("members", "5,20"), ("swim", "off")]);
 }
 
 /// A member that one peer can't hear may still be heard by all the others.
 #[test]
-fn a_slow_link_accuses_only_from_one_side() {
+fn a_slow_link_causes_one_sided_suspicion_unless_probes_are_indirect() {
     let wrong = scene("slow-link").facts("detectors.wrongly");
     assert!(!wrong.is_empty() && wrong.iter().all(|facts| *facts == ["n1", "n3"]), "{wrong:?}");
     assert_eq!(scene("others-ask").milestones("wrongly suspected"), 0);
@@ -50,7 +50,7 @@ fn chart(world: &dyn Sim) -> LineChart {
 
 /// The chart computes φ from the formula while the applications use a lookup table, so check that they agree.
 #[test]
-fn each_application_reacts_when_phi_reaches_its_line() {
+fn each_application_reacts_when_phi_reaches_its_threshold() {
     let played = scene("thresholds");
     let (crash, _) = played.told("world.crashed")[0];
     let sentences =
@@ -90,7 +90,7 @@ fn the_chart_follows_a_crash_with_every_method() {
 
 /// The `fixed-or-learned` comparison opens at the same time as the `uneven` scene.
 #[test]
-fn once_its_windows_are_full_phi_accrual_makes_no_false_suspicions_but_a_fixed_timeout_does() {
+fn after_warm_up_phi_accrual_avoids_the_false_suspicions_of_a_timeout() {
     let uneven = lab("detectors").scene("uneven").expect("it exists");
     let mistakes = [0, 1].map(|method| {
         let settings = [uneven.settings, &[("method", method)]].concat();
@@ -117,7 +117,7 @@ const LIFEGUARD: [(&str, i64); 2] = [("method", 2), ("lifeguard", 1)];
 /// A member that knows of only two accusers waits 1.7 times the suspicion timeout. With three, it waits
 /// exactly one timeout.
 #[test]
-fn lifeguard_spreads_confirmations() {
+fn lifeguard_confirmations_shorten_the_suspicion_timeout() {
     for seed in 1..=5 {
         let settings = [LIFEGUARD[0], LIFEGUARD[1], ("suspicion", 6_000_000)];
         let played = scripted(lab("detectors"), &settings, seed, &[(500, kill(NodeId(2)))], 15_000);
@@ -128,14 +128,14 @@ fn lifeguard_spreads_confirmations() {
 }
 
 #[test]
-fn a_dead_member_doesnt_make_the_others_doubt_themselves() {
+fn a_dead_member_causes_no_lasting_self_doubt_under_lifeguard() {
     let played = scripted(lab("detectors"), &LIFEGUARD, 1, &[(500, kill(NodeId(2)))], 20_000);
     assert!(played.told("detectors.doubts-itself").iter().all(|(at, _)| *at < 10_000));
 }
 
 /// §4.3: round-robin probing only adds a time bound. Random probing is also complete.
 #[test]
-fn random_probing_is_late_but_complete() {
+fn random_probing_violates_only_time_bounded_completeness() {
     let (world, _) = told_in_file(include_str!("../../cases/detectors-random-probing.json"), 60_000, "");
     let verdicts = world.verdicts().into_iter();
     let violated = verdicts.filter(|verdict| verdict.standing == PropertyStatus::Violated);

@@ -17,7 +17,7 @@ fn read(id: &str) -> Vec<String> {
 /// Ghemawat 2003, §3.3: a record can appear in a file twice, and a file survives the loss of most of its
 /// replicas.
 #[test]
-fn a_line_outlives_a_rack_and_can_be_in_the_file_twice() {
+fn a_record_survives_a_rack_failure_and_a_retry_can_duplicate_it() {
     assert_eq!(read("rack-burns"), ["ben reads: ann 1."]);
     let twice = scene("twice");
     assert_eq!((twice.milestones("twice"), twice.violated().len()), (1, 0));
@@ -25,7 +25,7 @@ fn a_line_outlives_a_rack_and_can_be_in_the_file_twice() {
 
 /// RFC 1813: NFS has no append operation, and clients cache the file.
 #[test]
-fn one_server_loses_a_line_and_shows_an_old_file() {
+fn nfs_overwrites_a_concurrent_append_and_reads_from_a_stale_cache() {
     assert_eq!(scene("one-server").milestones("overwritten"), 1);
     assert_eq!(read("remembers"), ["ben reads: ann 1.", "ben reads: ann 1."]);
 }
@@ -107,7 +107,7 @@ fn an_nfs_client_ignores_a_late_reply_to_an_earlier_operation() {
 }
 
 #[test]
-fn slow_heartbeats_leave_a_missing_replica_undecided() {
+fn with_slow_heartbeats_a_missing_replica_gives_an_unknown_verdict() {
     let inputs = [(50, "ann append"), (500, "kill v1"), (12_000, "restart v1")];
     for (repair, expected) in [("off", PropertyStatus::Unknown), ("on", PropertyStatus::Holds)] {
         let settings = format!("rate=0 every=2000 lease=6000 repair={repair}");

@@ -20,7 +20,7 @@ use netsplit_sim::{Input, MS, Micros, NodeFrame, NodeId, PropertyStatus, RunOutc
 use std::collections::BTreeSet;
 
 #[test]
-fn the_scenes_play_as_they_were_recorded() {
+fn every_scene_matches_its_golden_transcript() {
     speak_without_words();
     let mut differ = Vec::new();
     for lab in chosen_labs() {
@@ -59,7 +59,7 @@ fn opened(lab: &Lab) -> Playback {
 }
 
 #[test]
-fn every_lab_opens_alive() {
+fn every_lab_shows_a_non_routine_message_within_three_seconds() {
     let mut dull = Vec::new();
     for lab in chosen_labs() {
         let playback = opened(lab);
@@ -97,7 +97,7 @@ fn every_lab_opens_on_its_subject() {
 }
 
 #[test]
-fn a_lab_plays_on_after_the_scene_that_it_opens_on() {
+fn a_lab_does_not_pause_at_the_end_of_its_opening_scene() {
     for lab in chosen_labs() {
         let Some(scene) = lab.about.opening.scene.and_then(|id| lab.scene(id)) else { continue };
         let playback = opened(lab);
@@ -110,7 +110,7 @@ fn a_lab_plays_on_after_the_scene_that_it_opens_on() {
 }
 
 #[test]
-fn a_new_run_during_the_opening_has_clients_that_ask() {
+fn a_new_run_during_the_opening_scene_restores_the_request_rate() {
     let mut playback = opened(super::support::lab("placement"));
     assert_eq!(playback.player().world().setting("rate"), Some(0));
     playback.handle_msg(Side::Left, Msg::NewRun);
@@ -121,7 +121,7 @@ fn a_new_run_during_the_opening_has_clients_that_ask() {
 const POINT: f64 = 10.0;
 
 #[test]
-fn every_scene_comes_to_its_point_in_seconds() {
+fn every_scene_reaches_its_key_moment_within_ten_seconds() {
     let mut late = Vec::new();
     for lab in chosen_labs() {
         for scene in lab.about.scenes {
@@ -171,7 +171,7 @@ fn watch_to_a_pause(playback: &mut Playback, mut look: impl FnMut(&Player, f64))
 }
 
 #[test]
-fn every_scene_opens_before_its_fault_lasts_and_stops_at_its_end() {
+fn every_scene_starts_before_its_fault_runs_long_enough_and_pauses() {
     let mut wrong = Vec::new();
     for lab in chosen_labs() {
         for scene in lab.about.scenes {
@@ -210,7 +210,7 @@ fn every_scene_opens_before_its_fault_lasts_and_stops_at_its_end() {
 }
 
 #[test]
-fn every_challenge_waits_while_it_can_be_won() {
+fn every_challenge_pauses_for_the_reader_and_can_be_won_from_there() {
     for lab in chosen_labs() {
         for challenge in lab.about.challenges {
             let name = format!("{} {}", lab.about.id, challenge.id);
@@ -238,7 +238,7 @@ fn every_challenge_waits_while_it_can_be_won() {
 }
 
 #[test]
-fn undoing_shows_the_run_as_it_was() {
+fn undo_restores_the_previous_frame() {
     for lab in chosen_labs() {
         let mut player = Player::new(Setup::new(lab, Vec::new(), 1)).expect("a lab's own settings can be");
         // Test at the start and at the first snapshot, where no events need to be replayed.
@@ -269,7 +269,7 @@ fn drawn_scenes(lab: &'static Lab) -> impl Iterator<Item = (&'static Scene, Play
 }
 
 #[test]
-fn nodes_stay_where_they_are() {
+fn the_layout_does_not_shift_during_a_scene() {
     let mut wrong = BTreeSet::new();
     for lab in chosen_labs() {
         for (scene, mut player) in drawn_scenes(lab) {
@@ -297,7 +297,7 @@ fn nodes_stay_where_they_are() {
 }
 
 #[test]
-fn lines_join_only_nodes_that_talk() {
+fn links_join_only_kinds_of_node_that_exchange_messages() {
     let mut wrong = Vec::new();
     for lab in chosen_labs() {
         let (mut drawn, mut used) = (BTreeSet::new(), BTreeSet::new());
@@ -317,7 +317,7 @@ fn lines_join_only_nodes_that_talk() {
 }
 
 #[test]
-fn a_run_without_a_trace_is_the_same_run() {
+fn tracing_and_forking_do_not_change_a_run() {
     for lab in chosen_labs() {
         for scene in lab.about.scenes {
             let played = play(lab, scene);
@@ -346,7 +346,7 @@ fn trials_depend_on_nothing_but_their_number() {
 }
 
 #[test]
-fn a_search_strikes_roles_that_there_are() {
+fn fault_models_target_only_roles_that_exist() {
     for lab in chosen_labs() {
         let cast = Participants::of(&*world(lab, &[], 1));
         for role in lab.about.fault_model.targets {

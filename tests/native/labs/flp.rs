@@ -66,7 +66,7 @@ fn the_scenes_with_five_processes_differ_in_their_start() {
 }
 
 #[test]
-fn a_message_that_came_early_counts_for_the_outcomes() {
+fn a_message_that_arrived_early_counts_towards_the_valence() {
     let (world, told) = told_in_file(include_str!("../../cases/flp-valence.json"), 500, "flp.only-one");
     assert_eq!(can_come_out(&*world), ["possible", "no longer possible"]);
     assert_eq!(told, [(400, vec!["0".to_owned()])]);
@@ -140,7 +140,7 @@ fn assert_valence_is_right(world: &World<Process>, known: &mut BTreeMap<String, 
 }
 
 #[test]
-fn the_outcomes_are_right_in_every_configuration_of_the_first_round() {
+fn valence_matches_brute_force_in_round_1_with_three_processes() {
     for (n, t, ones) in starts().filter(|(n, ..)| *n == 3) {
         let (mut open, mut known) = (vec![by_hand(n, t, ones)], BTreeMap::new());
         let mut seen = BTreeSet::new();
@@ -157,7 +157,7 @@ fn the_outcomes_are_right_in_every_configuration_of_the_first_round() {
 /// If two processes start with each value, nothing can be decided before round 2, and 1 can't be decided
 /// before round 3.
 #[test]
-fn the_outcomes_are_right_along_random_runs_of_four_processes() {
+fn valence_matches_brute_force_along_random_runs_of_four_processes() {
     for (n, t, ones) in [(4, 1, 2), (4, 1, 3)] {
         let (everybody, mut known): (Vec<usize>, _) = ((0..n as usize).collect(), BTreeMap::new());
         for seed in 0..3 {
@@ -173,7 +173,7 @@ fn the_outcomes_are_right_along_random_runs_of_four_processes() {
 
 /// With the rule off, deciding one value doesn't prevent a decision for the other.
 #[test]
-fn a_value_that_will_be_decided_is_never_called_impossible() {
+fn with_premature_decisions_neither_value_is_called_impossible() {
     let scene = lab("flp").scene("too-early-bug").expect("the scene exists");
     let mut world = world(lab("flp"), scene.settings, scene.seed);
     let mut trace = Trace::default();
@@ -184,14 +184,14 @@ fn a_value_that_will_be_decided_is_never_called_impossible() {
 }
 
 #[test]
-fn without_one_they_agree_at_once() {
+fn all_three_processes_decide_without_the_adversary() {
     let played = scene("impossible");
     assert_eq!((played.milestones("decided"), played.milestones("outcome certain")), (3, 1));
 }
 
 /// The theorem in Ben-Or 1983: all processes decide with probability 1.
 #[test]
-fn a_coin_ends_it_whatever_the_adversary_does() {
+fn a_random_coin_leads_to_a_decision_despite_the_adversary() {
     for seed in 1..=200 {
         let mut world = world(lab("flp"), &[("adversary", 1), ("coin", 1)], seed);
         run(&mut *world, 20_000 * MS, &mut Trace::default());
@@ -201,7 +201,7 @@ fn a_coin_ends_it_whatever_the_adversary_does() {
 }
 
 #[test]
-fn somebody_who_is_dead_is_not_waited_for() {
+fn after_a_crash_the_others_run_rounds_without_deciding() {
     let played = scene("dead-or-slow");
     assert!(played.milestones("round for nothing") > 10);
     assert_eq!(played.milestones("decided"), 0);

@@ -12,12 +12,12 @@ fn decisions(played: &Played) -> (usize, usize) {
 }
 
 #[test]
-fn figure_1_three_generals_cannot_cope_with_one_traitor() {
+fn three_generals_cannot_tolerate_one_traitor_as_in_figure_1() {
     assert_eq!(scene("three").violated(), ["IC2"]);
 }
 
 #[test]
-fn figures_3_and_4_four_generals_can() {
+fn four_generals_tolerate_one_traitor_as_in_figures_3_and_4() {
     let (lieutenant, commander) = (scene("traitor-lieutenant"), scene("traitor-commander"));
     assert_eq!((lieutenant.violated(), decisions(&lieutenant)), (vec![], (3, 0)));
     assert_eq!(commander.violated(), Vec::<&str>::new());
@@ -26,20 +26,20 @@ fn figures_3_and_4_four_generals_can() {
 }
 
 #[test]
-fn figure_5_three_who_sign_can() {
+fn three_generals_agree_with_signed_messages_as_in_figure_5() {
     let played = scene("signed");
     assert_eq!((played.violated(), decisions(&played)), (vec![], (0, 2)));
 }
 
 #[test]
-fn two_traitors_take_seven_generals() {
+fn seven_generals_tolerate_two_traitors_but_four_do_not() {
     assert_eq!(scene("two-of-four").violated(), ["IC1"]);
     assert_eq!(scene("seven").violated(), Vec::<&str>::new());
 }
 
 /// §4: even with signatures, tolerating m traitors takes m + 1 rounds.
 #[test]
-fn two_traitors_who_sign_take_three_rounds() {
+fn signed_messages_need_three_rounds_to_tolerate_two_traitors() {
     let played = scene("one-round-short");
     assert_eq!(played.violated(), ["IC1"]);
     assert_eq!(played.facts("generals.withholds"), [["L3", "L2"]]);
@@ -68,7 +68,7 @@ fn a_commander_that_misses_its_round_is_not_loyal() {
 }
 
 #[test]
-fn an_order_takes_as_many_messages_as_the_paper_has() {
+fn the_number_of_messages_per_order_matches_the_paper() {
     let points = measured(lab("generals"), "byzantine-messages", &[]);
     let counted = points.iter().map(|point| point.tallies[0].mean());
     assert_eq!(counted.collect::<Vec<_>>(), [Some(9.0), Some(156.0)]);

@@ -43,7 +43,7 @@ fn a_record_is_acknowledged_when_all_in_sync_replicas_have_it() {
 }
 
 #[test]
-fn a_slow_follower_holds_a_record_up_until_it_leaves_the_set() {
+fn a_slow_follower_delays_a_record_until_it_leaves_the_isr() {
     let played = scene("slow-follower");
     assert!(played.violated().is_empty());
     let at = |id: &str, nth: usize| played.told(id)[nth].0;
@@ -53,7 +53,7 @@ fn a_slow_follower_holds_a_record_up_until_it_leaves_the_set() {
 }
 
 #[test]
-fn acks_1_loses_what_the_leader_alone_had_and_acks_all_does_not() {
+fn acks_1_loses_a_record_that_only_the_leader_had() {
     let lost = scene("acks-1");
     assert_eq!(lost.violated(), [ACKNOWLEDGED_LOST], "it was never committed");
     assert_eq!(lost.milestones("acknowledged record lost"), 1);
@@ -61,7 +61,7 @@ fn acks_1_loses_what_the_leader_alone_had_and_acks_all_does_not() {
 }
 
 #[test]
-fn all_in_sync_replicas_may_be_one() {
+fn acks_all_can_lose_a_record_when_the_isr_shrinks_to_one() {
     let alone = scene("alone");
     assert_eq!((alone.violated(), log(&alone, 1).as_str()), (vec![LOST, ACKNOWLEDGED_LOST], "x1"));
     let two = scene("min-insync");
@@ -74,7 +74,7 @@ fn all_in_sync_replicas_may_be_one() {
 }
 
 #[test]
-fn an_old_leader_deletes_what_an_unclean_election_lost() {
+fn an_old_leader_truncates_its_log_after_an_unclean_election() {
     let played = scene("unclean");
     assert_eq!(played.violated(), [LOST, "Consistent Read", ACKNOWLEDGED_LOST]);
     assert_eq!(played.told("isr.truncates").len(), 1);
@@ -82,7 +82,7 @@ fn an_old_leader_deletes_what_an_unclean_election_lost() {
 }
 
 #[test]
-fn scenario_1_of_kip_101_loses_a_record_only_by_high_watermark() {
+fn leader_epochs_prevent_the_loss_in_scenario_1_of_kip_101() {
     let by_watermark = scene("kip-101-loss");
     assert_eq!(
         (by_watermark.violated(), log(&by_watermark, 2).as_str()),
@@ -93,7 +93,7 @@ fn scenario_1_of_kip_101_loses_a_record_only_by_high_watermark() {
 }
 
 #[test]
-fn scenario_2_of_kip_101_lets_logs_diverge_only_by_high_watermark() {
+fn leader_epochs_prevent_the_divergence_in_scenario_2_of_kip_101() {
     let by_watermark = scene("kip-101-diverge");
     assert_eq!(by_watermark.violated(), ["Log Matching", ACKNOWLEDGED_LOST]);
     assert_eq!(logs(&by_watermark), ["x1 y1", "x1 z3"]);
@@ -190,7 +190,7 @@ fn a_fetch_from_before_a_crash_gets_no_broker_into_the_isr() {
 }
 
 #[test]
-fn the_story_tells_of_a_broker_that_restarts_within_its_session() {
+fn a_broker_that_restarts_within_its_session_leaves_the_isr() {
     let case = include_str!("../../cases/isr-fetch-from-before-a-crash.json");
     assert_eq!(told_in_file(case, 500, "isr.restarted").1[0].1, ["ctrl", "b2"]);
     assert_eq!(told_in_file(case, 500, "isr.shrinks").1[0].1[1], "b2");
@@ -210,7 +210,7 @@ fn min_insync_replicas_is_capped_at_the_replication_factor() {
 /// With acks=0 the producer doesn't wait, with acks=1 it waits for the leader, and with acks=all it waits for
 /// two more message delays.
 #[test]
-fn acks_costs_what_the_protocol_says() {
+fn each_acks_setting_takes_the_expected_number_of_message_delays() {
     for Measured { label, published, tallies } in measured(lab("isr"), "acks-latency", &[]) {
         let Some(PublishedFigure::Mean(delays)) = published[0] else {
             panic!("{label}: it follows from the protocol")
@@ -264,12 +264,12 @@ fn stuck(world: &dyn Sim) -> Option<String> {
 }
 
 #[test]
-fn schedules_with_all_settings_hold() {
+fn random_schedules_violate_nothing_that_their_settings_guarantee() {
     hold(&[]);
 }
 
 /// Brokers that lose unflushed data can lose records, but their logs must not diverge.
 #[test]
-fn logs_stay_the_same_when_power_fails() {
+fn logs_still_match_when_crashes_lose_unflushed_records() {
     hold(&[("flush_interval", 300_000)]);
 }

@@ -46,7 +46,7 @@ fn liveness(played: &Played) -> Option<PropertyStatus> {
 }
 
 #[test]
-fn a_raft_leader_without_a_quorum_makes_way() {
+fn a_raft_leader_without_a_quorum_steps_down() {
     let played = play(case("raft-quorum-loss-prevote"), 6_000);
     let stepped_down = played.told("raft.lost-quorum");
     assert!(matches!(stepped_down[..], [(850..=1_000, _)]), "{stepped_down:?}");
@@ -73,7 +73,7 @@ fn check_quorum_is_on_where_a_setting_needs_it() {
 }
 
 #[test]
-fn ignoring_candidates_does_not_stop_a_returning_server() {
+fn a_returning_server_deposes_the_leader_despite_leader_stickiness() {
     let inputs = [(500, "cut n5 | n1 n2 n3 n4"), (1_400, "heal")];
     assert_eq!(scripted("raft", "heed_leader=on", 14, &inputs, 1_500).told("raft.steps-down").len(), 1);
 }
@@ -95,7 +95,7 @@ const BY_HAND: &str = "servers=3 timeout_min=30000 timeout_max=60000 delay_min=1
 
 /// n1 leads terms 1 and 2. n2 rejects a late heartbeat of term 1, which must not confirm a read in term 2.
 #[test]
-fn a_round_of_an_earlier_term_confirms_no_read() {
+fn a_heartbeat_round_from_an_earlier_term_confirms_no_read() {
     let inputs = [
         (10, "n1 timeout-now"),
         (100, "c1 write to=n1 key=x value=1"),
@@ -137,7 +137,7 @@ fn a_rejected_snapshot_does_not_count_as_installed() {
 }
 
 #[test]
-fn one_failed_link_makes_multi_paxos_leaders_alternate_for_ever() {
+fn one_failed_link_keeps_multi_paxos_leaders_alternating() {
     let played = play(case("multipaxos-one-link-endless"), 20_000);
     let late = played.told("multi-paxos.steps-down").into_iter().filter(|(at, _)| *at > 15_000);
     assert!(late.count() > 10 && played.violated().is_empty());
@@ -156,7 +156,7 @@ fn a_multi_paxos_server_finds_out_that_it_has_become_the_only_member() {
 }
 
 #[test]
-fn zab_replaces_a_leader_that_hears_nobody() {
+fn zab_replaces_a_leader_that_receives_no_messages() {
     let played = play(Scenario { seed: 1, ..case("zab-deaf-leader") }, 3_000);
     let elected = played.told("zab.leads");
     assert!(matches!(elected[..], [_, (600..=1_100, _)]), "{elected:?}");
@@ -222,7 +222,7 @@ fn liveness_holds_under_load_but_not_without_a_leader_or_a_reply() {
 }
 
 #[test]
-fn a_removed_raft_server_puts_liveness_in_doubt() {
+fn a_removed_raft_server_makes_liveness_unknown_without_stickiness() {
     let after_removal =
         |settings| liveness(&scripted("raft", settings, 14, &[(600, "n1 remove-server server=n4")], 7_000));
     assert_eq!(after_removal(""), Some(PropertyStatus::Unknown));
@@ -230,7 +230,7 @@ fn a_removed_raft_server_puts_liveness_in_doubt() {
 }
 
 #[test]
-fn the_labs_open_on_their_subject() {
+fn default_runs_commit_or_elect_a_leader_within_ten_seconds() {
     for (id, milestone) in [("raft", "committed"), ("multi-paxos", "leader elected"), ("zab", "committed")] {
         let setup = Setup::new(lab(id), Vec::new(), route::DEFAULT_SEED);
         let mut player = Player::new(setup).expect("a lab's own settings can be");

@@ -20,7 +20,7 @@ fn equal_shares_overload_the_slower_server() {
 /// Mitzenmacher 2001: at 90% load, a request takes 2.61 service times with two choices and 2.03 with three. The
 /// formula is for very many servers; with 200, queues are a little longer.
 #[test]
-fn two_choices_change_everything() {
+fn response_times_with_two_and_three_choices_match_mitzenmacher() {
     let settings = [("choices", "2,3"), ("servers", "200"), ("time", "200"), ("trials", "6")];
     for row in measured(lab("load-balancing"), "choices", &settings) {
         let (Some(Some(PublishedFigure::Mean(published))), Some(mean)) =

@@ -5,7 +5,7 @@ use netsplit_kit::script::{kill, set};
 use netsplit_sim::{MS, NodeId, Panel, Trace, Value};
 
 #[test]
-fn the_rhyme_is_counted_whoever_dies() {
+fn the_top_word_count_is_right_despite_crashes_and_stragglers() {
     for id in ["count", "finished-work", "backup"] {
         let panels = played(lab("mapreduce"), id).world.panels();
         let Some(Panel::Table { rows, .. }) = panels.first() else { panic!("{id} has a table of words") };
@@ -17,7 +17,7 @@ fn the_rhyme_is_counted_whoever_dies() {
 
 /// Dean and Ghemawat 2004, §5.4: without backup tasks their sort took 1283 seconds, 44% longer.
 #[test]
-fn without_backup_tasks_it_takes_30_to_60_percent_longer() {
+fn without_backup_tasks_a_job_takes_30_to_60_percent_longer() {
     let rows = measured(lab("mapreduce"), "backup", &[("trials", "6")]);
     let mean = |place: usize| rows[place].tallies[0].mean().expect("it was measured");
     let longer = mean(0) / mean(1) - 1.0;
@@ -64,7 +64,7 @@ fn the_last_worker_finishes_the_job_alone() {
 }
 
 #[test]
-fn tasks_begun_at_a_slower_setting_refute_nothing() {
+fn tasks_begun_at_a_slower_setting_cause_no_violation() {
     let played =
         scripted(lab("mapreduce"), &[("word", 10_000_000)], 1, &[(500, set("word", 40_000))], 32_000);
     assert!(played.violated().is_empty());

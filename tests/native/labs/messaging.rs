@@ -9,7 +9,7 @@ fn scene(id: &str) -> Played {
 
 /// Acknowledging after packing can pack an order twice. Acknowledging before packing can lose it.
 #[test]
-fn nothing_is_delivered_exactly_once() {
+fn late_acks_can_duplicate_an_order_and_early_acks_can_lose_it() {
     let packed = |id: &str| scene(id).milestones("packed");
     assert_eq!(["order", "packer-dies", "packed-twice", "acknowledged-before"].map(packed), [1, 1, 2, 0]);
     assert_eq!(scene("acknowledged-before").milestones("lost"), 1);
@@ -67,7 +67,7 @@ fn a_stream_of_new_orders_does_not_put_off_a_retransmission() {
 }
 
 #[test]
-fn an_order_is_judged_by_the_settings_that_it_was_delivered_under() {
+fn an_order_is_checked_against_the_settings_at_its_delivery() {
     let lost = [(60, ORDER), (200, "set before off"), (300, "kill pack1")];
     assert_eq!(told_without_violation(r#""rate": "0", "before": "on""#, &lost, 400, "messaging.lost"), [300]);
     let overtaken = [(60, ORDER), (65, ORDER), (300, "kill pack1"), (600, "set by_customer on")];
@@ -106,7 +106,7 @@ fn an_order_in_flight_is_not_reported_as_lost() {
 }
 
 #[test]
-fn a_crashed_packer_loses_its_customers_without_acknowledgements_too() {
+fn customers_of_a_crashed_packer_are_reassigned_with_auto_ack_too() {
     let settings = r#""rate": "0", "before": "on", "by_customer": "on""#;
     let inputs = [(60, ORDER), (300, "kill pack1"), (400, ORDER)];
     assert_eq!(told_without_violation(settings, &inputs, 3_000, "messaging.packs"), [1_500]);

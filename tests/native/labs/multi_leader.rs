@@ -20,7 +20,7 @@ fn lost(id: &str) -> Vec<String> {
 
 /// Johnson and Thomas 1975: timestamps decide, even if they contradict the real order of the writes.
 #[test]
-fn the_latest_stamp_wins_and_not_the_last_write() {
+fn the_highest_timestamp_wins_even_over_a_later_write() {
     let (in_order, clock_ahead) = (lost("latest-wins"), lost("clock-ahead"));
     assert_eq!((in_order.len(), clock_ahead.len()), (3, 3));
     assert!(in_order.iter().all(|lost| lost == "1"), "{in_order:?}");

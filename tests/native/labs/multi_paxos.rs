@@ -13,14 +13,14 @@ fn chosen(played: &Played) -> Vec<String> {
 }
 
 #[test]
-fn promises_are_asked_for_once() {
+fn a_stable_leader_runs_phase_1_only_once() {
     let played = scene("steady");
     assert_eq!((played.milestones("prepare"), played.milestones("committed")), (1, 5));
 }
 
 /// Lamport 2001, §3: the new leader repeats phase 2 for slots 135 and 140, fills 136 and 137 with no-ops, and gives 141 to the next client.
 #[test]
-fn lamports_example_comes_out_as_he_tells_it() {
+fn a_new_leader_fills_gaps_with_no_ops_as_in_lamports_example() {
     let played = scene("gaps");
     assert_eq!(chosen(&played), ["135: x←135", "136: no-op", "137: no-op", "140: x←140", "141: x←141"]);
 }
@@ -34,7 +34,7 @@ fn slots_are_chosen_out_of_order_and_executed_in_order() {
 }
 
 #[test]
-fn new_members_are_in_force_as_many_slots_later_as_a_leader_may_be_ahead() {
+fn a_reconfiguration_is_followed_by_no_ops_until_it_takes_effect() {
     let played = scene("members");
     assert_eq!(chosen(&played), ["1: x←1", "2: new members", "3: no-op", "4: no-op", "5: no-op", "6: x←2"]);
 }
@@ -42,7 +42,7 @@ fn new_members_are_in_force_as_many_slots_later_as_a_leader_may_be_ahead() {
 /// Junqueira, Reed and Serafini 2011, Figure 1: Paxos can keep a change while losing the earlier change that
 /// it depends on.
 #[test]
-fn half_of_what_a_leader_did_can_stay_and_under_zab_it_cannot() {
+fn multi_paxos_can_violate_primary_order_where_zab_does_not() {
     let paxos = scene("figure-1");
     assert_eq!(chosen(&paxos), ["1: x←9", "2: y←2"]);
     let zab = play(lab("zab"), paxos.scene);

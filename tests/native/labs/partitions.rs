@@ -26,7 +26,7 @@ fn without_write_back_a_later_read_returns_an_older_value() {
 
 /// Each strategy is available on exactly the sides that the theorem allows.
 #[test]
-fn the_table_of_strategies_is_that_of_the_theorem() {
+fn each_strategy_is_available_on_the_sides_that_cap_allows() {
     let rows = measured(lab("partitions"), "same-split", &[("trials", "40")]);
     assert_eq!(rows.len(), 5);
     for row in &rows {

@@ -8,7 +8,7 @@ fn scene(id: &str) -> Played {
 }
 
 #[test]
-fn what_is_chosen_is_taken_over_by_whoever_comes_later() {
+fn a_later_proposer_adopts_the_chosen_value() {
     let played = scene("debit");
     assert_eq!((played.milestones("chosen"), played.milestones("taken over")), (2, 1));
     let learned = played.told("paxos.learns");
@@ -16,14 +16,14 @@ fn what_is_chosen_is_taken_over_by_whoever_comes_later() {
 }
 
 #[test]
-fn what_one_acceptor_has_accepted_may_have_been_chosen() {
+fn a_proposer_adopts_a_value_that_only_one_acceptor_has_accepted() {
     let played = scene("halfway");
     assert_eq!((played.milestones("taken over"), played.milestones("chosen")), (1, 1));
     assert!(played.violated().is_empty());
 }
 
 #[test]
-fn a_minority_promises_and_chooses_nothing() {
+fn a_proposer_in_the_minority_cannot_get_its_value_chosen() {
     let played = scene("minority");
     assert!(played.milestones("no majority") >= 2);
     let chosen = played.told("paxos.is-chosen");
@@ -31,14 +31,14 @@ fn a_minority_promises_and_chooses_nothing() {
 }
 
 #[test]
-fn two_can_outbid_each_other_for_as_long_as_one_watches() {
+fn duelling_proposers_livelock_and_choose_nothing() {
     let played = scene("duel");
     assert!(played.milestones("outbid") > 15);
     assert_eq!(played.milestones("chosen"), 0);
 }
 
 #[test]
-fn with_one_distinguished_proposer_it_comes_to_an_end() {
+fn a_distinguished_proposer_ends_the_duel() {
     let played = scene("one-gives-way");
     assert_eq!((played.milestones("gives way"), played.milestones("chosen")), (1, 1));
 }
@@ -65,7 +65,7 @@ fn a_learner_that_was_cut_off_asks_until_a_proposer_answers() {
 
 /// Each acceptor receives two requests, sends two replies and notifies both learners (§2.2, §2.3).
 #[test]
-fn one_value_takes_as_many_messages_as_there_are_steps() {
+fn choosing_a_value_takes_six_messages_per_acceptor() {
     let points = measured(lab("paxos"), "paxos-messages", &[]);
     let counted = points.iter().map(|point| point.tallies[0].mean());
     assert_eq!(counted.collect::<Vec<_>>(), [Some(18.0), Some(30.0), Some(42.0), Some(54.0)]);

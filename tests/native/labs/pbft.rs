@@ -35,7 +35,7 @@ fn a_request_takes_three_phases_and_29_messages() {
 }
 
 #[test]
-fn the_next_primary_carries_on_where_a_silent_one_stopped() {
+fn a_view_change_replaces_a_silent_primary() {
     let played = scene("silent-primary");
     assert!(played.violated().is_empty());
     assert_eq!((played.milestones("view changed"), played.milestones("client answered")), (1, 2));
@@ -43,7 +43,7 @@ fn the_next_primary_carries_on_where_a_silent_one_stopped() {
 }
 
 #[test]
-fn one_two_faced_primary_is_borne_where_three_of_four_must_agree() {
+fn an_equivocating_primary_is_tolerated_with_quorums_of_three_not_two() {
     let borne = scene("two-faced");
     assert!(borne.violated().is_empty());
     assert_eq!(borne.told("pbft.assigns-twice").len(), 1);
@@ -53,14 +53,14 @@ fn one_two_faced_primary_is_borne_where_three_of_four_must_agree() {
 }
 
 #[test]
-fn two_liars_of_four_set_the_honest_pair_against_each_other() {
+fn two_byzantine_replicas_of_four_make_the_honest_ones_diverge() {
     let played = scene("two-liars");
     assert!(played.violated().contains(&"Safety"));
     assert_eq!(executed(&played)[1..3], ["x←1", "x←2"]);
 }
 
 #[test]
-fn lies_of_one_replica_change_nothing() {
+fn a_wrong_digest_or_forged_reply_from_one_replica_is_tolerated() {
     let other_digest = scene("other-digest");
     assert!(other_digest.violated().is_empty());
     assert_eq!(executed(&other_digest), ["x←1"; 4]);
@@ -74,7 +74,7 @@ fn lies_of_one_replica_change_nothing() {
 }
 
 #[test]
-fn a_new_primary_cannot_hide_what_was_prepared() {
+fn a_new_primary_cannot_hide_a_prepared_request() {
     let played = scene("hidden-votes");
     assert!(played.violated().is_empty());
     assert_eq!(played.milestones("new view refused"), 3);
@@ -95,7 +95,7 @@ fn a_silent_replica_is_not_announced_as_the_new_primary() {
 }
 
 #[test]
-fn of_two_requests_with_one_timestamp_every_replica_executes_the_same() {
+fn all_replicas_skip_the_same_request_when_two_share_a_timestamp() {
     let played = scene("two-faced-client");
     assert!(played.violated().is_empty());
     let skipped = played.facts("pbft.skips");
@@ -134,7 +134,7 @@ fn a_slow_primary_is_never_suspected() {
 }
 
 #[test]
-fn numbers_are_given_out_up_to_the_high_water_mark() {
+fn a_request_beyond_the_high_watermark_waits_for_a_stable_checkpoint() {
     let played = scene("checkpoints");
     assert!(played.violated().is_empty());
     let (kept, stable) = (played.told("pbft.buffers"), played.told("pbft.stable"));
@@ -145,7 +145,7 @@ fn numbers_are_given_out_up_to_the_high_water_mark() {
 }
 
 #[test]
-fn prepared_is_not_enough_to_execute() {
+fn executing_without_the_commit_phase_violates_safety() {
     let at_once = scene("no-commit-bug");
     assert_eq!(at_once.violated(), ["Safety"]);
     assert_eq!(executed(&at_once), ["x←1", "x←2", "x←2", "x←2"]);
@@ -157,7 +157,7 @@ fn prepared_is_not_enough_to_execute() {
 /// Figure 1 of the paper has 1 REQUEST, n − 1 PRE-PREPARE, (n − 1)² PREPARE, n(n − 1) COMMIT and n REPLY
 /// messages.
 #[test]
-fn a_request_costs_what_figure_1_shows() {
+fn the_number_of_messages_per_request_matches_figure_1() {
     let points = measured(lab("pbft"), "messages", &[]);
     let counted = points.iter().map(|Measured { label, published, tallies }| {
         let Some(PublishedFigure::Mean(messages)) = published[0] else {
@@ -193,7 +193,7 @@ fn lies_and_faults(world: &dyn Sim, f: i64, seed: u64) -> Vec<(Micros, Input)> {
 
 /// Every client gets a reply even if the faulty replicas stay Byzantine for ever.
 #[test]
-fn f_liars_are_borne_for_ever() {
+fn f_byzantine_replicas_are_tolerated_under_random_faults() {
     let lab = lab("pbft");
     let setup = |seed: u64| {
         let f = 1 + i64::from(seed.is_multiple_of(4));

@@ -27,7 +27,7 @@ fn on_a_ring_keys_only_go_to_the_new_node() {
 
 /// Weil et al. 2006, §3.2: data with replicas in separate failure domains survives the loss of one domain.
 #[test]
-fn only_replicas_in_different_racks_survive_a_rack() {
+fn only_replicas_in_different_racks_survive_a_rack_failure() {
     let [apart, together] = ["rack-fails", "same-rack"].map(|id| played(lab("placement"), id));
     assert_eq!((apart.milestones("keys unavailable"), apart.milestones("read")), (0, 1));
     assert_eq!(together.milestones("read"), 0);
@@ -71,7 +71,7 @@ fn every_key_is_drawn_on_an_arc_of_its_node() {
 const OLD_LINK: &str = "#/m/AQlwbGFjZW1lbnQBBHJhdGUAAQACAAAKAAABBEdpdmUAwM8kwM8k0IYDAAgAB3Rha2UtaW4BBG5vZGUCbjbgpxL___________8BAAA3Ag";
 
 #[test]
-fn an_old_link_still_slows_a_kind_that_was_reworded() {
+fn an_old_link_still_delays_a_message_kind_that_was_renamed() {
     let Ok(Route::Lab(scenario)) = route::parse(OLD_LINK) else { panic!("it is of a lab") };
     let (player, _) = Player::from_scenario(&scenario).expect("it fits its lab");
     let is_move = |message: &&MessageRecord| message.style.kind.text() == "Transfer keys";
@@ -96,7 +96,7 @@ fn agrees(row: &Measured, measured: f64, error: f64) {
 }
 
 #[test]
-fn the_new_one_takes_its_share_and_no_more() {
+fn the_share_of_keys_that_move_when_a_node_joins_matches_the_theory() {
     for row in measured(lab("placement"), "moved", &[("trials", "4000")]) {
         let share = row.tallies[0].share().expect("something was measured");
         agrees(&row, share, (share * (1.0 - share) / 4_000.0).sqrt());
@@ -104,7 +104,7 @@ fn the_new_one_takes_its_share_and_no_more() {
 }
 
 #[test]
-fn more_points_make_shares_fairer() {
+fn load_imbalance_with_10_and_100_virtual_nodes_is_as_published() {
     for row in measured(lab("placement"), "spread", &[("points", "10,100"), ("trials", "40")]) {
         let tally = &row.tallies[0];
         agrees(&row, tally.mean().expect("something was measured"), tally.error().unwrap_or(0.0));
@@ -112,7 +112,7 @@ fn more_points_make_shares_fairer() {
 }
 
 #[test]
-fn timers_left_from_a_long_interval_refute_nothing() {
+fn timers_left_from_a_long_interval_cause_no_violation() {
     let inputs = [(50, run_command(NodeId(0), "take-in", &[("node", "n6")])), (100, set("look", 200_000))];
     let played = scripted(lab("placement"), &[("rate", 0), ("look", 10_000_000)], 1, &inputs, 6_200);
     assert!(played.violated().is_empty());

@@ -9,7 +9,7 @@ fn scene(id: &str) -> Played {
 }
 
 #[test]
-fn one_copy_is_there_before_the_answer() {
+fn a_backup_has_each_write_before_it_is_acknowledged() {
     let played = scene("copied");
     let answers = played.facts("primary-backup.answers");
     assert_eq!(answers.len(), 2);
@@ -19,7 +19,7 @@ fn one_copy_is_there_before_the_answer() {
 
 /// Alsberg and Day 1976: a write that has reached only one host can be lost.
 #[test]
-fn what_is_answered_before_it_is_copied_can_be_lost() {
+fn a_write_acknowledged_before_it_is_replicated_can_be_lost() {
     assert_eq!(scene("lost-bug").violated(), ["No Acknowledged Write Lost"]);
     let same_faults = scene("primary-dies");
     assert_eq!(same_faults.violated(), Vec::<&str>::new());
@@ -30,7 +30,7 @@ fn what_is_answered_before_it_is_copied_can_be_lost() {
 /// then find the new primary by trying each server. Van Renesse and Schneider (2004, §4) use a master
 /// instead, and count five message delays until every client is informed.
 #[test]
-fn a_backup_takes_over_two_message_delays_after_it_misses_the_primary() {
+fn a_backup_takes_over_two_message_delays_after_suspecting_the_primary() {
     let played = scene("primary-dies");
     let [noticed, over] =
         ["hears-nobody", "takes-over"].map(|id| played.told(&format!("primary-backup.{id}"))[0].0);
@@ -38,7 +38,7 @@ fn a_backup_takes_over_two_message_delays_after_it_misses_the_primary() {
 }
 
 #[test]
-fn when_all_must_have_a_copy_one_that_is_down_makes_all_wait() {
+fn with_fully_synchronous_replication_a_crashed_backup_stalls_writes() {
     let times: Vec<u64> =
         scene("all-wait").told("primary-backup.answers").iter().map(|(at, _)| *at).collect();
     assert_eq!(times.len(), 2);
@@ -48,7 +48,7 @@ fn when_all_must_have_a_copy_one_that_is_down_makes_all_wait() {
 /// Oki and Liskov 1988: if writes wait for one backup in a group of three, a new primary must hear from a
 /// majority.
 #[test]
-fn one_that_is_cut_off_does_not_take_over() {
+fn an_isolated_backup_does_not_take_over() {
     let healed = 1_400;
     assert!(scene("cut-off").told("primary-backup.takes-over").iter().all(|(at, _)| *at > healed));
     assert_eq!(scene("two-primaries-bug").violated(), ["No Acknowledged Write Lost"]);
@@ -124,7 +124,7 @@ fn the_fallback_ends_when_a_backup_has_caught_up() {
 }
 
 #[test]
-fn an_acknowledged_write_counts_even_if_it_was_logged_in_an_earlier_view() {
+fn losing_an_acknowledged_write_from_an_earlier_view_is_a_violation() {
     let case = include_str!("../../cases/primary-backup-inherited-write-lost.json");
     let violated = Vec::from_iter(play_on(&mut *told_in_file(case, 5_000, "").0, &[]));
     assert_eq!(violated, ["No Acknowledged Write Lost"]);

@@ -9,7 +9,7 @@ fn scene(id: &str) -> Played {
 }
 
 #[test]
-fn a_checkpoint_is_final_when_the_next_one_is_justified() {
+fn block_1_is_the_first_checkpoint_to_be_justified_and_finalized() {
     let played = scene("final");
     let first = |id| played.told(id).first().map(|(_, line)| line.clone()).unwrap_or_default();
     assert!(first("proof-of-stake.justifies").contains("block 1"));
@@ -18,7 +18,7 @@ fn a_checkpoint_is_final_when_the_next_one_is_justified() {
 }
 
 #[test]
-fn nothing_is_final_without_two_thirds() {
+fn nothing_is_finalized_without_two_thirds_of_the_stake() {
     let played = scene("a-third-away");
     let last = played.told("proof-of-stake.finalizes").last().map(|(at, _)| *at);
     assert!(last < Some(900), "two of four are down from 900 ms on: {last:?}");
@@ -27,7 +27,7 @@ fn nothing_is_final_without_two_thirds() {
 
 /// Theorem 1 (Accountable Safety): finalising two conflicting histories costs a third of all deposits.
 #[test]
-fn two_final_histories_cost_a_third_of_all_deposits() {
+fn finalizing_conflicting_checkpoints_costs_a_third_of_the_stake() {
     let played = scene("two-histories");
     let told = played.facts("proof-of-stake.two-final");
     assert!(told.len() == 1 && told[0][3..] == ["2", "6"], "2 of 6 coins: {told:?}");
@@ -35,7 +35,7 @@ fn two_final_histories_cost_a_third_of_all_deposits() {
 }
 
 #[test]
-fn whoever_votes_for_two_sides_loses_the_deposit() {
+fn a_validator_that_votes_twice_is_slashed() {
     let played = scene("both-sides");
     let slashed = played.facts("proof-of-stake.slashes");
     assert!(!slashed.is_empty() && slashed.iter().all(|facts| facts[1] == "v1"), "{slashed:?}");
@@ -83,7 +83,7 @@ fn slashed_stake_is_not_part_of_the_total() {
 /// §4.2: 70% of 70% is less than half, so after two leaks the two active validators hold two thirds of the
 /// stake.
 #[test]
-fn the_leak_restores_finality() {
+fn the_inactivity_leak_restores_finality() {
     let played = scene("leak");
     let leaks = played.facts("proof-of-stake.leaks");
     assert!(leaks.iter().all(|facts| ["v3", "v4"].contains(&&*facts[0])), "{leaks:?}");
@@ -97,7 +97,7 @@ fn the_leak_restores_finality() {
 
 /// §4.2: no validator is slashed, and each keeps the checkpoint that it finalized first.
 #[test]
-fn the_leak_splits_the_chain_for_good_in_a_long_partition() {
+fn the_inactivity_leak_splits_the_chain_for_good_in_a_long_partition() {
     let played = scene("leak-split");
     assert_eq!((played.violated(), played.milestones("stake lost")), (vec!["Accountable Safety"], 0));
     let last_block = |node| played.world.inspect_node(NodeId(node)).cells.pop().map(|cell| cell.value);

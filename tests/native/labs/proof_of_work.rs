@@ -28,7 +28,7 @@ fn from_the_start(settings: &str, action: &str) -> String {
 }
 
 #[test]
-fn whoever_hashes_a_shown_text_gets_the_shown_hash() {
+fn the_displayed_hash_is_the_sha256_of_the_displayed_block_text() {
     let played = scene("chain");
     let (text, hash) = (played.field(1, "block text"), played.field(1, "block hash"));
     assert_eq!(Hash::of(&text).to_string(), hash);
@@ -41,20 +41,20 @@ fn whoever_hashes_a_shown_text_gets_the_shown_hash() {
 }
 
 #[test]
-fn a_payment_is_delivered_when_it_is_deep_enough() {
+fn the_shop_delivers_once_in_the_payment_scene() {
     let played = scene("payment");
     assert_eq!((played.milestones("delivered"), played.violated()), (1, vec![]));
 }
 
 #[test]
-fn what_was_paid_in_the_shorter_branch_is_gone() {
+fn a_payment_on_the_shorter_branch_is_reverted() {
     let played = scene("split");
     assert_eq!((played.milestones("delivered"), played.milestones("payment gone")), (1, 1));
     assert!(played.milestones("coin spent twice") == 0, "it can still come into another block");
 }
 
 #[test]
-fn most_of_all_hashes_buy_ones_own_coin_back_and_nobody_elses() {
+fn a_majority_miner_can_double_spend_but_cannot_steal_coins() {
     assert_eq!(scene("double-spend").milestones("coin spent twice"), 1);
     let thief = scene("majority");
     assert!(thief.milestones("refused") >= 5);
@@ -62,7 +62,7 @@ fn most_of_all_hashes_buy_ones_own_coin_back_and_nobody_elses() {
 }
 
 #[test]
-fn the_difficulty_follows_the_machines() {
+fn the_difficulty_rises_with_the_hash_rate() {
     let changes = scene("difficulty").facts("proof-of-work.retargets");
     let [before, after] = [0, 1].map(|hole| changes[0][hole].parse::<u64>().expect("a number of hashes"));
     assert!(before == 320 && after > before, "{changes:?}");
@@ -141,7 +141,7 @@ fn backdated_blocks_are_rejected() {
 
 /// Nakamoto 2008, §11: q = 0.1.
 #[test]
-fn the_calculator_has_the_papers_table() {
+fn the_calculator_matches_nakamotos_table() {
     let settings = [("share".to_owned(), 1_000)];
     let world = lab("proof-of-work").build(&settings, 1).expect("the settings can be");
     let table = table(&*world, "Odds");
@@ -168,7 +168,7 @@ fn agrees(experiment: &str, settings: &[(&str, &str)]) {
 }
 
 #[test]
-fn payments_are_undone_as_often_as_calculated() {
+fn double_spends_succeed_as_often_as_calculated() {
     agrees("double-spending", &[("confirmations", "1, 2, 3"), ("trials", "500")]);
 }
 
@@ -178,6 +178,6 @@ fn forks_are_as_frequent_as_calculated() {
 }
 
 #[test]
-fn selfish_mining_brings_in_what_was_calculated() {
+fn selfish_mining_revenue_matches_the_formula() {
     agrees("selfish-mining", &[("alpha", "20, 33.33"), ("trials", "8")]);
 }

@@ -73,7 +73,7 @@ const BREAKING: [(&str, &[&str]); 4] = [
 ];
 
 #[test]
-fn only_scenes_that_say_so_violate_anything() {
+fn each_scene_violates_exactly_the_expected_properties() {
     for scene in quorum().about.scenes {
         let broken = BREAKING.iter().find(|(id, _)| *id == scene.id).map_or(&[][..], |(_, names)| *names);
         assert_eq!(play(quorum(), scene).violated(), broken, "{}", scene.id);
@@ -93,7 +93,7 @@ fn a_read_is_stale_without_overlap_and_fresh_with_it() {
 }
 
 #[test]
-fn sloppy_quorums_are_stale_and_strict_ones_refuse() {
+fn a_sloppy_quorum_reads_stale_data_where_a_strict_quorum_is_unavailable() {
     let sloppy = played("sloppy-stale");
     assert_eq!(sloppy.answers_of(C2), ["1", "2"], "after the heal the hints are handed over");
     assert_eq!((sloppy.milestones("stale read"), sloppy.milestones("hint kept")), (1, 1));
@@ -109,7 +109,7 @@ fn sloppy_quorums_are_stale_and_strict_ones_refuse() {
 }
 
 #[test]
-fn what_was_missed_is_mended() {
+fn hinted_handoff_read_repair_and_anti_entropy_each_update_a_stale_replica() {
     let handoff = played("hinted-handoff");
     assert_eq!((handoff.milestones("hint kept"), handoff.milestones("hint handed over")), (1, 1));
     let repair = played("read-repair");
@@ -125,7 +125,7 @@ fn what_was_missed_is_mended() {
 }
 
 #[test]
-fn a_write_half_done_is_seen_and_then_not() {
+fn a_partial_write_is_seen_by_one_read_and_missed_by_the_next() {
     let played = played("partial-write");
     assert_eq!(played.answers_of(C2), ["2", "1"]);
     assert_eq!(played.milestones("stale read"), 0, "nothing was acknowledged yet");
@@ -133,7 +133,7 @@ fn a_write_half_done_is_seen_and_then_not() {
 }
 
 #[test]
-fn concurrent_writes_become_siblings_and_merge_or_one_is_lost() {
+fn siblings_keep_both_concurrent_writes_and_last_write_wins_loses_one() {
     let siblings = played("siblings");
     assert_eq!(siblings.answers_of(C1), ["milk | eggs"]);
     assert_eq!(siblings.answers_of(C2), ["eggs+milk"]);
@@ -146,7 +146,7 @@ fn concurrent_writes_become_siblings_and_merge_or_one_is_lost() {
 
 /// The version vectors match those in Figure 3 of the paper.
 #[test]
-fn figure_3() {
+fn version_vectors_match_figure_3_of_the_dynamo_paper() {
     let played = played("figure-3");
     assert_eq!(played.answers_of(C1), ["D3 | D4"]);
     assert_eq!(played.answers_of(C2), ["D3+D4"]);
@@ -166,7 +166,7 @@ fn figure_3() {
 }
 
 #[test]
-fn own_writes_are_waited_for() {
+fn a_client_reads_its_own_write_only_with_the_session_rule_on() {
     assert_eq!(played("own-writes").answers_of(C1), ["2"]);
     assert_eq!(played("own-writes-bug").answers_of(C1), ["1"]);
 }
@@ -202,7 +202,7 @@ fn a_tombstone_keeps_a_value_deleted_until_it_is_purged() {
 }
 
 #[test]
-fn a_value_that_was_deleted_without_being_read_can_come_back_too() {
+fn purging_tombstones_can_resurrect_a_value_deleted_without_a_prior_read() {
     let settings = [("keep_tombstones", 0), ("siblings", 0), ("read_first", 0), ("nodes", 3), ("rate", 0)];
     let ask = |client, name, to| run_command(NodeId(client), name, &[("to", to), ("key", "x"), ("value", "1")]);
     let inputs = [
@@ -276,7 +276,7 @@ fn settings(seed: u64) -> Vec<(&'static str, i64)> {
 }
 
 #[test]
-fn two_thousand_schedules_violate_nothing() {
+fn random_schedules_violate_nothing() {
     let (answered, siblings) = (AtomicU64::new(0), AtomicU64::new(0));
     let setup = |seed| {
         let world = world(quorum(), &settings(seed), seed);
@@ -334,7 +334,7 @@ fn one_client_at_a_time_is_linearizable_if_quorums_overlap() {
 }
 
 #[test]
-fn every_property_can_be_violated() {
+fn the_lab_has_exactly_the_five_expected_properties() {
     let all: BTreeSet<_> =
         world(quorum(), &[("session", 1)], 0).verdicts().iter().map(|verdict| verdict.property.label.id()).collect();
     let seen: BTreeSet<_> =
@@ -346,7 +346,7 @@ fn every_property_can_be_violated() {
 
 /// When N changes during a run, the stored data moves to its new replicas.
 #[test]
-fn what_is_stored_moves_when_n_changes() {
+fn keys_move_to_their_new_replicas_when_n_changes() {
     for (before, after) in [(3, 1), (1, 3), (2, 5), (5, 2)] {
         let mut world = world(quorum(), &[("n", before), ("r", 1), ("w", 1), ("rate", 0)], 1);
         for (key, nth) in ["a", "b", "c", "x", "y", "z"].into_iter().zip(1..) {
@@ -385,7 +385,7 @@ fn measured(settings: &[(&str, &str)]) -> Vec<Measured> {
 
 /// Bailis et al. 2012: the share of fresh reads is within one percentage point of the published figure.
 #[test]
-fn reads_are_as_often_up_to_date_as_published() {
+fn the_share_of_fresh_reads_is_within_one_point_of_the_published_figures() {
     for (point, figure) in measured(&[("trials", "40000")]).into_iter().zip([0.974, 0.439]) {
         let Measured { label, published, tallies } = point;
         assert_eq!(published[0], Some(PublishedFigure::Share(figure)), "{label}");
@@ -403,7 +403,7 @@ fn reads_are_as_often_up_to_date_as_published() {
 
 /// Overlapping quorums never return stale data, at the cost of higher latency.
 #[test]
-fn overlap_costs_latency_instead() {
+fn overlapping_quorums_prevent_stale_reads_but_raise_latency() {
     let both = ["1", "2"].map(|size| {
         let mut points = measured(&[("distribution", "DISK"), ("r", size), ("w", size), ("trials", "2000")]);
         let Measured { published, tallies, .. } = points.remove(0);
@@ -417,7 +417,7 @@ fn overlap_costs_latency_instead() {
 /// k-staleness: if each write reaches only W random replicas, a read from R random replicas misses the last k
 /// writes with probability (C(N−W, R) / C(N, R))ᵏ.
 #[test]
-fn quorums_that_do_not_grow_are_as_stale_as_the_formula_says() {
+fn non_expanding_quorums_match_the_k_staleness_formula() {
     const TRIALS: u64 = 3_000;
     for (n, r, w, k) in [(3, 1, 1, 1), (3, 1, 1, 2), (3, 1, 1, 3), (4, 2, 1, 2), (4, 2, 1, 1), (5, 2, 2, 1)] {
         let choose = |from: u64, of: u64| {

@@ -12,7 +12,7 @@ fn scene(id: &str) -> Played {
 
 /// Four layers of callers that each try three times make 3 × 3 × 3 × 3 calls.
 #[test]
-fn retries_multiply() {
+fn retries_multiply_across_layers() {
     let played = scene("layers-bug");
     let is_to_ledger = |message: &&netsplit_sim::MessageRecord| message.name.to.0 == 3;
     assert_eq!(played.trace.messages.iter().filter(is_to_ledger).count(), 81);
@@ -20,7 +20,7 @@ fn retries_multiply() {
 
 /// Bronson et al. 2021: the overload persists after its trigger is gone, unless there is a retry budget.
 #[test]
-fn a_slow_moment_ends_only_with_a_budget() {
+fn overload_outlasts_a_brief_stall_unless_there_is_a_retry_budget() {
     assert_eq!(scene("slow-moment-bug").milestones("in time again"), 0);
     assert_eq!(scene("slow-moment-bug").violated(), ["Load Comes Down"]);
     assert_eq!(scene("budget").milestones("in time again"), 1);
@@ -28,7 +28,7 @@ fn a_slow_moment_ends_only_with_a_budget() {
 
 /// Brooker 2015: jitter more than halves the number of calls.
 #[test]
-fn jitter_halves_the_calls() {
+fn full_jitter_more_than_halves_the_number_of_calls() {
     let rows = measured(lab("retries"), "jitter", &[("wait", "exponential,full-jitter"), ("trials", "5")]);
     let calls = |place: usize| rows[place].tallies[0].mean().unwrap_or(0.0);
     assert!(calls(1) < calls(0) / 2.0, "{} and {}", calls(0), calls(1));
@@ -71,7 +71,7 @@ fn the_chart_shows_load_above_capacity_and_no_goodput() {
 /// Calls made before the breaker opened can still complete or time out. They must not change the breaker's
 /// state.
 #[test]
-fn only_the_probe_moves_an_open_breaker() {
+fn a_circuit_breaker_closes_or_reopens_only_after_its_half_open_probe() {
     let stall = [(400, Input::Pause(PAYMENT)), (2_400, Input::Resume(PAYMENT))];
     let overloaded = [("load", 10_000), ("breaker", 5), ("patience", 1_000_000), ("rest", 300_000)];
     for played in [
@@ -92,7 +92,7 @@ fn only_the_probe_moves_an_open_breaker() {
 }
 
 #[test]
-fn no_call_times_out_once_replies_are_said_to_be_in_time() {
+fn no_call_times_out_for_500_ms_after_recovery_is_reported() {
     let played = scene("budget");
     let recovered = played.told("retries.in-time-again")[0].0;
     for id in ["retries.tries-again", "retries.gives-up", "retries.budget-empty"] {
@@ -116,7 +116,7 @@ fn load_shedding_ends_the_storm() {
 
 /// After a long stall the backlog outlasts the property's deadline, but it's shrinking.
 #[test]
-fn a_shrinking_backlog_is_no_metastable_failure() {
+fn a_shrinking_backlog_is_not_a_metastable_failure() {
     let stall = [(400, Input::Pause(PAYMENT)), (20_000, Input::Resume(PAYMENT))];
     let verdict = |budget| {
         scripted(lab("retries"), &[("budget", budget)], 1, &stall, 33_000).world.verdicts()[0].standing
@@ -126,7 +126,7 @@ fn a_shrinking_backlog_is_no_metastable_failure() {
 
 /// At 40% load, three attempts per call only just exceed capacity, so the queue often dips as it grows.
 #[test]
-fn a_dip_in_the_queue_is_no_recovery() {
+fn a_dip_in_a_growing_queue_does_not_count_as_recovery() {
     let storm = include_str!("../../cases/retries-slowly-growing-storm.json");
     for seconds in [20, 30, 40, 60, 120] {
         let (world, _) = told_in_file(storm, seconds * 1_000, "");
@@ -136,7 +136,7 @@ fn a_dip_in_the_queue_is_no_recovery() {
 
 /// The queue takes far longer than the deadline to get back to where it was before the storm.
 #[test]
-fn a_budget_ends_a_storm_that_is_under_way() {
+fn a_budget_added_during_a_storm_counts_as_recovery_while_the_queue_drains() {
     let inputs = [(400, Input::Pause(PAYMENT)), (1_400, Input::Resume(PAYMENT)), (30_000, set("budget", 1))];
     let played = scripted(lab("retries"), &[("budget", 0)], 1, &inputs, 45_000);
     assert_eq!(played.milestones("in time again"), 0);
@@ -145,14 +145,14 @@ fn a_budget_ends_a_storm_that_is_under_way() {
 
 /// Every reply takes longer than the timeout, but not as long as the backoff.
 #[test]
-fn a_reply_during_the_backoff_is_late() {
+fn a_reply_during_the_backoff_does_not_count_as_goodput() {
     let settings = [("load", 1_000), ("patience", 10_000), ("wait", 1), ("base", 200_000)];
     assert!(curve(&scripted(lab("retries"), &settings, 1, &[], 3_000), "goodput", 0.0).iter().all(|rate| *rate == 0.0));
 }
 
 /// Twenty clients need at most 20 + 19 + … + 1 attempts, and each updates the row once.
 #[test]
-fn duplicates_do_not_multiply_the_attempts_to_update_the_row() {
+fn duplicated_messages_do_not_multiply_attempts_to_update_the_row() {
     let file = r#"{ "version": 1, "lab": "retries", "seed": 1, "inputs": [],
         "config": { "contend": "on", "wait": "try-at-once", "duplicate": "50" } }"#;
     let (_, finished) = told_in_file(file, 5_000, "retries.everybody");

@@ -14,7 +14,7 @@ fn taken(id: &str) -> usize {
 /// Birrell and Nelson 1984, §3.1: a call that returns was executed exactly once, and a call that fails was
 /// executed at most once.
 #[test]
-fn a_lost_answer_is_paid_once_where_calls_are_known_again() {
+fn a_retransmitted_call_is_charged_once_if_the_server_detects_duplicates() {
     assert_eq!(["question-lost", "answer-lost", "pays-twice"].map(taken), [1, 1, 2]);
     let crashed = scene("crash-before-answer");
     assert_eq!((crashed.milestones("money taken"), crashed.milestones("nobody knows")), (1, 1));
@@ -23,7 +23,7 @@ fn a_lost_answer_is_paid_once_where_calls_are_known_again() {
 
 /// Only an idempotency key protects a customer who makes a new call for the same order.
 #[test]
-fn two_calls_are_two_payments_and_one_key_is_one() {
+fn a_repeated_order_is_charged_twice_unless_its_idempotency_key_is_known() {
     assert_eq!(["presses-again", "known-order", "late-key-bug"].map(taken), [2, 1, 2]);
     assert!(scene("presses-again").violated().is_empty());
 }
@@ -38,14 +38,14 @@ fn a_server_slower_than_the_timeout_still_replies() {
 }
 
 #[test]
-fn the_story_counts_the_payments() {
+fn the_story_numbers_each_repeated_payment() {
     let file = include_str!("../../cases/rpc-money-taken-for-ever.json").replace("\"150\"", "\"250\"");
     let (_, told) = told_in_file(&file, 1_000, "rpc.paid-twice");
     assert_eq!(told.iter().map(|(_, facts)| &*facts[2]).collect::<Vec<_>>(), ["2", "3"]);
 }
 
 #[test]
-fn only_a_server_that_knows_the_deadline_drops_the_call() {
+fn a_server_drops_an_expired_call_only_if_the_deadline_is_propagated() {
     let (known, unknown) = (scene("deadline"), scene("orphan-bug"));
     assert_eq!([&known, &unknown].map(|run| run.told("rpc.deadline-exceeded")[0].0), [210, 210]);
     assert_eq!((known.milestones("money taken"), known.violated()), (0, vec![]));

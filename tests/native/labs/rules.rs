@@ -67,7 +67,7 @@ fn is_true(line: &str, rule: &str) -> bool {
 }
 
 #[test]
-fn the_absence_of_every_rule_shows() {
+fn every_rule_has_a_recorded_run_that_violates_a_property_without_it() {
     let rules_of =
         |lab: &'static Lab| lab.params().filter(|param| param.rule).map(move |rule| (lab, rule.key));
     let rules: Vec<_> = labs::all().into_iter().flat_map(rules_of).collect();
@@ -92,7 +92,7 @@ fn the_absence_of_every_rule_shows() {
 const ROW: u64 = 50;
 
 #[test]
-fn with_all_rules_on_nothing_is_found() {
+fn the_search_finds_no_violation_in_any_lab_with_all_rules_on() {
     for lab in chosen_labs() {
         on_all_cores(schedules().div_ceil(ROW), |row| {
             let search = search(lab, None);

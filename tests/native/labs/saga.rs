@@ -9,7 +9,7 @@ fn scene(id: &str) -> Played {
 
 /// Garcia-Molina and Salem 1987: the steps and their compensations run in the order T1, T2, C2, C1.
 #[test]
-fn steps_are_undone_in_reverse() {
+fn steps_are_compensated_in_reverse_order() {
     for id in ["parcel-fails", "nobody-directs"] {
         let played = scene(id);
         let at = |sentence: &str| played.told(sentence).first().map(|(at, _)| *at);
@@ -19,7 +19,7 @@ fn steps_are_undone_in_reverse() {
 }
 
 #[test]
-fn the_money_of_an_order_that_is_not_over_can_be_spent_only_with_the_rule_off() {
+fn spending_a_pending_orders_money_delays_its_refund_and_is_a_violation() {
     let played = scene("spent-bug");
     assert_eq!(played.violated(), ["Undo Always Possible"]);
     // The customer is refunded only after another customer has paid.
@@ -30,7 +30,7 @@ fn the_money_of_an_order_that_is_not_over_can_be_spent_only_with_the_rule_off() 
 
 /// An atomic transaction hides changes that might still be rolled back.
 #[test]
-fn two_phase_commit_refuses_nobody_in_vain() {
+fn a_saga_needlessly_refuses_an_order_that_two_phase_commit_accepts() {
     let (saga, transaction) = (scene("last-lamp"), scene("one-transaction"));
     assert_eq!(saga.milestones("refused in vain"), 1);
     assert_eq!(saga.told("saga.gets-a-lamp").len(), 0);

@@ -377,7 +377,7 @@ fn try_sequence(lab: &'static Lab, steps: &[Step]) -> Outcome {
 }
 
 #[test]
-fn whatever_is_done_can_be_undone_and_shared() {
+fn random_sequences_of_user_actions_can_be_undone_and_shared() {
     let cases = std::env::var("NETSPLIT_SEQUENCES").ok();
     let cases = cases.map_or(16, |text| text.parse().expect("NETSPLIT_SEQUENCES is a number"));
     let (all, failed) = (chosen_labs(), Mutex::new(Vec::new()));

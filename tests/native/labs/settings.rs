@@ -271,7 +271,7 @@ fn disagreement(lab: &Lab, world: &dyn Sim) -> Option<(String, String)> {
 }
 
 #[test]
-fn no_settings_cause_a_violation_that_the_lab_does_not_announce() {
+fn sampled_settings_cause_no_violation_that_the_lab_does_not_announce() {
     let set = std::env::var("NETSPLIT_SETTINGS").ok();
     let runs = set.map_or(effort(40, 600), |text| text.parse().expect("NETSPLIT_SETTINGS is a number"));
     let findings = Mutex::new(BTreeMap::<_, Vec<String>>::new());
@@ -311,14 +311,14 @@ fn standing(world: &dyn Sim, property: &str) -> PropertyStatus {
 }
 
 #[test]
-fn a_rumour_that_is_rarely_asked_for_can_outlast_the_deadline() {
+fn a_rumour_that_is_rarely_pulled_can_outlast_the_deadline_without_violation() {
     let settings = [("mode", 1), ("counter", 1), ("k", 8), ("dead", 5_000), ("loss", 4_000)];
     let at = |ms| standing(&*scripted(lab("gossip"), &settings, 1, &[], ms).world, "Rumours End");
     assert_eq!([at(30_100), at(200_000)], [PropertyStatus::Unknown, PropertyStatus::Holds]);
 }
 
 #[test]
-fn a_suspicion_that_gossip_has_missed_lasts_until_its_timeout() {
+fn eventual_accuracy_is_unknown_until_a_long_suspicion_timeout_expires() {
     let settings = [("method", 2), ("suspicion", 60_000_000)];
     let others: Vec<_> = (1..5).map(NodeId).collect();
     let inputs = [(1_000, cut(&[&[NodeId(0)], &others])), (15_000, heal())];
@@ -353,13 +353,13 @@ fn duplicates_count_towards_the_load() {
 }
 
 #[test]
-fn a_setting_that_is_not_live_says_so() {
+fn changing_a_start_only_setting_during_a_run_is_refused_with_a_reason() {
     let refused = world(lab("gossip"), &[], 1).check_input(&set("nodes", 20)).expect_err("it isn't live");
     assert_says(&refused.to_string(), &["`nodes`", "at the start"]);
 }
 
 #[test]
-fn consensus_labs_warn_of_settings_that_break_their_assumptions() {
+fn generals_and_mining_warn_of_bad_settings_and_lossy_pbft_is_no_violation() {
     let warnings = |id, setting| world(lab(id), &[setting], 1).setting_warnings().concat();
     assert_says(&warnings("generals", ("traitors", 0)), &["m = 0"]);
     assert_says(&warnings("proof-of-work", ("loss", 10_000)), &["lost", "forks"]);
@@ -368,7 +368,7 @@ fn consensus_labs_warn_of_settings_that_break_their_assumptions() {
 }
 
 #[test]
-fn work_that_message_loss_delays_has_no_deadline() {
+fn liveness_is_unknown_while_message_loss_delays_a_job_or_a_download() {
     let at = |id, settings: &[(&str, i64)], seed, ms, property| {
         standing(&*scripted(lab(id), settings, seed, &[], ms).world, property)
     };

@@ -31,7 +31,7 @@ fn amounts(world: &dyn Sim) -> Vec<String> {
 }
 
 #[test]
-fn the_lease_goes_from_one_to_the_other() {
+fn the_lease_passes_safely_from_one_worker_to_another() {
     let played = scene("hand-over");
     assert!(played.violated().is_empty());
     assert_eq!((played.milestones("leader"), played.milestones("lease given back")), (2, 2));
@@ -40,7 +40,7 @@ fn the_lease_goes_from_one_to_the_other() {
 }
 
 #[test]
-fn with_all_off_a_split_makes_the_balance_wrong() {
+fn with_all_rules_off_a_partition_corrupts_the_balance() {
     let played = scene("split");
     assert_eq!(played.violated(), [ONE_HOLDER, ONE_WRITER, BALANCE]);
     assert_eq!(amounts(&*played.world), ["50", "70"]);
@@ -74,7 +74,7 @@ fn a_late_write_is_accepted_without_a_token_and_rejected_with_one() {
 }
 
 #[test]
-fn a_former_leader_that_was_shot_is_kept_out() {
+fn stonith_keeps_out_a_former_leaders_late_write() {
     let played = scene("pause-stonith");
     assert!(played.violated().is_empty());
     let of = |name| played.milestones(name);
@@ -87,13 +87,13 @@ fn a_former_leader_that_was_shot_is_kept_out() {
 }
 
 #[test]
-fn a_write_that_is_long_under_way_does_the_same_harm() {
+fn a_write_delayed_in_the_network_corrupts_the_balance() {
     assert_eq!(scene("late-message").violated(), [ONE_WRITER, BALANCE]);
 }
 
 /// If clocks differ by more than ε, the lease no longer guarantees a single holder.
 #[test]
-fn a_slow_clock_makes_two_leaders() {
+fn a_slow_clock_leads_to_two_lease_holders() {
     assert_eq!(scene("slow-clock").violated(), [ONE_HOLDER, ONE_WRITER, BALANCE]);
 }
 
@@ -154,7 +154,7 @@ fn stuck(world: &dyn Sim) -> Option<String> {
 }
 
 #[test]
-fn all_rules_together_withstand_what_is_tolerated() {
+fn random_tolerated_faults_violate_nothing_with_all_rules_on() {
     hold(&[], None);
 }
 
@@ -181,7 +181,7 @@ fn a_lease_that_is_too_short_for_a_job_is_refused() {
 /// Regression test: a grant from before a worker's crash, which the replica had since released, still counted
 /// after the worker restarted. This showed up once in a million random schedules.
 #[test]
-fn a_grant_to_a_former_life_counts_for_nothing() {
+fn a_grant_from_before_a_workers_crash_does_not_count_after_its_restart() {
     const FOUND: &str = "#/m/AQtzcGxpdC1icmFpbgEIcmVwbGljYXMKr7rN0BIACAAABAIFAAECBgcEAwQFCAAAAAIAAAAABeCnEgAG4NQDAAAGkE4AAQaw6gEAAQXAuAIAAwC8jSo8AY_U3LwJAPb8";
     let Ok(Route::Lab(scenario)) = route::parse(FOUND) else { panic!("the link can be read") };
     let mut world = lab("split-brain").build(&scenario.settings, scenario.seed).expect("it can be run");
@@ -191,7 +191,7 @@ fn a_grant_to_a_former_life_counts_for_nothing() {
 }
 
 #[test]
-fn a_resumed_worker_is_a_holder_if_its_clock_says_so() {
+fn a_resumed_worker_counts_as_a_holder_until_its_own_clock_expires_the_lease() {
     let violated = |case| support::play_on(&mut *support::told_in_file(case, 3_000, "").0, &[]);
     assert!(violated(include_str!("../../cases/split-resumed-slow-clock-writes.json")).contains(ONE_HOLDER));
     assert!(violated(include_str!("../../cases/split-resumed-slow-clock-works.json")).contains(ONE_HOLDER));
@@ -199,7 +199,7 @@ fn a_resumed_worker_is_a_holder_if_its_clock_says_so() {
 }
 
 #[test]
-fn an_overlap_counts_even_if_the_first_event_after_a_resume_ends_it() {
+fn overlapping_leases_count_even_if_the_first_event_after_a_resume_ends_one() {
     let (first, second) = (NodeId(3), NodeId(4));
     let settings = [("asks", 0), ("stonith", 0), ("delay_min", 20_000), ("delay_max", 20_000)];
     let violated = |end: Input| {

@@ -12,7 +12,7 @@ fn scene(id: &str) -> Played {
 
 /// The file outlives the seed, unless the seed had the only copy of a piece.
 #[test]
-fn the_file_outlives_the_seed() {
+fn peers_finish_without_the_seed_unless_it_had_the_only_copy_of_a_piece() {
     let left = scene("seed-leaves");
     assert_eq!((left.milestones("has it all"), left.milestones("all have it")), (5, 1));
     let early = scene("too-early");
@@ -22,7 +22,7 @@ fn the_file_outlives_the_seed() {
 /// A lone server must send every piece to every peer. In a swarm, ten times as many peers take less than
 /// twice as long.
 #[test]
-fn a_swarm_hardly_notices_how_many_come() {
+fn ten_times_as_many_peers_take_less_than_twice_as_long_in_a_swarm() {
     let alone = measured(lab("swarm"), "download", &[("peers", "2,8"), ("together", "off"), ("trials", "3")]);
     for row in &alone {
         let Some(Some(PublishedFigure::Mean(published))) = row.published.first() else {
@@ -61,14 +61,14 @@ fn the_seed_is_needed_while_no_peer_uploads() {
 }
 
 #[test]
-fn timers_left_from_a_long_interval_refute_nothing() {
+fn shortening_the_choking_interval_during_a_run_violates_nothing() {
     let settings = [("together", 0), ("period", 60_000_000)];
     let played = scripted(lab("swarm"), &settings, 1, &[(6_100, set("period", 600_000))], 66_200);
     assert!(played.violated().is_empty());
 }
 
 #[test]
-fn pieces_that_outlast_the_choking_interval_arrive() {
+fn downloads_finish_even_if_a_piece_takes_longer_than_the_choking_interval() {
     for upload in [590_000, 600_000, 2_000_000] {
         let played = scripted(lab("swarm"), &[("upload", upload)], 1, &[], 90_000);
         assert_eq!(played.milestones("has it all"), 5, "{upload}");

@@ -23,7 +23,7 @@ fn spans(id: &str) -> Vec<Value> {
 
 /// OTLP 1.x: IDs are hexadecimal, times are strings of nanoseconds, and exactly one span has no parent.
 #[test]
-fn a_trace_is_a_tree_in_otlp() {
+fn an_exported_otlp_trace_has_one_root_and_valid_ids_and_times() {
     let spans = spans("order");
     assert_eq!(spans.len(), 8);
     let text = |span: &Value, key: &str| span[key].as_str().unwrap_or_default().to_owned();
@@ -42,7 +42,7 @@ fn a_trace_is_a_tree_in_otlp() {
 
 /// Head sampling can miss the slow orders; tail sampling keeps only those.
 #[test]
-fn the_slow_one_is_kept_only_at_the_end() {
+fn tail_sampling_keeps_slow_traces_that_head_sampling_misses() {
     let took = |line: &str| line.rsplit(' ').nth(1).and_then(|number| number.parse::<u64>().ok());
     let slow = |played: &Played| {
         played.told("tracing.keeps").iter().filter(|(_, line)| took(line) > Some(500)).count()
@@ -107,7 +107,7 @@ fn late_spans_join_their_trace() {
 
 /// There is no clock skew here: `orders` really does outlive `web`, which doesn't wait for it.
 #[test]
-fn a_child_longer_than_its_parent_is_not_moved() {
+fn skew_adjustment_does_not_move_a_child_span_that_outlasts_its_parent() {
     let orders = |times: &str| {
         let world = one_order(&format!(r#""slow": "1", "wait": "off", "times": "{times}""#), 2_000);
         bars(&*world, 1).into_iter().find(|bar| bar.0 == "orders").expect("it has a span")

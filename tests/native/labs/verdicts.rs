@@ -32,7 +32,7 @@ fn case(name: &str, until_ms: u64, sentence: &str) -> (Vec<&'static str>, Vec<u6
 const NOTHING: [&str; 0] = [];
 
 #[test]
-fn presets_are_states_that_the_protocols_can_reach() {
+fn runs_that_start_from_preset_logs_violate_nothing() {
     for seed in 1..=12 {
         let presets: [(&str, &[(&str, i64)]); 3] = [
             ("raft", &[("servers", 7), ("preset", 1)]),
@@ -50,7 +50,7 @@ fn presets_are_states_that_the_protocols_can_reach() {
 }
 
 #[test]
-fn a_client_can_read_what_no_client_wrote() {
+fn reading_a_value_that_no_client_wrote_is_not_a_violation() {
     for name in ["raft-figure-8-read", "raft-write-without-client"] {
         let (world, _) = told_in_file(&crate::golden_files::text(&format!("tests/cases/{name}.json")), 1_500, "");
         let read = world.client_operations().last().and_then(|read| read.ended.clone());
@@ -75,7 +75,7 @@ fn two_chosen_values_violate_agreement_whether_or_not_they_are_learned() {
 }
 
 #[test]
-fn a_learner_is_right_whichever_number_its_value_was_chosen_with() {
+fn learning_a_value_chosen_under_another_proposal_number_is_not_a_violation() {
     assert_eq!(case("paxos-learned-with-other-number", 800, "").0, NOTHING);
 }
 
@@ -92,20 +92,20 @@ fn a_zab_follower_votes_when_its_leader_starts_an_election() {
 }
 
 #[test]
-fn a_deadline_that_the_settings_cannot_meet_is_no_violation() {
+fn a_deadline_that_the_settings_cannot_meet_is_not_a_violation() {
     assert_eq!(violated_without_inputs("proof-of-stake", &[("spacing", 32)], 1, 12_000), NOTHING);
     assert_eq!(violated_without_inputs("proof-of-stake", &[("slot", 12_000_000)], 1, 12_000), NOTHING);
     assert_eq!(case("pbft-long-timeouts", 25_200, "").0, NOTHING);
 }
 
 #[test]
-fn votes_that_the_monitor_has_dropped_do_not_refute_accountable_safety() {
+fn accountable_safety_is_unknown_once_the_monitor_has_dropped_old_votes() {
     let (world, _) = told_in_file(include_str!("../../cases/pos-old-double-votes.json"), 43_000, "");
     assert_eq!(world.verdicts()[0].standing, PropertyStatus::Unknown);
 }
 
 #[test]
-fn a_majority_succeeds_in_rewriting_history() {
+fn a_miner_with_most_of_the_hash_rate_rewrites_the_chain() {
     let told = |sentence| case("pow-majority-rewrites", 14_000, sentence).1;
     assert_eq!(told("proof-of-work.alters"), [10_000]);
     let switched = told("proof-of-work.gives-up").into_iter().filter(|at| *at > 10_000).count();
@@ -114,7 +114,7 @@ fn a_majority_succeeds_in_rewriting_history() {
 }
 
 #[test]
-fn legal_commands_to_miners_raise_no_false_alarms() {
+fn rewriting_with_a_known_fork_or_paying_oneself_raises_no_false_alarm() {
     for name in ["pow-rewriter-knows-a-fork", "pow-pays-itself"] {
         assert_eq!(case(name, 20_000, "").0, NOTHING, "{name}");
     }
@@ -137,7 +137,7 @@ fn zab_is_judged_by_what_servers_deliver() {
 }
 
 #[test]
-fn the_last_raft_server_answers_a_waiting_read() {
+fn a_pending_read_on_the_last_raft_server_violates_nothing() {
     assert_eq!(case("raft-read-as-last-server", 12_000, "").0, NOTHING);
 }
 
@@ -147,12 +147,12 @@ fn raising_the_election_timeout_does_not_revive_a_lease() {
 }
 
 #[test]
-fn a_signed_order_is_good_for_one_day_only() {
+fn a_signed_order_from_the_previous_day_causes_no_violation() {
     assert_eq!(case("generals-order-of-yesterday", 1_000, "").0, NOTHING);
 }
 
 #[test]
-fn a_general_that_misses_no_round_stays_loyal() {
+fn a_briefly_paused_general_still_counts_as_loyal_for_ic2() {
     assert_eq!(case("generals-short-pause", 2_000, "").0, ["IC2"]);
 }
 
@@ -173,7 +173,7 @@ fn casper_promises_no_liveness_if_votes_are_lost_or_late() {
 }
 
 #[test]
-fn pbft_changes_views_after_its_quorums_were_small_for_a_while() {
+fn pbft_survives_a_primary_crash_after_its_quorums_were_temporarily_small() {
     let mut world = world(lab("pbft"), &[], 1);
     let mut trace = Trace::default();
     let quorums = |value| Input::Set { key: "quorums".to_owned(), value };
@@ -194,7 +194,7 @@ fn pbft_changes_views_after_its_quorums_were_small_for_a_while() {
 }
 
 #[test]
-fn the_rule_for_the_difficulty_of_old_blocks_cannot_change() {
+fn the_difficulty_retarget_setting_cannot_change_during_a_run() {
     let change = Input::Set { key: "retarget".to_owned(), value: 4 };
     assert!(world(lab("proof-of-work"), &[], 1).check_input(&change).is_err());
 }

@@ -11,7 +11,7 @@ fn found(played: &Played) -> Vec<Option<String>> {
 }
 
 #[test]
-fn reads_show_the_past_unless_the_server_asks_first() {
+fn a_read_is_stale_without_sync_and_fresh_with_it() {
     let (past, sync) = (scene("past"), scene("sync"));
     assert_eq!((found(&past), past.milestones("read the past")), (vec![Some("1".to_owned())], 1));
     assert_eq!((found(&sync), sync.milestones("read the past")), (vec![Some("2".to_owned())], 0));
@@ -28,13 +28,13 @@ fn a_new_epoch_begins_with_the_newest_history() {
 }
 
 #[test]
-fn what_only_the_old_leader_had_is_given_up() {
+fn a_transaction_that_only_the_old_leader_had_is_discarded() {
     let played = scene("given-up");
     assert_eq!((played.milestones("given up"), played.violated()), (1, vec![]));
 }
 
 #[test]
-fn reads_go_wrong_without_their_rules() {
+fn reads_violate_fifo_order_or_linearizability_with_their_rules_off() {
     for (id, property) in [("own-write-bug", "FIFO Client Order"), ("stale-sync-bug", "Linearizability")] {
         assert_eq!(scene(id).violated(), [property]);
     }

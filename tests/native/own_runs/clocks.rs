@@ -57,7 +57,7 @@ fn executions_are_separate_runs_and_a_clock_that_goes_back_is_found() {
 }
 
 #[test]
-fn causality_is_exactly_that_of_the_clocks() {
+fn imported_happens_before_matches_the_original_vector_clocks() {
     for lab in ["raft", "gossip", "two-phase-commit"] {
         let scenario = Scenario {
             lab: lab.to_owned(),

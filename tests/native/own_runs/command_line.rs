@@ -16,7 +16,7 @@ fn temporary(name: &str) -> String {
 
 /// In `docs/own-runs.md`, each `log` block is followed by the output of `netsplit open` for that log.
 #[test]
-fn the_documents_examples() {
+fn the_documented_example_logs_print_the_documented_output() {
     let examples: Vec<&str> = include_str!("../../../docs/own-runs.md").split("```log\n").skip(1).collect();
     assert!(examples.len() >= 5);
     for example in examples {

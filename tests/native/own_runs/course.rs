@@ -77,7 +77,7 @@ fn the_planted_bugs_are_found_in_the_lines_that_their_generator_names() {
 }
 
 #[test]
-fn what_raft_allows_is_no_finding() {
+fn legal_raft_behaviour_produces_no_findings() {
     for lines in [
         &["LEAD S0 became leader T1", "LEAD S1 became leader T2", "LEAD S0 Leader, sending heartbeats"][..],
         &["CMIT S0 commitIndex -> 5", "PERS S0 restarted", "CMIT S0 commitIndex -> 2"],
@@ -128,7 +128,7 @@ fn each_test_is_a_run_with_its_own_terms() {
 }
 
 #[test]
-fn a_line_that_is_not_understood_stays_on_its_lane() {
+fn unparsed_lines_keep_their_lane_and_an_outlier_timestamp_is_ignored() {
     let log = read(
         "000010 INFO S0 hello\n000020 INFO S1 hello\n  more of the same\n#%& S0 garbled\n99999999 INFO S0 late\n000030 INFO S0 bye\n",
     );
@@ -149,7 +149,7 @@ fn listed(run: &Run, query: &Query) -> Vec<u32> {
 }
 
 #[test]
-fn messages_are_paired_and_why_follows_them() {
+fn messages_are_paired_and_lines_are_found_by_cause_text_lane_and_time() {
     let run = run(&log(&[
         "VOTE S0 -> S1 asking for a vote T1",
         "VOTE S0 -> S2 asking for a vote T1",
@@ -177,7 +177,7 @@ fn messages_are_paired_and_why_follows_them() {
 }
 
 #[test]
-fn an_expression_reads_any_columns() {
+fn a_custom_regex_reads_another_log_layout() {
     let text = "12:00:01.5 <alpha> won the election, term 4\n12:00:01.6 <beta> won the election, term 4\n12:00:01.7 <beta> ping to alpha\nrest\n";
     let pattern = Pattern::new(r"(?<time>\S+) <(?<node>\w+)> (?<event>.*)").unwrap();
     let log = netsplit_own_runs::read(text, Some(&pattern)).unwrap();
@@ -190,7 +190,7 @@ fn an_expression_reads_any_columns() {
 }
 
 #[test]
-fn a_last_group_takes_the_rest_of_its_line_and_no_more() {
+fn a_trailing_regex_group_captures_no_more_than_the_rest_of_its_line() {
     for (source, text, event) in [
         (r"(?<node>\w+):(?<event>.*)", "a: one two\r\nb: three", "one two"),
         (r"(?<node>\w+)\n(?<event>.*)$", "a\none\nb\ntwo", "one"),
@@ -203,7 +203,7 @@ fn a_last_group_takes_the_rest_of_its_line_and_no_more() {
 }
 
 #[test]
-fn each_counterpart_shows_what_it_promises() {
+fn a_log_event_links_to_a_matching_moment_in_the_raft_lab() {
     let cases: [(&[&str], &str); 7] = [
         (&["LEAD S0 became leader T1", "LEAD S1 became leader T1"], "has already voted"),
         (&["CMIT S0 applied index=1 command=7", "CMIT S1 applied index=1 command=8"], "deletes entry"),
@@ -256,7 +256,7 @@ fn violations_are_found_under_other_prefixes_and_wordings() {
 }
 
 #[test]
-fn a_lower_commit_index_is_doubtful_in_a_test_that_restarts_servers() {
+fn a_lower_commit_index_is_inconclusive_in_a_test_that_restarts_servers() {
     let run =
         run("=== RUN TestPersist1\nS0 sets commitIndex to 5\nS0 sets commitIndex to 3\nS0 {\"S0\":1}\n");
     assert_eq!((run.findings.len(), run.checks[1].status), (0, PropertyStatus::Unknown));

@@ -10,7 +10,7 @@ fn verdict(text: &str) -> PropertyStatus {
 }
 
 #[test]
-fn the_files_have_the_verdicts_that_they_were_made_for() {
+fn the_sample_histories_get_their_expected_verdicts() {
     for name in ["maelstrom.edn", "porcupine-ok.html"] {
         assert_eq!(verdict(&file(name)), PropertyStatus::Holds, "{name}");
     }
@@ -35,7 +35,7 @@ fn a_stale_read_is_shown_with_the_write_that_it_missed_and_the_board_agrees() {
 type Notation = fn(u32, &str, &str, &str) -> String;
 
 #[test]
-fn every_notation_reads_the_same() {
+fn five_notations_of_one_history_get_the_same_verdict() {
     let events = [
         (0, "invoke", "write", "1"),
         (0, "ok", "write", "1"),
@@ -72,7 +72,7 @@ fn every_notation_reads_the_same() {
 }
 
 #[test]
-fn losing_one_line_never_makes_a_correct_history_wrong() {
+fn the_maelstrom_sample_stays_linearizable_whichever_line_is_truncated() {
     let text = file("maelstrom.edn");
     for damaged in 0..text.lines().count() {
         let cut =
@@ -152,7 +152,7 @@ fn random_history(seed: u64) -> Vec<String> {
 }
 
 #[test]
-fn the_part_that_is_shown_is_small_and_is_not_linearizable_by_itself() {
+fn counterexamples_are_usually_small_and_are_not_linearizable_on_their_own() {
     let mut sizes = Vec::new();
     for lines in (0..effort(300, 5_000)).map(random_history) {
         let Some((_, shown)) = findings(&run(&lines.join("\n"))).pop() else { continue };

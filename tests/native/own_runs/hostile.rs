@@ -39,7 +39,7 @@ fn exercise(text: &str) {
 }
 
 #[test]
-fn damaged_files_never_panic() {
+fn randomly_damaged_files_cause_no_panic() {
     const PIECES: [&str; 16] = [
         "{",
         "}",
@@ -76,7 +76,7 @@ fn damaged_files_never_panic() {
 }
 
 #[test]
-fn hostile_files_end_soon() {
+fn hostile_files_are_refused_or_drawn_without_crashing() {
     let invoke = "{:process 0 :type :invoke :f :write :value ";
     let circle = r#"{"spanId":"1","parentSpanId":"1","name":"</text><script>","startTimeUnixNano":0,"endTimeUnixNano":18446744073709551615}"#;
     let unknown_writes: String = (0..3_000)
@@ -105,7 +105,7 @@ fn hostile_files_end_soon() {
 }
 
 #[test]
-fn files_that_cannot_be_read_say_why() {
+fn unreadable_files_are_refused_with_the_right_error() {
     let many_nodes: String =
         (0..2_000).map(|node| format!("000001 INFO S{node} hello\n")).collect::<Vec<_>>().concat();
     let refusal = |text: &str| netsplit_own_runs::read(text, None).unwrap_err();

@@ -51,7 +51,7 @@ fn a_late_end_is_skew_only_if_the_caller_waited_for_it() {
 }
 
 #[test]
-fn json_that_breaks_off_is_read_as_far_as_it_goes() {
+fn truncated_json_is_read_as_far_as_it_goes() {
     for (name, format) in [
         ("otlp.json", Format::Otlp),
         ("netsplit.json", Format::Netsplit),
@@ -71,7 +71,7 @@ fn json_that_breaks_off_is_read_as_far_as_it_goes() {
 }
 
 #[test]
-fn our_own_trace_has_its_events_its_faults_and_its_link() {
+fn an_imported_netsplit_trace_keeps_its_nodes_messages_crash_and_link() {
     let text = file("netsplit.json");
     let (log, json) = (read(&text), serde_json::from_str::<serde_json::Value>(&text).unwrap());
     let run = &log.runs[0];

@@ -18,7 +18,7 @@ fn file(name: &str, text: &str) -> String {
 }
 
 #[test]
-fn a_teacher_can_mark_a_folder_by_exit_codes() {
+fn exit_codes_distinguish_correct_wrong_and_unparsable_solutions() {
     let start = file("start.js", &netsplit(&["playground", "count-acks"]).1);
     let (failure, solution) = (file("failure.json", ""), "tests/native/playground/solutions/count-acks.js");
     let mark = |path: &str| {

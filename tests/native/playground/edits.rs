@@ -26,7 +26,7 @@ fn count(world: &dyn netsplit_sim::Sim) -> String {
 }
 
 #[test]
-fn the_faults_and_the_moment_stay() {
+fn an_edit_keeps_the_faults_and_the_current_time() {
     let mut player = paused_run();
     let revision = player.change_counter();
     EditReplayer::default().replay(&mut player, lab(&COUNTER.replace("+= 1", "+= 2"))).expect("it fits");
@@ -46,7 +46,7 @@ fn half_finished_code_does_not_lose_the_run() {
 }
 
 #[test]
-fn what_the_reader_does_between_edits_counts() {
+fn actions_between_edits_are_replayed() {
     let (mut player, mut replayer) = (paused_run(), EditReplayer::default());
     replayer.replay(&mut player, lab(COUNTER)).expect("it fits");
     player.act(&Input::Crash(NodeId(1))).expect("n2 exists");
@@ -57,7 +57,7 @@ fn what_the_reader_does_between_edits_counts() {
 }
 
 #[test]
-fn an_event_has_its_handler_and_its_own_state() {
+fn events_at_the_same_time_each_have_their_own_handler_and_state() {
     let mut player = paused_run();
     player.seek_time(60 * MS);
     let tick = player.current_instant().events;

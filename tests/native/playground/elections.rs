@@ -25,7 +25,7 @@ fn election(edits: &[Edit]) -> String {
 }
 
 #[test]
-fn the_search_finds_each_mistake_quickly() {
+fn the_search_finds_each_election_bug_within_200_runs() {
     for edits in [
         &[IN_MEMORY][..],
         &[IN_MEMORY, COUNTS_DUPLICATES, LONG_TIMEOUTS],
@@ -63,7 +63,7 @@ fn the_causes_of_a_violation_include_both_elections() {
 }
 
 #[test]
-fn a_change_to_the_network_is_described_in_words() {
+fn a_change_of_the_maximum_delay_is_described_in_words() {
     let slower = Input::Set { key: "delay_max".to_owned(), value: 357_000 };
     assert_eq!(describe_input(&slower, &[]), "Maximum delay set to 357 ms");
 }

@@ -12,7 +12,7 @@ const CACHE: &str =
     export const commands = { write(node, { price = 3 }) { node.role = 'PRIMARY'.toLowerCase(); } };";
 
 #[test]
-fn a_setting_is_found_however_html_spells_it() {
+fn a_setting_name_is_accepted_in_camel_case_lower_case_or_snake_case() {
     for name in ["retryMs", "retryms", "retry_ms"] {
         let address = format!("#/playground?{}&{name}=300", code_parameter(CACHE));
         let Ok(Route::Lab(run)) = route::parse(&address) else { panic!("{name} is refused") };

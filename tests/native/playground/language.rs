@@ -24,7 +24,7 @@ fn status(world: &dyn Sim, property: &str) -> PropertyStatus {
 }
 
 #[test]
-fn every_mistake_and_attack_is_stopped_at_its_line() {
+fn each_listed_mistake_or_attack_halts_at_its_line_or_is_harmless() {
     let cases = include_str!("mistakes.txt").lines().filter(|line| !line.starts_with('#'));
     let wrong = cases.filter_map(|line| line.split_once(" | ")).filter_map(|(words, code)| {
         let world = run(&in_start(code), 100);
@@ -41,7 +41,7 @@ fn every_mistake_and_attack_is_stopped_at_its_line() {
 }
 
 #[test]
-fn mistakes_in_a_whole_file_say_where_and_why() {
+fn errors_in_a_source_file_report_their_line_and_reason() {
     for (source, line, words) in [
         ("", 0, "`nodes` must be"),
         ("\nexport const nodes = 17;", 2, "`nodes` must be"),
@@ -95,7 +95,7 @@ fn memory_is_lost_in_a_crash_and_the_disk_is_not() {
 }
 
 #[test]
-fn the_cache_tells_times_and_random_numbers_apart() {
+fn the_handler_cache_does_not_reuse_times_or_random_numbers() {
     let source = "export const nodes = 2, start = (node) => node.id === 'n1' && node.timer('tick', 10);
         export const on = {
             tick(node) { node.send('n2', 'Note', [node.now, node.random(1, 1e9)]); node.timer('tick', 10); },
@@ -158,7 +158,7 @@ fn a_stale_read_is_not_linearizable() {
 }
 
 #[test]
-fn the_search_reports_errors_storms_and_greedy_handlers() {
+fn the_search_reports_exceptions_message_storms_and_slow_handlers() {
     let frame =
         "export const nodes = 3, start = (node) => node.broadcast('Ping'), on = { Ping(node) { BODY } };";
     for (body, words) in [
@@ -184,7 +184,7 @@ fn a_halted_run_ignores_further_actions() {
 }
 
 #[test]
-fn too_many_open_operations_make_linearizability_unknown_rather_than_slow() {
+fn too_many_open_operations_make_linearizability_unknown() {
     let source = "export const nodes = 16; export function start(node) { for (let key = 0; key < 40; key++) {
         for (let i = 0; i < 10; i++) node.invoke('read', node.id + key);
         node.respond(node.invoke('read', node.id + key), null); } }";
@@ -192,7 +192,7 @@ fn too_many_open_operations_make_linearizability_unknown_rather_than_slow() {
 }
 
 #[test]
-fn a_node_cannot_pass_itself_off_as_another() {
+fn a_node_cannot_change_the_id_that_properties_see() {
     let source = "export const nodes = 2, properties = { Honest: (all) => all[1].id === 'n2' };
         export const start = (node) => Object.defineProperty(node, 'id', { value: 'n1', enumerable: true });";
     assert_eq!(status(&*run(source, 10), "Honest"), PropertyStatus::Holds);
@@ -221,7 +221,7 @@ fn reading_a_field_that_is_never_set_gets_a_hint() {
 }
 
 #[test]
-fn a_label_has_a_second_field_only_if_it_stays_short() {
+fn a_message_label_shows_a_second_field_only_if_it_stays_short() {
     let source = "export const nodes = 2, on = { Reply() {} }, start = (node) => { if (node.id === 'n1') {
         node.send('n2', 'Reply', { number: 1, phase: 'Query' }); node.send('n2', 'Reply', { term: 1, ok: true }); } };";
     let (player, _) = Player::from_scenario(&scenario(lab(source))).expect("it's a fresh run");

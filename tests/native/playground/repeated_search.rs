@@ -37,7 +37,7 @@ fn searched_settings(playback: &Playback, from_shown: bool) -> Settings {
 }
 
 #[test]
-fn only_the_readers_settings_carry_over() {
+fn the_users_settings_carry_over_to_a_new_search_but_injected_faults_do_not() {
     for lab in [lab(IDLE), labs::all()[0]] {
         let mut playback = after_a_search(lab);
         assert_eq!(searched_settings(&playback, true), [("loss".to_owned(), 3_000)]);
@@ -72,7 +72,7 @@ fn an_exercise_is_searched_on_the_default_network() {
 }
 
 #[test]
-fn an_injected_maximum_delay_stays_if_the_readers_minimum_needs_it() {
+fn an_injected_maximum_delay_stays_if_the_users_minimum_needs_it() {
     let delay = |key: &str, value| Input::Set { key: key.to_owned(), value };
     let mut slow = lossy(lab(IDLE));
     slow.inputs[0].input = delay("delay_max", 400_000);
@@ -83,7 +83,7 @@ fn an_injected_maximum_delay_stays_if_the_readers_minimum_needs_it() {
 }
 
 #[test]
-fn healing_ends_injected_faults_but_keeps_the_readers_settings() {
+fn healing_ends_injected_faults_but_keeps_the_users_settings() {
     let mut playback = after_a_search(lab(IDLE));
     playback.handle_msg(Side::Left, Msg::Act(set("duplicate")));
     let repairs = playback.player().inputs_that_heal();

@@ -55,14 +55,14 @@ fn examples_run_and_withstand_their_faults() {
 }
 
 #[test]
-fn the_properties_of_examples_can_fail() {
+fn mutated_examples_violate_the_expected_property() {
     for mutation in Mutation::all(include_str!("mutations.json")) {
         mutation.assert_found_in(example(&mutation.example).expect("it exists").source, None);
     }
 }
 
 #[test]
-fn the_mistake_of_every_exercise_is_found_and_shortened() {
+fn the_bug_in_every_exercise_is_found_and_shrunk_to_at_most_five_inputs() {
     for exercise in &EXERCISES {
         let search = search(exercise.start, Some(exercise.id));
         let found = first_failure(&search, 200).expect(exercise.id);
@@ -97,7 +97,7 @@ fn wrong_solutions_fail() {
 }
 
 #[test]
-fn the_examiner_cannot_be_edited_away() {
+fn a_solution_cannot_disable_the_checks_or_change_the_nodes_of_its_exercise() {
     let exercise = exercise("vote-once").expect("it exists");
     let without_checks =
         exercise.start.replace("const properties", "const ignored").replace("const faults", "const unused");
@@ -122,7 +122,7 @@ fn the_programs_in_the_guide_run() {
 }
 
 #[test]
-fn a_lack_of_progress_is_replayed_from_the_start_and_explained_at_its_deadline() {
+fn a_liveness_violation_is_replayed_from_the_start_and_explained() {
     let start = exercise("sender-crash").expect("it exists").start;
     let failure = first_failure(&search(start, None), 200).expect("a message is never delivered");
     let run = link::decode(&failure.link).expect("the search wrote it");

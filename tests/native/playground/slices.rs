@@ -78,7 +78,7 @@ fn a_comparison_opens_in_slices() {
 }
 
 #[test]
-fn playing_and_stepping_keep_to_their_slices_and_still_pause_at_a_violation() {
+fn playback_stays_within_its_time_slices_and_still_pauses_at_a_violation() {
     let mut playback = Playback::open(&scenario(lab(SLOW))).expect("it's a fresh run");
     in_a_slice(|| playback.handle_msg(Side::Left, Msg::Forward(StepSize::Milestone)));
     assert!(playback.notice.is_none() && playback.player().current_instant().events > 1);
@@ -92,7 +92,7 @@ fn playing_and_stepping_keep_to_their_slices_and_still_pause_at_a_violation() {
 }
 
 #[test]
-fn an_action_ends_the_catching_up() {
+fn an_action_cancels_an_unfinished_seek() {
     let mut playback = Playback::open(&scenario(lab(SLOW))).expect("it's a fresh run");
     in_a_slice(|| playback.handle_msg(Side::Left, Msg::SeekTime(500 * MS)));
     assert!(playback.is_catching_up() && playback.notice.is_none());

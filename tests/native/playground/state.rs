@@ -25,7 +25,7 @@ fn assert_survives(make: &str, seed: u32) {
 }
 
 #[test]
-fn awkward_values_survive() {
+fn edge_case_values_round_trip_through_state_and_messages() {
     for value in [
         "[0, -1, 2 ** 31, -(2 ** 31), 2 ** 53 + 2, 999999999999999, 1e21, 1e-7, 5e-324, 0.1 + 0.2, NaN, -Infinity]",
         r#"["", "\"", "\\", "a\nb\0", "\x7f", "é", "€", "😀", "\ud800", "]},:", "ab".repeat(400) + "c".repeat(900)]"#,
@@ -41,7 +41,7 @@ fn awkward_values_survive() {
 }
 
 #[test]
-fn decimals_survive_on_both_sides_of_the_short_cut_for_fifteen_digits() {
+fn decimals_with_more_or_fewer_than_fifteen_digits_round_trip() {
     let make = "(draw) => Array.from({ length: 60 }, () => {
         const digits = `${draw(1e9)}${draw(1e9)}`.slice(draw(8)), point = draw(digits.length);
         return Number(`${digits.slice(0, point)}.${digits.slice(point)}`);
@@ -52,7 +52,7 @@ fn decimals_survive_on_both_sides_of_the_short_cut_for_fifteen_digits() {
 }
 
 #[test]
-fn a_forged_key_that_occurs_twice_has_its_last_value_as_in_the_inspector() {
+fn a_duplicate_key_in_a_forged_message_takes_its_last_value() {
     let source = r#"export const nodes = 1, on = { Read(node, { a }) { throw a; } };
         export const start = () => { Array.prototype.join = () => '{"send":[[0],0,{"a":"first","a":"last"}]}'; };"#;
     let (_, text) = Mistake::halting(&*run(source, 100)).expect("the handler throws");

@@ -31,7 +31,7 @@ fn exercise(kind: &Kind, level: Level, seed: u64) -> Exercise {
 }
 
 #[test]
-fn exercises_are_sound_and_cannot_be_guessed() {
+fn exercises_are_sound_and_hard_to_guess() {
     let seeds =
         std::env::var("SEEDS").map_or(effort(60, 10_000), |seeds| seeds.parse().expect("SEEDS is a number"));
     for (kind, level) in kinds_and_levels() {
@@ -244,7 +244,7 @@ impl Tally {
 }
 
 #[test]
-fn exercises_are_the_same_in_every_language() {
+fn exercises_accept_the_same_answers_in_every_language() {
     let keys = || {
         let key = |(kind, level), seed| {
             let exercise = exercise(kind, level, seed);
@@ -263,7 +263,7 @@ fn exercises_are_the_same_in_every_language() {
 }
 
 #[test]
-fn exercises_read_as_recorded() {
+fn exercises_match_their_golden_transcripts() {
     let difference = |kind: &Kind| {
         golden_files::difference(&format!("tests/golden/practice/{}.txt", kind.id), &transcript(kind, 1))
     };
@@ -271,7 +271,7 @@ fn exercises_read_as_recorded() {
 }
 
 #[test]
-fn kinds_name_lessons_that_exist() {
+fn every_exercise_kind_refers_to_existing_lessons() {
     for kind in chosen_kinds() {
         let exist = kind.lessons.iter().all(|id| lesson::ids().any(|known| known == *id));
         assert!(exist && !kind.lessons.is_empty(), "{}: {:?}", kind.id, kind.lessons);

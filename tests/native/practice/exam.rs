@@ -25,7 +25,7 @@ fn list(value: &Value) -> &[Value] {
 }
 
 #[test]
-fn thirty_variants_differ_and_are_worth_the_same() {
+fn thirty_variants_differ_and_are_worth_the_same_points() {
     let thirty = json("--kinds vector-clocks,elections:1:5 --variants 30 --seed 2027");
     let variants = list(&thirty["variants"]);
     assert_eq!(variants.len(), 30);
@@ -49,7 +49,7 @@ fn thirty_variants_differ_and_are_worth_the_same() {
 }
 
 #[test]
-fn the_link_of_an_exercise_marks_its_key_as_right() {
+fn the_linked_exercise_accepts_the_exported_answer_key() {
     for exercise in list(&json("--kinds all --levels 1,2,3")["variants"][0]["exercises"]) {
         let Ok(Route::Practice(rest)) = route::parse(exercise["link"].as_str().unwrap()) else {
             panic!("{exercise}")
@@ -87,7 +87,7 @@ fn question_sheets_give_away_neither_solutions_nor_seeds() {
 }
 
 #[test]
-fn a_title_stays_text() {
+fn markup_in_a_title_is_escaped_in_markdown_html_and_moodle() {
     for format in ["markdown", "html", "moodle"] {
         let text = exam(&format!("--kinds ring --format {format} --title <script>]]>")).unwrap();
         assert!(text.contains("script") && !text.contains("<script>"), "{format}");
@@ -124,7 +124,7 @@ fn the_moodle_file_has_a_field_for_every_part_and_its_pictures() {
 }
 
 #[test]
-fn in_moodle_the_kind_of_field_does_not_hint_at_the_answer() {
+fn all_variants_of_a_moodle_question_use_the_same_field_types() {
     let xml = exam("--kinds high-watermark:2,elections:3 --variants 30 --format moodle").unwrap();
     for category in xml.split("type=\"category\"").skip(1) {
         let fields = |question: &str| {
@@ -135,7 +135,7 @@ fn in_moodle_the_kind_of_field_does_not_hint_at_the_answer() {
 }
 
 #[test]
-fn the_address_of_an_exam_keeps_it_and_the_mock_exam_shares_no_exercise() {
+fn an_exam_address_round_trips_and_the_mock_exam_uses_other_seeds() {
     let plan = Plan::parse(
         "kinds=ring:1:10,elections&variants=3&seed=2027&title=A%20%26%20B%3F&instructions=No%20aids&sides=2",
         0,
@@ -152,7 +152,7 @@ fn the_address_of_an_exam_keeps_it_and_the_mock_exam_shares_no_exercise() {
 }
 
 #[test]
-fn mistakes_say_what_to_do() {
+fn invalid_arguments_are_refused_with_advice() {
     for (arguments, complaint) in [
         ("--kinds vector", "Available kinds: vector-clocks, "),
         ("--kinds ring:4", "`4` isn't a level"),

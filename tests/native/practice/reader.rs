@@ -38,7 +38,7 @@ fn an_exercise_is_solved_only_if_every_part_is_right_at_the_first_try() {
 }
 
 #[test]
-fn saved_answers_come_back_and_damaged_ones_are_skipped() {
+fn saved_answers_are_restored_and_damaged_ones_are_skipped() {
     let states = |attempt: &Attempt| attempt.reached().map(|(_, state)| state.clone()).collect::<Vec<_>>();
     let mut first = attempt("");
     answer_correctly(&mut first);
@@ -90,7 +90,7 @@ fn follow(
 }
 
 #[test]
-fn a_reader_who_gets_everything_right_goes_up_in_each_chosen_kind_in_turn() {
+fn correct_answers_raise_the_level_of_each_chosen_kind_in_turn() {
     let path = follow(&mut Progress::default(), &[kind("elections"), kind("ring")], &[true; 14]);
     let levels: Vec<_> = path.iter().map(|(id, level, _)| format!("{}{level}", &id[..1])).collect();
     assert_eq!(levels.join(" "), "e1 e1 r1 r1 e2 e2 r2 r2 e3 e3 r3 r3 e3 r3");
@@ -107,7 +107,7 @@ fn two_mistakes_in_a_row_lead_one_level_down_and_back() {
 }
 
 #[test]
-fn a_mistake_that_was_left_behind_comes_back() {
+fn a_failed_exercise_kind_is_suggested_again_for_review() {
     let mut progress = Progress::default();
     progress.record(Task { kind: kind("ring"), level: Level::Apply, seed: 1 }, false);
     follow(&mut progress, &[kind("elections")], &[true; 2]);
@@ -119,7 +119,7 @@ fn a_mistake_that_was_left_behind_comes_back() {
 }
 
 #[test]
-fn only_the_first_result_of_an_exercise_counts_and_few_are_kept() {
+fn only_the_first_result_of_an_exercise_counts_and_five_results_are_kept() {
     let (mut progress, ring) = (Progress::default(), kind("ring"));
     for (seed, is_solved) in [(1, false), (1, true), (2, true), (2, true)] {
         progress.record(Task { kind: ring, level: Level::Apply, seed }, is_solved);
@@ -137,7 +137,7 @@ fn address(link: &str) -> Result<Address, String> {
 }
 
 #[test]
-fn addresses_are_written_as_they_are_read() {
+fn practice_addresses_round_trip() {
     for link in [
         "#/practice",
         "#/practice?kinds=elections,ring",
@@ -154,7 +154,7 @@ fn addresses_are_written_as_they_are_read() {
 }
 
 #[test]
-fn a_wrong_address_says_what_to_do() {
+fn an_invalid_practice_address_is_refused_with_advice() {
     for (link, complaint) in [
         ("#/practice/rings", "no kind of exercise called `rings`. Available kinds: vector-clocks, "),
         ("#/practice/ring?level=4", "`4` isn't a level. Use 1"),

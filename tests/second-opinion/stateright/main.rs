@@ -18,7 +18,7 @@ use std::sync::Mutex;
 
 /// TLC finds 288 distinct states of `TwoPhase` with RM = {r1, r2, r3}, and that `TCConsistent` holds.
 #[test]
-fn two_phase_has_the_states_that_tlc_finds() {
+fn the_two_phase_model_has_as_many_states_as_tlc_finds() {
     for (managers, states) in [(3, 288), (5, 8_832)] {
         let checker = two_phase(managers).checker().spawn_bfs().join();
         checker.assert_properties();
@@ -62,7 +62,7 @@ fn consistent(whole: &Whole<TwoPhase>) -> bool {
 
 /// TLC finds 25 distinct states of `MCPaxos` (one ballot, two values and three symmetric acceptors).
 #[test]
-fn paxos_tla_has_the_states_that_tlc_finds() {
+fn the_paxos_specification_has_as_many_states_as_tlc_finds() {
     let states = paxos::reachable(&[(1, &["v1", "v2"])]);
     assert_eq!(states.iter().map(paxos::State::unnamed).collect::<BTreeSet<_>>().len(), 25);
 }
@@ -105,7 +105,7 @@ fn agreement() -> Vec<Property<Model<Paxos>>> {
 /// Three generals can't tolerate a traitor, but four can, whichever general it is and whatever lies are told
 /// (Lamport, Shostak and Pease 1982).
 #[test]
-fn four_generals_cope_with_any_lies_of_one_and_three_do_not() {
+fn four_generals_tolerate_any_one_traitor_but_three_do_not() {
     let war = |generals, traitor| War { generals, traitor: NodeId(traitor) }.checker().spawn_bfs().join();
     for traitor in 0..4 {
         let four = war(4, traitor);
@@ -253,12 +253,12 @@ const THREE: Bounds = Bounds { servers: 3, crashes: 0, writes: 1, within: small:
 const CRASH: Bounds = Bounds { servers: 3, crashes: 1, writes: 0, within: small::<1, 1> };
 
 #[test]
-fn raft_of_two_servers_holds() {
+fn raft_with_two_servers_is_safe_within_small_bounds() {
     assert_eq!(exhaust(TWO, &Config::default()), 12_642);
 }
 
 #[test]
-fn raft_of_three_servers_holds() {
+fn raft_with_three_servers_is_safe_within_small_bounds() {
     // Disable the new leader's no-op entry to leave room in the log for the write.
     assert_eq!(exhaust(THREE, &Config { noop: false, ..Config::default() }), 25_754);
     assert_eq!(exhaust(CRASH, &Config::default()), 48_020);
@@ -267,7 +267,7 @@ fn raft_of_three_servers_holds() {
 /// Takes minutes and gigabytes of memory. Run it with `cargo test --test second_opinion -- --ignored`.
 #[test]
 #[ignore = "takes minutes"]
-fn raft_holds_within_wider_bounds() {
+fn raft_with_two_servers_is_safe_within_wider_bounds() {
     let two = Bounds { writes: 1, within: small::<2, 3>, ..TWO };
     assert_eq!(exhaust(two, &Config::default()), 269_470);
 }
@@ -275,7 +275,7 @@ fn raft_holds_within_wider_bounds() {
 /// Switching off a rule makes the search find the violation that the rule prevents. The search is
 /// breadth-first, so the counterexample is a shortest one.
 #[test]
-fn without_a_rule_a_property_is_violated() {
+fn the_model_checker_finds_a_violation_when_a_raft_rule_is_off() {
     let three = Bounds { servers: 3, crashes: 1, writes: 0, within: small::<1, 1> };
     let two_terms = Bounds { crashes: 0, within: small::<2, 2>, ..three };
     for (rule, bounds, property, steps) in [

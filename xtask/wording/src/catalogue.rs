@@ -132,7 +132,7 @@ mod tests {
     }
 
     #[test]
-    fn a_translation_is_kept_for_review() {
+    fn rewording_the_english_keeps_the_translation_and_marks_it_for_review() {
         let mut first = Catalog::new(CatalogMetadata::new());
         let mut entry = Entry::build_singular();
         first

@@ -199,7 +199,7 @@ fn view() -> Html { html! { <p class="Cut">{ t!("Cut") }{ t!(verb: "Cut") }{ tn!
     }
 
     #[test]
-    fn a_text_changes_wherever_people_are_told_it() {
+    fn rewording_changes_user_facing_texts_but_not_ids_or_classes() {
         let changes = [
             change("{0} stands in term {1}.", "{0} starts an election for term {1}."),
             change("How often it says that it is there.", "Time between heartbeats."),
@@ -229,7 +229,7 @@ fn view() -> Html { html! { <p class="Cut">{ t!("Cut") }{ t!(verb: "Cut") }{ tn!
     }
 
     #[test]
-    fn what_cannot_be_changed_is_told_with_a_way_out() {
+    fn invalid_changes_are_refused_with_an_explanation() {
         let changes = [
             change("{0} stands in term 1.", "{0} starts."),
             change("{0} stands in term {1}.", "{0} starts an election."),
@@ -252,7 +252,7 @@ fn view() -> Html { html! { <p class="Cut">{ t!("Cut") }{ t!(verb: "Cut") }{ tn!
     }
 
     #[test]
-    fn a_list_is_read_in_pairs() {
+    fn a_change_list_is_parsed_as_pairs_of_old_and_new_text() {
         let list = "Raft\n- one\n+ two\n\n- three\n+ four\n";
         assert_eq!(read(list), Ok(vec![change("one", "two"), change("three", "four")]));
         let wrong = |line| Err(format!("line {line}: should be `- old text`, and the next one `+ new text`"));

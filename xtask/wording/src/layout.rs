@@ -67,7 +67,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_long_text_goes_on_in_the_next_line() {
+    fn a_long_string_is_wrapped_except_in_a_story_table() {
         let text = "word ".repeat(30) + "\"end\"";
         let code = format!("static SCENE: Scene = Scene {{\n    about: {text:?},\n}};\n");
         let source = |code: String| Source::new("src/x.rs".to_owned(), code);

@@ -48,7 +48,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn tests_go_on_looking_for_what_people_are_told() {
+    fn quoted_texts_in_tests_are_reworded_and_other_mentions_are_reported() {
         let changes = [
             ("Add \"x\"", "Add “x”"),
             ("leader", "boss"),

@@ -126,7 +126,7 @@ mod tests {
     }
 
     #[test]
-    fn a_bar_that_is_moved_finds_the_nearest_free_place() {
+    fn a_moved_bar_snaps_to_the_nearest_free_place() {
         let mut board = board("a:0-3:x=1;a:4-6:x?1;b:0-9:x?");
         assert!(board.shift(0, 0, 5));
         assert_eq!(write(&board), "a:4-6:x?1;a:6-9:x=1;b:0-9:x?");
@@ -135,7 +135,7 @@ mod tests {
     }
 
     #[test]
-    fn who_had_found_a_value_finds_what_it_is_changed_to() {
+    fn changing_a_written_value_updates_the_reads_that_returned_it() {
         let mut board = board("a:0-3:x=1;b:4-6:x?1;b:7-9:y?1");
         board.rewrite((0, 0), &"5".into());
         board.forget_answer(0, true);
@@ -145,7 +145,7 @@ mod tests {
     }
 
     #[test]
-    fn a_bar_is_stretched_until_something_stands_in_its_way() {
+    fn a_stretched_bar_stops_at_its_neighbour() {
         let mut board = board("a:0-3:x=1;a:5-6:x?1");
         board.stretch(0, true, 8);
         board.stretch(1, false, 9);

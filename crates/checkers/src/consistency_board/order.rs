@@ -68,7 +68,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_follows_is_known_and_no_circle_is_made() {
+    fn the_order_is_transitive_and_rejects_cycles() {
         let mut order = Order::new(70, |earlier, later| later == 69 && earlier == 3);
         assert!(order.put(1, 2) && order.put(2, 3));
         assert!(order.has(1, 69) && !order.has(69, 1) && !order.has(0, 69));

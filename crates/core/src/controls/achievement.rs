@@ -82,7 +82,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_done_is_told_with_the_rules_that_are_off() {
+    fn a_violation_is_described_with_the_rules_that_are_off() {
         let lab = labs::all()[0];
         let scenario = route::from_challenge(lab, "same-term").expect("the challenge exists");
         let (player, _) = Player::from_scenario(&scenario).expect("it fits");
@@ -98,7 +98,7 @@ mod tests {
     }
 
     #[test]
-    fn a_milestone_that_was_reached_is_told() {
+    fn a_reached_milestone_is_described_with_its_action_count() {
         let lab = labs::all()[0];
         let scenario = route::from_challenge(lab, "two-leaders").expect("the challenge exists");
         let (mut player, _) = Player::from_scenario(&scenario).expect("it fits");

@@ -150,7 +150,7 @@ mod tests {
     use netsplit_sim::Input;
 
     #[test]
-    fn a_line_is_an_input_or_a_word_of_the_transport() {
+    fn a_line_is_parsed_as_an_input_or_a_playback_command() {
         let lab = labs::all()[0];
         let player = Player::new(Setup::new(lab, Vec::new(), 1)).expect("the lab as it is");
         let asked = |line: &str| parse_embed_command(line, &player).map_err(|why| why.to_string());

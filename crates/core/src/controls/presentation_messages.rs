@@ -166,7 +166,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_told_is_what_was_said() {
+    fn messages_survive_encoding_and_decoding() {
         let lesson =
             LessonStatus { step: 2, steps: 7, heading: "Voting".to_owned(), ..LessonStatus::default() };
         let stands = PresentationStatus { at: 5, lesson: Some(lesson), ..PresentationStatus::default() };
@@ -179,7 +179,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_not_understood_is_ignored() {
+    fn malformed_messages_are_ignored() {
         let good = encode(&MessageFromSpeakerWindow::Do(SpeakerAction::Spotlight(3)));
         let another_version = [&[VERSION + 1], &good[1..]].concat();
         let too_long = [&good[..], &[0]].concat();

@@ -57,7 +57,7 @@ mod tests {
     use super::and_more;
 
     #[test]
-    fn what_was_left_out_is_counted() {
+    fn an_announcement_says_how_many_events_were_left_out() {
         assert_eq!(and_more("n3 leads.".to_owned(), 0), "n3 leads.");
         assert_eq!(and_more("n3 leads.".to_owned(), 14), "n3 leads. Other events: 14.");
     }

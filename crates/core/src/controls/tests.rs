@@ -30,7 +30,7 @@ fn watch(playback: &mut Playback) -> AdvanceOutcome {
 }
 
 #[test]
-fn slower_parts_and_the_address_keep_up() {
+fn panels_and_the_url_are_refreshed_periodically_while_playing() {
     let mut playback = Playback::from_player(player());
     assert_eq!(playback.advance_by_real_seconds(1.0, still), AdvanceOutcome::Unchanged);
     playback.handle_msg(Side::Left, Msg::SetRunning(true));
@@ -49,7 +49,7 @@ fn slower_parts_and_the_address_keep_up() {
 }
 
 #[test]
-fn acting_in_the_past_is_said_and_can_be_undone() {
+fn acting_in_the_past_shows_a_branch_notice_and_can_be_undone() {
     let mut playback = Playback::from_player(player());
     playback.handle_msg(Side::Left, Msg::SeekTime(900 * MS));
     playback.handle_msg(Side::Left, Msg::SeekTime(400 * MS));
@@ -62,7 +62,7 @@ fn acting_in_the_past_is_said_and_can_be_undone() {
 }
 
 #[test]
-fn what_does_not_concern_the_run_is_given_back() {
+fn messages_unrelated_to_the_run_are_returned_to_the_caller() {
     let mut playback = Playback::from_player(player());
     for msg in [Msg::Tab(1), Msg::Dialog(Some(Dialog::Share)), Msg::Scene("nowhere")] {
         assert_eq!(playback.handle_msg(Side::Left, msg.clone()), Some(msg));
@@ -90,7 +90,7 @@ fn a_new_run_keeps_the_settings_and_starting_over_does_not() {
 }
 
 #[test]
-fn a_goal_that_is_reached_is_said_until_one_goes_back() {
+fn the_goal_reached_notice_is_cleared_by_rewinding() {
     let mut playback = challenge();
     playback.handle_msg(Side::Left, Msg::SeekTime(500 * MS));
     let inputs = [1, 3].map(|server| run_command(NodeId(server), "timeout-now", &[]));
@@ -107,7 +107,7 @@ fn a_goal_that_is_reached_is_said_until_one_goes_back() {
 }
 
 #[test]
-fn a_goal_of_which_nothing_comes_is_said_until_something_is_done() {
+fn the_goal_missed_notice_is_cleared_by_the_next_action() {
     let mut playback = challenge();
     playback.handle_msg(Side::Left, Msg::SeekTime(500 * MS));
     playback.handle_msg(Side::Left, Msg::Act(Input::Crash(NodeId(0))));
@@ -142,7 +142,7 @@ fn causes_are_shown_one_by_one() {
 }
 
 #[test]
-fn it_begins_again_unless_somebody_has_done_something() {
+fn playback_loops_unless_the_user_has_acted() {
     let mut playback = Playback { loop_after_us: Some(300 * MS), ..Playback::from_player(player()) };
     playback.handle_msg(Side::Left, Msg::SetRunning(true));
     assert_eq!(watch(&mut playback), AdvanceOutcome::Jumped);
@@ -154,7 +154,7 @@ fn it_begins_again_unless_somebody_has_done_something() {
 }
 
 #[test]
-fn of_two_runs_each_is_named() {
+fn announcements_in_a_comparison_name_the_left_and_right_runs() {
     let scenario = player().to_scenario();
     let (pair, _) = PlayerPair::from_scenarios(&[scenario.clone(), scenario]).expect("they fit");
     let mut playback = Playback::new(Box::new(pair));
@@ -172,7 +172,7 @@ fn of_two_runs_each_is_named() {
 }
 
 #[test]
-fn the_page_around_hears_each_sentence_once_also_of_an_action() {
+fn the_host_page_gets_each_story_line_once_including_actions() {
     let mut player = player();
     let mut reported = host_events::EmbedHostReporter::from(&player);
     let mut heard = |player: &Player| {

@@ -121,7 +121,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_typed_is_found_at_the_caret() {
+    fn an_edit_is_located_by_the_caret() {
         assert_eq!(said("abc", "abc", "abxc", 3), ["insert 2 x"]);
         assert_eq!(said("abc", "abc", "abbc", 2), ["insert 1 b"], "the first of two that are equal");
         assert_eq!(said("abc", "abc", "ac", 1), ["delete 1 1"]);
@@ -131,7 +131,7 @@ mod tests {
     }
 
     #[test]
-    fn places_are_those_of_letters_when_others_have_typed() {
+    fn edit_positions_are_adjusted_for_remote_edits() {
         assert_eq!(said("abc", "zyabc", "abxc", 3), ["insert 4 x"]);
         assert_eq!(said("abcd", "abzcd", "ad", 1), ["delete 3 1", "delete 1 1"]);
         assert_eq!(said("abc", "aBc", "abxc", 3), ["insert 1 x"], "behind a letter that is gone");
@@ -139,7 +139,7 @@ mod tests {
 
     /// The user can type faster than the page re-renders.
     #[test]
-    fn whoever_types_on_does_not_type_twice() {
+    fn typing_before_a_redraw_does_not_repeat_the_previous_edit() {
         let (old, node) = (letters("abc"), NodeId(0));
         let (_, deleted) = diff_to_edit_commands(&old, &old, "axc", 2);
         // The document now has x and another user's y, and the user goes on to type e in the field.

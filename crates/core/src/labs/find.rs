@@ -56,7 +56,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_people_call_it_is_found() {
+    fn search_matches_word_prefixes_in_titles_and_synonyms() {
         let sought = |title: &str, also: &str| SearchEntry { title: title.into(), also: also.into() };
         let all = [
             sought("Quorum (N, R, W)", "dynamo cassandra"),

@@ -323,12 +323,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_lab_is_a_file_that_is_called_by_its_id() {
+    fn each_lab_file_is_named_after_its_id() {
         assert!(cards().map(|card| card.id.to_owned()).eq(FILES.iter().map(|file| file.replace('_', "-"))));
     }
 
     #[test]
-    fn summaries_say_what_the_labs_say() {
+    fn summaries_match_the_labs() {
         for ((summary, contents), lab) in summaries().zip(contents()).zip(all()) {
             let about = lab.about;
             assert_eq!([summary.group, summary.hook, contents.also], [about.group, about.hook, about.also]);

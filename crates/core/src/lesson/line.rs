@@ -68,7 +68,7 @@ mod tests {
     use netsplit_sim::{Input, NodeId};
 
     #[test]
-    fn a_role_stands_for_the_node_that_has_it() {
+    fn a_role_resolves_to_the_node_that_has_it() {
         let lab = labs::all()[0];
         let mut player = Player::new(Setup::new(lab, Vec::new(), 1)).expect("the lab as it is");
         let nobody = read("kill leader", &player).unwrap_err().to_string();

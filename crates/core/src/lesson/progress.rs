@@ -52,7 +52,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn nobody_falls_back() {
+    fn stored_progress_never_goes_backwards() {
         let mut stored = String::new();
         for (id, now, then) in [
             ("a", Progress::Begun(1), "a:1"),

@@ -121,7 +121,7 @@ mod tests {
     }
 
     #[test]
-    fn an_isolated_node_is_alone() {
+    fn isolating_a_node_cuts_it_off_from_all_others() {
         let Some(Input::Cut { sides, one_way: false }) = isolate_node_input(NodeId(1), 3) else { panic!() };
         assert_eq!(sides, [nodes(&[1]), nodes(&[0, 2])]);
         assert_eq!(isolate_node_input(NodeId(0), 1), None);

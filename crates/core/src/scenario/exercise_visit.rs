@@ -55,7 +55,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_visit_is_read_as_it_was_written_and_leads_nowhere_else() {
+    fn a_visit_survives_the_url_and_a_javascript_link_is_rejected() {
         for evidence in [Evidence::Stage, Evidence::Diagram, Evidence::Panel(1)] {
             let visit = ExerciseVisit { exercise: "#/practice/ring?level=2&seed=7".to_owned(), evidence };
             for address in ["#/m/AQRy", "#/board?bars=c1:0-4:x?1"] {

@@ -31,7 +31,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn letters_are_counted() {
+    fn computes_the_edit_distance_in_both_directions() {
         for (one, other, apart) in [
             ("heel", "heal", 1),
             ("kil", "kill", 1),
@@ -44,7 +44,7 @@ mod tests {
     }
 
     #[test]
-    fn only_what_is_alike_is_meant() {
+    fn only_a_similar_word_is_suggested() {
         let known = ["kill", "heal", "n1"];
         assert_eq!(nearest("heel", known), Some("heal"));
         assert_eq!(nearest("n9", known), Some("n1"));

@@ -74,12 +74,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn texts_are_escaped() {
+    fn strings_are_escaped() {
         assert_eq!(quoted("a \"b\" \\ c\n←é"), r#""a \"b\" \\ c\u000a←é""#);
     }
 
     #[test]
-    fn what_is_written_can_be_read() {
+    fn a_scenario_survives_writing_and_reading() {
         use crate::scenario::file;
         let lab = crate::labs::all()[0].about.id;
         let text = format!(

@@ -124,7 +124,7 @@ mod tests {
     }
 
     #[test]
-    fn every_wrong_part_in_its_place() {
+    fn each_invalid_field_is_reported_with_line_and_column() {
         let text = r#"{ "version": 1, "lab": "raft",
   "config": { "servers": "99", "loss": "2" },
   "inputs": [ { "at_ms": 1, "do": "kill n9" },
@@ -138,7 +138,7 @@ mod tests {
     }
 
     #[test]
-    fn inputs_are_judged_in_the_order_of_their_times() {
+    fn inputs_are_validated_in_time_order() {
         let text = |first: u32, second: u32| {
             format!(
                 r#"{{ "version": 1, "lab": "raft", "inputs": [
@@ -153,7 +153,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_wrong_as_a_whole() {
+    fn errors_that_affect_the_whole_file_are_reported_with_a_position() {
         assert_eq!(found(r#"{ "version": 1, "lab": "raft" }"#), []);
         assert_eq!(found("{ \"version\": 1,\n \"lap\": 1 }")[0].0, 2);
         assert_eq!(found("")[0].0, 1);

@@ -151,7 +151,7 @@ mod tests {
     use netsplit_sim::{Health, Input};
 
     #[test]
-    fn the_leader_dies_whatever_the_seed() {
+    fn the_script_kills_the_actual_leader_for_every_seed() {
         let lab = labs::all()[0];
         let scene = lab.scene("leader-dies").expect("it is there");
         let mut others = 0;
@@ -179,7 +179,7 @@ mod tests {
     }
 
     #[test]
-    fn nobody_is_taken_from_a_part_that_he_plays() {
+    fn recasting_never_reuses_a_node_that_already_has_a_role() {
         let [leads, follows, down] =
             [("leader", Health::Up), ("follower", Health::Up), ("follower", Health::Crashed)];
         let wanted = [leads, follows, follows];
@@ -190,7 +190,7 @@ mod tests {
     }
 
     #[test]
-    fn names_are_whole_words() {
+    fn only_whole_node_names_are_replaced() {
         let new = renamed("n1, n10 and n1's log: (n1)", |word| (word == "n1").then_some("n3"));
         assert_eq!(new, "n3, n10 and n3's log: (n3)");
     }

@@ -423,7 +423,7 @@ mod tests {
     }
 
     #[test]
-    fn a_lie_is_called_what_the_lab_calls_it() {
+    fn byzantine_faults_are_parsed_by_the_names_that_the_lab_gives_them() {
         let nodes = ["r0", "r1"].map(str::to_owned);
         let names = InputFormat { lab: crate::labs::find("pbft").expect("its replicas lie"), nodes: &nodes };
         for line in ["byzantine r1 two-faced", "honest r1"] {

@@ -379,7 +379,7 @@ mod tests {
     }
 
     #[test]
-    fn a_seed_is_a_schedule() {
+    fn the_seed_determines_the_schedule() {
         let one = drawn(7, Faults::ALL);
         assert_eq!(one, drawn(7, Faults::ALL));
         assert_ne!(one, drawn(8, Faults::ALL));
@@ -387,7 +387,7 @@ mod tests {
     }
 
     #[test]
-    fn only_what_is_tolerated_happens() {
+    fn a_crash_only_schedule_contains_no_other_faults() {
         let crashes = Faults { pause: false, cut: false, network: false, offset: 0, drift: 0, ..Faults::ALL };
         let inputs = drawn(7, crashes);
         let fine = |input: &Input| matches!(input, Input::Crash(_) | Input::Restart(_) | Input::HealAll);

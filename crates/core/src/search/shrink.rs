@@ -401,7 +401,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn digits_before_the_zeros() {
+    fn trailing_zeros_do_not_count_as_digits() {
         assert_eq!([0, 7, 100, 1_250, 1_000_001].map(digits), [0, 1, 1, 3, 7]);
     }
 }

@@ -87,7 +87,7 @@ mod tests {
     }
 
     #[test]
-    fn ticks_are_round_and_reach_over_both_ends() {
+    fn ticks_are_round_numbers_and_cover_the_range() {
         assert_eq!(scale(0.0, 100.0, 300.0).ticks, [0.0, 20.0, 40.0, 60.0, 80.0, 100.0]);
         assert_eq!(scale(310.0, 870.0, 400.0).ticks, [300.0, 400.0, 500.0, 600.0, 700.0, 800.0, 900.0]);
         assert_eq!(scale(90.0, 9_800.0, 500.0).ticks, [50.0, 100.0, 200.0, 500.0, 1e3, 2e3, 5e3, 1e4]);
@@ -96,7 +96,7 @@ mod tests {
     }
 
     #[test]
-    fn values_stand_between_the_ends() {
+    fn values_map_to_pixels_on_linear_log_and_inverted_scales() {
         let even = scale(0.0, 50.0, 500.0);
         assert_eq!([0.0, 10.0, 50.0, 70.0].map(|x| even.at(x)), [0.0, 100.0, 500.0, 500.0]);
         let log = scale(10.0, 1_000.0, 400.0);

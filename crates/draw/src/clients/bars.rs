@@ -179,7 +179,7 @@ mod tests {
     }
 
     #[test]
-    fn points_are_joined_in_their_order_key_by_key() {
+    fn linearization_points_are_joined_in_order_for_each_key() {
         let mut all = [operation(5, 0, Some(100)), operation(6, 50, Some(200)), operation(6, 200, Some(300))];
         all[1].key = "y".into();
         let history = all.into_iter().collect();
@@ -191,7 +191,7 @@ mod tests {
     }
 
     #[test]
-    fn operations_read_as_calls() {
+    fn operations_are_labelled_as_function_calls() {
         let mut write = operation(0, 0, None);
         assert_eq!((call_text(&write), answer_text(&write)), ("write(x, 5)".into(), "open".into()));
         write.ended = Some((9, Outcome::Ok(Some("7".into()))));
@@ -199,7 +199,7 @@ mod tests {
     }
 
     #[test]
-    fn no_operations_make_no_chart() {
+    fn an_empty_history_gives_an_empty_chart() {
         assert_eq!(chart(&SharedVec::new(), 10, 300.0), Chart::default());
     }
 }

@@ -135,7 +135,7 @@ mod tests {
     }
 
     #[test]
-    fn a_stale_read_cannot_be_placed() {
+    fn a_stale_read_is_reported_as_not_linearizable() {
         let run = |told| {
             [
                 operation(5, Some("1"), (10, 20), None),

@@ -127,7 +127,7 @@ mod tests {
     use netsplit_checkers::consistency_board::read;
 
     #[test]
-    fn a_press_takes_a_bar_or_one_of_its_ends() {
+    fn hit_testing_finds_a_bar_its_ends_or_its_lane() {
         let board = read("a:0-4:x=1;b:2-8:x?1").expect("a board");
         let chart = Chart::of(&board, 640.0);
         let (left, top, width) = chart.bar(&board, 1);

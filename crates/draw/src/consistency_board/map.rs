@@ -53,7 +53,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_name_fits_its_place_in_three_lines() {
+    fn every_model_name_fits_its_box_in_three_lines() {
         for model in Consistency::ALL {
             let (x, y, width) = place(model);
             assert!(

@@ -93,7 +93,7 @@ mod tests {
     use super::to_segment;
 
     #[test]
-    fn distances_to_a_line_that_ends() {
+    fn computes_the_distance_to_a_line_segment() {
         let far = |point| to_segment(point, (0.0, 0.0), (10.0, 0.0));
         assert!((far((5.0, 3.0)) - 3.0).abs() < 1e-9);
         assert!((far((13.0, 4.0)) - 5.0).abs() < 1e-9);

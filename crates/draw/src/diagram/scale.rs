@@ -220,14 +220,14 @@ mod tests {
     const SCALE: f64 = 40.0 / 15_000.0;
 
     #[test]
-    fn the_playhead_runs_to_its_place_and_stays() {
+    fn in_follow_mode_the_playhead_settles_at_a_fixed_position() {
         let at = |time: f64| Window::new(View::Follow, time, SCALE, 1_000.0, true).x(time);
         assert!((at(0.0) - 12.0).abs() < 1e-9);
         assert!((at(1e6) - 700.0).abs() < 1e-6 && (at(1e9) - 700.0).abs() < 1e-3);
     }
 
     #[test]
-    fn a_resting_view_stays_while_the_playhead_is_in_it() {
+    fn a_resting_view_does_not_scroll_while_the_playhead_is_visible() {
         let left = |time: f64, running| Window::new(View::Rest(5e6), time, SCALE, 1_000.0, running).left;
         assert!((left(5.1e6, true) - 5e6).abs() < 1e-6);
         let past = 5e6 + 800.0 / SCALE;
@@ -237,7 +237,7 @@ mod tests {
     }
 
     #[test]
-    fn zooming_keeps_what_is_under_the_pointer() {
+    fn zooming_keeps_the_time_under_the_pointer_fixed() {
         let window = Window::new(View::Panned(2e6), 0.0, SCALE, 900.0, false);
         let before = window.time(300.0);
         let zoomed = Window { left: window.zoomed(SCALE * 3.0, 300.0), scale: SCALE * 3.0, ..window };
@@ -245,7 +245,7 @@ mod tests {
     }
 
     #[test]
-    fn pieces_cover_the_window() {
+    fn chunks_cover_the_window() {
         let window = Window::new(View::Panned(3e6), 0.0, SCALE, 900.0, false);
         let (first, last) = window.chunks(20_000.0);
         assert!(window.offset(first + 1) <= 0.0 && window.offset(last + 1) > 900.0);

@@ -42,7 +42,7 @@ fn pieces(plan: &ChunkContext) -> Vec<Scene> {
 }
 
 #[test]
-fn every_event_up_to_the_edge_has_its_dot_and_none_beyond() {
+fn exactly_the_recorded_events_have_dots() {
     let mut player = run();
     player.seek_time(700_000);
     let lanes = lanes(&player);
@@ -57,7 +57,7 @@ fn every_event_up_to_the_edge_has_its_dot_and_none_beyond() {
 }
 
 #[test]
-fn merged_pieces_hold_as_many_events_and_density_counts_them() {
+fn merged_detail_keeps_every_event_and_density_draws_columns() {
     let player = run();
     let lanes = lanes(&player);
     let count = |detail| {
@@ -77,7 +77,7 @@ fn merged_pieces_hold_as_many_events_and_density_counts_them() {
 }
 
 #[test]
-fn light_agrees_with_the_clocks() {
+fn causal_highlighting_agrees_with_the_vector_clocks() {
     let player = run();
     let trace = player.trace();
     let n = player.recording_end().events / 2;
@@ -115,7 +115,7 @@ fn lost_messages_end_short_of_their_lane() {
 }
 
 #[test]
-fn the_pointer_finds_the_event_it_points_at() {
+fn hit_testing_finds_the_event_under_the_pointer() {
     let player = run();
     let lanes = lanes(&player);
     let window = Window::new(View::Follow, player.playhead_time_us(), SCALE, 900.0, false);
@@ -154,7 +154,7 @@ fn a_crash_tints_its_lane_and_is_marked() {
 }
 
 #[test]
-fn a_search_goes_on_from_the_other_end() {
+fn a_search_wraps_around_in_both_directions() {
     let player = run();
     let (trace, names, edge) = (player.trace(), player.node_names(), player.recording_end().events);
     let of_first = |n: &u64| trace.event(*n).unwrap().node == NodeId(0);

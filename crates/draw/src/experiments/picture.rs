@@ -154,7 +154,7 @@ mod tests {
 
     /// Tables and charts share one test, because running the trials is the slow part.
     #[test]
-    fn tables_and_charts_show_everything_that_was_measured() {
+    fn tables_have_every_column_and_charts_stay_within_their_axes() {
         for (plan, rows) in measured() {
             has_as_many_cells_as_heads(&plan, &rows);
             let charts = if plan.is_table() { 0 } else { plan.measures().len() };

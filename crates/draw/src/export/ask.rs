@@ -77,7 +77,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_form_is_read_or_says_what_is_wrong() {
+    fn the_export_form_is_parsed_and_invalid_fields_are_explained() {
         let ask = FigureForm::new(true);
         let how = ask.how().unwrap();
         assert!(how.scale == 2.0 && how.dark && how.span.is_none() && how.size == SIZE);

@@ -50,7 +50,7 @@ fn labels_cover_neither_names_nor_each_other() {
 }
 
 #[test]
-fn of_many_the_cycle_is_shown_and_what_touches_it() {
+fn a_large_graph_shows_only_the_cycle_and_its_neighbours() {
     let mut edges = vec![(40, 7, true), (7, 21, true), (21, 40, true), (3, 21, false), (9, 10, false)];
     let shown = |edges: &[(u16, u16, bool)]| {
         let ring = Ring::of(&graph(43, edges), WIDTH);

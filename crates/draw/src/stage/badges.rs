@@ -164,7 +164,7 @@ mod tests {
     }
 
     #[test]
-    fn a_stopwatch_says_how_long() {
+    fn a_stopwatch_badge_shows_the_elapsed_time() {
         let badge =
             Badge { text: "lock A".to_owned(), tone: Tone::Bad, since: Some(2_000), until: None, dial: None };
         let said = [0, 342_900, 3_442_000, 400_002_000].map(|time| badge.text_at(time));
@@ -175,7 +175,7 @@ mod tests {
     }
 
     #[test]
-    fn where_there_is_no_room_older_cells_give_way() {
+    fn older_badges_are_dropped_when_there_is_no_room() {
         let shown = |spare, untold| {
             let look = NodeLook { spare, untold, ..NodeLook::of(&node(0, false, 3), &[]) };
             fitting(2, &look).iter().map(|badge| badge.text.clone()).collect::<Vec<_>>()
@@ -186,7 +186,7 @@ mod tests {
 
     /// Two badges fit above or below a node, and three fit beside it.
     #[test]
-    fn badges_cover_nothing() {
+    fn badges_overlap_no_node_cell_or_other_badge() {
         for (size, insets) in
             [((843.0, 560.0), (50.0, 8.0)), ((640.0, 420.0), (8.0, 8.0)), ((390.0, 560.0), (50.0, 54.0))]
         {

@@ -103,7 +103,7 @@ mod tests {
     }
 
     #[test]
-    fn a_bar_covers_nothing_where_there_is_room() {
+    fn the_action_bar_overlaps_nothing_when_there_is_room() {
         for lab in labs::all() {
             let mut player = Player::new(Setup::new(lab, Vec::new(), 42)).expect("the lab as it is");
             player.seek_time(900 * MS);
@@ -127,7 +127,7 @@ mod tests {
     }
 
     #[test]
-    fn where_all_is_taken_it_stands_beside_its_own() {
+    fn on_a_full_stage_the_action_bar_still_avoids_its_own_node() {
         let room = Rect::new(0.0, 0.0, 200.0, 200.0);
         let walls = Rc::new(vec![room]);
         let anchor = Anchor { at: Point::new(100.0, 100.0), gap: 20.0, room, walls };

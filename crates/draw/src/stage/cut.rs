@@ -171,7 +171,7 @@ mod tests {
     }
 
     #[test]
-    fn a_short_line_reaches_the_edges() {
+    fn a_short_stroke_is_extended_to_the_edges() {
         let division =
             stroke(&[(400.0, 290.0), (400.0, 300.0), (402.0, 330.0)]).divide(SIZE, &nodes()).unwrap();
         assert!(!division.closed);
@@ -180,7 +180,7 @@ mod tests {
     }
 
     #[test]
-    fn across_in_either_direction() {
+    fn a_stroke_gives_the_same_partition_in_either_direction() {
         for line in [[(0.0, 370.0), (800.0, 370.0)], [(800.0, 370.0), (0.0, 370.0)]] {
             let division = stroke(&line).divide(SIZE, &nodes()).unwrap();
             assert_eq!(sorted(&division), [vec![0, 1, 4], vec![2, 3]]);
@@ -192,14 +192,14 @@ mod tests {
     }
 
     #[test]
-    fn a_hook_divides_by_parity() {
+    fn a_u_shaped_stroke_isolates_the_node_inside_it() {
         // The stroke runs down the left of n1, curves below it and goes back up on the right, isolating n1.
         let hook = stroke(&[(330.0, 40.0), (330.0, 150.0), (400.0, 170.0), (470.0, 150.0), (470.0, 40.0)]);
         assert_eq!(sorted(&hook.divide(SIZE, &nodes()).unwrap()), [vec![0], vec![1, 2, 3, 4]]);
     }
 
     #[test]
-    fn a_loop_encloses() {
+    fn a_closed_loop_isolates_the_node_inside_it() {
         let ring: Vec<(f64, f64)> = (0..=20)
             .map(|i| {
                 let (sin, cos) = libm::sincos(f64::from(i) * 0.3);
@@ -213,7 +213,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_is_cut_by_a_line_beside_all_nodes() {
+    fn a_stroke_with_all_nodes_on_one_side_cuts_nothing() {
         let division = stroke(&[(20.0, 0.0), (20.0, 600.0)]).divide(SIZE, &nodes()).unwrap();
         assert!(division.cut().is_err());
         assert_eq!(stroke(&[(20.0, 0.0), (25.0, 5.0)]).divide(SIZE, &nodes()), None, "a click");

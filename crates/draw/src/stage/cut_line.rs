@@ -436,7 +436,7 @@ mod tests {
     }
 
     #[test]
-    fn one_node_is_circled_and_one_link_ticked() {
+    fn an_isolated_node_is_circled_and_a_cut_link_gets_a_short_mark() {
         let layout = layout(5, (876.0, 566.0));
         let all = cut_lines(&[cut(&[&[0], &[1, 2, 3, 4]], false), cut(&[&[1], &[3]], false)], &layout, &[]);
         let at = layout.spots[0].at;
@@ -447,7 +447,7 @@ mod tests {
     }
 
     #[test]
-    fn where_nothing_is_free_the_button_covers_as_little_as_can_be() {
+    fn on_a_full_stage_the_button_avoids_the_most_crowded_spot() {
         let layout = layout(5, (390.0, 320.0));
         let pill = |taken: &[Rect]| cut_lines(&[cut(&[&[0], &[1, 2, 3, 4]], false)], &layout, taken)[0].pill;
         let (best, stage) = (pill(&[]), Rect::new(0.0, 0.0, 390.0, 320.0));
@@ -455,7 +455,7 @@ mod tests {
     }
 
     #[test]
-    fn three_sides_are_parted_from_each_other() {
+    fn a_three_way_partition_has_lines_between_all_sides() {
         let layout = layout(6, (876.0, 566.0));
         let cut_line = &cut_lines(&[cut(&[&[0, 1], &[2, 3], &[4, 5]], false)], &layout, &[])[0];
         for (from, to) in [(0, 2), (1, 2), (3, 4), (5, 0)] {

@@ -132,7 +132,7 @@ mod tests {
     const WAY: (Point, Point) = (Point::new(0.0, 0.0), Point::new(100.0, 0.0));
 
     #[test]
-    fn at_its_true_pace() {
+    fn a_message_moves_in_proportion_to_time_and_shows_only_in_flight() {
         let flying = message(DeliveryStatus::Arrived(9), 11_000);
         assert_eq!(message_dot(&flying, 3_500.0, WAY, None, false).at.x, 25.0);
         assert!(
@@ -142,7 +142,7 @@ mod tests {
     }
 
     #[test]
-    fn lost_on_its_way_and_seen_to_be() {
+    fn a_lost_message_stops_where_it_was_lost_and_fades_out() {
         let lost = message(DeliveryStatus::Lost(LossReason::Network), 6_000);
         let message_dot = message_dot(&lost, 7_500.0, WAY, None, false);
         assert_eq!((message_dot.at.x, message_dot.gone, message_dot.left), (50.0, true, 0.5));
@@ -150,14 +150,14 @@ mod tests {
     }
 
     #[test]
-    fn at_the_cut_wherever_it_is_drawn() {
+    fn a_blocked_message_stops_where_the_cut_is_drawn() {
         let cut = message(DeliveryStatus::Lost(LossReason::Cut), 6_000);
         assert_eq!(message_dot(&cut, 6_000.0, WAY, Some(0.8), false).at.x, 80.0);
         assert_eq!(message_dot(&cut, 3_500.0, WAY, Some(0.8), false).at.x, 40.0);
     }
 
     #[test]
-    fn in_steps() {
+    fn a_message_can_move_in_three_discrete_steps() {
         let flying = message(DeliveryStatus::Arrived(9), 11_000);
         let places =
             [1_000.0, 5_000.0, 10_900.0].map(|time| message_dot(&flying, time, WAY, None, true).at.x.round());
@@ -165,13 +165,13 @@ mod tests {
     }
 
     #[test]
-    fn too_quick_to_follow() {
+    fn a_message_counts_as_quick_only_at_high_playback_speed() {
         let flying = message(DeliveryStatus::Arrived(9), 11_000);
         assert!(is_quick(&flying, 0.1) && !is_quick(&flying, 0.01) && !is_quick(&flying, 0.0));
     }
 
     #[test]
-    fn there_and_back_do_not_meet() {
+    fn opposite_directions_of_a_link_use_separate_lanes() {
         let seat = NodeRequest { place: netsplit_sim::StagePosition::Ring, cells: false, badges: false };
         let layout =
             LayoutRequest { size: (800.0, 600.0), big: false, insets: (46.0, 8.0), seats: vec![seat; 5] }

@@ -239,7 +239,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn polygons_and_crossings() {
+    fn detects_points_in_polygons_and_crossing_segments() {
         let square = [(0.0, 0.0), (10.0, 0.0), (10.0, 10.0), (0.0, 10.0)].map(|(x, y)| Point::new(x, y));
         assert!(inside_polygon(Point::new(5.0, 5.0), &square));
         assert!(!inside_polygon(Point::new(15.0, 5.0), &square));
@@ -249,14 +249,14 @@ mod tests {
     }
 
     #[test]
-    fn rectangles_share_an_area() {
+    fn computes_the_overlap_of_two_rectangles() {
         let (one, other) = (Rect::new(0.0, 0.0, 10.0, 10.0), Rect::new(6.0, 8.0, 10.0, 10.0));
         assert_eq!((one.shared(&other), one.overlaps(&other)), (8.0, true));
         assert_eq!(one.shared(&Rect::new(10.0, 0.0, 5.0, 5.0)), 0.0);
     }
 
     #[test]
-    fn a_hull_leaves_out_what_is_inside() {
+    fn a_convex_hull_leaves_out_interior_points() {
         let points =
             [(0.0, 0.0), (4.0, 1.0), (10.0, 0.0), (5.0, 9.0), (5.0, 4.0)].map(|(x, y)| Point::new(x, y));
         let hull = hull(&points);
@@ -265,7 +265,7 @@ mod tests {
     }
 
     #[test]
-    fn points_along_a_line() {
+    fn measures_positions_and_distances_along_a_polyline() {
         let line = [Point::new(0.0, 0.0), Point::new(10.0, 0.0), Point::new(10.0, 10.0)];
         assert_eq!(point_at(&line, 15.0), Point::new(10.0, 5.0));
         assert!((length(&line) - 20.0).abs() < 1e-9);

@@ -101,7 +101,7 @@ mod tests {
     }
 
     #[test]
-    fn the_most_wanted_first_and_never_more_than_six() {
+    fn at_most_six_labels_are_placed_in_order_of_priority() {
         let wanted: Vec<WantedLabel> =
             (0..9).map(|i| want("label", 40.0 + 80.0 * f64::from(i), 300.0, 9 - i as u8)).collect();
         let labels = place(&wanted, &[], &[], SIZE, 1.0);
@@ -110,7 +110,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_is_covered() {
+    fn labels_overlap_neither_obstacles_nor_each_other() {
         let obstacles = [Rect::new(300.0, 200.0, 60.0, 60.0), Rect::new(100.0, 200.0, 120.0, 20.0)];
         let points = (0..40).map(|i| (200.0 + f64::from(i % 8) * 20.0, 200.0 + f64::from(i / 8) * 16.0));
         let wanted: Vec<WantedLabel> = points.map(|(x, y)| want("AppendEntries", x, y, 1)).collect();
@@ -124,7 +124,7 @@ mod tests {
     }
 
     #[test]
-    fn where_there_is_no_room_there_is_no_label() {
+    fn a_label_is_left_out_if_there_is_no_room() {
         assert!(
             place(&[want("label", 400.0, 300.0, 0)], &[Rect::new(0.0, 0.0, 800.0, 600.0)], &[], SIZE, 1.0)
                 .is_empty()

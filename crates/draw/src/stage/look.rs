@@ -485,7 +485,7 @@ mod tests {
     }
 
     #[test]
-    fn a_node_in_words() {
+    fn a_node_is_described_for_screen_readers() {
         static LIE: ByzantineFault =
             ByzantineFault { id: "mute", label: "says nothing", about: "", at: &["server"] };
         let names = ["n1".to_owned(), "n2".to_owned()];
@@ -499,7 +499,7 @@ mod tests {
     }
 
     #[test]
-    fn hues_come_round() {
+    fn hues_repeat_after_six() {
         assert_eq!([0, 1, 6, 7, 13].map(hue), ["hue1", "hue1", "hue6", "hue1", "hue1"]);
     }
 
@@ -517,7 +517,7 @@ mod tests {
     }
 
     #[test]
-    fn captions_cover_nothing() {
+    fn captions_overlap_no_node_cell_or_other_caption() {
         let nodes: Vec<NodeFrame> = (0..9).map(|i| NodeFrame { id: NodeId(i), ..node(2) }).collect();
         let frame = Frame { nodes, ..Frame::default() };
         for size in [(390.0, 560.0), (843.0, 560.0)] {

@@ -90,7 +90,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_arc_keeps_to_its_circle() {
+    fn an_arc_path_follows_its_circle() {
         assert_eq!(arc_path(0.25, 20.0), "M0 -20A20 20 0 0 1 20 0");
         assert_eq!(arc_path(0.75, 20.0), "M0 -20A20 20 0 0 1 0 20A20 20 0 0 1 -20 0");
         assert!(arc_path(1.0, 20.0).starts_with("M0 -20A20 20 0 0 1 0 20A20 20 0 0 1"));

@@ -406,7 +406,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_covers_anything() {
+    fn ring_layouts_have_no_overlaps() {
         let sizes = [
             (320.0, 300.0),
             (390.0, 520.0),
@@ -430,7 +430,7 @@ mod tests {
     }
 
     #[test]
-    fn whatever_the_places_nothing_covers_anything() {
+    fn column_hash_ring_and_site_layouts_have_no_overlaps() {
         let tiers = [0, 0, 1, 1, 1, 2, 2, 3].map(StagePosition::Column).to_vec();
         let pipeline = (0..5).map(StagePosition::Column).collect();
         let hashed = [40, 210, 300, 480, 610, 905].map(StagePosition::At).to_vec();
@@ -449,7 +449,7 @@ mod tests {
     }
 
     #[test]
-    fn tiers_are_columns_or_rows() {
+    fn tiers_are_columns_on_a_wide_stage_and_rows_on_a_tall_one() {
         let seats = [0, 1, 1, 2].map(|tier| NodeRequest {
             place: StagePosition::Column(tier),
             cells: false,
@@ -476,7 +476,7 @@ mod tests {
     }
 
     #[test]
-    fn forty_nodes_stay_on_the_smallest_stage() {
+    fn thirty_nine_nodes_stay_inside_the_smallest_stage() {
         let layout = plan((320.0, 300.0), 31, 8, false).arrange();
         for spot in &layout.spots {
             assert!(
@@ -501,7 +501,7 @@ mod tests {
     }
 
     #[test]
-    fn presenter_mode_is_larger() {
+    fn nodes_are_larger_in_presenter_mode() {
         let (plain, big) =
             (plan((1280.0, 600.0), 5, 1, false).arrange(), plan((1280.0, 600.0), 5, 1, true).arrange());
         assert!(big.spots[0].radius > plain.spots[0].radius && big.is_clear());

@@ -226,7 +226,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_summary_too_long_for_its_room_loses_what_it_begins_with() {
+    fn a_summary_that_is_too_long_drops_its_first_parts() {
         let shown = |text| within(text, 120.0, 1.0);
         assert_eq!(shown("snapshot to 6 · len 3 · commit 9"), "len 3 · commit 9");
         assert_eq!(shown("ausgeführt 0 · stabil 0"), "ausgeführt 0 · stabil 0");

@@ -26,7 +26,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_rate_is_kept_on_average() {
+    fn a_rate_is_converted_to_an_interval_and_a_probability() {
         assert_eq!(wake_schedule(0), (1_000_000, Probability(0)));
         assert_eq!(wake_schedule(1_000), (100_000, Probability(1_000_000)));
         assert_eq!(wake_schedule(50), (1_000_000, Probability(500_000)));

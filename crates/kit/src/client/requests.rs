@@ -101,7 +101,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn one_at_a_time() {
+    fn only_one_request_is_outstanding_at_a_time() {
         let mut requests = Requests::default();
         requests.push("a");
         requests.push("b");
@@ -114,7 +114,7 @@ mod tests {
     }
 
     #[test]
-    fn the_queue_has_an_end() {
+    fn the_request_queue_is_bounded() {
         let mut requests = Requests::default();
         (0..20_000).for_each(|number| requests.push(number));
         assert_eq!(requests.queued(), QUEUED_MAX);

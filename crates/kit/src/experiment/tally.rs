@@ -159,7 +159,7 @@ mod tests {
     }
 
     #[test]
-    fn quantiles_are_of_all_trials() {
+    fn quantiles_include_trials_that_never_finished() {
         let mut tally = tally(&[4_000, 1_000, 3_000, 2_000]);
         assert_eq!(
             (tally.quantile(50), tally.quantile(100), tally.mean()),
@@ -173,7 +173,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_is_known_of_nothing() {
+    fn an_empty_tally_has_no_statistics() {
         let none = Tally::of(Kind::Times);
         assert_eq!((none.mean(), none.error(), none.quantile(50), none.share()), (None, None, None, None));
         assert_eq!((none.steps(10), wilson(0, 0)), (Vec::new(), None));
@@ -197,7 +197,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn the_order_is_of_no_account(values in prop::collection::vec(0_u64..1 << 40, 0..60), cut in 0_usize..60) {
+        fn merging_tallies_does_not_depend_on_the_order_of_samples(values in prop::collection::vec(0_u64..1 << 40, 0..60), cut in 0_usize..60) {
             let (left, right) = values.split_at(cut.min(values.len()));
             let mut merged = tally(right);
             merged.merge(&tally(left));

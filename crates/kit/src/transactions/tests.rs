@@ -87,7 +87,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 4_000, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn the_shortest_cycles_are_found(edges in some_edges()) {
+    fn the_cycle_search_agrees_with_brute_force(edges in some_edges()) {
         let (found, all) = (graph(&edges).phenomena(), every_cycle(&edges));
         for Anomaly { phenomenon, cycle } in &found {
             prop_assert!(is_a_cycle(cycle) && cycle.iter().all(|edge| edges.contains(edge)));
@@ -107,7 +107,7 @@ proptest! {
 
     /// Uses the graph as a run does, adding one edge at a time until an anomaly appears.
     #[test]
-    fn an_edge_closes_the_worst_that_it_can(edges in some_edges()) {
+    fn a_new_edge_reports_the_most_severe_cycle_that_it_closes(edges in some_edges()) {
         let mut graph = Graph::default();
         for (last, edge) in edges.iter().enumerate() {
             graph.add_dependency(edge.clone());
@@ -123,7 +123,7 @@ proptest! {
 }
 
 #[test]
-fn what_levels_forbid() {
+fn phenomena_determine_the_strongest_isolation_level() {
     let strongest = |shown: &[Phenomenon]| strongest_level(&shown.iter().copied());
     assert_eq!(strongest(&[]), Some(Level::StrictSerializable));
     assert_eq!(strongest(&[Phenomenon::RealTime]), Some(Level::Serializable));
@@ -135,7 +135,7 @@ fn what_levels_forbid() {
 }
 
 #[test]
-fn write_skew_in_words_and_as_a_picture() {
+fn write_skew_is_described_in_words_and_drawn_as_a_graph() {
     let mut skew = graph(&[edge(1, 2, ReadWrite, "x"), edge(3, 1, WriteRead, "x")]);
     let last = edge(2, 1, ReadWrite, "y");
     skew.add_dependency(last.clone());

@@ -25,7 +25,7 @@ fn agrees(what: &str, (mean, published): Mean, part: f64, printed: f64) {
 
 /// Table 1: push, feedback, counter.
 #[test]
-fn rumours_that_are_pushed_end_as_published() {
+fn push_with_feedback_matches_table_1_of_demers() {
     for (label, means) in measured("demers", &[("k", "1,2"), ("trials", "400")]) {
         agrees(&format!("{label}: residue"), means[0], 0.08, 0.001);
         agrees(&format!("{label}: traffic"), means[1], 0.02, 0.1);
@@ -36,7 +36,7 @@ fn rumours_that_are_pushed_end_as_published() {
 /// Table 2: push, blind, coin. Skips k = 1, where most rumours die immediately and too few of the paper's
 /// runs survived for a comparison.
 #[test]
-fn rumours_that_are_pushed_blindly_end_as_published() {
+fn blind_push_matches_table_2_of_demers() {
     let settings = [("k", "2,3"), ("trials", "200"), ("feedback", "blind"), ("counter", "coin")];
     for (label, means) in measured("demers", &settings) {
         agrees(&format!("{label}: residue"), means[0], 0.08, 0.001);
@@ -47,7 +47,7 @@ fn rumours_that_are_pushed_blindly_end_as_published() {
 
 /// Table 3: pull, feedback, counter.
 #[test]
-fn rumours_that_are_pulled_end_as_published() {
+fn pull_with_feedback_matches_table_3_of_demers() {
     let points = measured("demers", &[("k", "1,2,3"), ("trials", "100"), ("mode", "pull")]);
     for (label, means) in &points {
         agrees(&format!("{label}: traffic"), means[1], 0.02, 0.1);

@@ -39,7 +39,7 @@ fn the_tail_of_push_is_the_longest_and_that_of_push_pull_the_shortest() {
 }
 
 #[test]
-fn a_rumour_leaves_a_residue_and_anti_entropy_mends_it() {
+fn a_rumour_leaves_a_residue_and_anti_entropy_removes_it() {
     let (left, mended) = (scene("residue"), scene("mended"));
     let told = numbers(&left, "gossip.dies-out");
     assert_eq!((told[1], told[2]), (4.0, 20.0));
@@ -50,7 +50,7 @@ fn a_rumour_leaves_a_residue_and_anti_entropy_mends_it() {
 }
 
 #[test]
-fn blind_nodes_answer_nothing() {
+fn blind_rumour_mongering_sends_no_feedback() {
     let played = scene("blind-coin");
     let kinds: Vec<_> = played.trace.messages.iter().map(|message| message.style.kind.id()).collect();
     assert!(!kinds.is_empty() && kinds.iter().all(|kind| *kind == "Rumour"), "{kinds:?}");
@@ -60,7 +60,7 @@ fn blind_nodes_answer_nothing() {
 }
 
 #[test]
-fn each_side_of_a_split_has_its_own_update_until_the_heal() {
+fn each_side_of_a_partition_has_its_own_update_until_it_heals() {
     let played = scene("split");
     let heard = played.told("gossip.finds");
     let second_half = |line: &str| {
@@ -78,7 +78,7 @@ fn each_side_of_a_split_has_its_own_update_until_the_heal() {
 }
 
 #[test]
-fn dead_nodes_delay_nobody_for_long() {
+fn an_update_reaches_all_live_nodes_although_its_origin_has_crashed() {
     let played = scene("dead");
     let down = played.world.frame().nodes.iter().filter(|node| node.health.as_str() == "crashed").count();
     assert_eq!(down, 7, "six from the start, and n1");
@@ -88,7 +88,7 @@ fn dead_nodes_delay_nobody_for_long() {
 }
 
 #[test]
-fn rules_that_are_off_break_what_they_promise() {
+fn bug_scenes_violate_the_expected_properties() {
     for (id, property) in [
         ("older-bug", "Newest Wins"),
         ("endless-bug", "Removed Is Final"),

@@ -77,7 +77,7 @@ fn random_schedules_violate_nothing() {
 
 /// A client that crashes leaves a request open, which may take effect at any time or never.
 #[test]
-fn schedules_that_strike_clients_too_violate_nothing() {
+fn random_schedules_with_client_faults_violate_nothing() {
     on_all_cores(300, |seed| {
         let mut world = world(&settings(seed), seed);
         let plan = plan(lab("raft"), &*world, TROUBLE, 300 * MS);
@@ -131,43 +131,43 @@ fn must_be_caught(rule: &str, extra: &[(&'static str, i64)], gap: Micros, seeds:
 }
 
 #[test]
-fn without_the_vote_log_check() {
+fn random_faults_find_a_violation_without_the_election_restriction() {
     must_be_caught("vote_log_check", &[], 200 * MS, 20);
 }
 
 #[test]
-fn without_one_vote_a_term() {
+fn random_faults_find_a_violation_without_one_vote_per_term() {
     must_be_caught("vote_once", &[], 200 * MS, 20);
 }
 
 #[test]
-fn without_persistence() {
+fn random_faults_find_a_violation_without_persistence() {
     must_be_caught("persist", &[], 50 * MS, 100);
 }
 
 #[test]
-fn without_the_append_check() {
+fn random_faults_find_a_violation_without_the_log_consistency_check() {
     must_be_caught("append_check", &[], 200 * MS, 20);
 }
 
 #[test]
-fn without_deleting_conflicts() {
+fn random_faults_find_a_violation_if_conflicting_entries_are_kept() {
     must_be_caught("truncate_conflicts", &[], 200 * MS, 20);
 }
 
 #[test]
-fn without_the_commit_rule() {
+fn random_faults_find_a_violation_without_the_current_term_commit_rule() {
     let plain = [("noop", 0), ("reads", 0), ("spares", 0), ("snapshot_after", 0), ("rate", 1_000)];
     must_be_caught("commit_own_term", &plain, 50 * MS, 4_000);
 }
 
 #[test]
-fn without_joint_consensus() {
+fn random_faults_find_a_violation_without_joint_consensus() {
     must_be_caught("joint_consensus", &[("servers", 3), ("spares", 2)], 100 * MS, 500);
 }
 
 #[test]
-fn without_an_entry_of_the_own_term_before_a_change() {
+fn random_faults_find_a_violation_if_a_leader_reconfigures_before_committing() {
     let few = [("servers", 4), ("spares", 1), ("noop", 0), ("reads", 0)];
     must_be_caught("change_in_own_term", &few, 50 * MS, 2_000);
 }

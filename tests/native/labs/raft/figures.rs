@@ -42,7 +42,7 @@ fn split_votes_follow_the_formula() {
 }
 
 #[test]
-fn a_leader_is_found_across_a_wide_area_network_as_fast_as_published() {
+fn the_mean_election_time_on_a_wide_area_network_matches_the_published_figure() {
     let [(label, published, tally)] =
         &measured("election-time", &[("timeout_max", "600"), ("trials", "10000")])[..]
     else {
@@ -60,7 +60,7 @@ fn a_leader_is_found_across_a_wide_area_network_as_fast_as_published() {
 /// randomised timeouts, no leader is elected for ten seconds. With 5 ms of randomness an election is far
 /// quicker, and with 50 ms it takes about one timeout.
 #[test]
-fn the_wider_the_timeouts_the_sooner_a_crashed_leader_is_replaced() {
+fn a_wider_timeout_range_replaces_a_crashed_leader_sooner_as_in_figure_16() {
     let points = measured("election-time-lan", &[("timeout_max", "150, 155, 200"), ("trials", "500")]);
     let medians: Vec<Option<f64>> = points.iter().map(|(_, _, tally)| tally.quantile(50)).collect();
     let published: Vec<Option<PublishedFigure>> = points.iter().map(|(_, published, _)| *published).collect();
@@ -80,7 +80,7 @@ fn the_wider_the_timeouts_the_sooner_a_crashed_leader_is_replaced() {
 }
 
 #[test]
-fn a_plan_says_what_is_wrong_with_it() {
+fn invalid_experiment_settings_are_refused_with_a_reason() {
     let experiments = lab("raft").about.experiments;
     let refusal = |settings: &[(&str, &str)]| {
         let mut plan = Plan::new(&experiments[0]);

@@ -43,14 +43,14 @@ impl Played {
 }
 
 #[test]
-fn only_the_bug_violates_anything() {
+fn scenes_without_a_bug_violate_nothing() {
     for scene in raft().about.scenes.iter().filter(|scene| !scene.id.ends_with("-bug")) {
         assert_eq!(play(raft(), scene).violated(), Vec::<&str>::new(), "{}", scene.id);
     }
 }
 
 #[test]
-fn the_leader_dies() {
+fn a_crashed_leader_is_replaced_and_rejoins_as_a_follower() {
     let played = played("leader-dies");
     let elected = played.told("raft.elected");
     assert_eq!(elected.len(), 2, "{elected:?}");
@@ -62,7 +62,7 @@ fn the_leader_dies() {
 }
 
 #[test]
-fn split_vote() {
+fn split_votes_repeat_until_timeouts_are_randomised() {
     let played = played("split-vote");
     let (splits, elected) = (played.told("raft.split"), played.told("raft.elected"));
     assert!(
@@ -74,7 +74,7 @@ fn split_vote() {
 }
 
 #[test]
-fn the_leader_in_the_minority() {
+fn a_minority_leaders_uncommitted_entry_is_overwritten_after_healing() {
     let played = played("leader-in-minority");
     assert_eq!(played.told("raft.cut-off").len(), 1, "n1 could know that it commits nothing");
     let lost = played.told("raft.repaired");
@@ -91,7 +91,7 @@ fn the_leader_in_the_minority() {
 }
 
 #[test]
-fn figure_7() {
+fn the_leader_repairs_the_divergent_logs_of_figure_7() {
     let played = played("figure-7");
     let expected = vec![1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8];
     assert_eq!(played.logs(), vec![expected; 7]);
@@ -115,7 +115,7 @@ fn had(id: &str, at: u64, term: u64) -> usize {
 }
 
 #[test]
-fn figure_8() {
+fn an_uncommitted_entry_on_a_majority_is_overwritten_as_in_figure_8() {
     assert_eq!(had("figure-8", 349_000, 2), 3, "(c): a majority has stored the entry of term 2");
     let played = played("figure-8");
     let kept_back = played.facts("raft.not-own-term");
@@ -128,7 +128,7 @@ fn figure_8() {
 }
 
 #[test]
-fn figure_8_without_the_rule() {
+fn figure_8_violates_safety_without_the_current_term_commit_rule() {
     let played = played("figure-8-bug");
     assert_eq!(played.violated(), ["Leader Completeness", "State Machine Safety"]);
     let verdicts = played.world.verdicts();
@@ -140,7 +140,7 @@ fn figure_8_without_the_rule() {
 }
 
 #[test]
-fn figure_8_is_safe_once_an_entry_of_the_own_term_follows() {
+fn figure_8_is_safe_once_a_current_term_entry_is_replicated() {
     let played = played("figure-8-safe");
     let elected = played.facts("raft.elected");
     assert!(elected.iter().all(|facts| facts[0] != "n5"), "n5 can't win: {elected:?}");
@@ -148,7 +148,7 @@ fn figure_8_is_safe_once_an_entry_of_the_own_term_follows() {
 }
 
 #[test]
-fn a_disruptive_rejoin() {
+fn a_rejoining_server_forces_a_needless_election() {
     let played = played("rejoin");
     let stepped: Vec<_> = played.told("raft.steps-down");
     assert_eq!(stepped.len(), 1, "{stepped:?}");
@@ -157,7 +157,7 @@ fn a_disruptive_rejoin() {
 }
 
 #[test]
-fn a_rejoin_with_pre_vote() {
+fn pre_vote_keeps_a_rejoining_server_from_disrupting_the_leader() {
     let played = played("rejoin-prevote");
     assert_eq!(played.milestones("leader elected"), 1);
     assert_eq!(played.milestones("leader steps down"), 0);
@@ -166,7 +166,7 @@ fn a_rejoin_with_pre_vote() {
 }
 
 #[test]
-fn a_slow_heartbeat() {
+fn slow_heartbeats_cause_needless_elections_and_a_warning() {
     let played = played("slow-heartbeat");
     assert!(played.milestones("leader elected") >= 3, "needless elections");
     assert!(played.milestones("leader steps down") >= 2, "of leaders that were alive");
@@ -175,7 +175,7 @@ fn a_slow_heartbeat() {
 }
 
 #[test]
-fn leadership_transfer() {
+fn one_leadership_transfer_succeeds_and_another_is_aborted() {
     let played = played("transfer");
     assert_eq!(played.facts("raft.sends-timeout-now")[0], ["n1", "n3"]);
     let elected = played.told("raft.elected");
@@ -190,7 +190,7 @@ fn leadership_transfer() {
 }
 
 #[test]
-fn reads_with_read_index() {
+fn read_index_serves_fresh_reads_without_log_entries() {
     let played = played("read-index");
     assert!(played.values(0).iter().all(|value| !value.contains('?')), "no read is in the log");
     let reads = played.reads(6);
@@ -203,7 +203,7 @@ fn reads_with_read_index() {
 }
 
 #[test]
-fn reads_under_a_lease() {
+fn a_leader_stops_serving_lease_reads_before_its_successor_is_elected() {
     let played = played("lease");
     let at_once: Vec<_> = played.told("raft.reads-under-lease").into_iter().map(|(at, _)| at).collect();
     assert_eq!(at_once.len(), 3, "two of n1, one of its successor: {at_once:?}");
@@ -217,14 +217,14 @@ fn reads_under_a_lease() {
 }
 
 #[test]
-fn a_lease_that_allows_for_drift() {
+fn a_lease_that_allows_for_clock_drift_prevents_a_stale_read() {
     let played = played("lease-drift");
     let reads = played.reads(6);
     assert!(reads[1].0 > 1_700 && reads[1].1.as_deref() == Some("2"), "{reads:?}");
 }
 
 #[test]
-fn a_lease_that_ignores_drift() {
+fn a_lease_that_ignores_clock_drift_serves_a_stale_read() {
     let played = played("lease-bug");
     let written =
         played.world.client_operations().iter().find(|done| done.value.as_deref() == Some("2")).cloned();
@@ -245,7 +245,7 @@ fn a_lease_that_ignores_drift() {
 }
 
 #[test]
-fn snapshots() {
+fn snapshots_compact_the_log_and_catch_up_a_lagging_follower() {
     let played = played("snapshot");
     assert_eq!(played.milestones("snapshot installed"), 1, "n5 needs what n1 has discarded");
     assert_eq!(played.facts("raft.sends-snapshot")[0], ["n1", "n5", "2"], "n5 needs entry 2");
@@ -262,7 +262,7 @@ fn snapshots() {
 }
 
 #[test]
-fn a_server_is_added() {
+fn adding_a_running_server_succeeds_and_adding_a_crashed_one_is_aborted() {
     let played = played("add-server");
     assert_eq!(played.milestones("members changed"), 1);
     assert_eq!(played.facts("raft.members-changed")[0], ["n1", "n1 n2 n3 n4"]);
@@ -275,7 +275,7 @@ fn a_server_is_added() {
 }
 
 #[test]
-fn the_leader_is_removed() {
+fn a_removed_leader_steps_down_and_the_remaining_servers_elect_another() {
     let played = played("remove-leader");
     assert_eq!(played.milestones("leader leaves"), 1);
     let elected = played.facts("raft.elected");
@@ -286,7 +286,7 @@ fn the_leader_is_removed() {
 }
 
 #[test]
-fn members_change_by_joint_consensus() {
+fn joint_consensus_appends_the_joint_configuration_before_the_new_one() {
     let played = played("joint");
     let appended =
         played.told("raft.appends").into_iter().map(|(_, line)| line).collect::<Vec<_>>().join(" ");
@@ -301,18 +301,18 @@ fn members_change_by_joint_consensus() {
 }
 
 #[test]
-fn members_change_without_joint_consensus() {
+fn swapping_members_without_joint_consensus_violates_election_safety() {
     assert_eq!(played("naive-swap-bug").violated()[0], "Election Safety");
 }
 
 #[test]
-fn single_servers_change_without_the_fix() {
+fn single_server_changes_without_the_fix_violate_leader_completeness() {
     let violated = played("single-server-bug").violated();
     assert!(violated.contains(&"Leader Completeness"), "{violated:?}");
 }
 
 #[test]
-fn one_failed_link() {
+fn after_a_link_fails_leadership_settles_on_a_fully_connected_server() {
     let played = played("one-link");
     assert_eq!(played.facts("raft.steps-down")[0][0], "n1");
     assert!((2..5).any(|server| played.role(server) == "leader"), "a server that reaches all others leads");
@@ -320,14 +320,14 @@ fn one_failed_link() {
 }
 
 #[test]
-fn the_leader_loses_its_quorum() {
+fn a_leader_that_loses_its_quorum_is_replaced() {
     let played = played("quorum-loss");
     assert_eq!(played.facts("raft.lost-quorum")[0][0], "n1");
     assert_eq!((played.role(2), played.milestones("client answered")), ("leader", 2));
 }
 
 #[test]
-fn a_leader_that_hears_nobody() {
+fn check_quorum_replaces_a_leader_that_receives_no_messages() {
     let played = played("deaf-leader");
     let elected = played.told("raft.elected");
     assert!(matches!(elected[..], [_, (1_150.., _)]), "only CheckQuorum ends it: {elected:?}");
@@ -341,7 +341,7 @@ fn a_local_read_is_stale() {
 }
 
 #[test]
-fn usual_settings_raise_no_warning() {
+fn default_settings_raise_no_warning() {
     assert_eq!(
         raft().build(&[], 1).expect("the lab's own settings").setting_warnings(),
         Vec::<String>::new()

@@ -358,7 +358,7 @@ mod tests {
     }
 
     #[test]
-    fn the_same_is_found_by_any_number_of_workers() {
+    fn the_failure_found_does_not_depend_on_the_number_of_workers() {
         for rule in [1, 2] {
             let find =
                 |parts, haste| searched(&without(rule), wish(2_000), parts, haste).0.found_failure().cloned();
@@ -370,7 +370,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_found_is_shortened_and_can_be_watched() {
+    fn a_failure_is_shrunk_and_can_be_replayed() {
         let (mut search, job) = searched(&without(2), wish(2_000), 2, 0);
         let mut session = start(job.expect("the absence of the rule shows"));
         let first = search.found_failure().expect("something was found").first;
@@ -393,7 +393,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_is_found_where_there_is_nothing() {
+    fn a_search_with_all_rules_on_finishes_without_a_failure() {
         let run = Scenario { settings: Vec::new(), ..without(0) };
         let (search, job) = searched(&run, wish(50), 3, 1);
         assert_eq!(
@@ -404,7 +404,7 @@ mod tests {
     }
 
     #[test]
-    fn time_stops_a_search_and_so_does_the_reader() {
+    fn a_search_stops_at_its_time_limit_or_when_cancelled() {
         let mut search =
             SearchState { form: SearchRequest { seconds: 10, ..wish(50) }, ..SearchState::default() };
         search.start_and_create_jobs(&without(0), 1);
@@ -430,7 +430,7 @@ mod tests {
     }
 
     #[test]
-    fn a_question_that_cannot_be_searched_says_why() {
+    fn a_search_of_an_unknown_lab_is_refused_with_a_reason() {
         let run = Scenario { lab: "nowhere".to_owned(), ..without(0) };
         let (search, _) = searched(&run, wish(50), 1, 0);
         assert!(

@@ -122,7 +122,7 @@ mod tests {
     }
 
     #[test]
-    fn on_the_stage_apart_and_all_over_it() {
+    fn nodes_fill_the_stage_evenly_without_overlapping() {
         for grid in grids() {
             let points = grid.points();
             let rim = |point: &Point| Rect::around(*point, 2.0 * grid.radius(), 2.0 * grid.radius());
@@ -163,7 +163,7 @@ mod tests {
     }
 
     #[test]
-    fn neighbours_are_near_and_named_once() {
+    fn neighbours_are_near_and_each_pair_is_listed_once() {
         for grid in grids() {
             let far = 1.2 * libm::hypot(grid.step.0 / 2.0, grid.step.1).max(grid.step.0);
             let mut pairs = 0;
@@ -178,7 +178,7 @@ mod tests {
     }
 
     #[test]
-    fn keys_lead_to_neighbours_and_stay_within() {
+    fn arrow_keys_move_to_neighbours_and_stay_inside_the_grid() {
         let grid = Grid::new(1_000, SIZES[0], (50.0, 8.0));
         let below = grid.step(3, "ArrowDown").unwrap();
         assert_eq!(grid.step(below, "ArrowUp"), Some(3));

@@ -151,7 +151,7 @@ mod tests {
     }
 
     #[test]
-    fn messages_are_where_the_trace_has_them() {
+    fn messages_in_flight_are_drawn_as_dots_inside_the_stage() {
         let mut player = player(1_000);
         player.seek_time(400_000);
         let grid = Grid::new(1_000, (843.0, 470.0), (50.0, 8.0));
@@ -164,7 +164,7 @@ mod tests {
     }
 
     #[test]
-    fn the_census_counts_everybody_once() {
+    fn the_census_adds_up_to_the_number_of_nodes() {
         let mut player = player(1_000);
         player.seek_time(1_000_000);
         let words = census(&player.frame());

@@ -138,7 +138,7 @@ mod tests {
     }
 
     #[test]
-    fn the_lesson_s_examples_separate_the_models() {
+    fn the_examples_from_the_lesson_separate_the_models() {
         let stale = in_turn(&[(0, 'w', "x", 1), (1, 'r', "x", 0)]);
         assert_eq!(strongest_model(&stale), Consistency::Sequential);
         assert_eq!(sequential_orders(&stale), [[1, 0]]);

@@ -211,7 +211,7 @@ mod tests {
     }
 
     #[test]
-    fn the_papers_histories_show_what_it_says() {
+    fn each_history_from_the_paper_shows_exactly_its_anomaly() {
         for (history, anomaly) in [
             ("r1x w1x=10 r2x r2y c2 r1y w1y=90 c1", DirtyRead),
             ("r1x r2x w2x=10 r2y w2y=90 c2 r1y c1", ReadSkew),

@@ -162,7 +162,7 @@ mod tests {
     }
 
     #[test]
-    fn a_read_of_a_locked_row_is_dirty_or_late_or_old() {
+    fn a_read_of_a_locked_row_is_dirty_blocked_or_from_a_snapshot() {
         let read = |level| execute(&parse("w1x=7 r2x c1 c2"), level, 100).effects[1];
         let [dirty, late, _, old, _] = LEVELS.map(read).map(|it| (it.value, it.blocked_by));
         assert_eq!([dirty, late, old], [(Some(7), None), (Some(7), Some(Tx(1))), (Some(100), None)]);

@@ -75,14 +75,14 @@ mod tests {
     }
 
     #[test]
-    fn a_receipt_takes_the_maximum_and_adds_one() {
+    fn a_receive_event_takes_the_maximum_and_adds_one() {
         let clocks = relay().clocks();
         assert_eq!(clocks.iter().map(|clock| clock.lamport).collect::<Vec<_>>(), [1, 1, 2, 2, 3, 4]);
         assert_eq!(clocks[5].vector, [1, 2, 2]);
     }
 
     #[test]
-    fn only_a_chain_orders_two_events() {
+    fn only_a_causal_chain_orders_two_events() {
         assert_eq!(relay().chain_text(1, 5), "A1 → B1 → B2 → C2");
         assert_eq!(relay().relation(5, 1), Causality::After);
         assert_eq!(relay().relation(3, 5), Causality::Concurrent, "A2 is earlier, with a smaller timestamp");

@@ -70,7 +70,7 @@ mod tests {
     }
 
     #[test]
-    fn ic2_says_nothing_about_a_traitor_in_command() {
+    fn ic2_holds_vacuously_if_the_commander_is_a_traitor() {
         assert_eq!(consistency(&[true, false], None), [false, true]);
         assert_eq!(consistency(&[false, false], Some(true)), [true, false]);
     }

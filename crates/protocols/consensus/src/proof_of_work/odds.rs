@@ -64,7 +64,7 @@ mod tests {
 
     /// Nakamoto 2008, §11: the tables for q = 0.1 and 0.3.
     #[test]
-    fn the_papers_table_comes_out() {
+    fn catch_up_probabilities_match_nakamotos_table() {
         let tenth = [
             1.0,
             0.204_587_3,
@@ -88,7 +88,7 @@ mod tests {
 
     /// Rosenfeld 2014, Table 1, for q = 10%. The paper gives the values as percentages.
     #[test]
-    fn the_exact_numbers_come_out() {
+    fn exact_probabilities_match_rosenfelds_table() {
         for (z, known) in [(1, 0.2), (2, 0.056), (3, 0.017_12), (4, 0.005_46), (5, 0.001_78), (6, 0.000_59)] {
             assert!((rosenfeld(0.1, z) - known).abs() < 5.1e-6, "z = {z}: {}", rosenfeld(0.1, z));
         }
@@ -97,7 +97,7 @@ mod tests {
     /// Eyal and Sirer 2014, §4: selfish mining pays above a third of the hash rate, or above a quarter if
     /// half of the honest miners back the pool.
     #[test]
-    fn selfish_mining_pays_from_the_threshold_on() {
+    fn selfish_mining_pays_only_above_the_threshold() {
         for (alpha, gamma) in [(1.0 / 3.0, 0.0), (0.25, 0.5)] {
             assert!((selfish_revenue(alpha, gamma) - alpha).abs() < 1e-12);
             assert!(selfish_revenue(alpha + 0.01, gamma) > alpha + 0.01);

@@ -78,7 +78,7 @@ mod tests {
     }
 
     #[test]
-    fn a_follower_keeps_what_agrees_and_no_more() {
+    fn a_follower_truncates_its_log_to_the_common_prefix() {
         assert_eq!(truncated(&[1, 1], &[1, 1, 1]), 2, "it is only behind");
         assert_eq!(truncated(&[1, 1], &[1, 2]), 1, "scenario 2 of KIP-101");
         assert_eq!(truncated(&[1, 1, 2, 2], &[1, 1, 1, 3]), 2, "fast leader changes: KIP-279");

@@ -47,7 +47,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_comes_early_waits_for_its_turn() {
+    fn an_out_of_order_message_is_buffered_until_its_turn() {
         let order = |serial| Order { serial, customer: 0 };
         let mut early = ReorderBuffer::default();
         assert_eq!(early.classify(order(2), 1), Arrival::Early);

@@ -114,7 +114,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_packed_can_be_unpacked() {
+    fn calls_and_replies_survive_marshalling_and_unmarshalling() {
         let id = CallId { conversation: 2, sequence: 0x0102_0304 };
         for (procedure, time_left) in [(Procedure::Pay, None), (Procedure::Paid, Some(150_000))] {
             let call = Call { export: 1, id, procedure, order: 7, attempt: 1, time_left };

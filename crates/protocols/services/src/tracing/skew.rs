@@ -41,7 +41,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_child_is_moved_only_as_jaeger_would() {
+    fn a_child_span_is_shifted_by_jaegers_clock_skew_rules() {
         assert_eq!(shifted((20, 30), (10, 50)), (20, 30));
         assert_eq!(shifted((5, 15), (10, 50)), (25, 35));
         assert_eq!(shifted((5, 95), (10, 50)), (10, 100));

@@ -54,7 +54,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn intervals_go_round_the_circle() {
+    fn intervals_wrap_around_the_ring() {
         let cases = [
             (5, 3, 8, true),
             (8, 3, 8, true),

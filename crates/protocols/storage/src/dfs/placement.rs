@@ -31,7 +31,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn one_replica_is_near_and_two_are_on_one_other_rack() {
+    fn one_replica_is_on_the_writers_rack_and_two_share_another() {
         let config = Config::default();
         for (writer, chunk) in [(1, 0), (1, 1), (2, 0), (2, 5)] {
             let racks: Vec<u16> =

@@ -39,7 +39,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_majority_decides() {
+    fn an_offset_needs_a_majority_of_overlapping_intervals() {
         assert_eq!(majority_offset(&[(-5, 5), (0, 8), (3, 12), (400, 410)], 4), Some((4, 2)));
         assert_eq!(majority_offset(&[(-5, 5), (400, 410)], 2), None);
         assert_eq!(majority_offset(&[(7, 9)], 1), Some((8, 2)));

@@ -42,7 +42,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_receipt_has_the_four_cases_of_the_paper() {
+    fn a_receive_event_follows_the_four_cases_in_the_paper() {
         let at = |(l, c)| HybridClock { l, c };
         for (own, message, pt, after) in [
             ((10, 2), (10, 5), 9, (10, 6)),

@@ -32,7 +32,7 @@ mod tests {
 
     /// A receipt is an event, too, so the result is max(local, received) + 1.
     #[test]
-    fn receiving_goes_beyond_both() {
+    fn a_receive_event_takes_the_maximum_and_adds_one() {
         let config = Config::default();
         for (local, received, after) in [(0, 4, 5), (4, 4, 5), (7, 4, 8)] {
             let mut c = local;

@@ -113,7 +113,7 @@ mod tests {
     }
 
     #[test]
-    fn readers_share_and_writers_are_alone() {
+    fn shared_locks_are_compatible_and_exclusive_locks_conflict() {
         let mut locks = Locks::default();
         let (alice, bob) = (Target::Row(Row::ALICE), Target::Row(Row::BOB));
         locks.grant(ONE, request(alice, Mode::Shared, LockDuration::Transaction), 0);

@@ -193,7 +193,7 @@ mod tests {
 
     /// The t computed by the trials predicts how often a read that is actually delayed returns fresh data.
     #[test]
-    fn reads_so_much_later_are_as_often_up_to_date_as_trials_say() {
+    fn trials_predict_how_often_a_delayed_read_is_fresh() {
         const TRIALS: u64 = 2_000;
         for (distribution, r, w, waits) in [
             (Distribution::Ssd, 1, 1, [100, 400]),

@@ -82,7 +82,7 @@ mod tests {
     /// With servers down, the next event after an election can be a message to one of them, a long delay
     /// later. The reported time must still be that of the election.
     #[test]
-    fn a_leader_is_found_when_the_story_says_that_it_was_elected() {
+    fn the_measured_election_time_matches_the_story() {
         for seed in 0..50 {
             let begin = || {
                 let mut world = cluster(Config::default(), (30 * MS, 40 * MS), seed);

@@ -93,7 +93,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_formula_gives_what_was_published() {
+    fn the_split_vote_formula_matches_the_published_probabilities() {
         for (latency, published) in [(0.1, 5.2), (0.2, 18.1)] {
             let chance = 100.0 * chance_of_split(5, 4, latency);
             assert!((chance - published).abs() <= 0.05, "{chance} %, published is {published} %");
