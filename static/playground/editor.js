@@ -65,7 +65,7 @@ class NetsplitEditor extends HTMLElement {
       theme, marks, replaceSelection, lineNumbers(), history(), indentOnInput(), bracketMatching(), closeBrackets(), EditorView.lineWrapping,
       StreamLanguage.define(javascript), syntaxHighlighting(classHighlighter),
       autocompletion({ override: [completeNode(options)], icons: false }),
-      // After Escape, Tab leaves the editor.
+      // Pressing Escape and then Tab leaves the editor.
       keymap.of([...closeBracketsKeymap, ...standardKeymap, ...historyKeymap, indentWithTab, { key: "Mod-/", run: toggleComment }]),
       EditorView.contentAttributes.of({ "aria-label": label, tabindex: "0" }),
       EditorView.updateListener.of(({ docChanged }) => docChanged && this.dispatchEvent(new CustomEvent("edit", { detail: this.text }))),
@@ -82,7 +82,7 @@ class NetsplitEditor extends HTMLElement {
     this.#view.dispatch({ changes: { from: 0, to: this.#view.state.doc.length, insert: text } });
   }
 
-  // Marks the line of a mistake and the lines of a handler; 0 means none. While somebody types, the code isn't scrolled.
+  // Highlights the line with a mistake, or else a handler's lines; 0 means none. Doesn't scroll while the editor has the focus.
   mark(mistake, first, count) {
     const { doc } = this.#view.state;
     const start = (line) => doc.line(Math.min(line, doc.lines)).from;

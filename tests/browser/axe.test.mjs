@@ -2,7 +2,7 @@ import { assert, axe, open, pageTest, ready, sample } from "./support/lib.mjs";
 import { button, dialog, eventually, leaders, node, noDialog, oneLeader, seek, select, split, state, tool, write } from "./support/lab.mjs";
 
 const clean = async (page, where, within) => assert.deepEqual(await axe(page, { within, bothThemes: !within }), [], where);
-// What a tab shows; the rest of the page is looked at once.
+// Scan only the tab's panel; the rest of the page is scanned once.
 const PANEL = ["[role=tabpanel]"];
 
 pageTest("axe finds no violations in a running lab", { route: "#/raft?seed=42", quick: true }, async ({ page }) => {
@@ -47,7 +47,7 @@ pageTest("axe finds no violations in five dialogs", { route: "#/raft?seed=42" },
   }
 });
 
-// A scenario of each lab at a moment at which much is shown, with its own tabs.
+// One scenario per lab, at a busy moment, with the lab's own tabs.
 for (const [lab, scenario, ms, tabs] of sample([
   ["clocks", "cart", 215, ["Story", "Total order", "Carts"]],
   ["gossip", "split", 1_300, ["Checks", "Epidemic"]],

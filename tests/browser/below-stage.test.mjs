@@ -1,4 +1,4 @@
-// What stands below the nodes, so that it covers none of them: a lab's featured panel, warnings and violations.
+// Tests that a lab's featured panel, warnings and violations appear below the stage, where they cover no nodes.
 import { assert, axe, pageTest } from "./support/lib.mjs";
 import { alert, pause, seek, stage } from "./support/lab.mjs";
 

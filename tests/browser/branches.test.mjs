@@ -10,7 +10,7 @@ async function choose(page, number) {
   await eventually(before, async () => (await branches(page).evaluate((select) => select.selectedIndex)) === number);
 }
 
-// Kills a node in the past: from then on there are two futures.
+// Kills a node in the past, which creates a second branch.
 async function killInThePast(page, name, at) {
   await seek(page, at);
   const bar = await select(page, name);

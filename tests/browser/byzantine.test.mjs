@@ -9,7 +9,7 @@ pageTest("a replica can be made Byzantine, is labelled with its fault, and can b
   await bar.getByRole("button", { name: "Make it lie…" }).click();
   await bar.getByRole("button", { name: "wrong result", exact: true }).click();
   await eventually("r3 is said to lie", async () => (await spoken(page, "r3")).endsWith("Byzantine: wrong result"));
-  // Who lies is told in words beside it, too.
+  // The stage also labels the Byzantine node in words.
   assert.match(await page.getByRole("group", { name: "Stage", exact: true }).textContent(), /wrong result/);
   await bar.getByRole("button", { name: "Make it honest" }).click();
   await eventually("r3 is honest", async () => !(await spoken(page, "r3")).includes("Byzantine"));

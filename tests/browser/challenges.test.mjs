@@ -12,13 +12,13 @@ async function timeOut(page, name) {
   await bar.getByRole("button", { name: "Time out now", exact: true }).click();
 }
 
-// Real time, in which simulated seconds pass quickly however busy the machine is.
+// Plays in real time, so that simulated seconds pass quickly even on a busy machine.
 async function play(page) {
   await slider(page, "Speed").fill("0");
   await button(page, "Play").click();
 }
 
-// Two servers that stand at the same instant, where servers may vote twice.
+// Makes two servers start an election at the same instant. Expects a lab in which servers can vote twice.
 async function breakElectionSafety(page) {
   await seek(page, 300);
   await timeOut(page, "n2");

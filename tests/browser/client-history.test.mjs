@@ -1,4 +1,4 @@
-// Whether what the clients saw is linearizable, as a picture, in words and in the table.
+// Tests the linearizability verdict on the clients' history: the diagram, the text and the table.
 import { assert, axe, pageTest } from "./support/lib.mjs";
 import { eventually, oneLeader, seek, state, tab, write } from "./support/lab.mjs";
 
@@ -19,7 +19,7 @@ pageTest("a run without faults is shown as linearizable, with linearization poin
     assert.notEqual(await verdict(panel, name), "violated", name);
   }
   assert.deepEqual(await axe(page), []);
-  // Pressing an operation in the table goes there.
+  // Clicking an operation in the table seeks to its time.
   await panel.getByRole("table").getByRole("button").last().click();
   assert.ok((await state(page)).time < 4_000);
 });
@@ -28,7 +28,7 @@ pageTest("a lost write violates linearizability, and the unexplained read is mar
   await oneLeader(page);
   await seek(page, 300);
   await write(page, { to: "n1", value: "1" });
-  // n2 is elected after the commit and before the entry has come to it.
+  // n2 is elected after the entry is committed, but before the entry reaches n2.
   await seek(page, 332);
   await page.locator('[data-node="n2"]').click();
   await page.getByRole("toolbar", { name: "n2", exact: true }).getByRole("button", { name: "Time out now" }).click();

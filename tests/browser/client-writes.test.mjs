@@ -3,14 +3,14 @@ import { alert, button, cells, dialog, leaders, node, noDialog, oneLeader, seek,
 
 const SERVERS = ["n1", "n2", "n3", "n4", "n5"];
 
-// Whether all servers show the same cells, and all of them committed.
+// Returns the log if all servers show the same one, fully committed and at least `least` entries long; otherwise false.
 async function agree(page, least) {
   const logs = await Promise.all(SERVERS.map((name) => cells(page, name)));
   const same = logs.every((log) => JSON.stringify(log) === JSON.stringify(logs[0]));
   return same && logs[0].length >= least && logs[0].every(({ committed }) => committed) && logs[0];
 }
 
-// The rows of the Logs panel, as a screen reader has them: {n1: "1: epoch 1 …", …}.
+// Returns the rows of the Logs panel as a screen reader sees them: {n1: "1: epoch 1 …", …}.
 async function logs(page) {
   const rows = (await tab(page, "Logs")).getByRole("row");
   const texts = await rows.evaluateAll((all) => all.map((row) => [...row.cells].map((cell) => cell.textContent)));

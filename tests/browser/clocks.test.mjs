@@ -1,8 +1,8 @@
-// The lab of clocks: sending by hand, and comparing events.
+// Tests the clocks lab: sending messages manually and comparing events.
 import { assert, pageTest } from "../lib.mjs";
 import { button, dialog, eventually, lab, node, noDialog, pause, seek, select, state, tab } from "../lab.mjs";
 
-// Nothing happens by itself.
+// A run without automatic events.
 const QUIET = "#/clocks?rate=0&delay_min=20&delay_max=20";
 
 const messages = (page) => page.locator("[data-message]");
@@ -14,7 +14,7 @@ async function middle(locator) {
   return [box.x + box.width / 2, box.y + box.height / 2];
 }
 
-// Drags with the mouse from the middle of one thing to the middle of another.
+// Drags the mouse from the centre of one element to the centre of another.
 async function drag(page, from, to) {
   await page.mouse.move(...(await middle(from)));
   await page.mouse.down();
@@ -22,7 +22,7 @@ async function drag(page, from, to) {
   await page.mouse.up();
 }
 
-// What the inspector says of a node's field.
+// Returns the value of a node's field as shown in the inspector.
 async function field(page, name, label) {
   await select(page, name);
   const panel = await tab(page, "Inspector");
@@ -43,7 +43,7 @@ pageTest("dragging messages from A to B to C gives the vector clocks [1,0,0], [1
   assert.equal(await field(page, "C", "C (Lamport clock)"), "4");
 });
 
-// Drags with a finger, as the browser itself would report it.
+// Performs a touch drag, using the browser's native touch events.
 async function swipe(page, from, to) {
   const session = await page.context().newCDPSession(page);
   const touch = (type, points) => session.send("Input.dispatchTouchEvent", { type, touchPoints: points.map(([x, y]) => ({ x, y })) });

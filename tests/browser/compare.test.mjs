@@ -4,7 +4,7 @@ import { alert, button, dialog, eventually, go, noDialog, seek, select, slider, 
 const side = (page, name) => page.locator(`[data-side="${name}"]`);
 const sides = (page) => ["left", "right"].map((name) => side(page, name));
 
-// What a side says about itself.
+// Reads one side's state from its data attributes.
 const told = (one) =>
   one.evaluate(({ dataset }) => ({
     lab: dataset.lab,
@@ -31,7 +31,7 @@ async function stand(page) {
   });
 }
 
-// Drags the Time slider to a time, in steps where it is not that long yet.
+// Drags the Time slider to `ms`, in several steps if the slider doesn't reach that far yet.
 async function seekBoth(page, ms) {
   await stand(page);
   const time = slider(page, "Time");

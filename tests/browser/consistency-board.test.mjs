@@ -1,10 +1,10 @@
-// The board: bars are drawn, moved and changed, and every model says at once whether that can happen.
+// Tests the consistency board: drawing, moving and editing operations immediately updates every model's verdict.
 import { assert, axe, pageTest } from "./support/lib.mjs";
 import { button, eventually, seek, tab } from "./support/lab.mjs";
 
 const bar = (page, place) => page.locator(`[data-bar="${place}"]`);
 const drawn = (page) => page.locator("[data-board]").getAttribute("data-board");
-// What each model says, by its name.
+// Returns the verdicts, keyed by model name.
 const verdicts = (page) => page.locator("[data-model]").evaluateAll((all) => Object.fromEntries(all.map(({ dataset }) => [dataset.model, dataset.verdict])));
 const says = async (page, model) => (await verdicts(page))[model];
 

@@ -8,7 +8,7 @@ const later = async (page, ms) => seek(page, (await state(page)).time + ms);
 const reads = (page, name, text) => eventually(`${name} reads ${text.slice(0, 40)}`, async () => (await field(page, name).inputValue()) === text);
 const caret = (page, name) => field(page, name).evaluate((field) => [field.selectionStart, field.selectionEnd]);
 
-// The lab opens with its notes.
+// The lab opens on its notes panel.
 const route = "#/crdt?rate=0&catch_up=50";
 
 pageTest("offline edits on two devices converge and preserve the selection", { route }, async ({ page }) => {
@@ -25,7 +25,7 @@ pageTest("offline edits on two devices converge and preserve the selection", { r
   await later(page, 200);
   await reads(page, "tablet", "big cake");
   await reads(page, "phone", "cake 😀 tea");
-  // What is selected there stays selected.
+  // The phone keeps its selection.
   await field(page, "phone").focus();
   assert.deepEqual(await caret(page, "phone"), [10, 11]);
   await press(page, "phone", "Go online");

@@ -3,7 +3,7 @@ import { button, eventually, lab, oneLeader, seek, state } from "./support/lab.m
 
 const drawing = (page) => page.getByRole("group", { name: /^Space-time diagram/ }).or(page.getByRole("img", { name: /^Space-time diagram/ })).first();
 
-// Presses in the middle of something that is drawn.
+// Clicks the centre of an element in the diagram.
 async function press(page, mark) {
   const box = await mark.boundingBox();
   await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);

@@ -1,4 +1,4 @@
-// How much a visitor downloads before the first frame with a live node.
+// Tests how much a visitor downloads before the first frame with a live node.
 import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { DIST } from "../../xtask/scripts/server.mjs";

@@ -1,4 +1,4 @@
-// Labs in somebody else's page: docs/embedding.md is what it promises.
+// Tests labs embedded in other sites against docs/embedding.md.
 import { test } from "node:test";
 import { LIMIT, THOROUGH, assert, axe, hostTest, launch, newPage, pageTest, serve } from "./support/lib.mjs";
 import { button, dialog, eventually, frames, seek, state } from "./support/lab.mjs";
@@ -17,7 +17,7 @@ const ready = (page, id = "one") =>
 const time = (page, id = "one") => page.evaluate((id) => document.getElementById(id).time, id);
 const ask = (page, line, id = "one") =>
   page.evaluate(([id, line]) => document.getElementById(id).input(line).then(() => "", (error) => error.message), [id, line]);
-// Every event that the element tells from now on, as [name, detail].
+// Starts recording the element's events as [name, detail] pairs.
 const record = (page, id = "one") =>
   page.evaluate((id) => {
     globalThis.told = [];
@@ -25,7 +25,7 @@ const record = (page, id = "one") =>
       document.getElementById(id).addEventListener(name, (event) => told.push([name, event.detail]));
     }
   }, id);
-// What the page fetched of the program itself.
+// Returns the requests for WebAssembly modules.
 const modules = (requests) => requests.filter((url) => url.endsWith(".wasm"));
 const told = (page, wanted) => page.evaluate((wanted) => globalThis.told.filter(([name]) => name === wanted).map(([, detail]) => detail), wanted);
 
@@ -39,7 +39,7 @@ hostTest("ten embeds share one module under the strict CSP, and run only while i
   const mains = requests.filter((url) => /_bg\.wasm$/.test(url));
   assert.equal(mains.length, 1, "one module for all");
   await eventually("the last one runs", async () => (await time(page, "lab9")) > 0);
-  // The first is far out of view: its time stands still, though it is not paused.
+  // The first embed is far out of view, so its time doesn't advance even though it isn't paused.
   const before = await time(page, "lab0");
   assert.equal(await page.evaluate(() => document.getElementById("lab0").running), true);
   await frames(page, 5);
@@ -77,19 +77,17 @@ if (THOROUGH) hostTest("removing embeds frees their DOM nodes, listeners and Web
     }
     await page.evaluate(() => Promise.all([...document.querySelectorAll("netsplit-lab")].map((lab) => lab.seek(3_000))));
     await page.evaluate(() => document.body.replaceChildren());
-    // The last of it goes a moment later.
+    // Cleanup finishes a few frames later.
     await frames(page);
     return held();
   };
-  // The first round is for what stays: the picture, which the browser keeps.
+  // The first round is the baseline: it includes the picture, which the browser caches.
   const rounds = [await round(), await round(), await round()];
   const said = JSON.stringify(rounds);
-  // Yew 0.23 never gives back the element that it was mounted on, nor its ten listeners there (a cycle in its
-  // `SubtreeData`): that is all that stays of a lab.
+  // Yew 0.23 leaks its mount element and that element's ten listeners (a cycle in `SubtreeData`). A lab must leak nothing else.
   assert.ok(rounds[2].nodes <= rounds[0].nodes + 20, said);
   assert.ok(rounds[2].jsEventListeners <= rounds[0].jsEventListeners + 200, said);
-  // Ten runs of three seconds take 20 pages of memory: if they were not given back, there would be 40 more by now. (A page
-  // or so more is how the allocator cuts it.)
+  // Ten three-second runs use 20 pages of memory, so a leak would have added 40 pages by now. The margin allows for fragmentation.
   assert.ok(rounds[2].wasm <= rounds[0].wasm + 10 * 65_536, said);
 });
 
@@ -161,7 +159,7 @@ hostTest("action links in the host page control the embed by click or key and sc
 hostTest("an action link that kills the leader waits until a leader is elected", one('lab="raft" seed="7" autoplay="off"', `<p><a data-netsplit="one" data-do="kill leader">kill the leader</a></p>`), {}, async ({ page }) => {
   const lab = await ready(page);
   await record(page);
-  // Looked for in the page itself, in every frame: it stands there only until somebody is elected.
+  // Poll inside the page on every frame, because the text disappears as soon as a leader is elected.
   const waits = page.waitForFunction(() => document.getElementById("one").shadowRoot.textContent.includes("kill leader: waiting"));
   await page.getByRole("button", { name: "kill the leader" }).click();
   await waits;
@@ -226,11 +224,11 @@ hostTest("an embed leaves scrolling and unused keys to the host page", one('lab=
   await page.mouse.wheel(0, 200);
   await eventually("the page scrolls", () => page.evaluate(() => scrollY > 0));
   await page.evaluate(() => scrollTo(0, 0));
-  // Keys outside of it are not its.
+  // The embed ignores keys pressed outside it.
   await page.getByLabel("Host").fill("k p x");
   await page.getByLabel("Host").press("Space");
   assert.equal(await page.evaluate(() => document.getElementById("one").running), true);
-  // Inside of it a space pauses it, and the page neither scrolls nor hears of it.
+  // Inside the embed, Space pauses the run. The host page neither scrolls nor receives the event.
   await page.evaluate(() => { globalThis.heard = []; addEventListener("keydown", ({ key }) => heard.push(key)); });
   await lab.locator("[data-lab]").focus();
   await page.keyboard.press("Space");
@@ -275,7 +273,7 @@ hostTest("on a phone an embed shows a preview image until a tap, a command or au
   await ready(page, "lab3");
   assert.equal(await runs(3), true);
   assert.deepEqual([await runs(0), await runs(2), await runs(4)], [undefined, undefined, undefined], "no other began");
-  // A touch anywhere on the picture, a script, and the author's wish do the same.
+  // Tapping the picture, sending a command and setting `autoplay` also start an embed.
   await lab(4).scrollIntoViewIfNeeded();
   await lab(4).tap({ position: { x: 20, y: 20 } });
   await ready(page, "lab4");
@@ -285,11 +283,11 @@ hostTest("on a phone an embed shows a preview image until a tap, a command or au
   await ready(page, "lab6");
 });
 
-// A finger that comes down in the middle of an element and moves up over the page, as a reader's does who scrolls.
+// Swipes upwards from the centre of an element, as a reader does to scroll.
 async function swipe(page, element) {
   const client = await page.context().newCDPSession(page);
   const touch = (type, ...touchPoints) => client.send("Input.dispatchTouchEvent", { type, touchPoints });
-  // At once: messages move.
+  // Measure in a single call, because messages move.
   const { x, y } = await element.evaluate((one) => { const { x, y, width, height } = one.getBoundingClientRect(); return { x: x + width / 2, y: y + height / 2 }; });
   await touch("touchStart", { x, y });
   for (let way = 15; way <= 150; way += 15) {
@@ -314,7 +312,7 @@ for (const [lab, places] of [["raft", ["[data-message]", "[data-node=n3]", ".scr
         assert.equal(await page.evaluate(() => document.getElementById("one").running), true, place);
       }
       assert.equal(await lab.locator("[data-status=crashed]").count(), 0);
-      // A tap still does what it did: on a message it stops time.
+      // Tapping still works: a tap on a message pauses the run.
       await page.evaluate(() => scrollTo(0, 0));
       await eventually("a message is picked", async () => {
         const spot = await lab.locator("[data-message]").first().evaluate((one) => { const { x, y, width, height } = one.getBoundingClientRect(); return [x + width / 2, y + height / 2]; });
@@ -335,7 +333,7 @@ hostTest("CSS variables of the host page set the colours, font and corner radius
     assert.equal(await style(".drawing .name", "fontFamily"), "Georgia, serif");
     assert.equal(await style(".scrub .played", "fill"), "rgb(154, 52, 18)");
     assert.deepEqual([await style(".frame", "borderRadius"), await style(".btn", "borderRadius")], ["0px", "0px"]);
-    // What the page says nothing of is ours.
+    // Properties that the host page doesn't set fall back to our defaults.
     await page.evaluate(() => { for (const { cssRules } of document.styleSheets) cssRules[0].style.cssText = ""; });
     assert.equal(await style(".app", "backgroundColor"), "rgb(251, 250, 246)");
     assert.equal(await style(".transport", "backgroundColor"), "rgb(255, 255, 255)");
@@ -377,7 +375,7 @@ hostTest("an embedded custom lesson can be finished with the keyboard", one('les
     const lesson = lab.getByRole("region", { name: "Lesson" });
     assert.equal(await lesson.getAttribute("data-steps"), "2");
     await eventually("it is over", async () => {
-      // At once: where it is over, the way on is a link to another page.
+      // Check and focus in a single call: once the lesson is over, Enter would follow a link to another page.
       const over = await lesson.evaluate((lesson) => (lesson.querySelector("button.primary")?.focus(), lesson.dataset.state === "over"));
       if (!over) await page.keyboard.press("Enter");
       return over;
@@ -433,7 +431,7 @@ hostTest("a looping embed repeats until the reader acts", one('lab="raft" seed="
   await eventually("it goes on", async () => (await time(page)) > 410);
 });
 
-// The frame: messages from and to the page around it.
+// The iframe embed, which exchanges messages with its host page.
 const framed = (attributes, hash = "#/raft?seed=7") => `<!doctype html><html lang="en"><head><title>Frame</title><link rel="icon" href="data:,"></head>
 <body><h1>Framed</h1><iframe id="frame" ${attributes} title="Raft" width="700" height="420" src="/?embed&amp;autoplay=off${hash}"></iframe></body></html>`;
 const listenAll = (page) => page.addInitScript(() => {
@@ -473,7 +471,7 @@ for (const sandbox of ["", 'sandbox="allow-scripts"']) {
       assert.equal(answer.type, "error");
       assert.ok(answer.message.includes(why), answer.message);
     }
-    // What is not for it is not answered, whoever else sends.
+    // The frame ignores malformed messages, and messages from any window but its parent.
     const count = await page.evaluate(() => got.length);
     for (const message of [null, 7, "play", [], { type: "play" }]) await send(page, message);
     await page.evaluate(() => {
@@ -486,7 +484,7 @@ for (const sandbox of ["", 'sandbox="allow-scripts"']) {
     await sibling.evaluate(() => parent.frames[0].postMessage({ netsplit: 1, type: "play", id: 99 }, "*")).catch(() => {});
     await frames(page);
     assert.equal(await page.evaluate(() => got.length), count, "nobody was answered");
-    // It follows its address.
+    // The frame reacts when its URL changes.
     const frame = page.frames().find((frame) => frame.url().includes("embed"));
     await frame.locator("[data-node=n1]").waitFor();
     await page.evaluate(() => { document.getElementById("frame").src = document.getElementById("frame").src.replace("raft?seed=7", "gossip?nodes=0"); });
@@ -526,7 +524,7 @@ pageTest("snippets from the Embed dialog show the same moment on another site", 
   assert.match(await snippet.inputValue(), /\?embed&amp;theme=dark#\/raft\?seed=7"/);
   await form.getByRole("button", { name: "Copy", exact: true }).click();
   assert.equal(await page.evaluate(() => navigator.clipboard.readText()), await snippet.inputValue());
-  // As an author would: into a page of another server, where Netsplit's own address is changed to that one's.
+  // Paste the snippets into a page on another server, as an author would, and point their URLs at that server.
   const own = new URL(page.url()).origin;
   const browser = await launch();
   const host = {};
@@ -539,11 +537,11 @@ pageTest("snippets from the Embed dialog show the same moment on another site", 
     await eventually("the same moment", async () => (await lab.getAttribute("data-digest")) === digest);
     assert.deepEqual(problems, []);
   }
-  // On a phone the frame keeps to its column.
+  // On a phone the frame stays within its column.
   const { page: phone } = await newPage(browser, { size: "phone" });
   await phone.goto(`${server.url}/frame.html`);
   assert.deepEqual(await phone.evaluate(() => [document.querySelector("iframe").offsetWidth, document.documentElement.scrollWidth]), [374, 390]);
-  // Without scripts there is a picture, and the way to the same moment.
+  // Without JavaScript, the snippet shows a picture and a link to the same moment.
   const still = await (await browser.newContext({ javaScriptEnabled: false })).newPage();
   await still.goto(`${server.url}/element.html`);
   await eventually("the picture is there", () => still.locator("figure img").evaluate(({ naturalWidth }) => naturalWidth > 0));

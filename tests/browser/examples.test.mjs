@@ -1,4 +1,4 @@
-// The pages of examples/, built as their readers would.
+// Tests the pages in examples/, built the way a user would build them.
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { homedir, tmpdir } from "node:os";
@@ -10,7 +10,7 @@ import { eventually } from "./support/lab.mjs";
 import { pack } from "../../xtask/scripts/pack.mjs";
 
 const folder = (name) => fileURLToPath(new URL(`../../examples/${name}`, import.meta.url));
-// Where `cargo xtask setup` puts tools, besides where everybody looks.
+// `cargo xtask setup` installs tools here, outside the usual PATH.
 const tools = join(process.env.CARGO_HOME ?? join(homedir(), ".cargo"), "netsplit-tools", "bin");
 const env = { ...process.env, PATH: `${process.env.PATH}${delimiter}${tools}` };
 const run = (command, args, cwd) => execFileSync(command, args, { cwd, env, stdio: ["ignore", "pipe", "pipe"], encoding: "utf8" });
@@ -25,7 +25,7 @@ const ask = (page, id, line) => page.evaluate(([id, line]) => document.getElemen
 
 exampleTest("the plain HTML tutorial runs its four labs, and its action links work", "tutorial/", {}, async ({ page }) => {
   assert.equal((await inView(page, "leader")).lab, "raft");
-  // Three leaders are killed, one after the other; then two of five are no majority.
+  // Kill three leaders in turn. The remaining two of five servers are not a majority.
   for (const [i, word] of ["kill the leader", "once more", "one more"].entries()) {
     await ask(page, "leader", `seek ${(i + 1) * 1_500}`);
     await page.getByRole("button", { name: word, exact: true }).click();
@@ -46,7 +46,7 @@ exampleTest("the plain HTML tutorial runs its four labs, and its action links wo
 
 if (THOROUGH) exampleTest("the React example builds and controls its lab", "react/dist/", {
   before: () => {
-    // Each time, because the package is new.
+    // Always reinstall, because the package has just been rebuilt.
     run("npm", ["ci", "--prefer-offline", "--no-audit", "--no-fund", "--ignore-scripts"], folder("react"));
     run("npm", ["run", "build"], folder("react"));
   },
@@ -54,7 +54,7 @@ if (THOROUGH) exampleTest("the React example builds and controls its lab", "reac
   const lab = page.locator("netsplit-lab");
   await lab.locator("[data-node=n5]").waitFor();
   await eventually("the table follows the story", async () => (await page.getByRole("listitem").count()) > 0);
-  // Typed, because React does not hear of what Playwright fills in in Firefox.
+  // Type the value, because in Firefox React doesn't notice Playwright's `fill`.
   await page.getByLabel("Servers:").press("ControlOrMeta+a");
   await page.keyboard.type("3");
   await lab.locator("[data-node=n5]").waitFor({ state: "detached" });

@@ -2,7 +2,7 @@ import { SIZES, THOROUGH, assert, axe, pageTest } from "./support/lib.mjs";
 import { button, dialog, enter, eventually, frames, state } from "./support/lab.mjs";
 import { native } from "./support/native.mjs";
 
-// Opens the experiments and chooses one; returns the dialog.
+// Opens the experiments dialog, selects an experiment and returns the dialog.
 async function experiment(page, title, settings = {}) {
   await button(page, "Run experiments").click();
   const open = dialog(page, "Run experiments");
@@ -19,7 +19,7 @@ function finished(open) {
   return eventually("all trials are done", async () => (await progress(open)) === 100);
 }
 
-// The copied table: [{column: text}].
+// Copies the table as CSV and returns its rows: [{column: text}].
 async function copied(page, open) {
   await open.getByRole("button", { name: "Copy as CSV" }).click();
   await open.getByText("Copied.").waitFor();
@@ -68,7 +68,7 @@ pageTest("cancelling an experiment stops it and keeps the results so far", { rou
   await run.click();
   assert.equal(await run.isDisabled(), true);
   await eventually("a line", async () => (await open.locator('[data-item="steps"]').count()) > 0);
-  // The page goes on drawing in between: trials take a part of each frame only.
+  // The page keeps rendering, because trials use only part of each frame.
   await frames(page, 10);
   await open.getByRole("button", { name: "Cancel" }).click();
   await open.getByText(/^Cancelled after/).waitFor();
@@ -89,7 +89,7 @@ pageTest("invalid experiment settings are rejected with a reason, and no trial r
   assert.equal(await progress(open), 0);
 });
 
-// It takes a browser half a minute; tests/native/labs/acid.rs checks the same table.
+// This test takes half a minute in a browser; tests/native/labs/acid.rs checks the same table.
 if (THOROUGH) pageTest("the isolation phenomena experiment agrees with the published table and the command line", { route: "#/acid?seed=1" }, async ({ page }) => {
   const title = "Phenomena at each isolation level";
   const open = await experiment(page, title);
@@ -102,7 +102,7 @@ if (THOROUGH) pageTest("the isolation phenomena experiment agrees with the publi
   const { series } = native("experiment", "isolation-phenomena");
   assert.deepEqual(
     (await copied(page, open)).map((row) => [row.isolation, row["write-skew_found"], Number(row["write-skew_happened"])]),
-    // As a link or a command has it: the label may be worded anew.
+    // Compare the value used in links and commands, because the label might be reworded.
     series.map((point) => [point.x, point.measures["write-skew"].found, point.measures["write-skew"].happened]),
   );
 });

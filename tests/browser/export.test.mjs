@@ -1,4 +1,4 @@
-// Pictures of a moment and logs of a run, opened by other programs.
+// Tests that other programs can open exported pictures and logs.
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { DOWNLOADS, assert, axe, pageTest } from "./support/lib.mjs";
@@ -24,7 +24,7 @@ async function saved(page, form, name) {
 
 const choose = (form, label, option) => form.getByRole("combobox", { name: label }).selectOption(option);
 
-// How another program sees a picture: its size, and in how many colours.
+// Returns a picture's size and number of colours, according to ImageMagick.
 function identified(bytes, kind) {
   const out = execFileSync("identify", ["-format", "%w %h %k", `${kind}:-`], { input: bytes, encoding: "utf8" });
   const [width, height, colours] = out.split(" ").map(Number);
@@ -37,7 +37,7 @@ function has(program) {
 
 const size = (png) => ({ width: png.readUInt32BE(16), height: png.readUInt32BE(20) });
 
-// What a browser that knows nothing of the page makes of a file.
+// Renders an SVG file in a fresh browser context and returns a screenshot.
 async function opened(context, svg) {
   const page = await (await context.browser().newContext({ javaScriptEnabled: false })).newPage();
   await page.goto(`data:image/svg+xml;base64,${svg.toString("base64")}`);
@@ -61,7 +61,7 @@ pageTest("the stage, the diagram and both are saved as SVG and PNG", { route: "#
     assert.match(text, /^<svg xmlns="http:\/\/www.w3.org\/2000\/svg"[^>]*>\n<title>Raft: .+<\/title>\n<desc>.+<\/desc>/);
     assert.doesNotMatch(text, /<style|<script|class=|var\(|href=/);
     if (has("rsvg-convert")) {
-      // Another program altogether draws it.
+      // Check that an independent renderer can draw the SVG.
       const { width, height } = size(execFileSync("rsvg-convert", { input: svg.bytes, maxBuffer: 1 << 26 }));
       assert.equal(width, 960);
       assert.ok(height >= 200, `${height}`);
@@ -122,7 +122,7 @@ pageTest("the JSON trace and the ShiViz log match the command line byte for byte
   }
   const log = (await saved(page, form, "Save for ShiViz")).bytes.toString();
   assert.equal(log, nativeFile(["run", link], "--shiviz"));
-  // The expression that ShiViz reads logs with unless told otherwise; it wants every event, and clocks in JSON.
+  // ShiViz's default parsing expression. It must match every event, and the clocks must be JSON.
   const read = [...log.matchAll(/(?<event>.*)\n(?<host>\S*) (?<clock>{.*})/g)].map(({ groups }) => groups);
   assert.equal(read.length, events.length);
   const counts = {};
@@ -133,7 +133,7 @@ pageTest("the JSON trace and the ShiViz log match the command line byte for byte
   assert.deepEqual(new Set(Object.keys(counts)), new Set(nodes));
 });
 
-// The pictures of a GIF as a browser shows them: how many, how large, and whether they differ.
+// Decodes a GIF in the browser and returns its frame count, repetition count, size and number of distinct frames.
 const frames = (page, bytes) => page.evaluate(async (data) => {
   const decoder = new ImageDecoder({ data: Uint8Array.from(data), type: "image/gif" });
   await decoder.tracks.ready;
@@ -145,7 +145,7 @@ const frames = (page, bytes) => page.evaluate(async (data) => {
     size = [image.displayWidth, image.displayHeight];
     const pixels = new Uint8Array(image.allocationSize());
     await image.copyTo(pixels);
-    // Chromium warns about a frame left open whenever it collects it, which can be during a later test.
+    // Chromium warns when it garbage-collects an unclosed frame, which can happen during a later test.
     image.close();
     sums.add(pixels.reduce((sum, byte, i) => (sum * 31 + byte * (i % 251)) % 4294967291, 7));
   }

@@ -1,11 +1,11 @@
 import { assert, pageTest } from "./support/lib.mjs";
 import { button, dialog, enter, eventually, node, nodes, seek, select, split, tab } from "./support/lab.mjs";
 
-// What the curves of the epidemic say last: {susceptible, infective, removed}; none before the update begins.
+// Returns the latest values of the epidemic curves: {susceptible, infective, removed}. Empty before the update starts.
 const curves = (panel) =>
   panel.locator("[data-curve]").evaluateAll((all) => Object.fromEntries(all.map(({ dataset }) => [dataset.curve, Number(dataset.value)])));
 const count = async (page, role) => (await nodes(page)).filter((node) => node.role === role).length;
-// The length of each curve that is drawn.
+// Returns the length of each drawn curve.
 const lengths = (panel) => panel.locator('[data-item="curve"] path.steps').evaluateAll((all) => all.map((path) => path.getTotalLength()));
 
 pageTest("the epidemic curves grow, match the stage and return to earlier values on rewind", { route: "#/gossip?seed=1" }, async ({ page }) => {

@@ -1,4 +1,4 @@
-// The page in another language: all of it, the same runs, and chosen by whoever reads it.
+// Tests translation: the whole page is translated, runs are unaffected, and the reader chooses the language.
 import { readFileSync } from "node:fs";
 import { assert, axe, hostTest, pageTest, sample } from "./support/lib.mjs";
 import { button, enter, eventually, frames, noDialog, seek, state } from "./support/lab.mjs";
@@ -8,10 +8,10 @@ const GERMAN = { locale: "de-AT" };
 
 const LABS = native("list").map(({ id }) => id);
 
-// Words that no German sentence has.
+// Words that never occur in a German sentence.
 const ENGLISH = /\b(the|of|and|is|are|not|with|from|this|that|has|to|for|its|their|which|when|they|you|your)\b/i;
 
-// Whatever is to be read or heard on the page now.
+// Returns all text on the page, whether visible or for screen readers.
 const said = (page) =>
   page.evaluate(() => {
     const texts = new Set();
@@ -28,7 +28,7 @@ const said = (page) =>
     return [...texts];
   });
 
-// What is German by the catalogue: also names, and words that German took over. Of a word of the glossary its forms.
+// Any text in the translation catalogue counts as German, including names, loanwords and the forms of glossary terms.
 const catalogue = readFileSync(new URL("../../static/languages/de.po", import.meta.url), "utf8");
 const entries = catalogue.split("\n\n").map((entry) => {
   const field = (name) => entry.match(new RegExp(`^${name} ((?:".*"\\n?)+)`, "m"))?.[1].split("\n").map((line) => line.slice(1, -1)).join("") ?? "";
@@ -37,11 +37,11 @@ const entries = catalogue.split("\n\n").map((entry) => {
 const same = new Set(entries.flatMap(({ text }) => text.split("|")));
 const translated = new Set(entries.filter(({ id, text }) => id !== text && !id.includes("{")).map(({ id }) => id));
 
-// Published names stay as they are: those of properties, what „…“ quotes, and this.
+// Published names stay in English: property names, titles quoted with „…“, and the title below.
 const NAMES = [...new Set(LABS.flatMap((lab) => native("list", lab).properties)), "Fallacies of Distributed Computing"];
 const withoutNames = (text) => NAMES.reduce((text, name) => text.replaceAll(name, ""), text.replaceAll(/„[^“]*“/g, ""));
 
-// Nothing that the catalogue has in German is said in English.
+// Asserts that the page shows no untranslated English text.
 async function german(page, where) {
   const nodes = await page.locator("[data-node]").evaluateAll((all) => all.map((one) => one.dataset.node));
   const english = (await said(page)).filter((text) => {
@@ -78,7 +78,7 @@ pageTest("the lang parameter in the address selects the language", { route: "?la
   assert.equal(await page.locator("html").getAttribute("lang"), "de");
 });
 
-// A scenario of each lab, at a moment at which much is shown, with every tab; and the same run as in English.
+// One scenario per lab, at a busy moment. Every tab must be in German, and the run must match the English one.
 for (const [lab, scenario, ms] of sample([
   ["raft", "leader-in-minority", 1_500],
   ["two-phase-commit", "coordinator-crash", 1_500],
@@ -107,7 +107,7 @@ for (const [lab, scenario, ms] of sample([
   });
 }
 
-// `seek` finds the buttons by their English names.
+// Like `seek`, which can't be used here because it finds controls by their English names.
 async function germanSeek(page, ms) {
   const pause = page.getByRole("button", { name: "Pause", exact: true });
   if (await pause.isVisible()) await pause.click();

@@ -1,4 +1,4 @@
-// A swarm: dots on a canvas, and what hands and keys do there. By simulated time: the runs are paused and sought.
+// Tests mouse and keyboard input on large clusters, which are drawn as dots on a canvas. Runs are paused and advanced by seeking.
 import { assert, pageTest } from "./support/lib.mjs";
 import { button, cuts, eventually, node, pause, seek, stage, state } from "./support/lab.mjs";
 
@@ -9,7 +9,7 @@ const census = async (page) => {
   return Object.fromEntries([...counts].map(([, count, word]) => [word, Number(count)]));
 };
 
-// How many device pixels of the nodes' canvas have the colour of a token of the style sheet, nearly.
+// Counts the device pixels on the nodes' canvas whose colour is close to that of a CSS token.
 const painted = (page, token) =>
   page.evaluate((token) => {
     const canvas = document.querySelector("canvas[role=img]");
@@ -26,7 +26,7 @@ const painted = (page, token) =>
     return count;
   }, token);
 
-// The middle of the stage, or a point so far from it, px.
+// Returns the centre of the stage, offset by `dx` and `dy` pixels.
 async function point(page, dx = 0, dy = 0) {
   const box = await stage(page).boundingBox();
   return { x: box.x + box.width / 2 + dx, y: box.y + box.height / 2 + dy };

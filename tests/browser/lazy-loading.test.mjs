@@ -1,9 +1,9 @@
-// What is not needed yet is not loaded; what does not come is said, and asked for again.
+// Tests that modules load only when needed, and that a failed load is reported and can be retried.
 import { assert, pageTest } from "./support/lib.mjs";
 import { button, dialog, eventually, lab, state } from "./support/lab.mjs";
 import { native } from "./support/native.mjs";
 
-// The modules that were fetched beside the main one.
+// Returns the names of the modules fetched in addition to the main one.
 const loaded = (page) =>
   page.evaluate(() => performance.getEntriesByType("resource").flatMap(({ name }) => name.match(/-[0-9a-f]{16}-(\w+)\.wasm$/)?.[1] ?? []));
 
@@ -44,7 +44,7 @@ pageTest("a comparison loads the second lab only when it is chosen", { route: "#
   assert.ok((await loaded(page)).includes("three_phase_commit"));
 });
 
-// Where the nodes are on the screen.
+// Returns each node's position and width on the screen.
 const places = (nodes) =>
   nodes.evaluateAll((all) => all.map((node) => node.querySelector(".body").getBoundingClientRect()).map(({ x, y, width }) => [x, y, width]));
 

@@ -9,36 +9,36 @@ const lessons = contents.trim().split("\n").map((line) => line.split(" ")[0]);
 const card = (page) => page.getByRole("region", { name: "Lesson" });
 const stands = (page) => card(page).evaluate(({ dataset }) => ({ ...dataset }));
 const drawn = (page) => page.evaluate(() => new Promise((done) => requestAnimationFrame(() => setTimeout(done))));
-// Presses a key, and waits until the page has drawn what came of it.
+// Presses a key and waits for the page to render the result.
 async function press(page, key) {
   await page.keyboard.press(key);
   await drawn(page);
 }
 const becomes = (page, wanted) => page.waitForSelector(`[data-lesson][data-state="${wanted}"]`);
 
-// Whether none of it is scrolled out of the lesson's text.
+// Returns whether an element is fully visible in the lesson's scrolling text.
 const inSight = (words) =>
   words.evaluate((one) => {
     const [own, text] = [one, one.closest(".lesson-text")].map((element) => element.getBoundingClientRect());
     return own.height > 0 && own.top >= text.top - 1 && own.bottom <= text.bottom + 1;
   });
 
-// What a lesson says on the command line, without the times and what was done.
+// Returns the lines of a lesson's command-line transcript, without times and actions.
 function transcript(id) {
   const [, ...steps] = nativeText("lesson", id).split(/^\d+\. .*\n/m);
   const said = steps.map((step) => step.split("\n\n")[0]).join("\n");
   return new Set(said.split("\n").map((line) => line.slice(11).trim().replace(/^[?→] /, "")).filter(Boolean));
 }
 
-// Runs in the page: presses PageDown until the lesson is over. Returns all that the card has said, and what was clipped, covered or out
-// of reach wherever the lesson came to rest.
+// Runs in the page: presses PageDown until the lesson is over. Returns all text that the lesson showed, and anything that was clipped,
+// covered or out of reach whenever the lesson paused.
 async function clickThrough() {
   const box = (element) => element.getBoundingClientRect();
   const inside = (one, other) => one.left >= other.left - 1 && one.right <= other.right + 1 && one.top >= other.top - 1 && one.bottom <= other.bottom + 1;
   function* misfitsNow(state) {
     const [text, stage, way] = [".lesson-text", ".stage", ".lesson-foot .primary"].map((name) => document.querySelector(name));
     if (!inside(box(way), { left: 0, top: 0, right: innerWidth, bottom: innerHeight })) yield `${way.textContent} is out of reach`;
-    // Only the last step has more to offer than there may be room for: what comes after the way on.
+    // Only the last step is allowed to overflow, because it has extra content at the end.
     if (state !== "over" && text.scrollHeight > text.clientHeight + 1) yield `the words are ${text.scrollHeight - text.clientHeight} px too long`;
     for (const node of document.querySelectorAll(".stage [data-node]")) {
       if (!inside(box(node), box(stage))) yield `${node.dataset.node} is clipped`;
@@ -50,7 +50,7 @@ async function clickThrough() {
     await new Promise((done) => setTimeout(done));
     const { state, step } = document.querySelector("[data-lesson]").dataset;
     if (state !== "moving") {
-      // The stage learns of its size in a frame.
+      // The stage picks up its new size on the next frame.
       await new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
       misfits.push(...[...misfitsNow(state)].map((what) => `step ${step}, ${state}: ${what}`));
       const texts = document.querySelectorAll(".lesson-text > p, .lesson-text > ul, .lesson-text .question strong");
@@ -62,14 +62,14 @@ async function clickThrough() {
   return { heard, misfits };
 }
 
-// No time passes, so a lesson moves on only when a key is pressed, and no press can arrive just after a step has come to rest.
-// Every lesson is played natively (tests/native/lessons.rs), but only this test sees whether it fits.
+// Time is frozen, so a lesson advances only on a key press, and no press can race with the end of a step. Every lesson is played natively
+// (tests/native/lessons.rs), but only this test checks the layout.
 for (const id of sample(lessons, 3)) {
   const options = { route: `#/lesson/${id}`, size: "phone", still: true, reducedMotion: true };
   pageTest(`PageDown plays the lesson ${id} to its end, the text matches the command line, and each step fits`, options, async ({ page, url }) => {
     const words = [...transcript(id)].filter((line) => !line.startsWith("* "));
     const misfits = [];
-    // A laptop has the most room.
+    // A laptop has the most room, so only a thorough run checks it.
     for (const size of THOROUGH ? ["phone", "laptop", "projector"] : ["phone", "projector"]) {
       await page.setViewportSize(SIZES[size]);
       await page.goto(url(`#/lesson/${id}?step=1`));
@@ -80,7 +80,7 @@ for (const id of sample(lessons, 3)) {
       assert.deepEqual(words.filter((line) => !found.heard.some((text) => text.includes(line))), [], "not said");
       misfits.push(...found.misfits.map((what) => `${size}, ${what}`));
     }
-    // Nobody scrolls in front of a room, so each part of the summary has to fit there.
+    // Presenters don't scroll, so each part of the summary has to fit on a projector.
     for (const part of ["terms", "question", "answer"]) {
       await press(page, "PageDown");
       if (!(await inSight(page.locator(`[data-summary="${part}"]`)))) misfits.push(`the summary's ${part}: too long for a projector`);
@@ -219,7 +219,7 @@ pageTest("on a phone text typed offline in the CRDT lesson reaches the other dev
 
 pageTest("clicking an event in the diagram answers a question with the node of that event", { route: "#/lesson/before?step=16" }, async ({ page }) => {
   await skipTo(page, "asking");
-  // The newest event on the middle one of three lanes is the friend's.
+  // The friend's event is the newest one on the middle of the three lanes.
   const { x, y } = await page.locator("[data-event]").evaluateAll((all) => {
     const dots = all.map((dot) => dot.getBoundingClientRect()).map(({ x, y, width }) => ({ x: x + width / 2, y: Math.round(y + width / 2) }));
     const heights = dots.map(({ y }) => y);
@@ -262,7 +262,7 @@ pageTest("a lesson does not overwrite the address after the reader has left it",
   await card(page).waitFor();
   await page.evaluate(() => {
     location.hash = "#/lessons";
-    // The page handles this before it hears of the navigation, and wants to write the lesson's next step into the address.
+    // The page handles these keys before the navigation, and tries to write the lesson's next step into the URL.
     for (let i = 0; i < 3; i++) document.activeElement.dispatchEvent(new KeyboardEvent("keydown", { key: "PageDown", bubbles: true }));
   });
   await page.getByRole("link", { name: "Print Leader election" }).waitFor();

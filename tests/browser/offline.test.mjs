@@ -1,4 +1,4 @@
-// Netsplit without a connection, and how one version follows another. Only a built dist/ has a service worker.
+// Tests offline use and version updates. Only a full build in dist/ has a service worker.
 import { createHash } from "node:crypto";
 import { cpSync, existsSync, mkdtempSync, readFileSync, readdirSync, renameSync, writeFileSync } from "node:fs";
 import { after, test } from "node:test";
@@ -10,11 +10,11 @@ import { button, eventually, go, lab } from "./support/lab.mjs";
 
 const built = existsSync(join(DIST, "sw.js"));
 
-// One browser for all: for its first minute Chromium looks for no new version.
+// All tests share one browser, because Chromium doesn't check for updates during its first minute.
 let browser;
 after(async () => (await browser)?.close());
 
-// A test with a server of its own, which ends in it.
+// Defines a test with its own server, which the test can shut down.
 function offlineTest(name, options, body) {
   const missing = built ? undefined : "dist/ has no service worker: cargo xtask build";
   test(name, { timeout: LIMIT, skip: missing ?? cannot(options) }, async () => {
@@ -44,15 +44,15 @@ const offline = (page) => page.locator('meta[name="netsplit"]').getAttribute("da
 const build = (page) => page.evaluate(() => document.querySelector('meta[name="netsplit"]').dataset.module);
 const caches = (page) => page.evaluate(() => globalThis.caches.keys());
 
-// Under a path, which is the harder case.
+// Serve from a sub-path, which is the harder case.
 offlineTest("after one visit, labs, a lesson and the export dialog work offline", { base: SUB_PATH }, async ({ context, page, server, base }) => {
   await open(page, base);
   await kept(page);
   await server.close();
   await context.setOffline(true);
-  // Without having been opened again: what is loaded when it is needed comes too.
+  // Lazily loaded modules are available even without a reload.
   await go(page, `${base}#/split-brain`);
-  // (The first page has a lab too.)
+  // Match the lab by name, because the home page has a lab too.
   await page.locator("[data-lab=split-brain]").waitFor();
   await page.goto("about:blank");
   await open(page, base);
@@ -69,7 +69,7 @@ offlineTest("after one visit, labs, a lesson and the export dialog work offline"
   await page.getByRole("region", { name: "Lesson" }).waitFor();
   await page.reload();
   await page.getByRole("region", { name: "Lesson" }).waitFor();
-  // Embedded, and with a dialog that no visit has opened.
+  // A dialog that was never opened online works too.
   await page.goto("about:blank");
   await page.goto(`${base}#/raft?seed=7`);
   await button(page, "Share this moment").click();
@@ -127,7 +127,7 @@ for (const [when, first] of sample([["first", "#/playground"], ["later", "#/less
   });
 }
 
-// Once a new version is there and the page says so. To fetch it whole keeps a slow machine busy for as long as it takes.
+// Waits until a new version is installed and the page announces it. The download can take a long time on a slow machine.
 async function said(page) {
   await page.evaluate(async () => {
     const registration = await navigator.serviceWorker.ready;
@@ -136,7 +136,7 @@ async function said(page) {
   await page.getByText("A new version is ready.").waitFor();
 }
 
-// A folder that differs from another as the next release does: every name with a hash, and the page.
+// Copies a build and makes it look like the next release, with new hashed file names and an updated page.
 function release(from) {
   const folder = join(mkdtempSync(join(tmpdir(), "netsplit-")), "dist");
   cpSync(from, folder, { recursive: true });
@@ -147,7 +147,7 @@ function release(from) {
     if (/\.(js|html)$/.test(name)) writeFileSync(path, readFileSync(path, "utf8").replaceAll(old, fresh));
     if (name.includes(old)) renameSync(path, join(folder, name.replace(old, fresh)));
   }
-  // Its list, as xtask/src/offline.rs writes it.
+  // Update the version and the service worker's file list, as xtask/src/offline.rs would.
   const page = readFileSync(join(folder, "index.html"), "utf8");
   const version = page.match(/data-offline="(\w+)"/)[1];
   writeFileSync(join(folder, "index.html"), page.replaceAll(version, fresh));
@@ -174,7 +174,7 @@ offlineTest("a new version is cached in full, announced, and never mixed with th
   assert.equal(await offline(other), first, "the page that is open decides");
   await said(other);
   await eventually("both versions are kept", async () => (await caches(page)).length === 2);
-  // The old page gets the rest of its own version, which the server does not have any more.
+  // The old page still loads modules of its own version, which the server no longer has.
   await go(page, `${base}#/gossip`);
   await page.locator("[data-lab=gossip]").waitFor();
   const modules = await page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name).filter((name) => /netsplit-web-/.test(name)));
@@ -182,7 +182,7 @@ offlineTest("a new version is cached in full, announced, and never mixed with th
   const hash = firstBuild.match(/[0-9a-f]{16}/)[0];
   for (const name of modules) assert.ok(name.includes(hash), `${name} is not of ${hash}`);
 
-  // With two pages open it stays so.
+  // The update waits while two tabs are open.
   await button(other, "Reload").click();
   await other.getByText("Close the other tabs of Netsplit first").waitFor();
   assert.equal(await offline(other), first);
@@ -206,7 +206,7 @@ if (THOROUGH) offlineTest("a postponed update takes effect on a later visit", {}
   await page.reload();
   await said(page);
   await button(page, "Later").click();
-  // A browser counts the page that was just left as open for a while; then it is the opening after that.
+  // The browser briefly treats the page that was just left as still open, so the update can take another visit.
   await eventually("the next version", async () => {
     await page.goto("about:blank");
     await open(page, base);
@@ -221,7 +221,7 @@ if (THOROUGH) offlineTest("a new version with a corrupt file is not installed", 
   await kept(page);
   const first = await offline(page);
   const half = release(DIST);
-  // The server is in the middle of being changed: the list is new, a file is not what the list says.
+  // Simulate a half-finished deployment: the file list is new, but one file doesn't match its hash.
   const style = readdirSync(half.folder).find((name) => name.startsWith("style-"));
   writeFileSync(join(half.folder, style), "/* other */");
   swap(half.folder);
@@ -240,7 +240,7 @@ if (THOROUGH) offlineTest("a new version with a corrupt file is not installed", 
 
 offlineTest("an embed registers no service worker", {}, async ({ page, base }) => {
   await open(page, `${base}?embed#/raft`);
-  // Behind whatever the page itself does once it is idle (static/boot.js).
+  // Wait until the page's own idle work has run (static/boot.js).
   await page.evaluate(() => new Promise((done) => requestIdleCallback(() => setTimeout(done, 1_000), { timeout: 5_000 })));
   assert.equal(await page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length), 0);
 });

@@ -1,4 +1,4 @@
-// The page that opens other programs' logs: docs/own-runs.md is what it promises.
+// Tests the page that opens other programs' logs against docs/own-runs.md.
 import { readFileSync } from "node:fs";
 import { assert, axe, pageTest } from "./support/lib.mjs";
 import { button, eventually, state } from "./support/lab.mjs";
@@ -27,7 +27,7 @@ pageTest("a log dropped on a lab opens without an upload, and is still open afte
 
   assert.equal(await link(page, "Show the same in Raft").getAttribute("href"), "#/raft?scenario=split-vote&at=212");
   await link(page, "Show the same in Raft").click();
-  // The lab plays on from there.
+  // The lab keeps playing from that moment.
   await eventually("the lab at the split vote", async () => (await state(page)).time >= 212);
   await page.goBack();
   await selected(page, 282);

@@ -1,4 +1,4 @@
-// The same run natively and in the browser: scenarios with every kind of fault, each opened by its link.
+// Tests that runs are identical natively and in the browser, using scenarios with every kind of fault, each opened by its link.
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -9,7 +9,7 @@ import { native } from "./support/native.mjs";
 const RUNS = THOROUGH ? 20 : 8;
 const UNTIL = 6_000;
 
-// Numbers below `below`, the same ones every time.
+// Returns a seeded generator of random integers less than `below`.
 function dice(seed) {
   let state = BigInt(seed) * 0x9e3779b97f4a7c15n;
   return (below) => {
@@ -18,7 +18,7 @@ function dice(seed) {
   };
 }
 
-// A scenario file with faults of every kind.
+// Generates a scenario file with faults of every kind.
 function scenario(number) {
   const roll = dice(number + 1);
   const servers = [3, 5, 5, 7, 9][number % 5];
@@ -73,7 +73,7 @@ pageTest(`${RUNS} runs with faults have the same digest natively and in the brow
       const here = await state(page);
       assert.deepEqual([here.time, here.events, here.digest], [UNTIL, run.events, run.digest], `run ${number}: ${JSON.stringify(scenario(number))}`);
       assert.equal(await alert(page).count(), 0);
-      // Back and forth again, from a snapshot of the browser's own.
+      // Seek back and forward again, to replay from a snapshot taken in the browser.
       if (number % 5 === 0) {
         await seek(page, UNTIL / 3);
         assert.equal((await seek(page, UNTIL)).digest, run.digest);

@@ -1,4 +1,4 @@
-// One split, borne by every lab of copies: the table says what the command line says, and its rows are runs.
+// Tests the table that compares the replication labs under one partition: it matches the command line, and its rows open runs.
 import { assert, pageTest } from "./support/lib.mjs";
 import { cuts, state } from "./support/lab.mjs";
 import { native } from "./support/native.mjs";

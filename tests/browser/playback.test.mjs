@@ -1,13 +1,13 @@
 import { assert, pageTest } from "./support/lib.mjs";
 import { button, eventually, lab, leaders, nodes, oneLeader, pause, play, seek, select, slider, state, tab } from "./support/lab.mjs";
 
-// What the page shows of an instant, beside the digest of its world.
+// Returns the time, event count, digest and nodes of the current instant.
 async function picture(page) {
   const { time, events, digest } = await state(page);
   return { time, events, digest, nodes: await nodes(page) };
 }
 
-// The state after it has changed from `before`.
+// Waits until the state differs from `before`, and returns the new state.
 const changed = (page, before) =>
   eventually("another instant is shown", async () => {
     const now = await state(page);
@@ -71,7 +71,7 @@ pageTest("seeking to an earlier moment restores the stage and the panels", { rou
   const clients = await tab(page, "Clients");
   const before = await clients.getByRole("row").count();
 
-  // The story dims what is still to come, and marks where one is.
+  // The story dims future lines and marks the current one.
   const story = await tab(page, "Story");
   const now = story.locator('[data-story][aria-current="step"]');
   const place = Number(await now.getAttribute("data-story"));

@@ -1,4 +1,4 @@
-// The playground: docs/playground.md is what it promises.
+// Tests the playground against docs/playground.md.
 import { readFileSync } from "node:fs";
 import { DOWNLOADS, assert, axe, hostTest, pageTest, sample } from "./support/lib.mjs";
 import { native, nativeText } from "./support/native.mjs";
@@ -114,7 +114,7 @@ pageTest("a link whose code can't be loaded still opens in the editor", { route:
   await node(page, "n3").waitFor();
 });
 
-// Each event takes about a million steps, so the run uses up all that it's allowed.
+// Each event takes about a million steps, so the run exhausts its budget.
 const SLOW = `export const nodes = 1, start = (node) => node.timer("tick", 1);
 export const on = { tick(node) { node.at = node.now; for (let i = 0; i < 1e5; i++); node.timer("tick", 1); } };`;
 

@@ -1,4 +1,4 @@
-// Exercises and exams. The right answers come from the command line, so these tests also show that both make the same exercises.
+// Tests exercises and exams. The answers come from the command line, so these tests also show that it generates the same exercises.
 import { readFileSync } from "node:fs";
 import { DOWNLOADS, assert, axe, pageTest, sample } from "./support/lib.mjs";
 import { button, eventually, go, lab } from "./support/lab.mjs";
@@ -15,7 +15,7 @@ async function show(page, url, exercise) {
   await page.locator(`[data-exercise="${exercise.kind}"][data-level="${exercise.level}"]`).waitFor();
 }
 
-// Gives an answer with the controls below the question.
+// Enters an answer with the controls below the question.
 async function enter(page, { form }, answer) {
   const named = (role, name) => current(page).getByRole(role, { name, exact: true });
   if (answer.length === 0) await named("checkbox", "none of them").click();
@@ -35,7 +35,7 @@ async function solve(page, exercise, from = 0) {
 }
 
 pageTest("sampled exercises are solved with the answer key from the command line", { route: "#/practice" }, async ({ page, url }) => {
-  // Every fourth is each level in turn, of three kinds in four.
+  // Taking every fourth exercise cycles through the levels and covers three kinds in four.
   for (const exercise of sample(exercises("all", "--levels", "1,2,3"), 4)) {
     await show(page, url, exercise);
     await solve(page, exercise);
@@ -136,7 +136,7 @@ pageTest("the exam page makes 30 variants, and its JSON matches the command line
   assert.deepEqual(await axe(page), []);
   await variants.fill("30");
   await variants.press("Enter");
-  // What is being typed stays while the sheets are made.
+  // Text being typed survives while the sheets are generated.
   const title = page.getByRole("textbox", { name: "Title" });
   await title.fill("Resit");
   await page.getByText("30 variants are ready.").waitFor();

@@ -6,7 +6,7 @@ const stands = (page) => card(page).evaluate(({ dataset }) => ({ ...dataset }));
 const together = (notes) => notes.waitForSelector('[data-notes][data-state="together"]');
 const notesSay = (notes, text) => notes.getByText(text, { exact: false }).first().waitFor();
 
-// Presenter mode, and the notes window in it.
+// Enters presenter mode and opens the notes window.
 async function present(page, context) {
   await ready(page);
   await page.keyboard.press("f");
@@ -15,7 +15,7 @@ async function present(page, context) {
   await button(page, "Show notes").waitFor();
   return notes;
 }
-// Presses on until the lesson rests or asks.
+// Skips ahead until the lesson pauses or asks a question.
 async function rest(page) {
   while (await hurry(page)) await frames(page, 1);
 }
@@ -164,7 +164,7 @@ pageTest("axe finds no violations in the notes window or the audience window", {
 pageTest("a comparison in presenter mode has large text and responds to keys and the notes window", { route: "#/compare?left=raft&comparison=prevote", size: "projector" }, async ({ page, context }) => {
   const notes = await present(page, context);
   await notesSay(notes, "n5 is cut off for a while.");
-  // Legible from 4 m: whatever is written there, but for the marks on the stage, has at least 20 px.
+  // To be legible from 4 m, all text except the labels on the stage must be at least 20 px.
   const small = () => [...document.querySelectorAll(".compare :is(p, h2, dt, dd, li, button)")]
     .filter((element) => element.checkVisibility() && element.innerText.trim() && parseFloat(getComputedStyle(element).fontSize) < 20)
     .map((element) => element.innerText);
@@ -203,7 +203,7 @@ pageTest("in presenter mode PageDown returns to an interrupted lesson, and keys 
   await page.keyboard.press("PageDown");
   await page.waitForSelector('[data-lesson][data-state="resting"][data-step="1"]');
   await status(page, "n1", "up");
-  // Also after somebody has used the mouse on a slider.
+  // The clicker still works after a slider has been clicked.
   await page.getByRole("slider", { name: "Time" }).click();
   await page.keyboard.press("PageDown");
   await page.keyboard.press("PageDown");

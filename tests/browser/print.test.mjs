@@ -5,11 +5,11 @@ import { decoded } from "./support/qr.mjs";
 
 const ready = (page) => page.locator("[data-handout]").waitFor();
 
-// Around what is printed, points: `@page` in static/print.css.
+// The page margin in points, as set by `@page` in static/print.css.
 const MARGIN = (16 / 25.4) * 72;
 
-// The pages of the PDF that the browser makes of the page: their texts, and how far down each is filled. Whatever stands lowest ends with
-// words: a figure with its caption.
+// Prints the page to PDF and returns each page's text and how full it is. Measuring the text is enough, because every figure has a caption
+// below it.
 async function printed(page, format = "A4") {
   const pdf = await getDocumentProxy(new Uint8Array(await page.pdf({ format })));
   return Promise.all(
@@ -25,7 +25,7 @@ async function printed(page, format = "A4") {
 }
 const numbers = (text, word) => [...text.matchAll(new RegExp(`${word} (\\d+)`, "g"))].map(([, n]) => Number(n)).sort((a, b) => a - b);
 
-// The pages for the class, and those that can be kept back.
+// Splits the pages into the handout for the class and the answers.
 function parted(pages) {
   const upto = pages.findIndex(({ text }) => text.startsWith("Answers"));
   assert.ok(upto > 0, "the answers begin a page of their own, behind everything else");
@@ -47,7 +47,7 @@ for (const [id, format] of sample([["leader-election", "A4"], ["leader-election"
     assert.deepEqual(found, Array.from({ length: steps }, (_, i) => i + 1));
     assert.equal(answered.length, await page.locator(".question").count());
     for (const pages of parts) {
-      // What comes to an end may do so anywhere.
+      // The last page of a part can be any length.
       const filled = pages.slice(0, -1).map(({ filled }) => Math.round(filled * 100));
       assert.ok(filled.every((share) => share > 65), `filled: ${filled} %`);
     }
@@ -58,7 +58,7 @@ pageTest("a printed question does not reveal its answer", { route: "#/print/lead
   await ready(page);
   const [steps, answers] = parted(await printed(page)).map((pages) => pages.map(({ text }) => text).join(" "));
   assert.ok(steps.includes("What do the other servers notice?") && steps.includes("That they hear nothing"));
-  // What is said to the answer, and what the lesson says and shows then.
+  // The feedback, and the text that follows it, appear only in the answers.
   for (const given of ["Silence is all there is to notice", "One timeout expired first, and a new election began", "Three of five is a majority: more than half"]) {
     assert.ok(!steps.includes(given) && answers.includes(given), given);
   }
@@ -95,7 +95,7 @@ pageTest("the lesson list and the end of a lesson link to the handout, and its P
   assert.equal(await page.evaluate(() => globalThis.printing), true);
   await page.goto(url("#/lesson/quorums?step=99"));
   const lesson = page.getByRole("region", { name: "Lesson" });
-  // With a key: a button may go while the pointer is on its way, because the lesson comes to its end by itself, too.
+  // Use the keyboard: the lesson can also end by itself, so a button might vanish before a click lands.
   await eventually("the lesson is over", async () => {
     const over = (await lesson.getAttribute("data-state")) === "over";
     if (!over) await page.keyboard.press("PageDown");

@@ -1,10 +1,10 @@
-// The quorum lab: N, R and W change while it runs, and what a client is told may be old.
+// Tests the quorum lab: N, R and W can change during a run, and clients can read stale data.
 import { assert, axe, pageTest } from "./support/lib.mjs";
 import { alert, eventually, seek, slider, tab } from "./support/lab.mjs";
 
 const verdict = (panel, name) => panel.locator(`[data-check="${name}"]`).getAttribute("data-verdict");
 
-// The rows of the table of keys: [key, node, value, vector, note].
+// Returns the rows of the Keys table: [key, node, value, vector, note].
 async function keys(page) {
   const rows = (await tab(page, "Keys")).getByRole("row");
   const texts = await rows.evaluateAll((all) => all.map((row) => [...row.cells].map((cell) => cell.textContent)));
@@ -18,7 +18,7 @@ pageTest("the quorum lab has client operations within two simulated seconds and 
   assert.deepEqual(await axe(page), []);
 });
 
-// How the story tells of the stale read.
+// The story's line for the stale read.
 const STALE = /c2 reads stale data: x = 2/;
 
 pageTest("a stale read is reported and violates linearizability, and is gone with R + W > N", { route: "#/quorum?scenario=stale-read" }, async ({ page }) => {
@@ -28,7 +28,7 @@ pageTest("a stale read is reported and violates linearizability, and is gone wit
   await eventually("it is judged", async () => (await verdict(panel, "Linearizability")) === "violated");
   await panel.getByText(/Not linearizable: .*read\(x\) → 1 by c2.* isn't promised here\./).waitFor();
   assert.deepEqual(await axe(page), []);
-  // The same from 300 ms on with larger quorums.
+  // Replay from 300 ms with a larger read quorum.
   await seek(page, 300);
   await slider(page, "R: read quorum").fill("3");
   await eventually("R is 3", async () => (await slider(page, "R: read quorum").inputValue()) === "3");

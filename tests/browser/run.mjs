@@ -16,7 +16,7 @@ import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { ENGINE, LIMIT } from "./support/browser.mjs";
 
-// One more than there are cores, because tests also wait. They go by simulated time, so a slower machine changes nothing.
+// One more job than there are cores, because tests spend time waiting. They use simulated time, so load doesn't affect results.
 const JOBS = Number(process.env.E2E_JOBS ?? Math.min(4, availableParallelism() + 1));
 
 const FOLDERS = { chromium: ["tour/", "./"], firefox: ["tour/firefox", "./"], webkit: ["tour/webkit"] };
@@ -33,8 +33,8 @@ const filesIn = (folder) =>
     .filter((name) => wanted.length === 0 || wanted.some((part) => name.includes(part)))
     .filter((name) => !values.quick || readFileSync(new URL(name, here), "utf8").includes("quick: true"));
 
-// The files of a batch share a process and its browser, which take as long to start as several tests take to run. Batches get
-// smaller and smaller, so that the jobs finish together.
+// The files in a batch share a process and a browser, because startup takes as long as several tests. Batches get progressively smaller, so
+// that the jobs finish together.
 function* batches(files) {
   while (files.length > 0) yield files.splice(0, Math.ceil(files.length / (JOBS + 2)));
 }
@@ -44,7 +44,7 @@ let [passed, failed] = [0, 0];
 async function runBatch(files) {
   const words = [`--test-reporter=${new URL("support/reporter.mjs", here)}`, fileURLToPath(new URL("support/batch.mjs", here)), ...files];
   const child = spawn(process.execPath, words, { stdio: ["ignore", "pipe", "inherit"] });
-  // Every test has a limit; this one is for a browser that hangs between tests or won't close.
+  // Each test has its own timeout; this watchdog catches a browser that hangs between tests or won't close.
   const watchdog = setTimeout(() => child.kill("SIGKILL"), 2 * LIMIT);
   let failures = 0;
   createInterface({ input: child.stdout }).on("line", (line) => {
@@ -64,7 +64,7 @@ async function runBatch(files) {
 
 const began = performance.now();
 const queue = [...batches(filesIn("./"))];
-// A tour has a browser of its own.
+// Each tour launches its own browser, so it gets its own batch.
 queue.splice(JOBS, 0, ...filesIn("tour/").map((tour) => [tour]));
 const job = async () => {
   while (queue.length > 0) await runBatch(queue.shift());

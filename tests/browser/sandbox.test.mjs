@@ -1,4 +1,4 @@
-// The interpreter's module on its own. crates/playground/vendor/README.md says why these things matter.
+// Tests the interpreter's WebAssembly module in isolation. crates/playground/vendor/README.md explains why these properties matter.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
@@ -6,7 +6,7 @@ import { test } from "node:test";
 const read = (path) => readFileSync(new URL(`../../crates/playground/src/${path}`, import.meta.url));
 const module = new WebAssembly.Module(read("sandbox/quickjs.wasm"));
 
-// Loads a program, and returns the steps that this took.
+// Loads a program and returns the number of steps that loading took.
 function load({ exchange_address: address, load, memory, reset_stack: reset }, source) {
   const bytes = Buffer.from(memory.buffer, address());
   bytes.write(`{const unassigned = [];${read("runtime.js")}}\0${source}\0`, 20);

@@ -3,13 +3,13 @@ import { alert, button, eventually, pause, play, record, seek, slider, state, ta
 import { native } from "./support/native.mjs";
 
 
-// Presses the scenario's button in the left panel.
+// Clicks the scenario's button in the left panel.
 async function begin(page, scene) {
   await page.getByRole("region", { name: "Scenarios" }).getByRole("button", { name: scene.title, exact: true }).click();
   await page.getByRole("navigation", { name: "You are here" }).getByText(scene.title).waitFor();
 }
 
-// Plays at 1× until a simulated time, through whatever pauses on the way; returns how often it paused by itself.
+// Plays at 1× until the simulated time `ms`, resuming after automatic pauses. Returns the number of pauses.
 async function playUntil(page, ms) {
   await slider(page, "Speed").fill("0");
   let paused = 0;
@@ -26,7 +26,7 @@ async function playUntil(page, ms) {
   return paused;
 }
 
-// The first of each lab; all of them are watched natively (tests/native/labs/every.rs).
+// Only the first scenario of each lab; tests/native/labs/every.rs plays them all.
 for (const { id, scenarios: [scene] } of sample(native("list"), 3)) {
   pageTest(`${id}: the scenario "${scene.title}" plays to its end as it does natively`, { route: `#/${id}` }, async ({ page }) => {
     const run = native("run", id, "--scenario", scene.id);
@@ -88,7 +88,7 @@ pageTest("a violation pauses the run, names the property and can replay its caus
   await causes.first().click();
   await eventually("the first cause is shown again", async () => (await state(page)).events < there.events);
   assert.ok((await causes.count()) > 1, "the list stays");
-  // In the past of the violation nothing is violated.
+  // Before the violation, the property still holds.
   await seek(page, 100);
   assert.equal(await check.getAttribute("data-verdict"), "holds");
 });

@@ -1,17 +1,17 @@
-// Every size between a phone and a projector: nothing that can be pressed is cut off or covered.
+// Tests that no control is clipped or covered at any screen size from a phone to a projector.
 import { assert, pageTest, sample } from "./support/lib.mjs";
 import { button, eventually, lab, seek, select, slider, state, status } from "./support/lab.mjs";
 
 const SIZES = [[1440, 900], [1280, 720], [1024, 768], [920, 700], [768, 1024], [390, 844], [320, 640]];
 
-// Two futures, and the past of one: then everything there can be is shown.
+// Creates a second branch and seeks into its past, so that every optional control is shown.
 async function crowd(page) {
   await seek(page, 1_500);
   await seek(page, 600);
   const bar = await select(page, "n2");
   await bar.getByRole("button", { name: "Kill", exact: true }).click();
   await status(page, "n2", "crashed");
-  // On the smallest stage the banner lies over the node's bar until it is dismissed.
+  // On the smallest stage, the banner covers the node's toolbar until it is dismissed.
   await button(page, "Dismiss").click();
   await bar.getByRole("button", { name: "Close" }).click();
   await seek(page, 900);

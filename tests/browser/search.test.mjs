@@ -1,4 +1,4 @@
-// Try to break it: the search for a schedule that violates a property, in workers or without them.
+// Tests "Try to break it", the search for a schedule that violates a property, with and without workers.
 import { readFileSync } from "node:fs";
 import { DOWNLOADS, THOROUGH, assert, axe, pageTest, sample } from "./support/lib.mjs";
 import { native } from "./support/native.mjs";
@@ -9,14 +9,14 @@ const field = (page, name) => region(page).getByRole("textbox", { name, exact: t
 const choice = (page, name) => region(page).getByRole("radio", { name, exact: true });
 const press = (page, name) => region(page).getByRole("button", { name, exact: true }).click();
 
-// How the search stands: {phase, schedules}.
+// Returns the search's progress: {phase, schedules}.
 const search = (page) =>
   region(page).evaluate(({ dataset }) => ({ phase: dataset.search, schedules: Number(dataset.schedules) }));
 
 const phase = (page, ...wanted) =>
   eventually(`the search is ${wanted.join(" or ")}`, async () => wanted.includes((await search(page)).phase));
 
-// Opens the checks and begins the search there.
+// Opens the Checks tab and starts the search.
 async function tryIt(page) {
   await tab(page, "Checks");
   await press(page, "Try to break it");
@@ -24,18 +24,18 @@ async function tryIt(page) {
 
 // Fills in the form and searches.
 async function searchFor(page, { schedules, seconds }) {
-  // Asked and pressed at once, because a search may end by itself meanwhile.
+  // Check and click in a single call, because the search might finish in between.
   await region(page).evaluate((region) => {
     if (["searching", "shrinking"].includes(region.dataset.search)) region.querySelector("[type=submit]").click();
   });
   await field(page, "Schedules").fill(String(schedules));
   if (seconds) await field(page, "Seconds").fill(String(seconds));
-  // What has been typed stays while the run goes on.
+  // The typed values must survive while the run keeps playing.
   await frames(page);
   await press(page, "Search");
 }
 
-// A search that goes on until it is cancelled, however fast or slow the machine is: as many schedules, and as much time, as there can be.
+// Starts a search with the largest possible limits, so that it runs until cancelled on any machine.
 async function searchOn(page) {
   await searchFor(page, { schedules: 1_000_000_000, seconds: 86_400 });
   await eventually("schedules are tried", async () => {
@@ -46,7 +46,7 @@ async function searchOn(page) {
 
 const sentence = (page) => region(page).getByText(/ is violated (after \d+ actions?|without a single action): /);
 
-// The schedule that was found: its sentence, its steps, its link.
+// Returns the summary, steps and link of the schedule that was found.
 async function result(page) {
   await press(page, "Copy link");
   await region(page).getByText("Copied.").waitFor();
@@ -57,13 +57,13 @@ async function result(page) {
   };
 }
 
-// The name of the run that is shown.
+// The name of the current branch.
 const branch = (page) => page.getByRole("combobox", { name: "Branch" }).locator("option:checked");
 
-// What a run is called that the search has found.
+// The name given to a branch that the search found.
 const BROKEN = /^.+ broken \(actions: \d+\)$/;
 
-// Once what was found plays towards its violation, which stands on the scrubber already.
+// Waits until the found run is playing towards its violation, which is already marked on the scrubber.
 const leadsIn = (page) =>
   eventually("it plays from before the violation", async () => {
     const { running, time, end } = await state(page);
@@ -72,7 +72,7 @@ const leadsIn = (page) =>
 
 const violated = (page) => page.locator('[data-check][data-verdict="violated"]');
 
-// Plays what was found until the lab is paused at the violation.
+// Plays the found run until the lab pauses at the violation.
 async function playOut(page) {
   await press(page, "Play it");
   await slider(page, "Speed").fill("0");
@@ -88,7 +88,7 @@ pageTest("with a rule off the search finds a violation, which plays and can be s
   await button(page, "Try to break it").click();
   await page.getByRole("tabpanel", { name: "Checks", exact: true }).waitFor();
   await phase(page, "found");
-  // It is played at once, instead of the run that was there.
+  // The found run immediately replaces the current one and starts playing.
   await eventually("what was found is played", async () => BROKEN.test(await branch(page).innerText()));
   assert.match(await region(page).innerText(), /Raft without “Keep term and vote on disk”, from the start/);
   const found = await result(page);
@@ -107,13 +107,13 @@ pageTest("with a rule off the search finds a violation, which plays and can be s
   assert.ok(found.sentence.includes(`${property} is violated after`), `${property}: ${found.sentence}`);
   await page.getByRole("alert").getByText(`${property} is violated`).waitFor();
 
-  // So does the scenario file, on the command line.
+  // The saved scenario reproduces the violation on the command line.
   const download = page.waitForEvent("download");
   await press(page, "Save scenario");
   const saved = native("run", await (await download).path());
   assert.equal(saved.digest, broken.digest);
 
-  // The link opens exactly there.
+  // The link opens at the violation.
   const again = await page.context().newPage();
   await go(again, found.link);
   const opened = await state(again);
@@ -191,7 +191,7 @@ if (THOROUGH) pageTest("the same seed finds the same schedule with one worker, t
     await go(own, url("#/raft?seed=42&vote_log_check=off"));
     await pause(own);
     await tab(own, "Checks");
-    // Once with all rules, to see who is at work.
+    // Search until a violation is found, then again with all rules on, which lasts long enough to read the number of workers.
     await press(own, "Try to break it");
     await phase(own, "found");
     results.push(await result(own));
@@ -224,7 +224,7 @@ pageTest("a search from the current moment finds a later violation and plays fro
   const { time } = await seek(page, 2_000);
   await tryIt(page);
   await phase(page, "found");
-  // What was found is played; the run that was there is one step back.
+  // The found run is playing, and Undo restores the previous run.
   await eventually("it is played", async () => BROKEN.test(await branch(page).innerText()));
   await button(page, "Undo").click();
   await seek(page, 2_000);
@@ -238,7 +238,7 @@ pageTest("a search from the current moment finds a later violation and plays fro
   assert.ok(broken.time > time);
 });
 
-// What the native tests find without each rule: [lab, rule, property, inputs], of every lab the rule whose absence shows first.
+// The native tests' results with each rule switched off. For each lab, take the rule whose violation is found soonest.
 const golden = readFileSync(new URL("../golden/rules.txt", import.meta.url), "utf8");
 const found = [...golden.matchAll(/^(\S+) without (\S+): (.+), in schedule (\d+), by (\d+) inputs: /gm)];
 const soonest = new Map(found.sort((one, other) => other[4] - one[4]).map((one) => [one[1], one]));
@@ -257,7 +257,7 @@ for (const [, lab, rule, property, , inputs] of sample([...soonest.values()], 12
 pageTest("the search works with the keyboard, and an invalid number is rejected", { route: "#/raft?seed=42&vote_once=off" }, async ({ page }) => {
   await button(page, "Try to break it").focus();
   await page.keyboard.press("Enter");
-  // The focus is in the card, on what cancels.
+  // The focus moves to the card's Cancel button.
   await eventually("the focus is in the card", () => page.evaluate(() => document.activeElement?.id === "hunt-go"));
   await phase(page, "found");
   await page.keyboard.press("Enter");

@@ -2,7 +2,7 @@ import { SUB_PATH, assert, newPage, pageTest, ready } from "./support/lib.mjs";
 import { alert, button, dialog, eventually, go, nodes, noDialog, oneLeader, seek, select, split, state, status, write } from "./support/lab.mjs";
 import { decoded } from "./support/qr.mjs";
 
-// Something worth sharing: a dead leader, a split, a write, an instant in the past.
+// Sets up a run worth sharing: a crashed leader, a partition, a write and a seek into the past.
 async function story(page) {
   const leader = await oneLeader(page);
   const bar = await select(page, leader.name);
@@ -43,7 +43,7 @@ for (const base of ["/", SUB_PATH]) {
     assert.deepEqual(same(await state(other)), same(moment));
     assert.deepEqual(await nodes(other), seen);
     assert.equal(await alert(other).count(), 0);
-    // And it goes on from there as it does here.
+    // Both pages continue identically from the shared moment.
     await page.keyboard.press("Escape");
     await noDialog(page);
     await seek(page, 4_000);
@@ -85,7 +85,7 @@ for (const theme of ["light", "dark"]) {
     const box = await large.boundingBox();
     assert.ok(Math.min(box.width, box.height) > 700, `${box.width} × ${box.height}`);
     assert.equal(await decoded(blank, large), link);
-    // Escape leaves the large code first.
+    // The first Escape closes only the enlarged QR code.
     await page.keyboard.press("Escape");
     await button(page, "Enlarge").waitFor();
     await page.keyboard.press("Escape");

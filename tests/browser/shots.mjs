@@ -1,4 +1,4 @@
-// Screenshots to look at, in two themes and three sizes: node tests/browser/shots.mjs [ROUTE…]  ("" is the catalogue)
+// Takes screenshots for review, in two themes and three sizes: node tests/browser/shots.mjs [ROUTE…]  ("" is the catalogue)
 import { mkdirSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { SIZES, THEMES, launch, newPage, open } from "./support/browser.mjs";

@@ -11,7 +11,7 @@ const type = async (page, name, line) => {
 const answered = (page, name, wanted) =>
   seekUntil(page, `${name} is told ${wanted}`, async () => (await lines(page, name)).at(-1)?.includes(wanted), { step: 20, most: 1_000 });
 
-// Berenson's P4, by hand. The lab opens with its terminals.
+// Reproduces Berenson's P4 manually. The lab opens on its terminals.
 pageTest("transactions typed in two terminals cause a lost update under read committed", { route: "#/acid?rate=0&isolation=read-committed" }, async ({ page }) => {
   await seek(page, 20);
   for (const name of ["c1", "c2"]) {

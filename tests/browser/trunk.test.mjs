@@ -1,4 +1,4 @@
-// The page that Trunk builds, as everybody gets it who knows Yew and types `trunk serve`.
+// Tests the page that Trunk builds, which is what a Yew developer gets from `trunk serve`.
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { LIMIT, assert, launch, newPage, open, serve } from "./support/lib.mjs";

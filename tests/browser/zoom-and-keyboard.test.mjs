@@ -1,9 +1,9 @@
-// Every page for whoever enlarges it, and for whoever has no pointer.
+// Tests every page at high zoom and with only a keyboard.
 import { misfits, unreached } from "./support/access.mjs";
 import { THOROUGH, assert, axe, pageTest, sample } from "./support/lib.mjs";
 import { button, dialog, eventually, nodes, noDialog, seek } from "./support/lab.mjs";
 
-// Each page, and what is opened on it first.
+// Each page's name, route and optional setup step.
 const PAGES = [
   ["catalogue", "#/"],
   ["lessons", "#/lessons"],
@@ -24,7 +24,7 @@ const PAGES = [
   ["exam", "#/exam?kinds=ring&seed=1"],
 ];
 
-// What is opened in a lab, and how: there is not room for every button everywhere.
+// A lab's dialogs and how to open them. Some use a key, because small windows don't show every button.
 const DIALOGS = [
   ["Share this moment", (page) => button(page, "Share this moment").click()],
   ["Shortcuts", async (page) => {
@@ -43,10 +43,10 @@ const DIALOGS = [
   ["Write", (page) => button(page, "Write").click()],
 ];
 
-// A laptop's window at 200 %, a projector's, and the narrowest that content must reflow to (WCAG 2.2, 1.4.10).
+// A laptop and a projector at 200% zoom, and the narrowest window that content must reflow to (WCAG 2.2, 1.4.10).
 const ENLARGED = { "200 % on a laptop": { width: 720, height: 450 }, "200 % on a projector": { width: 640, height: 360 }, "400 %": { width: 320, height: 256 } };
 
-// The glossary has a thousand links, all alike; glossary.test.mjs looks at it too.
+// Only a thorough run includes the glossary: it has a thousand similar links, and glossary.test.mjs covers it too.
 for (const [name, route, prepare] of sample(PAGES.filter(([name]) => THOROUGH || name !== "glossary"), 2)) {
   pageTest(`${name}: Tab reaches every control with a visible focus, and the page fits when zoomed`, { route, reducedMotion: true }, async ({ page }) => {
     await page.getByRole("main").first().waitFor();
@@ -93,7 +93,7 @@ pageTest("the live region announces each step, and node labels give name, role a
   const told = await live(page).textContent();
   await page.keyboard.press("ArrowLeft");
   await eventually("a step back is spoken too", async () => (await live(page).textContent()) !== told);
-  // A node's name says what the stage shows of it.
+  // A node's accessible name describes what the stage shows.
   for (const one of await nodes(page)) {
     const said = one.spoken.split(", ");
     assert.equal(said[0], one.name);
@@ -105,7 +105,7 @@ pageTest("the live region announces each step, and node labels give name, role a
 pageTest("with reduced motion messages step instead of gliding", { route: "#/raft?seed=42", reducedMotion: true }, async ({ page }) => {
   await seek(page, 100);
   await button(page, "Play").click();
-  // Where each message was in each frame.
+  // Record each message's position in every frame.
   const places = await page.evaluate(async () => {
     const places = {};
     for (let frame = 0; frame < 30; frame += 1) {

@@ -1,10 +1,10 @@
 #!/usr/bin/env node
-// npx netsplit public/netsplit: puts the files of <netsplit-lab> into a folder of your site's, in the place of an earlier version's.
+// `npx netsplit public/netsplit` copies the files of <netsplit-lab> into a folder of your site, replacing any earlier version.
 import { cpSync, mkdirSync, readdirSync, rmSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 
-// Other versions have others of these names, which would pile up.
+// Matches hashed file names, which change with each version and would otherwise pile up.
 const HASHED = /^(netsplit-web|boot|icon|style)-[0-9a-f]{16}[-.]/;
 
 function copy(folder) {

@@ -1,6 +1,6 @@
-// What authors take into their sites, made of dist/ and npm/: `netsplit-<version>.tgz`, a package for npm, and `netsplit-<version>.zip`
-// for whoever copies files. They are in target/packages/, with the package's folder beside them.
-// As a program: node xtask/scripts/pack.mjs
+// Packages dist/ and npm/ for site authors: `netsplit-<version>.tgz` for npm, and `netsplit-<version>.zip` for copying by hand. Both go to
+// target/packages/, beside the unpacked folder.
+// Usage: node xtask/scripts/pack.mjs
 import { execFileSync } from "node:child_process";
 import { cpSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { basename, join, sep } from "node:path";
@@ -10,12 +10,12 @@ import { zipSync } from "fflate";
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 const OUT = join(ROOT, "target/packages");
 const FOLDER = join(OUT, "netsplit");
-// What the archive has of it; the rest is for npm.
+// The entries that go into the zip archive; the rest are only for npm.
 const BY_HAND = ["README.md", "LICENSE-APACHE", "LICENSE-MIT", "docs", "netsplit"];
-// The documents that are only about working on Netsplit itself.
+// Documents about developing Netsplit itself, which the package leaves out.
 const FOR_DEVELOPERS = ["CONTRIBUTING.md", "architecture.md", "benchmarks.md", "pictures"];
 
-// Returns the package's folder.
+// Assembles the package and returns its folder.
 export function pack() {
   rmSync(OUT, { recursive: true, force: true });
   cpSync(join(ROOT, "xtask/npm"), FOLDER, { recursive: true });
@@ -33,7 +33,7 @@ export function pack() {
   return FOLDER;
 }
 
-// What is copied by hand, by its path in the archive.
+// Returns the contents of the zip archive's files, keyed by path.
 function copied(name) {
   const paths = readdirSync(FOLDER, { recursive: true }).filter((path) => BY_HAND.includes(path.split(sep)[0]) && statSync(join(FOLDER, path)).isFile());
   return Object.fromEntries(paths.map((path) => [[name, ...path.split(sep)].join("/"), readFileSync(join(FOLDER, path))]));

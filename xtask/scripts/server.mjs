@@ -1,7 +1,7 @@
-// A static server for dist/, as strict as the strictest host we promise to run on: it sends the
-// Content-Security-Policy as a header, serves the same files under a sub-path, and compresses.
-// As a program: node xtask/scripts/server.mjs [port [lesson]]; the lesson, a file anywhere, is then served as /lesson.md. With --folder it
-// serves that one for as long as its input is open.
+// A static server for dist/, as strict as the strictest host we support: it sends the Content-Security-Policy as a header, also serves the
+// files under a sub-path, and compresses responses.
+// Usage: node xtask/scripts/server.mjs [port [lesson]]
+// The file `lesson` is served as /lesson.md. With --folder, the server serves that folder instead, and exits when stdin closes.
 import { createHash } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
@@ -29,9 +29,11 @@ export const TYPES = {
   ".woff2": "font/woff2",
 };
 
-// `hostPages` are pages of somebody else's site, by path, for tests of embeds: their text, or {html, headers}; they get no
-// policy of ours. `files` are files from elsewhere, by the path under which they are served. `dist` says which folder is
-// served, at every request. `policy` is sent with it; null leaves the page to its own.
+// Starts the server. Options:
+//   hostPages  host pages for embed tests, by URL path, each as HTML or {html, headers}; they are served without our CSP
+//   files      extra files to serve, by URL path
+//   dist       returns the folder to serve; called for every request
+//   policy     the CSP header, or null to rely on the page's own policy
 export async function serve({ port = 0, hostPages = {}, files = {}, dist = () => DIST, policy = CSP } = {}) {
   const server = createServer((request, response) => {
     answer(request, response, hostPages, files, dist(), policy).catch((error) => response.writeHead(500).end(String(error)));
@@ -57,7 +59,7 @@ async function answer(request, response, hostPages, files, dist, policy) {
   }
   const headers = {
     "content-type": TYPES[extname(file)] ?? "application/octet-stream",
-    // An mdBook has scripts of its own in its pages.
+    // mdBook pages contain inline scripts.
     ...(policy && !path.startsWith("/examples/mdbook/") && { "content-security-policy": policy }),
     // A sandboxed frame has an opaque origin, and module scripts are always fetched with CORS.
     "access-control-allow-origin": "*",
@@ -70,7 +72,7 @@ async function answer(request, response, hostPages, files, dist, policy) {
   }
 }
 
-// Hosts keep what they have compressed; done anew each time, the largest file would hold up all others.
+// Cache compressed bodies, as real hosts do. Compressing the largest file every time would block all other requests.
 const PACKED = new Map();
 function packed(body) {
   const hash = createHash("sha1").update(body).digest("hex");
@@ -83,7 +85,7 @@ function fileOf(path, dist) {
   return within(dist, path.startsWith(SUB_PATH) ? path.slice(SUB_PATH.length - 1) : path);
 }
 
-// A file of a folder, by its path from there; null when that leads out of it.
+// Resolves a URL path within `folder`. Returns null if the path escapes the folder.
 function within(folder, path) {
   const file = normalize(join(folder, path.endsWith("/") ? `${path}index.html` : path));
   return file.startsWith(folder + sep) ? file : null;

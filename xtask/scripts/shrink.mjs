@@ -1,10 +1,10 @@
-// Makes what the build has bound small, in place: node xtask/scripts/shrink.mjs SCRIPT MODULE…
-// The script is wasm-bindgen's, the modules WebAssembly; in one process for each core: binaryen takes two seconds to start.
+// Minifies wasm-bindgen's script and optimises the WebAssembly modules, in place: node xtask/scripts/shrink.mjs SCRIPT MODULE…
+// Uses one worker per core instead of one per module, because binaryen takes two seconds to start.
 import { readFileSync, writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { Worker, isMainThread, parentPort, workerData } from "node:worker_threads";
 
-// What the script gives to the main module. The names end in hashes, which gzip cannot make smaller.
+// Matches the functions that the main module imports from the script. Their names end in hashes, which gzip can't compress.
 const GIVEN = /^__wb\w+_[0-9a-f]{16}$/;
 
 if (isMainThread) {
@@ -28,7 +28,7 @@ if (isMainThread) {
     clear(binaryen, module);
     binaryen.setDebugInfo(true);
     module.optimize();
-    // Kinds of one generic function come to lie beside each other, where gzip sees how alike they are: 2 to 3 % less to download.
+    // Sorting by name puts the instances of a generic function next to each other, which makes the gzipped download 2–3% smaller.
     module.runPasses(["reorder-functions-by-name", "strip-producers"]);
     binaryen.setDebugInfo(false);
     writeFileSync(files[place], module.emitBinary());
@@ -36,7 +36,7 @@ if (isMainThread) {
   }
 }
 
-// Imports functions by their new names.
+// Renames the module's imports to match the minified script.
 function rename(binaryen, module, names) {
   const functions = Array.from({ length: module.getNumFunctions() }, (_, i) => binaryen.getFunctionInfo(module.getFunctionByIndex(i)));
   for (const { name, module: from, base, params, results } of functions.filter(({ base }) => Object.hasOwn(names, base))) {
@@ -45,7 +45,7 @@ function rename(binaryen, module, names) {
   }
 }
 
-// Where functions went into other files, the table of functions is told that there is nothing, which it knows.
+// Removes element segments that contain only nulls. Splitting leaves them behind, but table entries are null by default.
 function clear(binaryen, module) {
   const segments = Array.from({ length: module.getNumElementSegments() }, (_, i) => binaryen.getElementSegmentInfo(module.getElementSegmentByIndex(i)));
   for (const { name, data } of segments) if (data.every((entry) => !entry)) module.removeElementSegment(name);

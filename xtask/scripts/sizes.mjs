@@ -22,9 +22,9 @@ const sum = (some, what) => {
   row(total("raw"), total("gzip"), what);
 };
 sum(files, "total");
-// A module of its own has its name after the hash; the script that loads them says what else each needs.
+// Returns a lazily loaded module's name, which follows the hash. The loader script lists each module's dependencies.
 const module = ({ path }) => path.match(/-[0-9a-f]{16}-(\w+)\.wasm$/)?.[1];
-// What only installing the page, keeping it for when there is no connection, or a page of others needs.
+// Files needed only for installing the app, working offline or embedding.
 const ASIDE = /^(icon-[a-z0-9-]*\d\.png|manifest\.webmanifest|(sw|worker|frame|netsplit|netsplit\.d)\.[jt]s|(figures|stills)\/.*)$/;
 const aside = ({ path }) => ASIDE.test(path);
 const atOnce = files.filter((file) => !module(file) && !aside(file));

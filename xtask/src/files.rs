@@ -1,35 +1,35 @@
-//! Files and folders, with errors that name them.
+//! File system helpers whose errors include the path.
 
 use crate::{Failure, Outcome};
 use std::path::{Path, PathBuf};
 
-/// What is in a file.
+/// Reads a file's bytes.
 pub fn read(file: &Path) -> Outcome<Vec<u8>> {
     std::fs::read(file).map_err(|error| cannot("read", file, &error))
 }
 
-/// The text of a file.
+/// Reads a file as text.
 pub fn read_text(file: &Path) -> Outcome<String> {
     std::fs::read_to_string(file).map_err(|error| cannot("read", file, &error))
 }
 
-/// Writes a file, in the place of what was there.
+/// Writes a file, replacing any existing contents.
 pub fn write(file: &Path, text: impl AsRef<[u8]>) -> Outcome {
     std::fs::write(file, text).map_err(|error| cannot("write", file, &error))
 }
 
-/// What is in a folder, in no order.
+/// Lists a folder's entries, in no particular order.
 pub fn entries(folder: &Path) -> Outcome<Vec<PathBuf>> {
     let entries = std::fs::read_dir(folder).map_err(|error| cannot("read", folder, &error))?;
     Ok(entries.flatten().map(|entry| entry.path()).collect())
 }
 
-/// Makes a folder and those that it is in, where they are missing.
+/// Creates a folder and any missing parents.
 pub fn make_folder(folder: &Path) -> Outcome {
     std::fs::create_dir_all(folder).map_err(|error| cannot("make", folder, &error))
 }
 
-/// What could not be done to a file.
+/// Builds the error for a failed file operation. `what` is a verb, such as "read".
 pub fn cannot(what: &str, file: &Path, error: &std::io::Error) -> Failure {
     Failure::Step(format!("cannot {what} {}: {error}", file.display()))
 }

@@ -1,6 +1,8 @@
-//! The page's modules: what `lazy!` (crates/core/src/lazy.rs) declares becomes files that are loaded when they are needed.
+//! Splits the page into WebAssembly modules, so that the parts declared with `lazy!`
+//! (crates/core/src/lazy.rs) load on demand.
 //!
-//! What cargo has linked is parted first; then wasm-bindgen binds the main part, and the others are put beside it.
+//! The linked module is split first. Then wasm-bindgen processes the main module, and the other modules are
+//! copied next to it.
 
 use crate::files::{cannot, entries, make_folder, read, read_text, write};
 use crate::run::{command, output_of, root, run};
@@ -8,32 +10,32 @@ use crate::{Outcome, failed};
 use std::hash::Hasher;
 use std::path::{Path, PathBuf};
 
-/// The part of the first page's texts. With it comes the first lab, which its stage shows.
+/// The part with the home page's text. It loads together with the first lab, which the home page shows.
 const CATALOGUE: &str = "catalogue";
 
-/// What several parts share is a file too; below this size, bytes, it goes to others: dozens of requests for a kilobyte each
-/// would cost more than they spare.
+/// The minimum size, in bytes, for a shared chunk to get its own file. Smaller chunks are merged, because
+/// dozens of one-kilobyte requests would cost more than they save.
 const SHARED_MIN: u64 = 16 * 1024;
 
 /// The splitter's name for the script that loads the parts.
 const SCRIPT: &str = "__wasm_split.js";
 
-/// What the main module and its script are called until they have a hash.
+/// The names of the main module and its script before the hash is added.
 const MAIN: &str = "netsplit-web";
 const MAIN_MODULE: &str = "netsplit-web_bg.wasm";
 const MAIN_SCRIPT: &str = "netsplit-web.js";
 
-/// The page's modules in its folder.
+/// The modules that were written to the page's folder.
 pub struct Modules {
-    /// What their names begin with, with a hash.
+    /// The common prefix of the file names, including the hash.
     pub name: String,
-    /// The parts that `lazy!` declares, in order, then what labs other than the first have in common.
+    /// The parts that `lazy!` declares, in order, followed by the `LABS` and `SHARED` files.
     pub parts: Vec<String>,
-    /// The ids of all labs, in the order of the first page.
+    /// The ids of all labs, in home page order.
     pub labs: Vec<String>,
 }
 
-/// What some parts share.
+/// A chunk of code that several parts share.
 #[derive(Clone, Debug, PartialEq)]
 struct Shared {
     name: String,
@@ -41,12 +43,12 @@ struct Shared {
     size: u64,
 }
 
-/// The module of that name in the folder that they are made in.
+/// Returns the path of the module `name` in the working folder.
 fn file(work: &Path, name: &str) -> PathBuf {
     work.join(name).with_extension("wasm")
 }
 
-/// Puts what cargo has linked into the page's folder as a single module.
+/// Writes the linked module to the page's folder without splitting it.
 pub fn place_whole(linked: &Path, work: &Path, page: &Path) -> Outcome<Modules> {
     bind(linked, work)?;
     let [module, script] = [MAIN_MODULE, MAIN_SCRIPT].map(|name| work.join(name));
@@ -59,16 +61,16 @@ pub fn place_whole(linked: &Path, work: &Path, page: &Path) -> Outcome<Modules> 
     Ok(Modules { name, parts: Vec::new(), labs: labs()? })
 }
 
-/// Makes the script that connects a module to the browser, and a module to go with it.
+/// Runs wasm-bindgen, which generates the JavaScript glue and a matching module.
 fn bind(module: &Path, into: &Path) -> Outcome {
     let mut bindgen = command("wasm-bindgen");
-    // The parts import the table of functions, an export of the linker's.
+    // Keep the linker's exports, because the parts import the function table.
     bindgen.args(["--target=web", "--no-typescript", "--keep-lld-exports", "--out-name", MAIN, "--out-dir"]);
     bindgen.arg(into).arg(module);
     run(bindgen)
 }
 
-/// Makes the modules of what cargo has linked, in a folder of its own, and puts them into the page's, as small as they get.
+/// Splits, binds and shrinks the linked module in `work`, then copies the results to the page's folder.
 pub fn place(linked: &Path, work: &Path, page: &Path) -> Outcome<Modules> {
     let shared = split(linked, work)?;
     let bound = work.join("bound");
@@ -86,7 +88,7 @@ pub fn place(linked: &Path, work: &Path, page: &Path) -> Outcome<Modules> {
     let loads = loads(&parts, &shared);
     let common = shared.iter().filter(|one| [LABS, SHARED].contains(&one.name.as_str()));
     parts.extend(common.map(|one| one.name.clone()));
-    // One hash of everything names every file, so that no cache ever mixes two builds.
+    // All file names share one hash of the whole build, so that no cache ever mixes two builds.
     let mut hash = std::hash::DefaultHasher::new();
     hash.write(loads.as_bytes());
     for file in files.iter().chain([&main, &script]) {
@@ -98,7 +100,8 @@ pub fn place(linked: &Path, work: &Path, page: &Path) -> Outcome<Modules> {
         let file = page.join(name);
         std::fs::copy(module, &file).map_err(|error| cannot("write", &file, &error))?;
     }
-    // In the main module the script is called what it was: that name must stay in the list of its imports.
+    // Rewrite only the `from` clauses: the main module still imports the loader by its original name, so that
+    // key must stay in the import object.
     let import = [SCRIPT, &format!("{name}-modules.js")].map(|name| format!("\"./{name}\""));
     let script = ["from ", "from"].iter().fold(read_text(&script)?, |script, from| {
         script.replace(&format!("{from}{}", import[0]), &format!("{from}{}", import[1]))
@@ -109,7 +112,7 @@ pub fn place(linked: &Path, work: &Path, page: &Path) -> Outcome<Modules> {
     Ok(Modules { name, parts, labs: labs()? })
 }
 
-/// Parts a linked module into the folder. Returns what stays shared.
+/// Splits the linked module into files in `work`. Returns the shared chunks that remain separate files.
 fn split(linked: &Path, work: &Path) -> Outcome<Vec<Shared>> {
     let _ = std::fs::remove_dir_all(work);
     make_folder(work)?;
@@ -137,13 +140,13 @@ fn split(linked: &Path, work: &Path) -> Outcome<Vec<Shared>> {
     Ok(alone)
 }
 
-/// Makes one file of several.
+/// Merges `pieces` into one file called `name`. Returns `None` if there are no pieces.
 fn join(work: &Path, name: &str, pieces: Vec<Shared>) -> Outcome<Option<Shared>> {
     let Some(first) = pieces.first() else { return Ok(None) };
     let mut text = command("wasm-dis");
     text.arg(file(work, &first.name));
     write(&file(work, name), passing_on(&output_of(text).unwrap_or_default()))?;
-    // The first decides which features of WebAssembly are allowed, so that is not the one written here.
+    // The first input determines the allowed WebAssembly features, so the adapter must not come first.
     merge(work, &[&names(&pieces)[..], &[(name, IMPORTED)]].concat())?;
     std::fs::rename(file(work, &first.name), file(work, name))
         .map_err(|error| cannot("write", &file(work, name), &error))?;
@@ -154,22 +157,23 @@ fn join(work: &Path, name: &str, pieces: Vec<Shared>) -> Outcome<Option<Shared>>
 /// The name by which the parts import from the main module.
 const IMPORTED: &str = "__wasm_split";
 
-/// The file of what several labs share, but not the first.
+/// The file for code that several labs share but the first lab doesn't use.
 const LABS: &str = "labs";
 
-/// How the names of the playground's parts begin, and the file of what only they share.
+/// The prefix of the playground's parts, and the file for code that only those parts share.
 const PLAYGROUND: &str = "playground";
 const PLAYGROUND_SHARED: &str = "playground_shared";
 
-/// The page for logs, and the file of what it shares with just one other part, such as a checker. Labs don't wait for that.
+/// The log viewer's part, and the file for code that it shares with just one other part, such as a checker.
+/// Labs don't wait for that file.
 const OWN_RUNS: &str = "own_runs";
 const TOOLS: &str = "tools";
 
-/// The file of what parts share that come afterwards, when a lab runs.
+/// The file for code shared by the parts that load later, once a lab is running.
 const SHARED: &str = "shared";
 
-/// What is in one file with others would import the main module's memory once for each, which a module may not. This module
-/// stands between them and passes it on.
+/// An adapter module that imports the main module's memory once and re-exports it. Without the adapter, a
+/// merged file would import the memory once per chunk, which is not allowed.
 const PASSING_ON: &str = r#"(module
   (import "main" "memory" (memory {memory}))
   (import "main" "__indirect_function_table" (table {table} funcref))
@@ -179,7 +183,8 @@ const PASSING_ON: &str = r#"(module
   (export "__wasm_split_shared0" (global 0)))
 "#;
 
-/// That module, with the sizes that a part, as text, expects: `(memory $m 27)`.
+/// Returns the adapter module, with the memory and table sizes that `part` expects. `part` is in the text
+/// format, such as `(memory $m 27)`.
 fn passing_on(part: &str) -> String {
     let size = |import: &str| {
         let size = part.lines().find_map(|line| line.split_once(import)?.1.split_whitespace().nth(1));
@@ -192,7 +197,7 @@ fn names(shared: &[Shared]) -> Vec<(&str, &str)> {
     shared.iter().map(|one| (&*one.name, &*one.name)).collect()
 }
 
-/// Puts modules, each with the name that others import it by, into the first.
+/// Merges `modules` into the first one. Each entry is a file name and the name that others import it by.
 fn merge(work: &Path, modules: &[(&str, &str)]) -> Outcome {
     let [(into, _), rest @ ..] = modules else { return Ok(()) };
     if rest.is_empty() {
@@ -210,7 +215,8 @@ fn merge(work: &Path, modules: &[(&str, &str)]) -> Outcome {
     })
 }
 
-/// What is shared, as the splitter's script tells it: `/* desk, raft */`, then `const __chunk_22 =`.
+/// Parses the shared chunks and their users from the splitter's script, where a line like `/* desk, raft */`
+/// precedes `const __chunk_22 =`.
 fn users(script: &str) -> Outcome<Vec<Shared>> {
     let lines: Vec<&str> = script.lines().collect();
     let shared = lines.windows(2).filter_map(|pair| {
@@ -227,20 +233,20 @@ fn users(script: &str) -> Outcome<Vec<Shared>> {
     }
 }
 
-/// Where what is shared goes.
+/// The destination of each shared chunk.
 #[derive(Debug, Default, PartialEq)]
 struct Plan {
-    /// Into the main module: the first page needs it.
+    /// Chunks that the home page needs, which go into the main module.
     with_main: Vec<Shared>,
-    /// Into a file that other labs need.
+    /// Chunks that the other labs need.
     with_labs: Vec<Shared>,
-    /// Into a file that only the playground needs.
+    /// Chunks that only the playground needs.
     with_playground: Vec<Shared>,
-    /// Into a file that the page for logs needs.
+    /// Chunks that the log viewer needs.
     with_tools: Vec<Shared>,
-    /// Into a file that is needed when a lab runs.
+    /// Chunks that are needed once a lab is running.
     afterwards: Vec<Shared>,
-    /// Into files of their own.
+    /// Chunks that keep their own files.
     alone: Vec<Shared>,
 }
 
@@ -269,7 +275,7 @@ fn plan(shared: Vec<Shared>, labs: &[String]) -> Plan {
     plan
 }
 
-/// The functions that load the parts, for static/modules.js.
+/// Generates the functions that load the parts, to be appended to static/modules.js.
 fn loads(parts: &[String], shared: &[Shared]) -> String {
     let load = |part: &String| {
         let needed = shared.iter().filter(|one| one.users.contains(part)).map(|one| &one.name);
@@ -280,14 +286,14 @@ fn loads(parts: &[String], shared: &[Shared]) -> String {
     parts.iter().map(load).collect()
 }
 
-/// Writes into the script for pages of others which files it loads.
+/// Finishes the embed script by inlining its text and filling in the names of the files that it loads.
 pub fn tell_embed(page: &Path, modules: &Modules, styles: &str) -> Outcome {
     let [script, words] = ["netsplit.js", "words.js"].map(|name| page.join(name));
     let text = with_words(&read_text(&script)?, &read_text(&words)?)?;
     write(&script, embed_script(&text, modules, &lessons()?, styles))
 }
 
-/// The script with the words that it imports in it: a page of others would wait for them before it asks for a lab.
+/// Inlines words.js into the embed script, so that a host page needn't wait for it before requesting a lab.
 fn with_words(script: &str, words: &str) -> Outcome<String> {
     const IMPORT: &str = "import { best, say } from \"./words.js\";\n";
     match script.split_once(IMPORT) {
@@ -296,7 +302,7 @@ fn with_words(script: &str, words: &str) -> Outcome<String> {
     }
 }
 
-/// The script for pages of others, with the names of the files that it loads.
+/// Returns the embed script with its file names filled in.
 fn embed_script(script: &str, modules: &Modules, lessons: &[String], styles: &str) -> String {
     let names = [
         ("module", format!("./{}.js", modules.name)),
@@ -309,7 +315,7 @@ fn embed_script(script: &str, modules: &Modules, lessons: &[String], styles: &st
     names.iter().fold(script.to_owned(), |script, (hole, name)| script.replace(&format!("{{{hole}}}"), name))
 }
 
-/// The ids of our lessons, each with that of its lab: `leader-election:raft`.
+/// Returns the id of each built-in lesson with its lab's id, such as `leader-election:raft`.
 fn lessons() -> Outcome<Vec<String>> {
     let mut lessons = Vec::new();
     for file in entries(&root().join("static/lessons"))?.iter().filter(|file| file.extension().is_some()) {
@@ -321,7 +327,8 @@ fn lessons() -> Outcome<Vec<String>> {
     Ok(lessons)
 }
 
-/// The ids of all labs in their order: each is a line of the registry (crates/core/src/labs/mod.rs), `two_phase_commit, atomic_commit: …`.
+/// Returns the ids of all labs in order, read from the registry (crates/core/src/labs/mod.rs), whose lines
+/// look like `two_phase_commit, atomic_commit: …`.
 fn labs() -> Outcome<Vec<String>> {
     let labs = labs_in(&read_text(&root().join("crates/core/src/labs/mod.rs"))?);
     if labs.is_empty() {
@@ -337,7 +344,7 @@ fn labs_in(registry: &str) -> Vec<String> {
     list.lines().filter_map(|line| Some(line.split_once(',')?.0.trim().replace('_', "-"))).collect()
 }
 
-/// What `lazy!` calls a part; what several share has the splitter's name.
+/// Returns a part's name as declared in `lazy!`. Shared chunks keep the splitter's name.
 fn title(file: &Path) -> &str {
     stem(file).strip_prefix("split_").unwrap_or(stem(file))
 }

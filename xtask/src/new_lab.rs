@@ -1,11 +1,11 @@
-//! `cargo xtask new-lab group/name`: copies the sample of examples/lab to where a protocol belongs, and enters it.
+//! `cargo xtask new-lab group/name`: copies the sample in examples/lab into place and registers the new lab.
 
 use crate::files::{cannot, entries, make_folder, read_text, write};
 use crate::run::{cargo, root, step};
 use crate::{Failure, Outcome, failed};
 use std::path::Path;
 
-/// The new lab's folder: `consensus`, `paxos`.
+/// The new lab's location, such as the group `consensus` and the name `paxos`.
 struct Place<'a> {
     group: &'a str,
     name: &'a str,
@@ -54,19 +54,19 @@ impl<'a> Place<'a> {
         }
     }
 
-    /// Its name in links.
+    /// Returns the lab's id, as used in links.
     fn id(&self) -> String {
         self.name.replace('_', "-")
     }
 
-    /// A text of the sample with the new names.
+    /// Replaces the sample's names in `text` with the new lab's.
     fn renamed(&self, text: &str) -> String {
         text.replace("alternating_bit", self.name)
             .replace("alternating-bit", &self.id())
             .replace("\"bit.", &format!("\"{}.", self.id()))
     }
 
-    /// The registry with the new lab, last.
+    /// Returns the registry's source with the new lab appended.
     fn entered(&self, text: &str) -> Option<String> {
         let Place { group, name } = self;
         let (before, rest) = text.split_once("use netsplit_sim::")?;
@@ -79,7 +79,7 @@ impl<'a> Place<'a> {
     }
 }
 
-/// The text of a module with one more below the others.
+/// Appends a `pub mod` declaration to a module's source.
 fn with_module(text: &str, name: &str) -> String {
     format!("{}\npub mod {name};\n", text.trim_end())
 }

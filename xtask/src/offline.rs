@@ -1,5 +1,5 @@
-//! What the page keeps for when there is no connection: the service worker of a finished folder, with the list of its
-//! files. A file of another version is told by its hash.
+//! Generates the service worker that makes the page work offline. The worker lists every file with its hash,
+//! so that it can reject files from another version.
 
 use crate::Outcome;
 use crate::files::{entries, read, read_text};
@@ -8,14 +8,14 @@ use base64::{Engine, engine::general_purpose::STANDARD};
 use sha2::{Digest, Sha256};
 use std::path::Path;
 
-/// The service worker, as it is written.
+/// The service worker's file name.
 pub const WORKER: &str = "sw.js";
-/// The page, and the address under which it is asked for: some hosts lead from its name to this one.
+/// The page's file name and the URL to fetch it from. Some hosts redirect the former to the latter.
 const PAGE: (&str, &str) = ("index.html", "./");
-/// Where the page tells its own scripts the names of files.
+/// The start of the `<meta>` tag that passes file names to the page's scripts.
 const NAMES: &str = "<meta name=\"netsplit\" data-module=";
 
-/// Writes the service worker of a folder, and tells its page of which version it is.
+/// Writes the service worker for `dist` and stamps the version into the page.
 pub fn write(dist: &Path) -> Outcome {
     let _ = std::fs::remove_file(dist.join(WORKER));
     let version = version(&files(dist)?);
@@ -30,10 +30,10 @@ pub fn write(dist: &Path) -> Outcome {
     crate::files::write(&dist.join(WORKER), &worker)
 }
 
-/// A file's path from the folder, and the hash of what is in it.
+/// A file's relative path and the hash of its contents.
 type Hashed = (String, [u8; 32]);
 
-/// One hash of all names and contents.
+/// Hashes all file names and contents into a version string.
 fn version(files: &[Hashed]) -> String {
     let mut hash = Sha256::new();
     for (path, own) in files {
@@ -43,20 +43,20 @@ fn version(files: &[Hashed]) -> String {
     hash.finalize()[..8].iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
-/// A file as `fetch` checks it.
+/// Formats a file's entry in the worker's list, with the integrity hash that `fetch` checks.
 fn listed((path, hash): &Hashed) -> String {
     let path = if path == PAGE.0 { PAGE.1 } else { path };
     format!("\n  \"{path}\": \"sha256-{}\"", STANDARD.encode(hash))
 }
 
-/// All files of a folder, in order.
+/// Returns the files to cache with their hashes, sorted by path.
 fn files(dist: &Path) -> Outcome<Vec<Hashed>> {
     let mut found = Vec::new();
     let mut folders = vec![dist.to_owned()];
     while let Some(folder) = folders.pop() {
         for path in entries(&folder)? {
             if path.is_dir() {
-                // The figures are for pages of others, which load them from the network.
+                // Only host pages use the figures, and they load them from the network.
                 if !path.ends_with("figures") {
                     folders.push(path);
                 }

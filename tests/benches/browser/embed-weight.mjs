@@ -1,5 +1,6 @@
-// What an embed weighs, for docs/benchmarks.md: node tests/benches/browser/embed-weight.mjs. Bytes as they are transferred (gzip), time to its first
-// frame, what stays busy while it rests, and what ten of them hold; then what three cost in an article on a phone.
+// Measures the cost of an embed, for docs/benchmarks.md: node tests/benches/browser/embed-weight.mjs
+// Reports the gzipped transfer size, the time to the first frame, idle CPU use, the memory held by ten embeds, and the cost of three embeds
+// in an article on a phone.
 import { launch, newPage } from "../../browser/support/browser.mjs";
 import { serve } from "../../../xtask/scripts/server.mjs";
 
@@ -19,7 +20,7 @@ async function opened(path, count, options = {}) {
   const { context, page } = await newPage(browser, options);
   const client = await context.newCDPSession(page);
   await client.send("Network.enable");
-  // What the processor did, however busy the machine is.
+  // Measure CPU time, which doesn't depend on the machine's load.
   await client.send("Performance.enable", { timeDomain: "threadTicks" });
   let bytes = 0;
   client.on("Network.loadingFinished", ({ encodedDataLength }) => { bytes += encodedDataLength; });
@@ -54,7 +55,7 @@ console.log(`main thread in 5 s of a page without an embed: ${(await busy(5_000)
 await context.close();
 console.log(`time to the first frame, nothing in the cache: ${middle(times).toFixed(0)} ms (${times.map((time) => time.toFixed(0)).join(", ")})`);
 
-// The article, in turns with its text alone: from nothing until it has been read from top to bottom.
+// Load each page and scroll it from top to bottom, alternating with a text-only baseline.
 const PHONE = { size: "phone", touch: true };
 const read = { "/text.html": [], "/article.html": [], "/one-lab.html": [] };
 const said = ({ TaskDuration, ScriptDuration }, bytes) => [bytes / 1024, TaskDuration * 1_000, ScriptDuration * 1_000];
@@ -93,7 +94,7 @@ const heap = async () => {
 };
 console.log(`ten at once: ${await heap()}`);
 await ten.page.evaluate(() => { for (const lab of document.querySelectorAll("netsplit-lab")) lab.remove(); });
-// What is fetched a second after a lab is drawn holds it until then.
+// A fetch scheduled a second after a lab is drawn keeps the lab in memory until then.
 await ten.page.waitForTimeout(2_500);
 console.log(`after removing all: ${await heap()}`);
 await browser.close();

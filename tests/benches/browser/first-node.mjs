@@ -1,7 +1,7 @@
-// When a slow phone shows its first live node, and what it has downloaded until then, for docs/benchmarks.md:
+// Measures the time and the download size until a slow phone shows the first live node, for docs/benchmarks.md:
 //   node tests/benches/browser/first-node.mjs [rounds] [--beside FOLDER SELECTOR]
-// The processor is four times slower, the network brings 9 Mbit/s after 60 ms, nothing is in the cache. Pages take turns, also with
-// somebody else's in a folder, whose first node the selector finds.
+// The CPU is throttled 4×, the network has 9 Mbit/s and 60 ms of latency, and the cache is empty. The pages are measured in turn.
+// `--beside` adds another site, served from FOLDER, whose first node matches SELECTOR.
 import { parseArgs } from "node:util";
 import { launch, newPage } from "../../browser/support/browser.mjs";
 import { serve } from "../../../xtask/scripts/server.mjs";
@@ -55,7 +55,7 @@ async function visit({ url, node, times }) {
   return { times: [...times, time], requests, kilobytes: before.reduce((sum, [, bytes]) => sum + bytes, 0) / 1_024 };
 }
 
-// In the page: says how many ms after its beginning a frame with a node was painted, whatever shadow it stands in.
+// Runs in the page: reports when the first frame with a node was painted, in ms since navigation. Also searches shadow trees.
 function tell(node) {
   const find = (root) =>
     root.querySelector(node) ?? [...root.querySelectorAll("netsplit-lab")].map((lab) => lab.shadowRoot && find(lab.shadowRoot)).find(Boolean);

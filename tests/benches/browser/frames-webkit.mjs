@@ -1,7 +1,6 @@
-// What a frame costs in WebKit, beside tests/benches/browser/frames.mjs: node tests/benches/browser/frames-webkit.mjs
-// WebKitGTK tells nothing of its own, so the page measures: what its own work took until the last callback of a frame, what
-// styles and layout take when they are asked for right then, and painting, until the next task. The quickest quarter of the
-// frames took no longer than that: what else the machine does is in the others.
+// Measures the cost of a frame in WebKit, as frames.mjs does in Chromium: node tests/benches/browser/frames-webkit.mjs
+// WebKitGTK exposes no metrics, so the page times itself: script until the frame's last callback, then a forced style and layout pass, then
+// painting until the next task. The results are lower quartiles, because slower frames include noise from the machine.
 import { serve } from "../../../xtask/scripts/server.mjs";
 import { launch } from "../../browser/support/webkit.mjs";
 
@@ -18,7 +17,7 @@ async function measure(rules, warmUp, span) {
   const sheet = new CSSStyleSheet();
   sheet.replaceSync(rules ?? "");
   document.adoptedStyleSheets = [sheet];
-  // Callbacks of a frame are called in the order in which they first came: the page's own before this one.
+  // Frame callbacks run in the order they were requested, so waiting here puts ours after the page's.
   await new Promise((resolve) => setTimeout(resolve, warmUp));
   const stage = document.querySelector("svg.drawing");
   const all = { script: [], layout: [], paint: [], interval: [] };
@@ -40,7 +39,7 @@ async function measure(rules, warmUp, span) {
   return Object.fromEntries(Object.entries(all).map(([what, times]) => [what, quarter(times)]));
 }
 
-// Without a graphics card, putting layers together would be most of it.
+// Without a GPU, compositing would dominate the measurement.
 process.env.WEBKIT_DISABLE_COMPOSITING_MODE = "1";
 const server = await serve();
 const browser = await launch();

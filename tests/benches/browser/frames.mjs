@@ -1,5 +1,5 @@
-// What a frame costs: plays a lab and asks the browser how much time went into scripts, styles and layout a frame.
-//   node tests/benches/browser/frames.mjs            the figures of docs/benchmarks.md
+// Plays a lab and reports the time per frame that the browser spends on scripts, styles and layout, for docs/benchmarks.md:
+//   node tests/benches/browser/frames.mjs
 import { launch, newPage, open } from "../../browser/support/browser.mjs";
 import { serve } from "../../../xtask/scripts/server.mjs";
 

@@ -8,7 +8,7 @@ const [server, browser] = [await serve(), await launch()];
 const EXPRESSION = String.raw`^(?<time>\d+) (?<term>T\d+) (?<topic>\w+) (?<node>S\d) (?<event>.*)`;
 const cases = [...Object.keys(LONG).map((name) => [name, ""]), ["course", `?regex=${encodeURIComponent(EXPRESSION)}`]];
 
-// From the drop to the first frame with the lines.
+// Measures the time from dropping the file to the first frame that shows its lines.
 const open = (text) => {
   const dataTransfer = new DataTransfer();
   dataTransfer.items.add(new File([text], "long.log"));
@@ -20,7 +20,7 @@ const open = (text) => {
   });
 };
 
-// The median time between frames while the diagram moves.
+// Returns the median time between frames while the diagram is panned.
 const pan = async () => {
   const times = [];
   for (let frame = 0; frame < 60; frame++) {
@@ -31,7 +31,7 @@ const pan = async () => {
 };
 
 for (const [name, query] of cases) {
-  // Not `newPage`, whose screen shows only ten frames a second. A service worker would download the whole site meanwhile.
+  // Avoid `newPage`, which limits the page to ten frames a second. Block the service worker, which would download the whole site.
   const page = await browser.newPage({ viewport: SIZES.laptop, serviceWorkers: "block" });
   await page.goto(`${server.url}/#/open${query}`);
   await page.locator("input[type=file]").waitFor({ state: "attached" });

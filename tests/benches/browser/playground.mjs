@@ -22,7 +22,7 @@ const [browser, server] = await Promise.all([launch(), serve()]);
 const median = (values) => values.toSorted((a, b) => a - b)[values.length >> 1];
 
 async function visit(route, measure) {
-  // Not `newPage`, whose screen shows only ten frames a second.
+  // Avoid `newPage`, which limits the page to ten frames a second.
   const context = await browser.newContext({ viewport: SIZES.laptop, serviceWorkers: "block" });
   const page = await context.newPage();
   const paths = new Set();
@@ -39,8 +39,8 @@ const downloaded = (route) => visit(route, async (page, paths) => {
   return [...paths].reduce((sum, path) => sum + size(path), 0) / 1024;
 });
 
-// The milliseconds from an action in the page to the first frame that shows a change and to the one that shows the result, and the
-// longest time between two frames.
+// Performs an action in the page. Returns the ms until the first visible change, the ms until the final result, and the longest gap between
+// frames.
 const timed = (page, action, value) => page.evaluate(async ([action, value]) => {
   const digest = () => document.querySelector("[data-lab]").dataset.digest;
   const [before, start] = [digest(), performance.now()];

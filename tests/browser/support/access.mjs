@@ -1,13 +1,12 @@
-// What must hold on every page for whoever enlarges it or has no pointer.
+// Accessibility checks for users who zoom in or use only a keyboard.
 
-// What can be pressed or typed into, and is there to be seen.
+// Matches interactive elements.
 const CONTROLS = "a[href], button, input, select, textarea, summary, [tabindex='0']";
 
-// Complaints about what does not fit the window as it is: sideways scrolling, and controls that cannot be brought to where
-// they can be pressed.
+// Returns the layout problems at the current window size: horizontal scrolling, and controls that can't be scrolled to and clicked.
 export async function misfits(page) {
   return page.evaluate(async (controls) => {
-    // A stage fits itself into a window that has just changed one frame later.
+    // The stage adapts to a resized window one frame late.
     for (let frames = 0; frames < 2; frames++) await new Promise(requestAnimationFrame);
     const complaints = [];
     const root = document.scrollingElement;
@@ -18,13 +17,13 @@ export async function misfits(page) {
     for (const control of within.querySelectorAll(controls)) {
       if (control.disabled || control.closest("[inert]") || !control.checkVisibility({ visibilityProperty: true })) continue;
       control.scrollIntoView({ block: "center", inline: "center", behavior: "instant" });
-      // Firefox brings the drawing into view, not what is in it.
+      // Firefox scrolls the SVG into view, not the element inside it.
       const { top, bottom } = control.getBoundingClientRect();
       const middle = (top + bottom) / 2;
       if (middle < 0 || middle > innerHeight) scrollBy({ top: middle - innerHeight / 2, behavior: "instant" });
       const box = control.getBoundingClientRect();
       if (box.width === 0 || box.height === 0) continue;
-      // Anything of it that can be pressed will do: labels and neighbours may lie over a part.
+      // One clickable spot is enough, because labels and neighbours can cover part of a control.
       const spots = [[0.5, 0.5], [0.2, 0.5], [0.8, 0.5], [0.5, 0.2], [0.5, 0.8]];
       const free = spots.some(([x, y]) => {
         const hit = document.elementFromPoint(box.left + box.width * x, box.top + box.height * y);
@@ -37,12 +36,12 @@ export async function misfits(page) {
   }, CONTROLS);
 }
 
-// Goes through the page by Tab, once around. Complaints about controls that are never reached, though they were there all the
-// while, and about a focus that cannot be seen. A group with one tab stop (radio buttons, tabs, nodes) is reached when one of it is.
+// Tabs through the whole page once. Reports controls that were present throughout but never reached, and any invisible focus. A group with
+// a single tab stop (radio buttons, tabs, nodes) counts as reached when any member is.
 export async function unreached(page, most = 1_500) {
   await page.evaluate((controls) => {
     document.activeElement?.blur?.();
-    // Firefox goes on from where one has last been.
+    // Reset the selection, because Firefox resumes tabbing from the last position.
     getSelection().setPosition(document.body, 0);
     scrollTo(0, 0);
     globalThis.stops = new Set();
@@ -67,7 +66,7 @@ export async function unreached(page, most = 1_500) {
       const box = now.getBoundingClientRect();
       const inView = box.bottom > 0 && box.right > 0 && box.top < innerHeight && box.left < innerWidth;
       const name = `${now.tagName.toLowerCase()} ${now.getAttribute("aria-label") ?? now.textContent.trim().slice(0, 40)}`;
-      // What the focus looks like is what changes when it goes.
+      // The focus is visible if some style changes when the element loses it.
       const near = [now, ...now.querySelectorAll("*"), now.parentElement, now.nextElementSibling].filter(Boolean);
       const look = () => near.map((element) => {
         const { outlineStyle, outlineWidth, outlineColor, boxShadow, stroke, strokeWidth, opacity, visibility, borderColor } = getComputedStyle(element);

@@ -1,14 +1,14 @@
-// A browser, and a page that records what it has to complain about. Used by the tests and by shots.mjs.
+// Launches a browser and creates pages that record their errors. Used by the tests and by shots.mjs.
 import { existsSync } from "node:fs";
 import { chromium } from "playwright-core";
 import * as firefox from "./firefox.mjs";
 
-// What tests run in: Chromium, or ENGINE=firefox.
+// The browser engine under test: Chromium, unless ENGINE is set.
 export const ENGINE = process.env.ENGINE ?? "chromium";
 
-// Whether to try everything: `cargo xtask test --thorough`. Otherwise, where the same code is tried on many labs, a sample will do.
+// True under `cargo xtask test --thorough`. Otherwise, tests that run the same code on many labs use only a sample.
 export const THOROUGH = "NETSPLIT_THOROUGH" in process.env;
-// Every nth of a list, from this offset; all of them in a thorough run.
+// Returns every nth item, starting at `offset`, or all items in a thorough run.
 export const sample = (all, nth, offset = 0) => all.filter((_, i) => THOROUGH || i % nth === offset);
 
 export const SIZES = {
@@ -18,9 +18,9 @@ export const SIZES = {
 };
 export const THEMES = ["light", "dark"];
 
-// How long anything is waited for, ms: a limit for what hangs, far beyond what a slow machine needs.
+// The timeout for any wait, in ms. It only catches hangs, so it is far longer than a slow machine needs.
 export const PATIENCE = 90_000;
-// And a whole test, ms.
+// The timeout for a whole test, in ms.
 export const LIMIT = 300_000;
 
 const CHROMIUM_ARGS = [
@@ -33,21 +33,21 @@ const CHROMIUM_ARGS = [
   "--disable-sync",
 ];
 
-// CHROMIUM, or Debian's, first the one without windows; otherwise the one that Playwright installed for itself.
+// Launches the browser. For Chromium, tries $CHROMIUM, then the system's builds (headless shell first), then Playwright's own.
 export async function launch() {
   if (ENGINE === "firefox") return firefox.launch();
   const path = process.env.CHROMIUM ?? ["/usr/bin/chromium-headless-shell", "/usr/bin/chromium", "/usr/bin/google-chrome"].find(existsSync);
   return chromium.launch({ executablePath: path, args: CHROMIUM_ARGS });
 }
 
-// A new page that records everything it has to complain about in `problems`. `options`:
-//   size         one of SIZES, or {width, height}
-//   theme        "light" or "dark": what the system prefers
-//   locale       what language the browser prefers: "de-AT"
-//   touch        a touch screen
+// Creates a page that records its errors in `problems`. Options:
+//   size           a key of SIZES, or {width, height}
+//   theme          the system's colour scheme: "light" or "dark"
+//   locale         the browser's preferred language, such as "de-AT"
+//   touch          true for a touch screen
 //   reducedMotion  true for prefers-reduced-motion
-//   still        true for a page on which no time passes: only what the test does changes it
-//   offline      true for a page that may keep itself for when there is no connection: others would fetch behind a test's back
+//   still          true to freeze time, so that only the test's actions change the page
+//   offline        true to allow the service worker, which is otherwise blocked because it fetches in the background
 export async function newPage(browser, options = {}) {
   const { size = "laptop", theme = "light", touch = false, reducedMotion = false, still = false, offline = false, locale = "en-US" } = options;
   const context = await browser.newContext({
@@ -59,7 +59,7 @@ export async function newPage(browser, options = {}) {
     reducedMotion: reducedMotion ? "reduce" : "no-preference",
     permissions: ["clipboard-read", "clipboard-write"],
   });
-  // Also for pages that a test or the page itself opens.
+  // Set on the context, to cover pages that the test or the app opens later.
   context.setDefaultTimeout(PATIENCE);
   await context.addInitScript(still ? stillScreen : slowScreen);
   const page = await context.newPage();
@@ -67,8 +67,8 @@ export async function newPage(browser, options = {}) {
   return { context, page, problems };
 }
 
-// A screen that shows ten frames a second, and counts each as 100 ms: without a graphics card one costs a core 20 ms, and tests run side
-// by side. While `screenIsOff`, it shows none.
+// Limits the page to ten frames a second, each counted as 100 ms. Without a GPU a frame takes 20 ms of CPU time, and tests run in parallel.
+// No frames run while `screenIsOff` is set.
 function slowScreen() {
   const ask = requestAnimationFrame;
   const waiting = new Map();
@@ -95,8 +95,8 @@ function slowScreen() {
   globalThis.cancelAnimationFrame = (id) => waiting.delete(id);
 }
 
-// A screen whose frames all have the same time. The clock stands still too, because Yew postpones the rest of its work once it has
-// been busy for 16 ms, and a key would then be handled only after the test has looked.
+// Gives every frame the same timestamp. Also freezes the clock, because Yew defers its remaining work after 16 ms, and could then handle a
+// key only after the test has checked the result.
 function stillScreen() {
   const now = Date.now();
   Date.now = () => now;
@@ -107,14 +107,14 @@ function stillScreen() {
 function watch(page) {
   const problems = [];
   page.on("console", (message) => {
-    // Firefox lets a page hear that its fetch was given up when it is left; others, and why it failed, are told below.
+    // Firefox logs an error when navigation aborts a fetch. Real failures are reported below, with their reasons.
     if (message.text() === "Error" && message.location().url.endsWith("-modules.js")) return;
     if (message.type() === "error") problems.push(`console: ${message.text()} (${message.location().url})`);
   });
   page.on("pageerror", (error) => problems.push(`page error: ${error.stack ?? error}`));
   page.on("requestfailed", (request) => {
     const reason = request.failure()?.errorText;
-    // A page that is left in the middle of a fetch has not failed.
+    // A fetch aborted by navigation is not a failure.
     if (!["net::ERR_ABORTED", "NS_BINDING_ABORTED"].includes(reason)) problems.push(`request: ${request.url()} ${reason}`);
   });
   page.addInitScript(() => {
@@ -125,13 +125,13 @@ function watch(page) {
   return problems;
 }
 
-// Opens an address, and waits until it is ready.
+// Opens a URL and waits until the page is ready.
 export async function open(page, url) {
   await page.goto(url);
   await ready(page);
 }
 
-// Once the page is drawn with all that comes after its first frame.
+// Waits until the page has rendered, including the parts that load after its first frame.
 export function ready(page) {
   return page.waitForFunction(() => document.querySelector("#app > *") && !document.querySelector("#boot, #app > [aria-busy]"));
 }

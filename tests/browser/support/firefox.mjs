@@ -1,12 +1,12 @@
-// A stock Firefox, as people have it, driven over WebDriver BiDi. It obeys most of what Playwright asks, and its preferences
-// do the rest: so each look of the system (its theme, whether it likes motion) is a Firefox of its own.
+// Drives a stock Firefox over WebDriver BiDi. Settings that Playwright can't emulate there (theme, reduced motion) are set through
+// preferences, so each combination needs its own Firefox instance.
 import { existsSync } from "node:fs";
 import { firefox } from "playwright-core";
 
-// Where Firefox is: FIREFOX, or Debian's.
+// The path to Firefox: $FIREFOX, or Debian's build.
 export const FIREFOX = [process.env.FIREFOX, "/usr/bin/firefox-esr", "/usr/bin/firefox"].find((path) => path && existsSync(path));
 
-// Firefox has no such command yet; Playwright sends it with every new context.
+// Playwright sends this command for every new context, but Firefox doesn't support it yet.
 const UNKNOWN = "emulation.setMediaFeaturesOverride";
 
 async function start(preferences) {
@@ -14,21 +14,21 @@ async function start(preferences) {
     channel: "moz-firefox",
     executablePath: FIREFOX,
     firefoxUserPrefs: {
-      // With that one, reading a page as a screen reader does crashes it.
+      // With this enabled, reading the accessibility tree crashes the page.
       "accessibility.ARIAElementReflection.enabled": false,
-      // Whoever goes back loads the page again. Of one that is kept as it was Playwright hears nothing, and waits for ever.
+      // Disable the back-forward cache. Playwright gets no event for a restored page and would wait forever.
       "browser.sessionhistory.max_total_viewers": 0,
       ...preferences,
     },
   });
-  // Inside of Playwright, whose version is pinned in package.json.
+  // This uses Playwright's internals; its version is pinned in package.json.
   const session = browser._connection.toImpl(browser)._browserSession;
   const send = session.send.bind(session);
   session.send = (method, ...rest) => (method === UNKNOWN ? Promise.resolve({}) : send(method, ...rest));
   return browser;
 }
 
-// Playwright puts a text into a field without typing it, and when the field is left Firefox tells nobody that it has changed.
+// Makes `fill` fire `change` on blur. Firefox fires that event only for text that was typed.
 function tellChanges(page) {
   const locator = Object.getPrototypeOf(page.locator("*"));
   if (locator.filled) return;
@@ -41,7 +41,7 @@ function tellChanges(page) {
   };
 }
 
-// Playwright says how large paper is in inches, and Firefox takes that for centimetres.
+// Converts paper sizes: Playwright sends inches, but Firefox expects centimetres.
 function measurePaper(page) {
   const session = page._connection.toImpl(page).delegate._session;
   const send = session.send.bind(session);
@@ -52,7 +52,7 @@ function measurePaper(page) {
   };
 }
 
-// As a browser of Playwright's, as far as tests use one.
+// Returns an object with the parts of Playwright's `Browser` interface that the tests use.
 export function launch() {
   const looks = new Map();
   return {
@@ -64,7 +64,7 @@ export function launch() {
       const look = JSON.stringify(preferences);
       if (!looks.has(look)) looks.set(look, start(preferences));
       const context = await (await looks.get(look)).newContext(options);
-      // Before a screenshot Playwright writes a style into the page, which the page's policy refuses and the test complains of.
+      // Before a screenshot, Playwright normally injects a style, which violates the page's CSP and fails the test.
       context.on("page", (page) => {
         tellChanges(page);
         measurePaper(page);

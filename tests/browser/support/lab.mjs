@@ -1,20 +1,18 @@
-// What a person does in a lab and what they see there, by the names and attributes that people, screen readers and
-// tests rely on.
+// Helpers that operate and inspect a lab through its accessible names and data attributes.
 import assert from "node:assert/strict";
 import { PATIENCE, ready } from "./browser.mjs";
 
-// The whole lab.
 export const lab = (page) => page.locator("[data-lab]");
 export const node = (page, name) => page.locator(`[data-node="${name}"]`);
 export const button = (page, name) => page.getByRole("button", { name, exact: true });
 export const slider = (page, name) => page.getByRole("slider", { name, exact: true });
 export const dialog = (page, name) => page.getByRole("dialog", { name, exact: true });
-// Once no dialog is left: one that has just closed still keeps the keys from the lab for a moment.
+// Waits until all dialogs are gone. A dialog that has just closed still captures keys for a moment.
 export const noDialog = (page) => page.locator("dialog").waitFor({ state: "detached" });
 export const stage = (page) => page.getByRole("group", { name: "Stage", exact: true });
 export const cuts = (page) => page.locator("[data-cut]");
 
-// What the lab says about itself: {lab, seed, time, end, events, running, digest}; times in ms.
+// Returns the lab's state: {lab, seed, time, end, events, running, digest}. Times are in ms.
 export async function state(page) {
   return lab(page).evaluate(({ dataset }) => ({
     lab: dataset.lab,
@@ -27,7 +25,7 @@ export async function state(page) {
   }));
 }
 
-// What the nodes on the stage say: [{name, role, epoch, status, spoken}] in the order of their ids.
+// Returns the nodes on the stage, ordered by id: [{name, role, epoch, status, spoken}].
 export async function nodes(page) {
   return page.locator("[data-node]").evaluateAll((all) =>
     all.map((node) => ({
@@ -43,7 +41,7 @@ export async function nodes(page) {
 export const leaders = async (page) => (await nodes(page)).filter((node) => node.role === "leader" && node.status === "up");
 export const servers = async (page) => (await nodes(page)).filter((node) => node.role !== "client");
 
-// Asks again and again until `ask` gives something true, and returns that.
+// Polls `ask` until it returns a truthy value, and returns that value.
 export async function eventually(what, ask) {
   const end = Date.now() + PATIENCE;
   for (;;) {
@@ -54,14 +52,14 @@ export async function eventually(what, ask) {
   }
 }
 
-// Lets the page draw so many frames: whatever goes on by itself has then gone on, however busy the machine is.
+// Waits for `count` frames. Unlike a fixed delay, this guarantees progress however busy the machine is.
 export const frames = (page, count = 3) =>
   page.evaluate(async (count) => {
     for (; count > 0; count -= 1) await new Promise(requestAnimationFrame);
   }, count);
 
-// Records a number that the lab says about itself ("time", "events"), so that a test also knows of values that were there only for a
-// moment. Returns a function that gives all of them, in their order.
+// Records every value of a numeric lab attribute ("time", "events"), so that tests also see short-lived values. Returns a function that
+// returns the values in order.
 export async function record(page, name) {
   const values = await lab(page).evaluateHandle((lab, name) => {
     const values = [Number(lab.dataset[name])];
@@ -71,14 +69,14 @@ export async function record(page, name) {
   return () => values.jsonValue();
 }
 
-// A scenario or a challenge may pause by itself just before the click: then the button is gone.
+// Pauses the run. Retries, because a scenario or a challenge can pause itself just before the click, which removes the button.
 export async function pause(page) {
   const press = () => button(page, "Pause").click({ timeout: 5_000 }).then(() => true, () => false);
   await eventually("Pause is pressed", async () => !(await state(page)).running || press());
   return settled(page);
 }
 
-// Presses Play; what comes next may pause the run again before anybody has looked.
+// Clicks Play and waits for progress. The run might already have paused again by then.
 export async function play(page) {
   const { time } = await state(page);
   await button(page, "Play").click();
@@ -88,7 +86,7 @@ export async function play(page) {
   });
 }
 
-// The state once the lab stands still.
+// Waits until the run is paused and returns its state.
 async function settled(page) {
   return eventually("the run stands still", async () => {
     const now = await state(page);
@@ -96,7 +94,7 @@ async function settled(page) {
   });
 }
 
-// Drags the Time slider to a simulated time; where that lies beyond its end, to its end first, as often as needed.
+// Drags the Time slider to the simulated time `ms`. If that is out of range, drags to the end repeatedly until it is in range.
 export async function seek(page, ms) {
   await pause(page);
   const time = slider(page, "Time");
@@ -115,7 +113,7 @@ export async function seek(page, ms) {
   });
 }
 
-// Goes forward in steps of simulated time until `ask` gives something true, and returns that.
+// Seeks forward in steps until `ask` returns a truthy value, and returns that value.
 export async function seekUntil(page, what, ask, { step = 100, most = 20_000 } = {}) {
   const start = (await pause(page)).time;
   for (let ms = start; ms <= start + most; ms += step) {
@@ -126,7 +124,7 @@ export async function seekUntil(page, what, ask, { step = 100, most = 20_000 } =
   return assert.fail(`within ${most} ms of simulated time never: ${what}`);
 }
 
-// Goes forward until exactly one server leads, and returns it.
+// Seeks forward until there is exactly one leader, and returns it.
 export function oneLeader(page, options) {
   return seekUntil(page, "exactly one leader", async () => {
     const found = await leaders(page);
@@ -134,11 +132,11 @@ export function oneLeader(page, options) {
   }, options);
 }
 
-// Goes forward until another server leads than the one of this name, and returns it.
+// Seeks forward until a server other than `old` is the leader, and returns it.
 export const another = (page, old) =>
   seekUntil(page, `a leader other than ${old}`, async () => (await leaders(page)).find(({ name }) => name !== old));
 
-// What the tools are called on the page.
+// The labels of the tool buttons.
 const TOOLS = { Select: "Select", Kill: "Kill nodes", Cut: "Draw a cut", Links: "Cut links" };
 
 export async function tool(page, name) {
@@ -147,7 +145,7 @@ export async function tool(page, name) {
   await eventually(`the tool ${name}`, async () => (await one.getAttribute("aria-pressed")) === "true");
 }
 
-// Selects a node with the Select tool; returns the bar that opens beside it.
+// Selects a node with the Select tool and returns the toolbar that opens beside it.
 export async function select(page, name) {
   await node(page, name).click();
   const bar = page.getByRole("toolbar", { name, exact: true });
@@ -162,12 +160,12 @@ export function status(page, name, wanted) {
 export async function tab(page, name) {
   await page.getByRole("tab", { name, exact: true }).click();
   const panel = page.getByRole("tabpanel", { name, exact: true });
-  // What draws it may still be on its way.
+  // The panel's module might still be loading.
   await panel.getByText("Loading…", { exact: true }).waitFor({ state: "detached" });
   return panel;
 }
 
-// Draws with the mouse across the stage: points as shares of its width and height.
+// Drags the mouse across the stage. Points are fractions of the stage's width and height.
 export async function stroke(page, points) {
   const box = await stage(page).boundingBox();
   const place = ([x, y]) => [box.x + x * box.width, box.y + y * box.height];
@@ -177,7 +175,7 @@ export async function stroke(page, points) {
   await page.mouse.up();
 }
 
-// Splits the network by the list: {n1: "A", n2: "B", …}; nodes that are not named stay where they are.
+// Partitions the network through the dialog. `groups` is {n1: "A", n2: "B", …}; unlisted nodes stay in their group.
 export async function split(page, groups, { oneWay = false } = {}) {
   await button(page, "Split the network").click();
   const list = dialog(page, "Split the network");
@@ -189,7 +187,7 @@ export async function split(page, groups, { oneWay = false } = {}) {
   await noDialog(page);
 }
 
-// Types over what is in a field, and leaves it. (Firefox tells of a change only if somebody has typed.)
+// Types over a field's text and tabs away. Firefox fires `change` only for text that was typed.
 export async function enter(field, text) {
   await field.selectText();
   await field.press("Delete");
@@ -197,7 +195,7 @@ export async function enter(field, text) {
   await field.press("Tab");
 }
 
-// Fills in the Write dialog; without `to` the server that it proposes.
+// Fills in the Write dialog. Without `to`, the write goes to the suggested server.
 export async function write(page, { to, key = "x", value }) {
   await button(page, "Write").click();
   const form = dialog(page, "Write");
@@ -213,7 +211,7 @@ async function optionOf(form, name) {
   return labels.find((label) => label.startsWith(`${name},`));
 }
 
-// The cells beside a server: [{index, epoch, committed}].
+// Returns the log cells drawn beside a server: [{index, epoch, committed}].
 export async function cells(page, name) {
   return page.locator(`[data-cell="${name}"]`).evaluateAll((all) =>
     all.map((cell) => ({
@@ -224,17 +222,17 @@ export async function cells(page, name) {
   );
 }
 
-// What stands over the stage to be read: an error, a violation, a second future.
+// The banner over the stage that announces an error, a violation or a new branch.
 export const alert = (page) => page.getByRole("alert");
 
-// Opens an address in the page that is there, as a click on a link would.
+// Navigates the existing page to a URL, as clicking a link would.
 export async function go(page, url) {
   await page.goto(url);
   await ready(page);
 }
 
-// Has a lesson that moves pass what it would show in its own time; whether it moved. A key that comes when it has just come to rest
-// would go on to the next step, so frames are stopped first, and Yew gets time to handle the last one.
+// Skips the lesson's current animation, and returns whether there was one. A key pressed just after the animation ends would advance to the
+// next step, so this stops frames first and gives Yew time to handle the last one.
 export const hurry = (page) =>
   page.evaluate(async () => {
     globalThis.screenIsOff = true;

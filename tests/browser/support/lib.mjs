@@ -1,5 +1,4 @@
-// What every browser test stands on: dist/ on a strict server, a Chromium, and a page that must stay free of
-// errors. A test file says:
+// The harness for all browser tests: a strict server for dist/, a browser, and a page that must stay free of errors. Usage:
 //
 //   import { assert, pageTest } from "./support/lib.mjs";
 //   pageTest("kills the leader", { route: "#/raft?seed=7" }, async ({ page }) => { … });
@@ -17,9 +16,9 @@ export { LIMIT, SIZES, THEMES, THOROUGH, launch, newPage, open, ready, sample } 
 export { SUB_PATH, assert, serve };
 
 let running;
-// One server and one browser for a test file.
+// Returns the server and the browser that all tests in this process share.
 function shared() {
-  // The browser first: without one no server stays behind, which would keep the run from ending.
+  // Launch the browser first, so that a failed launch leaves no server to keep the process alive.
   running ??= launch().then(async (browser) => ({ browser, server: await serve() }));
   return running;
 }
@@ -30,15 +29,15 @@ after(async () => {
   await server.close();
 });
 
-// A test on one page. Besides the options of `newPage`:
-//   route     what stands after the page's address: "#/raft?seed=7"
+// Defines a test on one page. Takes the options of `newPage`, plus:
+//   route     the suffix of the page's URL, such as "#/raft?seed=7"
 //   base      "/" or SUB_PATH
-//   problems  a regular expression of complaints that the test provokes on purpose
-//   chromium  why it runs in Chromium alone
-//   fresh     true if it matters that nothing was on this page before
-//   before    is called with a fresh page before the address is opened
-//   quick     true if `cargo xtask test` runs it too, on a page that isn't split and doesn't work offline
-// The body gets {page, context, problems, url}: `url(route)` is an address on the same server.
+//   problems  a regular expression for errors that the test provokes on purpose
+//   chromium  the reason why the test runs only in Chromium
+//   fresh     true if the test must not reuse another test's page
+//   before    called with a fresh page before the URL is opened
+//   quick     true if `cargo xtask test` runs the test too, on a build without code splitting or offline support
+// The body receives {page, context, problems, url}, where `url(route)` returns a URL on the same server.
 export function pageTest(name, options, body) {
   if (!isSelected(options)) return;
   const { route = "", base = "/" } = options;
@@ -55,13 +54,13 @@ export function pageTest(name, options, body) {
 
 const isSelected = ({ quick }) => quick || !("NETSPLIT_QUICK" in process.env);
 
-// Why a test that saves a file runs in Chromium alone.
+// The reason why tests that save a file run only in Chromium.
 export const DOWNLOADS = "a stock Firefox tells Playwright of no download";
 
-// Why a test of these options does not run in this engine, if it doesn't.
+// Returns the reason to skip a test in the current engine, if there is one.
 export const cannot = ({ chromium }) => ENGINE !== "chromium" && chromium;
 
-// Visits a page of a test's own, which may complain of nothing but what the test provokes.
+// Runs `visit` on a pooled or new page, and fails if the page reports unexpected errors.
 async function onPage(name, browser, options, visit) {
   const opened = pool.take(options) ?? (await newPage(browser, options));
   const { context, page, problems } = opened;
@@ -80,11 +79,11 @@ async function onPage(name, browser, options, visit) {
   }
 }
 
-// A test of somebody else's page, under the strictest policy that allows WebAssembly. Besides the options of `newPage`:
-//   files     what else its site has, by path: text
-//   before    is called with the page before it is opened
-//   problems  a regular expression of complaints that the test provokes on purpose
-// The body gets {page, context, url, requests}: the addresses of all that was fetched.
+// Defines a test on a host page, under the strictest CSP that allows WebAssembly. Takes the options of `newPage`, plus:
+//   files     the host site's other files, as {path: text}
+//   before    called with the page before it is opened
+//   problems  a regular expression for errors that the test provokes on purpose
+// The body receives {page, context, url, requests}, where `requests` lists every URL fetched.
 export function hostTest(name, html, options, body) {
   if (!isSelected(options)) return;
   test(name, { timeout: LIMIT, skip: cannot(options) }, async () => {
@@ -106,8 +105,8 @@ export function hostTest(name, html, options, body) {
   });
 }
 
-// A test of a page of examples/. Besides the options of `newPage`:
-//   before    is called first: it builds the page
+// Defines a test on a page in examples/. Takes the options of `newPage`, plus:
+//   before    called first, to build the page
 export function exampleTest(name, path, options, body) {
   test(name, { timeout: LIMIT }, async () => {
     const { server, browser } = await shared();
@@ -119,7 +118,7 @@ export function exampleTest(name, path, options, body) {
   });
 }
 
-// The last thing seen by a test that failed, in target/test-results/.
+// Saves a screenshot of a failed test in target/test-results/.
 async function picture(page, name) {
   const folder = fileURLToPath(new URL("../../../target/test-results/", import.meta.url));
   mkdirSync(folder, { recursive: true });
@@ -129,19 +128,19 @@ async function picture(page, name) {
 
 const axeSource = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
-// The accessibility violations of the page as it is now, one readable line each; [] is what a test wants. A thorough run looks at both themes.
-//   within    selectors of what is looked at, if not all
-//   exclude   selectors of what is left out
-//   bothThemes  true to look at both themes in every run
+// Returns the page's accessibility violations, one readable line each. A thorough run checks both themes. Options:
+//   within      selectors to check (default: the whole page)
+//   exclude     selectors to skip
+//   bothThemes  true to check both themes in every run
 export async function axe(page, { within = ["html"], exclude = [], bothThemes = false } = {}) {
   if (!(await page.evaluate(() => "axe" in globalThis))) await page.evaluate(axeSource);
   const where = { include: within.map((selector) => [selector]), exclude: exclude.map((selector) => [selector]) };
   const found = await violations(page, where);
-  // A stock Firefox keeps the theme that it was started with.
+  // A stock Firefox can't switch themes after it has started.
   if (ENGINE !== "chromium" || !(THOROUGH || bothThemes)) return found;
   const [here, there] = (await page.evaluate(() => matchMedia("(prefers-color-scheme: dark)").matches)) ? ["dark", "light"] : ["light", "dark"];
   await page.emulateMedia({ colorScheme: there });
-  // The themes differ in their colours alone.
+  // The themes differ only in their colours.
   found.push(...(await violations(page, where, { runOnly: ["color-contrast"] })).map((line) => `${there}: ${line}`));
   await page.emulateMedia({ colorScheme: here });
   return found;
@@ -150,7 +149,7 @@ export async function axe(page, { within = ["html"], exclude = [], bothThemes = 
 async function violations(page, where, options = {}) {
   const found = await page.evaluate(
     async ([where, options]) => {
-      // Colours that change take a while.
+      // Wait for colour transitions to finish.
       await new Promise(requestAnimationFrame);
       await Promise.all(document.getAnimations().filter((one) => one instanceof CSSTransition).map((one) => one.finished.catch(() => {})));
       return (await globalThis.axe.run(where, { resultTypes: ["violations"], ...options })).violations;

@@ -1,4 +1,4 @@
-// The command line, for what must be the same natively and in the browser.
+// Runs the command-line program, so that tests can compare its results with the browser's.
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -8,7 +8,7 @@ import { fileURLToPath } from "node:url";
 const root = fileURLToPath(new URL("../../..", import.meta.url));
 let program;
 
-// NETSPLIT_BIN, or what cargo builds; `cargo xtask test` has built it before, so that this takes no time.
+// Returns the program's path: $NETSPLIT_BIN, or cargo's build. `cargo xtask test` builds it beforehand, so this is fast.
 function netsplit() {
   program ??= process.env.NETSPLIT_BIN ?? built();
   return program;
@@ -20,13 +20,13 @@ function built() {
   return lines.map((line) => JSON.parse(line).executable).findLast(Boolean);
 }
 
-// What a command prints.
+// Runs a command and returns its output.
 export const nativeText = (...args) => execFileSync(netsplit(), args, { encoding: "utf8", maxBuffer: 1 << 26 });
 
-// What a command prints with --json.
+// Runs a command with --json and returns the parsed output.
 export const native = (...args) => JSON.parse(nativeText(...args, "--json"));
 
-// The file that a command writes with an option that takes one.
+// Runs a command with a temporary file as the value of `option`, and returns the file's contents.
 export function nativeFile(args, option) {
   const file = join(mkdtempSync(join(tmpdir(), "netsplit-")), "out");
   execFileSync(netsplit(), [...args, option, file], { maxBuffer: 1 << 26 });

@@ -1,4 +1,4 @@
-// Opening files on the page `#/open`, and making long ones.
+// Helpers for opening files on the page `#/open`, and for generating long logs.
 import { fileURLToPath } from "node:url";
 
 export const example = (name) => fileURLToPath(new URL(`../../../static/own_runs/${name}`, import.meta.url));
@@ -36,7 +36,7 @@ function history(i) {
   return `{:type :${type}, :f :${f}, :value ${value}, :time ${i}000000, :process ${operation % 5}, :index ${i}}\n`;
 }
 
-// Indented, a span takes ten lines.
+// Each span takes ten lines of indented JSON.
 function traces(count) {
   const span = (i) => ({
     traceId: `${Math.floor(i / 5)}`, spanId: `${i}`, parentSpanId: i % 5 ? `${i - 1}` : "", name: "GET /items", kind: 2, flags: 1,
@@ -49,5 +49,5 @@ function traces(count) {
   return JSON.stringify({ resourceSpans: [0, 1, 2, 3, 4].map(service) }, null, 1);
 }
 
-/** For each format, a correct log of about so many lines. */
+/** For each format, a function that generates a valid log of about `count` lines. */
 export const LONG = { course: (count) => times(count, course), clocks, history: (count) => times(count, history), traces };

@@ -1,27 +1,27 @@
-// Pages that tests have left as they found them: the next test of the same options goes on there, as a reader does who follows a link. To load
-// the program anew takes a core longer than most tests do.
+// A pool of pages that tests have left unmodified. The next test with the same options reuses a page by following a link, because reloading
+// the app takes longer than most tests do.
 import { ENGINE, open, ready } from "./browser.mjs";
 
-// By what they are like.
+// Idle pages, keyed by `kind`.
 const left = new Map();
 
-// What a test may do to a page so that the next one would notice.
+// Page methods whose effects would leak into the next test.
 const MARKS = ["addInitScript", "emulateMedia", "exposeBinding", "exposeFunction", "route", "setContent", "setViewportSize"];
 
-// What a page is like; none if it is for one test alone.
+// Returns the pool key for these options, or undefined if the page can't be shared.
 function kind({ size, theme, touch, reducedMotion, still, locale, route = "", base = "/", offline, fresh, before, problems }) {
   const shared = ENGINE === "chromium" && base === "/" && route.startsWith("#") && !offline && !fresh && !before && !problems;
   return shared ? JSON.stringify([size, theme, touch, reducedMotion, still, locale]) : undefined;
 }
 
-// A page that a test has left, if there is one like this.
+// Takes a matching page from the pool, if there is one.
 export function take(options) {
   const opened = left.get(kind(options));
   left.delete(kind(options));
   return opened;
 }
 
-// Opens an address on a page, whether something was there before or not.
+// Opens a URL on a new or reused page.
 export async function begin(opened, url) {
   const { page } = opened;
   if (opened.names && (await follow(page, url))) return;
@@ -37,7 +37,7 @@ export async function begin(opened, url) {
   }
 }
 
-// Follows a link to another part of the page; false if it leads nowhere else.
+// Navigates within the app. Returns false if the page is already at `url`.
 async function follow(page, url) {
   const before = await page.evaluateHandle((url) => {
     globalThis.screenIsOff &&= false;
@@ -51,17 +51,17 @@ async function follow(page, url) {
   return true;
 }
 
-// Keeps a page for the next test, and says whether that can be.
+// Puts a page back in the pool if it can be reused, and returns whether it did.
 export async function keep(opened, options) {
   const { context, page, problems, names } = opened;
   const key = kind(options);
   if (!key || !names || opened.marked || left.has(key) || context.pages().length > 1) return false;
-  // What a test has put into the page, or what the page has written down, is not for the next one.
+  // Globals and stored data must not leak into the next test.
   const clean = (names) => {
-    // A lab that is left playing would take the processor from the tests that follow.
+    // A lab left playing would take CPU time from later tests.
     if ("screenIsOff" in globalThis) globalThis.screenIsOff = true;
     const same = Object.keys(globalThis).every((name) => name === "axe" || names.includes(name));
-    // One refusal is drawn over another, so `follow` wouldn't see it go.
+    // One error page is rendered in place of another, so `follow` wouldn't see the old one detach.
     if (document.querySelector(".refusal")) return false;
     return same && localStorage.length + sessionStorage.length === 0 && location.pathname === "/" && location.search === "";
   };

@@ -1,20 +1,20 @@
-// Programs for the playground's tests, and what the command line makes of them.
+// Programs for the playground's tests, and their expected results.
 import { readFileSync } from "node:fs";
 import { nativeText } from "./native.mjs";
 
 export const addressOf = (code) => `#/playground?code=${encodeURIComponent(code)}`;
 
-// The frame of tests/native/playground/language.rs.
+// Wraps code in the same template as tests/native/playground/language.rs.
 export const inStart = (code) =>
   `export const nodes = 2, on = { Ping() {}, tick() {} };\nlet counter = 0; const SHARED = [], SEEN = new Set();\n\nexport function start(node) { ${code} }\n`;
 
-// [words of the explanation or "!", code]
+// Pairs of [expected part of the explanation, code]. "!" means that no mistake is expected.
 export const MISTAKES = readFileSync(new URL("../../native/playground/mistakes.txt", import.meta.url), "utf8")
   .split("\n")
   .filter((line) => !line.startsWith("#") && line.includes(" | "))
   .map((line) => [line.slice(0, line.indexOf(" | ")), line.slice(line.indexOf(" | ") + 3)]);
 
-// The ids of the examples, or of the exercises.
+// Returns the ids of the examples or the exercises, depending on `kind`.
 export const samples = (kind) =>
   nativeText("playground").trim().split("\n").map((line) => line.split(/\s+/)).filter(([, found]) => found === kind).map(([id]) => id);
 
@@ -35,7 +35,7 @@ export async function explanations(programs) {
   return found;
 }
 
-// Those of MISTAKES whose explanation isn't the expected one, each with what was found.
+// Returns the entries of MISTAKES whose explanation is wrong, each with the actual explanation.
 export const wrongExplanations = (found) =>
   MISTAKES.map(([words, code], index) => [words.replaceAll("`", ""), code, found[index]]).filter(([words, , text]) =>
     words === "!" ? text !== "!" : !(text.startsWith("Line 4:") && text.includes(words)));

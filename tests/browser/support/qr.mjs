@@ -1,10 +1,10 @@
-// What another program reads from a QR code that is on the screen.
+// Decodes a QR code on the screen with an independent reader, jsQR.
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 
 const reader = readFileSync(createRequire(import.meta.url).resolve("jsqr"), "utf8");
 
-// `page` is a blank one, which has no policy; `code` the element.
+// Returns the text in the QR code element `code`. `page` must be a blank page, which has no CSP.
 export async function decoded(page, code) {
   const shot = (await code.screenshot()).toString("base64");
   await page.evaluate(reader);

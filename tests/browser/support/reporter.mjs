@@ -5,7 +5,7 @@ export default async function* report(events) {
   for await (const { type, data } of events) {
     if (type === "test:pass") yield passed(data);
     if (type === "test:fail") yield failed(data);
-    // An error that is thrown after its test has ended is reported only in this way.
+    // An error thrown after its test has ended is reported only as a diagnostic.
     if (type === "test:diagnostic" && /^(Warning|Error)/.test(data.message)) yield indent(data.message);
   }
 }

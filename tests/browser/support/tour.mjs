@@ -1,5 +1,5 @@
-// The same tour in every engine: labs, pages and dialogs, and whether a run is there what it is natively. By what every
-// driver can do, `open(url)` and `run(script, …values)` in the page; what more there is to hold, tests/ hold.
+// A smoke test for every engine: visits the labs, pages and dialogs, and checks that runs match the native ones. It needs only `open(url)`
+// and `run(script, …values)`, which every driver supports. The other test files go into detail.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { LIMIT, PATIENCE, sample } from "./browser.mjs";
@@ -7,7 +7,7 @@ import { native } from "./native.mjs";
 import { MISTAKES, explanations, inStart, samples, wrongExplanations } from "./playground.mjs";
 import { serve } from "../../../xtask/scripts/server.mjs";
 
-// Besides the labs: what stands there once the page does.
+// The pages other than labs, each with a selector that matches once the page has loaded.
 const PAGES = [
   ["#/", "[data-topic]"],
   ["#/lessons", "[data-lesson]"],
@@ -25,7 +25,7 @@ const PAGES = [
   ["#/m/nothing", "[role=alert]"],
 ];
 
-// Each dialog of a lab, by the keys and the names of the buttons that lead to it.
+// Each dialog of a lab, with the keys and button names that open it.
 const DIALOGS = {
   Shortcuts: ["?"],
   "Split the network": ["p"],
@@ -40,7 +40,7 @@ const DIALOGS = {
 
 const LAB_MS = 5_000;
 
-// What follows runs in the page, once `prepare` has.
+// Installs the tour's helpers in the page. The functions below also run in the page, and need these helpers.
 function prepare(patience) {
   const complaints = [];
   addEventListener("error", ({ message }) => complaints.push(message));
@@ -48,7 +48,7 @@ function prepare(patience) {
   document.addEventListener("securitypolicyviolation", ({ violatedDirective, blockedURI }) => complaints.push(`${violatedDirective} blocked ${blockedURI}`));
   const { error } = console;
   console.error = (...words) => (complaints.push(words.join(" ")), error(...words));
-  // The first true answer to `ask`.
+  // Polls `ask` until it returns a truthy value, and returns that value.
   const until = async (what, ask) => {
     for (const end = performance.now() + patience; ; ) {
       const answer = ask();
@@ -59,7 +59,7 @@ function prepare(patience) {
   };
   const shown = (element) => element.checkVisibility({ visibilityProperty: true });
   const loaded = () => ![...document.querySelectorAll("#boot, .loading")].some(shown);
-  // Goes to an address; then tells whether what was there before has gone.
+  // Navigates to a route. Returns a function that checks whether the new page has replaced the old one.
   const go = (route) => {
     const before = document.querySelector("#app > *");
     location.hash = route;
@@ -115,7 +115,7 @@ async function opened(title, steps) {
   return complaints.splice(0);
 }
 
-// Asks for a script of another site; what the page says of it.
+// Tries to load a script from another origin, and returns the errors that the page reports.
 async function stranger(url) {
   const { until, complaints } = globalThis.tour;
   document.head.append(Object.assign(document.createElement("script"), { src: url }));
@@ -123,7 +123,7 @@ async function stranger(url) {
   return complaints.splice(0);
 }
 
-// Waits, on somebody else's page, for what a frame tells.
+// Runs in a host page: waits for the frame's `ready` or `error` message.
 function heard(patience) {
   return new Promise((resolve, reject) => {
     const frame = document.querySelector("iframe");
@@ -138,15 +138,14 @@ function heard(patience) {
 const framed = (sandbox, src) =>
   `<!doctype html><title>Host</title><link rel="icon" href="data:,"><iframe ${sandbox} data-src="${src}" width="700" height="420"></iframe>`;
 
-// Goes through it all in the browser that `launch` starts, as tests that say the engine's name; with a reason in `missing`
-// they are left out, and say it.
+// Defines the tour's tests, named after `engine`, for the browser that `launch` starts. If `missing` gives a reason, they are skipped.
 export function tour(engine, launch, missing) {
   let browser, server;
   const hosts = {};
   const stop = (name, body) => test(`${engine}: ${name}`, { skip: missing, timeout: LIMIT }, body);
   const home = async () => {
     if (browser) return;
-    // The page's own policy alone: in a sandboxed frame a host's with 'self' would let WebKit load nothing.
+    // Send no CSP header: in a sandboxed frame, WebKit loads nothing under a header with 'self'. The page's own policy still applies.
     server = await serve({ hostPages: hosts, policy: null });
     browser = await launch();
     await browser.open(`${server.url}/`);
@@ -157,7 +156,7 @@ export function tour(engine, launch, missing) {
     await server?.close();
   });
 
-  // Chromium plays every lab, and these two engines take turns.
+  // Chromium plays every lab; Firefox and WebKit take half each.
   const labs = missing ? [] : sample(native("list"), 2, engine === "Firefox" ? 0 : 1);
   for (const { id, scenarios } of labs) {
     stop(`${id} runs as it does natively`, async () => {

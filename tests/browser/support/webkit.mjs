@@ -1,4 +1,4 @@
-// WebKitGTK's MiniBrowser, by plain WebDriver calls, on a screen that nobody sees.
+// Drives WebKitGTK's MiniBrowser with plain WebDriver calls, on a virtual display.
 import { spawn } from "node:child_process";
 import { existsSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { createServer } from "node:net";
@@ -9,12 +9,12 @@ import { LIMIT, PATIENCE } from "./browser.mjs";
 const DRIVER = "/usr/bin/WebKitWebDriver";
 const SCREEN = "/usr/bin/Xvfb";
 
-// Debian's place for the browser has the machine's architecture in it.
+// Debian's path to the browser includes the machine's architecture.
 const places = existsSync("/usr/lib") ? readdirSync("/usr/lib").map((folder) => `/usr/lib/${folder}/webkit2gtk-4.1/MiniBrowser`) : [];
-// Where WebKit is, if all is there that it needs.
+// The path to MiniBrowser, or undefined if it or a dependency is missing.
 export const WEBKIT = [DRIVER, SCREEN].every(existsSync) ? places.find(existsSync) : undefined;
 
-// A browser with one page: `open(url)`, `run(script, …values)` in the page, `screenshot()`, `close()`.
+// Launches a browser with one page. Returns {open(url), run(script, …values), screenshot(), close()}.
 export async function launch({ width = 1440, height = 900 } = {}) {
   const home = mkdtempSync(join(tmpdir(), "netsplit-webkit-"));
   const screen = spawn(SCREEN, ["-displayfd", "3", "-screen", "0", `${width}x${height}x24`, "-nolisten", "tcp"], { stdio: ["ignore", "ignore", "ignore", "pipe"] });
@@ -23,14 +23,14 @@ export async function launch({ width = 1440, height = 900 } = {}) {
     screen.stdio[3].once("data", (number) => resolve(`:${String(number).trim()}`));
   });
   const port = await freePort();
-  // Without a desktop there is nobody to ask for settings or for what helps the blind.
+  // There is no desktop session, so disable the settings backend and the accessibility bridge.
   const env = { ...process.env, DISPLAY: display, HOME: home, XDG_RUNTIME_DIR: home, GSETTINGS_BACKEND: "memory", NO_AT_BRIDGE: "1", WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS: "1" };
   const driver = spawn(DRIVER, [`--port=${port}`], { env, stdio: "ignore", detached: true });
   const stop = () => {
     process.kill(-driver.pid);
     screen.kill();
   };
-  // Whoever fails does not close it.
+  // Clean up even if a failing test never closes the browser.
   process.once("exit", stop);
   const call = async (method, path, body) => {
     const answer = await fetch(`http://127.0.0.1:${port}${path}`, { method, ...(body && { body: JSON.stringify(body) }) });
@@ -64,7 +64,7 @@ async function freePort() {
   return port;
 }
 
-// The driver takes a moment until it listens.
+// Retries `ask`, because the driver takes a moment to start listening.
 async function answering(ask) {
   for (const end = Date.now() + PATIENCE; ; ) {
     try {

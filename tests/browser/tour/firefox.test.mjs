@@ -2,7 +2,7 @@ import { newPage } from "../support/browser.mjs";
 import { FIREFOX, launch } from "../support/firefox.mjs";
 import { tour } from "../support/tour.mjs";
 
-// One page, as the tour drives it.
+// Opens a page and wraps it in the driver interface that the tour expects.
 async function page() {
   const browser = launch();
   const { page } = await newPage(browser);
