@@ -1,6 +1,6 @@
 // Tests the clocks lab: sending messages manually and comparing events.
-import { assert, pageTest } from "../lib.mjs";
-import { button, dialog, eventually, lab, node, noDialog, pause, seek, select, state, tab } from "../lab.mjs";
+import { assert, pageTest } from "./support/lib.mjs";
+import { button, dialog, eventually, lab, node, noDialog, pause, seek, select, state, tab } from "./support/lab.mjs";
 
 // A run without automatic events.
 const QUIET = "#/clocks?rate=0&delay_min=20&delay_max=20";
