@@ -67,7 +67,7 @@ pub enum Event {
     CloseCaption,
     /// The panels finished loading, or failed to load.
     Loaded(Result<lab_panels::CreateLabPanels, LoadError>),
-    /// Retries loading the panels.
+    /// Tries to load the panels again.
     Again,
     /// An event for the panels around the stage.
     Panels(lab_panels::Event),

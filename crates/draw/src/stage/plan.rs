@@ -72,7 +72,7 @@ const VERY_LOW: f64 = 300.0;
 /// The height of the collapsed legend in its corner.
 const KEY: f64 = 30.0;
 
-/// The placement of the side nodes, such as clients.
+/// The positions of the side nodes, such as clients.
 #[derive(Clone, Copy, PartialEq)]
 enum Aside {
     /// In the corners outside the ellipse.
