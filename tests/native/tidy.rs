@@ -204,6 +204,15 @@ fn comments_contain_no_long_quotations() {
     report(&complaints);
 }
 
+/// These crates have `test = false`, so a test inside them would never run.
+#[test]
+fn crates_without_a_test_target_contain_no_tests() {
+    let why = "this crate's tests belong in tests/native";
+    report(&scan(&["protocols", "playground", "own-runs", "page", "platform"], why, |_, line| {
+        line.contains("#[test]").then(|| "a unit test".to_owned())
+    }));
+}
+
 #[test]
 fn the_top_level_stays_small() {
     let entries = std::fs::read_dir(".").expect("tests run in the project's root").flatten();

@@ -1,6 +1,6 @@
 //! Installs missing tools at their pinned versions. Each command asks only for the tools that it uses.
 
-use crate::run::{cargo, command, npm, output_of, root, shown, step};
+use crate::run::{cargo, command, npm, output_of, root, run, shown, step};
 use crate::{Outcome, failed};
 use std::path::PathBuf;
 use std::process::Command;
@@ -61,11 +61,11 @@ pub fn clippy() -> Outcome {
     component("clippy", &["clippy", "--version"])
 }
 
+/// Builds `xtask/bindgen` as `target/tool/wasm-bindgen`.
 pub fn wasm_bindgen() -> Outcome {
-    let why = "its version must match that of wasm-bindgen in Cargo.lock";
-    // The crate's other programs, and its HTTP client, are only for running tests in browsers.
-    let only = ["--no-default-features", "--bin", "wasm-bindgen"];
-    cargo_tool("wasm-bindgen-cli", &locked_version("wasm-bindgen")?, why, &only)
+    let mut build = cargo(&["build", "--quiet", "--locked", "--target-dir", "target", "--profile", "tool"]);
+    build.args(["--package", "netsplit-bindgen"]);
+    run(build)
 }
 
 /// The tools that split and shrink the published page.
@@ -138,9 +138,9 @@ pub fn wasm_target() -> Outcome {
     install(WASM_TARGET, "the page is compiled to WebAssembly", add)
 }
 
-/// A tool from crates.io, e.g. the crate `wasm-bindgen-cli` for the program `wasm-bindgen`.
+/// Installs a tool from crates.io.
 fn cargo_tool(krate: &str, version: &str, why: &str, more: &[&str]) -> Outcome {
-    let found = installed(krate.trim_end_matches("-cli"));
+    let found = installed(krate);
     if found.as_deref() == Some(version) {
         return Ok(());
     }
@@ -153,7 +153,7 @@ fn cargo_tool(krate: &str, version: &str, why: &str, more: &[&str]) -> Outcome {
     install(&format!("{krate} {version}"), &why, add)
 }
 
-/// The version that a program reports: `wasm-bindgen 0.2.129`, `mdbook v0.5.4`.
+/// The version that a program reports: `trunk 0.21.14`, `mdbook v0.5.4`.
 fn installed(program: &str) -> Option<String> {
     let mut probe = command(program);
     probe.arg("--version");
@@ -161,8 +161,7 @@ fn installed(program: &str) -> Option<String> {
 }
 
 /// The libraries in which our tools spend their time.
-const OPTIMISED: [&str; 6] =
-    ["walrus", "wasmparser", "wasm-encoder", "wasm-bindgen-cli-support", "gimli", "id-arena"];
+const OPTIMISED: [&str; 3] = ["wasmparser", "wasm-encoder", "gimli"];
 
 fn cargo_install(krate: &str, version: &str) -> Command {
     let root = tools_root();
@@ -187,25 +186,6 @@ fn splitter() -> Outcome {
     let mut add = cargo_install(SPLITTER, SPLITTER_VERSION);
     add.args(["--features", "build-binary"]);
     install(&format!("{SPLITTER} {SPLITTER_VERSION}"), "it splits the page into modules", add)
-}
-
-/// The version of a crate in Cargo.lock.
-fn locked_version(krate: &str) -> Outcome<String> {
-    let path = root().join("Cargo.lock");
-    let lock = match std::fs::read_to_string(&path) {
-        Ok(lock) => lock,
-        Err(error) => return failed(format!("cannot read {}: {error}", path.display())),
-    };
-    match version_in_lock(&lock, krate) {
-        Some(version) => Ok(version.to_owned()),
-        None => failed(format!("Cargo.lock names no crate `{krate}`")),
-    }
-}
-
-fn version_in_lock<'a>(lock: &'a str, krate: &str) -> Option<&'a str> {
-    let name_line = format!("name = \"{krate}\"");
-    let mut lines = lock.lines().skip_while(|line| *line != name_line);
-    lines.nth(1)?.strip_prefix("version = \"")?.strip_suffix('"')
 }
 
 /// Installs the npm packages that a folder's `package-lock.json` pins.
@@ -335,17 +315,4 @@ fn as_root(words: &[&str]) -> Outcome<Command> {
     let mut command = command(words[0]);
     command.args(&words[1..]).env("DEBIAN_FRONTEND", "noninteractive");
     Ok(command)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::version_in_lock;
-
-    #[test]
-    fn the_locked_version_is_found_by_exact_crate_name() {
-        let lock = "[[package]]\nname = \"wasm-bindgen-macro\"\nversion = \"1.0.0\"\n\n\
-                    [[package]]\nname = \"wasm-bindgen\"\nversion = \"0.2.129\"\n";
-        assert_eq!(version_in_lock(lock, "wasm-bindgen"), Some("0.2.129"));
-        assert_eq!(version_in_lock(lock, "yew"), None);
-    }
 }

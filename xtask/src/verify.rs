@@ -57,8 +57,9 @@ fn slow_tier() -> Outcome<String> {
     build_native_tests()?;
     let without_browser = || {
         lints()?;
-        let second_opinion = ["test", "--locked", "--test", "stateright", "--test", "automerge"];
-        step("second opinion", cargo(&second_opinion))?;
+        let mut second_opinion = cargo(&["test", "--locked", "--features", "second-opinion"]);
+        second_opinion.args(["--test", "stateright", "--test", "automerge"]);
+        step("second opinion", second_opinion)?;
         if std::env::var_os(THOROUGH).is_some() { docs() } else { Ok(()) }
     };
     let in_browsers = || {

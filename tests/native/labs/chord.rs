@@ -84,3 +84,25 @@ fn a_lookup_routes_around_only_the_crashed_node() {
     let detours = played.facts("chord.goes-round");
     assert!(!detours.is_empty() && detours.iter().all(|facts| facts[1] == "n2"), "{detours:?}");
 }
+
+mod ring {
+    use netsplit_storage::chord::ring::*;
+
+    #[test]
+    fn intervals_wrap_around_the_ring() {
+        let cases = [
+            (5, 3, 8, true),
+            (8, 3, 8, true),
+            (3, 3, 8, false),
+            (9, 3, 8, false),
+            (1, 8, 3, true),
+            (9, 8, 3, true),
+            (5, 8, 3, false),
+        ];
+        for (id, from, to, wanted) in cases {
+            assert_eq!(within(id, from, to), wanted, "{id} in ({from}, {to}]");
+        }
+        assert!(within(4, 4, 4) && within(5, 4, 4) && !between(4, 4, 4) && between(5, 4, 4));
+        assert!(!between(8, 3, 8) && between(7, 3, 8));
+    }
+}

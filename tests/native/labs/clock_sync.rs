@@ -140,3 +140,61 @@ fn a_master_leaves_its_own_wrong_clock_out_of_the_average() {
     assert!(!played.told("clock-sync.leaves-itself-out").is_empty());
     assert!(played.facts("clock-sync.left-out").iter().all(|facts| facts[0] != facts[1]));
 }
+
+mod agreement {
+    use netsplit_time::clock_sync::agreement::*;
+
+    #[test]
+    fn an_offset_needs_a_majority_of_overlapping_intervals() {
+        assert_eq!(majority_offset(&[(-5, 5), (0, 8), (3, 12), (400, 410)], 4), Some((4, 2)));
+        assert_eq!(majority_offset(&[(-5, 5), (400, 410)], 2), None);
+        assert_eq!(majority_offset(&[(7, 9)], 1), Some((8, 2)));
+        assert_eq!(majority_offset(&[(7, 9)], 4), None);
+        assert_eq!(majority_offset(&[], 0), None);
+    }
+
+    /// Either of the two clocks that replied might be the wrong one, so the bound covers both intervals.
+    #[test]
+    fn two_of_three_are_a_majority_if_they_agree() {
+        assert_eq!(majority_offset(&[(0, 10), (6, 30)], 3), Some((8, 23)));
+        assert_eq!(majority_offset(&[(0, 10), (400, 410)], 3), None);
+        assert_eq!(majority_offset(&[(0, 10), (0, 10), (400, 410)], 5), None);
+    }
+
+    /// One of three intervals is wrong but overlaps a wide interval, so the true offset could be at either
+    /// end.
+    #[test]
+    fn an_ambiguous_overlap_widens_the_error_bound() {
+        let (offset, error) = majority_offset(&[(0, 10), (0, 400), (390, 400)], 4).unwrap();
+        assert!((offset - 5).unsigned_abs() <= error && error >= 390, "{offset} ± {error}");
+    }
+}
+
+mod sample {
+    use netsplit_time::clock_sync::Config;
+    use netsplit_time::clock_sync::sample::*;
+
+    /// A reply that takes 30 ms longer than its request makes the server's clock seem 15 ms behind.
+    #[test]
+    fn asymmetric_delays_cause_an_error_of_half_their_difference() {
+        let even = Sample::of(100_000, 610_000, 612_000, 122_000);
+        assert_eq!((even.offset, even.delay), (500_000, 20_000));
+        let uneven = Sample::of(100_000, 610_000, 612_000, 152_000);
+        assert_eq!((uneven.offset, uneven.delay), (485_000, 50_000));
+        let config = Config { drift: 0, ..Config::default() };
+        assert_eq!(uneven.error(152_000, &config), 15_002);
+    }
+}
+
+mod software_clock {
+    use netsplit_time::clock_sync::software_clock::*;
+
+    #[test]
+    fn a_slewed_clock_never_jumps() {
+        let mut clock = SoftwareClock { correction: 100, slewing: None };
+        assert_eq!(clock.slew(1_000, 40), 120);
+        assert_eq!([1_000, 1_060, 1_120, 1_200].map(|at| clock.reading(at)), [1_100, 1_130, 1_160, 1_240]);
+        assert_eq!(clock.slew(1_200, 90), 100);
+        assert_eq!([1_200, 1_240, 1_400].map(|at| clock.reading(at)), [1_240, 1_300, 1_490]);
+    }
+}

@@ -295,3 +295,40 @@ fn no_label_in_the_diagram_extends_into_the_next_chunk() {
     assert!(labels.iter().all(|(x, _, text)| x + clock_width(text) / 2.0 < CHUNK));
     assert!(labels.iter().any(|(x, _, text)| *x < clock_width(text) / 2.0), "some label spans two pieces");
 }
+
+mod hybrid_clock {
+    use netsplit_time::clocks::hybrid_clock::*;
+
+    #[test]
+    fn a_receive_event_follows_the_four_cases_in_the_paper() {
+        let at = |(l, c)| HybridClock { l, c };
+        for (own, message, pt, after) in [
+            ((10, 2), (10, 5), 9, (10, 6)),
+            ((10, 2), (8, 5), 10, (10, 3)),
+            ((8, 7), (10, 5), 10, (10, 6)),
+            ((10, 2), (10, 5), 11, (11, 0)),
+        ] {
+            let mut clock = at(own);
+            clock.tick(pt);
+            clock.merge(at(message));
+            assert_eq!(clock, at(after));
+        }
+    }
+}
+
+mod lamport_clock {
+    use netsplit_time::clocks::Config;
+    use netsplit_time::clocks::lamport_clock::*;
+
+    /// A receipt is an event, too, so the result is max(local, received) + 1.
+    #[test]
+    fn a_receive_event_takes_the_maximum_and_adds_one() {
+        let config = Config::default();
+        for (local, received, after) in [(0, 4, 5), (4, 4, 5), (7, 4, 8)] {
+            let mut c = local;
+            ir1(&mut c, &config);
+            ir2_b(&mut c, received, &config);
+            assert_eq!(c, after);
+        }
+    }
+}

@@ -151,3 +151,32 @@ fn duplicated_heartbeats_do_not_slow_phi_accrual_down() {
     };
     assert!(suspected_at(10_000).abs_diff(suspected_at(0)) < 50);
 }
+
+mod accrual {
+    use netsplit_membership::detectors::Config;
+    use netsplit_sim::Micros;
+    use netsplit_membership::detectors::accrual::*;
+
+    #[test]
+    fn phi_reaches_each_threshold_at_its_timeout() {
+        let estimate = Estimate { mean: 500_000, deviation: 100_000 };
+        for threshold in 1..=LATENESS.len() as u64 {
+            let phi = estimate.phi(estimate.timeout(threshold));
+            assert!((phi - threshold as f64).abs() < 0.01, "φ = {phi} instead of {threshold}");
+        }
+    }
+
+    #[test]
+    fn irregular_heartbeats_lengthen_the_timeout() {
+        let config = Config { every: 200_000, ..Config::default() };
+        let timeout = |lateness: Micros| {
+            let mut window = SamplingWindow::default();
+            for nth in 0..=10 {
+                window.record_arrival(nth * config.every + nth % 2 * lateness, &config);
+            }
+            window.estimate(&config).timeout(8)
+        };
+        assert_eq!(timeout(0), 200_000 + 25_000 * 5_612 / 1_000);
+        assert_eq!(timeout(150_000), 200_000 + 150_000 * 5_612 / 1_000);
+    }
+}

@@ -132,3 +132,34 @@ fn a_version_that_no_replica_has_confirmed_makes_none_stale() {
     assert_eq!((told("dfs.takes-back").len(), told("dfs.discards").len()), (2, 0));
     assert!(matches!(&told("dfs.reads")[..], [(_, facts)] if facts[1] == "ann 1"));
 }
+
+mod placement {
+    use netsplit_storage::dfs::{Config, FIRST_CLIENT, rack};
+    use netsplit_sim::NodeId;
+    use netsplit_storage::dfs::placement::*;
+
+    #[test]
+    fn one_replica_is_on_the_writers_rack_and_two_share_another() {
+        let config = Config::default();
+        for (writer, chunk) in [(1, 0), (1, 1), (2, 0), (2, 5)] {
+            let racks: Vec<u16> =
+                for_new_chunk(NodeId(writer), chunk, &config).into_iter().map(rack).collect();
+            assert_eq!(racks[0], writer - FIRST_CLIENT.0);
+            assert!(racks[1] == racks[2] && racks[0] != racks[1], "{racks:?}");
+        }
+    }
+}
+
+mod recent_interval {
+    use netsplit_storage::recent_interval::*;
+
+    #[test]
+    fn a_long_interval_is_forgotten_in_time() {
+        let mut recent = RecentInterval::default();
+        let longest = [90, 5, 5, 5].map(|interval| {
+            recent.note(interval, 10);
+            recent.longest
+        });
+        assert_eq!(longest, [90, 90, 90, 5]);
+    }
+}

@@ -273,3 +273,46 @@ fn random_schedules_violate_nothing_that_their_settings_guarantee() {
 fn logs_still_match_when_crashes_lose_unflushed_records() {
     hold(&[("flush_interval", 300_000)]);
 }
+
+mod epochs {
+    use netsplit_replication::isr::Log;
+    use netsplit_replication::isr::epochs::*;
+    use netsplit_replication::isr::{Entry, Record};
+    use netsplit_sim::NodeId;
+
+    fn log(epochs: &[u64]) -> Log {
+        let record = Record { producer: NodeId(0), session: 1, sequence: 1, value: "a".into() };
+        epochs.iter().map(|term| Entry { term: *term, command: record.clone() }).collect()
+    }
+
+    /// Queries and truncates until the logs are known to match, as a follower does, and returns the resulting
+    /// length.
+    fn truncated(follower: &[u64], leader: &[u64]) -> u64 {
+        let (mut own, leader) = (log(follower), log(leader));
+        while own.last_index() > 0 {
+            let (offset, agree) = truncation(&own, end_of_epoch(&leader, own.last_term()));
+            own.delete_from(offset + 1);
+            if agree {
+                break;
+            }
+        }
+        own.last_index()
+    }
+
+    #[test]
+    fn an_epoch_ends_where_the_next_begins() {
+        let log = log(&[1, 1, 3, 3, 3, 6]);
+        let end = |epoch| (end_of_epoch(&log, epoch).leader_epoch, end_of_epoch(&log, epoch).end_offset);
+        assert_eq!([0, 1, 2, 3, 5, 6, 9].map(end), [(0, 0), (1, 2), (1, 2), (3, 5), (3, 5), (6, 6), (6, 6)]);
+    }
+
+    #[test]
+    fn a_follower_truncates_its_log_to_the_common_prefix() {
+        assert_eq!(truncated(&[1, 1], &[1, 1, 1]), 2, "it is only behind");
+        assert_eq!(truncated(&[1, 1], &[1, 2]), 1, "scenario 2 of KIP-101");
+        assert_eq!(truncated(&[1, 1, 2, 2], &[1, 1, 1, 3]), 2, "fast leader changes: KIP-279");
+        assert_eq!(truncated(&[1, 3, 5], &[1, 2, 4]), 1, "it has to ask more than once");
+        assert_eq!(truncated(&[2], &[1]), 0);
+        assert_eq!(truncated(&[1], &[]), 0);
+    }
+}

@@ -69,3 +69,14 @@ fn tasks_begun_at_a_slower_setting_cause_no_violation() {
         scripted(lab("mapreduce"), &[("word", 10_000_000)], 1, &[(500, set("word", 40_000))], 32_000);
     assert!(played.violated().is_empty());
 }
+
+mod word_count {
+    use netsplit_storage::mapreduce::word_count::*;
+
+    #[test]
+    fn words_are_counted() {
+        let counted = reduce(&map(&words("Humpty Dumpty sat; Humpty Dumpty fell. It's the king's men!")));
+        let count = |word: &str| counted.0.iter().find(|(known, _)| known == word).map(|(_, count)| *count);
+        assert_eq!(["humpty", "it's", "king's", "hum"].map(count), [Some(2), Some(1), Some(1), None]);
+    }
+}

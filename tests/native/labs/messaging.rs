@@ -137,3 +137,21 @@ fn every_order_ends_when_orders_are_partitioned_by_customer() {
     let ends = verdicts.iter().find(|verdict| verdict.property.label.id() == "Every Order Ends");
     assert_eq!(ends.map(|verdict| verdict.standing), Some(PropertyStatus::Holds));
 }
+
+mod window {
+    use netsplit_services::messaging::Order;
+    use netsplit_services::messaging::window::*;
+
+    #[test]
+    fn an_out_of_order_message_is_buffered_until_its_turn() {
+        let order = |serial| Order { serial, customer: 0 };
+        let mut early = ReorderBuffer::default();
+        assert_eq!(early.classify(order(2), 1), Arrival::Early);
+        early.keep(order(2), true);
+        assert_eq!(
+            [1, 2].map(|serial| early.classify(order(serial), 1)),
+            [Arrival::InOrder, Arrival::Duplicate]
+        );
+        assert_eq!((early.take(2), early.take(3), early.count()), (Some((order(2), true)), None, 0));
+    }
+}

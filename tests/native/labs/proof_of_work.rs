@@ -181,3 +181,50 @@ fn forks_are_as_frequent_as_calculated() {
 fn selfish_mining_revenue_matches_the_formula() {
     agrees("selfish-mining", &[("alpha", "20, 33.33"), ("trials", "8")]);
 }
+
+mod odds {
+    use netsplit_consensus::proof_of_work::odds::*;
+
+    /// Nakamoto 2008, §11: the tables for q = 0.1 and 0.3.
+    #[test]
+    fn catch_up_probabilities_match_nakamotos_table() {
+        let tenth = [
+            1.0,
+            0.204_587_3,
+            0.050_977_9,
+            0.013_172_2,
+            0.003_455_2,
+            0.000_913_7,
+            0.000_242_8,
+            0.000_064_7,
+            0.000_017_3,
+            0.000_004_6,
+            0.000_001_2,
+        ];
+        for (z, known) in (0..).zip(tenth) {
+            assert!((nakamoto(0.1, z) - known).abs() < 5.1e-8, "z = {z}: {}", nakamoto(0.1, z));
+        }
+        for (z, known) in [(5, 0.177_352_3), (10, 0.041_660_5), (25, 0.000_613_2), (50, 0.000_000_6)] {
+            assert!((nakamoto(0.3, z) - known).abs() < 5.1e-8, "z = {z}: {}", nakamoto(0.3, z));
+        }
+    }
+
+    /// Rosenfeld 2014, Table 1, for q = 10%. The paper gives the values as percentages.
+    #[test]
+    fn exact_probabilities_match_rosenfelds_table() {
+        for (z, known) in [(1, 0.2), (2, 0.056), (3, 0.017_12), (4, 0.005_46), (5, 0.001_78), (6, 0.000_59)] {
+            assert!((rosenfeld(0.1, z) - known).abs() < 5.1e-6, "z = {z}: {}", rosenfeld(0.1, z));
+        }
+    }
+
+    /// Eyal and Sirer 2014, §4: selfish mining pays above a third of the hash rate, or above a quarter if
+    /// half of the honest miners back the pool.
+    #[test]
+    fn selfish_mining_pays_only_above_the_threshold() {
+        for (alpha, gamma) in [(1.0 / 3.0, 0.0), (0.25, 0.5)] {
+            assert!((selfish_revenue(alpha, gamma) - alpha).abs() < 1e-12);
+            assert!(selfish_revenue(alpha + 0.01, gamma) > alpha + 0.01);
+            assert!(selfish_revenue(alpha - 0.01, gamma) < alpha - 0.01);
+        }
+    }
+}

@@ -524,3 +524,46 @@ fn a_sloppy_quorum_fails_when_no_node_is_left() {
     let stand_ins = played.told("quorum.turns-to").len() + played.told("quorum.walks-on").len();
     assert_eq!((stand_ins, played.milestones("no quorum")), (7 - 3, 1));
 }
+
+mod experiment_trials {
+    use netsplit_replication::quorum::wars::Distribution;
+    use netsplit_replication::quorum::lab::experiments::*;
+
+    /// The t computed by the trials predicts how often a read that is actually delayed returns fresh data.
+    #[test]
+    fn trials_predict_how_often_a_delayed_read_is_fresh() {
+        const TRIALS: u64 = 2_000;
+        for (distribution, r, w, waits) in [
+            (Distribution::Ssd, 1, 1, [100, 400]),
+            (Distribution::Disk, 1, 1, [2_000, 8_000]),
+            (Distribution::Disk, 2, 1, [1_000, 4_000]),
+        ] {
+            let trial = Staleness { distribution, n: 3, r, w };
+            let trial = &trial;
+            let seen = |wait| move |seed| trial.write_and_read(seed, wait).expect("it is answered");
+            let first: Vec<Seen> = (0..TRIALS).map(seen(0)).collect();
+            assert!(first.iter().all(|seen| seen.consistent == (seen.t == 0)));
+            for wait in waits {
+                let said = first.iter().filter(|seen| seen.t <= wait).count() as f64;
+                let found =
+                    (TRIALS..2 * TRIALS).map(seen(wait)).filter(|seen| seen.consistent).count() as f64;
+                // Each count has a standard deviation of at most √`TRIALS` / 2, which gives this bound for
+                // their difference.
+                let error = libm::sqrt(TRIALS as f64 / 2.0);
+                assert!(
+                    (said - found).abs() < 3.0 * error,
+                    "{distribution:?} {r} {w} {wait}: {said} against {found}"
+                );
+            }
+        }
+    }
+
+    #[test]
+    fn overlapping_quorums_are_never_stale() {
+        for (r, w) in [(2, 2), (3, 1), (1, 3)] {
+            let trial = Staleness { distribution: Distribution::Disk, n: 3, r, w };
+            let consistent = |seed| trial.write_and_read(seed, 0).is_some_and(|seen| seen.consistent);
+            assert!((0..300).all(consistent), "R = {r}, W = {w}");
+        }
+    }
+}

@@ -80,3 +80,20 @@ fn a_retransmission_expires_sooner_than_the_first_copy() {
     };
     assert_eq!(["on", "off"].map(violations), [(0, 0), (1, 1)]);
 }
+
+mod stubs {
+    use netsplit_services::rpc::stubs::*;
+
+    #[test]
+    fn calls_and_replies_survive_marshalling_and_unmarshalling() {
+        let id = CallId { conversation: 2, sequence: 0x0102_0304 };
+        for (procedure, time_left) in [(Procedure::Pay, None), (Procedure::Paid, Some(150_000))] {
+            let call = Call { export: 1, id, procedure, order: 7, attempt: 1, time_left };
+            assert_eq!(Call::unpack(&call.pack()), Some(call));
+        }
+        let reply = Reply { id, result: 80 };
+        assert_eq!(Reply::unpack(&reply.pack()), Some(reply));
+        assert_eq!(reply.pack().hex(), "00000002 01020304 00000050");
+        assert_eq!(Call::unpack(&reply.pack()), None);
+    }
+}

@@ -91,3 +91,24 @@ fn the_file_has_as_many_pieces_as_the_setting_says() {
     let played = scripted(lab("swarm"), &[("pieces", 100), ("peers", 2)], 1, &[], 40_000);
     assert_eq!((played.milestones("piece"), played.milestones("has it all")), (200, 2));
 }
+
+mod torrent {
+    use netsplit_storage::swarm::torrent::*;
+
+    #[test]
+    fn pieces_make_up_the_text_and_match_their_hashes() {
+        let (torrent, pieces) = Torrent::of("Viele Hände", 4, 1);
+        assert_eq!(pieces.iter().map(|(_, text)| text.as_str()).collect::<String>(), "Viele Hände");
+        assert!(pieces.iter().all(|(piece, text)| torrent.is_valid(*piece, text)));
+        assert!(!torrent.is_valid(0, "?"));
+    }
+
+    #[test]
+    fn a_short_text_is_repeated() {
+        let (_, pieces) = Torrent::of("ab", 5, 1);
+        assert_eq!(
+            pieces.iter().map(|(_, text)| text.as_str()).collect::<Vec<_>>(),
+            ["a", "b", " ", "a", "b"]
+        );
+    }
+}

@@ -130,3 +130,15 @@ fn the_sampled_flag_is_lost_with_the_context() {
 fn tail_sampling_gets_every_span_whatever_the_sampling_rate() {
     assert!(is_recorded_together(&*one_order(r#""tail": "on", "share": "10", "decision": "off""#, 1_000)));
 }
+
+mod skew {
+    use netsplit_services::tracing::skew::*;
+
+    #[test]
+    fn a_child_span_is_shifted_by_jaegers_clock_skew_rules() {
+        assert_eq!(shifted((20, 30), (10, 50)), (20, 30));
+        assert_eq!(shifted((5, 15), (10, 50)), (25, 35));
+        assert_eq!(shifted((5, 95), (10, 50)), (10, 100));
+        assert_eq!(shifted((30, 95), (10, 50)), (30, 95));
+    }
+}

@@ -4,5 +4,5 @@ pub mod chord;
 pub mod dfs;
 pub mod mapreduce;
 pub mod placement;
-mod recent_interval;
+pub mod recent_interval;
 pub mod swarm;

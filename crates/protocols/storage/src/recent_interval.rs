@@ -22,18 +22,3 @@ impl RecentInterval {
         }
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_long_interval_is_forgotten_in_time() {
-        let mut recent = RecentInterval::default();
-        let longest = [90, 5, 5, 5].map(|interval| {
-            recent.note(interval, 10);
-            recent.longest
-        });
-        assert_eq!(longest, [90, 90, 90, 5]);
-    }
-}

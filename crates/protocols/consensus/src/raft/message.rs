@@ -3,7 +3,7 @@
 //! An RPC layer matches each reply to its request. These messages are datagrams, so a reply has to identify
 //! its request itself.
 
-use super::disk::{Entry};
+use super::disk::Entry;
 use super::snapshot::Snapshot;
 use netsplit_kit::client::Answer;
 use netsplit_kit::kv::{Op, RequestId};

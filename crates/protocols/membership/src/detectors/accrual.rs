@@ -15,7 +15,7 @@ const WINDOW: usize = 32;
 /// estimate.
 const OUTAGE_PERIODS: u64 = 4;
 /// How many standard deviations late a heartbeat is when φ reaches 1, 2, 3…, in thousandths.
-const LATENESS: [u64; 12] =
+pub const LATENESS: [u64; 12] =
     [1_282, 2_326, 3_090, 3_719, 4_265, 4_753, 5_199, 5_612, 5_998, 6_361, 6_706, 7_034];
 
 /// The latest intervals between one member's heartbeats.
@@ -81,32 +81,4 @@ impl Estimate {
 pub fn max_timeout(config: &Config) -> Micros {
     let longest = OUTAGE_PERIODS * config.every;
     Estimate { mean: longest, deviation: longest / 2 }.timeout(LATENESS.len() as u64)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn phi_reaches_each_threshold_at_its_timeout() {
-        let estimate = Estimate { mean: 500_000, deviation: 100_000 };
-        for threshold in 1..=LATENESS.len() as u64 {
-            let phi = estimate.phi(estimate.timeout(threshold));
-            assert!((phi - threshold as f64).abs() < 0.01, "φ = {phi} instead of {threshold}");
-        }
-    }
-
-    #[test]
-    fn irregular_heartbeats_lengthen_the_timeout() {
-        let config = Config { every: 200_000, ..Config::default() };
-        let timeout = |lateness: Micros| {
-            let mut window = SamplingWindow::default();
-            for nth in 0..=10 {
-                window.record_arrival(nth * config.every + nth % 2 * lateness, &config);
-            }
-            window.estimate(&config).timeout(8)
-        };
-        assert_eq!(timeout(0), 200_000 + 25_000 * 5_612 / 1_000);
-        assert_eq!(timeout(150_000), 200_000 + 150_000 * 5_612 / 1_000);
-    }
 }

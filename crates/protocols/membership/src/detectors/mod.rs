@@ -11,7 +11,7 @@
 //! Unlike in SWIM, a member that was declared dead is still pinged now and then, so that the two sides of a partition
 //! find each other again.
 
-mod accrual;
+pub mod accrual;
 mod applications;
 mod dissemination;
 mod heartbeats;

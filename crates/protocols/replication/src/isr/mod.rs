@@ -23,7 +23,7 @@ mod consumer;
 mod controller;
 mod disk;
 mod election;
-mod epochs;
+pub mod epochs;
 mod fetcher;
 mod fetching;
 mod follower;

@@ -35,7 +35,7 @@ mod session;
 pub mod story;
 mod tombstones;
 mod versioning;
-mod wars;
+pub mod wars;
 
 pub use client::{Client, ClientOutcome, Memory};
 pub use coordinator::{ActiveRequest, RequestKind};

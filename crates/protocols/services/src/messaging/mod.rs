@@ -25,7 +25,7 @@ mod queue;
 mod sharing;
 mod shop;
 pub mod story;
-mod window;
+pub mod window;
 
 pub use disk::{Disk, Job, Order};
 pub use message::Message;

@@ -41,21 +41,3 @@ impl ReorderBuffer {
         self.0.len()
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn an_out_of_order_message_is_buffered_until_its_turn() {
-        let order = |serial| Order { serial, customer: 0 };
-        let mut early = ReorderBuffer::default();
-        assert_eq!(early.classify(order(2), 1), Arrival::Early);
-        early.keep(order(2), true);
-        assert_eq!(
-            [1, 2].map(|serial| early.classify(order(serial), 1)),
-            [Arrival::InOrder, Arrival::Duplicate]
-        );
-        assert_eq!((early.take(2), early.take(3), early.count()), (Some((order(2), true)), None, 0));
-    }
-}

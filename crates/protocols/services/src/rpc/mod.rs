@@ -24,7 +24,7 @@ mod message;
 pub mod parameters;
 mod properties;
 pub mod story;
-mod stubs;
+pub mod stubs;
 
 pub use callee::{Callee, Execution, LastCall};
 pub use caller::{Caller, Deadline, PendingCall};

@@ -22,7 +22,7 @@ mod message;
 pub mod parameters;
 mod properties;
 mod service;
-mod skew;
+pub mod skew;
 mod span;
 pub mod story;
 

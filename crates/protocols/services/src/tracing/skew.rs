@@ -10,7 +10,7 @@ use super::Span;
 pub type Times = (i64, i64);
 
 /// Shifts a child span into its parent, unless it already lies within the parent.
-fn shifted(child: Times, parent: Times) -> Times {
+pub fn shifted(child: Times, parent: Times) -> Times {
     if child.0 >= parent.0 && child.1 <= parent.1 {
         return child;
     }
@@ -33,18 +33,5 @@ fn shifted_with_parents(place: usize, spans: &[Span], depth: usize) -> Times {
     match parent {
         Some(parent) if depth > 0 => shifted(own, shifted_with_parents(parent, spans, depth - 1)),
         _ => own,
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_child_span_is_shifted_by_jaegers_clock_skew_rules() {
-        assert_eq!(shifted((20, 30), (10, 50)), (20, 30));
-        assert_eq!(shifted((5, 15), (10, 50)), (25, 35));
-        assert_eq!(shifted((5, 95), (10, 50)), (10, 100));
-        assert_eq!(shifted((30, 95), (10, 50)), (30, 95));
     }
 }

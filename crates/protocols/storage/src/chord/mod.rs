@@ -27,7 +27,7 @@ mod lookup;
 mod message;
 pub mod parameters;
 mod properties;
-mod ring;
+pub mod ring;
 mod stabilise;
 pub mod story;
 

@@ -48,26 +48,3 @@ pub fn within(id: u32, from: u32, to: u32) -> bool {
 pub fn between(id: u32, from: u32, to: u32) -> bool {
     id != to && within(id, from, to)
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn intervals_wrap_around_the_ring() {
-        let cases = [
-            (5, 3, 8, true),
-            (8, 3, 8, true),
-            (3, 3, 8, false),
-            (9, 3, 8, false),
-            (1, 8, 3, true),
-            (9, 8, 3, true),
-            (5, 8, 3, false),
-        ];
-        for (id, from, to, wanted) in cases {
-            assert_eq!(within(id, from, to), wanted, "{id} in ({from}, {to}]");
-        }
-        assert!(within(4, 4, 4) && within(5, 4, 4) && !between(4, 4, 4) && between(5, 4, 4));
-        assert!(!between(8, 3, 8) && between(7, 3, 8));
-    }
-}

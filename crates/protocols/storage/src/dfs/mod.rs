@@ -26,7 +26,7 @@ mod master;
 mod message;
 mod nfs;
 pub mod parameters;
-mod placement;
+pub mod placement;
 mod properties;
 pub mod story;
 

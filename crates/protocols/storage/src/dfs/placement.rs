@@ -25,19 +25,3 @@ pub fn next_server(members: &[NodeId], alive: &[NodeId], config: &Config) -> Opt
     let elsewhere = |server: &NodeId| !racks.contains(&rack(*server)) && config.spread;
     free().find(elsewhere).or_else(|| free().next())
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn one_replica_is_on_the_writers_rack_and_two_share_another() {
-        let config = Config::default();
-        for (writer, chunk) in [(1, 0), (1, 1), (2, 0), (2, 5)] {
-            let racks: Vec<u16> =
-                for_new_chunk(NodeId(writer), chunk, &config).into_iter().map(rack).collect();
-            assert_eq!(racks[0], writer - FIRST_CLIENT.0);
-            assert!(racks[1] == racks[2] && racks[0] != racks[1], "{racks:?}");
-        }
-    }
-}

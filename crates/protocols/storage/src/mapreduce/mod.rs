@@ -22,7 +22,7 @@ mod message;
 pub mod parameters;
 mod properties;
 pub mod story;
-mod word_count;
+pub mod word_count;
 mod worker;
 
 pub use job::{Job, Status, Task};

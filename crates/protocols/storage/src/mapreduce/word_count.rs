@@ -82,15 +82,3 @@ pub fn partition(word: &str, parts: u64) -> u32 {
     let hash = word.bytes().fold(0, |hash, byte| scramble_bits(hash ^ u64::from(byte)));
     (hash % parts.max(1)) as u32
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn words_are_counted() {
-        let counted = reduce(&map(&words("Humpty Dumpty sat; Humpty Dumpty fell. It's the king's men!")));
-        let count = |word: &str| counted.0.iter().find(|(known, _)| known == word).map(|(_, count)| *count);
-        assert_eq!(["humpty", "it's", "king's", "hum"].map(count), [Some(2), Some(1), Some(1), None]);
-    }
-}

@@ -23,7 +23,7 @@ mod peer;
 mod properties;
 mod selection;
 pub mod story;
-mod torrent;
+pub mod torrent;
 
 pub use choking::Reason;
 pub use message::Message;

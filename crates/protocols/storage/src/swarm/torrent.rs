@@ -39,25 +39,3 @@ impl Torrent {
         self.hashes.len()
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn pieces_make_up_the_text_and_match_their_hashes() {
-        let (torrent, pieces) = Torrent::of("Viele Hände", 4, 1);
-        assert_eq!(pieces.iter().map(|(_, text)| text.as_str()).collect::<String>(), "Viele Hände");
-        assert!(pieces.iter().all(|(piece, text)| torrent.is_valid(*piece, text)));
-        assert!(!torrent.is_valid(0, "?"));
-    }
-
-    #[test]
-    fn a_short_text_is_repeated() {
-        let (_, pieces) = Torrent::of("ab", 5, 1);
-        assert_eq!(
-            pieces.iter().map(|(_, text)| text.as_str()).collect::<Vec<_>>(),
-            ["a", "b", " ", "a", "b"]
-        );
-    }
-}

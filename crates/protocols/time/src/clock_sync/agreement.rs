@@ -33,33 +33,3 @@ pub fn majority_offset(intervals: &[Interval], all: usize) -> Option<(i64, u64)>
     let offset = i64::midpoint(low, high);
     (count >= right).then(|| (offset, offset.abs_diff(first).max(offset.abs_diff(last)) + 1))
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn an_offset_needs_a_majority_of_overlapping_intervals() {
-        assert_eq!(majority_offset(&[(-5, 5), (0, 8), (3, 12), (400, 410)], 4), Some((4, 2)));
-        assert_eq!(majority_offset(&[(-5, 5), (400, 410)], 2), None);
-        assert_eq!(majority_offset(&[(7, 9)], 1), Some((8, 2)));
-        assert_eq!(majority_offset(&[(7, 9)], 4), None);
-        assert_eq!(majority_offset(&[], 0), None);
-    }
-
-    /// Either of the two clocks that replied might be the wrong one, so the bound covers both intervals.
-    #[test]
-    fn two_of_three_are_a_majority_if_they_agree() {
-        assert_eq!(majority_offset(&[(0, 10), (6, 30)], 3), Some((8, 23)));
-        assert_eq!(majority_offset(&[(0, 10), (400, 410)], 3), None);
-        assert_eq!(majority_offset(&[(0, 10), (0, 10), (400, 410)], 5), None);
-    }
-
-    /// One of three intervals is wrong but overlaps a wide interval, so the true offset could be at either
-    /// end.
-    #[test]
-    fn an_ambiguous_overlap_widens_the_error_bound() {
-        let (offset, error) = majority_offset(&[(0, 10), (0, 400), (390, 400)], 4).unwrap();
-        assert!((offset - 5).unsigned_abs() <= error && error >= 390, "{offset} ± {error}");
-    }
-}

@@ -16,7 +16,7 @@
 //! drift between requests. The drift is a thousand times that of a real quartz oscillator, which would be too
 //! small to see.
 
-mod agreement;
+pub mod agreement;
 mod berkeley;
 mod computer;
 mod job;
@@ -24,8 +24,8 @@ pub mod lab;
 mod message;
 pub mod parameters;
 mod properties;
-mod sample;
-mod software_clock;
+pub mod sample;
+pub mod software_clock;
 pub mod story;
 mod time_server;
 

@@ -43,19 +43,3 @@ impl Sample {
 pub fn best(samples: &[Sample], now: Micros, config: &Config) -> Option<Sample> {
     samples.iter().copied().min_by_key(|sample| sample.error(now, config))
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    /// A reply that takes 30 ms longer than its request makes the server's clock seem 15 ms behind.
-    #[test]
-    fn asymmetric_delays_cause_an_error_of_half_their_difference() {
-        let even = Sample::of(100_000, 610_000, 612_000, 122_000);
-        assert_eq!((even.offset, even.delay), (500_000, 20_000));
-        let uneven = Sample::of(100_000, 610_000, 612_000, 152_000);
-        assert_eq!((uneven.offset, uneven.delay), (485_000, 50_000));
-        let config = Config { drift: 0, ..Config::default() };
-        assert_eq!(uneven.error(152_000, &config), 15_002);
-    }
-}

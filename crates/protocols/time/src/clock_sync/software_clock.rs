@@ -51,17 +51,3 @@ impl SoftwareClock {
         }
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_slewed_clock_never_jumps() {
-        let mut clock = SoftwareClock { correction: 100, slewing: None };
-        assert_eq!(clock.slew(1_000, 40), 120);
-        assert_eq!([1_000, 1_060, 1_120, 1_200].map(|at| clock.reading(at)), [1_100, 1_130, 1_160, 1_240]);
-        assert_eq!(clock.slew(1_200, 90), 100);
-        assert_eq!([1_200, 1_240, 1_400].map(|at| clock.reading(at)), [1_240, 1_300, 1_490]);
-    }
-}

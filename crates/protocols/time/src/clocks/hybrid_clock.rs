@@ -36,24 +36,3 @@ impl fmt::Display for HybridClock {
         write!(f, "({} ms, {})", self.l, self.c)
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_receive_event_follows_the_four_cases_in_the_paper() {
-        let at = |(l, c)| HybridClock { l, c };
-        for (own, message, pt, after) in [
-            ((10, 2), (10, 5), 9, (10, 6)),
-            ((10, 2), (8, 5), 10, (10, 3)),
-            ((8, 7), (10, 5), 10, (10, 6)),
-            ((10, 2), (10, 5), 11, (11, 0)),
-        ] {
-            let mut clock = at(own);
-            clock.tick(pt);
-            clock.merge(at(message));
-            assert_eq!(clock, at(after));
-        }
-    }
-}

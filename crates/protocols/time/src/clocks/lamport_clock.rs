@@ -25,20 +25,3 @@ pub fn ir2_b(c: &mut u32, tm: u32, config: &Config) {
 pub fn total_order(clock: &LogicalClock, process: NodeId) -> (u32, NodeId) {
     (clock.lamport, process)
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    /// A receipt is an event, too, so the result is max(local, received) + 1.
-    #[test]
-    fn a_receive_event_takes_the_maximum_and_adds_one() {
-        let config = Config::default();
-        for (local, received, after) in [(0, 4, 5), (4, 4, 5), (7, 4, 8)] {
-            let mut c = local;
-            ir1(&mut c, &config);
-            ir2_b(&mut c, received, &config);
-            assert_eq!(c, after);
-        }
-    }
-}

@@ -18,9 +18,9 @@
 mod cart;
 mod disk;
 mod events;
-mod hybrid_clock;
+pub mod hybrid_clock;
 pub mod lab;
-mod lamport_clock;
+pub mod lamport_clock;
 mod message;
 pub mod parameters;
 mod properties;

@@ -100,34 +100,3 @@ impl Locks {
         self.held.iter()
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    const ONE: Tx = Tx(1);
-    const TWO: Tx = Tx(2);
-
-    fn request(on: Target, mode: Mode, duration: LockDuration) -> LockRequest {
-        LockRequest { on, mode, duration }
-    }
-
-    #[test]
-    fn shared_locks_are_compatible_and_exclusive_locks_conflict() {
-        let mut locks = Locks::default();
-        let (alice, bob) = (Target::Row(Row::ALICE), Target::Row(Row::BOB));
-        locks.grant(ONE, request(alice, Mode::Shared, LockDuration::Transaction), 0);
-        let conflicting = |locks: &Locks, on, mode| {
-            locks.conflicting(TWO, request(on, mode, LockDuration::Transaction)).count()
-        };
-        assert_eq!(conflicting(&locks, alice, Mode::Shared), 0);
-        assert_eq!(conflicting(&locks, alice, Mode::Exclusive), 1);
-        assert_eq!(conflicting(&locks, bob, Mode::Exclusive), 0);
-        locks.grant(ONE, request(alice, Mode::Exclusive, LockDuration::Statement), 0);
-        locks.release(ONE, LockDuration::Statement);
-        assert_eq!(conflicting(&locks, alice, Mode::Shared), 1, "the stronger and longer of both is kept");
-        assert_eq!(conflicting(&locks, Target::Every, Mode::Shared), 1, "a row is one of all rows");
-        locks.release(ONE, LockDuration::Transaction);
-        assert_eq!(locks.iter().count(), 0);
-    }
-}

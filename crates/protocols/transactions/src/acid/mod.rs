@@ -24,7 +24,7 @@ mod for_update;
 mod history;
 mod isolation;
 pub mod lab;
-mod locks;
+pub mod locks;
 mod message;
 pub mod parameters;
 mod phenomena;

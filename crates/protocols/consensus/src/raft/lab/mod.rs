@@ -2,7 +2,7 @@
 
 mod challenges;
 mod commands;
-mod experiments;
+pub mod experiments;
 mod fault_model;
 mod glossary;
 mod messages;

@@ -2,8 +2,8 @@
 //! dissertation.
 
 mod crash;
-mod election;
-mod split_vote;
+pub mod election;
+pub mod split_vote;
 
 use crate::raft::{Config, Raft, Role};
 use netsplit_kit::experiment::{Experiment, advance, experiment};
@@ -25,7 +25,7 @@ const CHAPTER_9: &str = "Ongaro, Consensus: Bridging Theory and Practice, 2014, 
 type Range = (Micros, Micros);
 
 /// Creates a cluster with no clients and no property monitors, because the trials need neither.
-fn cluster(mut config: Config, delays: Range, seed: u64) -> World<Raft> {
+pub fn cluster(mut config: Config, delays: Range, seed: u64) -> World<Raft> {
     let network = NetworkConfig { delay_min: delays.0, delay_max: delays.1, ..NetworkConfig::default() };
     config.clients = 0;
     World::new(config, network, seed).without_monitors()
@@ -33,7 +33,7 @@ fn cluster(mut config: Config, delays: Range, seed: u64) -> World<Raft> {
 
 /// Runs until a leader is elected, and returns the time and the term. Returns `None` if there is still no
 /// leader at `limit`.
-fn first_leader(world: &mut World<Raft>, limit: Micros) -> Option<(Micros, u64)> {
+pub fn first_leader(world: &mut World<Raft>, limit: Micros) -> Option<(Micros, u64)> {
     let leads = |slot: &&NodeState<Raft>| matches!(&slot.state, Some(Raft::Server(server)) if matches!(server.role, Role::Leader(_)));
     loop {
         let at = advance(world, limit, None)?;
@@ -72,28 +72,4 @@ fn conflict(servers: u64, up: u64, ranges: &[(&'static str, Range)]) -> Option<S
 fn range(times: Range) -> String {
     let ms = |time: Micros| marked(netsplit_sim::format_decimal(time as i64, 3));
     format!("{}–{} ms", ms(times.0), ms(times.1))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use netsplit_sim::{MS, Trace, When};
-
-    /// With servers down, the next event after an election can be a message to one of them, a long delay
-    /// later. The reported time must still be that of the election.
-    #[test]
-    fn the_measured_election_time_matches_the_story() {
-        for seed in 0..50 {
-            let begin = || {
-                let mut world = cluster(Config::default(), (30 * MS, 40 * MS), seed);
-                election::crash_all_but_first_n(3, 5, &mut world);
-                world
-            };
-            let found = first_leader(&mut begin(), 60_000 * MS).expect("three of five elect somebody");
-            let mut trace = Trace::default();
-            begin().run(When::after_all_events_at(found.0 + 50 * MS), Some(&mut trace));
-            let elected = trace.story.iter().find(|told| told.line.has_id_or_milestone("leader elected"));
-            assert_eq!(elected.map(|told| told.when.at), Some(found.0), "seed {seed}");
-        }
-    }
 }

@@ -81,23 +81,9 @@ impl SplitVoteExperiment {
 /// Returns the probability of a split vote when `up` of `n` servers are running and the latency is a fraction
 /// `l` of the timeout range. It is the sum over k from c − 1 to `up` of C(up, k) l^k (1 − l)^(up − k), where
 /// c = up − ⌊n/2⌋ + 1.
-fn chance_of_split(n: u32, up: u32, l: f64) -> f64 {
+pub fn chance_of_split(n: u32, up: u32, l: f64) -> f64 {
     let power = |base: f64, exponent: u32| (0..exponent).fold(1.0, |product, _| product * base);
     let choose = |k: u32| (0..k).fold(1.0, |product, i| product * f64::from(up - i) / f64::from(i + 1));
     let c = up - n / 2 + 1;
     (c - 1..=up).map(|k| choose(k) * power(l, k) * power(1.0 - l, up - k)).sum()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_split_vote_formula_matches_the_published_probabilities() {
-        for (latency, published) in [(0.1, 5.2), (0.2, 18.1)] {
-            let chance = 100.0 * chance_of_split(5, 4, latency);
-            assert!((chance - published).abs() <= 0.05, "{chance} %, published is {published} %");
-        }
-        assert_eq!((chance_of_split(5, 4, 0.0), chance_of_split(5, 4, 1.0)), (0.0, 1.0));
-    }
 }

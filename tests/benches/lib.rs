@@ -1,1 +1,0 @@
-//! Benchmarks, run with `cargo bench`. docs/benchmarks.md describes what they measure.
