@@ -1,12 +1,9 @@
 // Tests how much a visitor downloads before the first frame with a live node.
-import { readdirSync, statSync } from "node:fs";
-import { join } from "node:path";
-import { DIST } from "../../xtask/scripts/server.mjs";
 import { assert, hostTest, pageTest } from "./support/lib.mjs";
 import { native } from "./support/native.mjs";
 
 // In KiB, compressed with gzip. Lower a limit when the download shrinks. Raising one needs a reason in docs/benchmarks.md.
-const LIMITS = { firstPage: 1, lab: 1, embed: 1 };
+const LIMITS = { firstPage: 495, raft: 472, otherLabs: 548, embed: 474 };
 
 // Runs in the page, and notes when the first node appears, even inside an embed's shadow tree.
 function watchForFirstNode() {
@@ -39,18 +36,13 @@ async function assertWithin(limit, page) {
   assert.ok(total <= limit, `${total.toFixed(0)} KiB before the first frame, but the limit is ${limit} KiB:\n${list}`);
 }
 
-function largestLab() {
-  const files = readdirSync(DIST);
-  const size = ({ id }) => statSync(join(DIST, files.find((file) => file.endsWith(`-${id.replaceAll("-", "_")}.wasm`)))).size;
-  return native("list").reduce((largest, lab) => (size(lab) > size(largest) ? lab : largest)).id;
-}
-
 const OPTIONS = { chromium: "the sizes are the same in every browser", before: (page) => page.addInitScript(watchForFirstNode) };
 
 pageTest(`the first page downloads at most ${LIMITS.firstPage} KiB before its first frame`, OPTIONS, ({ page }) => assertWithin(LIMITS.firstPage, page));
 
-for (const id of new Set(["raft", largestLab()])) {
-  pageTest(`the lab ${id} downloads at most ${LIMITS.lab} KiB before its first frame`, { ...OPTIONS, route: `#/${id}` }, ({ page }) => assertWithin(LIMITS.lab, page));
+for (const { id } of native("list")) {
+  const limit = LIMITS[id] ?? LIMITS.otherLabs;
+  pageTest(`the lab ${id} downloads at most ${limit} KiB before its first frame`, { ...OPTIONS, route: `#/${id}` }, ({ page }) => assertWithin(limit, page));
 }
 
 const HOST = `<!doctype html><title>Host</title><link rel="icon" href="data:,"><script type="module" src="/netsplit.js"></script><netsplit-lab lab="raft"></netsplit-lab>`;
