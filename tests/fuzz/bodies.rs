@@ -100,7 +100,7 @@ fn play(scenario: &Scenario) {
     player.seek(when);
     assert_eq!(player.world().digest(), digest, "the same instant, the same state");
     let _ = netsplit_draw::export::svg(&player, &HOW);
-    let _ = netsplit_draw::out::shiviz(&player);
+    let _ = netsplit_draw::text_export::shiviz(&player);
 }
 
 const HOW: netsplit_draw::export::FigureOptions = netsplit_draw::export::FigureOptions {

@@ -3,7 +3,7 @@
 use crate::golden_files;
 use netsplit_core::player::Player;
 use netsplit_core::scenario::{Scenario, file, route};
-use netsplit_draw::out::{self, NoVectorClocks};
+use netsplit_draw::text_export::{self, NoVectorClocks};
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::process::Command;
@@ -37,9 +37,9 @@ fn the_player_and_the_command_line_export_identical_traces() {
     player.seek_time(scenario.shown.at + 2_000_000);
     player.seek(scenario.shown);
     let link = route::address(&scenario);
-    assert_eq!(out::json(&player), written(&link, "--trace"));
-    assert_eq!(out::shiviz(&player).expect("few nodes"), written(&link, "--shiviz"));
-    assert_eq!(out::json(&out::play_scenario(&scenario).expect("it fits")), out::json(&player));
+    assert_eq!(text_export::json(&player), written(&link, "--trace"));
+    assert_eq!(text_export::shiviz(&player).expect("few nodes"), written(&link, "--shiviz"));
+    assert_eq!(text_export::json(&text_export::play_scenario(&scenario).expect("it fits")), text_export::json(&player));
 }
 
 /// Parses a ShiViz log into (text, host, clock) tuples. Each event takes two lines: its text, then its host
@@ -58,7 +58,7 @@ fn events(log: &str) -> Vec<(String, String, BTreeMap<String, u64>)> {
 #[test]
 fn the_shiviz_log_has_consistent_vector_clocks() {
     let player = player(SPLIT);
-    let events = events(&out::shiviz(&player).expect("few nodes"));
+    let events = events(&text_export::shiviz(&player).expect("few nodes"));
     assert_eq!(events.len() as u64, player.current_instant().events);
     let mut counts: BTreeMap<&str, u64> = BTreeMap::new();
     for (text, host, clock) in &events {
@@ -78,20 +78,20 @@ fn shiviz_export_is_refused_for_more_than_100_nodes() {
     let file = r#"{ "version": 1, "lab": "gossip", "config": { "nodes": "101" }, "seed": 1, "inputs": [],
         "show": { "at_ms": 100 } }"#;
     let player = player(file);
-    assert_eq!(out::shiviz(&player), Err(NoVectorClocks));
+    assert_eq!(text_export::shiviz(&player), Err(NoVectorClocks));
     assert!(NoVectorClocks.to_string().contains("up to 100 nodes"));
-    assert!(out::json(&player).contains("\"lab\": \"gossip\""));
+    assert!(text_export::json(&player).contains("\"lab\": \"gossip\""));
 }
 
 #[test]
 fn export_file_names_give_the_lab_the_seed_or_scene_and_the_time() {
-    assert_eq!(out::stem(&player(SPLIT)), "raft-seed3-1.740s");
+    assert_eq!(text_export::stem(&player(SPLIT)), "raft-seed3-1.740s");
     let scene = route::parse("#/raft?scenario=figure-8").expect("a scene");
     let route::Route::Lab(scene) = scene else { panic!("a scene is of a lab") };
     let (player, _) =
         Player::from_scenario(&Scenario { shown: netsplit_sim::When::after_all_events_at(40_250), ..*scene })
             .expect("it fits its lab");
-    assert_eq!(out::stem(&player), "raft-figure-8-0.040s");
+    assert_eq!(text_export::stem(&player), "raft-figure-8-0.040s");
 }
 
 /// A run's start address reopens the same run and is short enough to type.
@@ -141,7 +141,7 @@ fn the_documentation_shows_a_real_log() {
     let example =
         doc.split("```text\n").nth(1).and_then(|rest| rest.split("```").next()).expect("an example");
     let scenario = Scenario { shown: netsplit_sim::When::after_all_events_at(300_000), ..raft() };
-    let log = out::shiviz(&out::play_scenario(&scenario).expect("it fits its lab")).expect("few nodes");
+    let log = text_export::shiviz(&text_export::play_scenario(&scenario).expect("it fits its lab")).expect("few nodes");
     let (written, shown): (Vec<&str>, Vec<&str>) = (log.lines().collect(), example.lines().collect());
     // Locate the example by its clocks, because the event text may have been reworded.
     let is_shown = |lines: &&[&str]| lines.iter().skip(1).step_by(2).eq(shown.iter().skip(1).step_by(2));
@@ -151,7 +151,7 @@ fn the_documentation_shows_a_real_log() {
         golden_files::difference("docs/traces.md", &now).as_slice(),
         "trace_export",
     );
-    let json = out::json(&out::play_scenario(&scenario).expect("it fits its lab"));
+    let json = text_export::json(&text_export::play_scenario(&scenario).expect("it fits its lab"));
     let trace: serde_json::Value = serde_json::from_str(&json).expect("JSON");
     for list in ["events", "messages", "story"] {
         for field in trace[list][0].as_object().expect("an object").keys() {

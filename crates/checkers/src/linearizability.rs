@@ -14,7 +14,7 @@
 //! searched round-robin.
 
 use super::history::{History, Op};
-use super::seen::{Bits, Configuration, SeenConfigurations};
+use super::visited::{Bits, Configuration, SeenConfigurations};
 use netsplit_kit::model::{Call, State};
 use netsplit_sim::sorted_indices;
 

@@ -13,7 +13,7 @@
 use super::clients::effect_times;
 use super::history::{History, Op};
 use super::linearizability::{self, Judged};
-use super::seen::{Bits, Configuration, SeenConfigurations};
+use super::visited::{Bits, Configuration, SeenConfigurations};
 use netsplit_kit::model::State;
 use netsplit_sim::{SortedMap, float_sort_key, sorted_indices};
 

@@ -13,7 +13,7 @@ pub mod film;
 pub mod graph;
 pub mod icons;
 pub mod numbers;
-pub mod out;
+pub mod text_export;
 pub mod own_runs;
 pub mod practice;
 pub mod qr;

@@ -1,4 +1,4 @@
-//! Imports the traces that *Export* and `netsplit run --trace` write (`draw::out::json`).
+//! Imports the traces that *Export* and `netsplit run --trace` write (`draw::text_export::json`).
 
 use super::builder::Builder;
 use super::json::{self, LineNumbers};

@@ -5,7 +5,7 @@ use crate::progress;
 use netsplit_checkers::events;
 use netsplit_core::labs::Lab;
 use netsplit_core::scenario::{EVENTS_MAX, Scenario, find_lab, route, transcript};
-use netsplit_draw::out;
+use netsplit_draw::text_export;
 use netsplit_sim::{FormattedMs, MS, Micros, Sim, StoryRecord, Trace, When};
 use serde_json::json;
 use std::fmt::Write;
@@ -92,16 +92,16 @@ fn recorded(scenario: &Scenario, args: &Args) -> Result<String, String> {
     progress::begin("recording the run");
     let shown = When { events: scenario.shown.events.min(EVENTS_MAX), ..scenario.shown };
     let player =
-        out::play_scenario(&Scenario { shown, ..scenario.clone() }).map_err(|why| why.to_string())?;
+        text_export::play_scenario(&Scenario { shown, ..scenario.clone() }).map_err(|why| why.to_string())?;
     check_reached(player.world(), scenario.shown, "--until")?;
     if let Some(why) = player.world().stuck_explanation() {
         return Err(why);
     }
     if let Some(path) = &args.trace {
-        save(path, &out::json(&player))?;
+        save(path, &text_export::json(&player))?;
     }
     if let Some(path) = &args.shiviz {
-        save(path, &out::shiviz(&player).map_err(|why| why.to_string())?)?;
+        save(path, &text_export::shiviz(&player).map_err(|why| why.to_string())?)?;
     }
     if args.transcript {
         write_history(player.world(), args)?;

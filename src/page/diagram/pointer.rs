@@ -2,7 +2,7 @@
 
 use netsplit_core::controls::{Msg, PlayerHandle, Selection};
 use netsplit_core::player::Player;
-use netsplit_core::player::links::command_for_drag;
+use netsplit_core::player::network_links::command_for_drag;
 use netsplit_draw::diagram::hit::{self, Pick};
 use netsplit_draw::diagram::scale::{Lanes, View, Window, clamp_scale};
 use netsplit_sim::NodeId;

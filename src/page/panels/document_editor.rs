@@ -7,7 +7,7 @@ use netsplit_core::controls::text_editing::{
     caret_position_after_change, diff_to_edit_commands, text_field_letters_after_edit, visible_text,
 };
 use netsplit_core::controls::{Msg, PlayerHandle};
-use netsplit_core::player::links::isolate_node_input;
+use netsplit_core::player::network_links::isolate_node_input;
 use netsplit_draw::class::class;
 use netsplit_draw::describe::name;
 use netsplit_draw::icons::{self, icon};

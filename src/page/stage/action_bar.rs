@@ -1,7 +1,7 @@
 //! The action bars that appear beside the selected node or message.
 
 use netsplit_core::controls::{Dialog, Msg, PlayerHandle};
-use netsplit_core::player::links::isolate_node_input;
+use netsplit_core::player::network_links::isolate_node_input;
 use netsplit_draw::numbers::fixed;
 use netsplit_draw::stage::beside::Anchor;
 use netsplit_draw::stage::geometry::Rect;

@@ -2,7 +2,7 @@
 
 use gloo_events::{EventListener, EventListenerOptions};
 use netsplit_core::controls::{Msg, PlayerHandle, Selection, Tool};
-use netsplit_core::player::links::command_for_drag;
+use netsplit_core::player::network_links::command_for_drag;
 use netsplit_draw::stage::cut::{DrawnCut, Stroke};
 use netsplit_draw::stage::flight::nearest;
 use netsplit_draw::stage::geometry::Point;
@@ -284,7 +284,7 @@ impl PointerContext {
         }
         if self.tool == Tool::Links {
             let Some((a, b)) = self.aim(self.point(event), REACH.1) else { return };
-            self.dispatch.emit(Msg::ActAll(netsplit_core::player::links::toggle_link_inputs(
+            self.dispatch.emit(Msg::ActAll(netsplit_core::player::network_links::toggle_link_inputs(
                 &self.frame.cuts,
                 a,
                 b,

@@ -2,7 +2,7 @@
 
 use super::{file, findings, read, run};
 use netsplit_core::scenario::Scenario;
-use netsplit_draw::out;
+use netsplit_draw::text_export;
 use netsplit_own_runs::{Cone, Format, Pattern, Run};
 use netsplit_sim::When;
 
@@ -66,9 +66,9 @@ fn imported_happens_before_matches_the_original_vector_clocks() {
             ..Scenario::default()
         };
         let player =
-            out::play_scenario(&Scenario { shown: When { at: 5_000_000, ..scenario.shown }, ..scenario })
+            text_export::play_scenario(&Scenario { shown: When { at: 5_000_000, ..scenario.shown }, ..scenario })
                 .unwrap();
-        let run = run(&out::shiviz(&player).unwrap());
+        let run = run(&text_export::shiviz(&player).unwrap());
         let clock =
             |event: u32| &player.trace().event(u64::from(run.event(event).line.div_ceil(2))).unwrap().clock;
         for one in 0..run.events.len() as u32 {

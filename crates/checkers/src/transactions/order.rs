@@ -6,7 +6,7 @@
 //! immediately. Only blind writes require a choice.
 
 use super::events::{Event, Events, Write};
-use crate::seen::Bits;
+use crate::visited::Bits;
 use std::collections::BTreeSet;
 
 /// The result of the search.

@@ -104,7 +104,7 @@ mod tests {
         let (mut player, _) = Player::from_scenario(&scenario).expect("it fits");
         player.seek_time(400 * MS);
         player
-            .act(&crate::player::links::isolate_node_input(NodeId(0), 7).expect("there are others"))
+            .act(&crate::player::network_links::isolate_node_input(NodeId(0), 7).expect("there are others"))
             .expect("it can be done");
         player.seek_time(2_000 * MS);
         assert_eq!(

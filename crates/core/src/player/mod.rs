@@ -12,7 +12,7 @@ mod describe;
 mod edits;
 mod goal;
 mod injected;
-pub mod links;
+pub mod network_links;
 mod navigate;
 mod pace;
 mod pair;

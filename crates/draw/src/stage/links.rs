@@ -7,7 +7,7 @@ use super::layout::Layout;
 use crate::class::class;
 use crate::numbers::{px, translate};
 use netsplit_core::player::Player;
-use netsplit_core::player::links::is_link_cut;
+use netsplit_core::player::network_links::is_link_cut;
 use netsplit_sim::{Cut, CutId, Frame, NodeId, SortedSet, StagePosition};
 use netsplit_text::t;
 use std::rc::Rc;

@@ -2,11 +2,11 @@
 
 mod json;
 mod shiviz;
-mod stem;
+mod file_name;
 
 pub use json::json;
 pub use shiviz::{NoVectorClocks, shiviz};
-pub use stem::stem;
+pub use file_name::stem;
 
 use netsplit_core::player::{Player, stop_slicing};
 use netsplit_core::scenario::{Scenario, ScenarioError};

@@ -7,7 +7,7 @@ use netsplit_core::controls::PlayerHandle;
 use netsplit_core::player::start_slice;
 use netsplit_draw::export::{self, Figure, FigureForm, FigureOptions, time};
 use netsplit_draw::film::{Film, SECONDS_MAX, SECONDS_MIN, instants};
-use netsplit_draw::out::stem;
+use netsplit_draw::text_export::stem;
 use netsplit_sim::{Micros, format_decimal};
 use netsplit_text::{marked, t, unmarked};
 use std::cell::Cell;

@@ -5,7 +5,7 @@ use crate::page::prose::sentence_with_links_view;
 use crate::platform;
 use netsplit_core::controls::PlayerHandle;
 use netsplit_draw::numbers::thousands;
-use netsplit_draw::out;
+use netsplit_draw::text_export;
 use netsplit_text::t;
 use yew::prelude::*;
 
@@ -52,8 +52,8 @@ fn shiviz(player: &PlayerHandle) -> ExportStatus {
     if let Some(said) = too_long(player.current_instant().events) {
         return said;
     }
-    let name = format!("{}-shiviz.log", out::stem(&player));
-    match out::shiviz(out::again(&player).as_ref().unwrap_or(&player)) {
+    let name = format!("{}-shiviz.log", text_export::stem(&player));
+    match text_export::shiviz(text_export::again(&player).as_ref().unwrap_or(&player)) {
         Ok(text) => saved(&name, &platform::save_text(&name, "text/plain", &text)),
         Err(why) => ExportStatus::Failed(why.to_string()),
     }
@@ -64,8 +64,8 @@ fn json(player: &PlayerHandle) -> ExportStatus {
     if let Some(said) = too_long(player.current_instant().events) {
         return said;
     }
-    let name = format!("{}-trace.json", out::stem(&player));
-    let text = out::json(out::again(&player).as_ref().unwrap_or(&player));
+    let name = format!("{}-trace.json", text_export::stem(&player));
+    let text = text_export::json(text_export::again(&player).as_ref().unwrap_or(&player));
     saved(&name, &platform::save_text(&name, "application/json", &text))
 }
 

@@ -8,7 +8,7 @@ use logs::log_export_view;
 use netsplit_core::controls::PlayerHandle;
 use netsplit_core::lazy::{Lazy, lazy};
 use netsplit_draw::export::{self, Figure, FigureContent, FigureForm};
-use netsplit_draw::out::stem;
+use netsplit_draw::text_export::stem;
 use netsplit_text::{msg, t, tr};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::platform::spawn_local;

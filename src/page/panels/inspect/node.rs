@@ -3,7 +3,7 @@
 use super::{action_button, fields, missing_selection_view};
 use netsplit_core::controls::{Dialog, Msg};
 use netsplit_core::player::Player;
-use netsplit_core::player::links::isolate_node_input;
+use netsplit_core::player::network_links::isolate_node_input;
 use netsplit_draw::describe::{name, node_title};
 use netsplit_sim::{CommandCall, CommandIssuer, CommandSpec, Health, Input, NodeFrame, NodeId};
 use netsplit_text::{marked, t, tr};
