@@ -1,5 +1,5 @@
-//! Compiles the lessons and the message catalogues in `static`, so that the page needs no parser for either. A malformed
-//! file fails the build with the position of the mistake.
+//! Compiles the lessons and the message catalogues in `static`, so that the page needs no parser for either.
+//! A malformed file fails the build, and the error gives the position of the mistake.
 
 use netsplit_lesson_format::{Heading, Lesson};
 use std::collections::{BTreeMap, BTreeSet};
@@ -7,18 +7,19 @@ use std::fmt::Write;
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
-/// The English lessons, a folder for each other language, and `contents.txt`, which lists the lessons in order. There,
-/// ` exam` marks those on the ninety-minute path.
+/// The folder that holds the English lessons, a subfolder for each other language, and `contents.txt`. That
+/// file lists the lessons in order, and marks those on the ninety-minute path with ` exam`.
 const LESSONS: &str = "../../static/lessons";
 
-/// The message catalogues: `de.po`.
+/// The folder of message catalogues, such as `de.po`.
 const LANGUAGES: &str = "../../static/languages";
 
-/// A crate for each group of protocols, with a folder for each protocol in its `src`.
+/// The folder that holds one crate per group of protocols. Each crate's `src` has one folder per protocol.
 const PROTOCOLS: &str = "../protocols";
 
 fn main() {
-    // A new protocol changes the list of labs, whereas an edit to a protocol changes nothing here.
+    // Adding a protocol changes the list of labs. Editing an existing protocol doesn't affect this script's
+    // output.
     for path in [LESSONS, LANGUAGES, "src/labs/mod.rs"] {
         println!("cargo::rerun-if-changed={path}");
     }
@@ -61,7 +62,7 @@ fn catalogues() -> Vec<PathBuf> {
     catalogues
 }
 
-/// The lessons of a folder as a Rust list of ids and bytes.
+/// Returns the lessons in a folder as Rust source for a list of ids and bytes.
 fn lessons(ids: &[&str], folder: &Path, code: &str) -> String {
     let mut list = String::from("&[\n");
     for id in ids {
@@ -95,7 +96,7 @@ fn lesson(file: &Path) -> Lesson {
     lesson
 }
 
-/// The names of all protocols' folders.
+/// Returns the folder names of all protocols.
 fn protocols() -> BTreeSet<String> {
     let folders = |path: &Path| {
         let entries = fs::read_dir(path).unwrap_or_else(|why| panic!("{}: {why}", path.display()));
@@ -106,8 +107,9 @@ fn protocols() -> BTreeSet<String> {
     protocols.filter_map(|folder| Some(folder.file_name()?.to_str()?.to_owned())).collect()
 }
 
-/// Names the downloads that need the strings of a source file. A protocol's strings come with that protocol, but the
-/// first page (`catalogue`), its search box (`find`) and the glossary (`words`) show some of them without loading it.
+/// Returns the names of the downloads that need a source file's strings. A protocol's strings are downloaded
+/// with that protocol, but the home page (`catalogue`), its search box (`find`) and the glossary (`words`)
+/// show some of them without loading the protocol.
 fn parts_with<'a>(file: &'a str, protocols: &BTreeSet<String>) -> Vec<&'a str> {
     let steps: Vec<&str> = file.trim_end_matches(".rs").split('/').collect();
     match steps[..] {

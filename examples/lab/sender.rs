@@ -33,7 +33,7 @@ impl Sender {
         narrate!(cx, story::SENDS, cx.disk.number, cx.disk.bit);
     }
 
-    /// Handles an acknowledgement, which only counts if its bit matches the current message.
+    /// Handles an acknowledgement, which only counts if its bit matches that of the current message.
     pub fn on_ack(&mut self, bit: u32, cx: &mut Context) {
         if self.waits && (bit == cx.disk.bit || !cx.config.check_ack) {
             self.waits = false;

@@ -1,4 +1,4 @@
-//! The alternating bit protocol: tests that each scenario shows what its description says.
+//! Tests that each scenario of the alternating bit protocol shows what its description says.
 
 use super::support::{Played, lab, played};
 

@@ -195,7 +195,7 @@ fn mentioned_lab(hash: &str) -> Option<&'static str> {
     ids.find(|known| *known == id).or_else(|| labs::cards().map(|card| card.id).next())
 }
 
-/// Explains why a link can't be opened, and offers a fresh start.
+/// Explains why a link can't be opened, and offers to start afresh.
 fn invalid_link_view(why: &str, lab: Option<&'static str>) -> Html {
     platform::set_title("Netsplit");
     let fresh = lab.map(|lab| {

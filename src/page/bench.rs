@@ -25,12 +25,12 @@ use yew::prelude::*;
 /// The number of events in the run used to measure seeking. They are recorded `SLICE` at a time.
 const SEEK_RUN_EVENTS: u64 = 1_000_000;
 const SLICE: u64 = 10_000;
-/// The time limit for recording, and again for seeking, in ms. A slow machine records fewer events and
-/// performs fewer seeks.
+/// The time limit, in ms, that applies separately to recording and to seeking. A slow machine records fewer
+/// events and performs fewer seeks.
 const RECORD_AND_SEEK_LIMIT_MS: f64 = 5_000.0;
 /// How long each measurement runs, in ms.
 const SPAN: f64 = 400.0;
-/// How long a search is measured, in ms.
+/// How long the search measurement runs, in ms.
 const SEARCH_MEASUREMENT_MS: f64 = 3_000.0;
 
 /// A single benchmark result.
@@ -56,13 +56,13 @@ pub struct BenchmarkPage {
 struct Trial {
     name: String,
     route: Rc<Route>,
-    /// The work time of each frame, in ms.
+    /// The time spent working on each frame, in ms.
     work: Rc<RefCell<Vec<f64>>>,
     _frames: FrameLoop,
     _end: Timeout,
 }
 
-/// A measurement of one worker searching the lab at index `lab`.
+/// A measurement of the search speed of a single worker, for the lab at index `lab`.
 struct SearchMeasurement {
     lab: usize,
     team: SearchWorkers,
@@ -167,8 +167,8 @@ impl Component for BenchmarkPage {
 const TRIAL: u32 = 6_000;
 const WARM_UP: usize = 60;
 
-/// Returns the frame-time trials: each has a name, the route of a lab and, optionally, a lab to search in the
-/// background.
+/// Returns the frame-time trials. Each consists of a name, the route of a lab and, optionally, a lab in which
+/// to run a background search.
 fn trials() -> impl Iterator<Item = (String, Rc<Route>, Option<&'static Lab>)> {
     let sizes = || {
         labs::all().into_iter().flat_map(|lab| lab.about.measured.sizes.iter().map(move |size| (lab, size)))
@@ -191,7 +191,7 @@ fn trials() -> impl Iterator<Item = (String, Rc<Route>, Option<&'static Lab>)> {
     })
 }
 
-/// Returns a job that searches a lab until it is stopped.
+/// Returns a job that keeps searching a lab until the job is stopped.
 fn search_of(lab: &Lab, shard: u64, of: u64) -> Job {
     let run = Scenario { lab: lab.about.id.to_owned(), seed: 1, ..Scenario::default() };
     let question = SearchQuestion { run: link::encode(&run), from_shown: false, any_fault: false, seed: 1 };
@@ -379,7 +379,7 @@ async fn record(player: &mut Player, link: &Scope<BenchmarkPage>) -> Option<()> 
     Some(())
 }
 
-/// Seeks to instants spread across the run, and returns the median and worst times in ms.
+/// Seeks to instants spread across the run, and returns the median and worst seek times in ms.
 async fn seeks(player: &mut Player, link: &Scope<BenchmarkPage>) -> Option<(f64, f64)> {
     let (end, begun) = (player.recording_end(), platform::now());
     let mut times = Vec::new();

@@ -35,7 +35,7 @@ thread_local! {
 pub struct Engine {
     app: AppHandle<LabPage>,
     ask: EmbedCommandInterpreter,
-    /// The URL that the embed was opened with, if it is a lesson's. This URL never changes.
+    /// The URL that the embed was opened with, if it points to a lesson. This URL never changes.
     lesson: Option<String>,
 }
 
@@ -50,8 +50,7 @@ pub struct EmbedAttributes {
 #[wasm_bindgen]
 impl EmbedAttributes {
     /// Parses the attributes. `controls` names the set of controls, `running` sets whether playback starts
-    /// immediately, and `repeat` is
-    /// the simulated time in milliseconds after which the run loops.
+    /// immediately, and `repeat` is the simulated time in milliseconds after which the run loops.
     ///
     /// # Errors
     /// Fails if `controls` is unknown or `repeat` isn't a time of at least 1 ms.
@@ -168,8 +167,8 @@ impl Engine {
         self.app.send_message(Event::Suspend(rests));
     }
 
-    /// Turns screen reader announcements on or off. With several embeds on a page, only the most recently
-    /// used one should announce.
+    /// Turns screen reader announcements on or off. If a page has several embeds, only the most recently used
+    /// one should make announcements.
     pub fn speak(&self, speaks: bool) {
         self.app.send_message(Event::SetSpeaking(speaks));
     }

@@ -171,7 +171,7 @@ impl Component for HomePageDemo {
 }
 
 impl HomePageDemo {
-    /// Plays the run and requests animation frames only while the demo is visible and not paused.
+    /// Plays the run and requests animation frames, but only while the demo is visible and not paused.
     fn move_or_rest(&mut self, ctx: &Context<Self>) {
         let moves = self.seen && self.run.as_ref().is_some_and(|run| run.wanted);
         if let Some(run) = self.run.as_mut().filter(|run| run.playback.is_playing() != moves) {
@@ -252,7 +252,8 @@ impl Run {
                 return;
             }
             Event::Do(Msg::Act(input)) => input,
-            // The keyboard selects a node, which here acts like a click with the kill tool.
+            // In the demo, selecting a node with the keyboard has the same effect as clicking it with the
+            // kill tool.
             Event::Do(Msg::Select(Some(Selection::Node(node)))) => self.kill_or_restart(node),
             _ => return,
         };

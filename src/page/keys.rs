@@ -1,4 +1,4 @@
-//! Keyboard shortcuts: decides whether a key press belongs to the page and maps it to a message.
+//! Keyboard shortcuts. Decides whether a key press is meant for the page and, if so, maps it to a message.
 
 use crate::platform::{self, Listener};
 use netsplit_core::controls::keys::{KeyPress, msg_for_key};
@@ -26,8 +26,9 @@ pub fn should_handle_keys(root: &NodeRef) -> bool {
     are_shortcuts_enabled() && focus_is_in(root)
 }
 
-/// Forwards key presses to a component, and immediately prevents the default action of the keys that it uses.
-/// After a slow frame, Yew delivers messages so late that the browser would already have scrolled.
+/// Forwards key presses to a component, and immediately prevents the default action of any key that the
+/// component uses. This can't be left to the component: after a slow frame, Yew delivers messages so late
+/// that the browser would already have scrolled.
 pub fn listen<C: Component>(
     within: Option<&web_sys::Element>,
     link: Scope<C>,
@@ -35,7 +36,8 @@ pub fn listen<C: Component>(
     message: fn(KeyboardEvent) -> C::Message,
 ) -> Listener {
     platform::listen_keys(within, move |event| {
-        // Check now, because after dispatch the event no longer identifies the field that it was typed in.
+        // Check now, because once dispatch has finished, the event no longer identifies the field in which
+        // the key was pressed.
         if event.default_prevented() || platform::wants_keys(&event, &event.key()) {
             return;
         }

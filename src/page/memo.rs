@@ -57,7 +57,7 @@ pub fn memo_view<P: PartialEq + 'static>(from: P, by: fn(&P) -> Html) -> Html {
     memo_of(None, Rc::new(Drawn { from, by }))
 }
 
-/// Like `memo_view`, but with a key, for use in lists or where another view can take this one's place.
+/// Like `memo_view`, but with a key, for use in lists or wherever another view might replace this one.
 pub fn keyed_memo_view<P: PartialEq + 'static>(key: impl Into<Key>, from: P, by: fn(&P) -> Html) -> Html {
     memo_of(Some(key.into()), Rc::new(Drawn { from, by }))
 }

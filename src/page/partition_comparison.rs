@@ -29,7 +29,7 @@ pub struct Props {
 /// The comparison page. Its rows are filled in one by one as their labs load.
 pub struct PartitionComparisonPage {
     seed: u64,
-    /// Each strategy's result and the address of its run.
+    /// Each strategy's result and the URL of its run.
     rows: [Option<(PartitionResult, String)>; STRATEGIES.len()],
     /// The error message, if a lab failed to load.
     missing: Option<String>,

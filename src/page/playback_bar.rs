@@ -11,8 +11,8 @@ use netsplit_text::t;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-/// Renders the playback controls for one or more synchronised runs. The first run supplies the controls'
-/// state; `time` is the time shown, in µs.
+/// Renders the playback controls for one or more synchronised runs. The controls reflect the state of the
+/// first run. `time` is the time shown, in µs.
 pub fn playback_controls_view(runs: &[PlayerHandle], time: f64, dispatch: &Callback<Msg>) -> Html {
     let player = runs[0].get();
     let running = player.is_playing();
@@ -85,8 +85,8 @@ fn scrubber(runs: &[PlayerHandle], time: f64, dispatch: &Callback<Msg>) -> Html 
     }
 }
 
-/// Returns a click handler that blurs a slider in presenter mode. A focused slider would swallow the keys of
-/// a presentation remote.
+/// Returns a click handler that removes the focus from a slider in presenter mode. A focused slider would
+/// swallow key presses from a presentation remote.
 fn leave() -> Callback<MouseEvent> {
     Callback::from(|event: MouseEvent| {
         let slider: HtmlInputElement = event.target_unchecked_into();
@@ -115,7 +115,7 @@ const ALONG: i32 = 5;
 /// only be scrolling the page. A touch therefore seeks only once the finger has moved sideways or lifted.
 #[component]
 fn TimeSlider(props: &RailProps) -> Html {
-    // The x position at which the current touch began, until it moves sideways.
+    // The x position at which the current touch began. It is cleared once the touch moves sideways.
     let resting = use_mut_ref(|| None::<i32>);
     let asked = |input: HtmlInputElement| input.value_as_number();
     let down = {
@@ -161,7 +161,8 @@ fn TimeSlider(props: &RailProps) -> Html {
     }
 }
 
-/// The maximum number of milestone marks, and of fault marks, on the scrubber. More would be unreadable.
+/// The maximum number of marks on the scrubber, counted separately for milestones and faults. More would be
+/// unreadable.
 const MARKS_MAX: usize = 60;
 
 fn marks(player: &Player, scale: u64) -> Html {
@@ -251,7 +252,8 @@ fn branches(player: &Player, dispatch: &Callback<Msg>) -> Html {
     }
 }
 
-/// While the run is rewound, shows how far back the playhead is and a button that returns to the present.
+/// If the run has been rewound, renders a notice of how far back the playhead is, with a button that returns
+/// to the present.
 pub fn rewound_notice_view(player: &PlayerHandle, dispatch: &Callback<Msg>) -> Html {
     let player = player.get();
     let past =

@@ -123,8 +123,8 @@ fn Word(props: &WordProps) -> Html {
     }
 }
 
-/// Positions a tooltip below its word, or above if there is no room, keeping it inside the window. The
-/// content security policy forbids `style` attributes but allows the `style` object.
+/// Positions a tooltip below its word, or above it if there is no room, keeping the tooltip inside the
+/// window. This uses the `style` object, because the content security policy forbids `style` attributes.
 fn place_beside(tip: &HtmlElement, word: &HtmlElement) {
     let Some(window) = web_sys::window() else { return };
     let size = |value: Result<wasm_bindgen::JsValue, _>| value.ok().and_then(|v| v.as_f64()).unwrap_or(800.0);

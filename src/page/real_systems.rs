@@ -1,4 +1,5 @@
-//! A page with a paragraph on how each of several well-known systems works, linking to the relevant labs.
+//! A page that describes how several well-known systems work, with one paragraph per system and links to the
+//! relevant labs.
 
 use super::header::page_header;
 use crate::platform;

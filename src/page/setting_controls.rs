@@ -7,7 +7,8 @@ use netsplit_text::{marked, tr, unmarked};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-/// Returns the typed text and resets the field to the current value until the new one is accepted.
+/// Returns the typed text and resets the field to the current value, which stays on display until the new
+/// value is accepted.
 pub fn read_and_reset_input(event: &Event, holds: &str) -> String {
     let field = event.target_unchecked_into::<HtmlInputElement>();
     let text = field.value();

@@ -86,7 +86,8 @@ pub fn toolbar_view(
     }
 }
 
-/// Renders chips for the seed, the node counts and the network settings, plus a notice if the run is rewound.
+/// Renders chips for the seed, the node counts and the network settings, plus a notice if the run has been
+/// rewound.
 fn chips(handle: &PlayerHandle, dispatch: &Callback<Msg>) -> Html {
     let player = handle.get();
     let shown = |key: &str| {

@@ -6,7 +6,7 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::Response;
 
-/// The maximum length of a fetched text, in bytes.
+/// The maximum length of a fetched file, in bytes.
 const LENGTH_MAX: usize = 300_000;
 
 /// The reason why a file couldn't be fetched.

@@ -1,5 +1,5 @@
-//! Wrappers for the browser APIs that Yew doesn't cover. They all degrade gracefully: a sandboxed frame has
-//! no storage, and an old browser has no clipboard.
+//! Wrappers for the browser APIs that Yew doesn't cover. They all degrade gracefully, for example when a
+//! sandboxed frame has no storage or an old browser has no clipboard.
 
 mod channel;
 mod fetch;
@@ -52,14 +52,14 @@ thread_local! {
     static SHOWN: std::cell::RefCell<Option<String>> = const { std::cell::RefCell::new(None) };
 }
 
-/// Records the address of the current page, which allows the page to call [`set_address`]. Pass `None` while
-/// the next page is loading.
+/// Records the address of the current page, so that the page is allowed to call [`set_address`]. Pass `None`
+/// while the next page is loading.
 pub fn note_shown_address(hash: Option<String>) {
     SHOWN.set(hash);
 }
 
 /// Updates the address bar without navigating. Does nothing once the reader has left for another page,
-/// because that would undo their navigation.
+/// because an update would then undo the navigation.
 pub fn set_address(address: &str) {
     let Ok(history) = window().history() else { return };
     if SHOWN.with_borrow(|shown| *shown == Some(hash())) {
@@ -134,7 +134,7 @@ pub fn scroll_to(selector: &str) -> bool {
     element.map(|element| element.scroll_into_view()).is_some()
 }
 
-/// Milliseconds since the page was opened.
+/// Returns the number of milliseconds since the page was opened.
 pub fn now() -> f64 {
     window().performance().map_or(0.0, |performance| performance.now())
 }

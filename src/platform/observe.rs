@@ -3,7 +3,8 @@
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 
-/// Calls back with an element's size in CSS pixels, once immediately and again whenever the size changes.
+/// Runs a callback with an element's size in CSS pixels, once immediately and again whenever the size
+/// changes.
 pub struct SizeObserver {
     observer: web_sys::ResizeObserver,
     _callback: Closure<dyn FnMut(js_sys::Array)>,
@@ -39,7 +40,7 @@ impl Drop for SizeObserver {
     }
 }
 
-/// Calls back whenever an element enters or leaves the viewport, until the observer is dropped.
+/// Runs a callback whenever an element enters or leaves the viewport, until the observer is dropped.
 pub struct VisibilityObserver {
     observer: web_sys::IntersectionObserver,
     _callback: Closure<dyn FnMut(js_sys::Array)>,
@@ -67,7 +68,7 @@ impl Drop for VisibilityObserver {
     }
 }
 
-/// Calls back whenever an element's attribute changes, until the observer is dropped.
+/// Runs a callback whenever an element's attribute changes, until the observer is dropped.
 pub struct AttributeObserver {
     observer: web_sys::MutationObserver,
     _callback: Closure<dyn FnMut()>,

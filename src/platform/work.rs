@@ -4,7 +4,7 @@ use super::now;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 
-/// Calls `told` with the milliseconds that the current frame spends on scripts, styles, layout and paint.
+/// Calls `told` with the time that the current frame spends on scripts, styles, layout and painting, in ms.
 /// Call this function at the very start of an animation frame.
 pub fn measure_frame(mut told: impl FnMut(f64) + 'static) {
     let Ok(channel) = web_sys::MessageChannel::new() else { return };

@@ -74,7 +74,7 @@ fn order(job: &[u8]) -> Option<JsValue> {
 }
 
 /// A running job, called repeatedly until it finishes. Each call works until the callback returns `true`,
-/// then returns the serialised progress and whether the job is done.
+/// then returns the serialised progress and a flag that is true if the job is done.
 pub type Work = Box<dyn FnMut(&mut dyn FnMut() -> bool) -> (Vec<u8>, bool)>;
 
 /// Starts a job after loading anything that it needs. Resolves to `None` if the job can't be started.

@@ -68,8 +68,8 @@ fn isolation(c: &mut Criterion) {
     group.finish();
 }
 
-/// Benchmarks the board: checking every model, and finding the smallest non-linearizable part after one read
-/// is changed to find nothing.
+/// Benchmarks two operations on the board: checking every model, and finding the smallest non-linearizable
+/// part after one read is changed to return nothing.
 fn board(c: &mut Criterion) {
     let mut group = c.benchmark_group("the board");
     group.sample_size(10);

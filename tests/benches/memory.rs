@@ -1,6 +1,6 @@
 //! Measures the memory used by labs that are left running: `cargo bench --bench memory`, optionally with lab
-//! ids after `--`. Each lab runs for 90 simulated minutes with its default settings, and for 15 at its
-//! maximum request rate.
+//! ids after `--`. Each lab runs for 90 simulated minutes with its default settings, and for 15 minutes at
+//! its maximum request rate.
 
 use netsplit_core::labs::{self, Lab, Settings};
 use netsplit_core::player::{Player, Setup};
@@ -12,7 +12,7 @@ use std::alloc::System;
 static HEAP: &StatsAlloc<System> = &INSTRUMENTED_SYSTEM;
 
 const SECOND: Micros = 1_000_000;
-/// The simulated minutes at which memory is measured with the default settings.
+/// The times at which memory is measured with the default settings, in simulated minutes.
 const OWN: [u64; 4] = [3, 10, 30, 90];
 const BUSY: [u64; 4] = [1, 3, 10, 15];
 

@@ -20,7 +20,8 @@ const EVENTS: u64 = 2_000;
 /// The maximum simulated time for which a scenario is run: ten years.
 const TIME: Micros = 10 * 366 * 24 * 3_600_000_000;
 
-/// Fuzzes links, treating `data` both as the text of a URL and as a link payload with a valid checksum added.
+/// Fuzzes links, using `data` both as the text of a URL and as a link payload. The payload is given a valid
+/// checksum.
 pub fn link(data: &[u8]) {
     if let Ok(text) = std::str::from_utf8(data) {
         let _ = link::decode(text);

@@ -1,5 +1,4 @@
-//! Tests that every challenge can be solved in exactly its par, and that no step of a solution can be left
-//! out.
+//! Tests that every challenge can be solved exactly at par, and that no step of a solution can be left out.
 
 use crate::labs::support::chosen_labs;
 use netsplit_core::labs::{Lab, find};
@@ -79,8 +78,8 @@ fn each_solution_reaches_the_goal_and_needs_all_its_actions() {
     }
 }
 
-/// The search only finds property violations, so this covers the challenges that ask for one. Each listed run
-/// is the first that shrinks to the par.
+/// The search only finds property violations, so this test covers only challenges whose goal is a violation.
+/// Each listed run is the first that shrinks to par.
 #[test]
 fn the_shrinker_matches_but_does_not_beat_par_in_three_raft_challenges() {
     for (id, run) in [("same-term", 2422), ("lost-write", 920), ("commit-rule", 36_411)] {
@@ -232,8 +231,8 @@ fn an_invalid_goal_is_rejected_with_the_valid_options() {
     assert!(route::parse("#/raft?challenge=vanish&scenario=figure-8").is_err());
 }
 
-/// Checks the last lines of `tests/golden/links.txt`: a goal to violate a property, with both given and user
-/// actions, and a goal to reach a milestone.
+/// Checks the last lines of `tests/golden/links.txt`. They hold two goals: violating a property (with both
+/// scripted and user actions) and reaching a milestone.
 #[test]
 fn published_goals_stay_readable() {
     let links = include_str!("../golden/links.txt").lines().filter(|line| line.starts_with("Ag"));

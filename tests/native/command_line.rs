@@ -1,4 +1,5 @@
-//! What all commands share: help with examples that work, and stopping cleanly when interrupted.
+//! Tests for behaviour that all commands share: the examples in their help work, and they stop cleanly when
+//! interrupted.
 
 use std::io::{BufRead, BufReader};
 use std::path::Path;

@@ -160,8 +160,8 @@ fn serialisable(board: &Board, in_time: bool) -> bool {
 }
 
 /// Checks snapshot isolation by brute force over all timestamps, following Berenson et al. (1995, §4.2). A
-/// transaction reads the data committed when it started, and commits only if no other transaction has since
-/// written the same keys.
+/// transaction reads the data that was committed before it started, and commits only if no other transaction
+/// has since written the same keys.
 fn has_snapshots(board: &Board) -> bool {
     fn go(
         board: &Board,
@@ -273,8 +273,8 @@ proptest! {
     }
 }
 
-/// Parses the expected verdicts on a line of `litmus.txt`. Words that aren't verdicts on one of the board's
-/// models are ignored.
+/// Parses the expected verdicts from a line of `litmus.txt`. Any word that isn't a verdict for one of the
+/// board's models is ignored.
 fn expected(verdicts: &str) -> Vec<(Consistency, bool)> {
     let codes = ["SSER", "SER", "SI", "RC", "LIN", "SEQ", "CAU", "RYW", "MR", "MW", "WFR"];
     let verdict = |word: &str| {

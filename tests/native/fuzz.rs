@@ -1,8 +1,9 @@
-//! Feeds mutated input to every parser of outside data: a short run of the targets in `tests/fuzz`, on stable Rust and
-//! therefore without coverage guidance.
+//! Feeds mutated input to every parser that handles external data. This is a short run of the targets in
+//! `tests/fuzz`, on stable Rust and therefore without coverage guidance.
 //!
 //! `NETSPLIT_FUZZ_SECONDS` sets the time for each target. Once you have fixed a failure, add its input to
-//! `tests/fuzz/regressions/<target>`. The test also leaves its examples in `target/tmp/fuzz-corpus`, as seeds for `cargo fuzz`.
+//! `tests/fuzz/regressions/<target>`. The test also leaves its examples in `target/tmp/fuzz-corpus`, as seeds
+//! for `cargo fuzz`.
 
 #![expect(clippy::disallowed_types, reason = "real time bounds how much is tried, not what")]
 
@@ -34,7 +35,7 @@ fn examples(target: &str) -> Vec<Vec<u8>> {
     bodies::examples(target).into_iter().map(save).collect()
 }
 
-/// The inputs that once made the target fail.
+/// Returns the inputs that have made the target fail in the past.
 fn regressions(target: &str) -> Vec<Vec<u8>> {
     let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/fuzz/regressions").join(target);
     let files = std::fs::read_dir(folder).into_iter().flatten();

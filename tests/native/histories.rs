@@ -156,8 +156,8 @@ impl Growing {
                 assert!(!expected, "the search on {:#?}", self.history.operations);
                 explains(&self.history, &prefix, false);
                 assert!(unplaced.iter().all(|place| !prefix.contains(place)));
-                // The search sees every response, while the monitor sees only those so far, so the search can
-                // get stuck earlier than the monitor but never later.
+                // The search sees every response, while the monitor sees only those that have arrived so far.
+                // The search can therefore get stuck earlier than the monitor, but never later.
                 let caught = self.history.operations.iter().find(|op| Some(op.number) == self.caught);
                 let stuck = &self.history.operations[unplaced[0]];
                 assert!(
@@ -251,8 +251,8 @@ fn grow(
     }
 }
 
-/// Checks every history of up to `operations` operations. Returns the total count and the count of
-/// non-linearizable histories.
+/// Checks every history of up to `operations` operations. Returns how many histories were checked and how
+/// many were not linearizable.
 fn exhaust(model: Model, operations: u32, processes: usize) -> (u64, u64) {
     let (world, start) = (World::of(model), Growing::new(model));
     let (mut all, mut bad) = (0, 0);
@@ -318,8 +318,8 @@ fn the_sequential_checker_matches_brute_force_on_all_small_histories() {
     }
 }
 
-/// A write of the current value changes nothing, but the search must still save it in case it is needed
-/// later.
+/// Writing the current value changes nothing, but the search must still hold the write back in case it is
+/// needed later.
 #[test]
 fn the_sequential_checker_can_postpone_a_redundant_write() {
     let mut growing = Growing::new(Model::CasRegister);

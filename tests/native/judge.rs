@@ -186,7 +186,7 @@ fn failed_and_timed_out_cas_operations_are_checked_as_in_jepsen() {
     assert!(matches!(linearizability::judge(&compared.history, LIMIT)[..], [Judged::Not { .. }]));
 }
 
-/// Store buffering (Dekker): both processes miss the other's write.
+/// Store buffering (Dekker): each process misses the other's write.
 #[test]
 fn store_buffering_is_not_sequentially_consistent() {
     let events = [

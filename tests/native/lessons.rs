@@ -133,7 +133,8 @@ fn left<F>(sheet: &handout::Sheet<F>) -> &F {
     sheet.asked.as_ref().map_or(&sheet.figure, |asked| &asked.answer.figure)
 }
 
-/// Returns the step index and digest after each step of a lesson, and whether each step asks a question.
+/// Returns the step index and digest at the end of each step of a lesson, along with flags that mark the
+/// steps that ask a question.
 fn course(id: &str) -> (Vec<(usize, u64)>, Vec<bool>) {
     let lesson = lesson::find(id).expect("it was compiled");
     let mut player = lesson::player(&lesson).unwrap_or_else(|why| panic!("{id}: {why}"));

@@ -1,4 +1,4 @@
-//! The tests that need no browser: a file for each topic, and a folder for the labs.
+//! The tests that don't need a browser. Each topic has its own file, and the lab tests have their own folder.
 
 mod challenges;
 mod check_command;

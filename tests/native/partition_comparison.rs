@@ -1,5 +1,5 @@
-//! Tests for `netsplit split` and the `#/split` page, which show how each replication strategy handles the
-//! same partition.
+//! Tests for `netsplit split` and the `#/split` page, both of which show how each replication strategy
+//! handles the same partition.
 
 use netsplit_checkers::clients::judge_operations;
 use netsplit_core::partition_comparison::{

@@ -327,7 +327,8 @@ fn a_link_to_a_very_late_time_stops_at_the_event_limit() {
     assert_eq!(player.current_instant().events, netsplit_core::scenario::EVENTS_MAX);
 }
 
-/// The trace's indexed traffic totals match a message-by-message count, even after acting in the past.
+/// The trace's indexed traffic totals match a message-by-message count, even after the user rewinds and acts
+/// at an earlier instant.
 #[test]
 fn traffic_totals_match_a_message_by_message_count() {
     let lossy = vec![("rate".into(), 1_000), ("loss".into(), 1_000), ("duplicate".into(), 1_000)];

@@ -39,8 +39,8 @@ fn split(args: &[&str]) -> String {
     figure(&[&[path.to_str().expect("a name in UTF-8")], args].concat())
 }
 
-/// Summarises an SVG: the count of each combination of element and attribute names, followed by all of its
-/// text.
+/// Summarises an SVG by counting each combination of element name and attribute names, then appending all of
+/// its text.
 fn structure(svg: &str) -> String {
     let document = roxmltree::Document::parse(svg).expect("well formed");
     let mut counts: BTreeMap<String, u32> = BTreeMap::new();
@@ -69,7 +69,8 @@ fn the_figure_of_a_partition_matches_its_golden_structure() {
     golden_files::assert_unchanged(differs.as_slice(), "render");
 }
 
-/// Figures must display correctly in programs that lack style sheets, scripts and the page's fonts.
+/// Figures must display correctly in programs that don't support style sheets or scripts and don't have the
+/// page's fonts.
 #[test]
 fn a_stage_figure_is_self_contained_and_has_a_title_and_description() {
     for theme in ["light", "dark"] {
@@ -123,8 +124,8 @@ fn without_colours(svg: &str) -> String {
     colours(svg).iter().fold(svg.to_owned(), |svg, colour| svg.replace(&format!("\"#{colour}\""), "\"#\""))
 }
 
-/// Computes each text's position by adding up its ancestors' transforms, which are always translations in our
-/// drawings.
+/// Computes each text element's position by adding up its ancestors' transforms, which are always
+/// translations in our drawings.
 #[test]
 fn every_text_anchor_lies_inside_the_figure_and_every_server_is_named() {
     for (servers, width, height) in [("3", 240, 240), ("5", 390, 520), ("7", 1280, 720), ("31", 960, 640)] {

@@ -1,4 +1,5 @@
-//! Tests for the fault search itself. Searches for violations of each lab's rules are in `tests/native/labs`.
+//! Tests for the fault search itself. The tests that search for violations with a lab's rules switched off
+//! are in `tests/native/labs`.
 
 use netsplit_core::player::Player;
 use netsplit_core::scenario::{Scenario, link};
@@ -50,7 +51,8 @@ fn a_search_from_the_current_moment_keeps_earlier_inputs() {
     assert!(faithful && player.world().violation_count() > 0);
 }
 
-/// The search's own choice of settings can conflict with the user's, and that must not make it fail.
+/// The settings that the search chooses can conflict with the user's. Such a conflict must not make the
+/// search fail.
 #[test]
 fn settings_that_could_conflict_with_the_searchs_own_are_accepted() {
     for (lab, settings) in [
@@ -92,8 +94,8 @@ fn a_stuck_schedule_is_not_reported_as_a_failure() {
     assert!(attempts.iter().all(|attempt| attempt.failure.is_none()), "{attempts:?}");
 }
 
-/// With this rule off, the search finds a schedule in which Casper stalls before it finds one in which two
-/// branches are finalized.
+/// With this rule off, the search finds a schedule that stalls Casper earlier than it finds one that
+/// finalizes two branches.
 #[test]
 fn a_safety_violation_is_preferred_to_a_stall() {
     let run = Scenario { lab: "proof-of-stake".to_owned(), ..scenario(&[("direct", 0)]) };

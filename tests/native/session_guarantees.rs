@@ -139,8 +139,8 @@ fn restricts(history: &History, guarantee: Guarantee) -> bool {
     ops.iter().any(|op| first(op) && ops.iter().any(|later| follows(op, later) && later.call != Call::Read))
 }
 
-/// Checks the session verdicts against brute force. Counts each guarantee's violations in `found`, and
-/// unknown verdicts in its last element.
+/// Checks the session verdicts against brute force. `found` counts the violations of each guarantee, and its
+/// last element counts unknown verdicts.
 fn compare_sessions(history: &History, found: &mut [u64; 5]) {
     if sessions::eventual(history) == GuaranteeVerdict::Holds {
         let causal = sessions::causal(history, LIMIT) == GuaranteeVerdict::Holds;

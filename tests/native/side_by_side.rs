@@ -161,7 +161,7 @@ fn acting_in_the_past_branches_both_and_undo_takes_both_back() {
 fn actions_match_nodes_across_sides_by_name_rather_than_index() {
     let pair = pair("#/compare?left=raft&seed=42&right.servers=3");
     play(&pair, 300);
-    // The ID of c1 is 5 with five servers and 3 with three.
+    // c1 has ID 5 when there are five servers, and ID 3 when there are three.
     assert_eq!(
         pair.act(Side::Left, &Input::Crash(C1)),
         Ok((ActOutcome::AppliedToCurrentBranch, [InputOutcome::Applied, InputOutcome::Applied]))

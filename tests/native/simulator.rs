@@ -70,7 +70,7 @@ fn a_resumed_node_immediately_handles_overdue_messages_and_timers() {
     act(&mut world, Input::Resume(N2));
     run(&mut world, 241);
     assert_eq!(seen(&world, N2), [(240, "Ping 1"), (240, "Ping 2")]);
-    // A timer that expired during the pause fires once on resume, and restarts from then.
+    // A timer that expired during the pause fires once on resume, and restarts from that point.
     act(&mut world, Input::Pause(N1));
     run(&mut world, 345);
     act(&mut world, Input::Resume(N1));

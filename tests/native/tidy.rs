@@ -1,12 +1,13 @@
-//! Checks that no lint covers: dependencies between layers, words and types banned from a layer, files that
-//! are never compiled, and the contrast of the colour tokens.
+//! Checks for problems that the lints don't cover: dependencies between layers, words and types banned from a
+//! layer, files that are never compiled, and the contrast of the colour tokens.
 //!
 //! To exempt a line from a rule, give the reason in a `tidy-ok: …` comment on that line or the one above.
 
 use crate::tidy_support::{self, Source, contrast, quotation, sources, sources_in, themes};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The layers that share a crate, and which other layers each of them may use. Between crates, Cargo enforces the direction.
+/// The layers that share a crate, each with the other layers that it may use. Between crates, Cargo enforces
+/// the direction of dependencies.
 const MAY_USE: &[(&str, &[&str])] = &[
     ("lazy", &[]),
     ("languages", &["lazy"]),
@@ -39,7 +40,7 @@ const DETERMINISTIC: &[&str] = &[
 /// Layers that must not depend on any particular protocol.
 const PROTOCOL_BLIND: &[&str] = &["sim", "player", "lesson", "controls", "draw", "page"];
 
-/// Layers that are large enough that their modules must also be free of dependency cycles.
+/// Layers so large that their own modules must also be free of dependency cycles.
 const LARGE: &[&str] = &["controls", "draw", "page"];
 
 /// The directories that contain Rust files.
@@ -139,8 +140,8 @@ fn deterministic_layers_call_no_platform_dependent_float_functions() {
     report(&scan(DETERMINISTIC, why, |_, line| {
         let called =
             |name: &&&str| line.contains(&format!(".{name}()")) || line.contains(&format!("f64::{name}("));
-        // Only these methods take an argument. Any other name that is called with one, as in `log.exp(x)`,
-        // isn't a float method.
+        // Of the banned float methods, only these take an argument. If any other is called with an argument,
+        // as in `log.exp(x)`, it isn't a float method.
         let with_argument = ["powf", "powi", "hypot", "atan2"];
         let argued = |name: &&&str| with_argument.contains(name) && line.contains(&format!(".{name}("));
         banned.iter().find(|name| called(name) || argued(name)).map(|name| format!("`.{name}`"))
@@ -239,7 +240,7 @@ fn the_toolchain_the_manifest_and_ci_name_the_same_rust_version() {
     }
 }
 
-/// Text colours and their backgrounds, which need a contrast ratio of 4.5:1 (WCAG 2.2, 1.4.3).
+/// Text colours and their backgrounds. Each pair needs a contrast ratio of 4.5:1 (WCAG 2.2, 1.4.3).
 const TEXT: &[(&str, &[&str])] = &[
     (
         "ink",
@@ -258,7 +259,7 @@ const TEXT: &[(&str, &[&str])] = &[
     ("ok", &["paper", "panel"]),
     ("bad", &["paper", "panel", "bad-soft"]),
     ("cut", &["paper", "panel"]),
-    // The labels of the sides while the user draws a cut.
+    // The labels shown on the sides of a cut while the user draws it.
     ("side-a", &["paper"]),
     ("side-b", &["paper"]),
     ("side-c", &["paper"]),
@@ -268,8 +269,8 @@ const TEXT: &[(&str, &[&str])] = &[
     ("paper", &["ink"]),
 ];
 
-/// The colours of meaningful lines, arcs and outlines, and their backgrounds, which need a contrast ratio of
-/// 3:1 (WCAG 2.2, 1.4.11).
+/// The colours of meaningful lines, arcs and outlines, each with its backgrounds. Each pair needs a contrast
+/// ratio of 3:1 (WCAG 2.2, 1.4.11).
 const SHAPES: &[(&str, &[&str])] = &[
     ("graph", &["paper", "panel"]),
     ("cut", &["paper", "panel"]),

@@ -1,5 +1,5 @@
 //! A minimal protocol for testing the simulator. A beacon pings the other nodes on a timer, and they record
-//! each ping and reply. Its messages, timers and disk are kept as simple as possible.
+//! each ping and reply to it. The messages, timers and disk are kept as simple as possible.
 
 use netsplit_sim::*;
 use netsplit_sim::{config, story};

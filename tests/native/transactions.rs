@@ -143,7 +143,7 @@ fn adyas_histories_show_the_expected_anomalies_and_levels() {
     // H_wcycle: `w1(x1,2) w2(x2,5) w2(y2,5) c2 w1(y1,8) c1 [x1 << x2, y2 << y1]`.
     let cycle = ["ok append x 2, append y 8", "ok append x 5, append y 5", "ok r x 2+5, r y 5+8"];
     assert_eq!(level(&cycle), ("G0".to_owned(), None));
-    // H1, where the problem isn't P1 itself: `r1(x,5) w1(x,1) r2(x,1) r2(y,5) c2 r1(y,5) w1(y,9) c1`.
+    // H1, whose anomaly isn't caused by P1 itself: `r1(x,5) w1(x,1) r2(x,1) r2(y,5) c2 r1(y,5) w1(y,9) c1`.
     let first = "ok w x 5, w y 5";
     let h1 = [first, "ok r x 5, w x 1, r y 5, w y 9", "ok r x 1, r y 5"];
     assert_eq!(level(&h1), ("G-single".to_owned(), Some(Level::ReadCommitted)));
@@ -158,8 +158,8 @@ fn adyas_histories_show_the_expected_anomalies_and_levels() {
         level(&["ok w x 1, r y 2", "ok w y 2, r x 1"]),
         ("G1c".to_owned(), Some(Level::ReadUncommitted))
     );
-    // H_phantom: T1 lists the employees in Sales, then T2 inserts z and updates the sum, which T1 reads.
-    // There is a cycle only if T1 records that it looked for z.
+    // H_phantom: T1 lists the employees in Sales, then T2 inserts z and updates the sum, and then T1 reads
+    // the sum. There is a cycle only if T1 records that it looked for z.
     let first = "ok w x 10, w y 11, w sum 21";
     let phantom = |looked: &str| {
         level(&[first, &format!("ok r x 10, r y 11{looked}, r sum 31"), "ok r sum 21, w z 12, w sum 31"]).0
@@ -266,8 +266,8 @@ fn the_dependency_graph_stays_small_when_every_read_misses_every_write() {
     }
 }
 
-/// Each simulated database shows none of the anomalies that its isolation level forbids, and some that it
-/// allows.
+/// Each simulated database shows some anomalies that its isolation level allows, and none that the level
+/// forbids.
 #[test]
 fn simulated_databases_show_only_anomalies_that_their_isolation_level_allows() {
     let shown = |isolation, level: Level| {
@@ -333,8 +333,8 @@ fn parse_errors_give_the_line_and_the_reason() {
     }
 }
 
-/// The outline of a small history: each transaction's outcome and, for each step, the key and whether it is a
-/// read.
+/// The outline of a small history. Each transaction has an outcome and a list of steps, and each step has a
+/// key and a flag that marks reads.
 type Plan = Vec<(u8, Vec<(u8, bool)>)>;
 
 fn plan(transactions: std::ops::RangeInclusive<usize>) -> impl Strategy<Value = Plan> {
@@ -415,9 +415,9 @@ fn has_snapshots(history: &History, order: &mut Vec<usize>) -> bool {
         })
 }
 
-/// Returns whether `order` extends to a serial order that is consistent with every read. It must include all
-/// committed transactions, and can include those with an unknown outcome. If `strict` is set, it must also
-/// respect real time.
+/// Returns whether `order` extends to a serial order that is consistent with every read. The serial order
+/// must include all committed transactions, and can include transactions with an unknown outcome. If `strict`
+/// is set, it must also respect real time.
 fn explained(history: &History, order: &mut Vec<usize>, strict: bool) -> bool {
     if run(history, order, true).is_none() {
         return false;

@@ -76,7 +76,7 @@ fn every_catalogue_is_complete() {
             if let Some(wrong) = wrong_with(message, found, rule.nplurals) {
                 complaints.push(format!("{code}.po: {:?} ({}) {wrong}", message.text, message.files[0]));
             }
-            // `build.rs` uses the source files to assign each message to a part of the catalogue.
+            // `build.rs` uses a message's list of source files to assign it to a part of the catalogue.
             if found.is_some_and(|found| !found.source().split_whitespace().eq(&message.files)) {
                 complaints.push(format!("{code}.po: {:?} stands in {:?}", message.text, message.files));
             }
@@ -151,8 +151,8 @@ fn every_text_that_a_lab_declares_is_extracted_for_translation() {
     report(&missing);
 }
 
-/// The strings that scripts show without the Wasm module are translated into every language in
-/// `static/words.js`.
+/// `static/words.js` has a translation in every language for each string that scripts show without the Wasm
+/// module.
 #[test]
 fn every_script_message_has_an_entry_in_every_language() {
     let read = |name: &str| std::fs::read_to_string(root().join("static").join(name)).expect("it is there");

@@ -76,7 +76,7 @@ impl Theirs {
                 let at = at % (length + 1);
                 document.splice_text(&self.text, at, (*letters).min(length - at) as isize, "")
             }
-            // Our app refuses to remove more guests than the device counts.
+            // Our app refuses to reduce a device's guest count below zero.
             UserAction::Guests(by) if *by < 0 && guests + by < 0 => Ok(()),
             UserAction::Guests(by) => document.increment(ROOT, "guests", *by),
             UserAction::Title(title) => document.put(ROOT, "title", title.to_string()),
@@ -133,7 +133,7 @@ fn pass(ours: &mut World<Replica>, time: Micros) {
 proptest! {
     #![proptest_config(ProptestConfig { cases: 48, failure_persistence: None, ..ProptestConfig::default() })]
 
-    /// In each round, one device or all of them are disconnected while editing continues, and then the
+    /// In each round, either one device or all devices are disconnected while editing continues, and then the
     /// network heals. Half of the runs use state-based replication.
     #[test]
     fn our_crdts_match_automerge_after_random_edits_and_partitions(whole in any::<bool>(), rounds in prop::collection::vec((0..=DEVICES, prop::collection::vec((0..DEVICES, action()), 1..8)), 1..12)) {

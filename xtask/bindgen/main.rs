@@ -1,7 +1,7 @@
-//! A small `wasm-bindgen` command, on top of the same library as the real one.
+//! A minimal `wasm-bindgen` command, built on the same library as the official one.
 //!
-//! The real command also contains a test runner, a web server and an HTTP client, and takes twice as long to compile. This
-//! one accepts only the options that `cargo xtask` and Trunk pass.
+//! The official command also contains a test runner, a web server and an HTTP client, and takes twice as long
+//! to compile. This one accepts only the options that `cargo xtask` and Trunk pass.
 
 use anyhow::{Context, Result};
 use lexopt::prelude::{Long, Value, ValueExt};
@@ -26,7 +26,8 @@ fn main() -> Result<()> {
             _ => return Err(argument.unexpected().into()),
         }
     }
-    // The library's default differs from the real command's, and Trunk's page relies on the latter.
+    // The library's default differs from the official command's, and the page that Trunk builds relies on the
+    // command's default.
     bindgen.omit_default_module_path(false);
     bindgen.generate(out_dir.context("--out-dir is missing")?)
 }

@@ -61,7 +61,7 @@ pub enum Failure {
 
 pub type Outcome<T = ()> = Result<T, Failure>;
 
-/// A failed step, for `map_err` and `?`.
+/// Returns the error for a failed step, for use with `map_err` and `?`.
 pub fn failed<T>(message: impl Into<String>) -> Outcome<T> {
     Err(Failure::Step(message.into()))
 }
@@ -86,7 +86,7 @@ fn dispatch(args: &[&str]) -> Outcome {
     }
 }
 
-/// `reword` and `template` live in a crate of their own, because no other command needs a Rust parser.
+/// Runs `reword` or `template`. They live in a separate crate because no other command needs a Rust parser.
 fn wording(args: &[&str]) -> Outcome {
     let mut wording = run::cargo(&["run", "--quiet", "--package", "netsplit-wording", "--"]);
     wording.args(args);

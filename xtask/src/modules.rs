@@ -10,7 +10,8 @@ use crate::{Outcome, failed};
 use std::hash::Hasher;
 use std::path::{Path, PathBuf};
 
-/// The part with the home page's text. It loads together with the first lab, which the home page shows.
+/// The part that contains the home page's text. It is loaded together with the first lab, which appears on
+/// the home page.
 const CATALOGUE: &str = "catalogue";
 
 /// The minimum size, in bytes, for a shared chunk to get its own file. Smaller chunks are merged, because
@@ -154,18 +155,19 @@ fn join(work: &Path, name: &str, pieces: Vec<Shared>) -> Outcome<Option<Shared>>
     Ok(Some(Shared { name: name.to_owned(), users, size: 0 }))
 }
 
-/// The name by which the parts import from the main module.
+/// The module name under which the parts import from the main module.
 const IMPORTED: &str = "__wasm_split";
 
 /// The file for code that several labs share but the first lab doesn't use.
 const LABS: &str = "labs";
 
-/// The prefix of the playground's parts, and the file for code that only those parts share.
+/// The name prefix of the playground's parts. `PLAYGROUND_SHARED` is the file for code that only those parts
+/// share.
 const PLAYGROUND: &str = "playground";
 const PLAYGROUND_SHARED: &str = "playground_shared";
 
-/// The log viewer's part, and the file for code that it shares with just one other part, such as a checker.
-/// Labs don't wait for that file.
+/// The name of the log viewer's part. `TOOLS` is the file for code that the viewer shares with exactly one
+/// other part, such as a checker. Labs don't wait for that file.
 const OWN_RUNS: &str = "own_runs";
 const TOOLS: &str = "tools";
 
@@ -197,7 +199,8 @@ fn names(shared: &[Shared]) -> Vec<(&str, &str)> {
     shared.iter().map(|one| (&*one.name, &*one.name)).collect()
 }
 
-/// Merges `modules` into the first one. Each entry is a file name and the name that others import it by.
+/// Merges `modules` into the first one. Each entry holds a file name and the name under which other modules
+/// import that file.
 fn merge(work: &Path, modules: &[(&str, &str)]) -> Outcome {
     let [(into, _), rest @ ..] = modules else { return Ok(()) };
     if rest.is_empty() {
@@ -286,7 +289,8 @@ fn loads(parts: &[String], shared: &[Shared]) -> String {
     parts.iter().map(load).collect()
 }
 
-/// Finishes the embed script by inlining its text and filling in the names of the files that it loads.
+/// Finishes the embed script by inlining its user-facing strings and filling in the names of the files that
+/// it loads.
 pub fn tell_embed(page: &Path, modules: &Modules, styles: &str) -> Outcome {
     let [script, words] = ["netsplit.js", "words.js"].map(|name| page.join(name));
     let text = with_words(&read_text(&script)?, &read_text(&words)?)?;

@@ -1,7 +1,8 @@
-//! Assembles the page's folder from the compiled WebAssembly and the files that index.html names.
+//! Assembles the page's folder from the compiled WebAssembly and the files listed in index.html.
 //!
-//! The `data-trunk` lines of index.html mean the same as in Trunk, with two differences: the style sheets are joined into
-//! one file, because each request delays a phone, and the published program is split into several modules.
+//! The `data-trunk` lines of index.html are interpreted as in Trunk, with two differences. The style sheets
+//! are joined into one file, because every extra request slows loading on a phone, and the published program
+//! is split into several modules.
 
 use crate::files::{cannot, entries, make_folder, read, read_text, write};
 use crate::modules::{self, Modules};
@@ -11,7 +12,7 @@ use crate::{Outcome, failed};
 use std::hash::Hasher;
 use std::path::{Path, PathBuf};
 
-/// How the page is compiled: as shipped, or quickly.
+/// Whether the page is compiled for release or for fast rebuilds.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Profile {
     Web,
@@ -50,17 +51,17 @@ pub fn make(folder: &Path, profile: Profile) -> Outcome {
     std::fs::rename(&fresh, folder).map_err(|error| cannot("write", folder, &error))
 }
 
-/// Compiles the page, and meanwhile installs the tools that process the result.
+/// Compiles the page while installing the tools that process the result.
 fn compile(profile: Profile) -> Outcome<PathBuf> {
     tools::wasm_target()?;
     let name = profile.name();
     let mut build =
         cargo(&["rustc", "--locked", "--target", WASM_TARGET, "--target-dir", "target", "--profile", name]);
-    // Splitting takes as long as compiling an edit, so only what is published is split.
+    // Splitting takes as long as recompiling after an edit, so only the published build is split.
     let features = if profile == Profile::Web { "web,code-splitting" } else { "web" };
     build.args(["--no-default-features", "--features", features, "--bin", "netsplit-web"]);
     if profile == Profile::Web {
-        // The splitter needs the relocations to see which code calls which.
+        // The splitter needs the relocations to build the call graph.
         build.args(["--", "-C", "link-arg=--emit-relocs"]);
     }
     let install = || {
@@ -71,7 +72,8 @@ fn compile(profile: Profile) -> Outcome<PathBuf> {
     Ok(root().join("target").join(WASM_TARGET).join(name).join("netsplit-web.wasm"))
 }
 
-/// Minifies the page's scripts and style sheets. Their names keep the hashes of the unminified text.
+/// Minifies the page's scripts and style sheets. The hashes in their names are still those of the unminified
+/// text.
 fn shrink(folder: &Path) -> Outcome {
     let mut files = entries(folder)?;
     files.retain(|file| file.extension().is_some_and(|end| end == "js" || end == "css"));
@@ -83,7 +85,8 @@ fn shrink(folder: &Path) -> Outcome {
     run(esbuild)
 }
 
-/// Copies the files that the page names into its folder. Returns the rewritten HTML and the name of the joined style sheet.
+/// Copies the files that the page references into the page's folder. Returns the rewritten HTML and the name
+/// of the joined style sheet.
 fn put_files(page: &str, folder: &Path, modules: &Modules) -> Outcome<(String, String)> {
     let (mut text, mut styles, mut first) = (String::new(), Vec::new(), None);
     for line in page.lines() {
@@ -122,11 +125,12 @@ fn put_files(page: &str, folder: &Path, modules: &Modules) -> Outcome<(String, S
     }
 }
 
-/// The screens that need the program immediately: those with a mouse, and a phone's whole page, which is narrower than a frame.
+/// The media query for viewports that need the program immediately. It matches devices with a mouse, and a
+/// full page on a phone, which has a narrower aspect ratio than an embedded frame.
 const PRELOAD_MEDIA: &str = "(pointer: fine), (max-aspect-ratio: 2/3) and (min-width: 1px)";
 
-/// The tags that give static/boot.js the modules' names, and preload the first files. A frame on a phone preloads nothing,
-/// because it shows a picture until it is touched.
+/// Returns the tags that pass the module names to static/boot.js and preload the first files. An embedded
+/// frame on a phone preloads nothing, because it shows a still image until it is tapped.
 fn names(Modules { name, parts, labs }: &Modules) -> String {
     let split = if parts.is_empty() { String::new() } else { preloaded(&format!("{name}-modules")) };
     let (parts, labs, script) = (parts.join(" "), labs.join(" "), preloaded(name));

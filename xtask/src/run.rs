@@ -8,16 +8,17 @@ use std::process::{Command, ExitStatus, Stdio};
 use std::sync::Mutex;
 use std::time::Instant;
 
-/// The folder of the workspace: the parent of `xtask/`.
+/// Returns the workspace root, which is the parent of `xtask/`.
 pub fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("xtask/ is inside the workspace")
 }
 
-/// A command in the workspace's folder, with our tools first on `PATH`.
+/// Creates a command that runs in the workspace root, with our tools first on `PATH`.
 pub fn command(program: impl AsRef<OsStr>) -> Command {
     let mut command = Command::new(program);
     command.current_dir(root()).env("PATH", tool_path());
-    // `cargo run` sets these for xtask; build scripts further down would see them change.
+    // `cargo run` sets these variables for xtask. If they were inherited, build scripts in nested builds
+    // would see them change.
     for (name, _) in std::env::vars_os() {
         let name_text = name.to_string_lossy();
         if name_text.starts_with("CARGO_PKG_") || name_text.starts_with("CARGO_MANIFEST") {
@@ -27,14 +28,15 @@ pub fn command(program: impl AsRef<OsStr>) -> Command {
     command
 }
 
-/// The cargo that runs us, so that a toolchain override holds for every step.
+/// Creates a command for the same `cargo` that launched xtask, so that a toolchain override applies to every
+/// step.
 pub fn cargo(args: &[&str]) -> Command {
     let mut cargo = command(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
     cargo.args(args);
     cargo
 }
 
-/// npm, which on Windows is a batch file and needs its full name.
+/// Creates an npm command. On Windows, npm is a batch file and must be invoked by its full name.
 pub fn npm(args: &[&str]) -> Command {
     let mut npm = command(if cfg!(windows) { "npm.cmd" } else { "npm" });
     npm.args(args);
@@ -53,7 +55,7 @@ pub fn tool_path() -> std::ffi::OsString {
     std::env::join_paths(all).expect("PATH was split from a valid PATH")
 }
 
-/// The command as a person would type it.
+/// Formats a command as a user would type it.
 pub fn shown(command: &Command) -> String {
     let program = Path::new(command.get_program()).file_name().unwrap_or(command.get_program());
     let mut words = vec![program.to_string_lossy().into_owned()];
@@ -64,12 +66,12 @@ pub fn shown(command: &Command) -> String {
 /// The name and duration of each finished step.
 static TIMINGS: Mutex<Vec<String>> = Mutex::new(Vec::new());
 
-/// How long each step has taken: `lints 14 s · docs 1 s`.
+/// Formats the duration of each step, as in `lints 14 s · docs 1 s`.
 pub fn timings() -> String {
     TIMINGS.lock().expect("no step panics").join(" · ")
 }
 
-/// Runs a command as a named step: prints the name, the output, and the time it took.
+/// Runs a command as a named step, printing the step's name, output and duration.
 pub fn step(what: &str, command: Command) -> Outcome {
     timed(what, command, Command::status)
 }
@@ -133,7 +135,7 @@ pub fn run(mut command: Command) -> Outcome {
     }
 }
 
-/// The standard output of a quiet command, or `None` if it is missing or fails.
+/// Runs a command quietly and returns its standard output, or `None` if the program is missing or fails.
 pub fn output_of(mut command: Command) -> Option<String> {
     let output = command.stderr(Stdio::null()).output().ok()?;
     output.status.success().then(|| String::from_utf8_lossy(&output.stdout).trim().to_owned())

@@ -5,10 +5,10 @@ use crate::{Outcome, failed};
 use std::path::PathBuf;
 use std::process::Command;
 
-/// Its version must be compatible with that of `wasm_split_helpers` in Cargo.lock.
+/// The splitter's crate. Its version must be compatible with that of `wasm_split_helpers` in Cargo.lock.
 const SPLITTER: &str = "wasm_split_cli_support";
 const SPLITTER_VERSION: &str = "0.2.4";
-/// Programs that only the full tests need, at versions that conda-forge has too.
+/// Programs that only the full tests need, pinned to versions that are also available on conda-forge.
 const FOR_TESTS: [Program; 2] = [
     Program {
         name: "mdbook",
@@ -68,13 +68,13 @@ pub fn wasm_bindgen() -> Outcome {
     run(build)
 }
 
-/// The tools that split and shrink the published page.
+/// Installs the tools that split and shrink the published page.
 pub fn for_publishing() -> Outcome {
     node_packages("xtask/scripts", "binaryen and esbuild shrink the published page")?;
     splitter()
 }
 
-/// A program from crates.io, and the options that `cargo install` gets.
+/// A program from crates.io, with the options to pass to `cargo install`.
 struct Program {
     name: &'static str,
     version: &'static str,
@@ -90,14 +90,15 @@ impl Program {
     }
 }
 
-/// Installs from conda-forge if micromamba is available, because compiling the two programs takes seven minutes.
+/// Installs mdBook and Trunk. Uses conda-forge if micromamba is available, because compiling them takes seven
+/// minutes.
 pub fn mdbook_and_trunk() -> Outcome {
     let missing: Vec<Program> = FOR_TESTS.into_iter().filter(|program| !program.is_installed()).collect();
     let Some(first) = missing.first() else { return Ok(()) };
     if on_path("micromamba").is_some() {
         let mut add = command("micromamba");
         add.args(["create", "--yes", "--quiet", "--channel", "conda-forge", "--prefix"]).arg(conda_root());
-        // micromamba replaces the whole folder, so it also needs the programs that are already there.
+        // micromamba replaces the whole folder, so also list the programs that are already installed.
         add.args(FOR_TESTS.map(|program| format!("{}={}", program.name, program.version)));
         if install(first.name, first.why, add).is_ok() {
             return Ok(());
@@ -126,7 +127,7 @@ fn component(name: &str, probe: &[&str]) -> Outcome {
     install(name, "it checks the code", add)
 }
 
-/// The compiler's target for the page.
+/// Installs the WebAssembly target that the page is compiled for.
 pub fn wasm_target() -> Outcome {
     let mut probe = command("rustc");
     probe.args(["--print", "target-libdir", "--target", WASM_TARGET]);
@@ -153,7 +154,7 @@ fn cargo_tool(krate: &str, version: &str, why: &str, more: &[&str]) -> Outcome {
     install(&format!("{krate} {version}"), &why, add)
 }
 
-/// The version that a program reports: `trunk 0.21.14`, `mdbook v0.5.4`.
+/// Returns the version that a program reports, parsed from output such as `trunk 0.21.14` or `mdbook v0.5.4`.
 fn installed(program: &str) -> Option<String> {
     let mut probe = command(program);
     probe.arg("--version");
@@ -168,7 +169,8 @@ fn cargo_install(krate: &str, version: &str) -> Command {
     let root = root.to_string_lossy();
     let mut add =
         cargo(&["install", "--quiet", "--locked", "--root", &root, krate, "--version", version, "--force"]);
-    // Optimising a tool takes longer than it saves, except for the libraries that read and write WebAssembly.
+    // Optimising a tool costs more time than it saves, except for the libraries that read and write
+    // WebAssembly.
     add.env("CARGO_PROFILE_RELEASE_LTO", "off").env("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "16");
     add.env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0").env_remove("CARGO_TARGET_DIR");
     for package in OPTIMISED {
@@ -227,7 +229,7 @@ pub fn node() -> Outcome {
 #[derive(Clone, Copy, PartialEq)]
 pub enum Browsers {
     Chromium,
-    /// Also Firefox and WebKit, where apt can install them. Without them, their tests are skipped.
+    /// Chromium, plus Firefox and WebKit if apt can install them. If it can't, their tests are skipped.
     All,
 }
 
@@ -243,7 +245,7 @@ pub fn browsers(wanted: Browsers) -> Outcome<Option<PathBuf>> {
         let others =
             ENGINES.into_iter().filter(|(program, _)| wanted == Browsers::All && on_path(program).is_none());
         let others: Vec<&str> = others.map(|(_, package)| package).collect();
-        // Some distributions lack one of the packages: Ubuntu's Firefox is a snap.
+        // Some distributions lack one of the packages. For example, Ubuntu ships Firefox as a snap.
         if packages(&others).is_err() {
             for package in others.into_iter().filter(|package| packages(&[package]).is_err()) {
                 println!("{package} can't be installed here, so the tests that need it are skipped.");
@@ -268,10 +270,10 @@ pub fn browsers(wanted: Browsers) -> Outcome<Option<PathBuf>> {
 
 const TESTED_IN: &str = "the browser tests run in it";
 
-/// Debian's headless Chromium, in which the tests take a quarter less time.
+/// Debian's headless Chromium package, which cuts the tests' running time by a quarter.
 const HEADLESS_CHROMIUM: &str = "chromium-headless-shell";
 
-/// The programs that the tours in Firefox and WebKit need, each with its Debian package.
+/// The programs needed to run the tours in Firefox and WebKit, each with its Debian package.
 const ENGINES: [(&str, &str); 3] =
     [("firefox-esr", "firefox-esr"), ("WebKitWebDriver", "webkit2gtk-driver"), ("Xvfb", "xvfb")];
 
@@ -302,7 +304,7 @@ fn on_path(program: &str) -> Option<PathBuf> {
     std::env::split_paths(&path).map(|folder| folder.join(program)).find(|file| file.is_file())
 }
 
-/// A command that needs root. It goes through sudo unless the user is root.
+/// Creates a command that runs as root, using sudo unless the user is already root.
 fn as_root(words: &[&str]) -> Outcome<Command> {
     let mut id = command("id");
     id.arg("-u");

@@ -1,7 +1,8 @@
 //! `cargo xtask test`: two tiers of tests.
 //!
-//! The quick tier runs the native tests, and a sample of the browser tests on the development build of the page. The
-//! slow tier adds everything that takes long to compile or install: the lints, the published build, and other browsers.
+//! The quick tier runs the native tests, plus a sample of the browser tests against the development build of
+//! the page. The slow tier adds everything that is slow to compile or install: the lints, the published build
+//! and the other browsers.
 
 use crate::page::{self, Profile};
 use crate::run::{cargo, command, in_parallel, root, step, step_with_last_line, timings};
@@ -31,16 +32,17 @@ pub fn test(options: &[&str]) -> Outcome {
     Ok(())
 }
 
-/// Returns the browser tests' summary line, like [`slow_tier`].
+/// Runs the quick tier. Like [`slow_tier`], returns the summary line of the browser tests.
 fn quick_tier() -> Outcome<String> {
     format()?;
     tools::wasm_target()?;
     let (built, is_built) = mpsc::channel();
     let in_browser = || {
-        // Not the folder of `serve`, which might be running.
+        // Use a different folder from `serve`, which might be running.
         let folder = root().join("target/tested-page");
         in_parallel(|| tools::browsers(Browsers::Chromium), || page::make(&folder, Profile::Serve))?;
-        // Browser tests compare the page with the command line. If that fails to build, the other thread reports why.
+        // The browser tests compare the page with the command-line tool. If the tool fails to build, the
+        // other thread reports why.
         if is_built.recv().is_err() {
             return Ok(String::new());
         }
@@ -51,7 +53,7 @@ fn quick_tier() -> Outcome<String> {
     in_parallel(move || native(|| built.send(()).unwrap_or_default()), in_browser)
 }
 
-/// Reuses what the quick tier has compiled.
+/// Runs the slow tier, reusing what the quick tier has compiled.
 fn slow_tier() -> Outcome<String> {
     tools::wasm_target()?;
     build_native_tests()?;
@@ -69,7 +71,7 @@ fn slow_tier() -> Outcome<String> {
     in_parallel(without_browser, in_browsers)
 }
 
-/// Runs both tiers in a new process, so that every step inherits the variable.
+/// Runs both tiers in a new process, so that every step inherits the `THOROUGH` environment variable.
 fn thorough() -> Outcome {
     let mut again = cargo(&["xtask", "test", "--full"]);
     again.env(THOROUGH, "1");
@@ -88,7 +90,7 @@ fn format() -> Outcome {
     step("format", cargo(&["fmt", "--all", "--check"]))
 }
 
-/// The page also compiles natively, so one run with all features covers both programs.
+/// Runs Clippy. The page also compiles natively, so one run with all features covers both programs.
 fn lints() -> Outcome {
     tools::clippy()?;
     let mut lints = cargo(&["clippy", "--locked", "--workspace", "--all-targets", "--all-features"]);
@@ -103,12 +105,12 @@ fn docs() -> Outcome {
     step("docs", docs)
 }
 
-/// Also builds the command line, as `target/debug/netsplit`.
+/// Builds the native tests and the command-line tool, `target/debug/netsplit`.
 fn build_native_tests() -> Outcome {
     step("building the native tests", cargo(&["test", "--locked", "--no-run"]))
 }
 
-/// Calls `on_built` as soon as the command line can be used.
+/// Builds and runs the native tests. Calls `on_built` as soon as the command-line tool is ready.
 fn native(on_built: impl FnOnce()) -> Outcome {
     build_native_tests()?;
     on_built();
@@ -116,7 +118,7 @@ fn native(on_built: impl FnOnce()) -> Outcome {
     step("xtask's tests", cargo(&["test", "--locked", "--profile", "dev", "--package", "xtask"]))
 }
 
-/// Builds the published page and Trunk's, and meanwhile installs what their tests need.
+/// Builds the published page and the Trunk version, while installing the tools that their tests need.
 fn build_pages() -> Outcome {
     let install = || tools::browsers(Browsers::All).and_then(|_| tools::mdbook_and_trunk());
     in_parallel(install, web::build)?;

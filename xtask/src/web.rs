@@ -45,7 +45,7 @@ pub fn serve(args: &[&str]) -> Outcome {
     }
     tools::node()?;
     let profile = if release { Profile::Web } else { Profile::Serve };
-    // `dist/` belongs to `build`, and `target/serve` to Cargo's profile of that name.
+    // `dist/` is used by `build`, and `target/serve` by the Cargo profile of the same name.
     let folder = root().join("target/served-page");
     let mut built = newest();
     page::make(&folder, profile)?;

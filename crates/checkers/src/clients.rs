@@ -1,5 +1,5 @@
 //! Checks the client operations of a run for linearizability, and computes the linearization points that are
-//! drawn on their bars.
+//! drawn on the operations' bars.
 
 use super::history::{History, Op};
 use super::linearizability::{Judged, judge};
@@ -14,8 +14,8 @@ pub struct Verdict {
     pub standing: PropertyStatus,
     /// Each operation's linearization point in µs, indexed by operation number. A point lies between the
     /// operation's call and its response, and each key's points are in an order that explains all responses.
-    /// `None` means that the operation had no effect, need not have had one, or can't be placed. For a key
-    /// that isn't linearizable, the points cover the longest prefix that can be explained.
+    /// `None` means that the operation had no effect, doesn't need to have taken effect, or can't be placed.
+    /// For a key that isn't linearizable, the points cover the longest prefix that can be explained.
     pub points: Vec<Option<f64>>,
     /// The numbers of the operations that can't be placed. For each key, the operation with the unexplained
     /// response comes first, followed by the overlapping operations that can't precede it.
@@ -60,8 +60,9 @@ fn span(operation: &Operation, op: &Op) -> (Micros, Micros) {
     (operation.invoked, ended.map_or(Micros::MAX, |(at, _)| *at))
 }
 
-/// Picks one instant in each span, in order, spread over the available time. Each instant is later than the
-/// previous one unless its span has zero length. The caller must ensure that such instants exist.
+/// Picks one instant in each span, keeping the instants in order and spreading them over the available time.
+/// Each instant is later than the previous one unless its span has zero length. The caller must ensure that
+/// such instants exist.
 pub fn effect_times(spans: &[(Micros, Micros)]) -> Vec<f64> {
     // An operation without a response must take effect by the last known time in the history.
     let over = spans.iter().map(|(from, to)| if *to == Micros::MAX { *from } else { *to }).max().unwrap_or(0);

@@ -6,7 +6,7 @@ use netsplit_kit::model::{Answer, Call, Datum, Model};
 use netsplit_sim::{Operation, SharedVec, SortedMap};
 use std::rc::Rc;
 
-/// One operation that had an effect, or may have had one, or observed something.
+/// An operation that had an effect, might have had an effect, or observed something.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Op {
     /// The operation's number in its source: an index into a run's operations, or a line number in a file.
@@ -27,7 +27,7 @@ pub struct Op {
 }
 
 impl Op {
-    /// Returns whether the operation completed with a result that shows it changed nothing.
+    /// Returns whether the operation completed and its result shows that it changed nothing.
     pub fn is_read_only(&self) -> bool {
         let nothing = Answer::Value(Datum::Null);
         self.answer

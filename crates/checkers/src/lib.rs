@@ -1,5 +1,5 @@
-//! Checkers for client histories: linearizability, weaker consistency models, session guarantees and isolation levels.
-//! They know nothing about the system that the clients used.
+//! Checkers for client histories: linearizability, weaker consistency models, session guarantees and
+//! isolation levels. The checkers know nothing about the system that the clients used.
 
 pub mod clients;
 pub mod consistency_board;

@@ -1,14 +1,15 @@
 //! Checks a whole history for linearizability.
 //!
 //! The search follows Jeannette Wing and Chun Gong (*Testing and Verifying Concurrent Objects*, 1993): it
-//! keeps calls and returns in a doubly linked list and tries each operation that could come next. Like Gavin
-//! Lowe (*Testing for Linearizability*, 2017), it caches the configurations it has visited. Like Anish
+//! keeps calls and returns in a doubly linked list and tries each operation that could come next. Following
+//! Gavin Lowe (*Testing for Linearizability*, 2017), it caches the configurations it has visited. Like Anish
 //! Athalye's *Porcupine* (2017), it stores configurations as bitsets and checks each key separately, since
 //! linearizability is local (Herlihy and Wing 1990).
 //!
-//! Operations with unknown outcomes are tried after completed ones, and a configuration is skipped if the
-//! search has already visited an equivalent one that used fewer of them. A read-only operation is placed as
-//! soon as its result matches, because placing it early never rules out another operation.
+//! Operations with unknown outcomes are tried after completed ones. A configuration is skipped if the search
+//! has already visited an equivalent configuration that used fewer operations with unknown outcomes. A
+//! read-only operation is placed as soon as its result matches, because placing it early never rules out
+//! another operation.
 //!
 //! One key might be expensive to check while another reveals a violation immediately, so the keys are
 //! searched round-robin.
@@ -21,13 +22,14 @@ use netsplit_sim::sorted_indices;
 /// The verdict for one key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Judged {
-    /// The key is linearizable. Holds the history indices of its operations, in an order that explains every
-    /// result. Operations with unknown outcomes are omitted if they needn't have taken effect.
+    /// The key is linearizable. Holds the history indices of the key's operations, in an order that explains
+    /// every result. An operation with an unknown outcome is omitted if the order doesn't need it to take
+    /// effect.
     Linearizable(Vec<usize>),
     /// The key isn't linearizable.
     Not {
-        /// The valid order that gets furthest into the history, including as many as possible of the
-        /// operations in progress at that point.
+        /// The valid order that gets furthest into the history. It includes as many as possible of the
+        /// operations that were in progress at that point.
         prefix: Vec<usize>,
         /// The operations that can't come next: first the operation whose return blocked the search, then any
         /// others that were called before that return and aren't in `prefix`.
@@ -100,7 +102,8 @@ struct Choice {
     op: u32,
     /// The state before the operation.
     state: State,
-    /// Whether the operation is read-only and was placed eagerly, so it isn't a backtracking point.
+    /// Whether the operation is read-only and was placed eagerly, in which case it isn't a backtracking
+    /// point.
     looks: bool,
 }
 
@@ -114,8 +117,8 @@ struct Search<'a> {
     chosen: Vec<Choice>,
     seen: SeenConfigurations<State>,
     looked: u64,
-    /// The list entry at which the search resumes. `must` selects whether it tries completed operations or
-    /// those with unknown outcomes.
+    /// The list entry at which the search resumes. `must` selects whether the search tries completed
+    /// operations or those with unknown outcomes.
     at: u32,
     must: bool,
     /// The furthest point reached: the return that blocked the search, and the number of operations placed by
@@ -184,8 +187,8 @@ impl<'a> Search<'a> {
         Some(Judged::Linearizable(self.places(self.chosen.iter().map(|choice| choice.op))))
     }
 
-    /// Places an operation next if it is valid and leads to an unvisited configuration. Returns whether it
-    /// was placed.
+    /// Places an operation as the next in the order, provided that it is valid and leads to an unvisited
+    /// configuration. Returns whether it was placed.
     fn choose(&mut self, op: u32) -> bool {
         let candidate = &self.ops[op as usize];
         let Some(state) = self.here.state.apply(&candidate.op.call, candidate.op.answer.as_ref()) else {
@@ -205,8 +208,8 @@ impl<'a> Search<'a> {
     }
 
     /// Returns whether placing `next` is redundant, because the same state is reachable with fewer operations
-    /// of unknown outcome. Among identical calls of that kind, only the first unused one is tried, and its
-    /// effect must matter to the very next operation.
+    /// of unknown outcome. If several such operations have identical calls, only the first unused one is
+    /// tried, and its effect must matter to the operation that immediately follows it.
     fn is_idle(&self, next: &Candidate, state: &State) -> bool {
         if !next.must()
             && (*state == self.here.state || next.twin.is_some_and(|twin| !self.here.may.contains(twin)))
@@ -289,8 +292,8 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Records the current order if the search, now blocked by the return at `at`, has got further than ever
-    /// before.
+    /// Records the current order if the search has got further than ever before. `at` is the return that is
+    /// now blocking the search.
     fn remember(&mut self, at: u32) {
         let reached = (at, self.chosen.len());
         if reached > self.best {

@@ -180,7 +180,7 @@ pub fn line(number: u32, bytes: &[u8]) -> Result<Line, Reason> {
     Ok(Line::Event(process, kind, event))
 }
 
-/// Tracks the processes in a file and the operation that each has open.
+/// Tracks the processes in a file and each process's open operation.
 #[derive(Debug, Default)]
 pub struct Processes {
     /// The process names, indexed by process number.

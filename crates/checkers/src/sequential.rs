@@ -24,8 +24,8 @@ pub fn judge(history: &History, limit: u64) -> Judged {
     linearized(history, limit).unwrap_or_else(|| Search::new(history).run(limit))
 }
 
-/// Merges the linearizations of the individual keys into one order, if every key has one (Herlihy and Wing
-/// 1990, theorem 1).
+/// If every key has a linearization, merges those linearizations into one order (Herlihy and Wing 1990,
+/// Theorem 1).
 fn linearized(history: &History, limit: u64) -> Option<Judged> {
     let (mut places, mut instants) = (Vec::new(), Vec::new());
     for judged in linearizability::judge(history, limit) {
@@ -41,7 +41,8 @@ fn linearized(history: &History, limit: u64) -> Option<Judged> {
     Some(Judged::Linearizable(sorted_indices(instants).into_iter().map(|i| places[i]).collect()))
 }
 
-/// A process's completed operations in program order, and how many of them have been placed.
+/// A process's completed operations in program order, and the number of those operations that have been
+/// placed.
 #[derive(Default)]
 struct Process {
     must: Vec<usize>,
@@ -135,7 +136,7 @@ impl<'a> Search<'a> {
         &self.history.operations[place]
     }
 
-    /// Returns the state of the operation's key after applying it, or `None` if the operation can't come
+    /// Applies an operation and returns the resulting state of its key, or `None` if the operation can't come
     /// next.
     fn apply(&self, place: usize) -> Option<State> {
         let op = self.op(place);
@@ -152,8 +153,8 @@ impl<'a> Search<'a> {
         self.processes.iter().filter_map(|process| process.must.get(process.done).copied())
     }
 
-    /// Collects the operations that can come next. They are tried in order of invocation, with unknown
-    /// outcomes last.
+    /// Collects the operations that can come next. They are tried in order of invocation, except that
+    /// operations with unknown outcomes come last.
     fn fork(&self) -> Fork {
         let ready = |(number, loose): &(usize, &Loose)| {
             self.processes[loose.process].done >= loose.after && !self.here.may.contains(*number)

@@ -60,7 +60,8 @@ impl Guarantee {
         }
     }
 
-    /// Returns the name shown above a verdict, which mentions monotonic reads if the verdict depends on them.
+    /// Returns the name shown above a verdict. The name mentions monotonic reads if the verdict depends on
+    /// that guarantee.
     pub fn full_name(self) -> &'static str {
         match self {
             ReadYourWrites | MonotonicReads => self.name(),
@@ -87,7 +88,7 @@ impl Guarantee {
         }
     }
 
-    /// Returns the companion guarantee that this one is checked together with, if any.
+    /// Returns the companion guarantee that is checked along with this one, if any.
     pub fn company(self) -> Option<Guarantee> {
         match self {
             MonotonicReads => None,
@@ -114,7 +115,7 @@ impl Guarantee {
 pub enum GuaranteeVerdict {
     /// Some order of the writes explains the history.
     Holds,
-    /// No write order explains the history. Holds the history indices of the conflicting operations.
+    /// No write order explains the history. Contains the history indices of the conflicting operations.
     Violated(Vec<usize>),
     /// The checker could not decide, for the given reason.
     Unknown(UnknownReason),
@@ -136,7 +137,8 @@ pub enum UnknownReason {
     /// This read returned a value that was never written.
     #[error("{}", t!("Netsplit can't judge this, because a read returned a value that was never written"))]
     NeverWritten(usize),
-    /// A read returned null from a key that is also deleted (a write of null), so its source is ambiguous.
+    /// A read returned null for a key that the history also deletes (by writing null), so the read's source
+    /// is ambiguous.
     #[error(
         "{}",
         t!("Netsplit can't judge this, because a read of null might have seen a delete or the initial state")
@@ -357,8 +359,8 @@ impl<'a> Sight<'a> {
         let follow = under.contains(&WritesFollowReads);
         if let Source::Write(writer) = self.reads.from[place] {
             self.sees[place].push(writer);
-            // A compare-and-set is ordered after the write it read from. Under writes follow reads, so is
-            // every read.
+            // A compare-and-set is ordered after the write it read from. With the writes-follow-reads
+            // guarantee, so is every read.
             if is_write || follow {
                 self.before[writer].push((place, place));
             }
@@ -459,8 +461,8 @@ impl<'a> Sight<'a> {
         Some(sorted)
     }
 
-    /// Returns an operation that lies on a cycle, if any. It repeatedly removes operations without
-    /// predecessors; walking far enough backwards among those that remain must end on a cycle.
+    /// Returns an operation that lies on a cycle, if any. Operations without predecessors are removed
+    /// repeatedly; walking backwards through the remaining ones must eventually reach a cycle.
     fn on_a_cycle(&self) -> Option<usize> {
         let mut waiting = vec![0_usize; self.before.len()];
         self.before.iter().flatten().for_each(|(next, _)| waiting[*next] += 1);

@@ -83,8 +83,8 @@ impl<S> Default for SeenConfigurations<S> {
 }
 
 impl<S: Hash + Eq + Clone> SeenConfigurations<S> {
-    /// Adds a configuration. Returns `false` if a visited configuration subsumes it, by being identical or by
-    /// differing only in having placed fewer operations of unknown outcome.
+    /// Adds a configuration. Returns `false` if a visited configuration subsumes it, meaning that the visited
+    /// one is identical or differs only in having placed fewer operations of unknown outcome.
     pub fn insert(&mut self, configuration: &Configuration<S>) -> bool {
         let mut hasher = twox_hash::XxHash64::with_seed(0);
         (&configuration.must, &configuration.state).hash(&mut hasher);

@@ -1,7 +1,7 @@
 //! Translations. Each language other than English needs a line in this file, a catalogue at
-//! `static/languages/<code>.po` and lessons in `static/lessons/<code>`, which `build.rs` compiles. In the
-//! browser, translations are loaded on demand, with separate files for the lessons, the interface, each
-//! protocol and the descriptions of unloaded labs.
+//! `static/languages/<code>.po` and lessons in `static/lessons/<code>`. `build.rs` compiles the catalogue and
+//! the lessons. In the browser, translations are loaded on demand, with separate files for the lessons, the
+//! interface, each protocol and the descriptions of unloaded labs.
 
 use crate::lazy::{Lazy, LoadError, lazy};
 use netsplit_text::{Catalogue, one_or_more, speak, spoken};
@@ -18,9 +18,9 @@ struct Language {
     contents: Lazy<&'static [u8]>,
 }
 
-/// Invokes another macro in this file with the list of languages, after any extra arguments. Each entry has a
-/// code, a name, a plural rule (which must match `Plural-Forms` in its catalogue), and the decimal and
-/// thousands separators.
+/// Invokes another macro in this file, passing it any extra arguments followed by the list of languages. Each
+/// entry has a code, a name, a plural rule (which must match `Plural-Forms` in the language's catalogue), and
+/// the decimal and thousands separators.
 macro_rules! languages {
     ($told:ident $($more:tt)*) => {
         $crate::languages::$told! { $($more)*
@@ -71,7 +71,7 @@ languages!(declare);
 /// The translations for one part of the program, in every language. Created by `texts!`.
 pub struct Texts(pub(crate) [Lazy<&'static [u8]>; COUNT]);
 
-/// Translations for the general interface, outside the protocols' folders.
+/// Translations for the general interface, which is defined outside the protocols' folders.
 static PAGE: Texts = texts!(page);
 
 /// Translations of the lab summaries on the home page.
@@ -130,8 +130,8 @@ pub async fn learn_texts(texts: &'static Texts) -> Result<(), LoadError> {
     Ok(())
 }
 
-/// Switches the current thread to a language, with all its translations. Only available in native builds,
-/// where nothing has to be downloaded.
+/// Switches the current thread to a language and registers all of that language's translations. Only
+/// available in native builds, where nothing has to be downloaded.
 #[cfg(not(target_family = "wasm"))]
 pub fn learn_at_once(code: &str) {
     if let Some(place) = place(code) {

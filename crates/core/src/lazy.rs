@@ -1,26 +1,28 @@
-//! Code that the page loads when it is first needed. `cargo xtask build` turns on the feature `code-splitting` and moves
-//! whatever is reached only through `lazy!` into files of its own. In every other build it is part of the program.
+//! Code that the page loads when it is first needed. `cargo xtask build` enables the `code-splitting` feature
+//! and moves everything that is only reachable through `lazy!` into separate files. In every other build,
+//! this code is part of the main program.
 
 use netsplit_text::t;
 use std::pin::Pin;
 
 pub use imp::{Lazy, lazy};
 
-/// A part of the page did not arrive: there is no connection, or a newer version has replaced the page.
+/// A part of the page failed to load, either because there is no connection or because the page has been
+/// replaced by a newer version.
 #[derive(Clone, Debug, thiserror::Error)]
 #[error("{}", t!("A part of Netsplit could not be loaded. Check the connection and try again."))]
 pub struct LoadError;
 
-/// What is being loaded.
+/// A future that resolves to the loaded value.
 pub type LoadFuture<T> = Pin<Box<dyn Future<Output = Result<T, LoadError>>>>;
 
-/// Everything is in one file.
+/// The implementation for builds in which everything is in one file.
 #[cfg(not(all(feature = "code-splitting", target_family = "wasm")))]
 mod imp {
     use super::LoadError;
     use std::future::{Ready, ready};
 
-    /// A value that a split page loads on demand. Here it is always loaded.
+    /// A value that is loaded on demand when code splitting is enabled. In this build, it is always loaded.
     pub struct Lazy<T>(T);
 
     impl<T: Copy> Lazy<T> {
@@ -29,21 +31,21 @@ mod imp {
             Lazy(value)
         }
 
-        /// The value.
+        /// Returns the value.
         pub fn get(&self) -> Option<T> {
             Some(self.0)
         }
 
-        /// The value.
+        /// Returns the value.
         ///
         /// # Errors
-        /// Never in this build.
+        /// Never fails in this build.
         pub fn load(&self) -> Ready<Result<T, LoadError>> {
             ready(Ok(self.0))
         }
     }
 
-    /// `lazy!(file: Type = value)` is a `Lazy<Type>` for a `static`.
+    /// `lazy!(file: Type = value)` creates a `Lazy<Type>` for use in a `static`.
     #[doc(hidden)]
     #[macro_export]
     macro_rules! __lazy {
@@ -54,7 +56,7 @@ mod imp {
     pub use __lazy as lazy;
 }
 
-/// The page is split into several files.
+/// The implementation for builds in which the page is split into several files.
 #[cfg(all(feature = "code-splitting", target_family = "wasm"))]
 mod imp {
     use super::{LoadError, LoadFuture};
@@ -67,7 +69,8 @@ mod imp {
         }
     }
 
-    /// A value that is loaded on demand: a table of data, or a function and everything it calls.
+    /// A value that is loaded on demand, such as a table of data or a function together with everything it
+    /// calls.
     pub struct Lazy<T> {
         fetch: fn() -> LoadFuture<T>,
         value: OnceLock<T>,
@@ -79,15 +82,15 @@ mod imp {
             Lazy { fetch, value: OnceLock::new() }
         }
 
-        /// The value, if it is loaded.
+        /// Returns the value, if it is loaded.
         pub fn get(&self) -> Option<T> {
             self.value.get().copied()
         }
 
-        /// Loads the value, unless it is loaded already.
+        /// Loads the value, unless it is already loaded.
         ///
         /// # Errors
-        /// When the file does not arrive. Calling this again tries again.
+        /// Fails if the download fails. Calling this method again starts a new attempt.
         pub async fn load(&self) -> Result<T, LoadError> {
             if let Some(value) = self.get() {
                 return Ok(value);
@@ -97,7 +100,8 @@ mod imp {
         }
     }
 
-    /// `lazy!(file: Type = value)` is a `Lazy<Type>` for a `static`. Values with the same `file` are loaded together.
+    /// `lazy!(file: Type = value)` creates a `Lazy<Type>` for use in a `static`. Values with the same `file`
+    /// are loaded together.
     #[doc(hidden)]
     #[macro_export]
     macro_rules! __lazy {

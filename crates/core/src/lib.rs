@@ -1,5 +1,6 @@
-//! Everything between the protocols and the pictures: the list of labs, links and scenario files, the search for violations,
-//! the player, lessons, and what the controls do. `docs/architecture.md` shows how the layers fit together.
+//! Everything between the protocols and the rendering code: the list of labs, links and scenario files, the
+//! search for violations, the player, lessons, and the logic behind the controls. `docs/architecture.md`
+//! shows how the layers fit together.
 
 pub mod controls;
 pub mod labs;

@@ -35,7 +35,7 @@ pub fn told(trace: &Trace, n: u64, names: &[String]) -> Vec<String> {
     own.map(|line| line.line.plain_text(names)).collect()
 }
 
-/// Describes event `n` for a list of causes: its node, and what happened.
+/// Describes event `n` for a list of causes, giving its node and what happened.
 pub fn cause(trace: &Trace, n: u64, names: &[String]) -> String {
     let node = trace.event(n).map_or("?", |record| name(names, record.node));
     t!("{node}: {what}", node, what = happened(trace, n, names))
@@ -55,13 +55,13 @@ pub struct Cause {
 /// The maximum number of faults in a list of causes.
 const FAULTS_MAX: usize = 8;
 
-/// Describes `events`, earliest first. For a program, the latest faults before them are listed too: a pause
-/// or a partition isn't an event, but it's usually what a student has to understand.
+/// Describes `events`, earliest first. For a program, the latest faults before those events are listed too. A
+/// pause or a partition isn't an event, but it's usually what a student has to understand.
 pub fn causes(player: &Player, events: &[u64]) -> Vec<Cause> {
     let (trace, names) = (player.trace(), player.node_names());
     let of_event = |&event: &u64| {
         let mut told = told(trace, event, names);
-        // A program's own story rarely says which message it's reacting to.
+        // A program's own story lines rarely say which message the node is reacting to.
         if let Some(message) = trace.message_received_by(event).filter(|_| player.lab().program().is_some()) {
             if !told.iter().any(|sentence| sentence.contains(&*message.label)) {
                 let (node, sender) = (name(names, message.name.to), name(names, message.name.from));
@@ -121,8 +121,8 @@ pub fn event(trace: &Trace, what: EventKind, names: &[String]) -> String {
     }
 }
 
-/// Returns an event's two-line caption: the node's resulting state and vector clock, then what happened and
-/// when.
+/// Returns an event's two-line caption. The first line gives the node's resulting state and vector clock, and
+/// the second says what happened and when.
 pub fn event_caption(trace: &Trace, n: u64, names: &[String]) -> Option<[String; 2]> {
     let record = trace.event(n)?;
     let epoch =
@@ -138,7 +138,8 @@ pub fn lamport(trace: &Trace, n: u64) -> String {
     trace.event(n).map(|record| said(record.displayed_logical_clock().lamport)).unwrap_or_default()
 }
 
-/// Returns a message's two-line caption: its label and link, then its send time and delivery status.
+/// Returns a message's two-line caption. The first line gives its label and link, and the second gives its
+/// send time and delivery status.
 pub fn message_caption(message: &MessageRecord, names: &[String]) -> [String; 2] {
     let (from, to) = (name(names, message.name.from), name(names, message.name.to));
     let sent = milliseconds(message.sent);

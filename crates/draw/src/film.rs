@@ -1,7 +1,7 @@
 //! Encodes part of a run as an animated GIF, a format that slides, wikis and emails can all display.
 //!
-//! The drawings use flat colours, so each frame's palette holds its most frequent colours exactly, and
-//! unchanged pixels are left transparent. This avoids flicker and keeps files small.
+//! The drawings use flat colours, so each frame's palette holds the exact values of its most frequent
+//! colours, and unchanged pixels are left transparent. This avoids flicker and keeps files small.
 
 use gif::{DisposalMethod, Encoder, EncodingError, Frame, Repeat};
 use netsplit_sim::{Micros, SortedMap, sorted_indices};

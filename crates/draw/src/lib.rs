@@ -1,4 +1,4 @@
-//! Renders runs as drawings and text, both for the page and for the command line, which has no browser.
+//! Renders runs as drawings and text, for both the page and the command line, without needing a browser.
 //! Nothing here is specific to a protocol.
 
 pub mod chart;

@@ -10,8 +10,8 @@ pub fn milliseconds(at: Micros) -> String {
     format!("{}{}{} ms", at / 1_000, decimal_mark(), at % 1_000 / 100)
 }
 
-/// Clamps `value` to `low..=high`. Unless its bounds are constants, `f64::clamp` formats them in its panic
-/// message, which adds 20 KB of float formatting code to the Wasm module.
+/// Clamps `value` to `low..=high`. Use this instead of `f64::clamp` when the bounds aren't constants: its
+/// panic message formats them, which adds 20 KB of float formatting code to the Wasm module.
 pub fn within(value: f64, low: f64, high: f64) -> f64 {
     value.max(low).min(high)
 }

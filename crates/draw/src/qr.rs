@@ -20,8 +20,8 @@ pub struct Qr {
     pub side: i32,
 }
 
-/// Encodes the link to a moment, falling back to `start`, the link to the start of the run, if `link` is too
-/// long.
+/// Encodes `link`, which points to a moment in a run. If it is too long, encodes `start`, the link to the
+/// start of the run, instead.
 pub fn of(link: &str, start: Option<&str>) -> Option<Qr> {
     let fits = |link: &&str| link.len() <= LINK_MAX;
     let (link, of_start) =

@@ -5,7 +5,7 @@ use super::describe::name;
 use netsplit_sim::{Causality, EventKind, EventRecord, LogicalClock, LogicalClockDisplay, Trace};
 use netsplit_text::t;
 
-/// The maximum number of events to search for a pair.
+/// The maximum number of events to examine when searching for a pair.
 const LOOK_MAX: u64 = 400;
 
 /// The causal relation between events a and b.
@@ -13,8 +13,8 @@ const LOOK_MAX: u64 = 400;
 pub struct Relation {
     /// The true causal order, as tracked by the simulator.
     pub truth: Causality,
-    /// The order according to the displayed clocks. If a lab's nodes keep their own clocks, switching off a
-    /// rule can make this wrong.
+    /// The order according to the displayed clocks. It can be wrong if a lab's nodes keep their own clocks
+    /// and a rule is switched off.
     pub shown: Causality,
     /// The displayed clocks of a and b.
     pub clocks: [LogicalClock; 2],

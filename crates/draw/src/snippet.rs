@@ -91,7 +91,7 @@ fn attributes(address: &str) -> Vec<(&str, String)> {
     };
     for (key, value) in pairs {
         match key {
-            // A lesson written by the embedding author.
+            // The lesson was written by the author of the embedding page.
             "from" => all[0].1 = own(value),
             "watch" => {}
             _ => all.push((key, own(value))),

@@ -1,4 +1,4 @@
-//! Finds glossary terms in a text, so that each can be shown with its definition.
+//! Finds glossary terms in text, so that each term can be shown with its definition.
 
 use netsplit_text::tr_as;
 
@@ -14,7 +14,7 @@ pub enum Piece<'a> {
     Word(&'a str, usize),
 }
 
-/// Splits a text at glossary terms. Terms match as whole words, ignoring ASCII case and allowing a plural
+/// Splits `text` at glossary terms. Terms match as whole words, ignoring ASCII case and allowing a plural
 /// `s`, and the longest match wins.
 pub fn split_at_terms<'a>(text: &'a str, glossary: &[(&str, &str)]) -> Vec<Piece<'a>> {
     let forms: Vec<Vec<&str>> = glossary.iter().map(|(word, _)| forms(word).collect()).collect();
@@ -51,7 +51,7 @@ fn longest(text: &str, words: &[Vec<&str>]) -> Option<(usize, usize)> {
     words.iter().enumerate().filter_map(fits).max_by_key(|(length, _)| *length)
 }
 
-/// Returns the length of the match if `text` starts with `form` as a whole word, including any plural `s`.
+/// If `text` starts with `form` as a whole word, returns the length of the match, including any plural `s`.
 fn begins(text: &str, form: &str) -> Option<usize> {
     let length = form.len();
     let same = text.get(..length).is_some_and(|start| start.eq_ignore_ascii_case(form));
@@ -88,8 +88,8 @@ pub fn contains(text: &str, part: &str) -> bool {
     text.windows(part.len().max(1)).any(|window| window.eq_ignore_ascii_case(part))
 }
 
-/// Splits a text into parts and flags each formula, such as `3f + 1`, which a line break would make hard to
-/// read.
+/// Splits `text` into parts, flagging those that are formulas, such as `3f + 1`. A line break would make a
+/// formula hard to read.
 pub fn split_at_formulas(text: &str) -> impl Iterator<Item = (&str, bool)> {
     let words: Vec<&str> = text.split(' ').collect();
     let is_operator = |i: usize| words.get(i).is_some_and(|word| OPERATORS.contains(word));

@@ -150,7 +150,7 @@ impl<B: Block> Chain<B> {
         }
     }
 
-    /// Returns at most `most` consecutive blocks that end with `wanted`, oldest first.
+    /// Returns up to `most` consecutive blocks, oldest first, ending with `wanted`.
     pub fn blocks_up_to(&self, wanted: Hash, most: usize) -> Vec<Rc<B>> {
         let mut blocks: Vec<Rc<B>> =
             self.ancestors(wanted).take(most).map(|entry| entry.block.clone()).collect();
@@ -182,8 +182,8 @@ impl<B: Block> OrphanBlocks<B> {
         self.0.iter().map(|block| &**block).find(|block| block.hash() == hash)
     }
 
-    /// Returns the hash of the block to request in order to connect `hash` to the chain, following parent
-    /// links through the stored orphans. Returns `None` if that block is already in `chain`.
+    /// Follows parent links from `hash` through the stored orphans, and returns the hash of the block that
+    /// must be requested to connect `hash` to the chain. Returns `None` if that block is already in `chain`.
     pub fn missing_ancestor(&self, hash: Hash, chain: &Chain<B>) -> Option<Hash> {
         let before = |hash: &Hash| self.get(*hash).map(Block::prev);
         std::iter::successors(Some(hash), before).last().filter(|wanted| chain.place(*wanted).is_none())

@@ -1,4 +1,5 @@
-//! Dotted version vectors, which track whether versions of a value descend from each other or are siblings.
+//! Dotted version vectors, which track whether one version of a value descends from another or is its
+//! sibling.
 //!
 //! Sources: Stott Parker et al., *Detection of Mutual Inconsistency in Distributed Systems*, 1983, for
 //! version vectors; DeCandia et al., *Dynamo*, 2007, §4.4, for contexts and siblings; Nuno Preguiça et al.,
@@ -94,8 +95,8 @@ impl VersionSet {
         }
     }
 
-    /// Yields each node with the end of its contiguous prefix of versions and the individual versions after
-    /// that prefix.
+    /// For each node, yields the node, the end of its contiguous prefix of versions, and the individual
+    /// versions after that prefix.
     pub fn parts(&self) -> impl Iterator<Item = (NodeId, u32, &[u32])> {
         self.0.iter().map(|part| (part.node, part.up_to, &*part.beyond))
     }
@@ -178,7 +179,7 @@ impl Siblings {
         self.0.iter()
     }
 
-    /// Returns whether a sibling is the version `dot` or descends from it.
+    /// Returns whether any sibling is the version `dot` or descends from it.
     pub fn cover(&self, dot: Dot) -> bool {
         self.0.iter().any(|version| version.dot == dot || version.past.contains(dot))
     }
@@ -201,15 +202,16 @@ impl Siblings {
         }
     }
 
-    /// Merges by last writer wins: keeps only the version with the latest timestamp, whether or not its
-    /// writer had seen the others.
+    /// Merges using the last-writer-wins rule: keeps only the version with the latest timestamp, whether or
+    /// not its writer had seen the others.
     pub fn merge_by_time(&mut self, those: &Siblings) {
         let latest =
             self.0.iter().chain(&those.0).max_by_key(|version| (version.stamp, version.dot)).cloned();
         self.0 = latest.into_iter().collect();
     }
 
-    /// Returns the siblings and all their ancestors, which is the context of a client that has read them.
+    /// Returns the siblings and all their ancestors. This set is the context of a client that has read the
+    /// siblings.
     pub fn history(&self) -> VersionSet {
         let mut history = VersionSet::default();
         self.0.iter().for_each(|version| history.join(&version.history()));

@@ -1,6 +1,6 @@
-//! The contents of a set, a queue or a long string. A checker keeps a state for every operation, so copies
-//! must share nearly all their memory, and the cost of comparing or hashing them must not depend on their
-//! length.
+//! A container for the contents of a set, a queue or a long string. A checker keeps a state for every
+//! operation, so copies must share nearly all their memory, and the cost of comparing or hashing them must
+//! not depend on their length.
 //!
 //! This is an immutable treap (Raimund Seidel and Cecilia Aragon, *Randomized Search Trees*, 1996). An item's
 //! priority is its hash, so equal contents always produce the same shape.

@@ -75,7 +75,8 @@ struct Open {
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Configuration {
     state: State,
-    /// The pending operations that have taken effect, sorted by number, each with the reply it must get.
+    /// The pending operations that have taken effect, each paired with the reply it must get. Sorted by
+    /// operation number.
     done: Vec<(u32, Answer)>,
 }
 
@@ -88,8 +89,8 @@ impl LinearizabilityMonitor {
         property: usize,
         report: &mut PropertyReport,
     ) {
-        // An operation invoked during this event can't be ordered before an earlier operation that completed
-        // during it.
+        // If an earlier operation completed during this event, an operation invoked during the event can't be
+        // ordered before it.
         let (late, early) =
             asked.ended.iter().partition::<Vec<u32>, _>(|number| **number >= asked.first_new_operation);
         for number in early {
@@ -321,7 +322,7 @@ impl Configuration {
     }
 
     /// Returns the configuration after applying a pending operation, or `None` if the operation can't be
-    /// applied or has been already.
+    /// applied or has already been applied.
     fn after(&self, open: &Open) -> Option<Configuration> {
         if self.answer_of(open.number).is_some() {
             return None;

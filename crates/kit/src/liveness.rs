@@ -7,7 +7,7 @@ use super::quorum::Tally;
 use netsplit_sim::{MS, Micros, MonitorContext, NodeId, Protocol, SortedMap};
 use netsplit_text::msg;
 
-/// How long the servers can be without a leader, or a client without its reply, once the faults are over.
+/// Once the faults are over, how long the servers may go without a leader, or a client without its reply.
 pub const DEADLINE: Micros = 5_000 * MS;
 
 /// The description of liveness in a lab's table of properties.

@@ -84,7 +84,8 @@ impl<C: Clone + Serialize> Log<C> {
         self.base = index.clamp(self.base, self.last_index());
     }
 
-    /// Returns a log with only the discarded entries, as held by a node that has just their snapshot.
+    /// Returns a log that contains only the discarded entries. This is the log of a node that has nothing but
+    /// the snapshot of those entries.
     #[must_use]
     pub fn discarded_part(&self) -> Self {
         let mut past = self.clone();

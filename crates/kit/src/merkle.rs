@@ -39,7 +39,7 @@ pub fn level(place: TreeIndex) -> u32 {
 }
 
 impl Tree {
-    /// Builds a tree from pairs of a key and the fingerprint of its value.
+    /// Builds a tree from entries that each pair a key with the fingerprint of its value.
     pub fn of<'a>(entries: impl IntoIterator<Item = (&'a str, u64)>) -> Self {
         let mut hashes = [0_u64; 2 * LEAVES];
         for (key, fingerprint) in entries {

@@ -1,8 +1,8 @@
 //! Sequential specifications: how an object responds to operations that run one at a time.
 //!
-//! Client histories are checked against these models. Each model is a pure state machine, and is total where
-//! possible. A call that is impossible in a state, such as acquiring a held lock or adding to a non-number,
-//! has no transition.
+//! Client histories are checked against these models. Each model is a pure state machine that accepts every
+//! call it can. A call that is impossible in a state, such as acquiring a held lock or adding to a
+//! non-number, has no transition.
 
 use super::items::Items;
 use netsplit_text::t;
@@ -297,7 +297,7 @@ fn step_set(members: &Items<Datum>, call: &Call) -> Option<(State, Answer)> {
     Some((State::Set(next), answer))
 }
 
-/// Returns a copy of `values` with `value` appended under the next number.
+/// Returns a copy of `values` with `value` appended and given the next number.
 fn pushed<T: Clone + Ord + Hash>(values: &Items<(u64, T)>, value: &T) -> Items<(u64, T)> {
     values.with((values.last().map_or(0, |(number, _)| number + 1), value.clone()))
 }

@@ -45,7 +45,7 @@ pub fn reached_by_majority(values: impl IntoIterator<Item = u64>) -> u64 {
 }
 
 /// Renders `filled` out of `all` votes as dots, such as `●●○`. Returns an empty string if `all` exceeds nine,
-/// where numbers are easier to read.
+/// because numbers are then easier to read.
 pub fn vote_dots(filled: u64, all: u64) -> String {
     let place = |nth| if nth < filled { '●' } else { '○' };
     (0..all).filter(|_| all <= 9).map(place).collect()

@@ -4,7 +4,7 @@ use serde::{Serialize, Serializer};
 use sha2::{Digest, Sha256};
 use std::fmt;
 
-/// A SHA-256 hash, stored as four words because they are faster to compare than bytes.
+/// A SHA-256 hash, stored as four words because words are faster to compare than bytes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Hash([u64; 4]);
 

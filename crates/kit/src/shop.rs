@@ -1,4 +1,4 @@
-//! The example shop that several labs share, in which the same customers buy the same lamps.
+//! The example shop that several labs share, so that they all show the same customers buying the same lamps.
 
 use netsplit_sim::NodeId;
 

@@ -1,4 +1,5 @@
-//! Displays a log of updates, both as cells next to its server and as a panel with one row per server.
+//! Displays a server's log of updates, both as cells next to the server and in a panel with one row per
+//! server.
 
 use super::kv::Update;
 use super::log::{Entry, Log};

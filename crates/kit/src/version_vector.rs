@@ -1,10 +1,10 @@
-//! Version vectors and siblings, which track the versions of a value that descend from other versions
-//! (*Dynamo*, 2007, §4.4, after Parker et al., 1983).
+//! Version vectors and siblings, which track how the versions of a value descend from one another (*Dynamo*,
+//! 2007, §4.4, after Parker et al., 1983).
 //!
 //! This is the paper's plain vector. It suits a store in which a writer has seen everything that its replica
-//! holds, so that a counter covers all writes up to that number. If a writer can see a replica's second write
-//! without its first, the first write would be lost. [`super::dotted_versions`] solves this by naming every
-//! write, but is larger and harder to read.
+//! holds, so that a counter covers all writes up to that number. If a writer could see a replica's second
+//! write without seeing the first, the first write would be lost. [`super::dotted_versions`] solves this by
+//! naming every write, but is larger and harder to read.
 
 use netsplit_sim::NodeId;
 use serde::Serialize;
@@ -46,8 +46,8 @@ impl VersionVector {
     }
 }
 
-/// Adds a version to a replica's siblings, dropping any version that another covers. The remaining versions
-/// are concurrent. Returns whether the new version was kept.
+/// Adds a version to a replica's siblings, dropping any version that is covered by another. The remaining
+/// versions are concurrent. Returns whether the new version was kept.
 pub fn add_sibling<V>(siblings: &mut Vec<V>, new: V, vector: impl Fn(&V) -> &VersionVector) -> bool {
     if siblings.iter().any(|old| vector(old).covers(vector(&new))) {
         return false;

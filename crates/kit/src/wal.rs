@@ -63,8 +63,8 @@ impl<R: Clone> Wal<R> {
         self.records.iter_from(first as usize)
     }
 
-    /// Returns the total number of records ever appended, and the records appended since that total was
-    /// `seen`. Totals include records lost in a crash.
+    /// Returns the total number of records ever appended, and the records that were appended after the total
+    /// reached `seen`. Both totals include records lost in a crash.
     pub fn appended_since(&self, seen: u64) -> (u64, impl Iterator<Item = &R>) {
         let new = (self.appended - seen).min(self.len());
         (self.appended, self.from(self.len() - new))

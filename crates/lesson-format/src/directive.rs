@@ -13,8 +13,9 @@ const WORDS: &str = msg!(
      `-`"
 );
 
-/// The parts of the page that a lesson can show and hide. All start out hidden, while the stage and the play
-/// and pause controls are always visible. `cells` refers to the log entries or blocks shown next to nodes.
+/// The parts of the page that a lesson can show and hide. They all start out hidden, whereas the stage and
+/// the play and pause controls are always visible. `cells` refers to the log entries or blocks shown next to
+/// nodes.
 pub const PARTS: [&str; 5] = ["cells", "diagram", "panels", "scenarios", "tools"];
 
 /// The keyword that selects all of [`PARTS`] and all nodes.
@@ -186,7 +187,7 @@ pub fn phrase(text: &str) -> Result<Phrase, ProblemKind> {
     Ok(role::split(text)?.into_iter().map(piece).collect())
 }
 
-/// Parses a list of roles and names of page parts, separated by commas or spaces.
+/// Parses a list of roles and page part names, separated by commas or spaces.
 fn parts(text: &str) -> Option<Vec<Part>> {
     let mut parts = Vec::new();
     for part in role::split(text).ok()? {

@@ -2,14 +2,14 @@
 
 use crate::{Action, Answers, Inline, Lesson, Move};
 
-/// The time a learner spends on each word, in ms. This is twice the time for ordinary reading.
+/// The time that a learner spends on each word, in ms. This is twice as long as in ordinary reading.
 const WORD: usize = 500;
-/// The time to answer a question, in ms.
+/// The time that it takes to answer a question, in ms.
 const ANSWER: usize = 15_000;
-/// The time to watch a `wait` directive, in ms. A wait takes a second or two on screen, regardless of its
-/// simulated duration.
+/// The time that it takes to watch a `wait` directive, in ms. A wait lasts a second or two on screen,
+/// regardless of its simulated duration.
 const WAIT: usize = 2_000;
-/// The time to move on to the next step, in ms.
+/// The time that it takes to move on to the next step, in ms.
 const STEP: usize = 3_000;
 
 impl Lesson {

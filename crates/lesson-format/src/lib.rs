@@ -1,8 +1,8 @@
 //! Parses lessons: Markdown tutorials that drive a lab. See `docs/lessons.md` for the author's guide.
 //!
-//! A lesson is a list of steps, and a step is a list of [`Move`]s that play in order, after which the lesson
-//! pauses. The program that plays the lesson interprets the moves. This crate treats the names of nodes,
-//! roles and milestones as plain strings.
+//! A lesson is a list of steps, and a step is a list of [`Move`]s that play in order. The lesson pauses after
+//! each step. Interpreting the moves is left to the program that plays the lesson. This crate treats the
+//! names of nodes, roles and milestones as plain strings.
 
 mod directive;
 mod front;

@@ -140,7 +140,7 @@ pub enum Action {
 pub enum Part {
     /// A named part of the page.
     Page(String),
-    /// The nodes that have a role.
+    /// The nodes that have the given role.
     Nodes(Role),
 }
 
@@ -221,7 +221,7 @@ pub enum Inline {
     Code(String),
     /// A link's address and text. The address is either external (`https://…`) or within the app (`#/…`).
     Link(String, String),
-    /// A reference to the nodes that have a role.
+    /// A reference to the nodes that have the given role.
     Role(Role),
 }
 
@@ -243,7 +243,7 @@ pub enum Piece {
 pub enum Role {
     /// The n-th node with this role or alias, counting from 1.
     One(String, u32),
-    /// All nodes with this role, whose name is given in the plural.
+    /// All nodes with this role. The role's name is in the plural.
     All(String),
     /// All nodes that aren't mentioned elsewhere on the same line.
     Others,

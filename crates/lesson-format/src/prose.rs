@@ -13,8 +13,8 @@ pub struct Style {
     link: Option<String>,
 }
 
-/// Applies a Markdown parser event to `line` and `style`. Returns `false` if the event isn't supported inline
-/// content.
+/// Applies a Markdown parser event to `line` and `style`. Returns `false` if the event is anything other than
+/// supported inline content.
 pub fn add(event: &Event, style: &mut Style, line: &mut Vec<Inline>) -> Result<bool, ProblemKind> {
     match event {
         Event::Text(text) => set(text, style, line)?,
@@ -73,7 +73,7 @@ pub fn joined(line: Vec<Inline>) -> Vec<Inline> {
     joined
 }
 
-/// Returns the name of the event's kind of markup, for error messages.
+/// Returns a name for the kind of markup that the event represents, for use in error messages.
 pub fn name(event: &Event) -> &'static str {
     match event {
         Event::Html(_) | Event::InlineHtml(_) | Event::Start(Tag::HtmlBlock) => msg!("HTML"),

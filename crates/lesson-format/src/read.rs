@@ -5,10 +5,11 @@ use crate::{Action, Block, Inline, Lesson, Move, Problem, ProblemKind, SourcePos
 use crate::{directive, front, summary};
 use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Parser, Tag, TagEnd};
 
-/// The info string that marks a fenced code block as directives.
+/// The info string that marks a fenced code block as containing directives.
 const DIRECTIVES: &str = "netsplit";
 
-/// Parses a lesson, and returns it with any errors and their positions. Parsing continues after an error.
+/// Parses a lesson, and returns it together with any errors and their positions. Parsing continues after an
+/// error.
 pub fn read(text: &str) -> (Lesson, Vec<Problem>) {
     let text = text.replace("\r\n", "\n");
     let mut reader = Reader::new(&text);

@@ -2,7 +2,7 @@
 
 use crate::{Action, Block, Inline, Problem, ProblemKind, Section, Step};
 
-/// Builds the summary from the steps that were parsed from its heading onwards.
+/// Builds the summary from the steps that were parsed for it, starting at its heading.
 pub fn from_steps(steps: Vec<Step>, problems: &mut Vec<Problem>) -> Option<[Section; 3]> {
     let place = steps.first()?.place;
     let sections: Vec<Section> = steps.into_iter().map(|step| section(step, problems)).collect();

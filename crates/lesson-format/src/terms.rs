@@ -3,8 +3,8 @@
 use crate::{Action, Answers, Inline, Lesson, Question, prose};
 
 impl Lesson {
-    /// Returns the terms that don't occur in any step. Matching ignores case and accepts part of a longer
-    /// word, so that plurals and German compounds count.
+    /// Returns the terms that don't occur in any step. Matching ignores case, and a term may be part of a
+    /// longer word, so that plurals and German compounds count.
     pub fn missing_terms(&self) -> impl Iterator<Item = &str> {
         let lines = self.steps.iter().flat_map(|step| &step.moves).flat_map(|one| lines(&one.what));
         let lines: Vec<String> = lines.map(|line| comparable(&prose::plain(line))).collect();

@@ -12,7 +12,7 @@ const TOPICS_MAX: usize = 48;
 const NAME_MAX: usize = 60;
 /// The maximum length of an event's text, in characters.
 const TEXT_MAX: usize = 2_000;
-/// The maximum time, in µs. This is about 35 years, which a float can still represent exactly.
+/// The maximum time, in µs. This is about 35 years, small enough for a float to represent exactly.
 pub const TIME_MAX: Micros = 1 << 50;
 /// How many findings of one kind are kept. Later ones usually follow from the first.
 const FINDINGS_MAX: usize = 3;
@@ -161,7 +161,7 @@ pub fn printable(text: &str, letters: usize) -> String {
     let is_unsafe = |letter: char| {
         letter.is_control() || matches!(letter, '\u{202a}'..='\u{202e}' | '\u{fffe}' | '\u{ffff}')
     };
-    // Iterating over characters is slow, and nearly all texts are short and plain ASCII.
+    // Iterating over characters is slow, and nearly all strings are short and contain only plain ASCII.
     let is_plain = text.len() <= letters
         && (text.bytes().all(|byte| (b' '..=b'~').contains(&byte)) || !text.contains(is_unsafe));
     if is_plain { text.to_owned() } else { shortened(text, letters).replace(is_unsafe, " ") }

@@ -1,5 +1,5 @@
-//! Which events could have influenced an event, and which it could have influenced (Lamport, *Time, Clocks, and the
-//! Ordering of Events in a Distributed System*, 1978).
+//! Computes the events that could have influenced a given event, and the events that it could have influenced
+//! (Lamport, *Time, Clocks, and the Ordering of Events in a Distributed System*, 1978).
 
 use super::Run;
 use netsplit_sim::Causality;

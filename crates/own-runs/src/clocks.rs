@@ -14,7 +14,7 @@ use netsplit_text::t;
 /// A log must have its first clock within this many lines.
 const FIRST_CLOCK_WITHIN: usize = 500;
 
-/// Matches the states of a TLA+ error trace whose specification was written for ShiViz.
+/// Matches the states in an error trace from a TLA+ specification that was written for ShiViz.
 const TLC: &str =
     r#"^State \d+: <(?<event>\w*).*\n/\\ Host = "?(?<host>[^"\n]*)"?\n/\\ Clock = "(?<clock>.*)""#;
 
@@ -125,8 +125,8 @@ fn usual_entries(text: &str, header: u32, text_comes_first: bool) -> impl Iterat
     })
 }
 
-/// Splits a line into the leading text, the node, its clock and the trailing text. The node is the key of the
-/// clock that appears directly before it.
+/// Splits a line into the leading text, the node, its clock and the trailing text. The node is whichever of
+/// the clock's keys appears directly before the clock.
 fn split_at_clock(line: &str) -> Option<[&str; 4]> {
     line.rmatch_indices('{').take(4).find_map(|(open, _)| {
         let close = open + line[open..].find('}')? + 1;
@@ -256,7 +256,8 @@ impl Execution<'_> {
     fn finish(self) -> Option<Run> {
         let Execution { mut builder, mut events } = self;
         events.first()?;
-        // The sum of an event's clock exceeds that of every causally earlier event, so this sorts causally.
+        // An event's clock entries have a larger sum than those of any causally earlier event, so sorting by
+        // the sum gives a causal order.
         events
             .sort_by_cached_key(|event| event.clock.iter().map(|(_, count)| u64::from(*count)).sum::<u64>());
         let links = Links::of(&events, builder.run.lanes.len());

@@ -2,7 +2,7 @@
 
 use serde_json::value::RawValue;
 
-/// Maps slices of a text to their line numbers.
+/// Maps slices of a string to their line numbers.
 pub struct LineNumbers<'a> {
     text: &'a str,
     /// The offsets of all line breaks.
@@ -26,8 +26,8 @@ pub fn element<'a, T: serde::Deserialize<'a>>(raw: &'a RawValue) -> Option<T> {
     serde_json::from_str(raw.get()).ok()
 }
 
-/// Returns the brackets outside strings and comments in a JSON or EDN text, with their offsets. Strings never
-/// extend past the end of a line, so that a missing quotation mark doesn't affect the rest.
+/// Returns the brackets in JSON or EDN source with their offsets, skipping strings and comments. Strings
+/// never extend past the end of a line, so that a missing quotation mark doesn't affect later lines.
 pub fn brackets(text: &str) -> impl Iterator<Item = (usize, u8)> {
     let (mut in_string, mut in_comment, mut escaped) = (false, false, false);
     text.bytes().enumerate().filter(move |(_, byte)| {

@@ -70,8 +70,8 @@ pub fn read(text: &str, pattern: Option<&Pattern>) -> Result<Log, ImportError> {
     Ok(log)
 }
 
-/// Tries the formats in turn, starting with those that are hardest to mistake. Each reader returns
-/// [`ImportError::Unrecognised`] for a file of another format.
+/// Tries each format in turn, starting with the most distinctive. Each reader returns
+/// [`ImportError::Unrecognised`] for a file in another format.
 fn recognise(text: &str) -> Result<Log, ImportError> {
     let readers = [history::read_porcupine, otlp::read, trace::read, history::read_jepsen, read_text_log];
     let mut results = readers.into_iter().map(|read| read(text));

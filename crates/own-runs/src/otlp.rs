@@ -1,5 +1,6 @@
-//! OpenTelemetry traces in OTLP's JSON encoding (OTLP specification, *JSON Protobuf Encoding*): one export request, or one
-//! on each line, as a collector's file exporter writes them.
+//! Imports OpenTelemetry traces in OTLP's JSON encoding (OTLP specification, *JSON Protobuf Encoding*). A
+//! file holds either a single export request or one request per line, as written by a collector's file
+//! exporter.
 
 use super::builder::{Builder, TIME_MAX, printable};
 use super::json::{self, LineNumbers};

@@ -9,7 +9,7 @@ const SOURCE_MAX: usize = 1_000;
 /// The maximum size of a compiled expression, in bytes. Matching time grows with this size, and a file can
 /// supply its own expression.
 const COMPILED_MAX: usize = 16_000;
-/// How many bytes of each line are matched against.
+/// The maximum number of bytes of each line that are searched for a match.
 const LINE_MAX: usize = 4_000;
 
 /// An error from compiling a regular expression.
@@ -131,9 +131,9 @@ pub(super) fn compile(source: &str) -> Result<Regex, PatternError> {
     regex.map_err(|why| PatternError::Syntax(why.to_string()))
 }
 
-/// Translates a JavaScript expression for `regex_lite`. Escapes what only JavaScript treats as literal
-/// (braces that aren't quantifiers, and `[` inside a class), and makes line breaks match Windows line endings
-/// too.
+/// Translates a JavaScript regular expression for `regex_lite`. Escapes the characters that only JavaScript
+/// treats as literals (braces that aren't quantifiers, and `[` inside a class), and makes line breaks match
+/// Windows line endings too.
 fn translated(source: &str) -> String {
     let (mut out, mut in_class) = (String::new(), false);
     let mut letters = source.char_indices();

@@ -64,7 +64,8 @@ impl Format {
 pub struct Log {
     /// The file's format.
     pub format: Format,
-    /// One run for each test or execution; never empty, and every run has an event.
+    /// One run for each test or execution. There is always at least one run, and every run has at least one
+    /// event.
     pub runs: Vec<Run>,
     /// The number of lines in the file.
     pub lines: u32,
@@ -272,7 +273,7 @@ pub struct NodeState {
 }
 
 impl NodeState {
-    /// The role of a node whose log doesn't give one.
+    /// The role shown for a node when the log doesn't report its role.
     pub const UNKNOWN_ROLE: Label = label!("node");
 }
 
@@ -287,11 +288,11 @@ impl Default for NodeState {
 /// A property that the run was checked for.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Check {
-    /// The property's name, or the verdict in the case of a client history.
+    /// The property's name or, for a client history, the verdict.
     pub name: String,
     /// The result, which is [`PropertyStatus::Unknown`] if the file lacks the necessary information.
     pub status: PropertyStatus,
-    /// The evidence for the verdict, or the information that the file is missing.
+    /// The evidence for the verdict, or a description of what the file lacks.
     pub detail: String,
 }
 

@@ -1,5 +1,5 @@
-//! Checks linearizability within a step budget. The check is exponential in the number of open operations,
-//! and a program can open as many as it likes.
+//! Checks linearizability within a step budget. The cost of the check is exponential in the number of open
+//! operations, and a program can open as many as it likes.
 
 use netsplit_kit::linearizability_monitor::LinearizabilityMonitor;
 use netsplit_kit::model::Model;

@@ -1,5 +1,5 @@
-//! Counts the steps of all programs on this thread. Tests use it as a clock that doesn't depend on the machine. No run
-//! depends on this count.
+//! Counts the steps executed by all programs on this thread. Tests use the count as a machine-independent
+//! clock. It never affects a run.
 
 use std::cell::Cell;
 

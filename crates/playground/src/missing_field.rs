@@ -45,7 +45,7 @@ impl Program {
         self.missing_field.get()
     }
 
-    /// Records a missing field reported by `runtime.js` as a name and a line number.
+    /// Records a missing field, which `runtime.js` reports as a name and a line number.
     pub(crate) fn note_missing_field(&self, noticed: Option<&str>) {
         let Some((name, line)) = noticed.and_then(|text| text.split_once(' ')) else { return };
         self.missing_field.get_or_init(|| {

@@ -74,8 +74,8 @@ impl Mistake {
         mistake.or_at_line(line)
     }
 
-    /// Adds the callee's name to a “not a function” error, which `QuickJS` omits. If the line calls a method
-    /// of `node` that isn't built in, that method is assumed to be the cause.
+    /// Adds the callee's name to a “not a function” error, because `QuickJS` omits the name. If the line
+    /// calls a method of `node` that isn't built in, that method is assumed to be the cause.
     #[must_use]
     pub(crate) fn naming_unknown_method(self, source: &str) -> Self {
         let line = source

@@ -38,11 +38,11 @@ const TIMER_MAX: Micros = 1_000_000_000 * MS;
 pub struct Node {
     /// The fields of `node`, as JSON.
     pub memory: Rc<str>,
-    /// The seed for the next handler that calls `node.random`. Other events leave it alone, so that adding a message to a
-    /// protocol doesn't change its random numbers.
+    /// The seed for the next handler that calls `node.random`. Other events leave it unchanged, so that
+    /// adding a message to a protocol doesn't change the random numbers that the protocol draws.
     seed: u32,
-    /// The open client operations, each as the number seen by the JavaScript code and the number used by the
-    /// simulator.
+    /// The open client operations. Each pair holds the operation's number in the JavaScript code and its
+    /// number in the simulator.
     operations: Vec<(u32, u32)>,
     #[serde(skip)]
     pub look: Rc<Look>,
@@ -59,7 +59,8 @@ pub struct Disk {
     /// The next operation number. Numbers aren't reused after a restart, because a late reply might still
     /// carry an old one.
     next_operation: u32,
-    /// The steps that this node has used. They are left out of the digest, so that a faster interpreter keeps old links valid.
+    /// The number of steps that this node has used. It is left out of the digest, so that old links stay
+    /// valid if the interpreter gets faster.
     #[serde(skip)]
     pub steps: u64,
     #[serde(skip)]
@@ -306,7 +307,7 @@ impl Node {
 }
 
 impl Effect<'_> {
-    /// Returns how many effects this counts as. A message counts once per receiver.
+    /// Returns the number of effects to charge for this one. A message counts once per receiver.
     fn count(&self) -> usize {
         if let Effect::Send(receivers, ..) = self { receivers.len().max(1) } else { 1 }
     }

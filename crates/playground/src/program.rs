@@ -44,8 +44,8 @@ pub struct Program {
     /// The mistake that prevents the code from loading, if any. Such a program can still be run, but halts at
     /// its first event.
     pub load_mistake: Option<Mistake>,
-    /// `load_mistake` as a finished message, for the page's main module, which doesn't include the
-    /// explanations.
+    /// `load_mistake` as a preformatted message. The page's main module needs this because it doesn't include
+    /// the explanations.
     pub load_error: Option<StoryLine>,
     /// The program's settings.
     pub params: &'static [Param],
@@ -68,8 +68,8 @@ pub struct Program {
     pub(crate) missing_field: OnceLock<Mistake>,
 }
 
-/// Every program opened so far. They are never freed, because labs refer to their parts with `&'static`. Each
-/// takes about twice the size of its source.
+/// Every program opened so far. Programs are never freed, because labs hold `&'static` references into them.
+/// Each takes about twice as much memory as its source.
 static PROGRAMS: Mutex<Vec<&'static Program>> = Mutex::new(Vec::new());
 
 impl Program {
@@ -157,8 +157,8 @@ fn load(source: &'static str, examiner: Option<&Program>) -> Result<Manifest, Mi
         return Err(Mistake::new("source-size", &[&(SOURCE_BYTES_MAX / 1_000).to_string()]));
     }
     if let Some(index) = source.lines().position(|line| line.contains('\0')) {
-        // The sandbox would treat a null character as the end of the code, and ignore the rest that the
-        // editor shows.
+        // The sandbox would treat a null character as the end of the code and ignore everything after it,
+        // even though the editor shows it all.
         return Err(Mistake::new("null-character", &[]).or_at_line(index as u32 + 1));
     }
     let manifest = Manifest::read(source)?;

@@ -25,12 +25,13 @@ story! {
 
 /// How long an entry of `eventually` can stay false once the faults have ended.
 const DEADLINE: Micros = 2_000 * MS;
-/// The step budget of a whole run. It bounds how much a link can make the page compute before anything is
-/// shown.
+/// The step budget for a whole run. It bounds the work that opening a link can cause before the page shows
+/// anything.
 const RUN_STEPS_MAX: u64 = 600_000_000;
-/// Running out of steps before this time counts as a mistake. After it, the run has merely been long.
+/// Running out of steps before this time counts as a mistake. Running out later just means that the run was
+/// long.
 const EARLY: Micros = 5_000 * MS;
-/// Properties that take more steps than this aren't run again to see which nodes they depend on.
+/// If the properties take more steps than this, they aren't rerun to find out which nodes they depend on.
 const CHEAP_STEPS: u32 = 200_000;
 /// The largest reply that is kept for reuse. The limit is low because every snapshot retains the last reply.
 const KEPT_REPLY_BYTES_MAX: usize = 1_000;
@@ -58,10 +59,10 @@ pub fn descriptions(manifest: &Manifest, has_clients: bool) -> Vec<PropertyDescr
 
 #[derive(Clone, Default)]
 pub struct Monitors {
-    /// The properties' second argument, as JSON; `None` until they have run.
+    /// The second argument passed to the properties, as JSON, or `None` if they haven't run yet.
     notes: Option<Rc<str>>,
-    /// For each property that is currently false: when it became false, and the message it returned, which
-    /// can be empty.
+    /// For each property that is currently false, the time at which it became false and the message that it
+    /// returned (possibly empty).
     false_since: Vec<Option<(Micros, Rc<str>)>>,
     /// The reply that `notes` and `false_since` were parsed from. Most events produce the same reply again.
     last_reply: Option<Rc<str>>,
@@ -221,7 +222,8 @@ impl Monitors {
             *known =
                 verdict.map(|sentence| (since.unwrap_or(seen.when.at), shortened(&sentence, 300).into()));
             if let Some((_, sentence)) = known.as_ref().filter(|_| index < safety.len() && since.is_none()) {
-                // Rerunning isn't charged to the run's steps, so it's done for the first violation only.
+                // Rerunning isn't charged to the run's step budget, so it's only done for the first
+                // violation.
                 let may_rerun =
                     reply.steps < CHEAP_STEPS && !std::mem::replace(&mut self.has_been_violated, true);
                 let holds_without = |node: NodeId| {

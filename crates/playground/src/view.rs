@@ -134,8 +134,8 @@ impl netsplit_sim::Message for Message {
     }
 }
 
-/// Returns a label with the message's type and its first short field, or two if there is room, such as
-/// `Vote term=3`.
+/// Returns a label such as `Vote term=3`, made of the message's type and its first short field. A second
+/// short field is added if there is room.
 pub fn message_label(kind: &str, json: &str) -> String {
     let short = |(name, json): &(String, &RawValue)| {
         let value = json.get().trim_matches('"');

@@ -30,7 +30,7 @@ impl PartState {
         self.latest.as_ref().filter(|(_, verdict)| verdict.is_right).map(|(answer, _)| answer)
     }
 
-    /// Returns the numbers of the latest answer, with `None` in place of each correct number. The result is
+    /// Returns the numbers in the latest answer, with `None` in place of each correct number. The result is
     /// empty if the part accepts several answers.
     pub fn wrong_numbers(&self, part: &Part) -> Vec<Option<u32>> {
         let (Some((given, _)), [right]) = (&self.latest, &part.accepted[..]) else { return Vec::new() };

@@ -7,7 +7,7 @@ use netsplit_text::t;
 /// An unfinished answer to one part.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Draft {
-    /// The options chosen so far, or the position dragged to.
+    /// The options chosen so far, or the position to which the item has been dragged.
     pub answer: Answer,
     /// Whether the reader has indicated that none of the options applies.
     pub is_none: bool,

@@ -7,7 +7,7 @@ use super::plan::{Item, Plan};
 use netsplit_text::{marked, t};
 use std::fmt;
 
-/// The maximum number of times that an exercise is regenerated because it duplicates another in the exam.
+/// The maximum number of times to regenerate an exercise that duplicates another exercise in the exam.
 const REDRAWS_MAX: usize = 20;
 
 /// An exam with all its variants.
@@ -82,8 +82,8 @@ impl Exam {
         }
     }
 
-    /// Adds the next variant, whose contents don't depend on the total number of variants. Returns `None` if
-    /// the labs aren't loaded.
+    /// Adds the next variant. A variant's contents don't depend on the total number of variants. Returns
+    /// `None` if the labs aren't loaded.
     pub fn add_variant(&mut self, plan: &Plan) -> Option<()> {
         let mut problems = Vec::new();
         for item in &plan.items {

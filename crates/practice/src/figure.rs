@@ -24,7 +24,7 @@ pub enum Figure {
 pub struct Table {
     /// A description of the table's contents.
     pub caption: String,
-    /// The column headings. The first belongs to the column of row headings.
+    /// The column headings. The first one appears above the row headings.
     pub columns: Vec<String>,
     /// Each row's heading, followed by one cell for each remaining column.
     pub rows: Vec<(String, Vec<Cell>)>,
@@ -64,8 +64,8 @@ pub struct Event {
     pub name: String,
     /// The index of the event's lane.
     pub lane: usize,
-    /// The event's position in time, starting at 0. A message must be received in a later column than it was
-    /// sent.
+    /// The event's position in time, starting at 0. A message's receive event must be in a later column than
+    /// its send event.
     pub column: u32,
     /// A note of up to ten characters printed beside the event, such as its timestamps. Each word goes on its
     /// own line.

@@ -4,7 +4,8 @@ use super::words::list;
 use netsplit_text::t;
 use std::ops::RangeInclusive;
 
-/// An answer, encoded as plain numbers so that it fits in a link. Their meaning depends on the [`Form`].
+/// An answer, encoded as plain numbers so that it fits in a link. The meaning of the numbers depends on the
+/// [`Form`].
 pub type Answer = Vec<u32>;
 
 /// How a question is answered. An option that is named after an element of a figure can also be chosen by
@@ -13,7 +14,7 @@ pub type Answer = Vec<u32>;
 pub enum Form {
     /// Choose one option. The answer is its index.
     One(Vec<String>),
-    /// Choose any number of options. The answer is their indices, ascending.
+    /// Choose any number of options. The answer is a list of their indices, in ascending order.
     Many(Vec<String>),
     /// Type a number for each label, such as the entries of a vector clock.
     Numbers {
@@ -22,7 +23,7 @@ pub enum Form {
         /// The numbers that can be typed. The range must not hint at the answer.
         range: RangeInclusive<u32>,
     },
-    /// Put all the items in order. The answer is their indices in that order.
+    /// Put all the items in order. The answer is a list of their indices, in the chosen order.
     Order(Vec<String>),
     /// Draw arrows between the given nodes of a graph. The answer is a list of indices into [`Form::arrows`],
     /// in ascending order.
@@ -79,7 +80,7 @@ impl Form {
         }
     }
 
-    /// Returns whether an answer is complete and well formed, whether or not it is correct.
+    /// Returns whether an answer is complete and well formed, regardless of its correctness.
     pub fn fits(&self, answer: &Answer) -> bool {
         let count = self.options().len() as u32;
         let are_options = answer.iter().all(|index| *index < count);

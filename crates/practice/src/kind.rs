@@ -6,7 +6,7 @@ use netsplit_core::labs::{self, Lab};
 use netsplit_core::scenario::Evidence;
 use netsplit_text::t;
 
-/// The maximum number of runs that a generator may try before finding a suitable one. A handful is usually
+/// The maximum number of runs that a generator may try in its search for a suitable run. A handful is usually
 /// enough.
 const ATTEMPTS_MAX: u32 = 5_000;
 
@@ -56,7 +56,7 @@ impl Level {
     }
 }
 
-/// A kind of exercise. Its texts are marked for translation.
+/// A kind of exercise. Its user-facing strings are marked for translation.
 #[derive(Debug)]
 pub struct Kind {
     /// The identifier used in links and on the command line.
@@ -85,8 +85,8 @@ impl PartialEq for Kind {
 }
 
 impl Kind {
-    /// Generates the exercise for `seed`, which is the same on every machine and in every language. Returns
-    /// `None` if the required labs aren't loaded.
+    /// Generates the exercise for `seed`. The same seed gives the same exercise on every machine and in every
+    /// language. Returns `None` if the required labs aren't loaded.
     pub fn exercise(&self, level: Level, seed: u64) -> Option<Exercise> {
         let labs: Vec<_> = self.labs.iter().map(|id| labs::find(id)).collect::<Option<_>>()?;
         let mut dice = Dice::new(seed, &format!("{} {}", self.id, level.number()));

@@ -6,11 +6,11 @@ use netsplit_text::t;
 use std::fmt;
 use std::ops::RangeInclusive;
 
-/// The allowed number of exercises in an exam.
+/// The allowed range for the number of exercises in an exam.
 pub const ITEMS: RangeInclusive<u32> = 1..=40;
-/// The allowed number of variants of an exam.
+/// The allowed range for the number of variants of an exam.
 pub const VARIANTS: RangeInclusive<u32> = 1..=300;
-/// The allowed points for an exercise. The minimum leaves at least half a point for each part.
+/// The allowed range of points for an exercise. The minimum leaves at least half a point for each part.
 pub const POINTS: RangeInclusive<u32> = 3..=100;
 /// The maximum length of a title in a link, in characters.
 pub const TITLE_MAX: usize = 100;
@@ -22,7 +22,8 @@ pub const INSTRUCTIONS_MAX: usize = 600;
 pub struct Plan {
     /// The heading of each sheet, or empty for the default.
     pub title: String,
-    /// The instructions printed below the heading, or empty for the default, which explains the marking.
+    /// The instructions printed below the heading. If empty, the sheets use default instructions that explain
+    /// the marking.
     pub instructions: String,
     /// Whether to lay out the sheets for double-sided printing, with one page per exercise and an even number
     /// of pages per variant.

@@ -35,11 +35,12 @@ pub enum Reason {
     Retry,
     /// The reader got an exercise of this kind and level wrong a while ago.
     Review,
-    /// The reader failed the next level up twice in a row.
+    /// The reader has failed twice in a row at the level above this one.
     StepBack,
     /// The reader solved the last exercise at this level, but hasn't mastered the level yet.
     Confirm,
-    /// The reader has mastered every kind, and this kind was practised least recently.
+    /// The reader has mastered every kind of exercise, and this is the kind that was practised least
+    /// recently.
     Refresh,
 }
 
@@ -117,9 +118,9 @@ impl Progress {
         self.results(kind, level).ends_with(&[true; STREAK])
     }
 
-    /// Suggests the next exercise. Reviews of old mistakes take priority, and otherwise the reader stays at a
-    /// level until it is mastered. After that, the `chosen` kinds take turns. If no kinds are chosen, the
-    /// reader finishes each kind before starting the next.
+    /// Suggests the next exercise. Reviews of old mistakes take priority. Otherwise, the reader stays at a
+    /// level until it is mastered, and then the suggestions rotate through the `chosen` kinds. If no kinds
+    /// are chosen, the reader finishes each kind before starting the next.
     pub fn suggestion(&self, chosen: &[&'static Kind]) -> Suggestion {
         let among = if chosen.is_empty() { kinds::ALL } else { chosen };
         let latest = self.0.iter().rev().map(|(task, _)| *task).find(|task| among.contains(&task.kind));
@@ -154,8 +155,8 @@ impl Progress {
         Some(Suggestion { kind: latest.kind, level, reason: Reason::StepBack })
     }
 
-    /// Suggests the first level, starting at `from`, that is still to be learnt. Levels below a mastered
-    /// level are skipped, unless the reader's last attempt at them failed.
+    /// Suggests the first level, starting at `from`, that is still to be learnt. A level below a mastered
+    /// level is skipped, unless the reader's last attempt at it failed.
     fn unmastered(&self, kind: &'static Kind, from: Level) -> Option<Suggestion> {
         let is_open = |level: &Level| {
             let is_surpassed =

@@ -1,4 +1,4 @@
-//! A run played by an exercise generator, recorded so that any of its moments can be turned into a link.
+//! A run played by an exercise generator, recorded so that a link can point to any moment in it.
 
 use netsplit_core::labs::Lab;
 use netsplit_core::scenario::{CAPTION_MAX, Scenario, route};

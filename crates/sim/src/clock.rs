@@ -1,4 +1,5 @@
-//! Logical clocks: Lamport (1978) and vector clocks (Fidge, Mattern 1988), carried by every message.
+//! Logical clocks, which every message carries: Lamport clocks (Lamport 1978) and vector clocks (Fidge,
+//! Mattern 1988).
 
 use super::facade::SWARM_THRESHOLD;
 use super::ids::NodeId;
@@ -21,7 +22,7 @@ impl Clone for LogicalClock {
     }
 }
 
-/// Which logical clock is shown beside each event, in a lab whose nodes keep their own.
+/// Which logical clock is shown beside each event, in a lab whose nodes keep their own clocks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum LogicalClockDisplay {
     /// The Lamport clock.

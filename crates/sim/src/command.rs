@@ -24,8 +24,7 @@ pub struct CommandSpec {
 pub enum CommandIssuer {
     /// The user, who gives the command directly to the selected node.
     User,
-    /// A client node, which sends its request to the selected node. The argument `to` names the selected
-    /// node.
+    /// A client node, which sends its request to the selected node. That node is named by the `to` argument.
     Client,
     /// A client with no node of its own, which calls the selected node.
     ImplicitClient,

@@ -69,7 +69,7 @@ pub struct Frame {
     pub cuts: Vec<Cut>,
     /// Whether messages are held until delivered by hand.
     pub held: bool,
-    /// Whether nodes can have badges at any point in the run.
+    /// Whether nodes might show badges at some point in the run.
     pub badges: bool,
 }
 
@@ -106,14 +106,16 @@ impl dyn Sim + '_ {
 
 /// A simulation of any protocol.
 ///
-/// Methods that take a `trace` record into it. If given, it must be the trace of exactly this run so far.
+/// Methods that take a `trace` record into it. If a trace is given, it must match this run exactly up to the
+/// current instant.
 pub trait Sim {
     /// Returns the current instant.
     fn when(&self) -> When;
     /// Returns the time of the next event, or `None` if there are no events or the run is stuck.
     fn next_event_time(&mut self) -> Option<Micros>;
-    /// Processes the events due by the time of `until`, without exceeding its event count, and advances the
-    /// clock to that time. Stops early after an event that violates a property for the first time.
+    /// Processes the events that are due by `until.at`, without exceeding the event count `until.events`, and
+    /// advances the clock to that time. Stops early after an event that violates a property for the first
+    /// time.
     fn run(&mut self, until: When, trace: Option<&mut Trace>) -> RunOutcome;
     /// Checks whether `input` could be applied now, without applying it.
     ///
@@ -164,7 +166,7 @@ pub trait Sim {
     fn client_operations(&self) -> &SharedVec<Operation>;
     /// Returns the operations that have been pruned from the history.
     fn pruned_operations(&self) -> &PrunedOperations;
-    /// Prunes the history to the newest `kept` operations once it is twice that long. This affects neither
+    /// Prunes the history to the newest `kept` operations once it holds twice that many. This affects neither
     /// the run nor the property checks.
     fn prune_operations(&mut self, kept: usize);
     /// Returns the commands that the user can give.

@@ -5,8 +5,8 @@ use crate::{ByzantineFault, Config, NetworkConfig, Param, ProtocolView, SettingE
 /// A function that creates a world at time 0 from settings and a seed.
 type Build = fn(&[(String, i64)], u64) -> Result<Box<dyn Sim>, SettingError>;
 
-/// A protocol with its type erased. Keep it in a `static` beside the protocol: the simulator is then compiled for the protocol in
-/// that crate, and not again in every crate that runs it.
+/// A protocol with its type erased. Keep it in a `static` beside the protocol, so that the simulator is
+/// compiled for the protocol once, in that crate, rather than in every crate that runs it.
 pub struct Factory {
     /// The protocol's own parameters, without the network's.
     pub params: fn() -> &'static [Param],

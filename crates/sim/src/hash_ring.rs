@@ -11,7 +11,8 @@ pub struct HashRingView {
     pub successor: Option<NodeId>,
     /// Nodes further round the ring that this node can query directly.
     pub shortcuts: Vec<NodeId>,
-    /// Points in clockwise order, each with the node that owns the arc ending there. Only one node lists them.
+    /// The points on the ring in clockwise order, each paired with the node that owns the arc ending there.
+    /// Only one node provides this list.
     pub points: Vec<(u32, NodeId)>,
     /// The positions of the keys that this node stores.
     pub stored_keys: Vec<u32>,

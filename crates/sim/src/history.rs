@@ -29,8 +29,8 @@ pub struct Operation {
     pub invoked: Micros,
     /// The end time and outcome, or `None` while the operation is pending.
     pub ended: Option<(Micros, Outcome)>,
-    /// The numbers of the events in which the operation began and ended (0 while pending). These order
-    /// operations within the same µs. Within one event, completions precede invocations.
+    /// The numbers of the events in which the operation began and ended (0 while pending). They are used to
+    /// order operations within the same µs. Within one event, completions precede invocations.
     pub events: (u64, u64),
 }
 
@@ -63,7 +63,8 @@ impl OperationStats {
     }
 }
 
-/// The operations pruned from a long history: totals for the ended ones, and the pending ones in full.
+/// The operations pruned from a long history. Those that have ended are reduced to totals, while pending ones
+/// are kept in full.
 #[derive(Clone, Debug, Default)]
 pub struct PrunedOperations {
     ended: OperationStats,
@@ -106,7 +107,7 @@ pub struct OperationUpdates<'a> {
     /// The run's operations. In a long run, only the newest are kept.
     pub history: &'a SharedVec<Operation>,
     pub(super) forgotten: &'a PrunedOperations,
-    /// Operations numbered from here on began in this event.
+    /// Operations with this number or higher began in this event.
     pub first_new_operation: u32,
     /// The numbers of the operations that ended in this event.
     pub ended: &'a [u32],

@@ -53,7 +53,7 @@ impl NodeSet {
     }
 }
 
-/// Larger sets are shown as a count instead of a list of names.
+/// Sets larger than this are shown as a count instead of a list of names.
 const NAMED_MAX: usize = 40;
 
 impl NodeSet {
@@ -83,7 +83,7 @@ impl FromIterator<NodeId> for NodeSet {
 /// An instant in a run: a time plus the number of events processed so far.
 ///
 /// Several events can share a time, so the time alone doesn't determine which have happened. An instant lies
-/// just *after* its last event, and after every input with the same stamp.
+/// just *after* its last event, and after every input stamped with that instant.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct When {
     /// Simulated time, in µs.
@@ -115,7 +115,7 @@ impl fmt::Display for FormattedMs {
     }
 }
 
-/// Displays a time in milliseconds, rounded to a whole number from 10 ms upwards.
+/// Displays a time in milliseconds, rounded to a whole number if it is 10 ms or more.
 #[derive(Clone, Copy, Debug)]
 pub struct FormattedRoundedMs(pub Micros);
 

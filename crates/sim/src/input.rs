@@ -37,7 +37,7 @@ impl CommandCall {
     /// last argument takes the rest of the line.
     ///
     /// # Errors
-    /// Fails if the name is not in `commands`, or if a command without arguments is given some.
+    /// Fails if the name is not in `commands`, or if arguments are passed to a command that takes none.
     pub fn parse(line: &str, commands: &[&CommandSpec]) -> Result<Self, CommandError> {
         let word = |text: &str| {
             let (word, rest) = text.split_once(char::is_whitespace).unwrap_or((text, ""));
@@ -166,8 +166,9 @@ pub enum Input {
     Deliver(MessageId),
     /// Sets whether new messages are held until they are delivered by hand.
     Hold(bool),
-    /// Gives a node a Byzantine fault, by its 1-based index in
-    /// [`Protocol::BYZANTINE_FAULTS`](super::Protocol::BYZANTINE_FAULTS). 0 makes the node honest again.
+    /// Gives a node a Byzantine fault, identified by its 1-based index in
+    /// [`Protocol::BYZANTINE_FAULTS`](super::Protocol::BYZANTINE_FAULTS). An index of 0 makes the node honest
+    /// again.
     Byzantine(NodeId, u8),
     /// Reseeds all random draws from this point on.
     Reseed(u64),

@@ -93,7 +93,7 @@ impl Cut {
 /// A loss rate of 100%, in the setting's unit of hundredths of a per cent.
 const TOTAL_LOSS: u64 = 10_000;
 
-/// A missed deadline only counts if it allowed time for this many consecutive message delays.
+/// A missed deadline only counts if the time allowed was at least this many message delays.
 const DELAYS_PER_DEADLINE: u64 = 25;
 
 #[derive(Clone, Debug, Default, Serialize)]

@@ -132,11 +132,11 @@ pub struct DocumentCharacter {
 pub struct DocumentField {
     pub name: &'static str,
     pub value: Value,
-    /// The field's buttons, each a label and the command to issue.
+    /// The field's buttons, as pairs of a label and the command to issue.
     pub presses: Vec<(String, CommandCall)>,
 }
 
-/// Blocks that each refer to their parent by its hash.
+/// A tree of blocks, in which each block refers to its parent by hash.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct BlockTree {
     /// The tab's name.
@@ -163,7 +163,7 @@ pub struct BlockTreeNode {
     pub at: Vec<NodeId>,
     /// The block's full contents. The SHA-256 hash of this text identifies the block.
     pub text: String,
-    /// With proof of work, the target that the first eight digits of the block's hash must be below.
+    /// The proof-of-work target, if any. The first eight digits of the block's hash must be below this value.
     pub limit: Option<u32>,
 }
 
@@ -186,9 +186,9 @@ pub enum BlockBranchStatus {
 pub struct TerminalScreen {
     /// The node that receives the commands typed in this terminal.
     pub node: NodeId,
-    /// A short status text, e.g. `in T3`.
+    /// A short status message, e.g. `in T3`.
     pub status: Option<String>,
-    /// The typed lines and their replies, oldest first. The reply is `None` while it is pending.
+    /// The typed lines and their replies, oldest first. A pending reply is `None`.
     pub lines: Vec<(String, Option<String>)>,
     /// Example commands to get the user started, e.g. `read alice`.
     pub examples: &'static [&'static str],

@@ -13,7 +13,7 @@ pub enum Unit {
     Ms,
     /// Per cent, stored in hundredths of a per cent.
     Percent,
-    /// Per second, stored in hundredths.
+    /// A rate per second, stored in hundredths.
     PerSecond,
     /// On (1) or off (0).
     Switch,

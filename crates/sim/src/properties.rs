@@ -23,7 +23,7 @@ pub enum PropertyKind {
 pub struct PropertyDescription {
     /// The published name, e.g. `Election Safety`, and the id that links and lessons use.
     pub label: Label,
-    /// A one-sentence paraphrase of the property that cites the paper's section, e.g.
+    /// A one-sentence paraphrase of the property, with a reference to the paper's section, e.g.
     /// `No term ever has two leaders. (§5.2)`.
     pub about: &'static str,
     pub kind: PropertyKind,
@@ -54,7 +54,7 @@ impl PropertyStatus {
     }
 }
 
-/// The first violation of a property: the event, the nodes and the values.
+/// The first violation of a property, including the event, nodes and values involved.
 #[derive(Clone, Debug, Serialize)]
 pub struct Violation {
     /// The property's index in the protocol's list.
@@ -153,18 +153,19 @@ pub struct MonitorContext<'a, P: Protocol> {
     pub operations: OperationUpdates<'a>,
     /// Whether any node, clock or message fault has occurred so far.
     pub faulty: bool,
-    /// The simulator's logical clock for this node, which is exact whatever clocks the protocol keeps.
+    /// The simulator's logical clock for this node. It is exact, regardless of which clocks the protocol
+    /// keeps.
     pub clock: &'a LogicalClock,
 }
 
-/// The properties that a protocol guarantees, which are checked after every event.
+/// The properties that a protocol guarantees. They are checked after every event.
 pub trait Properties: Protocol {
     /// The monitors' state, which is cloned along with the world.
     type Monitors: Clone + Default;
 
     const PROPERTIES: &'static [PropertyDescription];
 
-    /// Whether [`Properties::check_after_event`] is also called when a node is paused or resumes.
+    /// Whether [`Properties::check_after_event`] is also called when a node is paused or resumed.
     const OBSERVES_PAUSES: bool = false;
 
     /// Returns the properties for this configuration. These are [`Properties::PROPERTIES`], unless the

@@ -31,7 +31,7 @@ pub struct NodeSpec<P: Protocol> {
     pub disk: P::Disk,
 }
 
-/// A node as monitors and overviews see it.
+/// The state of a node, as seen by monitors and overviews.
 #[derive(Clone, Debug, Serialize)]
 pub struct NodeState<P: Protocol> {
     /// The volatile state, or `None` while the node is crashed.
@@ -76,20 +76,21 @@ pub trait Protocol: Clone + Serialize + std::fmt::Debug + 'static {
     fn start(kind: Self::Kind, cx: &mut Context<Self>) -> Self;
     /// Handles an incoming message.
     fn on_message(&mut self, from: NodeId, message: Self::Message, cx: &mut Context<Self>);
-    /// Handles an expired timer, which is no longer set.
+    /// Handles an expired timer. By this point, the timer is no longer set.
     fn on_timer(&mut self, timer: Self::Timer, cx: &mut Context<Self>);
     /// Handles a command from the user.
     fn on_command(&mut self, command: Self::Command, cx: &mut Context<Self>);
     /// Handles a broken stream link to `peer`. Any messages in flight on the link are lost.
     fn on_disconnect(&mut self, _peer: NodeId, _cx: &mut Context<Self>) {}
 
-    /// Delay rules that override the network's settings. The first match applies, and rules added to the run
-    /// come first.
+    /// Delay rules that override the network's settings. The first match wins, and rules added during the run
+    /// take precedence.
     fn delay_rules(_config: &Self::Config) -> Vec<DelayRule> {
         Vec::new()
     }
-    /// Whether an omniscient adversary holds back a message that is about to arrive. Called again after the
-    /// network's maximum delay, but only a few times, so every message arrives eventually.
+    /// Whether an omniscient adversary holds back a message that is about to arrive. If so, this is called
+    /// again after the network's maximum delay. It is only called a few times per message, so every message
+    /// arrives eventually.
     fn holds_back(
         _from: NodeId,
         _to: NodeId,
@@ -108,7 +109,7 @@ pub trait Protocol: Clone + Serialize + std::fmt::Debug + 'static {
     fn initial_clock_skew(_node: NodeId, _config: &Self::Config) -> (i64, i32) {
         (0, 0)
     }
-    /// Returns a node's initial fault, if any, which must be one of [`Protocol::BYZANTINE_FAULTS`].
+    /// Returns a node's initial fault, if any. The fault must be one of [`Protocol::BYZANTINE_FAULTS`].
     fn initial_byzantine_fault(_node: NodeId, _config: &Self::Config) -> Option<&'static ByzantineFault> {
         None
     }
@@ -182,7 +183,7 @@ impl<P: Protocol> Context<'_, P> {
         self.out.sends.push(Some(message));
     }
 
-    /// Sets a timer to fire after `after` µs on this node's clock, replacing any earlier deadline.
+    /// Sets a timer to fire in `after` µs on this node's clock, replacing any previous deadline.
     pub fn set_timer(&mut self, timer: P::Timer, after: Micros) {
         self.out.timers.push((timer, Some(after)));
     }

@@ -49,7 +49,7 @@ impl RandomStream {
     }
 }
 
-/// The random draws that decide a message's fate. All are drawn, whether or not they are used.
+/// The random draws that decide a message's fate. Every value is drawn, even if it goes unused.
 #[derive(Clone, Copy, Debug)]
 pub struct MessageRandomDraws {
     /// Decides the delay.
@@ -108,7 +108,7 @@ pub enum DelayDistribution {
         /// The maximum delay, in µs.
         max: Micros,
     },
-    /// Exponential with the given mean, µs.
+    /// Exponential with the given mean, in µs.
     Exponential { mean: Micros },
     /// Pareto with scale `min` (µs) and shape `alpha_milli / 1000`.
     Pareto {
@@ -162,8 +162,8 @@ impl DelayDistribution {
                 round(min as f64 * libm::pow(unit(draw), -1000.0 / f64::from(alpha_milli.max(1))))
             }
             DelayDistribution::Mixture { share_milli, min, alpha_milli, mean } => {
-                // One draw picks both the component and the delay: rescaled to its side of `border`, the draw
-                // is still uniform.
+                // One draw picks both the component and the delay. The draw is still uniform after the range
+                // on its side of `border` is rescaled.
                 let border = (u128::from(share_milli) << 64) / u128::from(WHOLE_MILLI);
                 let draw = u128::from(draw);
                 if draw < border {
@@ -191,7 +191,8 @@ fn round(delay: f64) -> Micros {
 mod tests {
     use super::*;
 
-    /// Reference vectors: a new version of a library, or another platform, must not change a run.
+    /// Checks against reference vectors, because a run must be the same across library versions and
+    /// platforms.
     #[test]
     fn random_draws_match_the_reference_vectors() {
         let mut stream = RandomStream::new(42, NodeId(3));

@@ -7,7 +7,7 @@ use std::rc::Rc;
 /// Entries per chunk. A fork followed by a push copies at most this many.
 const CHUNK: usize = 64;
 
-/// The maximum number of points worth keeping for a curve.
+/// The maximum number of points to keep for a curve.
 const POINTS_MAX: usize = 4_000;
 
 /// A list that is cheap to clone: chunks are shared, and a write copies only the affected chunk.
@@ -103,7 +103,8 @@ impl<T: Clone> SharedVec<T> {
         }
     }
 
-    /// Prunes the entries before `index`. Only whole chunks are dropped, so a few entries can remain.
+    /// Prunes the entries before `index`. Only whole chunks are dropped, so a few of those entries might
+    /// remain.
     pub fn forget_before(&mut self, index: usize) {
         let chunks = index.min(self.len).saturating_sub(self.first) / CHUNK;
         self.chunks.drain(..chunks);

@@ -1,7 +1,7 @@
 //! Small maps and sets backed by sorted vectors, and a single shared sort routine.
 //!
 //! In WebAssembly, each instantiation of a B-tree or a sort adds several KB of code. A sorted vector adds
-//! almost nothing, and is no slower up to a few thousand entries.
+//! almost nothing, and is just as fast for up to a few thousand entries.
 
 use serde::{Serialize, Serializer};
 use std::borrow::Borrow;

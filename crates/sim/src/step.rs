@@ -19,7 +19,7 @@ pub enum NodeEvent<P: Protocol> {
     Timer(P::Timer),
     /// The user gives the node a command.
     Command(P::Command),
-    /// The stream link to this node broke.
+    /// The stream link to the given node has broken.
     Disconnect(NodeId),
 }
 

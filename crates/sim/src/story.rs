@@ -11,7 +11,7 @@ pub struct StoryTemplate {
     pub id: &'static str,
     /// The sentence in English, written for a learner.
     pub text: &'static str,
-    /// The milestone that this sentence marks, if any: `leader elected`.
+    /// The milestone that this sentence marks, if any, e.g. `leader elected`.
     pub milestone: Option<Label>,
 }
 
@@ -45,8 +45,8 @@ pub const fn placeholder_count(text: &str) -> usize {
 }
 
 /// Declares a protocol's story templates, each as `NAME "id" "text";`. Append `=> "milestone"` to mark a
-/// milestone, or `=> "milestone" => "newer wording"` to reword it too. An optional first line `all NAME;`
-/// also declares a list of all the templates.
+/// milestone, or `=> "milestone" => "newer wording"` to mark one and reword it. If the first line is
+/// `all NAME;`, a list of all the templates is declared too.
 #[macro_export]
 macro_rules! story {
     (all $all:ident; $($name:ident $id:literal $text:literal $(=> $milestone:literal $(=> $wording:literal)?)?;)*) => {
@@ -100,8 +100,8 @@ pub struct StoryLine {
     pub args: Vec<Value>,
 }
 
-/// A piece of a sentence, for rendering: node names are bold, values are italic, and words can have a
-/// definition.
+/// A piece of a sentence, for rendering. Node names are shown in bold, values in italics, and ordinary words
+/// can have definitions attached.
 #[derive(Clone, Debug, PartialEq)]
 pub enum SentencePart {
     /// Literal text from the template.

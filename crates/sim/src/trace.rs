@@ -40,7 +40,7 @@ pub struct EventRecord {
     pub at: Micros,
     pub node: NodeId,
     pub kind: EventKind,
-    /// The 1-based number of the event that caused this one, by sending the message or setting the timer.
+    /// The 1-based number of the event that caused this one by sending the message or setting the timer.
     /// `None` for user actions.
     pub cause: Option<u64>,
     /// The simulator's logical clock at this event.
@@ -115,7 +115,7 @@ pub struct InputRecord {
 pub struct StoryRecord {
     /// The instant just after the event or input that the line describes.
     pub when: When,
-    /// The number of inputs applied so far, including any that this line describes.
+    /// The number of inputs applied so far, including any input that this line describes.
     pub inputs: u64,
     /// The 1-based number of the event that the line describes, or `None` for a fault.
     pub event: Option<u64>,
@@ -147,7 +147,8 @@ pub struct AppearanceChange {
     pub health: Health,
 }
 
-/// The number of messages per block of the index, which speeds up in-flight queries and traffic totals.
+/// The number of messages per block of the index. The index speeds up queries for in-flight messages and
+/// traffic totals.
 const BLOCK: usize = 64;
 
 /// The maximum number of story lines kept from the pruned part of a run.
@@ -244,7 +245,7 @@ impl Trace {
         }
     }
 
-    /// Copies the inputs and earlier milestones, which are never pruned, from the trace of the whole run.
+    /// Copies the inputs and earlier milestones from the trace of the whole run. These are never pruned.
     pub fn copy_earlier_milestones_and_inputs(&mut self, whole: &Trace) {
         (self.inputs, self.looks) = (whole.inputs.clone(), self.forgotten.looks.clone());
         let before = whole.story_lines(0..self.story.first_kept_index());
@@ -252,7 +253,7 @@ impl Trace {
         self.forgotten.lines = lasting.map(|(place, line)| (place, line.clone())).collect();
     }
 
-    /// Prunes the details before event `n`. A few can remain, because only whole chunks are dropped.
+    /// Prunes the details before event `n`. Some of them might remain, because only whole chunks are dropped.
     pub fn prune_before_event(&mut self, n: u64) {
         self.events.forget_before((n as usize).saturating_sub(1));
         let n = self.events.first_kept_index() as u64 + 1;
@@ -505,8 +506,8 @@ fn set_look(looks: &mut Vec<Look>, change: &AppearanceChange) -> bool {
     std::mem::replace(&mut looks[lane], look) != look
 }
 
-/// Repeatedly drops every other occurrence of the most common milestone until few enough lines remain. Rare
-/// milestones survive, as does the first of each kind after any input.
+/// Repeatedly drops every other occurrence of the most common milestone until the number of lines is small
+/// enough. Rare milestones survive, as does the first milestone of each kind after any input.
 fn thin_out_milestones(lines: &SharedVec<(usize, StoryRecord)>) -> SharedVec<(usize, StoryRecord)> {
     let mut kept: Vec<_> = lines.iter().cloned().collect();
     let mut many = usize::MAX;
@@ -527,8 +528,8 @@ fn thin_out_milestones(lines: &SharedVec<(usize, StoryRecord)>) -> SharedVec<(us
     kept.into_iter().collect()
 }
 
-/// Binary-searches `0..len` for the first index where `later` holds, returning `len` if there is none.
-/// `later` must also hold for all subsequent indices.
+/// Binary-searches `0..len` for the first index where `later` holds, returning `len` if there is none. If
+/// `later` holds for an index, it must hold for all subsequent indices.
 pub fn first_index_where(len: usize, later: impl Fn(usize) -> bool) -> usize {
     let (mut low, mut high) = (0, len);
     while low < high {

@@ -1,4 +1,4 @@
-//! The fixed vocabulary of shapes, tones and values in which a protocol presents its state. The page draws
+//! The fixed vocabulary of shapes, tones and values that a protocol uses to present its state. The page draws
 //! these without any protocol-specific code.
 
 use super::hash_ring::HashRingView;
@@ -6,8 +6,8 @@ use super::ids::{FormattedClockOffset, Micros, NodeId};
 use netsplit_text::{Label, marked, msg, t};
 use serde::Serialize;
 
-/// A node's appearance at a glance. This is all that is computed per node in a swarm of 10,000, so it is
-/// `Copy`.
+/// A compact summary of a node's appearance. In a swarm of 10,000, this is all that is computed per node, so
+/// it is `Copy`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Glyph {
     /// The protocol's name for the node's role, e.g. `leader`, `follower` or `client`.
@@ -20,7 +20,7 @@ pub struct Glyph {
     pub epoch: Option<Epoch>,
 }
 
-/// A protocol's epoch: a term, a ballot, a view.
+/// A protocol's epoch, such as a term, a ballot or a view.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Epoch {
     /// The protocol's name for an epoch, e.g. `term`.
@@ -46,7 +46,7 @@ pub enum GlyphShape {
     Tick,
 }
 
-/// Colour families of glyphs and messages; the style sheet gives the colours.
+/// The colour families of glyphs and messages. The style sheet defines the actual colours.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Tone {
     /// Leaders and their messages.
@@ -208,7 +208,7 @@ pub struct Countdown {
     pub whole: Micros,
 }
 
-/// One cell of the strip beside a node: a log entry, a block, a chunk.
+/// One cell of the strip beside a node, such as a log entry, a block or a chunk.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct LogCell {
     /// The cell's index, starting at 1.
@@ -224,7 +224,7 @@ pub struct LogCell {
 }
 
 impl LogCell {
-    /// The mark for a gap: an entry that a node is missing although it has later entries.
+    /// The mark for a gap, where a node lacks an entry but has later ones.
     pub const GAP: &str = "?";
 
     /// Returns the text printed in the cell.
@@ -240,13 +240,13 @@ pub struct Badge {
     /// The badge's text. At most 16 characters, including six for the stopwatch if there is one.
     pub text: String,
     pub tone: Tone,
-    /// The stopwatch's start time in µs, if there is a stopwatch. It is on the node's own clock in
-    /// [`ProtocolView::fill_node_view`](super::ProtocolView::fill_node_view), and in simulated time in a
-    /// frame.
+    /// The stopwatch's start time in µs, if there is a stopwatch. In
+    /// [`ProtocolView::fill_node_view`](super::ProtocolView::fill_node_view), it is measured on the node's
+    /// own clock. In a frame, it is simulated time.
     pub since: Option<Micros>,
     /// The time at which the stopwatch stops and the badge reads *ended*, on the same clock as `since`.
     pub until: Option<Micros>,
-    /// A clock whose offset from true time the badge shows.
+    /// If set, the badge shows this clock's offset from true time.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub dial: Option<ClockDial>,
 }
@@ -254,9 +254,8 @@ pub struct Badge {
 /// A clock face shown beside a node, with a hand that goes round once a second.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct ClockDial {
-    /// The reference time in µs. It is on the node's own clock in
-    /// [`ProtocolView::fill_node_view`](super::ProtocolView::fill_node_view), and in simulated time in a
-    /// frame.
+    /// The reference time in µs. In [`ProtocolView::fill_node_view`](super::ProtocolView::fill_node_view), it
+    /// is measured on the node's own clock. In a frame, it is simulated time.
     pub at: Micros,
     /// The dial's reading at time `at`, in µs.
     pub shows: i64,
@@ -294,7 +293,7 @@ impl Badge {
     }
 }
 
-/// Everything the inspector and the stage show of one node.
+/// Everything that the inspector and the stage show about one node.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct NodeView {
     /// Fields, in the paper's order.

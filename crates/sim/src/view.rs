@@ -21,8 +21,8 @@ pub struct MessageStyle {
     /// Request, reply or rejection.
     pub form: MessageRole,
     pub tone: Tone,
-    /// Whether this is routine traffic, such as an empty heartbeat, which passes quickly and is drawn faintly
-    /// with no label.
+    /// Whether this is routine traffic, such as an empty heartbeat. Routine messages pass quickly and are
+    /// drawn faintly, with no label.
     pub routine: bool,
 }
 
@@ -56,10 +56,10 @@ pub type CommandParser<P> = fn(&CommandCall, &[String]) -> Result<<P as Protocol
 /// The commands that have a shortcut on the stage.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct CommandGestures {
-    /// The command issued by dragging from one node to another. It runs at the first node, with the second as
-    /// the argument `to`.
+    /// The command issued by dragging from one node to another. It runs on the first node, with the second
+    /// node as its `to` argument.
     pub drag: Option<&'static str>,
-    /// The command issued to the selected node by pressing E.
+    /// The command issued to the selected node when the user presses E.
     pub key: Option<&'static str>,
 }
 
@@ -105,14 +105,14 @@ pub trait ProtocolView: Properties {
         let (_, parse) = known.ok_or_else(|| CommandError::Unknown(call.name.clone()))?;
         parse(call, names)
     }
-    /// A timer's name in the trace: `election timeout`.
+    /// Returns a timer's name in the trace, e.g. `election timeout`.
     fn timer_name(timer: Self::Timer) -> &'static str;
     /// Returns a node's appearance.
     fn glyph(node: &NodeContext<Self>) -> Glyph;
     /// Fills `out` with the node's state for the inspector, using the paper's names.
     fn fill_node_view(node: &NodeContext<Self>, out: &mut NodeView);
-    /// Whether one node normally sends messages to another. The stage always draws a line between such nodes,
-    /// and between other nodes only while a message is in flight.
+    /// Whether one node normally sends messages to another. The stage always draws a line between such nodes.
+    /// Other nodes are joined by a line only while a message is in flight.
     fn talks_to(_from: &NodeContext<Self>, _to: &NodeContext<Self>) -> bool {
         true
     }

@@ -1,9 +1,9 @@
-//! Labels with a stable id and a wording that can change.
+//! Labels whose id is stable but whose wording can change.
 
 use crate::tr;
 use serde::{Serialize, Serializer};
 
-/// A name with two forms: a stable id for links, lessons and files, and a text for display.
+/// A name with two forms: a stable id for links, lessons and files, and text for display.
 ///
 /// Create labels with [`label!`](crate::label). The id is the original wording and stays the same when the
 /// text is reworded, so existing links and files keep working.

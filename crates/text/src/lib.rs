@@ -2,9 +2,10 @@
 //! language's catalogue.
 //!
 //! [`t!`] translates a message, and [`tn!`] translates a message with plural forms. [`msg!`] only marks a
-//! string, such as a name in a table, that [`tr`] translates later. The catalogues are in
-//! `static/languages/*.po`, and a test scans the sources for these macros and checks every catalogue against
-//! them. A message whose translation hasn't been loaded ([`speak`], [`learn`]) falls back to English.
+//! string, such as a name in a table, for [`tr`] to translate later. The catalogues are in
+//! `static/languages/*.po`. A test scans the sources for these macros and checks every catalogue against the
+//! messages that it finds. A message whose translation hasn't been loaded ([`speak`], [`learn`]) falls back
+//! to English.
 //!
 //! The language must not affect the simulation, so node states and network messages must never contain
 //! translated text.
@@ -80,7 +81,7 @@ pub fn spoken() -> &'static Catalogue {
 /// The separator between a context and a message, as in gettext's own files.
 const CONTEXT_END: &str = "\u{4}";
 
-/// Returns a message's catalogue key: a hash of its context, if any, and its English text.
+/// Returns a message's catalogue key: a hash of the message's context (if any) and English text.
 pub fn key(context: Option<&str>, text: &str) -> u32 {
     let key = match context {
         None => XxHash64::oneshot(0, text.as_bytes()),
@@ -153,8 +154,8 @@ fn place(text: &str, mark: u8) -> Option<usize> {
 
 /// Translates a message into the current language. Returns a `&'static str` if there are no placeholders, and
 /// a `String` otherwise: `t!("Play")`, `t!("Go to {time}", time)`,
-/// `t!("{name} is {age} old", name, age = self.age())`. Add a context to disambiguate a text with several
-/// meanings: `t!(verb: "cut")`.
+/// `t!("{name} is {age} old", name, age = self.age())`. Add a context to disambiguate a message that has
+/// several meanings: `t!(verb: "cut")`.
 #[macro_export]
 macro_rules! t {
     ($text:literal) => { $crate::tr($text) };

@@ -1,7 +1,8 @@
 //! The binary format of a catalogue part. Messages are looked up in place, without decoding or copying.
 //!
 //! The header consists of little-endian 32-bit integers: the number of messages, their keys in ascending
-//! order, and the offset of each message's text. The texts follow, with a `\0` between plural forms.
+//! order, and the offset of each message's text. The text of each message follows, with a `\0` between plural
+//! forms.
 
 use std::collections::BTreeMap;
 
@@ -41,7 +42,8 @@ impl Part {
         Some(Part { keys, begins, texts: std::str::from_utf8(texts).ok()? })
     }
 
-    /// Returns the given plural form of a message, falling back to the first form if there are too few.
+    /// Returns the given plural form of a message, falling back to the first form if the message has too few
+    /// forms.
     pub fn find(&self, key: u32, form: usize) -> Option<&'static str> {
         let place = self.keys.binary_search_by_key(&key, |key| u32::from_le_bytes(*key)).ok()?;
         let begin = |place: usize| self.begins.get(place).map_or(self.texts.len(), |begin| number(*begin));

@@ -3,8 +3,8 @@
 use netsplit_kit::lab::{FaultModel, Faults};
 use netsplit_sim::MS;
 
-/// Every fault except `network`, which can reorder messages so that one bit is no longer enough. Cut links
-/// still exercise message loss.
+/// Tolerates every fault except `network`, which can reorder messages so that one bit is no longer enough.
+/// Cut links still exercise message loss.
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["sender", "receiver"],
     tolerated: |_| Faults { network: false, ..Faults::ALL },

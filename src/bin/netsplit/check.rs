@@ -26,7 +26,7 @@ Examples:
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
-    /// Lessons (`.md`), scenario files (JSON), files with one link per line, or links in quotes.
+    /// Lessons (`.md`), scenario files (JSON), links (in quotes) or files with one link per line.
     #[arg(required = true, value_name = "FILE|LINK")]
     files: Vec<String>,
     /// Print all results, including mistakes and warnings, to standard output as JSON.
@@ -60,8 +60,8 @@ enum Found {
 /// The beginning of a file.
 const START: SourcePos = SourcePos { line: 1, column: 1 };
 
-/// Checks every file and returns the text to print and the exit code. Without `--json`, mistakes and warnings
-/// go to standard error.
+/// Checks every file and link, and returns the text to print and the exit code. Without `--json`, mistakes
+/// and warnings go to standard error.
 pub fn check(args: &Args) -> Result<(String, ExitCode), String> {
     let mut all = Vec::new();
     for name in &args.files {

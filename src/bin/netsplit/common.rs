@@ -1,4 +1,4 @@
-//! Arguments that several commands share, which choose a run and a moment in that run.
+//! Arguments shared by several commands for choosing a run and a moment in that run.
 
 use crate::playground::{is_protocol, read_protocol};
 use netsplit_core::labs::Lab;
@@ -11,7 +11,7 @@ use std::path::Path;
 pub struct Which {
     #[command(flatten)]
     source: Source,
-    /// Seed for the run's random numbers [default: the seed of the scenario or link, otherwise 1]
+    /// Random seed for the run [default: the seed in the scenario or link, or 1 if there is none]
     #[arg(long, value_name = "SEED")]
     seed: Option<u64>,
 }
@@ -20,36 +20,36 @@ pub struct Which {
 pub struct Source {
     /// A lab's ID, a scenario file (JSON), a protocol in JavaScript (`.js` or `.mjs`), or a link.
     ///
-    /// `netsplit list` shows the IDs. Put a link in quotes, because it contains `#`.
+    /// Run `netsplit list` to see the IDs. Put links in quotes, because they contain `#`.
     ///
     /// An ID such as `retries` starts the lab with its default settings, whereas the link `'#/retries'` plays
-    /// the scenario that the lab opens with in the browser.
+    /// the scenario that you see when you open that lab in the browser.
     #[arg(value_name = "LAB|FILE|LINK")]
     what: String,
-    /// Change a setting, such as `servers=7` (can be repeated).
+    /// Change one of the lab's settings, as in `servers=7` (can be repeated).
     ///
-    /// Give a number in the setting's own unit but without the unit's symbol, `on` or `off` for a switch, or
-    /// the name of a choice. `netsplit list LAB` shows the settings and their units.
+    /// VALUE is a number, `on` or `off`, or the name of a choice, depending on the setting. Write numbers
+    /// without a unit, as in `loss=10` for 10%. Run `netsplit list LAB` to see the settings and their units.
     #[arg(long, value_name = "KEY=VALUE")]
     set: Vec<String>,
-    /// Use a scenario file, or the ID of one of the lab's scenarios.
+    /// The scenario to use, given as a file or as the ID of one of the lab's built-in scenarios.
     ///
-    /// `netsplit list LAB` shows the scenarios. The ID of a challenge also works, and plays the challenge
-    /// with its solution. A JavaScript protocol takes only a file, such as one saved by
-    /// `netsplit explore --output`.
+    /// Run `netsplit list LAB` to see the built-in scenarios. You can also give the ID of one of the lab's
+    /// challenges to play its solution. For a JavaScript protocol, the scenario must be a file, such as one
+    /// saved by `netsplit explore --output`.
     #[arg(long, value_name = "FILE|ID")]
     scenario: Option<String>,
     /// Treat the JavaScript protocol as a solution to this exercise.
     ///
-    /// The exercise's faults and properties replace those in the file. `netsplit playground` lists the
-    /// exercises.
+    /// The protocol is tested with the exercise's faults and properties instead of those defined in your
+    /// file. Run `netsplit playground` to see the exercises.
     #[arg(long, value_name = "ID")]
     exercise: Option<String>,
 }
 
 /// The default length of a run.
 const UNTIL: Micros = 10_000 * MS;
-/// The longest run: a week of simulated time.
+/// The maximum length of a run: a week of simulated time.
 const UNTIL_MAX: Micros = 7 * 24 * 3_600_000 * MS;
 
 impl Which {
@@ -65,8 +65,8 @@ impl Which {
             .then_some(path)
     }
 
-    /// The scenario that the arguments describe. It stops at `time` if given, otherwise at its saved moment
-    /// or its end. `option` is the flag to name in error messages.
+    /// The scenario that the arguments describe. It stops at `time` if that is given. Otherwise it stops at
+    /// its saved moment or, failing that, at its end. `option` is the flag to name in error messages.
     pub fn until(&self, option: &str, time: Option<&str>) -> Result<Scenario, String> {
         let mut scenario = self.source.scenario(self.seed)?;
         if let Some(text) = time {
@@ -167,8 +167,8 @@ fn solved(lab: &Lab, id: &str) -> Result<Scenario, String> {
     Ok(scenario)
 }
 
-/// Whether `name` refers to a file, because the file exists or the name has an extension. A pipe counts as a
-/// file, but a folder doesn't.
+/// Whether to treat `name` as a file, which is the case if the file exists or the name has an extension. A
+/// pipe counts as a file, but a folder doesn't.
 fn is_file(name: &str) -> bool {
     let path = Path::new(name);
     path.exists() && !path.is_dir() || path.extension().is_some()
@@ -191,7 +191,8 @@ pub fn short_id(scenario: &Scenario) -> &'static str {
     find_lab(&scenario.lab).map_or("", |lab| lab.card().id)
 }
 
-/// The time at which a run ends: the end of its scene or the default length, but never before its last input.
+/// The time at which a run ends: the end of its scene, or the default length if it has no scene. A run never
+/// ends before its last input.
 fn end(scenario: &Scenario) -> Micros {
     let lab = find_lab(&scenario.lab).ok();
     let scene = scenario.scene.as_deref().and_then(|id| lab?.scene(id));

@@ -22,15 +22,16 @@ Examples:
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
-    /// The exercises, separated by commas, each as `KIND`, `KIND:LEVEL` or `KIND:LEVEL:POINTS`.
+    /// Comma-separated list of exercises, each written as `KIND`, `KIND:LEVEL` or `KIND:LEVEL:POINTS`.
     ///
-    /// `all` stands for every kind. An exam can have up to 40 exercises. Leave out this option to list the
-    /// kinds.
+    /// Use `all` to include every kind of exercise. An exam can have up to 40 exercises. Leave out this
+    /// option to see the available kinds.
     #[arg(long, value_name = "LIST")]
     kinds: Option<String>,
-    /// Levels for kinds that don't name one, separated by commas: 1 (recognise), 2 (apply), 3 (construct).
+    /// Comma-separated list of difficulty levels: 1 (recognise), 2 (apply) or 3 (construct).
     ///
-    /// Each of these kinds appears once at every level that you list.
+    /// The exam includes each kind of exercise once at every level that you list. To override this for one
+    /// kind, write it as `KIND:LEVEL` in --kinds.
     #[arg(
         long,
         visible_alias = "level",
@@ -40,13 +41,17 @@ pub struct Args {
         requires = "kinds"
     )]
     levels: Vec<String>,
-    /// Points for each exercise that doesn't name its own, from 3 to 100 [default: 4, 6 or 8, by level]
+    /// Points per exercise, from 3 to 100 [default: 4 at level 1, 6 at level 2, 8 at level 3]
+    ///
+    /// To override this for one exercise, write it as `KIND:LEVEL:POINTS` in --kinds.
     #[arg(long, value_name = "N", requires = "kinds")]
     points: Option<String>,
-    /// Number of variants, from 1 to 300; each has the same kinds of exercise with different numbers.
+    /// Number of exam variants to generate, from 1 to 300.
+    ///
+    /// All variants have the same kinds of exercise, but the numbers in the questions differ.
     #[arg(long, value_name = "N", default_value = "1", requires = "kinds")]
     variants: String,
-    /// Seed that determines every number in the exam [default: 1]
+    /// Random seed from which the questions are generated [default: 1]
     ///
     /// Anyone who knows the seed can print the solutions. For a real exam, use a random number of about 15
     /// digits and keep it secret.
@@ -55,22 +60,22 @@ pub struct Args {
     /// Title at the top of each sheet [default: Distributed systems]
     #[arg(long, value_name = "TEXT", default_value = "", hide_default_value = true, requires = "kinds")]
     title: String,
-    /// Instructions to print below the title [default: a rule for partial credit]
+    /// Instructions to print below the title [default: an explanation of how answers are marked]
     #[arg(long, value_name = "TEXT", default_value = "", hide_default_value = true, requires = "kinds")]
     instructions: String,
     /// Lay out the HTML question sheets for double-sided printing.
     ///
-    /// Each exercise gets its own page and each variant an even number of pages, so that two students never
-    /// share a sheet of paper.
+    /// Each exercise gets its own page, and each variant is padded to an even number of pages so that two
+    /// students never share a sheet of paper.
     #[arg(long, requires = "kinds")]
     double_sided: bool,
-    /// Format to print to standard output.
+    /// Format in which to print the exam to standard output.
     #[arg(long, value_enum, default_value = "markdown", conflicts_with_all = ["json", "output"], requires = "kinds")]
     format: Format,
-    /// Print the exam as JSON, like `--format json`.
+    /// Print the exam as JSON (same as `--format json`).
     #[arg(long, conflicts_with = "output", requires = "kinds")]
     json: bool,
-    /// Print only these sheets, in Markdown or HTML [default: questions and solutions]
+    /// Print only one part of the exam (requires Markdown or HTML) [default: questions and solutions]
     #[arg(
         long,
         value_enum,
@@ -79,20 +84,20 @@ pub struct Args {
         requires = "kinds"
     )]
     only: Option<Only>,
-    /// Write the exam to this folder in every format, instead of printing it.
+    /// Save the exam to this folder in all supported formats instead of printing it.
     ///
-    /// The folder is created if necessary. It gets `questions`, `key` and `solutions`, each as HTML and as
-    /// Markdown, along with `exam.json` and `moodle.xml`.
+    /// The questions, the answer key and the solutions are each saved as HTML and as Markdown. The whole exam
+    /// is also saved as `exam.json` and `moodle.xml`. The folder is created if necessary.
     #[arg(long, short, value_name = "FOLDER", requires = "kinds")]
     output: Option<PathBuf>,
-    /// Address at which your students open Netsplit, to put in front of the links in the output.
+    /// URL of the Netsplit site that your students use; links in the output will start with it.
     #[arg(long, value_name = "URL", default_value = "", hide_default_value = true, requires = "kinds")]
     site: String,
 }
 
 #[derive(Clone, Copy, clap::ValueEnum)]
 enum Format {
-    /// Sheets in Markdown.
+    /// A Markdown document.
     Markdown,
     /// A web page, ready to print from a browser.
     Html,
@@ -106,13 +111,13 @@ enum Format {
 enum Only {
     /// The question sheets for the students.
     Questions,
-    /// The answer key, with only the correct answers, for quick marking.
+    /// The answer key for quick marking: the correct answers without the working.
     Key,
-    /// Each answer with its working and a link to the exercise.
+    /// Worked solutions, each with a link to its exercise.
     Solutions,
 }
 
-/// Makes the exam; without `--kinds`, lists the kinds.
+/// Generates the exam or, without `--kinds`, lists the kinds of exercise.
 pub fn exam(args: &Args) -> Result<String, String> {
     let Some(kinds) = &args.kinds else { return Ok(list()) };
     let plan = read_plan(kinds, args).map_err(|why| why.to_string())?;

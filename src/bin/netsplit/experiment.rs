@@ -15,10 +15,10 @@ Examples:
   # Show an experiment's parameters
   netsplit experiment split-vote --help
 
-  # Measure how often Raft's vote is split when latency is 10% or 20% of the timeout range
+  # Measure how often Raft has a split vote when latency is 10% or 20% of the election timeout range
   netsplit experiment split-vote --latency 10,20
 
-  # Measure election times with only four of five servers up, and print them as JSON
+  # Measure election times with only four of five servers up, and print the results as JSON
   netsplit experiment election-time --servers 5 --up 4 --trials 500 --json";
 
 #[derive(clap::Args)]
@@ -26,12 +26,13 @@ Examples:
 pub struct Args {
     /// The experiment's name and its options; leave out the name to list the experiments.
     ///
-    /// Set a parameter with `--KEY VALUE` or `--KEY=VALUE`, in the parameter's own unit but without the
-    /// unit's symbol. The parameter that the experiment varies takes up to 12 values, separated by commas.
-    /// `netsplit experiment NAME --help` shows the parameters and their defaults.
+    /// Set a parameter with `--KEY VALUE` or `--KEY=VALUE`, and write numbers without a unit. Each experiment
+    /// varies one of its parameters; for that one, you can give up to 12 values, separated by commas. Run
+    /// `netsplit experiment NAME --help` to see the parameters with their units and defaults.
     ///
-    /// Every experiment also accepts `--trials N` (runs for each value), `--seed SEED` (default: 1),
-    /// `--jobs N` (threads; default: the number of CPU cores) and `--json`. Put `--language` before the name.
+    /// Every experiment also accepts `--trials N` (the number of runs per value), `--seed SEED` (default: 1),
+    /// `--jobs N` (the number of threads; default: one per CPU core) and `--json`. If you use `--language`,
+    /// put it before the experiment's name.
     #[arg(value_name = "NAME [--KEY VALUE]…", trailing_var_arg = true, allow_hyphen_values = true)]
     words: Vec<String>,
 }
@@ -185,8 +186,8 @@ fn head(kind: Kind) -> Vec<String> {
     heads.iter().map(|head| (*head).to_owned()).collect()
 }
 
-/// The cells with the measurements at one point. A yes-or-no result also says whether it agrees with the
-/// published result.
+/// The table cells for the measurements at one point. For a yes-or-no result, an extra cell says whether it
+/// agrees with the published result.
 fn row(kind: Kind, tally: &Tally, published: Option<PublishedFigure>) -> Vec<String> {
     if let Kind::Ways(ways) = kind {
         let found = tally.possibility(ways);

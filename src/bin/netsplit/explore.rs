@@ -17,7 +17,7 @@ type Watch = std::time::Instant;
 
 const EXAMPLES: &str = "\
 Examples:
-  # Try to break Raft with 1,000 random schedules
+  # Try to break Raft with 1,000 random schedules of faults and client requests
   netsplit explore raft --runs 1000
 
   # Let servers vote more than once per term, and save the run that goes wrong
@@ -32,42 +32,42 @@ Examples:
 pub struct Args {
     #[command(flatten)]
     source: Source,
-    /// Maximum number of schedules to try [default: 100000, or 1000 for a JavaScript protocol]
+    /// Maximum number of random schedules to try [default: 100000, or 1000 for a JavaScript protocol]
     #[arg(long, value_name = "N")]
     runs: Option<u64>,
-    /// Seed for the search; the same seed gives the same schedules.
+    /// Random seed for the search; the same seed gives the same schedules.
     #[arg(long, value_name = "SEED", default_value_t = 1)]
     seed: u64,
-    /// Switch off one of the protocol's rules, such as `vote_once` in Raft (can be repeated).
+    /// Introduce a bug by switching off a protocol rule, such as Raft's `vote_once` (can be repeated).
     ///
-    /// `netsplit list LAB` shows the rules. If the bug only appears with certain settings, the search also
-    /// changes those settings and prints them.
+    /// Run `netsplit list LAB` to see the rules. If the bug shows up only with certain settings, the search
+    /// applies those settings and reports them.
     #[arg(long, value_name = "RULE")]
     bug: Vec<String>,
     /// Number of threads [default: the number of CPU cores]
     #[arg(long, value_name = "N")]
     jobs: Option<u64>,
-    /// Divide the schedules into N shards and try only shard I, such as 2/8.
+    /// Divide the search into N shards and run only shard I; for example, 2/8 is the second of eight.
     ///
-    /// Use this to spread a search across machines, with the same options on each. --runs counts the
-    /// schedules of all shards together.
+    /// To spread a search across machines, give each machine a different shard and keep the other options the
+    /// same. The limit set by --runs applies to all the shards combined.
     #[arg(long, value_name = "I/N", value_parser = parse_shard, default_value = "1/1")]
     shard: (u64, u64),
     /// Stop searching after this many seconds of real time [default: no limit]
     ///
-    /// If a violation is found, shrinking gets the same amount of time again.
+    /// If a violation is found, shrinking the failing schedule has a separate time limit of the same length.
     #[arg(long, value_name = "SECONDS")]
     seconds: Option<f64>,
-    /// Continue from the moment saved in the link or scenario file.
+    /// Start the search from the moment saved in the link or scenario file.
     ///
-    /// Without this option, every schedule starts at time 0, and the search keeps only the settings of the
-    /// scenario or link, not its actions.
+    /// By default, every schedule starts at time 0. The search then uses the settings in the link or scenario
+    /// but ignores the recorded actions.
     #[arg(long)]
     from_shown: bool,
     /// Inject every kind of fault, even kinds that the protocol isn't designed to tolerate.
     #[arg(long)]
     any_fault: bool,
-    /// Report the failing schedule as it was found, without shrinking it.
+    /// Report a failing schedule exactly as it was found, without trying to simplify it.
     #[arg(long)]
     no_shrink: bool,
     /// If a violation is found, save the failing run to this scenario file.
@@ -204,7 +204,7 @@ fn scenario_file(found: &Failure) -> Result<String, String> {
     scenario::file::write(&scenario_of(found)?).map_err(|why| why.to_string())
 }
 
-/// The inputs of a scenario as lines, each with its time.
+/// Formats each of a scenario's inputs as a line of text, paired with its time.
 fn lines(scenario: &Scenario) -> Result<Vec<(When, String)>, String> {
     let lab = find_lab(&scenario.lab).map_err(|why| why.to_string())?;
     let world = lab.build(&scenario.settings, scenario.seed).map_err(|why| why.to_string())?;

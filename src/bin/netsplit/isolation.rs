@@ -25,7 +25,7 @@ struct Report<'a> {
     standing: PropertyStatus,
     /// An order in which the transactions could have committed.
     order: Vec<u32>,
-    /// The reason for a verdict that no anomaly explains.
+    /// An explanation of the verdict, for cases in which no anomaly accounts for it.
     why: Option<&'static str>,
     strongest: Option<Level>,
 }
@@ -146,10 +146,10 @@ fn to_text(shown: &dyn Display, file: &File, report: &Report) -> String {
     out
 }
 
-/// The maximum number of characters to print of a transaction's steps.
+/// The maximum number of characters to show when printing a transaction's steps.
 const SHOWN: usize = 100;
 
-/// Formats a transaction's number, lines, process and steps as one line.
+/// Formats a transaction as one line: its number, position in the file, process and steps.
 fn transaction(file: &File, number: u32) -> String {
     let (value, line, answered) = &file.said[number as usize - 1];
     let lines = format!("lines {line}–{}", answered.map_or_else(|| "…".to_owned(), |line| line.to_string()));

@@ -18,7 +18,7 @@ use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
-  # Record a history of Raft's clients
+  # Record the operations of Raft's clients in a history file
   netsplit run raft --set rate=10 --until 5s --history run.jsonl
 
   # Check whether that history is linearizable
@@ -30,24 +30,24 @@ Examples:
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
-    /// What the clients used: `register`, `cas`, `kv`, `counter`, `queue`, `set`, `mutex` or `transactions`.
+    /// Data model: `register`, `cas`, `kv`, `counter`, `queue`, `set`, `mutex` or `transactions`.
     ///
-    /// A `register` has the operations `read` and `write`; `cas` adds compare-and-set, and `kv` also adds
-    /// `append`. Each key is a separate object. With `transactions`, each operation is a list of reads and of
-    /// writes or appends.
+    /// Choose the model that matches the operations in the history. `register` supports `read` and `write`,
+    /// `cas` adds compare-and-set, and `kv` adds `append` on top of that. Each key is treated as a separate
+    /// object. With `transactions`, each operation is a list of steps that read, write or append.
     #[arg(long, value_name = "MODEL", value_parser = used)]
     model: Used,
-    /// The history, with one JSON object per line, or `-` for standard input.
+    /// The history file (one JSON object per line), or `-` for standard input.
     ///
     /// Each line is an event with the fields `process`, `type` (`invoke`, `ok`, `fail` or `info`), `f` (the
     /// operation), `key` and `value`. The lines must be in the order in which the events happened. See
     /// `docs/histories.md` for details.
     #[arg(value_name = "FILE")]
     file: PathBuf,
-    /// Consistency model to check, for every --model except `transactions` [default: linearizable]
+    /// Consistency model to check; can't be used with `--model transactions` [default: linearizable]
     #[arg(long, value_enum)]
     consistency: Option<Consistency>,
-    /// Isolation level to check, for `--model transactions` [default: serializable]
+    /// Isolation level to check; requires `--model transactions` [default: serializable]
     ///
     /// The levels are `read-uncommitted`, `read-committed`, `repeatable-read`, `snapshot-isolation`,
     /// `serializable` and `strict-serializable`.
@@ -58,17 +58,18 @@ pub struct Args {
     level: Option<Level>,
     /// Assume that a compare-and-set fails only if it finds a different value.
     ///
-    /// By default, a failed operation had no effect and says nothing about the register. This option makes
-    /// the check stricter.
+    /// By default, failed operations are ignored, because they may have failed for any reason, such as a
+    /// refused connection. With this option, a failed compare-and-set counts as evidence that the register
+    /// didn't hold the expected value, which makes the check stricter.
     #[arg(long)]
     failed_cas_compared: bool,
     /// Print the verdict and its details as JSON.
     #[arg(long)]
     json: bool,
-    /// Number of configurations (search states) to try before giving up with the verdict unknown.
+    /// Maximum number of search states to try before giving up and reporting the verdict as unknown.
     ///
-    /// The checks for causal consistency, session guarantees and isolation levels count cheaper steps
-    /// instead, and take up to 100 times as many.
+    /// The output calls these states configurations. For causal consistency, session guarantees and isolation
+    /// levels, the search proceeds in much cheaper steps, so the limit is multiplied by 100.
     #[arg(long, value_name = "N", default_value_t = 1_000_000, value_parser = clap::value_parser!(u64).range(1..))]
     limit: u64,
 }
@@ -77,21 +78,21 @@ pub struct Args {
 enum Consistency {
     /// Each operation appears to take effect at one instant between its request and its response.
     Linearizable,
-    /// One order of all operations explains every response and keeps each client's own order.
+    /// All operations appear to take effect in a single order that preserves each client's own order.
     Sequential,
-    /// A write is seen only with the writes that it depends on, and one order of writes settles conflicts.
+    /// A client that sees a write also sees the writes it depends on; conflicts are resolved in one order.
     Causal,
-    /// All four of the following session guarantees hold.
+    /// All four session guarantees hold (the next four values in this list).
     Sessions,
     /// A client sees its own earlier writes.
     ReadYourWrites,
     /// Once a client has seen a write, all its later reads see that write too.
     MonotonicReads,
-    /// A write follows its client's earlier writes, and is never seen without them.
+    /// Each client's writes are ordered as it issued them, and seeing one implies seeing the earlier ones.
     MonotonicWrites,
-    /// A write follows every write that its client has seen, and is never seen without them.
+    /// A write is ordered after all writes that its client has seen, and seeing it implies seeing them.
     WritesFollowReads,
-    /// Every value that is read has been or is being written (a finite history can't show more).
+    /// Reads return only values from completed or ongoing writes (convergence itself isn't checked).
     Eventual,
 }
 
@@ -145,7 +146,8 @@ pub fn judge(args: &Args) -> Result<(String, ExitCode), String> {
     }
 }
 
-/// `--limit` for checkers that count steps. A step costs about a hundredth as much as a configuration.
+/// Converts `--limit` for checkers that count steps. A step costs about a hundredth as much as a
+/// configuration.
 fn steps(args: &Args) -> u64 {
     args.limit.saturating_mul(100)
 }
@@ -209,7 +211,7 @@ fn by_key(file: &File, limit: u64) -> Vec<Part> {
     parts
 }
 
-/// The key as the JSON value that the file contained.
+/// Parses a key back into the JSON value that appeared in the file.
 fn key_of(key: &str) -> Option<Value> {
     serde_json::from_str(key).ok()
 }

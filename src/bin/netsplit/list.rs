@@ -21,7 +21,7 @@ pub struct Args {
     /// ID of the lab to describe, such as `raft`; leave it out to list all labs.
     #[arg(value_name = "LAB")]
     lab: Option<String>,
-    /// Print the details of the lab, or of every lab, as JSON.
+    /// Print the lab's details as JSON, or those of every lab if you don't name one.
     #[arg(long)]
     json: bool,
 }

@@ -31,24 +31,25 @@ Examples:
   # See what happens in Raft when the leader crashes
   netsplit run raft --scenario leader-dies
 
-  # Switch off one of Raft's rules and search for a run that goes wrong
+  # Switch off Raft's rule of one vote per term, and search for a run that goes wrong
   netsplit explore raft --bug vote_once
 
 Run `netsplit help <COMMAND>` to see the options and examples for a command.";
 
-/// Simulate distributed protocols, inject faults and check what goes wrong.
+/// Simulate distributed protocols, inject faults and see what goes wrong.
 ///
-/// Each protocol comes as a lab, with settings, scenarios and properties to check. Runs are deterministic:
-/// the same settings, seed and actions give the same run here and in the browser.
+/// Each protocol comes as a lab: a simulation with its own settings, ready-made scenarios and correctness
+/// properties. Runs are deterministic, so the same settings, seed and actions always give the same run, both
+/// on the command line and in the browser.
 ///
 /// Every command exits with code 2 if its arguments are invalid or it can't read or write a file.
 ///
-/// Long commands show their progress on standard error. If you press Ctrl-C, they say how far they got and exit
-/// with code 130; `run`, `explore` and `experiment` also print their results so far.
+/// Commands that take a long time show their progress on standard error. If you press Ctrl-C, they report how
+/// far they got and exit with code 130; `run`, `explore` and `experiment` also print their partial results.
 #[derive(Parser)]
 #[command(version, after_help = EXAMPLES)]
 struct Cli {
-    /// Language of the output (help and some messages are always in English).
+    /// Language of the output (the help and some messages are always in English).
     #[arg(long, global = true, value_name = "CODE", default_value = "en", value_parser = PossibleValuesParser::new(codes()))]
     language: String,
     #[command(subcommand)]
@@ -57,61 +58,68 @@ struct Cli {
 
 #[derive(Subcommand)]
 enum Verb {
-    /// List the labs, or describe one lab.
+    /// List the labs (the simulated protocols), or describe one of them.
     ///
-    /// For one lab, prints its settings with their defaults and ranges, the rules that you can switch off,
-    /// and its scenarios, experiments, properties and milestones.
+    /// Given a lab's ID, prints the lab's settings with their defaults and ranges. Also lists its scenarios,
+    /// experiments, properties and milestones, and the protocol rules that you can switch off.
     List(list::Args),
     /// Measure a protocol over many simulated runs.
     ///
-    /// Runs an experiment's trials and prints statistics beside the published results, where there are any.
-    /// Without a name, lists the experiments and their parameters.
+    /// Runs the experiment that you name and prints its statistics alongside any published results. If you
+    /// don't name an experiment, lists all the experiments and their parameters.
     Experiment(experiment::Args),
     /// Run a simulation and report what happened.
     ///
-    /// Prints the run's milestones, such as the election of a leader, and whether each property holds.
+    /// Prints the run's milestones, such as the election of a leader, and reports whether each of the
+    /// protocol's correctness properties holds.
     ///
-    /// The exit code is 0 even if a property is violated. It is 2 if the run gets stuck or your JavaScript
-    /// throws an error.
+    /// The exit code is 0 even if a property is violated. It is 2 if simulated time stops advancing or if a
+    /// protocol written in JavaScript throws an error.
     Run(run::Args),
-    /// Search for faults that make a protocol violate a property.
+    /// Search for faults that make a protocol violate a correctness property.
     ///
-    /// Tries random schedules of faults and client requests. If a schedule violates a property, shrinks the
-    /// schedule and prints its steps, with a link that replays them. Finding no violation doesn't prove that
-    /// the protocol is correct.
+    /// Tries many schedules, which are random sequences of faults and client requests. If one of them causes
+    /// a violation, it is shrunk to a simpler schedule that still fails. The remaining steps are printed,
+    /// along with a link that replays them. A search that finds no violation doesn't prove that the protocol
+    /// is correct.
     ///
     /// The exit code is 0 if no violation is found, 1 if one is found, and 2 if there is an error.
     Explore(explore::Args),
     /// Compare replication strategies during a network partition.
     ///
-    /// Cuts one of three servers off for three seconds, while a client on each side writes to the same key.
-    /// For each strategy, prints the replies that the clients got, the value after the network has healed,
-    /// and whether this run or a few similar ones violated linearizability.
+    /// Isolates one of three servers for three seconds, during which a client on each side of the partition
+    /// writes to the same key. For each strategy, prints the replies that the clients received and the key's
+    /// value after the network has healed.
+    ///
+    /// Each strategy is also checked for linearizability, both in this run and in a few similar runs.
     Split(split::Args),
     /// Check whether a history of client operations is consistent.
     ///
-    /// Reads the requests and responses that a database's clients recorded, for example in a Jepsen test or
-    /// with `netsplit run --history`. Checks single operations against a consistency model, and transactions
-    /// against an isolation level. Prints the verdict and any operations that don't fit.
+    /// Reads a history: a record of the requests that clients sent to a database and the responses that they
+    /// received. You can get one from a Jepsen test or from `netsplit run --history`, for example.
+    ///
+    /// A history of transactions is checked against an isolation level, such as snapshot isolation. Any other
+    /// history is checked against a consistency model, such as linearizability. Prints the verdict and, if
+    /// there is a violation, the operations involved.
     ///
     /// The exit code is 0 if the history is consistent, 1 if it isn't, 2 if there is an error, and 3 if the
-    /// verdict is unknown.
+    /// check is inconclusive.
     Judge(judge::Args),
-    /// Find out what went wrong in your own program's log.
+    /// Analyse a log from your own program to find out what went wrong.
     ///
-    /// Reads Raft logs in the style of MIT's course 6.5840, vector-clock logs, OpenTelemetry traces, Jepsen,
-    /// Maelstrom and Porcupine histories, and Netsplit's own traces. The format is detected automatically;
-    /// for any other format, use --regex.
+    /// Automatically recognises Raft logs in the style of MIT's 6.5840 course, vector-clock logs,
+    /// OpenTelemetry traces and Netsplit's own traces, as well as histories from Jepsen, Maelstrom and
+    /// Porcupine. To read any other format, use --regex.
     ///
-    /// Prints a summary of each run in the file, with the problems found and their line numbers. With --find,
-    /// --node, --topic, --from, --until or --why, prints the matching events instead.
+    /// Prints a summary of each run in the file and lists any problems with their line numbers. If you give a
+    /// filter (--find, --node, --topic, --from, --until or --why), prints the matching events instead.
     ///
     /// The exit code is 0 even if problems are found in the log.
     Open(open::Args),
     /// Find mistakes in lessons, scenario files and links.
     ///
-    /// Prints each mistake and warning to standard error, with its file, line and column. Lessons are also
-    /// played once from start to finish.
+    /// Prints each mistake and warning to standard error, with its file, line and column. Each lesson is also
+    /// tested by playing it from start to finish.
     ///
     /// The exit code is 0 if there are no mistakes (warnings don't count), 1 if there are mistakes, and 2 if
     /// a file can't be read.
@@ -123,23 +131,23 @@ enum Verb {
     Lesson(lesson::Args),
     /// Generate an exam with a different variant for each student.
     ///
-    /// Prints question sheets and solutions, or writes them to a folder in every format. Without --kinds,
-    /// lists the kinds of exercise and what each level asks.
+    /// Prints the question sheets and solutions. With --output, saves them to a folder in all supported
+    /// formats instead. Without --kinds, lists the kinds of exercise and describes their difficulty levels.
     ///
-    /// The same seed and options give the same exam only with the same version of Netsplit, so keep the
-    /// files.
+    /// Keep the files that you generate: another version of Netsplit may produce a different exam from the
+    /// same seed and options.
     Exam(exam::Args),
-    /// Print a JavaScript example or exercise, or list them all.
+    /// Print the JavaScript code of an example or exercise, or list them all.
     ///
     /// Save the code in a `.js` file and edit it. You can then pass that file to `netsplit run`,
     /// `netsplit explore` or `netsplit render` in place of a lab.
     Playground(playground::Args),
     /// Draw a run or a log as an SVG figure.
     ///
-    /// Draws the nodes and messages at one moment (the stage), a space-time diagram, or both.
+    /// Draws a snapshot of the nodes and messages (called the stage), a space-time diagram, or both.
     ///
-    /// In place of a lab, you can also pass any log that `netsplit open` reads, or `-` to read a log from
-    /// standard input.
+    /// To draw a log, pass its file name in place of a lab, or pass `-` to read it from standard input. Any
+    /// format that `netsplit open` supports will work.
     Render(render::Args),
 }
 

@@ -16,7 +16,7 @@ Examples:
   # Print the events that could have caused the event on line 120
   netsplit open raft.log --why 120
 
-  # Read a log in a format of your own
+  # Read a log in a custom format
   netsplit open app.log --regex '(?<time>\\S+) (?<node>\\w+) (?<event>.*)'";
 
 #[derive(clap::Args)]
@@ -29,10 +29,11 @@ pub struct Args {
     options: LogOptions,
     /// Print only events that contain all these words, ignoring case.
     ///
-    /// `-word` excludes a word, `a|b` matches either word, and `"two words"` matches a phrase.
+    /// Use `-word` to exclude events that contain a word, `a|b` to match either of two words, and
+    /// `"two words"` to match a phrase.
     #[arg(long, value_name = "WORDS", allow_hyphen_values = true)]
     find: Option<String>,
-    /// Print only the events of this node (can be repeated).
+    /// Print only events from this node (can be repeated).
     #[arg(long, value_name = "NAME")]
     node: Vec<String>,
     /// Print only events with this topic, such as VOTE (can be repeated).
@@ -46,8 +47,8 @@ pub struct Args {
     until: Option<String>,
     /// Print only the event on this line of the file and the events that could have caused it.
     ///
-    /// With vector clocks, this causal past is exact. Course logs have no message IDs, so Netsplit has to
-    /// guess which send belongs to which receive.
+    /// If the log has vector clocks, the result is exact. Raft logs in the style of MIT's 6.5840 course have
+    /// no message IDs, so Netsplit has to guess which send event matches each receive event.
     #[arg(long, value_name = "LINE")]
     why: Option<u32>,
     /// Print the summary or the matching events as JSON.
@@ -57,17 +58,17 @@ pub struct Args {
 
 #[derive(clap::Args)]
 pub struct LogOptions {
-    /// Parse the log with this regular expression, which must match one entry.
+    /// Parse the log with this regular expression; each match is one log entry.
     ///
-    /// The named group `node` (or `host`) is required; `time`, `topic`, `term`, `event` and `clock` are
-    /// optional. Use `\n` for an entry that spans several lines. Look-around and backreferences aren't
-    /// supported.
+    /// The expression must have a group named `node` (or `host`). It can also have groups named `time`,
+    /// `topic`, `term`, `event` and `clock`. Use `\n` to match entries that span several lines. Look-around
+    /// and backreferences aren't supported.
     #[arg(long, value_name = "REGEX")]
     regex: Option<String>,
-    /// Choose one of the log's runs by its number (from 1) or by part of its title.
+    /// If the log contains several runs, choose one by its number (starting at 1) or by part of its title.
     ///
-    /// By default, `netsplit open` reads every run, and `netsplit render` draws the first run with a problem,
-    /// or otherwise the first run.
+    /// By default, `netsplit open` reads every run. `netsplit render` draws the first run that has a problem
+    /// or, if there are no problems, the first run in the log.
     #[arg(long, value_name = "NUMBER|NAME")]
     run: Option<String>,
 }

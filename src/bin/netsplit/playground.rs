@@ -1,4 +1,4 @@
-//! `netsplit playground`, and reading a protocol from a `.js` file.
+//! The `netsplit playground` command, and the loading of protocols from `.js` files.
 
 use crate::table::table;
 use netsplit_core::labs::{self, Lab};
@@ -12,7 +12,7 @@ Examples:
   # List the examples and exercises
   netsplit playground
 
-  # Start your own protocol from an example
+  # Use an example as the starting point for your own protocol
   netsplit playground ping > mine.js
 
   # Run your protocol and follow it event by event
@@ -26,7 +26,7 @@ pub struct Args {
     name: Option<String>,
 }
 
-/// Prints an example or an exercise, or lists them all.
+/// Returns the code of an example or exercise, or a list of them all.
 pub fn playground(args: &Args) -> Result<String, String> {
     let Some(name) = &args.name else {
         let row = |kind: &str, id: &str, title: &str| [id, kind, tr(title)].map(str::to_owned).to_vec();
@@ -42,7 +42,7 @@ pub fn playground(args: &Args) -> Result<String, String> {
     })
 }
 
-/// Wraps text into a JavaScript comment.
+/// Formats text as a JavaScript comment, wrapping long lines.
 fn comment(text: &str) -> String {
     let mut lines = vec!["//".to_owned()];
     for word in text.split_whitespace() {
@@ -59,7 +59,7 @@ pub fn is_protocol(path: &str) -> bool {
     Path::new(path).extension().is_some_and(|extension| extension == "js" || extension == "mjs")
 }
 
-/// Loads a JavaScript protocol as a lab, as a solution to `exercise` if that is given.
+/// Loads a JavaScript protocol as a lab. If `exercise` is given, the protocol is treated as a solution to it.
 pub fn read_protocol(path: &str, exercise: Option<&str>) -> Result<&'static Lab, String> {
     if let Some(id) = exercise.filter(|id| samples::exercise(id).is_none()) {
         let known: Vec<&str> = EXERCISES.iter().map(|exercise| exercise.id).collect();

@@ -1,7 +1,7 @@
-//! Shows how far a long command has got, on standard error, and handles Ctrl-C.
+//! Reports the progress of long-running commands on standard error, and handles Ctrl-C.
 //!
-//! A command announces each long task with [`begin`] or [`begin_counted`]. A background thread reports the task once it
-//! has taken a while, so short commands print nothing.
+//! A command announces each long task with [`begin`] or [`begin_counted`]. A background thread starts
+//! reporting on the task only after it has run for a while, so quick commands show no progress.
 
 #![expect(
     clippy::disallowed_types,
@@ -25,7 +25,7 @@ const TICK: Duration = Duration::from_millis(100);
 const LOG_INTERVAL: Duration = Duration::from_secs(10);
 
 struct Task {
-    /// Completes *interrupted while …*: `searching`.
+    /// What the task is doing, such as `searching`. It must read well after `interrupted while`.
     activity: String,
     /// The unit of work and its total, if known. `None` for a task that doesn't count its work.
     count: Option<(&'static str, Option<u64>)>,
@@ -43,8 +43,8 @@ fn task() -> MutexGuard<'static, Option<Task>> {
     TASK.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-/// Starts the thread that reports progress. From here on, the first Ctrl-C asks the command to stop, and the second ends
-/// the process.
+/// Starts the thread that reports progress. After this call, the first Ctrl-C asks the command to stop, and a
+/// second one ends the process.
 pub fn start() {
     let is_repeated = Arc::new(AtomicBool::new(false));
     for signal in [SIGINT, SIGTERM] {
@@ -66,8 +66,8 @@ pub fn begin(activity: impl Into<String>) {
     replace_task(activity.into(), None);
 }
 
-/// Announces a task that counts its work with [`advance`]. The task must stop soon after [`is_interrupted`] becomes true,
-/// so that the command can print what it has found so far.
+/// Announces a task that counts its work with [`advance`]. The task must stop soon after [`is_interrupted`]
+/// becomes true, so that the command can print what it has found so far.
 pub fn begin_counted(activity: impl Into<String>, unit: &'static str, total: Option<u64>) {
     replace_task(activity.into(), Some((unit, total)));
 }
@@ -86,7 +86,8 @@ pub fn is_interrupted() -> bool {
     SIGNAL.load(Ordering::Relaxed) != 0
 }
 
-/// Removes the progress line. If the command was interrupted, says how far it got and returns the exit code for that signal.
+/// Removes the progress line. If a signal interrupted the command, reports how far the command got and
+/// returns the exit code for that signal.
 pub fn finish() -> Option<ExitCode> {
     let mut task = task();
     let code = close(task.take().as_ref());
@@ -126,7 +127,7 @@ fn tick() {
 }
 
 impl Task {
-    /// `searching: 1200 of 100000 schedules (1%) after 3 s`
+    /// Describes the progress so far, as in `searching: 1200 of 100000 schedules (1%) after 3 s`.
     fn describe(&self) -> String {
         let (activity, seconds) = (&self.activity, self.began.elapsed().as_secs());
         let done = DONE.load(Ordering::Relaxed);

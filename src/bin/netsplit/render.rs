@@ -17,7 +17,7 @@ Examples:
   # Draw a leader crash as a space-time diagram
   netsplit render raft --scenario leader-dies --show diagram --from 0s --until 2s -o crash.svg
 
-  # Draw a dark figure with large text for a slide
+  # Draw a figure for a slide, with a dark theme and large text
   netsplit render raft --at 1s --theme dark --big --width 1280 --height 720 -o slide.svg";
 
 #[derive(clap::Args)]
@@ -25,27 +25,27 @@ Examples:
 pub struct Args {
     #[command(flatten)]
     which: Which,
-    /// The moment to draw, such as 1500ms, 60s or 2m.
+    /// The point in time to draw, such as 1500ms, 60s or 2m.
     ///
-    /// By default, this is the moment at which `netsplit run` would stop. For a log, it is the first problem
-    /// found, or otherwise the last event.
+    /// For a lab, the default is the time at which `netsplit run` would stop. For a log, it is the time of
+    /// the first problem found or, if there are no problems, of the last event.
     #[arg(long, value_name = "TIME")]
     at: Option<String>,
     /// Write the SVG to this file instead of standard output.
     #[arg(short, long, value_name = "FILE")]
     output: Option<PathBuf>,
-    /// What to draw [default: stage for a lab, diagram for a log]
+    /// What to draw [default: `stage` for a lab, `diagram` for a log]
     #[arg(long, value_enum, value_name = "VIEW")]
     show: Option<FigureContent>,
-    /// Time at which the diagram starts, such as 500ms (requires --until).
+    /// Time at which the space-time diagram starts, such as 500ms (requires --until).
     ///
-    /// By default, a lab's diagram shows the time leading up to --at, and a log's diagram shows the whole
-    /// run.
+    /// By default, the diagram shows the period leading up to the --at time for a lab, and the whole run for
+    /// a log.
     #[arg(long, value_name = "TIME", requires = "until")]
     from: Option<String>,
-    /// Time at which the diagram ends, such as 2s (requires --from).
+    /// Time at which the space-time diagram ends, such as 2s (requires --from).
     ///
-    /// A lab runs only until --at, so its diagram is empty after that moment.
+    /// A lab is simulated only up to the --at time, so any later part of the diagram is empty.
     #[arg(long, value_name = "TIME", requires = "from")]
     until: Option<String>,
     /// Colour theme.
@@ -62,10 +62,10 @@ pub struct Args {
         value_parser = clap::value_parser!(u16).range(SIDE)
     )]
     width: u16,
-    /// Height of the stage in pixels before scaling, from 240 to 8000.
+    /// Height of the figure in pixels before scaling, from 240 to 8000.
     ///
-    /// With `--show both`, the diagram adds to this height. A diagram on its own uses the height as a guide,
-    /// but its size also depends on the number of nodes.
+    /// With `--show diagram`, the height is approximate, because it also depends on the number of nodes. With
+    /// `--show both`, this option sets the height of the stage alone, and the diagram is added below it.
     #[arg(
         long,
         value_name = "PIXELS",
@@ -73,15 +73,15 @@ pub struct Args {
         value_parser = clap::value_parser!(u16).range(SIDE)
     )]
     height: u16,
-    /// Use larger text and thicker lines on a lab's stage, for slides.
+    /// Use larger text and thicker lines, for slides (affects only the stage view of a lab).
     #[arg(long)]
     big: bool,
     #[command(flatten)]
     log: LogOptions,
 }
 
-/// The range of a figure's width and height in pixels. Nothing fits in a smaller figure, and 12-pixel text is
-/// too small to read in a larger one.
+/// The allowed range for a figure's width and height, in pixels. Below this range nothing fits, and above it
+/// 12-pixel text is too small to read.
 const SIDE: std::ops::RangeInclusive<i64> = 240..=8_000;
 
 #[derive(Clone, Copy, PartialEq, clap::ValueEnum)]

@@ -13,13 +13,13 @@ use std::path::{Path, PathBuf};
 
 const EXAMPLES: &str = "\
 Examples:
-  # Run Raft with seven servers and 10% message loss for five simulated seconds
+  # Simulate five seconds of Raft with seven servers and 10% message loss
   netsplit run raft --set servers=7 --set loss=10 --until 5s
 
   # Follow a leader crash event by event
   netsplit run raft --scenario leader-dies --transcript
 
-  # Save a run with another seed as a JSON trace
+  # Run Raft with a different random seed and save its events as JSON
   netsplit run raft --seed 42 --until 2s --trace run.json";
 
 #[derive(clap::Args)]
@@ -29,8 +29,9 @@ pub struct Args {
     which: Which,
     /// Stop at this simulated time, such as 1500ms, 60s or 2m.
     ///
-    /// By default, the run stops at the moment saved in the link or file. If there is none, it stops at the
-    /// end of the lab's scenario, or otherwise after 10s, but never before its last action.
+    /// By default, the run stops at the moment saved in the link or scenario file. If no moment is saved, it
+    /// stops at the end of the built-in scenario, or after 10s if you aren't using one. In these two cases,
+    /// the run is extended if necessary to include its last scheduled action.
     #[arg(long, value_name = "TIME")]
     until: Option<String>,
     /// Print the report as JSON.
@@ -42,10 +43,10 @@ pub struct Args {
     /// Write the run's events to this file as a vector-clock log for ShiViz (up to 100 nodes).
     #[arg(long, value_name = "FILE")]
     shiviz: Option<PathBuf>,
-    /// Write the clients' operations to this file as JSON lines, for `netsplit judge`.
+    /// Write the clients' operations to this file as JSON Lines, which `netsplit judge` can check.
     #[arg(long, value_name = "FILE")]
     history: Option<PathBuf>,
-    /// Print the run event by event instead of the report (overrides --json).
+    /// Print every event in the run instead of the usual report (overrides --json).
     #[arg(long)]
     transcript: bool,
 }
@@ -129,7 +130,8 @@ fn ran(mut scenario: Scenario) -> Result<Ran, String> {
 
 /// Like [`Scenario::play`], but reports progress and stops early if the command is interrupted.
 fn play_in_slices(scenario: &Scenario, world: &mut dyn Sim, trace: &mut Trace) {
-    /// Small enough for a protocol in JavaScript, which handles about a thousand events a second.
+    /// The number of events per slice. It is small enough to keep even a JavaScript protocol responsive, at
+    /// about a thousand events a second.
     const SLICE_EVENTS: u64 = 1_000;
     progress::begin_counted("simulating", "ms", Some(scenario.shown.at / MS));
     let mut rest = scenario.clone();

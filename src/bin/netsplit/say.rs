@@ -9,8 +9,8 @@ use std::sync::atomic::{AtomicBool, Ordering};
 /// `SIGPIPE`.
 const UNREAD: u8 = 128 + 13;
 
-/// Prints a command's output and returns `code`, or another exit code if writing fails. A broken pipe gets no
-/// error message, because a reader such as `head` closes the pipe on purpose.
+/// Prints a command's output and returns `code`, or another exit code if writing fails. A broken pipe isn't
+/// reported, because programs such as `head` close the pipe on purpose.
 pub fn print(output: &str, code: ExitCode) -> ExitCode {
     let mut out = io::stdout().lock();
     match out.write_all(output.as_bytes()).and_then(|()| out.flush()) {

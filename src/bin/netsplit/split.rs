@@ -11,13 +11,13 @@ Examples:
   # Compare the strategies in a table
   netsplit split
 
-  # Use another seed, and get links that replay the runs
+  # Use a different random seed and print JSON, which includes links that replay the runs
   netsplit split --seed 2 --json";
 
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
-    /// Seed for the runs' random numbers.
+    /// Random seed for the simulated runs.
     #[arg(long, value_name = "SEED", default_value_t = route::DEFAULT_SEED)]
     seed: u64,
     /// Print the results as JSON, with a link to each run.

@@ -21,8 +21,8 @@ pub struct Topic {
     lessons: Vec<Heading>,
 }
 
-/// The group of introductory lessons. Each gets its own card, because its topic differs from that of the lab
-/// it uses.
+/// The group of introductory lessons. Each of them gets its own card, because its topic differs from that of
+/// the lab it uses.
 const FIRST: &str = "Foundations";
 
 /// Returns all topics, in registry order.

@@ -1,4 +1,5 @@
-//! The home page: a map of the field, with a card for each topic under the question that the topic answers.
+//! The home page: a map of the field, where each topic's card appears under the question that the topic
+//! answers.
 
 mod card;
 mod lessons;
@@ -83,7 +84,8 @@ fn Map() -> Html {
     }
 }
 
-/// Renders the button that continues the reader's unfinished lesson, or starts the first lesson.
+/// Renders the button that continues the reader's unfinished lesson or, if there is none, starts the first
+/// lesson.
 fn begin() -> Html {
     let begun = progress::latest_unfinished_lesson().and_then(|(id, step)| {
         let heading = lesson::contents().into_iter().find(|lesson| lesson.id == id)?;

@@ -32,7 +32,7 @@ fn finder() -> CatalogueSearchFn {
     Rc::new(move |query| find(query, &sought).into_iter().map(|place| entries[place].clone()).collect())
 }
 
-/// Returns every possible result, paired with the text that it is matched by.
+/// Returns every possible result, paired with the text that queries are matched against.
 fn entries() -> Vec<(SearchEntry, SearchResult)> {
     let mut entries = Vec::new();
     let mut add = |title: &str, english: &str, also: &str, about: String, href: String| {

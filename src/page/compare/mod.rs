@@ -1,4 +1,5 @@
-//! The page that compares two runs: one playback with two stages, and each run's costs and results.
+//! The page that compares two runs. It shows two stages driven by one playback, along with each run's costs
+//! and results.
 
 mod side;
 mod view;
@@ -50,7 +51,7 @@ pub enum Event {
 /// The page that compares two runs.
 pub struct ComparePage {
     playback: Playback,
-    /// One callback per side, shared by all child components. Creating a new callback each frame would
+    /// One callback per side, shared by all child components. Creating a new callback on every frame would
     /// re-render every child.
     dispatch: [Callback<Msg>; 2],
     dialog: Option<Dialog>,
@@ -177,7 +178,7 @@ impl ComparePage {
         }
     }
 
-    /// Navigates to another page. Playback is paused first, so that it stops updating the URL.
+    /// Navigates to another page. Playback is paused first, so that it no longer updates the URL.
     fn leave(&mut self, address: &str) {
         self.playback.set_playing(false);
         platform::go(address);

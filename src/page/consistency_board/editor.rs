@@ -131,7 +131,7 @@ impl BoardPage {
             }
         };
         let written = self.board.written(&key);
-        // The write whose value this step reads may have been deleted since.
+        // The write that this step reads from may since have been deleted.
         let lost = step.value().filter(|value| !written.contains(value)).cloned();
         let values = std::iter::once(None).chain(written.into_iter().chain(lost).map(Some));
         html! {

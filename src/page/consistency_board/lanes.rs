@@ -70,8 +70,8 @@ impl BoardPage {
         html! { <path class="board-guide" d={line(bar.from) + &line(bar.end())} /> }
     }
 
-    /// Draws the evidence for the verdict: numbers that give a valid order, or letters on the operations that
-    /// contradict each other.
+    /// Draws the evidence for the verdict: either numbers that show a valid order, or letters that mark the
+    /// contradictory operations.
     fn marks(&self, chart: &Chart, judgements: &Judgements) -> Html {
         let mark = |place: usize, bar: usize, at: f64, text: String| {
             let (left, top, width) = chart.bar(&self.board, bar);

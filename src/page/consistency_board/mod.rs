@@ -1,5 +1,5 @@
-//! The consistency board, where the reader draws, moves and resizes operations and sees which consistency
-//! models allow the history.
+//! The consistency board, where the reader draws, moves and resizes operations, and sees which consistency
+//! models allow the resulting history.
 
 mod editor;
 mod lanes;
@@ -30,7 +30,7 @@ use yew::prelude::*;
 pub static BOARD: Lazy<fn(u32, &Rc<Route>) -> Html> =
     lazy!(board: fn(u32, &Rc<Route>) -> Html = |key, route| html! { <BoardPage {key} {route} /> });
 
-/// The search limit after which a model's check gives up (see [`consistency_board::judge`]).
+/// The limit at which the check for a model abandons its search (see [`consistency_board::judge`]).
 const LIMIT: u32 = 20_000;
 /// Boards with more bars than this are checked only after a short pause in editing.
 const IMMEDIATE_CHECK_BARS_MAX: usize = 120;
@@ -45,7 +45,7 @@ pub struct Props {
 
 /// An event handled by the board page.
 pub enum Event {
-    /// The width available to the board changed, in pixels.
+    /// The width available to the board changed. Holds the new width, in pixels.
     Width(f64),
     /// Pointer events: press, move, release and cancel.
     Press(PointerEvent),
@@ -58,7 +58,7 @@ pub enum Event {
     Append,
     /// Applies an edit to the board.
     Change(Rc<dyn Fn(&mut Board)>),
-    /// Sets whether pressing on empty space draws a write (`true`) or a read.
+    /// Sets whether pressing on empty space draws a write (`true`) or a read (`false`).
     Draws(bool),
     /// Undoes the last change.
     Undo,

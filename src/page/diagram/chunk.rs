@@ -28,8 +28,8 @@ pub struct ChunksProps {
     pub query: AttrValue,
 }
 
-/// A cache of density chunks, each valid until its events change. Counting 100,000 events is too slow to
-/// repeat.
+/// A cache of density chunks, each valid until its events change. Counting 100,000 events is too slow to do
+/// repeatedly.
 #[derive(Default)]
 struct Kept {
     of: Option<(usize, f64, Rc<Lanes>, Focus, AttrValue)>,

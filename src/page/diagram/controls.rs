@@ -1,4 +1,4 @@
-//! The diagram's toolbar: following the playhead, zooming, searching and hiding lanes.
+//! The diagram's toolbar, with controls for following the playhead, zooming, searching and hiding lanes.
 
 use netsplit_core::controls::{Msg, PlayerHandle, Selection};
 use netsplit_text::t;

@@ -13,8 +13,8 @@ use yew::prelude::*;
 /// The character width and line height of a tooltip, in pixels.
 const LETTER: (f64, f64) = (7.3, 17.0);
 
-/// Draws a handle on each lane at the playhead, and the line being dragged, in labs where messages are sent
-/// by dragging.
+/// In labs where messages are sent by dragging, draws a handle on each lane at the playhead, plus a line for
+/// any drag in progress.
 pub fn message_drag_overlay(player: &Player, now: f64, lanes: &Lanes, sending: Option<MessageDrag>) -> Html {
     if player.world().command_gestures().drag.is_none() {
         return Html::default();

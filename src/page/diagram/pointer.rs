@@ -1,4 +1,5 @@
-//! Pointer handling for the diagram: drag to pan, pinch or Ctrl+wheel to zoom, hover and click.
+//! Pointer handling for the diagram: hovering, clicking, dragging to pan, and pinching or using Ctrl+wheel to
+//! zoom.
 
 use netsplit_core::controls::{Msg, PlayerHandle, Selection};
 use netsplit_core::player::Player;
@@ -13,7 +14,7 @@ use yew::prelude::*;
 
 /// How far the pointer must move for a press to become a drag, in pixels.
 const SLOP: f64 = 4.0;
-/// The hit radius for a mouse and for touch, in pixels.
+/// The hit radii for a mouse and for touch, in pixels.
 const RADIUS: (f64, f64) = (12.0, 22.0);
 
 /// Tracks the pointers that are currently pressed.
@@ -21,9 +22,10 @@ const RADIUS: (f64, f64) = (12.0, 22.0);
 pub struct PointerState {
     /// The id and latest x coordinate of each pressed pointer.
     down: Vec<(i32, f64)>,
-    /// The x coordinate of the first press, and the time at the window's left edge at that moment, in µs.
+    /// The x coordinate of the first press, and the time in µs that was at the window's left edge when the
+    /// press began.
     start: (f64, f64),
-    /// The distance between the two fingers and the scale at the start of a pinch.
+    /// The distance between the two fingers when a pinch began, and the scale at that time.
     spread: Option<(f64, f64)>,
     dragged: bool,
     /// The node from whose lane a message is being dragged.
@@ -39,7 +41,7 @@ pub struct MessageDrag {
     pub at: (f64, f64),
 }
 
-/// The pointer handlers, with the state that they capture from the render that created them.
+/// The pointer handlers, along with the state that they captured when they were rendered.
 #[derive(Clone)]
 pub struct DiagramPointerHandler {
     pub player: PlayerHandle,
@@ -173,7 +175,7 @@ impl DiagramPointerHandler {
         }
     }
 
-    /// Returns the selected event that a Shift+click on event `b` would compare `b` with.
+    /// Returns the selected event that would be compared with event `b` if the reader Shift+clicked on `b`.
     fn first_of_pair(&self, b: u64) -> Option<u64> {
         match self.selection {
             Some(Selection::Event(a) | Selection::Pair(a, _)) => Some(a).filter(|a| *a != b),

@@ -249,8 +249,8 @@ fn toggled(hidden: &SortedSet<u16>, node: u16) -> Rc<SortedSet<u16>> {
     Rc::new(hidden)
 }
 
-/// Zooms on Ctrl+wheel and leaves plain scrolling to the page. Yew's wheel listeners are passive, so they
-/// can't stop the browser from zooming too.
+/// Zooms on Ctrl+wheel and leaves plain scrolling to the page. Yew's wheel listeners can't be used, because
+/// they are passive and so can't stop the browser from zooming too.
 #[hook]
 fn use_wheel(canvas: NodeRef, shown: bool, pointer: Rc<RefCell<Option<DiagramPointerHandler>>>) {
     use_effect_with((canvas, shown), move |(canvas, _)| {
@@ -354,7 +354,7 @@ fn picture(picture: &Picture) -> Html {
     }
 }
 
-/// The inputs for the tints behind the events and the marks above them.
+/// The inputs for drawing the tints behind the events and the marks above the events.
 #[derive(Clone, PartialEq)]
 struct Backdrop {
     player: PlayerHandle,

@@ -64,9 +64,9 @@ fn input(
     Ok(Input::Command { node, command: CommandCall { name: command.name.to_owned(), args } })
 }
 
-/// Returns the node names that `argument` accepts: the nodes with the argument's role, or the nodes that
-/// offer the command. A drag command excludes its own target, and an optional argument's list starts with an
-/// empty name.
+/// Returns the node names that `argument` accepts: those of the nodes with the argument's role or, if it has
+/// no role, of the nodes that offer the command. For a drag command, the list excludes the command's own
+/// target. For an optional argument, it starts with an empty name.
 fn node_options(
     player: &Player,
     command: &CommandSpec,

@@ -1,4 +1,5 @@
-//! The dialog for comparing a run with different settings, a related lab or another branch.
+//! The dialog for comparing a run against the same lab with different settings, a related lab, or another
+//! branch.
 
 use crate::page::setting_controls::setting_control_view;
 use netsplit_core::controls::{ComparisonTarget, Msg, PlayerHandle};
@@ -22,7 +23,7 @@ pub struct Props {
 /// A candidate for the right side of a comparison.
 #[derive(Clone, Copy)]
 enum Other {
-    /// The same lab, with other settings.
+    /// The same lab, with different settings.
     Same,
     /// Another lab in the same family, which might not be loaded yet.
     Lab(&'static Card),

@@ -1,4 +1,4 @@
-//! The dialog for partitioning the network without dragging, by assigning each node to a group.
+//! The dialog for partitioning the network by assigning each node to a group, as an alternative to dragging.
 
 use netsplit_core::controls::{Msg, PlayerHandle};
 use netsplit_sim::{Frame, Input, NodeId, NodeSet, SWARM_THRESHOLD, StagePosition};
@@ -18,8 +18,8 @@ pub struct Props {
 }
 
 /// Returns the initial group of each node. The ring is split into a minority and a majority. Nodes beside the
-/// ring alternate between the two, starting with the majority, because the stage places the second of them
-/// next to the ring's first node.
+/// ring alternate between the two groups, starting with the majority, because the stage places the second
+/// such node next to the ring's first node.
 fn first_guess(frame: &Frame) -> Vec<usize> {
     let ring = frame.nodes.iter().filter(|node| node.place == StagePosition::Ring).count();
     let (mut rings, mut sides) = (0, 0);

@@ -1,4 +1,5 @@
-//! The share dialog: a link to the current moment with a caption, the reader's achievement and a QR code.
+//! The share dialog, which offers a captioned link to the current moment, a description of the reader's
+//! achievement, and a QR code.
 
 use crate::platform;
 use netsplit_core::controls::achievement::describe_achievement;
@@ -22,7 +23,7 @@ pub struct Props {
     pub dispatch: Callback<Msg>,
 }
 
-/// The links and texts offered for sharing.
+/// The links and text offered for sharing.
 struct Texts {
     /// The link to the current moment.
     link: String,
@@ -30,12 +31,12 @@ struct Texts {
     done: Option<String>,
     /// The link to the lesson's current step.
     lesson: Option<String>,
-    /// The QR code for the lesson or, without one, for the moment. If a single run's link is too long, the
-    /// code links to the start of the run.
+    /// The QR code for the lesson or, if there is no lesson, for the current moment. If the link to a single
+    /// run is too long, the code links to the start of the run instead.
     qr: Option<Qr>,
 }
 
-/// Builds the links and texts to share, with `caption` included in the link.
+/// Builds the links and text to share, with `caption` included in the link.
 fn texts(Props { player, beside, lesson, .. }: &Props, caption: &str) -> Texts {
     let player = player.get();
     let scenario = Scenario { caption: caption.trim().to_owned(), ..player.to_scenario() };

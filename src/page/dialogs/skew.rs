@@ -16,7 +16,8 @@ pub struct Props {
     pub dispatch: Callback<Msg>,
 }
 
-/// The most decimal places that a field accepts. Values are then rounded to the resolution of `Input::Skew`.
+/// The maximum number of decimal places that a field accepts. Values are then rounded to the resolution of
+/// `Input::Skew`.
 const PLACES: u32 = 6;
 
 /// Parses the offset (in milliseconds) and the drift (in per cent).

@@ -141,7 +141,8 @@ impl ExamPage {
     }
 }
 
-/// Hides the exam's URL during printing. Browsers print the URL in the footer, and it leads to the solutions.
+/// Hides the exam's URL during printing, because browsers print it in the footer and it leads to the
+/// solutions.
 fn hide_address_while_printing() -> [platform::Listener; 2] {
     let hidden = Rc::new(Cell::new(None));
     let restored = hidden.clone();

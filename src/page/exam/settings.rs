@@ -7,7 +7,7 @@ use netsplit_practice::{Exam, Kind, Level, Points, kinds};
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 
-/// An edit to an exam plan, carrying any typed text unparsed.
+/// An edit to an exam plan. Any typed text is carried as is, without being parsed.
 pub enum Change {
     Title(String),
     Instructions(String),

@@ -44,7 +44,7 @@ pub enum Event {
     Show(usize),
     /// An animation frame has elapsed.
     Frame,
-    /// The width available to the chart changed, in pixels.
+    /// The width available to the chart changed. Holds the new width, in pixels.
     Size(f64),
     /// Copies the table to the clipboard as CSV.
     Copy,
@@ -58,7 +58,7 @@ pub struct ExperimentsDialog {
     shown: usize,
     run: Option<ExperimentRun>,
     copied: bool,
-    /// Created once, because a new callback on every frame would re-render the form on every frame.
+    /// Created once, because a new callback on every frame would re-render the form each time.
     to: Callback<Event>,
     width: f64,
     place: NodeRef,

@@ -92,7 +92,7 @@ impl LabPage {
         html! { <div class="embed-diagram">{ lazy_view("diagram", props, &DIAGRAM) }</div> }
     }
 
-    /// Renders the notice that the run is rewound, with a button to return to the present.
+    /// Renders the notice that the run has been rewound, with a button to return to the present.
     fn past(&self) -> Html {
         let (player, dispatch) =
             (self.playback.player_at_last_panel_refresh(Side::Left).clone(), self.dispatch.clone());

@@ -6,8 +6,8 @@ use netsplit_draw::class::class;
 use netsplit_text::t;
 use yew::prelude::*;
 
-/// Renders the goal, its progress and, unless `away` is set, the caption. The caption is always plain text,
-/// never markup.
+/// Renders the goal, the progress towards it and, unless `away` is set, the caption. The caption is always
+/// plain text, never markup.
 pub fn goal_and_caption_view(handle: &PlayerHandle, away: bool, close: &Callback<()>) -> Html {
     let player = handle.get();
     let caption = Some(caption_of_run(&player)).filter(|caption| !away && !caption.is_empty());

@@ -104,7 +104,7 @@ impl EmbedOptions {
     /// Applies the looping and autoplay options to `playback`.
     pub fn apply_to(&self, playback: &mut Playback) {
         playback.loop_after_us = self.repeat;
-        // Don't pause at cues if the run loops or has no button to resume it.
+        // Don't pause at cues if the run loops or if there is no button to resume it.
         if self.repeat.is_some() || self.controls == EmbedControls::None {
             playback.player_mut().set_cues(Cues::Pace);
         }

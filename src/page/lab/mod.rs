@@ -1,5 +1,5 @@
-//! The lab page: a playback with its stage and playback controls. The surrounding panels load later, and
-//! embeds omit most of them.
+//! The lab page, which shows a run on the stage with its playback controls. The surrounding panels load
+//! later, and embeds omit most of them.
 
 mod banner;
 mod embedded;
@@ -77,7 +77,7 @@ pub enum Event {
     ResumeHostCommands,
     /// The embed was scrolled out of view (`true`) or back into view.
     Suspend(bool),
-    /// Turns screen reader announcements on or off, so that only one of several embeds announces.
+    /// Turns screen reader announcements on or off, so that only one embed on a page makes them.
     SetSpeaking(bool),
 }
 
@@ -216,7 +216,8 @@ fn frames(ctx: &Context<LabPage>) -> FrameLoop {
 
 /// The top and bottom insets of a lesson's stage when no tools overlay it, in CSS pixels.
 const BARE: (f64, f64) = (16.0, 16.0);
-/// The top and bottom insets of an embed's stage, which has its tools and *Back to now* at the top.
+/// The top and bottom insets of an embed's stage, which has the tools and the *Back to now* button at the
+/// top.
 const EMBED: (f64, f64) = (50.0, 8.0);
 /// The top and bottom insets of an embed so narrow that its tools move to the bottom.
 const TOOLS_BELOW: (f64, f64) = (50.0, 54.0);
@@ -319,7 +320,7 @@ impl LabPage {
         }
     }
 
-    /// Returns the error to show inside the open dialog, which covers the banner.
+    /// Returns the error to show inside the open dialog, since the dialog covers the banner.
     fn problem(&self) -> Option<String> {
         match (&self.dialog, &self.playback.notice) {
             (Some(_), Some(Notice::Error(why))) => Some(why.clone()),
@@ -333,17 +334,18 @@ impl LabPage {
         self.active_lesson.as_ref().is_some_and(|active_lesson| !active_lesson.has_tools())
     }
 
-    /// Renders the stage with its overlays, its banners and the content above and below it.
+    /// Renders the stage with its overlays and banners, and the content above and below the stage.
     fn stage_place(&self, ctx: &Context<Self>, [above, over, below]: [Html; 3]) -> Html {
         let news = |notice: &&Notice| {
             !(self.is_lesson_without_tools() && matches!(notice, Notice::Violation { .. }))
         };
         let notice = self.playback.notice.as_ref().filter(|_| self.problem().is_none()).filter(news);
         let close = ctx.link().callback(|()| Event::CloseNotice);
-        // A result banner covers the goal and caption, so that the nodes that caused the result stay visible.
+        // A result banner goes over the goal and caption, so that the nodes that caused the result stay
+        // visible.
         let (result, other) =
             (notice.filter(|said| said.is_result()), notice.filter(|said| !said.is_result()));
-        // A violation stays until the reader has looked at the nodes, so it must not cover them.
+        // A violation banner stays open while the reader looks at the nodes, so it must not cover them.
         let stands_below = |said: &&Notice| matches!(said, Notice::Violation { .. });
         let (violation, other) = (other.filter(stands_below), other.filter(|said| !stands_below(said)));
         html! {

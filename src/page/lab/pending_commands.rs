@@ -1,5 +1,5 @@
-//! Commands from a host page that name a role no node has yet, such as `kill leader` during an election.
-//! They run as soon as a node has the role.
+//! Commands from a host page that name a role which no node has yet, such as `kill leader` during an
+//! election. Each command runs as soon as a node has its role.
 
 use super::LabPage;
 use super::host_commands::HostCommand;
@@ -10,7 +10,7 @@ use netsplit_sim::{MS, Micros};
 use netsplit_text::t;
 use yew::Callback;
 
-/// How long a command waits for a node to take its role, in µs of simulated time.
+/// How long a command waits for a node to take the named role, in µs of simulated time.
 const TIMEOUT: Micros = 10_000 * MS;
 
 pub struct CommandWaitingForRole {
@@ -29,7 +29,8 @@ impl CommandWaitingForRole {
 }
 
 impl LabPage {
-    /// Queues the command and plays the run until it can be executed. A repeated command is queued only once.
+    /// Queues the command and plays the run until the command can be executed. A repeated command is queued
+    /// only once.
     pub(super) fn defer_command_until_role_exists(&mut self, command: HostCommand, role: &RoleNotHeld) {
         if let Some(same) = self.pending_commands.iter_mut().find(|other| other.command.line == command.line)
         {
@@ -58,8 +59,8 @@ impl LabPage {
         }
     }
 
-    /// Runs the oldest pending command if a node now has its role, or rejects the command if it has timed
-    /// out.
+    /// Runs the oldest pending command if a node now has the role that it names, or rejects the command if it
+    /// has timed out.
     pub(super) fn run_next_pending_command(&mut self) {
         let first = self
             .pending_commands

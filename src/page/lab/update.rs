@@ -174,8 +174,8 @@ impl LabPage {
     }
 }
 
-/// Loads the panels' code and the glossary terms for their texts. The panels still work if the terms fail to
-/// load.
+/// Loads the panels' code and the glossary terms that appear in their text. The panels still work if the
+/// terms fail to load.
 async fn panels() -> Result<lab_panels::CreateLabPanels, LoadError> {
     spawn_local(async { drop(LAB_PANELS.load().await) });
     let _ = labs::load_words().await;

@@ -37,7 +37,7 @@ pub trait LabPanels {
     fn is_presenting(&self) -> bool;
     /// Returns the node in the presenter's spotlight, if any.
     fn spotlight_node(&self) -> Option<NodeId>;
-    /// Handles a message, and returns it if the caller has to handle it too.
+    /// Handles a message, and returns the message if the caller also has to handle it.
     fn handle_msg(&mut self, asked: Msg, playback: &mut Playback) -> Option<Msg>;
     /// Handles a panel event and returns whether the page needs to re-render. `lesson` is true if a lesson is
     /// active.
@@ -128,7 +128,7 @@ struct LoadedLabPanels {
     dispatch: Callback<Msg>,
     happens: Callback<Event>,
     drawer: Option<Drawer>,
-    /// Whether to open the panels drawer, which lists the causes, once they have been replayed.
+    /// Whether to open the panels drawer once the causes have been replayed, since that drawer lists them.
     opens_on_causes: bool,
     /// The index of the tab that the reader opened, if any.
     tab: Option<usize>,

@@ -1,4 +1,5 @@
-//! The line above the stage for a run opened with a rule switched off, such as from the end of a lesson.
+//! The line shown above the stage when a run is opened with a rule switched off, for example from the end of
+//! a lesson.
 
 use crate::page::search::search_button;
 use netsplit_core::controls::Msg;

@@ -1,4 +1,4 @@
-//! Runs the violation search for the page: starts it, handles worker updates and shows the result.
+//! Runs the violation search for the page: starts the search, handles worker updates and shows the result.
 
 use super::{Drawer, LoadedLabPanels, scroll_to_stage};
 use crate::page::panels::CHECKS;
@@ -35,7 +35,7 @@ pub struct SearchRunner {
     /// Whether to focus the search card once it is rendered.
     wants_focus: bool,
     /// Whether to scroll the top of the card into view. The playground's panel is so short that the result
-    /// can be hidden.
+    /// could otherwise be hidden.
     wants_scroll: bool,
 }
 
@@ -146,7 +146,8 @@ impl LoadedLabPanels {
     fn try_to_break_it(&mut self, playback: &Playback) {
         if self.tab != Some(CHECKS) {
             self.tab = Some(CHECKS);
-            // Switching tabs can remove the focused element, except in the playground, whose button stays.
+            // Switching tabs can remove the focused element, except in the playground, where the search
+            // button stays in place.
             self.search.wants_focus = !is_program(playback);
         }
         self.drawer = Some(Drawer::Panels);

@@ -78,7 +78,7 @@ pub fn sidebar_view(player: &PlayerHandle, dispatch: &Callback<Msg>) -> Html {
     }
 }
 
-/// Renders the lab's sources and its simplifications of them.
+/// Renders the lab's sources, and the ways in which the lab simplifies them.
 fn about_view(lab: &Lab) -> Html {
     html! {
         <section class="about-lab" aria-labelledby="sources-head">

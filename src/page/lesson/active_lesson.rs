@@ -55,8 +55,8 @@ struct GuidedLesson {
     /// The reason the lesson couldn't continue from the reader's position, if any.
     refused: Option<String>,
     light: Rc<Highlights>,
-    /// The reader's choice between all controls (`true`) and only those that the lesson needs. `None` leaves
-    /// the choice to the lesson.
+    /// Whether the reader has chosen to see all controls (`true`) or only those that the lesson needs
+    /// (`false`). `None` leaves the choice to the lesson.
     controls: Option<bool>,
     /// Incremented whenever the card's content might have changed.
     version: u64,
@@ -134,8 +134,8 @@ impl GuidedLesson {
         match self.controls {
             _ if self.is_summing_up() => false,
             Some(true) => true,
-            // Keep the parts that the lesson shows without its tools, since its main picture might be the
-            // diagram.
+            // If the lesson is hiding its tools, keep the parts that it shows, since its main picture might
+            // be the diagram.
             Some(false) => self.guide.shows(part) && !self.guide.shows("tools"),
             None => self.guide.shows(part),
         }

@@ -8,10 +8,10 @@ use yew::prelude::*;
 /// The gap between the edge of the viewport and the text scrolled into view, in CSS pixels.
 const MARGIN: f64 = 8.0;
 
-/// Properties whose change signals that new text has appeared.
+/// The properties of the marker. A change in them signals that new text has appeared.
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// The step's index, the number of texts shown and the lesson's state.
+    /// The step's index, the number of text blocks shown and the lesson's state.
     pub shown: (usize, usize, &'static str),
 }
 

@@ -83,7 +83,7 @@ fn step(lesson: &LessonCardProps, dispatch: &Callback<Msg>) -> Html {
         ),
         None => (None, guide.question().map(|question| ask(question, lesson, dispatch))),
     };
-    // Keep the previous step's last text visible while there is little else to read.
+    // Keep the previous step's last block of text visible while there is little else to read.
     let earlier =
         guide.earlier().filter(|_| question.is_none() && guide.step() + 1 < guide.lesson().steps.len());
     html! {
@@ -196,8 +196,8 @@ fn stray_words(lesson: &LessonCardProps) -> Html {
     html! { <p class="stray">{ lesson.refused.unwrap_or(words).to_owned() }</p> }
 }
 
-/// Renders the end of a lesson: the rule that it teaches and a link to the lab. Below the summary, renders
-/// links for practice and printing instead.
+/// Renders the end of a lesson: the rule that the lesson teaches and a link to the lab. If the summary is
+/// shown, renders links for practice and printing instead.
 fn end(lesson: &LessonCardProps) -> Html {
     if !lesson.guide.summary().is_empty() {
         return html! {
@@ -238,7 +238,7 @@ fn onwards(lesson: &LessonCardProps) -> Html {
     }
 }
 
-/// Returns the label of the continue button and whether the button is disabled.
+/// Returns the label of the continue button, along with a flag that is true if the button is disabled.
 pub fn continue_button_label_and_disabled(guide: &Guide) -> (&str, bool) {
     match (guide.state(), guide.next_section()) {
         (State::Over, Some(section)) => (&section.heading, false),

@@ -190,7 +190,7 @@ pub(super) fn section_prose(section: &Section) -> Html {
     section_text(section).iter().map(said).collect()
 }
 
-/// Renders the answer to each question with the outcome that follows it, and the model answer to the exam
+/// Renders the answer to each question and the outcome that follows, then the model answer to the exam
 /// question.
 fn answers(sheets: &[Sheet<Figure>], model: Option<&Section>) -> Html {
     let answers =

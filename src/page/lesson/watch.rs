@@ -7,7 +7,8 @@ use yew::platform::spawn_local;
 /// The polling interval, in milliseconds.
 const EVERY: u32 = 1_000;
 
-/// Polls the file for as long as `wanted` returns true, and calls `changed` when its contents first change.
+/// Polls the file for as long as `wanted` returns true, and calls `changed` the first time the file's
+/// contents change.
 pub fn poll_lesson_file_for_change(
     path: String,
     wanted: impl Fn() -> bool + 'static,

@@ -43,7 +43,8 @@ pub fn DiagramPanel(props: &Props) -> Html {
     let (place, press) = (use_node_ref(), use_memo((), |()| Cell::new(None)));
     let surface = Surface { part: props.part.clone(), size: use_size(&place), svg: use_node_ref() };
     use_effect_with((place.clone(), surface.clone()), |(place, surface)| {
-        // Yew's wheel listeners are passive, so they can't stop the browser from zooming too.
+        // Yew's wheel listeners can't be used, because they are passive and so can't stop the browser from
+        // zooming too.
         let (surface, options) = (surface.clone(), EventListenerOptions::enable_prevent_default());
         let listener = place.cast::<Element>().map(|element| {
             EventListener::new_with_options(&element, "wheel", options, move |event| {

@@ -8,7 +8,7 @@ use netsplit_sim::PropertyStatus;
 use netsplit_text::t;
 use yew::prelude::*;
 
-/// The maximum number of a finding's lines that get a button.
+/// The maximum number of lines that get a button in each finding.
 const LINES_MAX: usize = 16;
 
 pub fn findings_view(part: &PartProps) -> Html {

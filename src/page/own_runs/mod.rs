@@ -31,16 +31,16 @@ thread_local! {
     static DROPPED: Cell<Option<File>> = const { Cell::new(None) };
 }
 
-/// Loads the page with its styles and texts.
+/// Loads the page with its styles and translations.
 ///
 /// # Errors
-/// Fails if the code, the styles or the texts can't be fetched.
+/// Fails if the code, the styles or the translations can't be fetched.
 pub async fn load() -> Result<Draw, LoadError> {
     PREPARE.load().await?().await
 }
 
 /// Opens any file that is dropped on the window. If the page is already open, calls `reopen`, which must
-/// recreate it.
+/// recreate the page.
 pub fn listen_for_files(reopen: impl Fn() + 'static) -> [Listener; 2] {
     let over = platform::listen("dragover", |event| {
         claim_files(event);
@@ -53,8 +53,8 @@ pub fn listen_for_files(reopen: impl Fn() + 'static) -> [Listener; 2] {
     [over, dropped]
 }
 
-/// Returns the dragged data if it includes files and no other handler has claimed the event, and prevents the
-/// browser from opening them.
+/// If the dragged data includes files and no other handler has claimed the event, prevents the browser from
+/// opening the files and returns the data.
 fn claim_files(event: &web_sys::Event) -> Option<DataTransfer> {
     let data = event.dyn_ref::<DragEvent>()?.data_transfer()?;
     (data.types().includes(&"Files".into(), 0) && !event.default_prevented()).then(|| {

@@ -21,7 +21,7 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::File;
 use yew::prelude::*;
 
-/// Loads the styles and the texts.
+/// Loads the styles and the translations.
 pub async fn prepare() -> Result<Draw, LoadError> {
     let styles = platform::load_style_sheet("own_runs.css");
     languages::learn_texts(&languages::OWN_RUNS).await?;

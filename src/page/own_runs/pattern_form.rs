@@ -1,4 +1,4 @@
-//! A field for a regular expression, with a live preview on the first lines of the file.
+//! A field for a regular expression, with a live preview of how it parses the first lines of the file.
 
 use super::page::address;
 use crate::platform;

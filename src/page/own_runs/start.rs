@@ -1,4 +1,4 @@
-//! The start screen shown until a run is open, with the ways to load a file and the supported formats.
+//! The start screen, shown until a run is open. It lists the supported formats and the ways to load a file.
 
 use super::page::{Event, Source, address};
 use netsplit_own_runs::{EXAMPLES, Format};

@@ -16,7 +16,8 @@ use yew::prelude::*;
 
 /// How long *Play* stays on each line, in milliseconds.
 const PLAY_STEP: u32 = 250;
-/// Runs with more lanes than this get no lane switches. The reader can still search for a node by name.
+/// Runs with more lanes than this get no switches for individual lanes. The reader can still search for a
+/// node by name.
 const LANE_SWITCHES_MAX: usize = 24;
 
 pub fn file_bar((part, send, shows_form): &(PartProps, Callback<Event>, bool)) -> Html {

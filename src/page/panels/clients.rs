@@ -1,5 +1,5 @@
-//! The *Clients* panel: draws each operation as a bar on a timeline with its result, and shows whether the
-//! history is linearizable.
+//! The *Clients* panel, which draws each operation and its result as a bar on a timeline, and shows whether
+//! the history is linearizable.
 
 use super::PanelProps;
 use super::checks::status_symbol_and_css_class;
@@ -98,7 +98,7 @@ struct Marks {
     /// Each operation's linearization point: its time in µs, and its 1-based rank among the operations on the
     /// same key.
     points: Vec<Option<(f64, usize)>>,
-    /// The indices of the operations that fit nowhere in the linearization.
+    /// The indices of the operations that don't fit anywhere in the linearization.
     unplaced: Vec<u32>,
 }
 

@@ -19,7 +19,7 @@ use std::rc::Rc;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-/// The maximum number of characters for which the stored form, including tombstones, is also shown.
+/// The maximum text length, in characters, at which the stored form with its tombstones is also shown.
 const STORED_MAX: usize = 200;
 
 /// Properties of [`DocumentEditor`].
@@ -40,7 +40,8 @@ struct Field {
     /// An edit that has been sent to the document but not yet synced back: the text after the edit, and the
     /// ids of the deleted characters.
     typed: Option<(String, SortedSet<u64>)>,
-    /// Whether an input method (IME) is composing a character. The text area must not be modified meanwhile.
+    /// Whether an input method (IME) is composing a character. The text area must not be modified during
+    /// composition.
     composing: bool,
 }
 
@@ -160,7 +161,7 @@ impl Field {
             let [start, end] = [start, end]
                 .map(|place| units(&now, caret_position_after_change(&self.letters, letters, place)));
             area.set_value(&now);
-            // Fails only for input types that don't support selection.
+            // This fails only for input types that don't support selection.
             let _ = area.set_selection_range(start, end);
         }
         self.letters = letters.clone();

@@ -17,7 +17,7 @@ use yew::prelude::*;
 
 /// The width of a log column, in pixels.
 const COLUMN: f64 = 30.0;
-/// The heights of a log cell and of a line of marks, in pixels.
+/// The height of a log cell and the height of a line of marks, in pixels.
 const LINES: (f64, f64) = (24.0, 15.0);
 /// The height of the column headers, in pixels.
 const HEAD: f64 = 20.0;
@@ -105,7 +105,8 @@ fn mark_lines(row: &LogGridRow, first: u64) -> (usize, Vec<(usize, f64, String)>
     let mut starts: Vec<f64> = Vec::new();
     let mut out = Vec::new();
     for (index, names) in at.into_iter().rev() {
-        // A mark just before the first column (no entries yet) is clamped to the left edge.
+        // A mark just before the first column, which means that there are no entries yet, is clamped to the
+        // left edge.
         let x = ((index as f64 - first as f64 + 0.5) * COLUMN).max(2.0);
         let text = names.join(" ");
         let end = mark_end(x, &text);

@@ -13,7 +13,7 @@ use netsplit_text::t;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-/// The number of lines shown initially, and added by each press of *Show earlier*.
+/// The number of lines shown initially, and the number added by each press of *Show earlier*.
 const LINES: usize = 120;
 
 /// Shows the story up to the end of the recording. Lines after the playhead are dimmed.

@@ -24,7 +24,7 @@ use yew::prelude::*;
 pub struct PanelsProps {
     pub player: PlayerHandle,
     pub selection: Option<Selection>,
-    /// The causal events found by *Why?*.
+    /// The events that *Why?* identified as causes.
     pub causes: Rc<SortedSet<u64>>,
     /// Sends messages to the page.
     pub dispatch: Callback<Msg>,
@@ -142,7 +142,7 @@ pub fn TabbedPanels(props: &PanelsProps) -> Html {
     }
 }
 
-/// Returns the tab that `key` moves to from the tab `open`, or `None` if `key` doesn't navigate.
+/// Returns the tab reached by pressing `key` on the tab `open`, or `None` if `key` isn't a navigation key.
 fn moved(open: usize, count: usize, key: &str) -> Option<usize> {
     match key {
         "ArrowRight" => Some((open + 1) % count),
@@ -157,7 +157,7 @@ fn focus_tab(list: &NodeRef, tab: usize) {
     let buttons = list.cast::<web_sys::Element>().map(|list| list.children());
     let button = buttons.and_then(|buttons| buttons.item(tab as u32));
     if let Some(button) = button.as_ref().and_then(wasm_bindgen::JsCast::dyn_ref::<HtmlElement>) {
-        // Fails only for elements that can't take focus, and a button always can.
+        // This fails only for elements that can't take focus, and a button always can.
         let _ = button.focus();
     }
 }

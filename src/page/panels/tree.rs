@@ -26,7 +26,7 @@ pub struct Props {
 pub fn BlockTreePanel(props: &Props) -> Html {
     let scroll = use_node_ref();
     let scale = use_state_eq(|| 1.0_f64);
-    // The block that the user has picked, and their edit of its text.
+    // The block that the reader has picked, and the edited version of its text.
     let picked = use_state_eq(|| None::<String>);
     let typed = use_state_eq(|| None::<String>);
     let nodes = &props.tree.nodes;

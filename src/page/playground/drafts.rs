@@ -7,7 +7,8 @@ use netsplit_playground::Program;
 
 /// The storage key for the list of draft numbers, most recently edited first.
 const INDEX: &str = "netsplit.playground";
-/// The session storage key for the number of this tab's open draft, so that a reload resumes the draft.
+/// The session storage key for the number of this tab's open draft, so that the draft is reopened after a
+/// reload.
 const OPEN: &str = "netsplit.playground.open";
 
 #[derive(Clone, PartialEq)]
@@ -113,8 +114,8 @@ pub fn query_for(source: &str, exercise: &str) -> String {
     if exercise.is_empty() { code } else { format!("exercise={exercise}&{code}") }
 }
 
-/// Resolves a query to a saved draft. An empty query opens the latest draft, `draft=3` a particular draft,
-/// and `exercise=…` the latest draft for that exercise. Any other query is returned unchanged.
+/// Resolves a query to a saved draft. An empty query opens the latest draft, `draft=3` opens a particular
+/// draft, and `exercise=…` opens the latest draft for that exercise. Any other query is returned unchanged.
 pub fn restore(query: &str) -> String {
     let is_wanted = |draft: &Draft| match query.split_once('=') {
         None => true,

@@ -22,12 +22,13 @@ use yew::prelude::*;
 pub static WORKBENCH: Lazy<fn(&WorkbenchProps) -> Html> =
     lazy!(playground_editor: fn(&WorkbenchProps) -> Html = |props| html! { <Workbench ..props.clone() /> });
 
-/// Rewrites a `#/playground` query that refers to a saved draft so that it contains the draft's code.
+/// Takes a `#/playground` query that refers to a saved draft, and rewrites the query to contain the draft's
+/// code.
 pub static RESTORE_DRAFT: Lazy<fn(&str) -> String> =
     lazy!(playground_editor: fn(&str) -> String = drafts::restore);
 
-/// Rewrites a query that names a file or an example so that it contains the code itself, or returns an error
-/// message.
+/// Takes a query that names a file or an example, and rewrites the query to contain the code itself. Returns
+/// an error message on failure.
 pub type FetchCode = fn(String) -> LoadFuture<Result<String, String>>;
 
 /// Loaded separately from the editor, because embeds need to fetch code too.

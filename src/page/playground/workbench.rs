@@ -44,8 +44,8 @@ pub struct Workbench {
     draft: Draft,
     /// `None` until there is something to save.
     is_saved: Option<bool>,
-    /// The error that prevents the editor's text from loading. The last working version keeps running in the
-    /// meantime.
+    /// The error that prevents the code in the editor from loading. The last working version keeps running in
+    /// the meantime.
     load_mistake: Option<&'static Mistake>,
     replayer: EditReplayer,
     /// How many branches and actions the run had when the last edit was replayed.
@@ -58,7 +58,8 @@ pub struct Workbench {
     _closers: [Listener; 2],
 }
 
-/// A run's number of branches and inputs. It changes when the reader acts or starts another run.
+/// The number of branches and the number of inputs in a run. These change when the reader acts or starts
+/// another run.
 type RunSize = (usize, usize);
 
 fn run_size(ctx: &Context<Workbench>) -> RunSize {

@@ -46,8 +46,8 @@ pub fn figures_with_work(attempt: &Attempt, draft: &Draft) -> (Vec<Figure>, Mark
     (figures, marks)
 }
 
-/// Returns the typed numbers as notes for a figure. Each number goes beside the element that its label names,
-/// or all the numbers form a vector beside the focused element.
+/// Returns the typed numbers as notes for a figure. Either each number goes beside the element that its label
+/// names, or all the numbers are shown as a vector beside the focused element.
 fn written_numbers(part: &Part, typed: &[String]) -> Vec<(String, String)> {
     let Form::Numbers { labels, .. } = &part.form else { return Vec::new() };
     let entry = |text: &String| {

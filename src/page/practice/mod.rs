@@ -22,7 +22,7 @@ use yew::prelude::*;
 /// Renders the page for a route.
 type Draw = fn(u32, &Rc<Route>) -> Html;
 
-/// Parses a practice address and loads the resources that it needs.
+/// Parses a practice URL and loads the resources that its page needs.
 pub static PREPARE_PRACTICE: Lazy<Prepare> = lazy!(practice: Prepare = |rest| Box::pin(async move {
     let address = Address::parse(&rest);
     load_resources(&address.as_ref().map(Address::labs).unwrap_or_default()).await?;

@@ -15,11 +15,11 @@ pub const CURRENT: &str = "current-part";
 pub struct Editor<'a> {
     pub level: Level,
     pub draft: &'a Draft,
-    /// The validation message shown if the answer was incomplete when the reader last pressed *Check*.
+    /// The validation message to show if the answer was incomplete when the reader last pressed *Check*.
     pub complaint: Option<&'a str>,
     /// Whether the part's options can be clicked in a figure.
     pub is_in_figure: bool,
-    /// The exercise details that are added to links to runs.
+    /// The details of the exercise, which are added to any link that opens a run.
     pub visit: ExerciseVisit,
     pub edit: Callback<Edit>,
     pub check: Callback<SubmitEvent>,

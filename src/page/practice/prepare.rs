@@ -5,7 +5,7 @@ use netsplit_core::lazy::{LoadError, LoadFuture};
 use netsplit_core::{labs, languages};
 use std::task::Poll;
 
-/// Loads the resources for the given remainder of an address. Resolves to an error message if the address is
+/// Loads the resources for a page, given the rest of its URL. Resolves to an error message if the URL is
 /// invalid.
 pub type Prepare = fn(String) -> LoadFuture<Option<String>>;
 

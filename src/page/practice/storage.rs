@@ -1,5 +1,5 @@
-//! Browser storage for practice. Results persist between visits. Answers last as long as the tab, so they
-//! survive going *Back* from a run.
+//! Browser storage for practice. Results persist between visits. Answers are kept until the tab is closed, so
+//! they are still there when the reader goes *Back* from a run.
 
 use crate::platform;
 use netsplit_practice::progress::Progress;

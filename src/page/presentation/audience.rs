@@ -1,4 +1,4 @@
-//! The audience window's side of a talk: sends its status to the notes window and receives the speaker's
+//! The audience window's side of a talk. It sends its status to the notes window and receives the speaker's
 //! actions.
 
 use crate::platform::{self, Channel, Listener};
@@ -71,7 +71,7 @@ struct Audience {
     name: String,
     channel: Channel,
     told: Vec<u8>,
-    /// The cached scene id, seed and description. Computing the description takes two runs.
+    /// The cached scene id, seed and description. Computing the description requires two runs.
     scene: Option<(&'static str, u64, String)>,
     _leaving: Listener,
 }

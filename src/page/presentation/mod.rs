@@ -1,5 +1,5 @@
-//! Support for giving a talk. The audience sees one window, while a second window on the same machine shows
-//! the speaker their notes, the next step and the controls.
+//! Support for giving a talk. The audience sees one window, while the speaker sees the notes, the next step
+//! and the controls in a second window on the same machine.
 
 mod audience;
 mod mode;

@@ -1,4 +1,5 @@
-//! Presenter mode: an enlarged page without chrome, with a blackout, a spotlight and a notes window.
+//! Presenter mode, which enlarges the page, hides its chrome, and offers a blackout, a spotlight and a notes
+//! window.
 
 use super::{AudienceWindowState, ConnectToNotesWindow, NotesEvent, NotesWindowConnection, TALK};
 use crate::platform::{self, Listener};
@@ -99,7 +100,8 @@ impl Presentation {
         self.mode != Mode::Desk
     }
 
-    /// Returns a key that changes whenever presenter mode or the notes button's label changes.
+    /// Returns a key that changes whenever presenter mode is toggled or the label of the notes button
+    /// changes.
     pub fn memo_key(&self) -> u64 {
         u64::from(self.is_presenting()) << 2 | u64::from(self.talk.is_some()) << 1 | u64::from(self.open)
     }

@@ -248,7 +248,7 @@ impl SpeakerNotesWindow {
         }
     }
 
-    /// Renders a text summary of the audience's view, with controls for the nodes and the network.
+    /// Renders a text summary of what the audience sees, with controls for the nodes and the network.
     fn audience_summary_view(
         &self,
         stands: &PresentationStatus,

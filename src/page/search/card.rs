@@ -88,7 +88,8 @@ fn now(search: &SearchState, lab: &Lab, dispatch: &Callback<Msg>) -> Html {
     }
 }
 
-/// Explains what passing the search means for a program. After an exercise, also links to the next exercise.
+/// Explains what it means for a program to pass the search. If the program solves an exercise, also links to
+/// the next exercise.
 fn passing_remark(program: &Program) -> Html {
     let exercises = labs::playground().map_or(&[][..], |playground| playground.exercises);
     let next = exercises.iter().skip_while(|one| program.exercise.is_none_or(|own| own.id != one.id)).nth(1);

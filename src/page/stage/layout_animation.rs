@@ -1,4 +1,5 @@
-//! Animates the camera, which zooms out or in when a lesson adds nodes to the stage or removes them.
+//! Animates the camera, which zooms out when a lesson adds nodes to the stage and zooms in when it removes
+//! them.
 
 use crate::platform::{self, FrameLoop};
 use netsplit_draw::stage::layout::Layout;

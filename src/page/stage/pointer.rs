@@ -92,8 +92,8 @@ enum PointerAction {
 struct Press {
     node: usize,
     at: Point,
-    /// The time of the press in ms. Set only for a touch in an embed, which might be the start of a page
-    /// scroll.
+    /// The time of the press, in ms. It is set only for a touch in an embed, where the touch might be the
+    /// start of a page scroll.
     passing: Option<f64>,
 }
 
@@ -121,7 +121,7 @@ struct Gesture {
 const SLACK: f64 = 5.0;
 /// How long a finger must rest on a node to grab it, in ms.
 const REST: f64 = 250.0;
-/// The hit radius around a message, in pixels, for a mouse and for a finger.
+/// The hit radii around a message for a mouse and for a finger, in pixels.
 const REACH: (f64, f64) = (12.0, 22.0);
 
 impl PointerContext {
@@ -164,7 +164,7 @@ impl PointerContext {
         matches!(self.tool, Tool::Select | Tool::Kill)
     }
 
-    /// Handles a press, which starts a stroke, selects a message or begins a possible drag.
+    /// Handles a press by starting a stroke, selecting a message or beginning a possible drag.
     fn down(&self, gesture: &mut Gesture, event: &PointerEvent) {
         if event.button() != 0 || !event.is_primary() {
             return;
@@ -244,8 +244,8 @@ impl PointerContext {
         free.then(|| nearest_link(&self.layout, at, reach)).flatten()
     }
 
-    /// Handles a release: sends the dragged message, or applies the drawn cut. Shows an error if the cut is
-    /// invalid.
+    /// Handles a release by sending the dragged message or applying the drawn cut. Shows an error if the cut
+    /// is invalid.
     fn up(&self, gesture: &mut Gesture, event: &PointerEvent) {
         let stroke = match std::mem::take(&mut gesture.action) {
             PointerAction::Drawing(stroke) => stroke,
@@ -272,7 +272,7 @@ impl PointerContext {
         });
     }
 
-    /// Handles a click outside the nodes, which selects a tapped message, toggles a link or clears the
+    /// Handles a click outside the nodes by selecting a tapped message, toggling a link or clearing the
     /// selection.
     fn click(&self, gesture: &mut Gesture, event: &MouseEvent) {
         if let Some(number) = gesture.touched.take() {

@@ -1,4 +1,4 @@
-//! The stage component, which draws nodes, links, cuts and messages and handles input on them.
+//! The stage component, which draws nodes, links, cuts and messages, and handles interaction with them.
 
 use super::action_bar::{MessageActionBar, NodeActionBar};
 use super::layout_animation::use_animated_layout;
@@ -44,8 +44,8 @@ pub struct StageProps {
     pub big: bool,
     /// Whether motion is reduced, so that messages move in steps instead of gliding.
     pub reduced: bool,
-    /// The top and bottom insets covered by the page, in pixels. Defaults to the toolbar's insets at this
-    /// window size.
+    /// The heights covered by the page at the top and the bottom, in pixels. Defaults to the toolbar's insets
+    /// for the current window size.
     #[prop_or_default]
     pub insets: Option<(f64, f64)>,
     /// The nodes that a lesson or the spotlight highlights or hides.
@@ -318,8 +318,8 @@ struct NodesProps {
     dispatch: Callback<Msg>,
 }
 
-/// Draws the nodes. A separate component, so that they re-render only when their state changes rather than on
-/// every frame.
+/// Draws the nodes. This is a separate component so that they re-render only when their state changes, rather
+/// than on every frame.
 #[component]
 fn Nodes(props: &NodesProps) -> Html {
     let on_press = super::pointer::use_node_click_handler(&props.player, props.tool, &props.dispatch);

@@ -197,7 +197,7 @@ fn write_skew_among_three_transactions_is_a_serialization_anomaly() {
     assert_eq!((played.milestones("serialization anomaly"), played.milestones("read-only anomaly")), (1, 0));
 }
 
-/// Hermitage found snapshot isolation under two other names.
+/// Hermitage found that real databases offer snapshot isolation under two other names.
 #[test]
 fn the_table_lists_postgresql_and_oracle_names_for_snapshot_isolation() {
     let rows = table(&*world(acid(), &[], 1), "Real databases");
@@ -232,8 +232,9 @@ fn with_snapshots_a_writer_waits_for_a_row_that_is_locked_for_update() {
     assert_eq!(played.facts("acid.too-late"), [["db", "T2", "alice", "T1"]]);
 }
 
-/// T2 ends before T3 begins, but T3 reaches it through T1. The cycle must be found despite idle transactions,
-/// and even if enough other transactions run to trigger a rebuild of the graph.
+/// T2 ends before T3 begins, but a dependency path leads from T3 through T1 back to T2. The cycle must be
+/// found despite idle transactions, and even if enough other transactions run to trigger a rebuild of the
+/// graph.
 #[test]
 fn a_cycle_is_found_through_a_transaction_that_ended_long_ago() {
     let cycle = [

@@ -19,7 +19,7 @@ fn the_tail_acknowledges_a_write_sent_to_the_head() {
 }
 
 /// §4: once a head or tail failure is detected, the chain is unavailable for two message delays: one to
-/// notify the neighbour and the clients, and one for their next message.
+/// notify the neighbour and the clients, and one for the next message that they send.
 #[test]
 fn service_resumes_two_delays_after_a_head_or_tail_is_declared_dead() {
     let delays = 2 * 20;
@@ -65,7 +65,7 @@ fn latencies_match_the_paper() {
     assert_eq!(latencies.collect::<Vec<_>>(), [94, 94, 7, 7, 7, 7]);
 }
 
-/// With 10% updates, a request costs the tail 6.5 ms on average, and a primary 9.5 ms.
+/// With 10% updates, the average request costs 6.5 ms at a chain's tail and 9.5 ms at a primary.
 #[test]
 fn chain_and_primary_throughput_match_their_work_per_request() {
     let plan = Plan::new(&lab("chain").about.experiments[0]);

@@ -6,7 +6,7 @@ use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{heal, kill, run_command, set};
 use netsplit_sim::{MS, NodeId, PropertyStatus, When};
 
-/// A partition leaves two rings behind unless nodes contact peers that they knew before it.
+/// A partition leaves two separate rings unless nodes contact peers that they knew before the partition.
 #[test]
 fn two_rings_merge_only_if_nodes_contact_former_neighbours() {
     let closed = |id: &str| played(lab("chord"), id).violated().is_empty();
@@ -18,7 +18,8 @@ fn the_opening_lookup_takes_three_hops() {
     assert_eq!(played(lab("chord"), "look-up").facts("chord.found")[0], ["n8", "n5", "3"]);
 }
 
-/// Zave 2012: the same joins and crashes leave a node without a live successor only under the original rules.
+/// Zave 2012: under the original rules, these joins and crashes leave a node without a live successor. Under
+/// the corrected rules, they don't.
 #[test]
 fn zaves_corrections_keep_a_live_successor() {
     for (id, rule) in [("broken-ring-bug", "verify"), ("dead-successor-bug", "join_with_list")] {

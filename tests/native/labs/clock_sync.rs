@@ -25,7 +25,8 @@ fn asymmetric_delays_offset_a_clock_by_half_their_difference() {
     }
 }
 
-/// A wrong time server is outvoted by three others, but misleads every computer if it is the only server.
+/// An inaccurate time server is outvoted by three others, but misleads every computer if it is the only
+/// server.
 #[test]
 fn a_wrong_time_server_misleads_alone_but_is_outvoted_among_four() {
     assert_eq!(scene("wrong-server").violated(), ["Within Its Bound"]);
@@ -52,8 +53,8 @@ fn a_step_stretches_a_lease_on_the_wall_clock() {
     assert_eq!(bug.violated(), ["Time Goes Forward", "No Work After Expiry"]);
 }
 
-/// The 20 ms step is shorter than the round trip, so the clock still reads later than when the request was
-/// sent.
+/// The 20 ms step is shorter than the round trip, so the clock still shows a later time than it did when the
+/// request was sent.
 #[test]
 fn a_small_step_back_is_a_violation_too() {
     let settings = [
@@ -161,8 +162,8 @@ mod agreement {
         assert_eq!(majority_offset(&[(0, 10), (0, 10), (400, 410)], 5), None);
     }
 
-    /// One of three intervals is wrong but overlaps a wide interval, so the true offset could be at either
-    /// end.
+    /// One of the three intervals is wrong but overlaps a wide interval, so the true offset could be at
+    /// either end of the wide one.
     #[test]
     fn an_ambiguous_overlap_widens_the_error_bound() {
         let (offset, error) = majority_offset(&[(0, 10), (0, 400), (390, 400)], 4).unwrap();

@@ -155,7 +155,8 @@ fn bug_scenes_violate_the_expected_clock_conditions() {
     assert_eq!(played("forgets-bug").violated(), ["Clock Condition", "Strong Clock Condition"]);
 }
 
-/// Causes come first although A's clock is ahead, and the counters return to 0 once physical time has caught up.
+/// Causes are ordered before their effects even though A's clock is ahead, and the counters return to 0 once
+/// physical time has caught up.
 #[test]
 fn hybrid_clocks_follow_causality_and_then_physical_time() {
     let rows = played("hybrid").table("Hybrid clocks");
@@ -320,7 +321,7 @@ mod lamport_clock {
     use netsplit_time::clocks::Config;
     use netsplit_time::clocks::lamport_clock::*;
 
-    /// A receipt is an event, too, so the result is max(local, received) + 1.
+    /// Receiving a message is also an event, so the result is max(local, received) + 1.
     #[test]
     fn a_receive_event_takes_the_maximum_and_adds_one() {
         let config = Config::default();

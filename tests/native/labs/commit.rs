@@ -91,8 +91,8 @@ fn two_phase_commit_blocks_when_the_coordinator_crashes() {
     assert!(played.violated().is_empty());
 }
 
-/// While the coordinator is down, Termination is pending rather than violated, and the lock's badge shows how
-/// long it has been held.
+/// While the coordinator is down, Termination is pending rather than violated, and a badge shows how long the
+/// lock has been held.
 #[test]
 fn while_banks_are_blocked_termination_is_pending_and_the_lock_is_shown() {
     let lab = two();
@@ -177,7 +177,7 @@ fn with_presumed_abort_a_bank_forces_commits_but_not_aborts() {
     assert_eq!(last_record(&*world), ("C", true));
 }
 
-/// p2 tells p1 to abort before its own VOTE-REQ has arrived, then crashes. It must not vote Yes afterwards.
+/// Before receiving its own VOTE-REQ, p2 tells p1 to abort and then crashes. p2 must not vote Yes afterwards.
 #[test]
 fn with_presumed_abort_a_bank_remembers_its_unilateral_abort() {
     let (tm, p2) = (NodeId(0), NodeId(2));
@@ -292,7 +292,7 @@ fn partitions_pauses_and_delays_break_agreement_in_three_phase_commit() {
     }
 }
 
-/// The late message is the only cause of the violation: without it, the scene's crashes are harmless.
+/// The late message is what causes the violation: without it, the scene's crashes are harmless.
 #[test]
 fn without_the_late_message_the_same_crashes_violate_nothing() {
     for scene in ["late", "late-pre-commit"] {
@@ -376,7 +376,7 @@ fn short_decision_timeouts_are_not_mistaken_for_blocking() {
     }
 }
 
-/// A bank that misses the decision stays in doubt for a minute, because that is its timeout.
+/// A bank that misses the decision stays in doubt until its one-minute timeout expires.
 #[test]
 fn termination_is_unknown_during_a_long_timeout() {
     let settings = [("rate", 0), ("delay_min", 20_000), ("delay_max", 20_000), ("decision_timeout", 60_000_000)];

@@ -60,7 +60,7 @@ fn ask(client: NodeId, server: &str, key: &str, value: Option<&str>) -> Input {
     run_command(client, name, &[("to", server), ("key", key), ("value", value.unwrap_or_default())])
 }
 
-/// Sends `requests` 100 ms apart, while c1's write of x at n1 has yet to reach n3, and returns the violated
+/// Sends `requests` 100 ms apart, before c1's write of x at n1 has reached n3, and returns the violated
 /// properties. Also asserts that nothing is violated with causal tokens.
 fn violated_without_tokens(model: (&str, i64), requests: &[Input]) -> Vec<&'static str> {
     let mut inputs: Vec<(Micros, Input)> =
@@ -84,7 +84,8 @@ fn violations_across_servers_and_keys_are_found_and_tokens_prevent_them() {
     assert_eq!(violated_without_tokens(("promise", 3), &goes_back), ["Monotonic Reads"]);
     let effect_first = [ask(C1, "n3", "y", Some("1")), ask(C3, "n3", "y", None), ask(C3, "n3", "x", None)];
     assert_eq!(violated_without_tokens(CAUSAL, &effect_first), ["Cause Before Effect"]);
-    // Each client writes one key and misses the other's: causal, but not sequential.
+    // Each client writes one key and misses the other client's write, which is causally but not sequentially
+    // consistent.
     let crossed = [ask(C1, "n1", "y", None), ask(C2, "n1", "y", Some("1")), ask(C2, "n3", "x", None)];
     assert_eq!(violated_without_tokens(SEQUENTIAL, &crossed), ["One Order"]);
     assert_eq!(violated_without_tokens(CAUSAL, &crossed), [""; 0]);

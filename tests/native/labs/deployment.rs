@@ -18,8 +18,8 @@ fn rolling_and_blue_green_fail_no_requests_but_restarting_all_does() {
     assert_ne!(failed("all-at-once"), "0");
 }
 
-/// The number of failed requests is the canary's share of the traffic, times its error rate, times how long
-/// it serves.
+/// The number of failed requests is the product of the canary's share of the traffic, its error rate and its
+/// time in service.
 #[test]
 fn a_bad_canary_fails_requests_in_proportion_to_its_traffic() {
     for row in measured(lab("deployment"), "hurt", &[("servers", "2,5"), ("trials", "40")]) {

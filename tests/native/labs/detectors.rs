@@ -88,7 +88,7 @@ fn the_chart_follows_a_crash_with_every_method() {
     }
 }
 
-/// The `fixed-or-learned` comparison opens at the same time as the `uneven` scene.
+/// The `fixed-or-learned` comparison opens at the same simulated time as the `uneven` scene.
 #[test]
 fn after_warm_up_phi_accrual_avoids_the_false_suspicions_of_a_timeout() {
     let uneven = lab("detectors").scene("uneven").expect("it exists");

@@ -124,7 +124,7 @@ fn warns_if_an_append_takes_longer_than_the_client_waits() {
     assert_eq!([20_000, 50_000].map(warnings), [0, 1]);
 }
 
-/// §4.5. The master increments the version when u1, the only server that it notifies, is already down.
+/// §4.5. When the master increments the version, the only server that it notifies, u1, is already down.
 #[test]
 fn a_version_that_no_replica_has_confirmed_makes_none_stale() {
     let case = include_str!("../../cases/dfs-last-replicas.json");

@@ -34,7 +34,7 @@ fn every_scene_matches_its_golden_transcript() {
     golden_files::assert_unchanged(&differ, "labs::every");
 }
 
-/// The maximum number of seconds before something happens in a newly opened lab.
+/// The maximum time that a newly opened lab can take to show any activity, in seconds.
 const ALIVE: f64 = 3.0;
 
 /// Plays a run frame by frame until `happened` returns true or simulated time reaches `until`. Returns the
@@ -74,7 +74,7 @@ fn every_lab_shows_a_non_routine_message_within_three_seconds() {
     assert!(dull.is_empty(), "nothing happens for long:\n{}", dull.join("\n"));
 }
 
-/// With `--nocapture` this prints how long each lab takes.
+/// With `--nocapture`, this prints how long each lab takes to reach its subject.
 #[test]
 fn every_lab_opens_on_its_subject() {
     let mut late = Vec::new();
@@ -117,7 +117,7 @@ fn a_new_run_during_the_opening_scene_restores_the_request_rate() {
     assert!(playback.player().world().setting("rate") > Some(0));
 }
 
-/// The maximum number of seconds before a newly opened scene shows its main point.
+/// The maximum time that a newly opened scene can take to show its main point, in seconds.
 const POINT: f64 = 10.0;
 
 #[test]

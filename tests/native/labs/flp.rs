@@ -1,4 +1,4 @@
-//! Tests for the scenes of the lab on the impossibility of consensus.
+//! Tests for the scenes of the FLP lab, which shows the impossibility of consensus.
 
 use crate::labs::support::{Played, lab, played, run, told_in_file, world};
 use netsplit_consensus::flp::{Config, Outcomes, Process, valence};
@@ -86,7 +86,8 @@ fn by_hand(n: i64, t: i64, ones: i64) -> World<Process> {
     world
 }
 
-/// Returns every configuration reachable by delivering one message from `steps` to one of `receivers`.
+/// Returns every configuration reachable by delivering a single message to one of `receivers`. The message
+/// must belong to a step in `steps`.
 fn successors(
     world: &World<Process>,
     receivers: &[usize],
@@ -154,8 +155,8 @@ fn valence_matches_brute_force_in_round_1_with_three_processes() {
     }
 }
 
-/// If two processes start with each value, nothing can be decided before round 2, and 1 can't be decided
-/// before round 3.
+/// If two processes start with 0 and two with 1, nothing can be decided before round 2, and 1 can't be
+/// decided before round 3.
 #[test]
 fn valence_matches_brute_force_along_random_runs_of_four_processes() {
     for (n, t, ones) in [(4, 1, 2), (4, 1, 3)] {
@@ -171,7 +172,7 @@ fn valence_matches_brute_force_along_random_runs_of_four_processes() {
     }
 }
 
-/// With the rule off, deciding one value doesn't prevent a decision for the other.
+/// With the rule off, a decision for one value doesn't prevent a decision for the other.
 #[test]
 fn with_premature_decisions_neither_value_is_called_impossible() {
     let scene = lab("flp").scene("too-early-bug").expect("the scene exists");

@@ -14,7 +14,7 @@ fn too_few_rounds_of_anti_entropy_cause_no_violation() {
 }
 
 /// Rumour mongering can leave a residue, so it doesn't promise to reach every node. Anti-entropy has no
-/// rumours, so it doesn't promise that they end.
+/// rumours, so it doesn't promise that rumours end.
 #[test]
 fn each_method_is_checked_only_for_the_properties_it_guarantees() {
     let judged = |spread| {

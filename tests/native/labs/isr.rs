@@ -207,8 +207,8 @@ fn min_insync_replicas_is_capped_at_the_replication_factor() {
     assert_eq!(acknowledged, [true, false]);
 }
 
-/// With acks=0 the producer doesn't wait, with acks=1 it waits for the leader, and with acks=all it waits for
-/// two more message delays.
+/// With `acks=0` the producer doesn't wait, with `acks=1` it waits for the leader, and with `acks=all` it
+/// waits two message delays longer.
 #[test]
 fn each_acks_setting_takes_the_expected_number_of_message_delays() {
     for Measured { label, published, tallies } in measured(lab("isr"), "acks-latency", &[]) {

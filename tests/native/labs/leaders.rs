@@ -93,7 +93,8 @@ fn a_raft_leader_that_steps_down_reports_its_unfinished_change() {
 /// Raft settings with timeouts so long that only the script starts elections.
 const BY_HAND: &str = "servers=3 timeout_min=30000 timeout_max=60000 delay_min=10 delay_max=10";
 
-/// n1 leads terms 1 and 2. n2 rejects a late heartbeat of term 1, which must not confirm a read in term 2.
+/// n1 is the leader in terms 1 and 2. n2 rejects a late heartbeat from term 1, and that rejection must not
+/// confirm a read in term 2.
 #[test]
 fn a_heartbeat_round_from_an_earlier_term_confirms_no_read() {
     let inputs = [
@@ -116,7 +117,8 @@ fn a_heartbeat_round_from_an_earlier_term_confirms_no_read() {
     assert_eq!((played.reads(4).len(), played.violated()), (2, vec![]));
 }
 
-/// n3 rejects a late snapshot of term 1. In term 2, n1 must not conclude that n3 has installed it.
+/// n3 rejects a late snapshot from term 1. In term 2, n1 must not conclude that n3 has installed the
+/// snapshot.
 #[test]
 fn a_rejected_snapshot_does_not_count_as_installed() {
     let inputs = [

@@ -1,4 +1,4 @@
-//! Tests for the load balancing lab: its scenes and the published time in the system.
+//! Tests for the load balancing lab: its scenes and the published response times.
 
 use crate::labs::leaders;
 use crate::labs::support::{Played, lab, measured, played, scripted};
@@ -17,8 +17,9 @@ fn equal_shares_overload_the_slower_server() {
     assert!(long.first().is_some_and(|(_, line)| line.contains("shop1")), "{long:?}");
 }
 
-/// Mitzenmacher 2001: at 90% load, a request takes 2.61 service times with two choices and 2.03 with three. The
-/// formula is for very many servers; with 200, queues are a little longer.
+/// Mitzenmacher 2001: at 90% load, a request takes 2.61 times the service time with two choices and 2.03
+/// times with three. The formula assumes a very large number of servers; with 200, queues are a little
+/// longer.
 #[test]
 fn response_times_with_two_and_three_choices_match_mitzenmacher() {
     let settings = [("choices", "2,3"), ("servers", "200"), ("time", "200"), ("trials", "6")];
@@ -73,7 +74,8 @@ fn a_standby_server_that_crashes_doesnt_stop_autoscaling() {
     assert_eq!(played.field(0, "servers in use"), "6");
 }
 
-/// shop1 answers the check at 1 s after 300 ms: long after the timeout, but long before the next check.
+/// shop1 takes 300 ms to answer the check sent at 1 s, so its reply arrives long after the timeout but long
+/// before the next check.
 #[test]
 fn a_health_check_fails_at_its_timeout() {
     let settings = [("check", 1_000_000), ("patience", 150_000), ("load", 0)];

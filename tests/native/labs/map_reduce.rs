@@ -15,7 +15,8 @@ fn the_top_word_count_is_right_despite_crashes_and_stragglers() {
     }
 }
 
-/// Dean and Ghemawat 2004, §5.4: without backup tasks their sort took 1283 seconds, 44% longer.
+/// Dean and Ghemawat 2004, §5.4: without backup tasks, the sort benchmark took 1283 seconds, which is 44%
+/// longer.
 #[test]
 fn without_backup_tasks_a_job_takes_30_to_60_percent_longer() {
     let rows = measured(lab("mapreduce"), "backup", &[("trials", "6")]);
@@ -50,7 +51,8 @@ fn nothing_is_mapped_between_the_end_of_a_job_and_the_next_one() {
     assert_eq!(world.inspect_node(NodeId(0)).badges[0].text_at(3_000 * MS), format!("took {end} ms"));
 }
 
-/// Both workers have a reduce task when w1 crashes, so w2 has to put its own aside to redo w1's map tasks.
+/// Both workers have a reduce task when w1 crashes, so w2 has to set its own task aside to redo w1's map
+/// tasks.
 #[test]
 fn the_last_worker_finishes_the_job_alone() {
     let settings = [("workers", 2), ("splits", 2), ("delay_min", 20_000), ("delay_max", 20_000), ("next", 0)];

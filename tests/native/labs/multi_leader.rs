@@ -13,12 +13,13 @@ fn scene(id: &str) -> Played {
     played(lab("multi-leader"), id)
 }
 
-/// Returns the value that each leader discarded in favour of a later timestamp.
+/// Returns the value that each leader discarded in favour of one with a later timestamp.
 fn lost(id: &str) -> Vec<String> {
     scene(id).facts("conflicts.latest-wins").into_iter().map(|mut facts| facts.remove(4)).collect()
 }
 
-/// Johnson and Thomas 1975: timestamps decide, even if they contradict the real order of the writes.
+/// Johnson and Thomas 1975: timestamps determine the winner, even if they contradict the real order of the
+/// writes.
 #[test]
 fn the_highest_timestamp_wins_even_over_a_later_write() {
     let (in_order, clock_ahead) = (lost("latest-wins"), lost("clock-ahead"));

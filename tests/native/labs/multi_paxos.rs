@@ -6,7 +6,7 @@ fn scene(id: &str) -> Played {
     played(lab("multi-paxos"), id)
 }
 
-/// Returns the chosen commands, such as `1: x←5`, in the order that a leader learned of them.
+/// Returns the chosen commands, such as `1: x←5`, in the order in which a leader learned of them.
 fn chosen(played: &Played) -> Vec<String> {
     let told = played.facts("multi-paxos.chosen");
     told.iter().map(|facts| format!("{}: {}", facts[0], facts[1])).collect()

@@ -43,7 +43,7 @@ fn a_distinguished_proposer_ends_the_duel() {
     assert_eq!((played.milestones("gives way"), played.milestones("chosen")), (1, 1));
 }
 
-/// §2.3: a learner can have a proposer issue a proposal.
+/// §2.3: a learner can ask a proposer to issue a proposal.
 #[test]
 fn a_learner_that_missed_the_choice_asks_for_a_proposal() {
     let played = scene("missed");

@@ -81,7 +81,7 @@ fn a_new_primary_cannot_hide_a_prepared_request() {
     assert_eq!(executed(&played), ["x←1 x←2"; 4]);
 }
 
-/// §4.4: a view begins with its NEW-VIEW, and a silent replica sends none.
+/// §4.4: a view begins with a NEW-VIEW message, which a silent replica never sends.
 #[test]
 fn a_silent_replica_is_not_announced_as_the_new_primary() {
     let case = r#"{ "version": 1, "lab": "pbft", "config": { "f": "2", "rate": "0" }, "inputs": [

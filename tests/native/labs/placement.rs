@@ -67,7 +67,7 @@ fn every_key_is_drawn_on_an_arc_of_its_node() {
     }
 }
 
-/// An old link that delays key transfers by 600 ms and refers to them by their former name, `Give`.
+/// An old link that delays key transfers by 600 ms, referring to the message kind by its former name, `Give`.
 const OLD_LINK: &str = "#/m/AQlwbGFjZW1lbnQBBHJhdGUAAQACAAAKAAABBEdpdmUAwM8kwM8k0IYDAAgAB3Rha2UtaW4BBG5vZGUCbjbgpxL___________8BAAA3Ag";
 
 #[test]

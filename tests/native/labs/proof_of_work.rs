@@ -68,8 +68,8 @@ fn the_difficulty_rises_with_the_hash_rate() {
     assert!(before == 320 && after > before, "{changes:?}");
 }
 
-/// Regression test: a one-block period was measured as taking no time, so the difficulty quadrupled with
-/// every block.
+/// Regression test: a one-block period used to be measured as taking no time, so the difficulty quadrupled
+/// with every block.
 #[test]
 fn the_difficulty_can_be_adjusted_after_every_block() {
     let (_, changes) =
@@ -217,8 +217,8 @@ mod odds {
         }
     }
 
-    /// Eyal and Sirer 2014, §4: selfish mining pays above a third of the hash rate, or above a quarter if
-    /// half of the honest miners back the pool.
+    /// Eyal and Sirer 2014, §4: selfish mining is profitable with more than a third of the hash rate, or with
+    /// more than a quarter if half of the honest miners back the pool.
     #[test]
     fn selfish_mining_pays_only_above_the_threshold() {
         for (alpha, gamma) in [(1.0 / 3.0, 0.0), (0.25, 0.5)] {

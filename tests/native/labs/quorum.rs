@@ -529,7 +529,8 @@ mod experiment_trials {
     use netsplit_replication::quorum::wars::Distribution;
     use netsplit_replication::quorum::lab::experiments::*;
 
-    /// The t computed by the trials predicts how often a read that is actually delayed returns fresh data.
+    /// The time `t` that the trials compute predicts how often a read that is actually delayed returns fresh
+    /// data.
     #[test]
     fn trials_predict_how_often_a_delayed_read_is_fresh() {
         const TRIALS: u64 = 2_000;
@@ -547,8 +548,8 @@ mod experiment_trials {
                 let said = first.iter().filter(|seen| seen.t <= wait).count() as f64;
                 let found =
                     (TRIALS..2 * TRIALS).map(seen(wait)).filter(|seen| seen.consistent).count() as f64;
-                // Each count has a standard deviation of at most √`TRIALS` / 2, which gives this bound for
-                // their difference.
+                // Each count has a standard deviation of at most √`TRIALS` / 2, which gives this bound on the
+                // standard deviation of their difference.
                 let error = libm::sqrt(TRIALS as f64 / 2.0);
                 assert!(
                     (said - found).abs() < 3.0 * error,

@@ -9,8 +9,8 @@ mod experiment_trials {
     use netsplit_consensus::raft::lab::experiments::*;
     use netsplit_sim::{MS, Trace, When};
 
-    /// With servers down, the next event after an election can be a message to one of them, a long delay
-    /// later. The reported time must still be that of the election.
+    /// When some servers are down, the next event after an election can be a message that reaches one of them
+    /// much later. The reported time must still be that of the election.
     #[test]
     fn the_measured_election_time_matches_the_story() {
         for seed in 0..50 {

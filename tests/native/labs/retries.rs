@@ -10,7 +10,7 @@ fn scene(id: &str) -> Played {
     played(lab("retries"), id)
 }
 
-/// Four layers of callers that each try three times make 3 × 3 × 3 × 3 calls.
+/// Four layers of callers, each trying three times, make 3 × 3 × 3 × 3 calls.
 #[test]
 fn retries_multiply_across_layers() {
     let played = scene("layers-bug");
@@ -100,8 +100,8 @@ fn no_call_times_out_for_500_ms_after_recovery_is_reported() {
     }
 }
 
-/// Brooker 2022: only successful calls refill the token bucket. Each of the two crowds starts with ten
-/// retries.
+/// Brooker 2022: only successful calls refill the token bucket. Each of the two client crowds starts with a
+/// budget of ten retries.
 #[test]
 fn the_budget_runs_out_in_an_outage() {
     assert_eq!(scripted(lab("retries"), &[("loss", 10_000)], 1, &[], 20_000).milestones("retry"), 20);
@@ -114,7 +114,7 @@ fn load_shedding_ends_the_storm() {
     assert!(curve(&played, "goodput", 4.0).iter().all(|rate| *rate > 10.0));
 }
 
-/// After a long stall the backlog outlasts the property's deadline, but it's shrinking.
+/// After a long stall, the backlog outlasts the property's deadline but is already shrinking.
 #[test]
 fn a_shrinking_backlog_is_not_a_metastable_failure() {
     let stall = [(400, Input::Pause(PAYMENT)), (20_000, Input::Resume(PAYMENT))];
@@ -134,7 +134,7 @@ fn a_dip_in_a_growing_queue_does_not_count_as_recovery() {
     }
 }
 
-/// The queue takes far longer than the deadline to get back to where it was before the storm.
+/// The queue takes far longer than the deadline to shrink back to its length before the storm.
 #[test]
 fn a_budget_added_during_a_storm_counts_as_recovery_while_the_queue_drains() {
     let inputs = [(400, Input::Pause(PAYMENT)), (1_400, Input::Resume(PAYMENT)), (30_000, set("budget", 1))];

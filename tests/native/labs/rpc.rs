@@ -53,7 +53,7 @@ fn a_server_drops_an_expired_call_only_if_the_deadline_is_propagated() {
     assert_eq!(unknown.violated(), ["No Expired Call Runs"]);
 }
 
-/// The first copy of the call is lost. The second is sent 100 ms later, so it has 100 ms less until the
+/// The first copy of the call is lost. The second is sent 100 ms later, so it is 100 ms closer to the
 /// deadline.
 #[test]
 fn a_retransmission_carries_only_the_time_that_is_left() {

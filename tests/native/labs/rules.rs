@@ -88,7 +88,7 @@ fn every_rule_has_a_recorded_run_that_violates_a_property_without_it() {
     golden_files::assert_unchanged(&Vec::from_iter(differ), "labs::rules");
 }
 
-/// The number of schedules in each batch of work for a core.
+/// The number of schedules that a core processes in one batch.
 const ROW: u64 = 50;
 
 #[test]

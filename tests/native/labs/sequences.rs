@@ -35,7 +35,7 @@ enum Step {
     Return(u64),
     /// Injects a fault or a command.
     Act(u64),
-    /// Changes a setting or a rule, which either takes effect immediately or starts a new run.
+    /// Changes a setting or a rule. The change either takes effect immediately or starts a new run.
     Change(u64),
     Undo,
     Switch(u64),

@@ -26,12 +26,12 @@ use std::sync::Mutex;
 /// How many times the verdicts are sampled after the last fault. A liveness property can be violated for a
 /// while and then hold again.
 const LOOKS: u64 = 16;
-/// The longest history that is passed to the offline checkers. `STEPS_MAX` limits their search.
+/// The maximum length of a history passed to the offline checkers. `STEPS_MAX` limits their search.
 const OPERATIONS_MAX: usize = 300;
 const STEPS_MAX: u64 = 5_000;
 
-/// Returns whether the lab documents, in a warning or in the property's description, that the world's
-/// settings give up `property`.
+/// Returns whether the lab documents, in a warning or in the property's description, that `property` isn't
+/// guaranteed under the world's settings.
 fn is_given_up(lab: &str, property: &str, world: &dyn Sim) -> bool {
     let warns = |words: &str| world.setting_warnings().iter().any(|warning| warning.contains(words));
     let is_set = |key| world.setting(key) > Some(0);
@@ -99,7 +99,7 @@ fn draw_settings(lab: &Lab, number: u64, rng: &mut RandomStream) -> Settings {
     chosen.into_iter().map(|(key, value)| (key.to_owned(), value)).collect()
 }
 
-/// A run with the lab's commands and, if `is_faulty`, the faults that it tolerates.
+/// A run that includes the lab's commands and, if `is_faulty` is set, the faults that the lab tolerates.
 struct Trial<'a> {
     lab: &'a Lab,
     settings: Settings,
@@ -158,7 +158,7 @@ impl Trial<'_> {
         })
     }
 
-    /// Plays until twice the longest deadline has passed since the last fault. Returns the name, explanation
+    /// Plays until twice the longest deadline has elapsed after the last fault. Returns the name, explanation
     /// and time of the first failure, if any.
     fn play_recording(&self, applied: &mut Vec<TimedInput>) -> Option<(String, String, When)> {
         let mut world = self.lab.build(&self.settings, self.seed).ok()?;

@@ -178,8 +178,8 @@ fn a_lease_that_is_too_short_for_a_job_is_refused() {
     support::assert_says(&refused.to_string(), &["lease", "clock uncertainty", "work", "margin"]);
 }
 
-/// Regression test: a grant from before a worker's crash, which the replica had since released, still counted
-/// after the worker restarted. This showed up once in a million random schedules.
+/// Regression test: a grant issued before a worker's crash still counted after the worker restarted, even
+/// though the replica had since released it. This showed up once in a million random schedules.
 #[test]
 fn a_grant_from_before_a_workers_crash_does_not_count_after_its_restart() {
     const FOUND: &str = "#/m/AQtzcGxpdC1icmFpbgEIcmVwbGljYXMKr7rN0BIACAAABAIFAAECBgcEAwQFCAAAAAIAAAAABeCnEgAG4NQDAAAGkE4AAQaw6gEAAQXAuAIAAwC8jSo8AY_U3LwJAPb8";

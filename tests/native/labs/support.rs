@@ -106,7 +106,7 @@ impl Played {
     }
 }
 
-/// The time (ms) and arguments of each of a series of story lines.
+/// A list of story lines, each given as its time (ms) and its arguments.
 type TimedFacts = Vec<(u64, Vec<String>)>;
 
 /// Plays a scenario file up to `until_ms`. Returns the world and the story lines with the given ID.
@@ -222,8 +222,8 @@ pub fn play_until(world: &mut dyn Sim, inputs: &[(Micros, Input)], until: Micros
 }
 
 /// Runs [`schedules`] random schedules in parallel, each up to `until`, and asserts that no property is ever
-/// violated and that all hold at the end. `stuck` is an extra check that returns an error message if the
-/// final state hasn't recovered.
+/// violated and that all properties hold at the end. `stuck` is an extra check that returns an error message
+/// if the system hasn't recovered by then.
 pub fn schedules_hold(
     until: Micros,
     setup: impl Fn(u64) -> (Box<dyn Sim>, Vec<(Micros, Input)>) + Sync,

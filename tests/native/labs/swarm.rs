@@ -1,5 +1,4 @@
-//! Tests for the swarm lab: how much time a swarm saves, and that the seed isn't needed once peers have every
-//! piece.
+//! Tests that a swarm saves time, and that the seed isn't needed once the peers have every piece.
 
 use crate::labs::support::{Played, lab, measured, played, scripted};
 use netsplit_kit::experiment::PublishedFigure;
@@ -36,7 +35,8 @@ fn ten_times_as_many_peers_take_less_than_twice_as_long_in_a_swarm() {
     assert!(mean(1) < 2.0 * mean(0), "{} and {}", mean(0), mean(1));
 }
 
-/// Cohen 2003, §3: a peer only reciprocates to peers that have uploaded to it, so never to a free rider.
+/// Cohen 2003, §3: a peer only reciprocates with peers that have uploaded to it, and so never with a free
+/// rider.
 #[test]
 fn tit_for_tat_rewards_only_uploaders() {
     let played = scene("free-rider");

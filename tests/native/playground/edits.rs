@@ -12,7 +12,7 @@ export const on = {
 };
 export const commands = { reset(node) { node.count = 0; } };";
 
-/// Returns a run that is paused at 55 ms, in which n3 crashed at 25 ms.
+/// Returns a run that is paused at 55 ms, after n3 crashed at 25 ms.
 pub fn paused_run() -> Player {
     let (mut player, _) = Player::from_scenario(&scenario(lab(COUNTER))).expect("it's a fresh run");
     player.seek_time(25 * MS);

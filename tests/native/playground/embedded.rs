@@ -1,4 +1,5 @@
-//! Tests for embedding a custom protocol in a page: its attributes, and actions in the surrounding text.
+//! Tests for embedding a custom protocol in a page, covering the embed's attributes and the actions in the
+//! surrounding text.
 
 use super::{lab, scenario};
 use netsplit_core::controls::Msg;

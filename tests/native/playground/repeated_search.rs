@@ -1,4 +1,5 @@
-//! A search starts from the reader's settings, and not from the faults that the previous search left on the screen.
+//! Tests that a search starts from the reader's settings rather than from the faults that the previous search
+//! left on screen.
 
 use super::{lab, scenario};
 use netsplit_core::controls::search::SearchState;

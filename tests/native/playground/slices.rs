@@ -15,8 +15,8 @@ const SLOW: &str = "const work = (node) => { for (let i = 0; i < 1e5; i++); node
 export const nodes = 1, start = (node) => { node.count = 0; node.timer('tick', 1); };
 export const on = { tick(node) { work(node); node.timer('tick', 1); } }, commands = { work };
 export const properties = { Small: (all) => all[0].count < 25 };";
-/// The most steps allowed in one slice. A slice can overrun by a few events, and a seek replays some more
-/// from a snapshot.
+/// The maximum number of steps in one slice. A slice can overrun by a few events, and a seek replays further
+/// events from a snapshot.
 const STEPS_AT_A_TIME_MAX: u64 = 6_000_000;
 
 /// A fake clock on which a slice lasts 40,000 steps, or a few ordinary events.

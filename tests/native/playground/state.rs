@@ -5,7 +5,7 @@ use netsplit_playground::Mistake;
 use netsplit_sim::NodeId;
 
 /// A program that stores a value and sends it, then throws in a later event if either copy differs from a
-/// freshly made one. The `MAKE` function receives a deterministic random number generator.
+/// freshly generated value. The `MAKE` function receives a deterministic random number generator.
 const ROUND_TRIP: &str = r#"
     export const nodes = 1;
     const fresh = (state = SEED) => (MAKE)((count) => (state = (state * 48271) % 2147483647) % count);

@@ -99,8 +99,8 @@ fn check_key(part: &Part, figures: &[Figure]) -> Result<(), String> {
     ensure(untouched.is_none_or(|answer| !part.accepted.contains(&answer)), || "it starts solved".to_owned())
 }
 
-/// Checks that the judge agrees with the key on the model answer and on a few answers chosen by `seed`. For
-/// the first seeds, also checks every accepted answer and near miss, and replays their links.
+/// Checks that the judge and the answer key agree about the model answer and a few other answers chosen by
+/// `seed`. For the first few seeds, also checks every accepted answer and near miss, and replays their links.
 fn check_judge(part: &Part, seed: u64) -> Result<(), String> {
     let near = near_misses(part);
     let nth = |answers: &[Answer]| answers.get(seed as usize % answers.len().max(1)).cloned();
@@ -215,8 +215,8 @@ impl Tally {
             .or_default() += 1;
     }
 
-    /// Returns the percentage of exercises that a reader gets right by always giving the same answer, first
-    /// for the easiest part and then for all parts together.
+    /// Returns the percentage of exercises that a reader could get right by always giving the same answer.
+    /// The first value is for the easiest part, and the second is for all parts together.
     fn guessing_percent(&self) -> (u64, u64) {
         let percent = |most: Option<&u64>| 100 * most.unwrap_or(&0) / self.count;
         (percent(self.right_in_part.values().max()), percent(self.keys.values().max()))

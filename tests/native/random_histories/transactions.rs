@@ -1,5 +1,6 @@
-//! Generates list-append transaction histories for testing and benchmarking their checker, by simulating a
-//! small database with many clients. As in Jepsen's tests, each list is used for a while and then replaced.
+//! Generates list-append histories by simulating a small database with many clients. They are used to test
+//! and benchmark the transaction checker. As in Jepsen's tests, each list is used for a while and then
+//! replaced.
 
 use netsplit_checkers::transactions::{End, History, Objects, Step, Transaction};
 use netsplit_sim::{NodeId, RandomStream, sorted_indices};

@@ -45,7 +45,7 @@ fn rust_files(folder: &Path, files: &mut Vec<PathBuf>) {
     }
 }
 
-/// Every Rust file of the programs and libraries, in order.
+/// Returns every Rust file in the programs and libraries, sorted by path.
 pub fn sources() -> Vec<Source> {
     sources_in(&["crates", "src"])
 }
@@ -141,7 +141,7 @@ impl Source {
         Source { path: path.to_owned(), layer: layer.to_owned(), within, text, code }
     }
 
-    /// Returns each line without comments, along with its 1-based line number.
+    /// Returns each line with its comments removed, along with its 1-based line number.
     pub fn code_lines(&self) -> impl Iterator<Item = (usize, &str)> {
         self.code.lines().enumerate().map(|(index, line)| (index + 1, line))
     }
@@ -160,7 +160,8 @@ impl Source {
             .any(|line| line.contains("tidy-ok: "))
     }
 
-    /// The modules at the crate's root that this file names through `crate::`, with the line.
+    /// Returns the top-level modules that this file refers to through `crate::`, each with the line number of
+    /// the reference.
     pub fn uses(&self) -> Vec<(usize, String)> {
         let mut uses = Vec::new();
         for (at, root) in self.code.match_indices("crate::") {

@@ -16,7 +16,8 @@ use stateright::{Checker, HasDiscoveries, Model as _, Property};
 use std::collections::BTreeSet;
 use std::sync::Mutex;
 
-/// TLC finds 288 distinct states of `TwoPhase` with RM = {r1, r2, r3}, and that `TCConsistent` holds.
+/// With RM = {r1, r2, r3}, TLC finds 288 distinct states of `TwoPhase` and confirms that `TCConsistent`
+/// holds.
 #[test]
 fn the_two_phase_model_has_as_many_states_as_tlc_finds() {
     for (managers, states) in [(3, 288), (5, 8_832)] {
@@ -67,7 +68,7 @@ fn the_paxos_specification_has_as_many_states_as_tlc_finds() {
     assert_eq!(states.iter().map(paxos::State::unnamed).collect::<BTreeSet<_>>().len(), 25);
 }
 
-/// The specification states that our implementation has reached.
+/// The states of the specification that our implementation has reached.
 static SEEN: Mutex<BTreeSet<paxos::State>> = Mutex::new(BTreeSet::new());
 
 /// With two proposers, each with one ballot and its own value, our Paxos reaches exactly the states of
@@ -95,14 +96,14 @@ fn our_paxos_has_the_states_of_lamports_specification() {
     assert_eq!((checker.unique_state_count(), seen.len()), (2_905, 1_777));
 }
 
-/// No two proposals with different values have the votes of a majority.
+/// Returns the agreement property: no two proposals with different values each have a majority of the votes.
 fn agreement() -> Vec<Property<Model<Paxos>>> {
     vec![Property::always("Agreement", |model: &Model<Paxos>, key: &Key| {
         paxos::seen(&model.whole(*key), 2).chosen().len() <= 1
     })]
 }
 
-/// Three generals can't tolerate a traitor, but four can, whichever general it is and whatever lies are told
+/// Three generals can't tolerate a traitor, but four can, no matter who the traitor is or what lies it tells
 /// (Lamport, Shostak and Pease 1982).
 #[test]
 fn four_generals_tolerate_any_one_traitor_but_three_do_not() {
@@ -208,8 +209,8 @@ fn same(one: &Log, other: &Log, up_to: u64) -> bool {
     (1..=up_to).all(|index| one.get(index) == other.get(index))
 }
 
-/// Every entry that a server knows to be committed is in the log of every leader of that server's term or a
-/// later one.
+/// If a server knows that an entry is committed, then every leader whose term is at least that server's term
+/// has the entry in its log.
 fn leader_completeness(whole: &Whole<Raft>) -> bool {
     leaders(whole).all(|(_, led, leader)| {
         servers(whole).all(|(_, term, server, log)| {
@@ -245,7 +246,7 @@ fn violated(bounds: Bounds, rules: &Config) -> Option<(&'static str, String)> {
     })
 }
 
-/// Elections, replication and commitment by two servers in two terms, one of which may crash.
+/// Elections, replication and commitment with two servers over two terms. One server may crash.
 const TWO: Bounds = Bounds { servers: 2, crashes: 1, writes: 0, within: small::<2, 2> };
 /// Three servers and one write in the first term, with competing candidates.
 const THREE: Bounds = Bounds { servers: 3, crashes: 0, writes: 1, within: small::<1, 1> };
@@ -264,7 +265,8 @@ fn raft_with_three_servers_is_safe_within_small_bounds() {
     assert_eq!(exhaust(CRASH, &Config::default()), 48_020);
 }
 
-/// Takes minutes and gigabytes of memory. Run it with `cargo test --test second_opinion -- --ignored`.
+/// Takes several minutes and uses gigabytes of memory. Run it with
+/// `cargo test --test second_opinion -- --ignored`.
 #[test]
 #[ignore = "takes minutes"]
 fn raft_with_two_servers_is_safe_within_wider_bounds() {

@@ -140,7 +140,8 @@ mod tests {
         let second = reworded(&first, "A split.", "A partition.");
         let to_review = ("A partition.", "Eine Teilung.", "The English was: A split.", true);
         assert_eq!(said(&second), to_review);
-        // The comment keeps the text that was translated until the review, however often the English changes.
+        // Until the translation is reviewed, the comment keeps the English text that it was made from,
+        // however often that text changes.
         let third = reworded(&second, "A partition.", "A network partition.");
         assert_eq!(said(&third), ("A network partition.", to_review.1, to_review.2, true));
         assert_eq!(

@@ -1,4 +1,4 @@
-//! Rewords user-facing texts wherever they occur in the source.
+//! Rewords user-facing strings wherever they occur in the source.
 
 use crate::catalogue::Key;
 use crate::extract::{Occurrence, occurrences};
@@ -7,7 +7,7 @@ use crate::layout::escape;
 use crate::source::{Literal, Source};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A request to replace one text with another.
+/// A request to replace one string with another.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Change {
     /// The text as it currently appears in the source.
@@ -23,7 +23,7 @@ pub struct Reworded {
     pub files: BTreeMap<String, String>,
     /// Maps the new key of each reworded message to its old key.
     pub keys: BTreeMap<Key, Key>,
-    /// The old texts that remain in the source as label ids.
+    /// The old strings that remain in the source as label ids.
     pub ids: BTreeSet<String>,
 }
 
@@ -52,10 +52,10 @@ pub fn read(list: &str) -> Result<Vec<Change>, String> {
     Ok(changes)
 }
 
-/// Applies the changes to every occurrence of each text. If any change fails, none is applied.
+/// Applies the changes to every occurrence of each string. If any change fails, none is applied.
 ///
 /// # Errors
-/// Returns one message for each text that can't be found or whose replacement is invalid.
+/// Returns one message for each string that can't be found or whose replacement is invalid.
 pub fn reword(sources: &[Source], changes: &[Change]) -> Result<Reworded, Vec<String>> {
     let occurrences = occurrences(sources);
     let mut edits: BTreeMap<usize, BTreeMap<usize, (&Literal, &Change)>> = BTreeMap::new();
@@ -118,7 +118,7 @@ fn check(Change { old, new }: &Change) -> Result<(), String> {
     }
 }
 
-/// Returns the file index and literal of each occurrence of a text. A context can be given as a prefix:
+/// Returns the file index and literal of each occurrence of a string. A context can be given as a prefix:
 /// `verb: Cut` finds `t!(verb: "Cut")`.
 fn places<'m>(occurrences: &'m [Occurrence], old: &str) -> Vec<(usize, &'m Literal)> {
     let find = |context: Option<&str>, text: &str| {
@@ -135,7 +135,7 @@ fn places<'m>(occurrences: &'m [Occurrence], old: &str) -> Vec<(usize, &'m Liter
     }
 }
 
-/// Returns the error message for a text that wasn't found, suggesting the most similar texts.
+/// Returns the error message for a string that wasn't found, suggesting the closest matches.
 fn unknown(occurrences: &[Occurrence], old: &str) -> String {
     let words = |text: &str| -> BTreeSet<String> {
         let words = text.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
@@ -145,7 +145,7 @@ fn unknown(occurrences: &[Occurrence], old: &str) -> String {
     let mut near: Vec<(usize, String)> = Vec::new();
     for found in occurrences {
         let known = words(&found.text.text);
-        // The share of words that the two texts have in common, in tenths.
+        // The fraction of words that the two strings have in common, in tenths.
         let alike = 10 * known.intersection(&wanted).count() / known.union(&wanted).count().max(1);
         let context = found.context.as_ref().map(|context| format!("{context}: ")).unwrap_or_default();
         near.push((alike, format!("{context}{}", found.text.text)));

@@ -1,10 +1,10 @@
-//! Extracts translatable texts, which are marked by a macro or by their position in the code.
+//! Extracts translatable strings, which are marked by a macro or by their position in the code.
 
 use crate::source::{Literal, Source, inside, is, name, text};
 use proc_macro2::TokenTree;
 use std::collections::BTreeMap;
 
-/// A translatable, user-facing text.
+/// A translatable, user-facing string.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Message {
     /// The context that distinguishes this message from others with the same text.
@@ -113,7 +113,7 @@ impl Found {
             }
             "noun" => {
                 if let Some(noun) = text(inside.first()) {
-                    // These texts are generated from the noun, so they have no literal to change.
+                    // These strings are generated from the noun, so they have no literal to change.
                     let counted =
                         |noun: &str| Literal { text: format!("{{count}} {noun}"), range: 0..0, is_id: false };
                     self.add(None, counted(&noun.text), Some(counted(&netsplit_text::plural(&noun.text))));

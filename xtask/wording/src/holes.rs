@@ -1,8 +1,8 @@
-//! Splits a text into its placeholders (holes) and the literal pieces between them.
+//! Splits a string into its placeholders (holes) and the literal pieces between them.
 
 use std::collections::BTreeSet;
 
-/// Returns the names of a text's placeholders, such as `{0}` or `{time}`.
+/// Returns the names of a string's placeholders, such as `{0}` or `{time}`.
 pub fn holes(text: &str) -> BTreeSet<&str> {
     text.split('{').skip(1).filter_map(|rest| rest.split_once('}')).map(|(name, _)| name).collect()
 }

@@ -33,7 +33,8 @@ fn literal(text: &str, code: &str, offset: usize) -> String {
     let before = line.trim();
     // If the literal starts its line, align continuation lines with its first letter.
     let margin = if before.is_empty() { indent + 1 } else { indent + 4 };
-    // In `html!`, in tables such as `story!` and after a label's id, a line may be longer: rustfmt leaves them alone.
+    // Lines may exceed the limit in `html!`, in tables such as `story!` and after a label's id, because
+    // rustfmt leaves those lines alone.
     let may_be_long = before.starts_with('<') || before.ends_with([',', '"']) || before.ends_with("\" =>");
     let mut column = line.chars().count() + 1;
     let mut out = String::from("\"");

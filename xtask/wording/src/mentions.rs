@@ -1,16 +1,16 @@
-//! Finds unmarked copies of user-facing texts in tests, scripts and documentation.
+//! Finds unmarked copies of user-facing strings in tests, scripts and documentation.
 
 use crate::change::Change;
 use crate::holes::pieces;
 use crate::layout::escape;
 use std::collections::BTreeSet;
 
-/// Returns whether a text is clearly prose and so, unlike `leader`, can't be an identifier.
+/// Returns whether `text` is clearly prose, as opposed to a possible identifier such as `leader`.
 fn is_for_people(text: &str) -> bool {
     text.contains(' ') || text.starts_with(char::is_uppercase)
 }
 
-/// Replaces each string in a test that equals an old text with the new text, since tests find elements by
+/// Updates the string literals in a test that exactly match a change's old text, since tests find elements by
 /// their wording. Returns `None` if nothing changed.
 pub fn replace_quoted(code: &str, changes: &[Change]) -> Option<String> {
     let mut carried = code.to_owned();
@@ -26,9 +26,10 @@ pub fn replace_quoted(code: &str, changes: &[Change]) -> Option<String> {
     (carried != code).then_some(carried)
 }
 
-/// Returns the numbered lines of a file that still mention an old text. A mention is either the old text's
-/// longest piece between placeholders, or a quoted fragment of it that the new text lacks. Fragments of fewer
-/// than three words are too common to count, unless they are quoted and in `ids`.
+/// Returns the lines of a file that still mention the old wording of a change, with their line numbers. A
+/// mention is either the longest piece between the old wording's placeholders, or a quoted fragment of the
+/// old wording that the new wording lacks. Fragments of fewer than three words are too common to count,
+/// unless they are quoted and in `ids`.
 pub fn mentions<'t>(text: &'t str, changes: &[Change], ids: &BTreeSet<String>) -> Vec<(usize, &'t str)> {
     let is_telling = |piece: &&str| piece.split_whitespace().count() > 2;
     let longest = changes.iter().filter_map(|change| pieces(&change.old).max_by_key(|piece| piece.len()));

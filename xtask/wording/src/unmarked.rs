@@ -1,4 +1,4 @@
-//! Finds texts on the page that aren't marked for translation.
+//! Finds strings on the page that aren't marked for translation.
 
 use crate::source::{Source, inside, is, name, text};
 use proc_macro2::{Delimiter, TokenTree};
@@ -10,7 +10,7 @@ const TOLD: &[&str] =
 /// The product's name, which is never translated.
 const OUR_NAME: &str = "Netsplit";
 
-/// Returns a warning of the form `file:line: "text"` for every unmarked text in `html!`.
+/// Returns a warning of the form `file:line: "text"` for every unmarked string in `html!`.
 pub fn unmarked(sources: &[Source]) -> Vec<String> {
     let mut complaints = Vec::new();
     for source in sources {
@@ -48,7 +48,7 @@ fn look(path: &str, tokens: &[TokenTree], html: bool, complaints: &mut Vec<Strin
 
 fn complain(path: &str, token: Option<&TokenTree>, complaints: &mut Vec<String>) {
     let Some(said) = text(token).map(|said| said.text).filter(|said| said != OUR_NAME) else { return };
-    // Only report text with a word outside the placeholders that is longer than a unit or an abbreviation.
+    // Ignore placeholders, and only report text that has a word longer than a unit or an abbreviation.
     let words = said.split('{').map(|piece| piece.rsplit('}').next().unwrap_or_default());
     if words.flat_map(|piece| piece.split(|letter: char| !letter.is_alphabetic())).any(|word| word.len() > 2)
     {

@@ -3,7 +3,7 @@
 use super::{Board, BoardOperation, Step};
 use std::rc::Rc;
 
-/// How far to search for a free slot around the point where a bar was dropped, in ticks.
+/// The maximum distance, in ticks, to search for a free slot around the point where a bar was dropped.
 const REACH: u32 = 40;
 /// The default length of a bar, in ticks.
 pub const DEFAULT_TICKS: u32 = 4;
@@ -79,7 +79,7 @@ impl Board {
     }
 
     /// Changes the value of a write. Reads of the old value are updated to match, unless another write also
-    /// wrote that value.
+    /// has the old value.
     pub fn rewrite(&mut self, (bar, step): (usize, usize), value: &Rc<str>) {
         let Step::Write(key, old) = self.bars[bar].steps[step].clone() else { return };
         self.bars[bar].steps[step] = Step::Write(key.clone(), value.clone());
@@ -93,8 +93,8 @@ impl Board {
         }
     }
 
-    /// Removes a bar's reply, or restores it. A restored reply arrives within a few ticks, before the
-    /// client's next bar.
+    /// Removes or restores a bar's reply. A restored reply arrives within a few ticks, before the client's
+    /// next bar.
     pub fn forget_answer(&mut self, place: usize, forgotten: bool) {
         let BoardOperation { client, from, .. } = self.bars[place];
         let free = |length: &u32| self.is_free(client, (from, from + length), Some(place));

@@ -1,5 +1,5 @@
-//! Effects, the units that take place atomically. Depending on the model, an effect is a step, a transaction
-//! or half a transaction.
+//! Effects: the units of work that happen atomically. Depending on the model, an effect is a step, a
+//! transaction or half a transaction.
 
 use super::facts::{OrderReason, Reason};
 use super::model::{Atomicity, Rules, Tie};
@@ -37,8 +37,8 @@ pub(super) struct Effect {
     pub commits: bool,
 }
 
-/// The index of the initial state, which precedes every other effect and is the source of reads that find
-/// nothing.
+/// The index of the initial state. This state precedes every other effect, and a read that finds nothing is
+/// treated as reading from it.
 pub(super) const BEGINNING: usize = 0;
 
 /// The effects of a board, with their reads and writes.
@@ -62,7 +62,7 @@ struct Finder<'a> {
     reads: Vec<(usize, Value)>,
     writes: SortedMap<Value, Vec<usize>>,
     writers: Vec<Vec<usize>>,
-    /// Values that a transaction wrote and then overwrote itself, mapped to that transaction.
+    /// Maps each value that was written and then overwritten within a single transaction to that transaction.
     replaced: SortedMap<Value, usize>,
 }
 
@@ -187,8 +187,8 @@ impl Finder<'_> {
 }
 
 impl Effects {
-    /// Returns how and why `earlier` must precede or be visible to `later`, regardless of the values read, or
-    /// `None` if there is no such constraint.
+    /// Returns the constraint that forces `earlier` to precede or be visible to `later` regardless of the
+    /// values read, together with its reason. Returns `None` if there is no such constraint.
     pub fn tie(
         &self,
         board: &Board,

@@ -19,14 +19,15 @@ pub enum OrderReason {
     /// The later operation read the value that the earlier one wrote.
     Read,
     /// The given read saw the earlier write but returned the value of the later one, which must therefore be
-    /// newer. If the later end is the initial state, the read found nothing despite having seen a write.
+    /// newer. If the later write is the initial state, the read found nothing despite having seen a write.
     Overwritten(Spot),
-    /// The earlier operation is a read that returned a value older than the later write.
+    /// The earlier operation is a read, and it returned a value that predates the later operation's write.
     Missed,
     /// Both transactions write the same key, so the earlier one must commit before the later one takes its
     /// snapshot.
     FirstCommitter,
-    /// A read returned a value that was never written. The read is at both ends of the constraint.
+    /// A read returned a value that was never written. The read is both the earlier and the later operation
+    /// of the constraint.
     NeverWritten,
     /// A read returned a value that was only written after the read completed.
     Afterwards,
@@ -78,7 +79,7 @@ enum Because {
 /// A choice that inference leaves open, so the search has to try both options.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum OpenQuestion {
-    /// Which write a read returned.
+    /// Which write supplied the value that a read returned.
     From(usize, usize),
     /// Which of two writes came first.
     First(usize, usize),
@@ -97,7 +98,7 @@ pub(super) struct Facts<'a> {
     tried: bool,
 }
 
-/// A link that would close a cycle, because its later end already precedes its earlier end.
+/// A link that would close a cycle, because its `later` effect already precedes its `earlier` effect.
 pub(super) type Contradiction = Link;
 
 impl<'a> Facts<'a> {
@@ -174,8 +175,8 @@ impl<'a> Facts<'a> {
     }
 
     /// Applies first-committer-wins: if two transactions write the same key, the second takes its snapshot
-    /// only after the first has committed. A transaction is identified by the index of its commit, and its
-    /// snapshot has the preceding index.
+    /// only after the first has committed. A transaction is identified by the index of its commit effect, and
+    /// its snapshot effect is at the preceding index.
     fn first_committer(&mut self) -> Result<(), Contradiction> {
         for key in 0..self.effects.writers.len() {
             let writers = self.effects.writers[key].len();
@@ -247,8 +248,8 @@ impl<'a> Facts<'a> {
             .collect()
     }
 
-    /// Explains a contradiction as a list of constraints, each preceded by those it depends on. The list is
-    /// empty if the search made any guesses.
+    /// Explains a contradiction as a list of constraints, in which each constraint comes after the ones it
+    /// depends on. The list is empty if the search made any guesses.
     pub fn reasons(&self, circle: Contradiction) -> Vec<Reason> {
         let mut told = Vec::new();
         if !self.tried {

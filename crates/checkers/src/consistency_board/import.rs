@@ -7,7 +7,8 @@ use netsplit_sim::{Operation, SharedVec, SortedMap, SortedSet};
 use netsplit_text::t;
 use std::rc::Rc;
 
-/// How many of a run's most recent operations are put on a board. A board of this size still fits in a URL.
+/// The number of recent operations from a run that are put on a board. A board of this size still fits in a
+/// URL.
 const RUN_MAX: usize = 100;
 
 /// An error from converting a history into a board.
@@ -32,8 +33,8 @@ pub enum NotOnBoard {
     File(String),
 }
 
-/// Builds a board from a run's most recent operations, plus any older writes whose values they read. `names`
-/// lists the run's node names.
+/// Builds a board from a run's most recent operations, plus any older writes whose values those operations
+/// read. `names` lists the run's node names.
 ///
 /// # Errors
 /// Fails if a client does anything other than read and write.
@@ -127,8 +128,8 @@ impl Lanes {
     }
 }
 
-/// Builds a board from a file in the format of `netsplit judge` (docs/histories.md), which holds either
-/// single register operations or transactions.
+/// Builds a board from a file in the format that `netsplit judge` reads (see `docs/histories.md`). The file
+/// holds either individual register operations or transactions.
 ///
 /// # Errors
 /// Fails if a line is invalid or the history can't be shown on a board.

@@ -11,11 +11,11 @@ use netsplit_sim::PropertyStatus;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Judged {
     /// The model allows the history, and this order explains every read. For models that only order writes,
-    /// it lists just the writes.
+    /// the order contains just the writes.
     Allowed(Vec<Spot>),
-    /// The model forbids the history because these constraints contradict each other. Each is preceded by
-    /// those it depends on. The list is empty if an exhaustive search was needed, since there is then no
-    /// short explanation.
+    /// The model forbids the history because these constraints contradict each other. Each constraint comes
+    /// after the ones it depends on. The list is empty if an exhaustive search was needed, since there is
+    /// then no short explanation.
     Forbidden(Vec<Reason>),
     /// The checker could not decide.
     Unknown(UnknownReason),
@@ -24,7 +24,8 @@ pub enum Judged {
 /// The reason why the checker could not reach a verdict.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum UnknownReason {
-    /// The guarantee is checked together with this companion guarantee, which is already violated.
+    /// The guarantee can't be judged, because it is checked together with the given companion guarantee,
+    /// which is already violated.
     Company(Guarantee),
     /// The search exceeded its limit.
     Limit,

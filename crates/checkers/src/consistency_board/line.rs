@@ -7,7 +7,7 @@ use super::model::Atomicity;
 /// The state of the greedy search: the effects that have been placed so far.
 pub(super) struct OrderSearch<'a> {
     effects: &'a Effects,
-    /// The reads of each effect.
+    /// The reads that each effect performs.
     looks: Vec<Vec<&'a ReadSources>>,
     /// The keys that each effect writes.
     keys: Vec<Vec<usize>>,

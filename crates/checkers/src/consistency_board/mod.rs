@@ -4,9 +4,9 @@
 //! A model allows a history if the operations can be put in an order that explains every reply, and forbids
 //! it if the ordering constraints form a cycle. [`judge`] finds that order or cycle by inference, following
 //! Wojciech Golab et al. (*Analyzing Consistency Properties for Fun and Profit*, 2011) and Constantin Enea et
-//! al. (2017, 2019). For example, any other write that precedes a read must have been overwritten by the
-//! write that the read returned. Such rules are applied until nothing new follows, and only the remaining
-//! choices are searched.
+//! al. (2017, 2019). For example, if a read returns the value of one write, that write must have overwritten
+//! any other write that precedes the read. Such rules are applied until nothing new follows, and only the
+//! remaining choices are searched.
 //!
 //! The other checkers in this crate are built for long histories. This one is built for small drawings, and
 //! it explains its verdicts.
@@ -42,9 +42,9 @@ pub const BARS_MAX: usize = 1_000;
 /// A single read or write on the key-value store.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Step {
-    /// Reads a key and returns this value, or `None` if the key is unset.
+    /// A read of a key, with the value that it returned. The value is `None` if the key was unset.
     Read(Rc<str>, Option<Rc<str>>),
-    /// Writes a value to a key.
+    /// A write of a value to a key.
     Write(Rc<str>, Rc<str>),
 }
 
@@ -70,8 +70,8 @@ impl Step {
     }
 }
 
-/// A bar on the board, spanning the time from request to reply. It is a single operation, or a transaction if
-/// it has several steps.
+/// A bar on the board, spanning the time from request to reply. A bar with one step is a single operation,
+/// and a bar with several steps is a transaction.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BoardOperation {
     /// The client that issued the operation, as an index into [`Board::clients`].

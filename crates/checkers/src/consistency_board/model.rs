@@ -21,8 +21,8 @@ pub enum Consistency {
     Linearizable,
     /// Operations have a total order that respects each client's program order (Lamport 1979).
     Sequential,
-    /// Causal convergence: a write is only visible together with its causes, and all writes have a total
-    /// order (Bouajjani 2017).
+    /// Causal convergence: a write is visible only if its causes are also visible, and all writes have a
+    /// total order (Bouajjani 2017).
     Causal,
     /// One of the session guarantees (Terry 1994).
     Session(Guarantee),
@@ -91,8 +91,8 @@ impl Consistency {
         }
     }
 
-    /// Returns the name shown above a verdict, which includes any other guarantee that the verdict depends
-    /// on.
+    /// Returns the name shown above a verdict. This name also mentions any other guarantee that the verdict
+    /// depends on.
     pub fn full_name(self) -> &'static str {
         if let Session(guarantee) = self { guarantee.full_name() } else { self.name() }
     }
@@ -168,7 +168,7 @@ impl Consistency {
     }
 }
 
-/// Returns the rules of a companion guarantee on its own, without its own companion (see
+/// Returns the rules of a companion guarantee in isolation, ignoring any companion that it has in turn (see
 /// [`crate::sessions`]).
 pub(super) fn alone(company: Guarantee) -> Rules {
     match company {
@@ -195,7 +195,7 @@ pub(super) enum Infer {
     OneOrder,
     /// Writes have a total order, and a read returns the last write visible to it.
     Seen,
-    /// A read only implies that its value was written.
+    /// A read implies only that the value it returned was written at some point.
     Nothing,
 }
 
@@ -211,8 +211,7 @@ pub(super) enum Tie {
 }
 use Tie::{Before, Free, Sees};
 
-/// The constraints between a client's own operations, for each combination of an earlier and a later read or
-/// write.
+/// The constraints between two operations by the same client, for each combination of reads and writes.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Own {
     read_read: Tie,

@@ -6,7 +6,7 @@ use super::model::Consistency;
 use super::{Board, Spot, Step};
 use netsplit_sim::SortedSet;
 
-/// A minimal set of bars that a model forbids: removing any one of them makes the rest allowed.
+/// A minimal set of bars that a model forbids. If any one bar is removed, the model allows the rest.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ForbiddenPart {
     /// The indices of the bars, in ascending order.
@@ -66,7 +66,8 @@ fn mentioned(reasons: &[Reason]) -> Vec<usize> {
     bars.into_iter().map(|(bar, ())| bar).collect()
 }
 
-/// Returns `part` without the bars in `gone`, and without any bars whose reads are then left unexplained.
+/// Returns `part` without the bars in `gone`, and without any bars whose reads can no longer be explained as
+/// a result.
 fn without(board: &Board, part: &[usize], gone: &[usize]) -> Vec<usize> {
     let mut left: Vec<usize> = part.iter().copied().filter(|bar| !gone.contains(bar)).collect();
     loop {

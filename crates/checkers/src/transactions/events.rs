@@ -40,7 +40,7 @@ pub struct Event<'a> {
 pub struct Write {
     pub key: usize,
     pub version: usize,
-    /// Whether the same event reads the version that this one replaces.
+    /// Whether the event also reads the version that this write replaces.
     pub reads_first: bool,
     /// Whether the preceding version is known, so that no other write can come between the two.
     pub has_its_place: bool,
@@ -49,8 +49,8 @@ pub struct Write {
 /// The events of the transactions that took effect, in order of invocation.
 pub struct Events<'a> {
     pub all: Vec<Event<'a>>,
-    /// The number of keys, counting the history's keys followed by one lock per key. A key's initial version
-    /// has the same number as the key.
+    /// The number of keys: the history's own keys, followed by one lock for each of them. A key's initial
+    /// version has the same number as the key.
     pub keys: usize,
     /// The events that read each version.
     pub readers: Vec<Vec<usize>>,

@@ -6,7 +6,7 @@ use super::{Cases, History, Objects, Step, Transaction};
 use netsplit_kit::transactions::Phenomenon;
 use std::collections::BTreeMap;
 
-/// The contents of an object, as far as a transaction has observed or written them.
+/// What a transaction knows about an object's contents from its own reads and writes.
 #[derive(Default)]
 struct Known {
     /// Whether `values` is the object's entire contents rather than just a suffix.
@@ -20,7 +20,7 @@ impl Known {
     }
 }
 
-/// Checks a transaction's reads against its own other steps.
+/// Checks a transaction's reads against its other steps.
 pub fn judge(history: &History, number: u32, transaction: &Transaction, cases: &mut Cases) {
     let mut known: BTreeMap<u32, Known> = BTreeMap::new();
     for (place, step) in transaction.steps.iter().enumerate() {

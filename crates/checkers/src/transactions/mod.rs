@@ -130,7 +130,8 @@ impl Judged<'_> {
         if self.shows_anomaly(level) {
             return Verdict::Violated;
         }
-        // An order that respects real time proves the weaker level too, and there are far fewer of those to try.
+        // An order that respects real time also satisfies the weaker level, and there are far fewer such
+        // orders to try.
         let or_else = |stricter, snapshots| match stricter {
             Verdict::Holds(_) => stricter,
             _ => self.search(snapshots, false, limit),
@@ -271,8 +272,8 @@ impl Writers {
         self.live.contains(&number).then_some(number)
     }
 
-    /// Reports reads of values that were never written, are duplicated, were aborted or are intermediate. It
-    /// also reports lists that have a transaction's appends out of order.
+    /// Reports reads of unwritten, duplicated, aborted or intermediate values, and lists in which a
+    /// transaction's appends are out of order.
     fn judge(&self, history: &History, cases: &mut Cases) {
         let mut met = vec![0; self.by.len()];
         for (read, (reader, key, seen)) in (1_usize..).zip(history.reads()) {
@@ -303,8 +304,9 @@ impl Writers {
     }
 }
 
-/// The approximate maximum number of anti-dependencies in the graph. If a store loses its writes, every read
-/// misses every write, so the number would otherwise be quadratic in the history's length.
+/// The approximate maximum number of anti-dependencies in the graph. Without a limit, the number would be
+/// quadratic in the history's length for a store that loses its writes, because every read misses every
+/// write.
 const MISSED_MAX: usize = 200_000;
 
 /// Returns up to `count` writers on each side of `reader`, by start order. The remaining writers are left to

@@ -34,7 +34,8 @@ pub fn find(events: &Events, real_time: bool, limit: u64) -> Outcome {
         let Some((taken, untried)) = choices.last_mut() else { return Outcome::Impossible };
         search.go_back_to(*taken);
         let Some(event) = search.next(*untried) else {
-            // A dead end takes memory, which the limit has to bound as well.
+            // Recording a dead end takes memory, so charge extra steps to make the limit bound memory use
+            // too.
             search.steps += 100 + events.all.len() as u64 / 16;
             dead_ends.insert(search.done.clone());
             choices.pop();
@@ -67,12 +68,12 @@ struct Search<'a> {
     /// The number of predecessors that each event still waits for. `ready` holds the events with none left.
     waits: Vec<usize>,
     ready: BTreeSet<usize>,
-    /// The versions of each key so far, the current one last.
+    /// The versions of each key so far, ending with the current one.
     versions: Vec<Vec<usize>>,
     /// How many events must still read each version.
     awaited: Vec<usize>,
-    /// The remaining events, ordered by their transaction's end time. `writers_left` holds those that write
-    /// each key.
+    /// The remaining events, ordered by their transaction's end time. `writers_left` holds, for each key, the
+    /// remaining events that write it.
     left: BTreeSet<(u64, usize)>,
     writers_left: Vec<BTreeSet<(u64, usize)>>,
 }

@@ -1,8 +1,8 @@
 //! Finds real-time violations: a transaction that ended before another began, yet must be ordered after it.
 //!
-//! Only cycles with a single real-time edge need to be considered. If a cycle has two, one's source always
-//! ends before the other's target begins, which gives a shorter cycle (Peter Fishburn, *Intransitive
-//! Indifference with Unequal Indifference Intervals*, 1970).
+//! Only cycles with a single real-time edge need to be considered. If a cycle has two such edges, the source
+//! of one always ends before the target of the other begins, which gives a shorter cycle (Peter Fishburn,
+//! *Intransitive Indifference with Unequal Indifference Intervals*, 1970).
 
 use super::History;
 use netsplit_kit::transactions::{Anomaly, Dependency, Edge, Graph, Phenomenon};
@@ -41,7 +41,7 @@ pub fn time_cycle(history: &History, graph: &Graph) -> Option<Anomaly> {
     Some(Anomaly { phenomenon, cycle: way.into_iter().cloned().chain([closing]).collect() })
 }
 
-/// Returns, for each transaction, the earliest end time among itself and the transactions that depend on it.
+/// Returns, for each transaction, the earliest time at which it or any transaction that depends on it ends.
 fn earliest(history: &History, before: &[Vec<usize>]) -> Vec<u64> {
     let mut earliest = vec![u64::MAX; before.len()];
     let mut by_end: Vec<(u64, usize)> = history

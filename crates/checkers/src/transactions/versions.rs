@@ -4,10 +4,10 @@
 //! come after those, in an unknown order.
 //!
 //! For a register, every version follows the initial one. A transaction's write also follows the writes of
-//! the transactions it read from, directly or transitively, because the opposite order would be circular
-//! information flow (Adya, G1c). These orders only duplicate paths formed by reads, so no further orders
-//! follow from them. The order of two writes that no reads connect is **not** inferred, even if one ended
-//! before the other began.
+//! the transactions it read from, directly or transitively, because the opposite order would imply circular
+//! information flow (Adya, G1c). These constraints only duplicate paths formed by reads, so no further
+//! constraints follow from them. If no reads connect two writes, their order is **not** inferred, even if one
+//! ended before the other began.
 
 use super::{Cases, History, Step, Writers};
 use netsplit_kit::transactions::{Dependency, Edge, Graph, Phenomenon};
@@ -16,8 +16,8 @@ use std::collections::{BTreeMap, BTreeSet};
 /// A version of an object: its key and the last value written, or `None` for the initial version.
 type Version = (u32, Option<u32>);
 
-/// Maps each version to the transactions that wrote, or might have written, the next version, in ascending
-/// order.
+/// Maps each version to a sorted list of the transactions that wrote, or might have written, the next
+/// version.
 #[derive(Default)]
 pub struct Versions(BTreeMap<Version, Vec<u32>>);
 

@@ -20,8 +20,8 @@ impl Playback {
         self.speech_age = 0.0;
     }
 
-    /// Announces the playhead's position after a step. Sighted users see the latest story line change
-    /// instead.
+    /// Announces the playhead's position after a step. Sighted users can tell the position from the latest
+    /// story line instead.
     pub(super) fn announce_position(&mut self) {
         let words = self.sides().map(|(side, run)| self.on_side(side, describe_current_moment(&run.get())));
         let words = words.collect::<Vec<_>>().join(" ");

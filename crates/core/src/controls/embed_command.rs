@@ -24,14 +24,14 @@ pub enum ParseError {
         t!("`{line}` needs a simulated time in milliseconds, for example `seek 1200`", line = .0)
     )]
     Time(String),
-    /// A program has no command with this name and these arguments.
+    /// The user's program has no command with this name and these arguments.
     #[error("{}", t!(
         "`{line}` doesn't match any command in this protocol. Check the name and arguments. Available commands: {commands}",
         line = .0,
         commands = .1
     ))]
     Command(String, String),
-    /// A name that a program never mentions, so there is no point in waiting for it.
+    /// The user's program never mentions this name, so there is no point in waiting for it.
     #[error("{}", t!("`{name}` isn't a node or a role in this protocol. Available nodes: {nodes}", name = .0, nodes = .1))]
     Name(String, String),
 }
@@ -77,8 +77,8 @@ pub fn parse_embed_command(line: &str, player: &Player) -> Result<Msg, ParseErro
     })
 }
 
-/// Parses an input. An author's own protocol would silently accept a misspelt argument or role, so those are
-/// caught here.
+/// Parses an input. A user-written protocol would silently accept a misspelt argument or role, so those
+/// mistakes are caught here.
 fn read_input(line: &str, player: &Player) -> Result<Input, ParseError> {
     let read = line::read(line, player);
     let Some(program) = player.lab().program() else { return Ok(read?) };
@@ -123,7 +123,8 @@ fn usage(spec: &CommandSpec) -> String {
     format!("`{text}`")
 }
 
-/// Parses milliseconds into µs. Extra decimals, which a value computed by a script can have, are dropped.
+/// Parses a time in milliseconds and converts it to µs. Extra decimal places, which can occur in values
+/// computed by a script, are dropped.
 fn micros(text: &str) -> Option<u64> {
     let text = text.trim_end_matches("ms").trim();
     let end = text.find('.').map_or(text.len(), |point| text.len().min(point + 4));

@@ -1,4 +1,4 @@
-//! A shared handle to the player that lets components detect when to redraw.
+//! A shared handle to the player, which components use to detect when to redraw.
 
 use crate::player::Player;
 use std::cell::{Ref, RefCell, RefMut};

@@ -45,7 +45,7 @@ impl From<&Player> for EmbedHostReporter {
 
 impl EmbedHostReporter {
     /// Emits events for everything that has happened since the last call, including `error`, if any. A story
-    /// line is emitted when the playhead first passes it, and again if it is replayed after a rewind.
+    /// line is emitted when the playhead first passes it, and again if the line is replayed after a rewind.
     pub fn emit_new_events(
         &mut self,
         player: &Player,

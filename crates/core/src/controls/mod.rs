@@ -1,5 +1,6 @@
-//! Playback of one run, or two in step, without a browser. It takes time and user actions, and works out
-//! what to draw, announce and put in the URL. The pages in `src/page` are views of it.
+//! Browser-independent playback of one run, or of two runs in lockstep. Given the elapsed time and the user's
+//! actions, it works out what to draw, announce and put in the URL. The pages in `src/page` are views of this
+//! state.
 
 pub mod achievement;
 mod announcements;
@@ -61,14 +62,15 @@ pub enum AdvanceOutcome {
     Stopped(StopReason),
 }
 
-/// When the goal was reached and in how many actions, and whether it was missed.
+/// The instant at which the goal was reached and the number of actions taken, plus a flag that is set if the
+/// goal was missed.
 type GoalStatus = (Option<(When, usize)>, bool);
 
 fn goal_status(player: &Player) -> GoalStatus {
     player.goal_progress().map_or((None, false), |now| (now.reached, now.missed))
 }
 
-/// One run, or two in step, with the user's selection, tool and notices.
+/// One run, or two runs in lockstep, along with the user's selection, tool and notices.
 pub struct Playback {
     runs: Box<dyn RunController>,
     /// Handles to the players at their current revisions.
@@ -97,7 +99,7 @@ pub struct Playback {
     /// The number of story lines already announced, for each side.
     announced: Vec<usize>,
     speech_age: f64,
-    /// Whether the run is catching up after an edit, so that a violation has yet to be shown.
+    /// Whether the run is catching up after an edit, in which case any violation has yet to be shown.
     is_replaying_edit: bool,
     /// The instant at which the run was opened.
     opened_at: When,
@@ -154,8 +156,8 @@ impl Playback {
         }
         let (mut player, faithful) = Player::from_scenario(&scenario)?;
         let fell_short = Notice::fell_short(&player, scenario.shown.at);
-        // A link doesn't record who changed the network. In the playground, such a link is usually a failing
-        // schedule that a student has reloaded.
+        // A link doesn't record who changed the network. In the playground, a link with network changes is
+        // usually a failing schedule that a student has reloaded.
         if player.lab().program().is_some() {
             player.mark_as_injected(&scenario.inputs);
         }
@@ -393,7 +395,7 @@ impl Playback {
         reached
     }
 
-    /// Handles a message for one side. Returns the message if it doesn't concern the runs.
+    /// Handles a message for one side. Hands the message back if it doesn't concern the runs.
     pub fn handle_msg(&mut self, side: Side, asked: Msg) -> Option<Msg> {
         self.cause_replay = None;
         match asked {
@@ -484,7 +486,7 @@ impl Playback {
         }
     }
 
-    /// Starts playing a new run, or shows why it couldn't be created.
+    /// Starts playing a new run, or shows why the run couldn't be created.
     fn on_run_started(&mut self, begun: Result<(), String>) {
         self.clear_selection();
         match begun {

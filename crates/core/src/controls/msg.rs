@@ -1,4 +1,4 @@
-//! The user's selection, and the messages that the UI sends to playback.
+//! The user's selection, and the messages that the UI sends to control playback.
 
 use super::ComparisonTarget;
 use super::search::SearchCardAction;
@@ -15,7 +15,7 @@ pub enum Selection {
     Event(u64),
     /// A network cut.
     Cut(CutId),
-    /// Two events being compared, numbered from 1.
+    /// Two events that are being compared. Events are numbered from 1.
     Pair(u64, u64),
 }
 
@@ -49,7 +49,7 @@ pub enum Tool {
 /// The dialogs that the page can open.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Dialog {
-    /// Assign nodes to groups and cut between them.
+    /// Assign nodes to groups and cut the network between the groups.
     Split,
     /// Enter the arguments of a command. Holds the target node, unless a client chooses it.
     Command(&'static str, Option<NodeId>),
@@ -87,7 +87,7 @@ pub enum LessonAction {
     ReturnToLesson,
     /// Continue the lesson from the run's current state.
     ContinueFromHere,
-    /// Switch between all controls and only those that the lesson needs.
+    /// Switch between showing all controls and showing only those that the lesson needs.
     ToggleControls,
 }
 
@@ -124,8 +124,8 @@ pub enum Msg {
     RestartWithSeed(u64),
     /// Start one of the lab's scenes.
     Scene(&'static str),
-    /// Restart the run with a parameter changed, given by its name and stored value. For live parameters, the
-    /// page sends [`Msg::Act`] instead.
+    /// Restart the run with one parameter changed. Holds the parameter's name and stored value. For live
+    /// parameters, the page sends [`Msg::Act`] instead.
     RestartWithSetting(&'static str, i64),
     /// Show another branch.
     Branch(usize),
@@ -143,7 +143,7 @@ pub enum Msg {
     ToggleSettings,
     /// The player's run has been replayed with edited code.
     CodeChanged,
-    /// An action on the card that searches for a violation.
+    /// An action on the card used to search for a violation.
     Search(SearchCardAction),
     /// An action in the lesson.
     Lesson(LessonAction),

@@ -11,7 +11,7 @@ pub const RECORDING_FULL: &str = msg!(
     "This run ends here: it has 50 million events, and rewinding a longer run would take too long. Start a \
      new run."
 );
-/// The notice shown when stepping forward finds nothing to stop at.
+/// The notice shown when there is no next stopping point to step forward to.
 pub const NO_NEXT_STEP: &str =
     msg!("Nothing is due to happen soon, so there's no next step. Press Play, or do something yourself.");
 
@@ -44,7 +44,7 @@ pub enum Notice {
     },
     /// The run went on without reaching the goal. The text explains what is missing.
     GoalMissed(String),
-    /// The scene is over; the run can go on.
+    /// The scene is over, but the run can continue.
     SceneEnd,
     /// A challenge is waiting for the reader to act.
     ReadersTurn,

@@ -1,5 +1,5 @@
-//! The messages exchanged between the audience's window and the speaker's window. They are plain data, and
-//! anything else is ignored.
+//! The messages exchanged between the audience's window and the speaker's window. They are plain data, and a
+//! window ignores anything else that it receives.
 
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -42,8 +42,8 @@ pub enum MessageFromSpeakerWindow {
     Gone,
 }
 
-/// An action triggered from the speaker's window. Nodes are raw indices, which the receiver validates before
-/// acting.
+/// An action triggered from the speaker's window. Nodes are given as raw indices, which the receiver
+/// validates before acting.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum SpeakerAction {
     /// Advance the lesson, or go to the next milestone, like a clicker's forward key.
@@ -118,13 +118,13 @@ pub struct LessonStatus {
     pub steps: u32,
     /// The current step's heading.
     pub heading: String,
-    /// The step's text shown so far, up to its question if it has one.
+    /// The part of the step's text that has been shown so far, up to the question if there is one.
     pub said: Vec<String>,
     /// The step's question, once it has been asked.
     pub question: Option<String>,
     /// The possible answers to the question.
     pub answers: Vec<QuizAnswerOption>,
-    /// The step's text shown after the question.
+    /// The part of the step's text that is shown after the question.
     pub then: Vec<String>,
     /// The author's notes for the teacher.
     pub notes: Vec<String>,

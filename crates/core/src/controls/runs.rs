@@ -1,5 +1,5 @@
-//! One interface for controlling a single run or a pair. The page chooses which, so a single run doesn't
-//! load the code for pairs.
+//! A common interface for controlling a single run or a pair of runs. The page chooses the implementation, so
+//! the code for pairs isn't loaded for a single run.
 
 use super::{Msg, Notice, PlayerHandle};
 use crate::labs::Settings;
@@ -24,7 +24,7 @@ pub trait RunController {
     fn step_to_next(&self, step: StepSize) -> bool;
     /// Moves back by one step of this size.
     fn step_to_previous(&self, step: StepSize);
-    /// Applies an input that refers to nodes as `side` names them, and returns the notice to show, if any.
+    /// Applies an input that uses the node names of `side`, and returns the notice to show, if any.
     ///
     /// # Errors
     /// Returns an explanation if the input can't be applied.
@@ -105,7 +105,7 @@ impl RunController for SingleRun {
 /// Returns the setup and inputs of the new run that `asked` requests, if any.
 fn requested_run(player: &Player, asked: &Msg) -> Option<(Setup, Vec<TimedInput>)> {
     let (lab, setup) = (player.lab(), &player.current_branch().setup);
-    // A scene's script wouldn't work with a different seed or settings.
+    // A scene's script wouldn't work with a different seed or different settings.
     let another = |settings, seed| Some((Setup::new(lab, settings, seed), Vec::new()));
     match asked {
         Msg::StartOver => Some((setup.clone(), scripted_inputs(player))),
@@ -124,8 +124,8 @@ fn requested_run(player: &Player, asked: &Msg) -> Option<(Setup, Vec<TimedInput>
     }
 }
 
-/// Returns the reader's settings. An opening scene can keep clients quiet until it ends; the reader didn't
-/// ask for that, so a new run also gets the changes that the opening has yet to make.
+/// Returns the reader's settings. An opening scene can keep clients quiet until it ends. The reader didn't
+/// ask for that, so the result also includes the setting changes that the scene has yet to make.
 fn settings_for_new_run(player: &Player) -> Settings {
     let branch = player.current_branch();
     let mut settings = player.scenario_without_injected_faults().settings_at(player.current_instant());

@@ -5,7 +5,8 @@ use netsplit_sim::When;
 use netsplit_text::{clock, shown, t};
 
 /// Summarises the events since story line `since` in one sentence. Reports a violation if there was one, or
-/// else the latest milestone and the number of other lines. Returns `None` if there was neither.
+/// else the latest milestone and the number of other lines. Returns `None` if there was no violation or
+/// milestone.
 pub fn describe_events_since(player: &Player, since: usize) -> Option<String> {
     let (story, names) = (&player.trace().story, player.node_names());
     let end = player.trace().story_index_after(player.current_instant());

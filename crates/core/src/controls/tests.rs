@@ -19,7 +19,7 @@ fn challenge() -> Playback {
     Playback::from_player(Player::from_scenario(&scenario).expect("it fits").0)
 }
 
-/// Advances frame by frame until the outcome is something other than time passing.
+/// Advances frame by frame until something happens other than the passing of time.
 fn watch(playback: &mut Playback) -> AdvanceOutcome {
     loop {
         match playback.advance_by_real_seconds(0.02, still) {

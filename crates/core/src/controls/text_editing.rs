@@ -13,8 +13,8 @@ pub fn visible_text(letters: &[DocumentCharacter]) -> String {
     shown(letters).map(|letter| letter.letter).collect()
 }
 
-/// Maps a caret position in `old` to `new`. The caret stays after the same character, or where that character
-/// used to be.
+/// Maps a caret position in `old` to the corresponding position in `new`. The caret stays after the same
+/// character or, if that character was deleted, where it used to be.
 pub fn caret_position_after_change(
     old: &[DocumentCharacter],
     new: &[DocumentCharacter],
@@ -61,9 +61,9 @@ pub fn diff_to_edit_commands(
     (commands, deleted)
 }
 
-/// Returns the field's characters after the document has applied the local edit. Characters by `node` that
-/// aren't in `old` are the newly typed ones, and those in `deleted` are hidden. Concurrent edits by other
-/// nodes aren't visible in the field yet.
+/// Returns the field's characters after the document has applied the local edit. Characters that were
+/// inserted by `node` and aren't in `old` are newly typed, and those in `deleted` are hidden. Concurrent
+/// edits by other nodes aren't visible in the field yet.
 pub fn text_field_letters_after_edit(
     old: &[DocumentCharacter],
     deleted: &SortedSet<u64>,

@@ -50,8 +50,8 @@ pub struct Title {
     pub title: &'static str,
 }
 
-/// Several of a lab's strings, joined with newlines. Separate strings would be merged with the lab's own
-/// copies, and so would be loaded with the main page.
+/// Several of a lab's strings, joined with newlines. If they were kept separate, they would be merged with
+/// the lab's own copies and so be loaded with the main page.
 pub(super) struct Lines<const N: usize> {
     pub bytes: [u8; N],
     pub length: usize,

@@ -35,7 +35,7 @@ use netsplit_transactions::{acid, atomic_commit, saga};
 /// Settings as pairs of key and raw value. A missing key takes the lab's default.
 pub type Settings = Vec<(String, i64)>;
 
-/// Settings that a lab fixes for its protocol and that the user cannot change.
+/// Settings that a lab fixes for its protocol, so that the user cannot change them.
 type Fixed = &'static [(&'static str, i64)];
 
 /// A protocol together with its scenarios and glossary.

@@ -10,7 +10,7 @@ use netsplit_kit::lab::Aim;
 use netsplit_lesson_format::{Action, Lesson, Move, Phrase, Piece, SourcePos, Step, read};
 use std::rc::Rc;
 
-/// The maximum number of words in a step. With more, the reader reads instead of watching the run.
+/// The maximum number of words in a step. Longer text distracts the reader from the run.
 const WORDS_MAX: usize = 25;
 
 /// An error or warning in a lesson.

@@ -40,7 +40,7 @@ pub enum Answer {
 pub enum OffScript {
     /// The reader is on a branch of their own.
     Branch,
-    /// The reader has moved to another instant of the lesson's run while the lesson is paused.
+    /// The reader has moved to another instant of the lesson's run while the lesson was paused.
     Instant,
 }
 
@@ -74,9 +74,9 @@ pub(super) struct LessonState {
     pub rings: Vec<(Vec<NodeId>, String)>,
     pub hidden: Vec<NodeId>,
     pub shown: Vec<String>,
-    /// A preview of the step's first text, shown while the run is still playing towards it.
+    /// A preview of the step's first piece of text, shown while the run is still playing up to that point.
     pub preview: Option<Preview>,
-    /// The number of texts shown when the pace was last adjusted.
+    /// The number of pieces of text that had been shown when the pace was last adjusted.
     pub paced: Option<usize>,
     /// The number of summary sections shown.
     pub summed_up: usize,

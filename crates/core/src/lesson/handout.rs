@@ -28,7 +28,7 @@ pub struct Asked<F> {
     pub answer: Answer<F>,
 }
 
-/// The answer to a question, printed separately from it.
+/// The answer to a question. It is printed separately from the question.
 pub struct Answer<F> {
     /// The zero-based index of the correct choice.
     pub right: Option<usize>,
@@ -67,8 +67,8 @@ pub fn sheets<F>(lesson: Lesson, player: &mut Player, draw: impl Fn(&Guide, &Pla
     }
 }
 
-/// Builds the sheet for a finished step. `asking` is the figure at its question, if any, and `stuck` is the
-/// reason it got stuck, if it did.
+/// Builds the sheet for a finished step. `asking` is the figure for the step's question, if any. If the step
+/// got stuck, `stuck` gives the reason.
 fn sheet<F>(guide: &Guide, player: &Player, asking: Option<F>, end: F, stuck: Option<Said>) -> Sheet<F> {
     let heading = guide.lesson().steps[guide.step()].heading.clone();
     let (before, after) = guide.around_question();

@@ -28,11 +28,11 @@ use netsplit_lesson_format::{Heading, Lesson, Problem};
 use netsplit_sim::SortedMap;
 use std::cell::RefCell;
 
-/// The built-in lessons, in table of contents order. In the browser, they are bundled with any code that
-/// references them, so the code that every visitor downloads must not do so.
+/// The built-in lessons, in the order of the table of contents. In the browser, they are bundled with any
+/// code that references them, so the code that every visitor downloads must not reference them.
 static COMPILED: &[Compiled] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
 
-/// Returns the ids of the built-in lessons, in table of contents order.
+/// Returns the ids of the built-in lessons, in the order of the table of contents.
 pub fn ids() -> impl Iterator<Item = &'static str> {
     listed().map(|(id, _)| id)
 }
@@ -51,8 +51,8 @@ pub fn contents() -> Vec<Heading> {
     postcard::from_bytes(languages::contents().unwrap_or(CONTENTS)).unwrap_or_default()
 }
 
-/// Returns the English topic of each lesson in the table of contents. A topic is either a lab group or
-/// specific to the lessons.
+/// Returns the English topic of each lesson in the table of contents. A topic is either the name of a lab
+/// group or a heading that only lessons use.
 pub fn topics() -> Vec<String> {
     let contents: Vec<Heading> = postcard::from_bytes(CONTENTS).unwrap_or_default();
     contents.into_iter().map(|heading| heading.topic).collect()

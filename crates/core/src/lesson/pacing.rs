@@ -6,15 +6,15 @@ use super::guide::{Guide, State};
 use super::said::{Said, Speech};
 use crate::player::Player;
 
-/// The longest the run may play without new text, in seconds. It is just under five to allow for real frames
-/// differing from a trial's.
+/// The longest the run may play without new text, in seconds. It is just under five, because real frames can
+/// differ from those of a trial run.
 const SILENCE: f64 = 4.7;
 /// The frame rate of a trial, in frames per second.
 const FRAMES: u32 = 30;
 /// The number of seconds after which a trial is abandoned.
 const TRIAL_MAX: u32 = 60;
 
-/// The first text of a step, shown while the run is still playing towards it.
+/// A step's first piece of text, shown while the run is still playing up to that point.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Preview {
     /// A block of prose.
@@ -29,7 +29,8 @@ impl Guide {
         self.current.preview.as_ref().filter(|_| self.moves_in_silence())
     }
 
-    /// Returns the number of texts that the step shows, counting prose, the question and the feedback.
+    /// Returns the number of pieces of text that the step shows, counting prose, the question and the
+    /// feedback.
     pub fn texts_shown(&self) -> usize {
         let more = [self.preview().is_some(), self.question().is_some(), self.answer().is_some()];
         self.said().len() + more.into_iter().filter(|shown| *shown).count()
@@ -43,7 +44,7 @@ impl Guide {
         self.is_moving() && self.said().is_empty() && self.question().is_none()
     }
 
-    /// Looks ahead to find the first text of a step that begins with a wait.
+    /// Looks ahead to find the first piece of text in a step that begins with a wait.
     pub(super) fn first_words(&self, player: &Player) -> Option<Preview> {
         // Playing a swarm twice would freeze the page.
         if !self.moves_in_silence() || player.frame().is_swarm() {
@@ -57,8 +58,8 @@ impl Guide {
         said.or_else(|| Some(Preview::Question(guide.asked(&guide.question()?.text, &trial))))
     }
 
-    /// Speeds the run up uniformly if it would take too long to reach the next text. This is only needed for
-    /// live playback. Call it after anything that may have advanced the lesson.
+    /// Speeds the run up uniformly if it would take too long to reach the next piece of text. This is only
+    /// needed for live playback. Call it after anything that may have advanced the lesson.
     pub fn fit_pace(&mut self, player: &mut Player) {
         if self.off_script(player).is_some() {
             self.current.paced = None;

@@ -7,8 +7,8 @@ use netsplit_lesson_format::{Answers, Inline, Question};
 use netsplit_sim::{Frame, NodeId};
 use std::rc::Rc;
 
-/// The outcome of a question, computed in advance by playing a copy of its step to the end. The feedback
-/// needs it to refer to future events, such as which node becomes the leader.
+/// The outcome of a question, computed in advance by playing a copy of its step to the end. This lets the
+/// feedback refer to future events, such as which node becomes the leader.
 pub(super) struct Outcome {
     /// The frame at the moment the question was asked.
     asked: Rc<Frame>,
@@ -63,8 +63,8 @@ impl Guide {
         self.current.outcome.as_ref().map_or(&[], |outcome| &outcome.right)
     }
 
-    /// Returns whether the answer was correct, along with its feedback. A reader who skipped the question or
-    /// picked the wrong node is shown the correct answer.
+    /// Returns whether the answer was correct, along with the feedback for that answer. A reader who skipped
+    /// the question or picked the wrong node is shown the correct answer.
     pub fn feedback(&self, player: &Player) -> Option<(bool, Vec<Speech>)> {
         let (question, answer) = (self.question()?, self.answer()?);
         let outcome = self.current.outcome.as_ref()?;

@@ -46,8 +46,8 @@ fn is_plural(plural: &str, role: &str) -> bool {
     plural.strip_prefix(role).is_some_and(|ending| matches!(ending, "s" | "es"))
 }
 
-/// Returns the nodes whose role matches, ordered by highest epoch and then by id. A node that isn't up
-/// matches on its health instead, such as `crashed`.
+/// Returns the nodes whose role matches, ordered by descending epoch and then by id. A node that isn't up is
+/// matched by its health instead, such as `crashed`.
 fn in_role(frame: &Frame, fits: impl Fn(&str) -> bool) -> Vec<NodeId> {
     let has = |node: &&NodeFrame| {
         fits(if node.health == Health::Up { node.glyph.role.id() } else { node.health.as_str() })
@@ -71,7 +71,7 @@ fn by_name(word: &str, names: &[String]) -> Option<NodeId> {
     names.iter().position(|name| name == word).map(|place| NodeId(place as u16))
 }
 
-/// Returns the text of an input with each role replaced by the names of its nodes.
+/// Returns the text of an input with each role replaced by the names of the nodes that hold it.
 pub fn fill(
     phrase: &Phrase,
     frame: &Frame,

@@ -56,8 +56,8 @@ pub fn section_text(section: &Section) -> Vec<Said> {
     section.blocks.iter().map(|one| block(one, &Frame::default(), &[], &[])).collect()
 }
 
-/// Renders a line, replacing each role with the nodes that currently hold it. A role that no node holds is
-/// shown by its name.
+/// Renders a line, replacing each role with the nodes that currently hold it. If no node holds a role, the
+/// role's name is shown instead.
 pub fn line_of(line: &[Inline], frame: &Frame, names: &[String], called: &NamedNodes) -> Vec<Speech> {
     let piece = |piece: &Inline| match piece {
         Inline::Text(words) => Speech::Words(words.clone()),

@@ -9,7 +9,7 @@ use netsplit_sim::{Micros, format_decimal};
 use std::fmt::Write;
 use std::rc::Rc;
 
-/// Plays a lesson and returns its text and inputs with their times in ms, followed by the digest of the final
+/// Plays a lesson and returns its text and inputs, timestamped in ms, followed by the digest of the final
 /// world.
 pub fn print(lesson: Lesson, mut player: Player) -> String {
     let mut guide = Guide::begin(Rc::new(lesson), &mut player);

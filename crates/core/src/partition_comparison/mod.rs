@@ -137,8 +137,8 @@ pub struct PartitionResult {
     pub value: String,
     /// The final outcome of the two concurrent writes.
     pub left: WritesOutcome,
-    /// The URL of a run that isn't linearizable, if any was found. It may be this run or a run with a
-    /// different partition.
+    /// The URL of a run that isn't linearizable, if one was found. It may point to this run or to a run with
+    /// a different partition.
     pub counterexample: Option<String>,
 }
 

@@ -19,7 +19,7 @@ pub const SPLIT: Micros = 2_000 * MS;
 pub const HEALED: Micros = 5_000 * MS;
 const OVER: Micros = 10_000 * MS;
 
-/// The client that gets cut off; `OTHER` is the second client. In all these labs, the first three nodes are
+/// The client that gets cut off. `OTHER` is the second client. In all these labs, the first three nodes are
 /// servers.
 const ALONE: NodeId = NodeId(3);
 const OTHER: NodeId = NodeId(4);
@@ -81,9 +81,9 @@ impl Script {
         Script { steps, over: SPLIT + 2_000 * MS }
     }
 
-    /// Starts a write `head_start` before the partition interrupts it. The write's server then briefly
-    /// reaches a second server while its client reads. If that read returns the new value, the other client's
-    /// later read must return it too.
+    /// Starts a write and interrupts it with the partition `head_start` later. The server that took the write
+    /// then briefly reaches a second server while the writing client performs a read. If that read returns
+    /// the new value, the other client's later read must return it too.
     fn partial_write(head_start: Micros) -> Self {
         let glimpse = SPLIT + 700 * MS;
         let steps = vec![

@@ -10,19 +10,19 @@ use std::rc::Rc;
 
 /// The initial number of events between snapshots. The spacing doubles whenever there are too many snapshots.
 const SNAPSHOT_EVENTS: u64 = 1_000;
-/// The initial snapshot spacing in [steps](Sim::steps_taken), for protocols that count them. This is about a
-/// hundred ordinary events, or a single slow one.
+/// The initial snapshot spacing in [steps](Sim::steps_taken), for protocols that count them. This corresponds
+/// to about a hundred ordinary events, or a single slow one.
 const SNAPSHOT_STEPS: u64 = 1_500_000;
 /// The minimum number of events between snapshots, per node. In a swarm, a snapshot costs as much as
 /// thousands of events.
 const SNAPSHOT_EVENTS_A_NODE: u64 = 2;
-/// The maximum number of snapshots per branch. At a few hundred bytes per node, they are small compared with
-/// the trace.
+/// The maximum number of snapshots per branch. At a few hundred bytes per node, snapshots are small compared
+/// with the trace.
 const SNAPSHOTS_MAX: usize = 128;
 /// The maximum total number of nodes across all snapshots. For a swarm of 10,000, this allows 16 snapshots of
 /// about 5 MB each.
 const SNAPSHOT_NODES_MAX: usize = 160_000;
-/// This many messages in flight take about as much memory as a node.
+/// The number of in-flight messages that take about as much memory as one node.
 const MESSAGES_A_NODE: usize = 2;
 
 /// Returns how many copies of `world` fit in the memory budget.
@@ -38,7 +38,7 @@ pub struct Setup {
     /// The settings that differ from the lab's defaults.
     pub settings: Settings,
     pub seed: u64,
-    /// The scene or challenge that the run started as, if any.
+    /// The scene or challenge that the run started from, if any.
     pub scene: Option<&'static str>,
     /// The text shown beside the run.
     pub caption: String,
@@ -67,8 +67,8 @@ impl Setup {
         }
     }
 
-    /// Returns the instant at which to open a run with these inputs: where its goal starts to count, or else
-    /// where its scene opens.
+    /// Returns the instant at which to open a run with these inputs. This is when the run's challenge begins
+    /// or, if it has no goal, when its scene opens.
     pub fn initial_playhead_position(&self, inputs: &[TimedInput]) -> When {
         let scene = || self.scene.and_then(|id| self.lab.scene(id));
         let opens = || When::after_all_events_at(scene().map_or(0, |scene| scene.opens));
@@ -96,8 +96,8 @@ pub struct Branch {
     pub name: String,
     /// The index of the parent branch and the instant of the fork.
     pub parent: Option<(usize, When)>,
-    /// All inputs, including a scene's future ones. An input that has not been reached yet is stamped with a
-    /// time only, and its event count is filled in when it is applied.
+    /// All inputs, including those that a scene has yet to apply. An input that has not been reached yet is
+    /// stamped with a time only, and its event count is filled in when it is applied.
     pub inputs: Vec<TimedInput>,
     /// Violations found so far, in order.
     pub violations: Vec<When>,
@@ -117,7 +117,7 @@ pub struct Branch {
     latest_inputs: Option<(When, When)>,
     /// Whether the head last stopped because its time slice ran out.
     pub(super) is_interrupted: bool,
-    /// The scene's playback speed as a fraction of the usual speed, once computed.
+    /// The scene's playback speed as a fraction of the usual speed, or `None` until it has been computed.
     pub(super) tempo: Option<f64>,
 }
 
@@ -166,8 +166,8 @@ impl Branch {
         self.snapshots[0].world.fork()
     }
 
-    /// Forks a new branch at `world`, to which the first `inputs` inputs have been applied. `number` is this
-    /// branch's index.
+    /// Forks a new branch at `world`, which has received the first `inputs` inputs. `number` is the index of
+    /// the branch being forked.
     pub(super) fn fork_at(&self, world: &dyn Sim, inputs: usize, name: String, number: usize) -> Self {
         let when = world.when();
         let mut branch = Branch {
@@ -190,14 +190,15 @@ impl Branch {
             is_interrupted: false,
             tempo: None,
         };
-        // A branch that forks before the challenge's scripted inputs end is no longer that challenge.
+        // A branch that forks before the end of the challenge's scripted inputs no longer counts as that
+        // challenge.
         branch.setup.goal = branch.setup.goal.filter(|goal| goal.given as usize <= inputs);
         branch.truncate(world.fork(), inputs, Vec::new());
         branch
     }
 
-    /// Rewinds the branch to `world`, to which `seen` inputs have been applied, and discards everything after
-    /// it. The `later` inputs are rescheduled by time alone.
+    /// Rewinds the branch to `world`, which has received `seen` inputs, and discards everything after that
+    /// point. The `later` inputs are rescheduled by time alone.
     pub(super) fn truncate(&mut self, world: Box<dyn Sim>, seen: usize, later: Vec<TimedInput>) {
         let when = world.when();
         self.inputs.truncate(seen);
@@ -296,7 +297,7 @@ impl Branch {
         self.latest_inputs.filter(|(_, after)| *after == when).map_or(when, |(before, _)| before)
     }
 
-    /// Whether a single event can take a noticeable time.
+    /// Whether a single event can take a noticeable amount of time.
     pub(super) fn has_slow_events(&self) -> bool {
         self.head.steps_taken().is_some()
     }

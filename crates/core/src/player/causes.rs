@@ -23,9 +23,10 @@ impl Player {
         chain
     }
 
-    /// Returns the events to replay to explain `event`. This is its causal chain plus, if it violates a
-    /// program's property, the events that gave the other nodes involved their roles. Two leaders are usually
-    /// unaware of each other, so neither appears in the other's chain.
+    /// Returns the events to replay in order to explain `event`. These are its causal chain plus, if it
+    /// violates a program's property, the events in which the other nodes involved took on their roles. The
+    /// extra events are needed because two leaders are usually unaware of each other, so neither appears in
+    /// the other's chain.
     pub fn causes_to_replay(&self, event: u64, most: usize) -> Vec<u64> {
         if self.is_last_before_missed_deadline(event) {
             return self.latest_story_events(event, most);
@@ -72,9 +73,9 @@ impl Player {
         events
     }
 
-    /// Returns the event that gave `event`'s node its previous role and term, plus the send and receive
-    /// events of the node's latest messages since then. If `event` is itself a delivery, only messages of the
-    /// same type count.
+    /// Returns the event in which the node where `event` happened took on its previous role and term, plus
+    /// the send and receive events of that node's latest messages since then. If `event` is itself a
+    /// delivery, only messages of the same type count.
     ///
     /// For a new leader, this yields the start of its election and its votes, whereas a causal chain includes
     /// only one vote.

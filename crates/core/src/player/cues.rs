@@ -13,7 +13,7 @@ pub const SCENE_SECONDS: f64 = 8.0;
 const SCENE_EVENTS: u64 = 20_000;
 /// The minimum screen time before the first fault, in seconds.
 const CALM_SECONDS: f64 = 1.2;
-/// The simulated time, in µs, that is shown before a fault that precedes the scene's `opens` time.
+/// How much simulated time, in µs, is shown before a fault that precedes the scene's `opens` time.
 const CALM: Micros = 5 * MS;
 /// The approximate screen time, in seconds, for fast-forwarding from an early fault to the scene's `opens`
 /// time.
@@ -50,7 +50,7 @@ impl Player {
         self.cues = cues;
     }
 
-    /// Returns the reason if a cue pauses playback at the current instant.
+    /// If a cue pauses playback at the current instant, returns the reason.
     pub fn cue_here(&self) -> Option<StopReason> {
         self.cue().filter(|(at, _)| *at == self.current_instant().at).map(|(_, why)| why)
     }
@@ -95,8 +95,8 @@ impl Player {
                 (speed.min((fault - start) as f64 / 1e6 / CALM_SECONDS), limit)
             }
             Some(fault) if (fault..scene.opens).contains(&at) => {
-                // The speed grows by a factor of e⁴, about 50, so a head start of 1/50 of the distance covers
-                // the stretch in time.
+                // The speed grows by a factor of e⁴ (about 50), so with a head start of 1/50 of the distance,
+                // playback covers the whole stretch in the allotted time.
                 let covered = time - fault as f64 + (scene.opens - fault) as f64 / 50.0;
                 (usual.max(covered / 1e6 * 4.0 / RUSH_SECONDS), scene.opens as f64)
             }

@@ -21,7 +21,7 @@ struct Replay {
     was_playing: bool,
     /// The time up to which the run had been recorded, in µs.
     until: Micros,
-    /// The resulting scenario, used to detect whether the reader has acted since.
+    /// The resulting scenario, used to detect whether the reader has acted since the replay.
     result: Scenario,
     /// The final playhead position and the outcome, set once the player has caught up.
     finished: Rc<Cell<Option<(When, ReplayOutcome)>>>,

@@ -9,7 +9,7 @@ use netsplit_sim::{StoryRecord, When};
 pub struct GoalProgress {
     /// The number of actions that the reader has taken.
     pub actions: usize,
-    /// If the goal has been reached, the instant and the number of actions it took.
+    /// If the goal has been reached, the instant at which that happened and the number of actions it took.
     pub reached: Option<(When, usize)>,
     /// Whether the attempt has timed out: the reader has acted, but the goal was not reached soon enough
     /// afterwards.

@@ -51,7 +51,7 @@ impl Player {
     /// this scenario.
     pub fn scenario_without_injected_faults(&self) -> Scenario {
         let mut scenario = Scenario { shown: self.destination(), ..self.current_branch().scenario() };
-        // The minimum and maximum delay must stay consistent, so keep both if the reader has set either.
+        // The minimum and maximum delays must stay consistent, so keep both if the reader has set either.
         let is_delay = |timed: &TimedInput| matches!(changed_setting(timed), Some("delay_min" | "delay_max"));
         let keeps_delays = scenario.inputs.iter().any(|timed| is_delay(timed) && !self.is_injected(timed));
         scenario.inputs.retain(|timed| !self.is_injected(timed) || keeps_delays && is_delay(timed));

@@ -73,7 +73,7 @@ pub struct Player {
     world_at_playhead: Box<dyn Sim>,
     /// The number of the branch's inputs that have been applied at the playhead.
     inputs_at_playhead: usize,
-    /// The fraction of a µs by which the playhead is ahead of the displayed world.
+    /// How far the playhead is ahead of the displayed world, as a fraction of a µs.
     fraction: f64,
     running: bool,
     pace: SpeedMode,
@@ -85,7 +85,7 @@ pub struct Player {
     event_budget: u64,
     /// Whether the last tick ran out of budget before reaching its target time.
     throttled: bool,
-    /// The condition that playback is running until, if any.
+    /// The condition at which playback will pause, if any.
     wait: Option<WaitCondition>,
     /// The seek in progress, if any.
     catch_up: Option<slices::CatchUp>,
@@ -172,7 +172,7 @@ impl Player {
         self.active
     }
 
-    /// Returns a counter that increases on every change, except when time merely passes between events.
+    /// Returns a counter that increases on every change other than the passing of time between events.
     pub fn change_counter(&self) -> u64 {
         self.revision
     }
@@ -450,7 +450,7 @@ impl Player {
     }
 
     fn push_undo(&mut self, undo: Undo) {
-        // Most undo entries hold a world, which is large in a swarm.
+        // Most undo entries hold a copy of the world, and in a swarm that copy is large.
         let most = branch::copies_max(self.world()).min(UNDO_MAX);
         self.undo.drain(..(self.undo.len() + 1).saturating_sub(most));
         self.undo.push(undo);
@@ -462,7 +462,7 @@ impl Player {
         self.move_playhead_to(when);
     }
 
-    /// Restores the last snapshot on the way to `when`, if `worth` accepts the snapshot's instant.
+    /// Restores the last snapshot at or before `when`, if `worth` accepts the snapshot's instant.
     fn return_to_snapshot(&mut self, when: When, worth: impl Fn(When) -> bool) {
         let snapshot = self.current_branch().last_snapshot(|snapshot| snapshot.reached_from <= when);
         if worth(snapshot.world.when()) {

@@ -6,13 +6,13 @@ use netsplit_sim::{Micros, StoryRecord, Trace, When};
 
 /// How far ahead a step searches for a stopping point, in simulated µs and in events.
 const STEP_LOOKAHEAD_US_AND_EVENTS: (Micros, u64) = (120_000_000, 400_000);
-/// The maximum number of events in a run. The limit exists because rewinding replays from one of only about a
-/// hundred snapshots.
+/// The maximum number of events in a run. The limit exists because rewinding replays from a snapshot, and
+/// there are only about a hundred snapshots.
 const EVENTS_MAX: u64 = 50_000_000;
-/// The maximum length of a tick, in seconds. Longer ticks, such as after the tab was hidden, are clamped to
-/// this.
+/// The maximum length of a tick, in seconds. Longer ticks, such as the first one after the tab has been
+/// hidden, are clamped to this.
 const TICK_MAX_SECONDS: f64 = 0.1;
-/// The maximum number of events per tick, so that a big cluster at 100× doesn't freeze the page.
+/// The maximum number of events per tick, so that a big cluster at 100× speed doesn't freeze the page.
 pub(super) const TICK_EVENTS: u64 = 40_000;
 /// The minimum event budget per tick, however slow the machine is.
 const TICK_EVENTS_MIN: u64 = 20;
@@ -77,7 +77,7 @@ impl Player {
         self.stop_reason(stop)
     }
 
-    /// Returns why playback should pause, if at all, after a tick that was due to end at `stop`.
+    /// Returns the reason, if any, for playback to pause after a tick that was due to end at `stop`.
     pub(super) fn stop_reason(&self, stop: Option<(When, StopReason)>) -> StopReason {
         let met = if self.world_at_playhead.is_stuck() { StopReason::Stuck } else { StopReason::NotStopped };
         stop.filter(|(when, _)| self.is_at(*when)).map_or(met, |(_, met)| met)
@@ -144,8 +144,8 @@ impl Player {
         last.map_or(target, |event| event.at as f64)
     }
 
-    /// Moves the playhead to `stop` if given, or else towards `target` as far as the budget allows. Falling
-    /// short of `wished` marks playback as throttled.
+    /// Moves the playhead to `stop` if given, or else towards `target` as far as the budget allows. If the
+    /// playhead falls short of `wished`, playback is marked as throttled.
     pub(super) fn advance_playhead_to(&mut self, target: f64, wished: f64, stop: Option<When>) {
         let from = self.playhead_time_us();
         self.run_to(self.within_recorded_slice(stop.unwrap_or_else(|| self.tick_limit(target))));
@@ -157,8 +157,8 @@ impl Player {
         }
     }
 
-    /// Adapts the event budget so that ticks fit their share of a frame. The last tick took `ms` in a frame
-    /// of `seconds`.
+    /// Adapts the event budget so that ticks fit their share of a frame. `ms` is how long the last tick took,
+    /// and `seconds` is the length of its frame.
     pub fn adapt_event_budget(&mut self, ms: f64, seconds: f64) {
         let part = TICK_SHARE * 1_000.0 * seconds.clamp(FRAME_MIN, TICK_MAX_SECONDS);
         let slower = (self.event_budget as f64 * part / ms.max(part)) as u64;
@@ -172,8 +172,8 @@ impl Player {
         self.move_playhead_to(when);
     }
 
-    /// Moves the playhead to just after the last event at time `at`. One call goes no further beyond the
-    /// recording than a step's lookahead.
+    /// Moves the playhead to just after the last event at time `at`. A single call extends the recording by
+    /// at most a step's lookahead.
     pub fn seek_time(&mut self, at: Micros) {
         let events = self.current_branch().head.when().events + STEP_LOOKAHEAD_US_AND_EVENTS.1;
         let events = events.min(EVENTS_MAX);
@@ -189,7 +189,7 @@ impl Player {
     /// lookahead.
     pub fn step_forward(&mut self, step: StepSize) -> bool {
         self.set_playing(false);
-        // If a slow run uses up its time slice, go as far as it has been recorded.
+        // If a slow run uses up its time slice, go to the last instant recorded so far.
         let furthest = (!self.look_for_step(step)).then(|| self.current_branch().head.when());
         let Some(when) = self.next_step_target(step).or(furthest) else { return false };
         self.move_playhead_to(when);
@@ -227,7 +227,7 @@ impl Player {
         true
     }
 
-    /// Records at least up to and including time `at`.
+    /// Extends the recording to at least time `at`, inclusive.
     pub(super) fn record_until_time(&mut self, at: Micros) {
         self.branches[self.active].record_until(When::after_all_events_at(at));
     }
@@ -271,7 +271,7 @@ impl Player {
                     later.find(|(_, line)| is_stop(step, line)).map(|(_, line)| line.when)
                 };
                 // In a long run, the trace around the playhead omits distant parts, but the whole-run trace
-                // has their milestones.
+                // still has the milestones from those parts.
                 let far =
                     || stop(self.current_branch().whole_run_trace()).filter(|_| step != StepSize::Story);
                 stop(self.trace()).or_else(far)
@@ -291,8 +291,8 @@ impl Player {
         }
     }
 
-    /// Moves the playhead to `when`, restoring a snapshot to go backwards. Runs the head there first if
-    /// necessary.
+    /// Moves the playhead to `when`, restoring a snapshot to go backwards. If the head hasn't reached `when`,
+    /// it is advanced first.
     pub(super) fn move_playhead_to(&mut self, when: When) {
         // A link without an instant defaults to the very start, where there is nothing to see, so always run
         // the first event.

@@ -34,7 +34,7 @@ pub fn toggle_link_inputs(cuts: &[Cut], a: NodeId, b: NodeId) -> Vec<Input> {
 }
 
 /// Returns the inputs that restore only the link between `a` and `b`, in both directions. Each cut that
-/// blocks the link is healed, and the other pairs that it separated are cut again.
+/// blocks the link is healed, and the other pairs of nodes that it separated are then cut again.
 pub fn restore_link_inputs(cuts: &[Cut], a: NodeId, b: NodeId) -> Vec<Input> {
     let stops = |cut: &&Cut| cut.blocks(a, b) || cut.blocks(b, a);
     let mut inputs = Vec::new();
@@ -45,7 +45,7 @@ pub fn restore_link_inputs(cuts: &[Cut], a: NodeId, b: NodeId) -> Vec<Input> {
     inputs
 }
 
-/// Returns cuts that separate the same pairs as `cut`, except for `a` and `b`.
+/// Returns cuts that separate the same pairs of nodes as `cut`, except for the pair of `a` and `b`.
 fn without(cut: &Cut, a: NodeId, b: NodeId) -> Vec<Input> {
     let (a, b) = if cut.one_way && !cut.sides[0].contains(a) { (b, a) } else { (a, b) };
     let side = |node: NodeId| cut.sides.iter().position(|side| side.contains(node));

@@ -1,4 +1,4 @@
-//! Automatic playback speed: messages that change state are slow enough to watch, while routine traffic
+//! Automatic playback speed. Messages that change state move slowly enough to watch, while routine traffic
 //! passes quickly.
 
 use netsplit_sim::{DeliveryStatus, MessageRecord, Micros, Sim, Trace};
@@ -18,22 +18,22 @@ const FLIGHT_SCREEN_SECONDS: f64 = 1.5;
 const FLIGHT_SCREEN_SECONDS_MIN: f64 = 0.6;
 /// With more messages in flight than this, each gets less screen time.
 const FLIGHTS_BEFORE_SPEEDUP: f64 = 8.0;
-/// While nothing notable is in flight, the rest of the gap would take this many seconds at the current
-/// speed, so playback slows down as the next message nears.
+/// While nothing notable is in flight, the speed is chosen so that the rest of the gap would take this many
+/// seconds. Playback therefore slows down as the next message approaches.
 const IDLE_GAP_SCREEN_SECONDS: f64 = 0.7;
 /// The baseline speed while nothing notable is in flight, in mean delays per second.
 const IDLE_MEAN_DELAYS_PER_SECOND: f64 = 8.0;
-/// Mean delays per second when messages are delivered by hand, so that the user's actions stay close
-/// together.
+/// The speed when messages are delivered by hand, in mean delays per second. It is low so that the user's
+/// actions stay close together.
 const MANUAL_MEAN_DELAYS_PER_SECOND: f64 = 1.0;
 /// How far the player records ahead, in mean delays.
 const LOOKAHEAD_MEAN_DELAYS: f64 = 100.0;
 /// The frame duration used to estimate viewing time, in seconds.
 pub(super) const FRAME: f64 = 1.0 / 30.0;
-/// How many messages to look back for an earlier loss on the same link.
+/// How many earlier messages to check for a previous loss on the same link.
 const REPEATED_LOSS_LOOKBACK_MESSAGES: u64 = 64;
 
-/// The mean one-way delay, µs.
+/// The mean one-way delay, in µs.
 fn mean_delay(world: &dyn Sim) -> f64 {
     let network = world.network_config();
     (network.delay_min as f64 + network.delay_max as f64).max(2_000.0) / 2.0
@@ -83,7 +83,7 @@ pub(super) fn frames(trace: &Trace, world: &dyn Sim, from: Micros, to: Micros) -
     std::iter::successors(Some(from as f64), next).take_while(move |time| *time < to as f64)
 }
 
-/// Returns the send time of the next notable message in the recording after `at`.
+/// Returns the send time of the first notable message in the recording that is sent after `at`.
 fn next_notable(trace: &Trace, at: Micros) -> Option<Micros> {
     let first = netsplit_sim::first_index_where(trace.messages.len(), |i| {
         trace.messages.get(i).is_some_and(|message| message.sent > at)

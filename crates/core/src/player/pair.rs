@@ -40,7 +40,8 @@ impl Side {
 pub enum InputOutcome {
     /// The input took effect.
     Applied,
-    /// The input was recorded but changed nothing, such as killing a node that is already down.
+    /// The input was recorded but changed nothing, for example because it killed a node that was already
+    /// down.
     NoEffect,
     /// The input is invalid on this side and was skipped.
     Refused(TranslateError),
@@ -102,7 +103,7 @@ impl PlayerPair {
     }
 
     /// Advances both runs by `seconds` of real time at the slower side's speed. If one pauses, both do.
-    /// Returns each side's reason.
+    /// Returns each side's stop reason.
     pub fn tick(&self, seconds: f64) -> [StopReason; 2] {
         if !self.is_playing() {
             return [StopReason::NotStopped; 2];
@@ -185,8 +186,8 @@ impl PlayerPair {
         }
     }
 
-    /// Moves both sides to time `at`. A side with a stopping point at that time goes there. Otherwise,
-    /// `bound` chooses between the end of that time and the side's current instant.
+    /// Moves both sides to time `at`. A side that has a stopping point at that time moves to that point. For
+    /// any other side, `bound` chooses between the last instant at that time and the side's current instant.
     fn show_stops(&self, stops: &[Option<When>; 2], at: Micros, bound: fn(When, When) -> When) {
         for side in Side::BOTH {
             let here = self.player(side).current_instant();
@@ -196,8 +197,8 @@ impl PlayerPair {
         }
     }
 
-    /// Applies an input to both runs, translating it from the names and numbers of side `from`. If either run
-    /// is rewound, both fork.
+    /// Applies an input to both runs. The input uses the names and numbers of side `from`, and is translated
+    /// for the other side. If either run is rewound, both fork.
     ///
     /// # Errors
     /// Fails if the input is invalid on both sides. Both runs are then left unchanged.

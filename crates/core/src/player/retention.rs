@@ -4,8 +4,8 @@ use super::Player;
 use super::branch::Branch;
 use netsplit_sim::{RunOutcome, Sim, TimedInput, Trace, When};
 
-/// The maximum number of events whose details are kept. With their messages and story lines, they take about
-/// 60 MB.
+/// The maximum number of events whose details are kept. Together with their messages and story lines, this
+/// many events take about 60 MB.
 pub(super) const DETAILED_EVENTS_MAX: u64 = 100_000;
 /// The number of events before the playhead whose details are needed for drawing.
 const DETAILED_EVENTS_BEFORE_PLAYHEAD: u64 = 10_000;
@@ -100,7 +100,7 @@ impl Branch {
         }
     }
 
-    /// The number of events between two checks for details to prune.
+    /// The number of events between successive checks for details to prune.
     fn events_between_prunings(&self) -> u64 {
         self.detailed_events_max / 4 + 1
     }

@@ -84,15 +84,15 @@ impl Player {
         Ok(())
     }
 
-    /// Returns a liveness property of a program that is overdue at the instant shown, unless a safety
-    /// property has been violated.
+    /// Returns a program's liveness property that is overdue at the instant shown, if any. Returns `None` if
+    /// a safety property has been violated.
     pub fn missed_deadline(&self) -> Option<Verdict> {
         self.lab().program().filter(|_| self.world().violation_count() == 0)?;
         self.world().verdicts().into_iter().find(|verdict| verdict.standing == PropertyStatus::Violated)
     }
 
     fn rewind_to_lead_in(&mut self, earliest: When) {
-        // No event marks a missed deadline, and its causes lie seconds before it.
+        // No event marks a missed deadline, and the causes occur seconds earlier.
         if self.missed_deadline().is_some() {
             let here = self.current_instant();
             self.branches[self.active].violations.push(here);
@@ -105,7 +105,7 @@ impl Player {
     }
 
     /// Creates a player positioned at the scenario's instant. Also returns whether the replay matches the
-    /// recording; if the player has to catch up first, that is reported on arrival instead.
+    /// recording. If the player has to catch up first, this is instead reported once it has caught up.
     ///
     /// # Errors
     /// Fails if the scenario is invalid for its lab.
@@ -114,8 +114,8 @@ impl Player {
         let setup = Setup::from_scenario(lab, scenario);
         let begins = || setup.initial_playhead_position(&scenario.inputs);
         let shown = if scenario.shown == When::default() { begins() } else { scenario.shown };
-        // Cap the event count, because a link that gives only a time could name one that the run never
-        // reaches.
+        // Cap the event count, because a link might give only a time, and the run might never reach that
+        // time.
         let shown = When { events: shown.events.min(EVENTS_MAX), ..shown };
         let mut player = Player::from_recording(setup, scenario.inputs.clone(), shown)?;
         if let Some(catch_up) = &mut player.catch_up {

@@ -1,8 +1,8 @@
-//! Keeping the page responsive while it runs a program, whose run can take many seconds to compute.
+//! Keeps the page responsive while it runs a user's program, which can take many seconds to simulate.
 //!
-//! The page starts a slice of time for each frame and each action. When the slice is over, a program's run is recorded
-//! no further: the player shows how far it has got, and catches up in the following frames. Without slices, as on the
-//! command line, everything is done in one go.
+//! The page starts a time slice for each frame and each action. When the slice is over, recording of the
+//! program's run stops. The player shows how far it has got, and catches up in the following frames. Without
+//! slices, as on the command line, everything is done in one go.
 
 use super::Player;
 use netsplit_sim::{Micros, When};
@@ -21,7 +21,7 @@ thread_local! {
     static SLICE: Cell<Option<(f64, Clock)>> = const { Cell::new(None) };
 }
 
-/// Gives the players on this thread a new slice of time.
+/// Gives the players on this thread a new time slice.
 pub fn start_slice(clock: Clock) {
     SLICE.set(Some((clock() + SLICE_MS, clock)));
 }
@@ -41,8 +41,8 @@ type Sequel = Box<dyn FnOnce(&mut Player)>;
 /// A seek that didn't fit into its slice.
 pub(super) struct CatchUp {
     target: When,
-    /// The instant that will finally be shown. It can be earlier than `target`, because the sequel might
-    /// rewind.
+    /// The instant that will eventually be shown. It can be earlier than `target`, because the `sequel`
+    /// callback might rewind.
     pub(super) moment: When,
     /// The digest that the link expects at the target.
     pub(super) digest: Option<u32>,

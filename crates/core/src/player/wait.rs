@@ -11,7 +11,7 @@ pub struct WaitCondition {
     pub aim: Option<Aim<String>>,
     /// The index of the first story line that counts.
     pub since: usize,
-    /// The time at which the wait ends regardless, in µs.
+    /// The time at which the wait ends even if the condition hasn't been met, in µs.
     pub until: Micros,
 }
 

@@ -6,8 +6,8 @@ use netsplit_sim::{Input, InputError, SettingError, Sim};
 /// A run in which no time passes. It rejects the same inputs as the real run, in the same order.
 ///
 /// An input's validity depends only on the set of nodes, which never changes, and on the current settings. A
-/// dry run therefore applies only changes to settings, and the cost of an input doesn't depend on how many
-/// came before it.
+/// dry run therefore applies only changes to settings, and the cost of checking an input doesn't depend on
+/// how many inputs came before it.
 pub struct DryRun {
     lab: &'static Lab,
     world: Box<dyn Sim>,

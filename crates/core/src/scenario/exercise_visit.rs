@@ -1,4 +1,5 @@
-//! The parameters that an exercise adds to the link explaining its answer: a return URL and the view to open.
+//! The parameters that an exercise adds to the link that explains its answer. They give a return URL and the
+//! view to open.
 
 use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
@@ -13,7 +14,7 @@ pub enum Evidence {
     Panel(u8),
 }
 
-/// A visit to a lab or to the board from an exercise.
+/// A visit from an exercise to a lab or to the board.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ExerciseVisit {
     /// The URL of the exercise to return to.

@@ -1,4 +1,4 @@
-//! Goals: what the user has to achieve in a run, and in how many actions.
+//! Goals, which define what the user has to achieve in a run and in how many actions.
 
 use super::scenario::{Scenario, ScenarioError};
 use crate::labs::Lab;

@@ -12,7 +12,7 @@ use std::hash::Hasher;
 
 /// The latest format version, written as the first byte of a link that has a goal.
 const VERSION: u8 = 2;
-/// The format version for links without a goal, which are shorter.
+/// The format version for links without a goal. It produces shorter links.
 const PLAIN: u8 = 1;
 /// The maximum length of a link, in characters.
 const LENGTH_MAX: usize = 200_000;
@@ -61,8 +61,8 @@ struct Body {
     settings: Vec<(String, i64)>,
     seed: u64,
     scene: Option<String>,
-    /// Each input with its time and event count, both relative to the previous input. The count is stored
-    /// plus one, and 0 means that the input is scheduled by time alone.
+    /// Each input with its time and event count, both relative to the previous input. One is added to the
+    /// stored count, so that 0 can mean that the input is scheduled by time alone.
     inputs: Vec<(Micros, u64, Input)>,
     shown: When,
     digest: Option<u32>,

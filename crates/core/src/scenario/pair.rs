@@ -1,4 +1,4 @@
-//! Side-by-side comparisons: deriving the second run of a pair from the first.
+//! Derives the second run of a side-by-side comparison from the first.
 
 use super::dry_run::DryRun;
 use super::route::{self, RouteError};
@@ -83,7 +83,8 @@ pub fn counterpart(
         }
         settings
     };
-    // The changes were chosen against the current settings, so they might conflict with the initial settings.
+    // The changes were chosen with the current settings in mind, so they might conflict with the initial
+    // settings.
     let at_start = changed(&run.settings);
     let go_together = lab.build(&at_start, run.seed).is_ok();
     let settings = if go_together { at_start } else { changed(&run.settings_at(run.shown)) };
@@ -116,7 +117,7 @@ fn fitting(run: &Scenario, lab: &'static Lab, settings: &Settings) -> Result<Vec
     Ok(run.inputs.iter().filter_map(fit).collect())
 }
 
-/// Returns a copy of `run` for a comparison, rewound to the start and without its goal.
+/// Returns a copy of `run` for a comparison, rewound to the start and with its goal removed.
 pub fn from_start(run: &Scenario) -> Scenario {
     Scenario { shown: When::default(), digest: None, goal: None, ..run.clone() }
 }

@@ -1,5 +1,5 @@
 //! Writes scenario files as readable JSON, with one input per line (see `scenario::file` for the format).
-//! Only the command line reads these files, but the web page writes them too, and it has no JSON library.
+//! Only the command line reads these files. The web page writes them too, but has no JSON library.
 
 use super::scenario::{Scenario, ScenarioError};
 use super::text::InputFormat;

@@ -19,13 +19,13 @@ type Part = (&'static str, Health);
 pub struct RoleBinding {
     /// The script's inputs, redirected to the nodes that hold the matching roles.
     pub inputs: Vec<TimedInput>,
-    /// Pairs of a node's name in the script and the name of its replacement.
+    /// Pairs that map a node's name in the script to the name of its replacement.
     names: Vec<(String, String)>,
 }
 
 impl RoleBinding {
-    /// Works out which node holds each role under the given seed. If the run has different nodes from the
-    /// scene, the script is used unchanged.
+    /// Works out which node holds each role under the given seed. If the run's nodes differ from the scene's,
+    /// the script is used unchanged.
     pub fn new(lab: &Lab, scene: &Scene, settings: &Settings, seed: u64) -> Self {
         let script = || (scene.script)().into_iter();
         let as_written = || RoleBinding {

@@ -22,8 +22,7 @@ pub enum Route {
     /// `#/board?bars=c1:0-4:x=1`: the history board, with its operations and selected model as name–value
     /// pairs.
     Board(Vec<(String, String)>),
-    /// `#/split?seed=2`: the table that compares how the replication labs handle a partition, with the given
-    /// seed.
+    /// `#/split?seed=2`: the table that compares how the replication labs handle a partition. Holds the seed.
     Split(u64),
     /// `#/lessons`: the list of all lessons.
     Lessons,
@@ -215,9 +214,9 @@ pub fn parse(hash: &str) -> Result<Route, RouteError> {
     }
 }
 
-/// Returns the ids of the labs that a URL refers to, so that they can be loaded before calling [`parse`]. The
-/// ids aren't validated, and an unreadable URL yields none. The second lab of a one-click comparison is
-/// included only once the first is loaded.
+/// Returns the ids of the labs that a URL refers to, so that the labs can be loaded before [`parse`] is
+/// called. The ids aren't validated, and an unreadable URL yields none. The second lab of a one-click
+/// comparison is included only once the first is loaded.
 pub fn lab_ids(hash: &str) -> Vec<String> {
     let path = hash.trim_start_matches('#').trim_start_matches('/');
     let (path, query) = path.split_once('?').unwrap_or((path, ""));
@@ -352,8 +351,8 @@ fn adjust(scenario: &mut Scenario, key: &str, value: &str) -> Result<(), RouteEr
     Ok(())
 }
 
-/// Normalises a setting's name by ignoring case and separators. As an HTML attribute, `retryMs` arrives as
-/// `retryms` or `retry_ms`.
+/// Normalises a setting's name by ignoring case and separators. When `retryMs` is passed as an HTML
+/// attribute, it arrives as `retryms` or `retry_ms`.
 fn letters(key: &str) -> impl Iterator<Item = u8> {
     key.bytes().filter(|byte| !b"-_".contains(byte)).map(|byte| byte.to_ascii_lowercase())
 }
@@ -402,7 +401,8 @@ fn lab_route(id: &str, pairs: Vec<(&str, &str)>) -> Result<Scenario, RouteError>
     Ok(scenario)
 }
 
-/// The seed used when a URL doesn't give one, chosen because its first minute makes a good introduction.
+/// The seed used when a URL doesn't give one. It was chosen because the first minute of its run makes a good
+/// introduction.
 pub const DEFAULT_SEED: u64 = 1;
 
 /// Builds the scenario for one of a lab's scenes.
@@ -448,8 +448,8 @@ fn timed(script: Vec<(Micros, Input)>) -> Vec<TimedInput> {
     script.into_iter().map(|(at, input)| TimedInput { when: When::after_all_events_at(at), input }).collect()
 }
 
-/// Builds the scenario for one of a lab's challenges. The caption isn't copied into the scenario, which keeps
-/// links short.
+/// Builds the scenario for one of a lab's challenges. To keep links short, the caption isn't copied into the
+/// scenario.
 ///
 /// # Errors
 /// Fails if the lab has no such challenge.
@@ -494,7 +494,7 @@ pub fn address(scenario: &Scenario) -> String {
     moment_address(&opening(scenario))
 }
 
-/// Encodes a scenario as a link payload. If its moment comes after too many events, the link points to the
+/// Encodes a scenario as a link payload. If too many events precede the moment shown, the link points to the
 /// latest moment that can still be opened.
 fn opening(scenario: &Scenario) -> String {
     if !scenario.is_too_long() {
@@ -504,7 +504,7 @@ fn opening(scenario: &Scenario) -> String {
     link::encode(&Scenario { shown, digest: None, ..scenario.clone() })
 }
 
-/// Returns a URL for the start of a scenario that is short enough to type. The run it opens has only the
+/// Returns a URL, short enough to type, for the start of a scenario. The run that it opens has only the
 /// scene's scripted inputs.
 ///
 /// # Errors

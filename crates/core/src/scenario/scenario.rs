@@ -10,8 +10,8 @@ use netsplit_text::{t, tn};
 /// could hang the page.
 pub const INPUTS_MAX: usize = 20_000;
 /// The maximum number of events before the instant that a scenario shows. The page replays them all before
-/// drawing anything, which takes about a second per million. An idle five-node cluster reaches this limit
-/// after an hour and a half.
+/// drawing anything, which takes about a second per million events. An idle five-node cluster reaches this
+/// limit after an hour and a half.
 pub const EVENTS_MAX: u64 = 1_000_000;
 
 /// A reproducible run and the instant to show.
@@ -65,7 +65,7 @@ pub enum ScenarioError {
         )
     )]
     Inputs(usize),
-    /// The instant shown comes after too many events to open.
+    /// The scenario can't be opened, because too many events precede the instant shown.
     #[error(
         "{}",
         tn!(
@@ -180,8 +180,8 @@ impl Scenario {
         }
     }
 
-    /// Returns whether the instant shown comes after too many events to open. An instant given by time alone
-    /// never counts as too long.
+    /// Returns whether the scenario can't be opened because too many events precede the instant shown. If
+    /// that instant is given by time alone, the scenario never counts as too long.
     pub fn is_too_long(&self) -> bool {
         self.shown.events > EVENTS_MAX && self.shown.events != u64::MAX
     }

@@ -1,4 +1,5 @@
-//! A candidate run for the search: its starting point, its timed inputs and any violation it causes.
+//! A candidate run for the search, made up of its starting point and timed inputs, and any violation that it
+//! causes.
 
 use crate::labs::{Lab, Settings};
 use crate::scenario::{Scenario, link};
@@ -44,7 +45,7 @@ pub struct Candidate {
 
 /// The result of a trial.
 pub struct Outcome {
-    /// The final state of the simulation, which stops at the violation if there is one.
+    /// The final state of the simulation. If there is a violation, the simulation stops there.
     pub world: Box<dyn Sim>,
     /// The violation found, if any.
     pub broken: Option<Broken>,

@@ -1,7 +1,7 @@
 //! Searches for a property violation by playing random schedules, each in a fresh run.
 //!
 //! Each run is a pure function of the query and the run number, so a search can be spread over any number of
-//! workers. The result is the failing run with the lowest number. If that run only stalls, the
+//! workers. The result is the failing run with the lowest number. If that run merely stalls, the
 //! [shrinker](super::shrink) searches a little further.
 
 use super::candidate::{Candidate, Moment, Outcome, SearchBase};
@@ -19,11 +19,11 @@ use std::rc::Rc;
 /// The distance between the run seeds of consecutive searches.
 const SEARCHES_APART: u64 = 1_000_000_000;
 
-/// The distance between the run seeds of consecutive searches of a playground program, which are much
-/// shorter.
+/// The distance between the run seeds of consecutive searches of a playground program. These searches are
+/// much shorter.
 const PROGRAM_SEARCHES_APART: u64 = 10_000;
 
-/// The number of extra runs to try after a liveness violation, in search of a safety violation.
+/// The number of extra runs to try after a liveness violation, in the hope of finding a safety violation.
 const RUNS_FOR_SAFETY: u64 = 300;
 
 /// A search query. It is plain data, so it can be sent to workers.
@@ -192,15 +192,16 @@ impl Search {
     }
 
     /// Returns the range of further runs to search for a safety violation. A protocol with a rule disabled
-    /// often stalls before it does anything unsafe, but a safety violation shows better why the rule exists.
+    /// often stalls before it does anything unsafe, but a safety violation is a better illustration of why
+    /// the rule exists.
     pub(super) fn runs_for_safety(&self, found: &Failure) -> Range<u64> {
         let count = if self.lacks_a_rule && !found.is_safety { RUNS_FOR_SAFETY } else { 0 };
         found.run + 1..found.run + 1 + count
     }
 
-    /// Generates the candidate for the given run number. Each run uses a random subset of the fault kinds at
-    /// its own pace, because a little of everything rarely breaks a protocol (Groce et al., *Swarm Testing*,
-    /// 2012).
+    /// Generates the candidate for the given run number. Each run uses a random subset of the fault kinds and
+    /// its own fault rate, because a little of everything rarely breaks a protocol (Groce et al., *Swarm
+    /// Testing*, 2012).
     pub(super) fn trial(&self, run: u64) -> Candidate {
         let (plan, settings) = &self.casts[run as usize % self.casts.len()];
         let seed = self.seed.wrapping_mul(SEARCHES_APART).wrapping_add(run);
@@ -262,15 +263,15 @@ pub(super) fn failure(
     })
 }
 
-/// Plays `scenario` in a fresh `world` and returns the displayed moment.
+/// Plays `scenario` in a fresh `world` and returns a snapshot of the displayed moment.
 fn moment_of(scenario: &Scenario, mut world: Box<dyn Sim>) -> Moment {
     let seen = scenario.play(&mut *world, None);
     let inputs = scenario.inputs[..seen].to_vec();
     Moment { world: Rc::from(world), inputs, seed: scenario.seed, scene: scenario.scene.clone() }
 }
 
-/// Returns the settings needed to expose the effect of each disabled rule, skipping any that are already set
-/// or that conflict with the scenario's settings.
+/// Returns the settings needed to expose the effect of each disabled rule. Settings that are already set or
+/// that conflict with the scenario's are skipped.
 fn assumed(scenario: &Scenario, lab: &Lab) -> Settings {
     let mut assumed = Settings::new();
     let required = lab.about.fault_model.required_settings.iter();

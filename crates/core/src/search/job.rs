@@ -1,5 +1,6 @@
-//! Long-running jobs split into short steps, run by a worker or, if workers are unavailable, by the page
-//! between frames. Jobs and their updates are plain data, serialised with postcard for workers.
+//! Long-running jobs that are split into short steps. They are run by a worker or, if workers are
+//! unavailable, by the page between frames. Jobs and their updates are plain data, serialised with postcard
+//! for workers.
 
 use super::explorer::{Failure, Search, SearchError, SearchQuestion};
 use super::shrink::Shrinker;

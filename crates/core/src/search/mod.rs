@@ -1,4 +1,5 @@
-//! The search for a run that violates a property: generates random fault schedules, tries them, and shrinks the first that fails.
+//! Searches for a run that violates a property. Generates random fault schedules, tries them, and shrinks the
+//! first one that fails.
 
 mod candidate;
 mod explorer;

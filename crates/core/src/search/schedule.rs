@@ -10,7 +10,7 @@ use std::rc::Rc;
 /// The network settings that a schedule changes and later restores.
 const DIALS: [&str; 3] = ["loss", "duplicate", "delay_max"];
 
-/// The share of messages that is duplicated during a lasting fault, in hundredths of a per cent.
+/// The fraction of messages that are duplicated during a lasting fault, in hundredths of a per cent.
 const LASTING_DUPLICATION: i64 = 3_000;
 
 /// The maximum drift of a good clock, in ppm.
@@ -37,8 +37,8 @@ pub struct Plan {
     pub gap: Micros,
     /// The normal values of the network settings in `DIALS`.
     pub usual: [i64; 3],
-    /// Whether to target typical beginners' mistakes: nodes often restart immediately, delays exceed common
-    /// timeouts, and some schedules have a single long-lasting fault.
+    /// Whether to target typical beginners' mistakes. If set, nodes often restart immediately, delays exceed
+    /// common timeouts, and some schedules have a single long-lasting fault.
     pub is_harsh: bool,
 }
 
@@ -85,7 +85,7 @@ impl Plan {
         self.cast.byzantine_faults(node).count()
     }
 
-    /// Makes one clock drift slightly in half of the runs if the plan otherwise allows no drift. No real
+    /// If the plan otherwise allows no drift, makes one clock drift slightly in half of the runs. No real
     /// clock is exact, and this catches code that relies on a timer firing at a precise microsecond.
     pub(super) fn slight_drift(&self, rng: &mut RandomStream) -> Option<Input> {
         if self.faults.drift > 0 || rng.random_in_range(0, 1) == 0 {
@@ -129,8 +129,8 @@ impl Plan {
 
 impl Plan {
     /// Generates a schedule with the usual commands and a single fault that lasts until the end. A first
-    /// attempt at a protocol often fails only when left alone long enough to elect a second leader, which a
-    /// stream of random faults rarely allows.
+    /// attempt at a protocol often fails only when it is left alone long enough to elect a second leader.
+    /// That rarely happens under a stream of random faults.
     pub(super) fn draw_lasting_fault(&self, rng: &mut RandomStream) -> Vec<(Micros, Input)> {
         let quiet = Faults {
             crash: false,
@@ -169,7 +169,8 @@ impl Plan {
 }
 
 impl Wrong<'_> {
-    /// Cuts off or pauses a minority. If `may_reboot`, the other nodes usually lose their memory at the same time.
+    /// Cuts off or pauses a minority of the nodes. If `may_reboot` is set, the other nodes usually lose their
+    /// memory at the same time.
     fn separate_and_reboot(&mut self, may_reboot: bool) -> Vec<Input> {
         let Faults { crash, restart, pause, cut, .. } = self.plan.faults;
         let mut majority = self.plan.struck.to_vec();
@@ -322,8 +323,8 @@ impl Wrong<'_> {
         Some(Input::Skew { node, offset, drift: drift as i32 })
     }
 
-    /// Returns the initial clock drifts for a plan that allows drift but no offset. Changing a clock's skew
-    /// mid-run would make it jump, so clocks drift from the start, permanently and at the maximum rate.
+    /// Returns the initial clock drifts for a plan that allows drift but no offset. Changing the skew mid-run
+    /// would make a clock jump, so clocks drift from the start, permanently and at the maximum rate.
     fn drifts(&mut self) -> Vec<(Micros, Input)> {
         let Faults { offset, drift, .. } = self.plan.faults;
         if offset > 0 || drift == 0 {

@@ -1,10 +1,10 @@
-//! Shrinks a failing schedule to fewer inputs, nodes and settings, and to rounder and earlier times, until
-//! nothing more can be removed (based on Zeller and Hildebrandt's delta debugging, 2002).
+//! Shrinks a failing schedule by reducing its inputs, nodes and settings and by making its times rounder and
+//! earlier, until nothing more can be removed (based on Zeller and Hildebrandt's delta debugging, 2002).
 //!
 //! Every candidate is replayed from the start and must violate the same property, so the result is always a
 //! real run.
 //!
-//! Safety takes priority over liveness. If a rule is off and the schedule only stalls the protocol, the
+//! Safety takes priority over liveness. If a rule is off and the schedule merely stalls the protocol, the
 //! search first continues for a while, and any safety violation it finds is shrunk instead.
 
 use super::candidate::{Candidate, Outcome, SearchBase};
@@ -14,14 +14,14 @@ use crate::scenario::text::InputFormat;
 use netsplit_sim::{Input, MS, Micros, NodeSet, Unit};
 use std::ops::Range;
 
-/// The maximum number of candidates to try. By then, the schedule is short enough.
+/// The maximum number of candidates to try. After this many, the schedule is short enough.
 const TRIED_MAX: u64 = 60_000;
 /// The number of alternative seeds to try when removing an input.
 const SEEDS: u64 = 60;
-/// Once shrinking a program's schedule has taken this many events, no other seeds are tried. Each one costs a whole
-/// run in the interpreter while a student waits.
+/// Once shrinking a program's schedule has taken this many events, no other seeds are tried. Each seed costs
+/// a whole run in the interpreter, which keeps a student waiting.
 const PROGRAM_EVENTS_FOR_SEEDS: u64 = 70_000;
-/// The maximum number of inputs for which the shrinker tries removing every pair.
+/// The shrinker only tries removing every pair of inputs if the schedule has at most this many inputs.
 const PAIRS_MAX: usize = 24;
 /// The units that times are rounded to, in µs, coarsest first.
 const GRAINS: [Micros; 4] = [1_000 * MS, 100 * MS, 10 * MS, MS];
@@ -57,8 +57,8 @@ const PASSES: [Pass; 8] = [
     Shrinker::plainer,
 ];
 
-/// A trial's size, compared lexicographically: the numbers of inputs, nodes, settings and significant digits,
-/// then the end time. Smaller is better.
+/// A trial's size: the counts of inputs, nodes, settings and significant digits, followed by the end time.
+/// Sizes are compared lexicographically, and smaller is better.
 type Size = (usize, usize, usize, u32, Micros);
 
 /// Shrinks a failing schedule, one candidate at a time.
@@ -76,8 +76,8 @@ pub struct Shrinker {
     size: Size,
     names: Vec<String>,
     found: Failure,
-    /// Whether the failure is caused by disabled rules. If so, the shrunk schedule must also stop failing
-    /// when those rules are on.
+    /// Whether the failure is caused by disabled rules. If so, the shrunk schedule must likewise pass when
+    /// those rules are on.
     is_their_absence: bool,
     pass: usize,
     /// The index of the next candidate in the current pass.
@@ -247,7 +247,7 @@ impl Shrinker {
         Candidate { inputs: kept.collect(), ..self.best.clone() }
     }
 
-    /// Removes one input and changes the seed. With different random choices, the input may not be needed.
+    /// Removes one input and changes the seed. With different random choices, the input might not be needed.
     fn without_one_by_another_seed(&self, number: usize) -> Next {
         let (place, seed) = (number / SEEDS as usize, number as u64 % SEEDS + 1);
         if place >= self.best.inputs.len() || self.best.inputs.len() > 40 || !self.can_afford_other_seeds() {
@@ -306,7 +306,7 @@ impl Shrinker {
         Some(trial)
     }
 
-    /// Rounds the time of an input, down or up.
+    /// Rounds the time of an input up or down.
     fn rounder(&self, number: usize) -> Next {
         let (place, way) = (number / (2 * GRAINS.len()), number % (2 * GRAINS.len()));
         let Some((at, _)) = self.best.inputs.get(place) else { return Next::End };

@@ -3,8 +3,8 @@
 use super::Axis;
 use crate::numbers::within;
 
-/// An axis is logarithmic if the ratio of its ends is at least this large. Otherwise, small values would be
-/// indistinguishable.
+/// An axis is logarithmic if the ratio of its maximum to its minimum is at least this large. On a linear
+/// axis, the small values would be indistinguishable.
 const LOG_FROM: f64 = 20.0;
 
 /// Maps an axis onto a pixel range, which can be descending.
@@ -50,7 +50,8 @@ fn round_step(least: f64) -> f64 {
     factor.unwrap_or(10.0) * power
 }
 
-/// Returns evenly spaced ticks that cover `low..=high`, in at most `room` steps as far as rounding allows.
+/// Returns evenly spaced ticks that cover `low..=high`. There are at most `room` steps, unless rounding
+/// requires more.
 fn even_ticks(low: f64, high: f64, room: f64) -> Vec<f64> {
     let span = if high > low { high - low } else { high.abs().max(1.0) };
     let step = round_step(span / room);

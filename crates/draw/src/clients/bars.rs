@@ -18,7 +18,7 @@ pub const HEAD: f64 = 6.0;
 pub struct OperationBar {
     /// The operation's index in the history.
     pub number: usize,
-    /// Left, top and width, in px.
+    /// The bar's left edge, top edge and width, in px.
     pub place: (f64, f64, f64),
     /// The gap to the next bar in the same row, in px.
     pub room: f64,
@@ -89,10 +89,11 @@ fn give_room(bars: &mut [OperationBar]) {
     }
 }
 
-/// The point at which an operation takes effect: the operation's index, and x and y in px.
+/// The point at which an operation takes effect. Holds the operation's index and the x and y coordinates in
+/// px.
 pub type Point = (usize, f64, f64);
 
-/// Returns the points of each key, sorted by time. `at` returns the time at which an operation takes effect,
+/// Returns the points for each key, sorted by time. `at` returns the time at which an operation takes effect,
 /// in µs.
 pub fn orders(
     chart: &Chart,

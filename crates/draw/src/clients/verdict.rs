@@ -23,7 +23,8 @@ pub struct Judgement {
     pub verdict: Verdict,
     /// Each operation's 1-based position in the order for its key, indexed by operation number.
     pub places: Vec<Option<usize>>,
-    /// The weaker guarantees, each with its name, description, status and, if undecided, the reason.
+    /// The weaker guarantees, each with its name, description and status. An undecided guarantee also has a
+    /// reason.
     pub weaker: Vec<(&'static str, &'static str, PropertyStatus, Option<String>)>,
 }
 

@@ -15,7 +15,7 @@ const LETTER: f64 = 7.9;
 const TICK: (f64, f64) = (9.0, 120.0);
 /// The maximum width to which a board grows to fit its labels, in px.
 const WIDTH_MAX: f64 = 2_400.0;
-/// The minimum number of ticks, and the number left empty after the last bar.
+/// The minimum number of ticks, and the number of empty ticks after the last bar.
 const TICKS: (u32, u32) = (16, 4);
 /// The margin before the first tick, in px.
 const EDGE: f64 = 12.0;
@@ -63,8 +63,8 @@ impl Chart {
         ((width - 8.0) / LETTER).max(1.0) as usize
     }
 
-    /// Returns the left, top and width of a bar, in px. An operation that never got a reply extends to its
-    /// client's next operation.
+    /// Returns a bar's left edge, top edge and width, in px. The bar of an operation that never got a reply
+    /// extends to its client's next operation.
     pub fn bar(&self, board: &Board, place: usize) -> (f64, f64, f64) {
         let bar = &board.bars[place];
         let top = LANE * bar.client as f64 + (LANE - BAR) / 2.0 + 4.0;
@@ -91,7 +91,7 @@ impl Chart {
         ((y / LANE).max(0.0) as usize).min(board.clients.len().saturating_sub(1))
     }
 
-    /// Hit-tests a point given in px. `reach` is how far outside a bar its ends can still be grabbed.
+    /// Hit-tests a point given in px. A bar's ends can be grabbed from up to `reach` px outside the bar.
     pub fn hit(&self, board: &Board, (x, y): (f64, f64), reach: f64) -> Hit {
         let inside = |place: &usize| {
             let (left, top, width) = self.bar(board, *place);
@@ -111,7 +111,7 @@ impl Chart {
 }
 
 /// Returns the tick at which each entry of `order` takes effect. If `in_time` is set, the ticks follow the
-/// order and lie within their bars; otherwise each is its bar's midpoint.
+/// order and lie within their bars. Otherwise, each tick is the midpoint of its bar.
 pub fn effects(board: &Board, order: &[Spot], in_time: bool) -> Vec<f64> {
     let bars = || order.iter().map(|spot| &board.bars[spot.bar]);
     if !in_time {

@@ -48,8 +48,8 @@ pub fn letters(board: &Board, part: &ForbiddenPart) -> Vec<(usize, String)> {
     by_time.into_iter().enumerate().map(|(place, at)| (part.bars[at], letter(place))).collect()
 }
 
-/// Explains the contradiction in a forbidden part, one sentence per reason. The last sentence states what the
-/// others rule out.
+/// Explains the contradiction in a forbidden part, with one sentence per reason. The last sentence states a
+/// fact that the earlier sentences rule out.
 pub fn sentences(board: &Board, part: &ForbiddenPart) -> Vec<String> {
     let letters = letters(board, part);
     let called = |spot: Spot| {

@@ -12,8 +12,8 @@ use netsplit_text::tn;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The playhead's position as a fraction of the width, when no span is requested. Future events aren't drawn,
-/// so it is near the right edge.
+/// The playhead's position as a fraction of the width, when no span is requested. The playhead is near the
+/// right edge, because future events aren't drawn.
 const PLAYHEAD: f64 = 0.94;
 /// The margin at each end of a span, in px. It leaves room for labels.
 const MARGIN: f64 = 24.0;
@@ -48,8 +48,8 @@ pub fn about(player: &Player) -> String {
     what + &told.collect::<String>()
 }
 
-/// Draws the diagram and returns it with its actual height, which exceeds `height` if the lanes need more
-/// room. Pattern ids start with `id`.
+/// Draws the diagram and also returns its actual height, which exceeds `height` if the lanes need more room.
+/// Pattern ids start with `id`.
 pub fn drawing(
     player: &Player,
     (width, height): (f64, f64),

@@ -23,8 +23,8 @@ pub fn matches(trace: &Trace, event: &EventRecord, names: &[String], query: &str
     }
 }
 
-/// Finds the next event after `from` (or the previous one) that matches `query`. Searches up to event `edge`,
-/// and wraps around.
+/// Finds the nearest event after (or before) `from` that matches `query`. The search goes up to event `edge`
+/// and then wraps around.
 pub fn next(
     trace: &Trace,
     names: &[String],

@@ -1,4 +1,4 @@
-//! Computes the backdrop of the diagram: each lane's roles over time, and the marks of external inputs.
+//! Computes the backdrop of the diagram: each lane's roles over time, and the marks for external inputs.
 
 use super::scale::Lanes;
 use netsplit_core::player::describe_input;
@@ -94,7 +94,7 @@ pub enum MarkSymbol {
     Cut,
     /// A healed partition, drawn as a dashed line across all lanes.
     Heal,
-    /// A changed setting or a tampered message, drawn as a short tick at the top.
+    /// A setting was changed or a message was tampered with. Drawn as a short tick at the top.
     Tick,
     /// The node crashed.
     Crash(f64),
@@ -102,11 +102,11 @@ pub enum MarkSymbol {
     Rise(f64),
     /// The node was paused.
     Pause(f64),
-    /// The node received a command, a clock skew or a Byzantine fault.
+    /// The node received a command, had its clock skewed or was given a Byzantine fault.
     Tell(f64),
 }
 
-/// The mark of an external input, such as a fault or a command.
+/// A mark that represents an external input, such as a fault or a command.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Mark {
     /// The time of the input, in µs.

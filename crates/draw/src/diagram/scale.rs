@@ -1,5 +1,5 @@
-//! The geometry of the space-time diagram: maps times to x and lanes to y, and computes the ticks and the
-//! viewport.
+//! The geometry of the space-time diagram. Maps times to x coordinates and lanes to y coordinates, and
+//! computes the ticks and the viewport.
 
 use netsplit_sim::{NetworkConfig, NodeId, SortedSet};
 
@@ -25,9 +25,10 @@ const ZOOM: (f64, f64) = (1e-7, 1.0);
 pub enum View {
     /// The playhead stays in place while the run scrolls past.
     Follow,
-    /// The left edge stays at this time (µs) until the playhead reaches the position where following begins.
+    /// The left edge stays at this time (µs) until the playhead reaches the position at which the view starts
+    /// following it.
     Rest(f64),
-    /// The left edge stays at this time (µs) until the user chooses to follow again.
+    /// The left edge stays at this time (µs) until the user chooses to follow the playhead again.
     Panned(f64),
 }
 
@@ -42,8 +43,8 @@ pub struct Window {
     pub width: f64,
 }
 
-/// Returns the initial scale, in px per µs. The mean network delay is 40 px wide, so that messages can be
-/// told apart.
+/// Returns the initial scale, in px per µs. At this scale, the mean network delay spans 40 px, so that
+/// messages can be told apart.
 pub fn first_scale(network: &NetworkConfig) -> f64 {
     let mean = (network.delay_min + network.delay_max) as f64 / 2.0;
     clamp_scale(40.0 / mean.max(100.0))
@@ -71,12 +72,12 @@ impl Window {
         Window { left, scale, width }
     }
 
-    /// Converts a time to px from the left edge.
+    /// Converts a time to a distance from the left edge, in px.
     pub fn x(&self, time: f64) -> f64 {
         (time - self.left) * self.scale
     }
 
-    /// Converts px from the left edge to a time.
+    /// Converts a distance from the left edge, in px, to a time.
     pub fn time(&self, x: f64) -> f64 {
         self.left + x / self.scale
     }
@@ -110,7 +111,7 @@ impl Window {
     }
 }
 
-/// Returns the start and end time of a chunk, in µs.
+/// Returns the start and end times of a chunk, in µs.
 pub fn chunk_span(chunk: i64, scale: f64) -> (u64, u64) {
     let edge = |chunk: i64| libm::ceil(chunk.max(0) as f64 * CHUNK / scale) as u64;
     (edge(chunk), edge(chunk + 1))
@@ -165,13 +166,13 @@ impl Lanes {
         TOP + f64::from(self.count) * self.gap + BOTTOM
     }
 
-    /// Returns n such that every nth lane has room for its name.
+    /// Returns the interval, in lanes, at which there is room to show a name.
     pub fn named_every(&self) -> usize {
         libm::ceil(NAME / self.gap) as usize
     }
 
-    /// Returns a lane's two lines of text: the node's name, and its plain-language name below. If the lanes
-    /// are close together, only the plain-language name is shown.
+    /// Returns a lane's two lines of text: the node's name and, below it, the plain-language name. If the
+    /// lanes are close together, only the plain-language name is shown.
     pub fn words<'a>(&self, name: &'a str, plain: Option<&'a str>) -> (&'a str, Option<&'a str>) {
         match plain {
             Some(plain) if self.gap < NAME + LABEL => (plain, None),
@@ -195,7 +196,7 @@ pub fn gutter(names: &[String], labels: &[Option<String>]) -> f64 {
     (letters as f64 * 7.5 + 24.0).clamp(40.0, 110.0)
 }
 
-/// Returns the interval between ticks, in µs: 1, 2 or 5 times a power of ten, and at least 90 px wide.
+/// Returns the interval between ticks, in µs. It is 1, 2 or 5 times a power of ten, and spans at least 90 px.
 pub fn tick_step(scale: f64) -> u64 {
     let mut step = 1;
     loop {

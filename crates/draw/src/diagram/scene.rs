@@ -1,5 +1,5 @@
-//! Computes the geometry of one chunk of the diagram: dots for events and lines for messages, or their
-//! density if there are too many to tell apart.
+//! Computes the geometry of one chunk of the diagram. Events become dots and messages become lines. If there
+//! are too many to tell apart, their density is shown instead.
 
 use super::causal::{Emphasis, Highlighter};
 use super::find;
@@ -14,10 +14,10 @@ use netsplit_sim::{
 const FULL_MAX: u64 = 450;
 /// With more events than this in the window, only their density is drawn.
 const MERGED_MAX: u64 = 2_000;
-/// Up to this many events are always drawn individually.
+/// With this many events or fewer, each event is always drawn individually.
 const CROWD_MIN: u64 = 60;
-/// The densities, in events per px, above which routine events are merged and above which only density is
-/// drawn.
+/// Two density thresholds, in events per px. Above the first, routine events are merged. Above the second,
+/// only the density is drawn.
 const CROWDED: (f64, f64) = (0.6, 1.5);
 /// The maximum number of dots in a chunk that shows density.
 const DOTS_MAX: usize = 60;
@@ -25,8 +25,8 @@ const DOTS_MAX: usize = 60;
 const COLUMN: f64 = 3.0;
 /// The width of a character in a clock label, and the minimum gap between two labels, in px.
 const LETTER: (f64, f64) = (6.7, 5.0);
-/// The vertical offsets of a clock label from its lane, in px: above the lane, or below it if there is no
-/// room above.
+/// The vertical offsets of a clock label from its lane, in px. The first places the label above the lane. The
+/// second places it below, and is used if there is no room above.
 const BESIDE: [f64; 2] = [-9.0, 18.0];
 
 /// The level of detail at which events are drawn.
@@ -92,9 +92,9 @@ pub struct Scene {
     pub dots: Vec<Dot>,
     /// Merged routine events, grouped by emphasis.
     pub specks: SortedMap<Emphasis, Vec<(f64, f64)>>,
-    /// Density columns, as x, centre y and height.
+    /// Density columns, each given by its x coordinate, the y coordinate of its centre, and its height.
     pub columns: Vec<[f64; 3]>,
-    /// Clock labels, as centre x, y and text.
+    /// Clock labels, each given by the x coordinate of its centre, its y coordinate and its text.
     pub clocks: Vec<(f64, f64, String)>,
 }
 

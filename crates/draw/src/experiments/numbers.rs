@@ -1,4 +1,4 @@
-//! Formats an experiment's results so far as a table and as CSV.
+//! Formats an experiment's current results as a table and as CSV.
 
 use crate::chart::Point;
 use crate::numbers::{fixed, number, shown, thousands};
@@ -210,7 +210,7 @@ pub fn value(plan: &Plan, point: i64) -> f64 {
     point as f64 / 10_u64.pow(places) as f64
 }
 
-/// Returns a published figure as a template with a `{value}` placeholder, and the value to fill in.
+/// Returns a published figure as a template with a `{value}` placeholder, along with the value to fill in.
 fn published(figure: PublishedFigure, kind: Kind) -> (&'static str, Quantity) {
     let ms = |time: f64| (number(time, 1), "ms");
     match figure {

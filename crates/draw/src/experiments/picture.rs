@@ -5,7 +5,7 @@ use crate::chart::{Axis, Chart, Item, Shape};
 use netsplit_kit::experiment::{Kind, Plan, PublishedFigure};
 use netsplit_text::{t, tn, tr};
 
-/// The number of intervals at which a published curve is sampled.
+/// The number of intervals into which a published curve is divided for sampling.
 const LINE: i64 = 80;
 
 /// Builds the chart of the measure at index `place`. Experiments that only tabulate possible outcomes have no
@@ -102,8 +102,8 @@ fn times(look: usize, row: &Row, place: usize) -> impl Iterator<Item = Item> {
     [ours, published].into_iter().flatten()
 }
 
-/// Samples the published curve from the start of the axis to the last point, and returns it with its maximum.
-/// Shares are in per cent.
+/// Samples the published curve from the start of the axis to the last point, and returns the samples and
+/// their maximum. Shares are in per cent.
 fn published_line(plan: &Plan, place: usize) -> (Vec<(f64, f64)>, f64) {
     let (least, last) = (plan.axis().min, plan.points().last().copied().unwrap_or(0));
     let mut line: Vec<(f64, f64)> = Vec::new();
@@ -132,8 +132,9 @@ mod tests {
     use netsplit_core::labs;
     use netsplit_kit::experiment::Tally;
 
-    /// Returns every experiment before its first trial, and the first experiment of each shape after two
-    /// trials per point. Running all of them would take a minute, because unit tests aren't optimised.
+    /// Returns every experiment as it is before its first trial, plus the first experiment of each shape
+    /// after two trials per point. Running all the experiments would take a minute, because unit tests aren't
+    /// optimised.
     fn measured() -> impl Iterator<Item = (Plan, Vec<Row>)> {
         let mut shapes = Vec::new();
         let plans = labs::all().into_iter().flat_map(|lab| lab.about.experiments).map(Plan::new);

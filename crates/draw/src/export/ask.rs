@@ -4,7 +4,7 @@ use super::{FigureContent, FigureOptions, SCALE};
 use netsplit_sim::{Micros, parse_fixed_point};
 use netsplit_text::{marked, t, unmarked};
 
-/// The size of a figure's stage, in px. This is also the default of `netsplit render`.
+/// The size of a figure's stage, in px. This is also the default size for `netsplit render`.
 pub const SIZE: (f64, f64) = (960.0, 640.0);
 /// The height of a diagram exported without the stage, in px.
 const DIAGRAM: f64 = 320.0;

@@ -2,7 +2,7 @@
 //! slides.
 //!
 //! Figures are drawn by the same functions as the page. `style` then inlines the page's CSS as attributes, so
-//! that programs without style sheet support render them the same way.
+//! that figures look the same in programs without style sheet support.
 
 mod ask;
 mod own_run;
@@ -80,7 +80,7 @@ pub enum FigureError {
     /// The requested time span is empty.
     #[error("{}", t!("the diagram must end after it starts. Enter a later end"))]
     Span,
-    /// A run loaded from a file has no stage, because it has spans or too many nodes.
+    /// The run was loaded from a file and has no stage, because it contains spans or has too many nodes.
     #[error("{}", t!("this run can't be shown on a stage. Draw its diagram instead"))]
     NoStage,
 }
@@ -172,8 +172,8 @@ fn title(player: &Player) -> String {
     t!("{lab}: {branch}, at {time}", lab, branch, time = FormattedMs(player.current_instant().at))
 }
 
-/// Renders a drawing as a standalone SVG in the light theme. `sheets` style it as an element of `class`, and
-/// `about` is its description.
+/// Renders a drawing as a standalone SVG in the light theme. It is styled by `sheets` as if it were an
+/// element with the given `class`. `about` is its description.
 pub(super) fn picture(
     drawing: Html,
     (width, height): (f64, f64),

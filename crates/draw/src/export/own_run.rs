@@ -7,7 +7,7 @@ use netsplit_own_runs::Run;
 use netsplit_text::tn;
 
 /// Renders a figure of `run` with the given `title`. The stage shows the moment just after `event`. The
-/// diagram shows the whole run unless a span is requested, and marks the findings.
+/// diagram marks the findings, and shows the whole run unless a span is requested.
 ///
 /// # Errors
 /// Fails if the span is empty, or if a stage is requested and the run has none.

@@ -1,7 +1,8 @@
-//! Computes an element's style from the page's style sheets, so that it can be inlined in a standalone SVG.
+//! Computes an element's style from the page's style sheets, so that the style can be inlined in a standalone
+//! SVG.
 //!
 //! `simplecss` matches the selectors. This module implements inherited custom properties, `var()` and
-//! multiplication in `calc()`, which is all that the drawings in `static/stage.css` need.
+//! multiplication in `calc()`. The drawings in `static/stage.css` need nothing more.
 
 use crate::numbers::number;
 use simplecss::{AttributeOperator, PseudoClass, Selector};
@@ -146,7 +147,7 @@ impl<'t> Sheet<'t> {
     }
 
     /// Returns an element's presentation attributes and the custom properties that its children inherit.
-    /// `inherited` holds its parent's custom properties.
+    /// `inherited` holds the custom properties of the element's parent.
     pub fn style(&self, element: &Element<'_>, inherited: &Pairs) -> (Pairs, Pairs) {
         let matching = || self.rules.iter().filter(|rule| rule.selector.matches(element));
         let mut custom = inherited.clone();

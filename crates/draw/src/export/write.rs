@@ -43,7 +43,7 @@ pub struct Writer<'s> {
 }
 
 impl Writer<'_> {
-    /// Writes a child of `parent`, from which it inherits the `custom` properties.
+    /// Writes a child of `parent`. The child inherits the custom properties in `custom`.
     pub fn node(&mut self, node: &VNode, parent: &Element<'_>, custom: &Pairs) {
         match node {
             VNode::VTag(tag) => self.tag(tag, parent, custom),
@@ -74,7 +74,8 @@ impl Writer<'_> {
         let outlined = get(&own, PAINT_ORDER).or(get(&attributes, PAINT_ORDER)).is_some();
         attributes.retain(|(name, _)| name != PAINT_ORDER);
         if outlined {
-            // SVG 1.1 paints a text's stroke over its fill, so draw the outline first as a separate element.
+            // SVG 1.1 paints the stroke of text over its fill, so draw the outline first as a separate
+            // element.
             let mut halo = attributes.clone();
             set(&mut halo, "fill", "none".to_owned());
             self.element(tag, &element, &custom, &halo);

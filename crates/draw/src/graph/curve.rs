@@ -1,5 +1,5 @@
-//! Draws arrows as quadratic curves between the edges of two nodes, bent so that opposite arrows don't
-//! overlap.
+//! Draws arrows as quadratic curves between the outlines of two nodes. The curves are bent so that opposite
+//! arrows don't overlap.
 
 use super::ring::{HEIGHT, RingNode};
 use crate::numbers::px;
@@ -7,7 +7,7 @@ use crate::stage::geometry::Point;
 
 /// The gap between a node and an arrow, in px.
 const GAP: f64 = 5.0;
-/// The number of steps in which a curve is sampled.
+/// The number of steps used to sample a curve.
 pub const STEPS: usize = 48;
 
 /// A quadratic Bézier curve, given by its three control points.
@@ -56,7 +56,7 @@ impl Curve {
         format!("M{start}Q{middle} {end}")
     }
 
-    /// Returns the path of an arrowhead at the end of the curve, `long` px in length.
+    /// Returns the path of an arrowhead at the end of the curve. `long` is the arrowhead's length in px.
     pub fn head(&self, long: f64) -> String {
         let (end, ahead) = (self.at(1.0), self.towards(1.0));
         let side = |wide: f64| pair(end - ahead * long + ahead.turned() * (wide * long));

@@ -1,12 +1,12 @@
 //! Places each arrow's label where it covers nothing. A label that doesn't fit is dropped, unless its arrow
-//! is highlighted, in which case it can overlap a line. In a large graph with highlighted arrows, only those
-//! arrows are labelled.
+//! is highlighted, in which case the label may overlap a line. In a large graph with highlighted arrows, only
+//! those arrows are labelled.
 
 use super::Arrow;
 use super::curve::STEPS;
 use super::ring::{HEIGHT, Ring};
 
-/// The width of a regular and of a bold character, in px.
+/// The widths of a regular character and a bold character, in px.
 const LETTER: (f64, f64) = (6.3, 7.0);
 /// In a graph with at most this many nodes, every arrow can have a label.
 const FEW: usize = 6;
@@ -29,7 +29,7 @@ pub struct Label {
     pub lit: bool,
 }
 
-/// A box, given by its centre and half its width and height.
+/// A box, given by its centre, half-width and half-height.
 type Area = (f64, f64, f64, f64);
 
 fn meet(a: Area, b: Area) -> bool {

@@ -9,7 +9,7 @@ const SHOWN: usize = 12;
 pub const HEIGHT: f64 = 26.0;
 /// The width of a character in a node's name, in px.
 const LETTER: f64 = 7.4;
-/// The maximum number of characters shown of a name.
+/// The maximum number of characters shown in a name.
 const LETTERS: usize = 12;
 /// The margin around the ring, in px.
 const MARGIN: f64 = 6.0;
@@ -56,7 +56,7 @@ impl Ring {
             2 => (width / 2.0 - widest / 2.0 - MARGIN, 0.0),
             _ => ((width - widest) / 2.0 - MARGIN, (height - HEIGHT) / 2.0 - MARGIN),
         };
-        // An odd number of nodes puts one at the top, and an even number puts two there, side by side.
+        // With an odd number of nodes, one sits at the top. With an even number, two sit there side by side.
         let turn = std::f64::consts::TAU / count.max(1) as f64;
         let first = -std::f64::consts::FRAC_PI_2 - if count.is_multiple_of(2) { turn / 2.0 } else { 0.0 };
         let seat = |(place, node): (usize, u16)| {

@@ -1,5 +1,6 @@
-//! The space-time diagram of a run from a file. It has the lab's lanes, tints and styles, but draws only what is in the
-//! window, and each pixel only once, so that a frame costs about the same for any length of log.
+//! The space-time diagram of a run loaded from a file. It uses the same lanes, tints and styles as a lab's
+//! diagram, but draws only what is in the window, and each pixel only once, so that a frame costs about the
+//! same however long the log is.
 
 use super::marks;
 use crate::diagram::backdrop::{patterns, playhead, tinted_stretch};
@@ -12,7 +13,7 @@ use netsplit_text::marked;
 use std::ops::Range;
 use yew::prelude::*;
 
-/// The margin at each end of a stretch that is fitted into the window, in px.
+/// The margin left at each end when a stretch is fitted to the window, in px.
 const MARGIN: f64 = 24.0;
 /// The zoom range, in px per µs.
 const ZOOM: (f64, f64) = (1e-13, 10.0);
@@ -58,7 +59,7 @@ impl Stretch {
         if is_inside { self } else { self.moved(at as f64 - f64::midpoint(self.from, self.until)) }
     }
 
-    /// Moves the stretch back to the run if they no longer overlap.
+    /// Moves the stretch back until it touches the run, if the two no longer overlap.
     #[must_use]
     pub fn touching(self, run: &Run) -> Self {
         let (first, last) = run.extent();
@@ -92,7 +93,7 @@ pub struct Geometry {
 }
 
 impl Geometry {
-    /// Lays out a diagram of about the given size. It is taller if the lanes need more room.
+    /// Lays out a diagram of about the given size, making it taller if the lanes need more room.
     pub fn new(run: &Run, stretch: Stretch, hidden: &[u16], (width, height): (f64, f64)) -> Self {
         let shown = run.lanes.len().saturating_sub(hidden.len()).max(1) as f64;
         let gap = within((height - TOP - BOTTOM) / shown, GAP.0, GAP.1);
@@ -132,7 +133,7 @@ pub struct Diagram<'a> {
     pub ringed: &'a [u32],
 }
 
-/// How an event is shown.
+/// Whether and how prominently an event is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Visibility {
     /// The event's lane or topic is switched off.
@@ -189,7 +190,7 @@ impl Diagram<'_> {
 
     fn lane(&self, lane: u16, y: f64) -> Html {
         let (name, Geometry { window, gutter, .. }) = (self.run.lane(lane), self.geometry);
-        // Names such as `kv-node-10` differ at the end.
+        // Keep the end of a long name, because that is where names such as `kv-node-10` differ.
         let end: String = name.chars().skip(name.chars().count().saturating_sub(4)).collect();
         let shown = if name.chars().count() > NAME_MAX {
             shortened(name, NAME_MAX - 4).into_owned() + &end
@@ -229,8 +230,8 @@ impl Diagram<'_> {
         })
     }
 
-    /// Returns the x ranges in the window over which `key` of a lane's state is constant. If it changes
-    /// several times within a pixel, only the last change counts.
+    /// Returns the x ranges in the window over which `key` has a constant value for a lane's state. If the
+    /// value changes several times within a pixel, only the last change counts.
     fn stretches<K: PartialEq>(&self, lane: u16, key: impl Fn(&NodeState) -> K) -> Vec<(f64, f64, K)> {
         let (geometry, changes) = (self.geometry, &self.run.states[usize::from(lane)]);
         let end = geometry.x(self.run.extent().1).min(geometry.window.width);

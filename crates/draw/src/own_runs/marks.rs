@@ -12,11 +12,12 @@ use netsplit_sim::{Causality, SortedMap};
 use std::fmt::Write;
 use yew::prelude::*;
 
-/// More arrows than this in the window would be a grey wall, so none is drawn.
+/// If the window holds more arrows than this, none are drawn, because they would merge into a grey wall.
 const ARROWS_MAX: usize = 1_200;
-/// With more events than this in the window, they are drawn as thin strokes.
+/// If the window holds more events than this, they are drawn as thin strokes.
 const DOTS_MAX: usize = 1_500;
-/// The horizontal offset of the loose end of a message whose other end isn't in the log, in px.
+/// The horizontal offset of a message's loose end, in px. It applies when only one end of the message is in
+/// the log.
 const LEAN: f64 = 7.0;
 /// The approximate width of a character in a bar's label, in px.
 const LETTER: f64 = 6.6;

@@ -5,8 +5,8 @@ mod marks;
 pub mod stage;
 pub mod waterfall;
 
-/// Returns the CSS class that gives a topic its colour and shape. The classes repeat, so a topic's name is
-/// always shown too.
+/// Returns the CSS class that gives a topic its colour and shape. Several topics can share a class, so a
+/// topic's name is always shown too.
 pub fn topic_class(topic: Option<u16>) -> &'static str {
     const CLASSES: [&str; 12] = [
         "topic-0",

@@ -1,4 +1,4 @@
-//! Draws the nodes of a run loaded from a file on a lab's stage, as they were just after a given event.
+//! Draws the stage for a run loaded from a file, showing the nodes as they were just after a given event.
 
 use crate::numbers::translate;
 use crate::stage::figure::node;
@@ -17,7 +17,7 @@ pub const NODES_MAX: usize = 16;
 /// The number of upcoming arrivals to scan for messages in flight.
 const LOOK_AHEAD: usize = 2_000;
 
-/// Returns whether a run can be shown on a stage, which requires few enough nodes and no spans.
+/// Returns whether a run can be shown on a stage: its nodes must fit, and it must have no spans.
 pub fn has_stage(run: &Run) -> bool {
     run.spans.is_empty() && (1..=NODES_MAX).contains(&run.nodes().len())
 }

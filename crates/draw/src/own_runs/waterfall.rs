@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 /// The maximum number of spans shown for one trace.
 const BARS_MAX: usize = 300;
-/// Deeper spans aren't indented further.
+/// The deepest level of indentation. Spans nested more deeply aren't indented any further.
 const LEVEL_MAX: u32 = 6;
 
 /// Builds the waterfall for the trace of `event`, highlighting that event's span, and returns it with the

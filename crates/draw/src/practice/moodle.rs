@@ -10,7 +10,7 @@ use netsplit_text::t;
 use yew::html;
 
 /// The Moodle weight of half a point. Weights only set the proportions within a question and must be
-/// integers; 12 divides evenly among up to four fields.
+/// integers, and 12 can be split evenly among up to four fields.
 const WEIGHT: u32 = 12;
 
 /// Renders an exam as a file for Moodle's question bank.
@@ -18,7 +18,7 @@ pub fn moodle(exam: &Exam) -> String {
     let mut out = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<quiz>\n".to_owned();
     for (index, first) in exam.variants.first().into_iter().flatten().enumerate() {
         let name = format!("{} ({})", problem_name(index, first), Points::total(&first.points));
-        // Decided for all variants together, because the kind of field must not hint at the answer.
+        // This is decided for all variants at once, because the kind of field must not hint at the answer.
         let is_unique = |part: usize| {
             exam.variants.iter().all(|problems| problems[index].exercise.parts[part].accepted.len() == 1)
         };
@@ -72,8 +72,8 @@ fn paragraph(text: &str) -> String {
     format!("<p>{}</p>", escaped(text))
 }
 
-/// Renders the answer field for a part. Moodle's tick boxes and number fields can't accept more than one
-/// correct combination, so such answers are typed as a list.
+/// Renders the answer field for a part. Moodle's tick boxes and number fields accept only one correct
+/// combination, so if there are several, the answer is typed as a list.
 fn field(part: &Part, level: Level, is_unique: bool, weight: u32) -> String {
     let Part { form, accepted, .. } = part;
     let choices = |options: Vec<String>, right: &[u32]| {
@@ -132,7 +132,7 @@ fn cloze(weight: u32, kind: &str, answers: impl IntoIterator<Item = String>) -> 
     format!("<p>{{{weight}:{kind}:{}}}</p>", answers.into_iter().collect::<Vec<_>>().join("~"))
 }
 
-/// Renders a text field that accepts any of `lists`, separated by commas, spaces or both.
+/// Renders a text field that accepts any of `lists`, with the items separated by commas, spaces or both.
 fn typed(weight: u32, lists: impl Iterator<Item = Vec<String>>) -> String {
     let mut answers: Vec<String> =
         lists.flat_map(|list| [",", ", ", " "].map(|comma| format!("={}", list.join(comma)))).collect();

@@ -71,8 +71,8 @@ pub fn instruction(form: &Form, level: Level) -> Option<&'static str> {
     }
 }
 
-/// Returns the labels of the tick boxes. Choosing nothing has its own box, to distinguish it from a missing
-/// answer.
+/// Returns the labels of the tick boxes. There is a separate box for choosing none of the options, to
+/// distinguish that answer from a missing one.
 pub fn boxes(form: &Form, level: Level) -> Vec<String> {
     match form {
         Form::Many(options) if level.allows_none() => {

@@ -22,8 +22,8 @@ pub struct Anchor {
 }
 
 impl Anchor {
-    /// Returns the nearest position at which a bar of this size covers nothing. If there is none, returns the
-    /// position next to the anchor that covers the least.
+    /// Returns the nearest position at which a bar of this size doesn't cover anything. If there is none,
+    /// returns the position next to the anchor where the bar covers the smallest area.
     pub fn place(&self, width: f64, height: f64) -> Rect {
         let near = self.near(width, height);
         let best = near.into_iter().min_by(|a, b| self.cost(a).total_cmp(&self.cost(b)));
@@ -88,7 +88,7 @@ mod tests {
     /// The sizes of a node's action bar, collapsed and expanded, in px.
     const BARS: [(f64, f64); 2] = [(270.0, 42.0), (344.0, 110.0)];
 
-    /// Lays out a lab's stage at `size`, and returns the obstacles, each node's centre and radius, and the
+    /// Lays out a lab's stage at `size`. Returns the obstacles, the centre and radius of each node, and the
     /// area available for a bar.
     fn stage(player: &Player, size: (f64, f64)) -> (Vec<Rect>, Vec<(Point, f64)>, Rect) {
         let frame = player.frame();

@@ -27,11 +27,11 @@ pub struct DrawnCut {
 const STEP: f64 = 4.0;
 /// A stroke shorter than this counts as a click.
 const SHORTEST: f64 = 24.0;
-/// The bounds on the gap between the ends of a closed loop. Within these bounds, a stroke may miss its start
-/// by a tenth of its length.
+/// The lower and upper bounds on how far a stroke may end from its start and still count as a closed loop.
+/// Within these bounds, the tolerance is a tenth of the stroke's length.
 const CLOSING: (f64, f64) = (36.0, 90.0);
-/// The length over which the direction of a stroke's end is measured, because the last few pixels are mostly
-/// jitter.
+/// The distance over which the direction at each end of a stroke is measured. The last few pixels alone are
+/// mostly jitter.
 const TAIL: f64 = 24.0;
 
 impl Stroke {
@@ -98,8 +98,8 @@ fn reach((width, height): (f64, f64)) -> f64 {
     3.0 * (width + height)
 }
 
-/// Closes a line whose ends lie far outside the stage into a polygon, by adding an arc around the stage from
-/// its end to its start.
+/// Turns a line whose ends lie far outside the stage into a polygon, by joining its end to its start with an
+/// arc around the stage.
 fn around_outside(line: &[Point], size: (f64, f64)) -> Vec<Point> {
     let middle = Point::new(size.0 / 2.0, size.1 / 2.0);
     let angle = |point: &Point| libm::atan2(point.y - middle.y, point.x - middle.x);

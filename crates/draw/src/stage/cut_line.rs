@@ -29,7 +29,8 @@ pub const PILL: (f64, f64) = (104.0, 26.0);
 const GRID: f64 = 14.0;
 /// How far the grid extends beyond the stage.
 const BEYOND: f64 = 2.0 * GRID;
-/// The zigzag that makes the line look torn: the distance between corners and their sideways offset, in px.
+/// The dimensions of the zigzag that makes the line look torn, in px: the distance between corners, and each
+/// corner's sideways offset.
 const TOOTH: (f64, f64) = (32.0, 5.5);
 /// The finer zigzag for a loop around a single node.
 const SMALL_TOOTH: (f64, f64) = (10.0, 2.0);
@@ -166,7 +167,7 @@ fn between(sides: &[Vec<Point>], one_way: bool, size: (f64, f64)) -> Vec<Vec<Poi
     let mut lines = Vec::new();
     for (i, one) in sides.iter().enumerate() {
         for (j, other) in sides.iter().enumerate().skip(i + 1) {
-            // A third side might lie between these two in places.
+            // In places, a third side might lie between these two.
             let thirds = || sides.iter().enumerate().filter(|(k, _)| *k != i && *k != j);
             let nearest = |at: &Point| {
                 thirds().all(|(_, third)| pull(third, *at) <= pull(one, *at).max(pull(other, *at)))
@@ -297,13 +298,13 @@ fn torn(line: &[Point]) -> Vec<Point> {
 /// The height reserved for the page's controls in the bottom corners of the stage, in px.
 const CORNER: f64 = 64.0;
 
-/// The distances below a loop at which to try its button, in px, best first. Several are needed because a
-/// node's text might be in the way.
+/// The distances below a loop at which to try placing its button, in px, best first. Several are needed
+/// because a node's text might be in the way.
 const BELOW: [f64; 4] = [22.0, 4.0, 44.0, 66.0];
 
-/// Places a cut's button: as low on the line as obstacles allow, or below or beside a loop, avoiding the
-/// page's corners if possible. If every position is obstructed, the button covers as little as possible, and
-/// covers text in preference to a node.
+/// Places a cut's button as low on the line as obstacles allow or, for a loop, below or beside it. The page's
+/// corners are avoided if possible. If every position is obstructed, the button covers as little as possible,
+/// and covers text rather than a node.
 fn pill(lines: &[Vec<Point>], layout: &Layout, taken: &[Rect]) -> Rect {
     let [above, all] = [layout.floor.max(CORNER), layout.floor].map(|floor| places(lines, layout, floor));
     let discs: Vec<Rect> =
@@ -333,7 +334,7 @@ fn places(lines: &[Vec<Point>], layout: &Layout, floor: f64) -> Vec<Rect> {
     let along: Vec<Rect> = lines.iter().flatten().map(|at| place(*at)).collect();
     let low_first = sorted_indices(along.iter().map(|place| !float_sort_key(place.at.y)));
     let along = low_first.into_iter().map(|i| along[i]);
-    // The line around a node at the edge of the stage isn't closed, but stays close to the node, so try
+    // The line around a node at the edge of the stage stays close to the node without forming a loop, so try
     // positions around open lines too.
     loops.into_iter().flat_map(around).chain(along).chain(open.into_iter().flat_map(around)).collect()
 }
@@ -378,7 +379,7 @@ mod tests {
         Cut { id: 1, sides: sides.iter().map(side).collect(), one_way }
     }
 
-    /// However the nodes are divided, the line crosses every link between the sides.
+    /// The line crosses every link between the sides, no matter how the nodes are divided.
     #[test]
     fn the_line_lies_between_the_sides() {
         for size in [(876.0, 566.0), (390.0, 520.0)] {

@@ -4,7 +4,7 @@ use super::geometry::Point;
 use super::layout::Layout;
 use netsplit_sim::{DeliveryStatus, LossReason, MessageRecord, Micros, NodeId};
 
-/// How far messages keep to the right of their link, so that a request and its reply pass each other.
+/// How far to the right of their link messages travel, so that a request and its reply pass each other.
 const KEEP_RIGHT: f64 = 4.0;
 /// The sideways offset of a duplicate from the original message.
 const COPY: f64 = 9.0;

@@ -1,4 +1,4 @@
-//! The messages in flight at an instant, and the traffic on links whose messages are too fast to follow.
+//! The messages in flight at a given instant, and the traffic on links whose messages are too fast to follow.
 
 use super::cut_line::CutLine;
 use super::flight::{MessageDot, is_quick, is_shown, lane, message_dot};
@@ -96,7 +96,8 @@ pub fn flights(
     shown
 }
 
-/// Returns the fraction of its path at which a message meets the first cut that blocks it.
+/// Returns how far along its path a message meets the first cut that blocks it, as a fraction of the path's
+/// length.
 fn met(cuts: &[Cut], cut_lines: &[CutLine], name: MessageId, (from, to): (Point, Point)) -> Option<f64> {
     let stops = cuts.iter().zip(cut_lines).filter(|(cut, _)| cut.blocks(name.from, name.to));
     stops.filter_map(|(_, cut_line)| cut_line.crossing(from, to)).min_by(f64::total_cmp)

@@ -39,8 +39,8 @@ pub fn text_width(text: &str, unit: f64) -> f64 {
 /// The height of a line of small text.
 pub const TEXT_HEIGHT: f64 = 15.0;
 
-/// Places labels in rank order, up to the limit, skipping any that don't fit. Only the label of a selected or
-/// hovered message can cover a `shy` area, and only as a last resort.
+/// Places up to `LABELS_MAX` labels in rank order, skipping any that don't fit. Only the label of a selected
+/// or hovered message can cover a `shy` area, and only as a last resort.
 pub fn place(
     wanted: &[WantedLabel],
     obstacles: &[Rect],

@@ -58,7 +58,7 @@ pub fn links(
     }
     row(&frame).windows(2).for_each(|pair| link(pair[0], pair[1]));
     // In a partition found by the search, two cut lines can lie between a client and the nodes on its side,
-    // so draw those links explicitly.
+    // so explicitly draw the links between the client and those nodes.
     if player.lab().program().is_some() && !frame.cuts.is_empty() {
         for client in frame.nodes.iter().filter(|node| node.place == StagePosition::Side) {
             let reachable = ring.iter().filter(|node| !is_link_cut(&frame.cuts, client.id, **node));
@@ -82,7 +82,7 @@ pub fn links(
     pairs.into_iter().map(|(pair, ())| look(pair)).collect()
 }
 
-/// Returns the links that carry a non-routine message, lower ID first.
+/// Returns the links that carry a non-routine message, each as a pair of endpoints with the lower ID first.
 fn notable_links(player: &Player) -> Vec<(NodeId, NodeId)> {
     let notable = player.messages_in_flight(0).into_iter().filter(|(_, message)| !message.style.routine);
     notable
@@ -92,7 +92,7 @@ fn notable_links(player: &Player) -> Vec<(NodeId, NodeId)> {
 }
 
 /// Returns the nodes in order if they form a row, with one node per column. If any column has several nodes,
-/// they form tiers with no single neighbour, and the result is empty.
+/// the result is empty, because nodes arranged in tiers have no unique neighbour.
 fn row(frame: &Frame) -> Vec<NodeId> {
     let column =
         |place: StagePosition| if let StagePosition::Column(column) = place { Some(column) } else { None };
@@ -215,7 +215,7 @@ pub struct PillsProps {
     pub on_heal: Callback<CutId>,
 }
 
-/// Draws the buttons that heal cuts, which belong on top of everything else.
+/// Draws the buttons that heal cuts. They must be layered on top of everything else.
 pub fn pills(props: &PillsProps) -> Html {
     let pill = |(cut, cut_line): (&Cut, &CutLine)| {
         let id = cut.id;

@@ -81,8 +81,8 @@ pub enum Words {
     /// Shows everything, and reserves space for cells before the first cell appears.
     #[default]
     All,
-    /// Shows the contents of the latest cells as text, because `ticket←Ann` means more than `1` to a reader
-    /// who has never heard of a log.
+    /// Shows the contents of the latest cells as text, because a reader who has never heard of a log will
+    /// understand `ticket←Ann` better than `1`.
     Told,
     /// Shows everything except cells.
     NoCells,
@@ -148,7 +148,8 @@ impl NodeLook {
     pub fn on_stage(node: &NodeFrame, player: &Player, light: &Highlights) -> Self {
         let mut look = NodeLook::of(node, player.node_names());
         look.label = player.node_label(node.id).map(str::to_owned);
-        // A lesson doesn't list the replies to clients, and the reader might have missed the reply in flight.
+        // Show a client's last reply as its caption, because a lesson doesn't list replies and the reader
+        // might have missed the message in flight.
         let in_lesson = matches!(light.words, Words::Told | Words::NoCells);
         if in_lesson && look.caption.is_none() && look.badges.is_empty() {
             look.caption = last_reply(node.id, player);
@@ -194,7 +195,7 @@ impl NodeLook {
     }
 }
 
-/// The number of recent operations that are searched for a client's latest operation.
+/// The number of recent operations to search when looking for a client's latest one.
 const RECENT: usize = 64;
 
 /// Describes the outcome of a client's latest operation, if the operation has finished.
@@ -277,7 +278,7 @@ pub fn hue(epoch: u64) -> &'static str {
 }
 
 /// Builds the layout request for a frame. Space for cells and badges is reserved in advance, so that nothing
-/// moves when the first one appears.
+/// moves when they first appear.
 pub fn plan(frame: &Frame, size: (f64, f64), big: bool, insets: (f64, f64), shown: Words) -> LayoutRequest {
     let seat = |node: &NodeFrame| {
         let cells = frame.nodes.iter().any(|other| other.kind == node.kind && has_cells(&other.view));
@@ -367,7 +368,8 @@ pub fn captions(
     // Start from the last node, because clients sit in the corners and have the fewest options.
     let mut order: Vec<usize> = (0..looks.len().min(layout.spots.len())).rev().collect();
     let placed = captions_in(&order, layout, looks, tags, hint);
-    // A name given by a lesson must be visible, so if any didn't fit, retry with those nodes first.
+    // Names given by a lesson must be visible, so if any of them didn't fit, try again with their nodes
+    // first.
     let is_nameless = |place: &usize| placed[*place].is_none() && looks[*place].label.is_some();
     if !order.iter().any(is_nameless) {
         return placed;
@@ -406,8 +408,8 @@ fn captions_in(
     placed
 }
 
-/// Returns the candidate positions for a caption: the default, shifted left or right, one line further out,
-/// and on the opposite side of the node.
+/// Returns the candidate positions for a caption: the default position, the same shifted left or right, one
+/// line further out, and the opposite side of the node.
 fn caption_places(base: Rect, spot: &Spot, layout: &Layout) -> [Rect; 5] {
     let shifted =
         |x: f64, y: f64| Rect { at: base.at + Point::new(x, y), ..base }.pushed_inside(layout.size, 4.0);

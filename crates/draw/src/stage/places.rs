@@ -5,8 +5,8 @@ use netsplit_sim::{StagePosition, float_sort_key, sorted_indices};
 
 /// The number of straight segments used to measure an ellipse.
 const STEPS: usize = 360;
-/// The most nodes that a column holds in a straight line. Longer columns are curved, so that messages between
-/// the outer nodes don't pass over the inner ones.
+/// The maximum number of nodes in a straight column. Longer columns are curved, so that messages between the
+/// outer nodes don't pass over the inner ones.
 const LINE_MAX: usize = 2;
 
 /// The minimum gap between two nodes that leaves room for an arrow, as a fraction of the hash ring.
@@ -32,8 +32,8 @@ pub fn places(seats: &[StagePosition], frame: &Rect, rim: f64, stagger: bool, ta
 }
 
 /// Maps positions on a hash ring to fractions of the ellipse's length. The mapping is the identity unless
-/// hashing has put two nodes too close together to draw. In that case the gaps are evened out just enough,
-/// preserving the order of nodes and keys.
+/// hashing has put two nodes too close together to draw. In that case, the gaps are evened out just enough to
+/// separate them, preserving the order of nodes and keys.
 pub struct RingScale {
     /// Each node's ring position and its fraction of the ellipse, sorted by position.
     nodes: Vec<(f64, f64)>,

@@ -40,8 +40,8 @@ impl NodeRequest {
         self.cells || self.badges
     }
 
-    /// Returns whether the node's cells and badges go on its left. They face away from the centre or, in a
-    /// tiered layout, go on the left only for the first tier.
+    /// Returns whether the node's cells and badges go on its left. Normally they go on the side away from the
+    /// centre. In a tiered layout, they go on the left only for the first tier.
     fn leans_left(self, at: Point, middle: Point) -> bool {
         match self.place {
             StagePosition::Column(tier) => tier == 0,
@@ -132,8 +132,8 @@ impl LayoutRequest {
         let cells = ring < MANY && self.size.0 >= NARROW;
         let modes = [
             (CellDisplay::Cells, 22.0),
-            // With many nodes, summaries beside the nodes narrow the ellipse, and summaries above and below
-            // flatten it.
+            // With many nodes, summaries make the ellipse narrower if they go beside the nodes, and flatter
+            // if they go above and below.
             (CellDisplay::Summary, if ring < MANY { 18.0 } else { largest * 0.8 }),
             (CellDisplay::Summary, 18.0),
             (CellDisplay::Hidden, 7.0),
@@ -244,8 +244,8 @@ impl LayoutRequest {
         };
         let beside = if any_badges && !narrow { cells.max(GAP + BADGE * unit) } else { cells };
         let last = self.last_tier();
-        // The height of the text above the topmost or below the bottommost nodes. When tiers are laid out as
-        // rows, only the outer tier's nodes count.
+        // The height of the text above the topmost nodes or below the bottommost ones. When tiers are laid
+        // out as rows, only the outer tier's nodes count.
         let outwards = |tier: Option<u8>| {
             let tier = tier.filter(|_| width < height).map(StagePosition::Column);
             let any = |has: fn(&NodeRequest) -> bool| {
@@ -281,7 +281,7 @@ impl LayoutRequest {
         let key = if ends_there && width >= NARROW.max(height) && height >= LOW { KEY } else { 0.0 };
         let bottom = under + halo + caption + outwards(last) + row + key;
         let (across, down) = ((width - left - right).max(0.0), (height - top - bottom).max(0.0));
-        // A large ellipse more than twice as long as wide looks like a mistake.
+        // A large ellipse that is more than twice as long as it is wide looks like a mistake.
         let (across, down) = if last.is_some() {
             (across, down)
         } else {
@@ -355,8 +355,8 @@ impl LayoutRequest {
         Some(Rect::new(x, at.y - height / 2.0, width, height))
     }
 
-    /// Returns the area for a node's badges: beside the node, under any cells. If space is tight, the badges
-    /// go above or below the node, beyond its cell summary.
+    /// Returns the area for a node's badges, which is normally beside the node and under any cells. If space
+    /// is tight, the badges go above or below the node, beyond its cell summary.
     fn badges(
         &self,
         (at, left): (Point, bool),
@@ -384,7 +384,8 @@ impl LayoutRequest {
     }
 }
 
-/// Returns whether a node's text goes above it. Text faces away from the centre, where the links are.
+/// Returns whether a node's text goes above it. Text goes on the side away from the centre, to stay clear of
+/// the links.
 fn is_upper(at: Point, middle: Point) -> bool {
     at.y <= middle.y + 1.0
 }
@@ -418,7 +419,7 @@ mod tests {
         for size in sizes {
             for servers in 1..=31 {
                 for clients in [0, 1, 2, 8] {
-                    // This many nodes can't be distinguished on the smallest stage.
+                    // The smallest stage can't show this many nodes distinctly.
                     if size.0 < 350.0 && servers + clients > 22 {
                         continue;
                     }

@@ -14,7 +14,7 @@ pub type Ring = (Vec<NodeId>, String);
 /// The padding between a ring and its nodes, and the extra padding for each subsequent ring, in px.
 const OFF: (f64, f64) = (8.0, 5.0);
 
-/// Draws the rings, which belong beneath everything else.
+/// Draws the rings, which must be layered beneath everything else.
 pub fn rings(rings: &[Ring], layout: &Layout) -> Html {
     html! { <g class="rings">{ for rings.iter().enumerate().map(|(i, (nodes, word))| ring(i, nodes, word, layout)) }</g> }
 }
@@ -38,8 +38,8 @@ fn ring(i: usize, nodes: &[NodeId], word: &str, layout: &Layout) -> Html {
     }
 }
 
-/// Returns the position of a ring's label: outside the ring, away from the centre of the stage, or on the
-/// ring if a node would cover the label there.
+/// Returns the position of a ring's label. The label goes outside the ring, on the side away from the centre
+/// of the stage. If a node would cover it there, it goes on the ring instead.
 fn word_at(points: &[Point], rim: f64, word: &str, layout: &Layout) -> Point {
     let sum = points.iter().fold(Point::new(0.0, 0.0), |sum, point| sum + *point);
     let middle = sum * (1.0 / points.len() as f64);

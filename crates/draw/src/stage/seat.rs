@@ -68,7 +68,7 @@ fn lines(look: &NodeLook, radius: f64, unit: f64) -> Lines {
     let dated = look.glyph.epoch.is_some() && radius >= 17.0 * unit.min(1.3);
     let roomy = radius >= 24.0;
     let scale = radius / 32.0;
-    // A small node can wear a crown or a hand on its rim, but a tick or a star would merge with the rim.
+    // A small node has room for a crown or a hand on its rim, but a tick or a star would blend into the rim.
     let is_worn = matches!(look.glyph.shape, GlyphShape::Crown | GlyphShape::Hand);
     let inside = roomy || !(is_worn || dated);
     let (name, epoch) = match (dated, signed && inside) {

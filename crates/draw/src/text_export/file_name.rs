@@ -2,8 +2,8 @@
 
 use netsplit_core::player::Player;
 
-/// Returns the file stem for an export of the instant shown, made of the lab, the scene or seed, and the
-/// time.
+/// Returns the file stem for an export of the instant shown. The stem consists of the lab, the scene or seed,
+/// and the time.
 pub fn stem(player: &Player) -> String {
     let setup = &player.current_branch().setup;
     let run = setup.scene.map_or_else(|| format!("seed{}", setup.seed), str::to_owned);

@@ -12,7 +12,8 @@ use netsplit_core::player::{Player, stop_slicing};
 use netsplit_core::scenario::{Scenario, ScenarioError};
 use netsplit_sim::When;
 
-/// Replays a scenario from its start to its instant, keeping every detail, and returns the player.
+/// Replays a scenario from its start to the instant that it specifies, keeping every detail, and returns the
+/// player.
 ///
 /// # Errors
 /// Fails if the scenario is invalid for its lab.
@@ -25,8 +26,8 @@ pub fn play_scenario(scenario: &Scenario) -> Result<Player, ScenarioError> {
     Ok(player)
 }
 
-/// Records the run again up to the instant shown if the player has pruned any of it. Returns `None`
-/// otherwise.
+/// If the player has pruned any of the run, records the run again up to the instant shown. Otherwise, returns
+/// `None`.
 pub fn again(player: &Player) -> Option<Player> {
     let forgotten = player.trace().events.first_kept_index() > 0;
     forgotten.then(|| play_scenario(&player.to_scenario()).expect("what is played can be played again"))

@@ -7,7 +7,8 @@ use netsplit_sim::{Context, Micros, NodeId, Protocol, narrate};
 use serde::Serialize;
 use std::borrow::BorrowMut;
 
-/// A client that is turned away without a leader hint retries after its timeout divided by this value.
+/// A client that is turned away without a leader hint waits for its timeout divided by this value, then tries
+/// again.
 const HASTE: Micros = 5;
 
 /// The server that a client tries first: the last server to reply or to be named as the leader.
@@ -23,7 +24,7 @@ pub enum Answer {
     NotLeader(Option<NodeId>),
 }
 
-/// Narrates and returns the reply of a server that isn't the leader.
+/// Returns the reply of a server that isn't the leader, and narrates it.
 pub fn not_leader<P: Protocol>(client: NodeId, leader: Option<NodeId>, cx: &mut Context<P>) -> Answer {
     match leader {
         Some(leader) => narrate!(cx, REDIRECTS, client, leader),

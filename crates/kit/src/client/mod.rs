@@ -1,6 +1,6 @@
 //! The client shared by the labs. It sends one request at a time, waits for the reply, retries on timeout,
-//! and records each operation in the history. A protocol customises it, including the messages it sends,
-//! through [`ClientBehaviour`].
+//! and records each operation in the history. A protocol implements [`ClientBehaviour`] to customise the
+//! client and the messages that it sends.
 
 mod leader;
 mod pace;
@@ -75,7 +75,7 @@ pub trait ClientBehaviour: Protocol {
     }
     /// Called just before a new request is sent.
     fn on_begin(_client: &mut Client<Self>, _cx: &mut Context<Self>) {}
-    /// Narrates that the client is sending its request to `to`.
+    /// Adds a story line saying that the client is sending its request to `to`.
     fn tell(client: &Client<Self>, to: NodeId, cx: &mut Context<Self>) {
         client.tell_whom(to, cx);
     }
@@ -85,7 +85,7 @@ pub trait ClientBehaviour: Protocol {
     }
 }
 
-/// Parses a client command into its target server (n1, n2, …), if it names one, and its operation.
+/// Parses a client command into its operation and, if the command names one, its target server (n1, n2, …).
 ///
 /// # Errors
 /// Fails if the server, key or value is invalid.
@@ -193,7 +193,7 @@ impl<P: ClientBehaviour> Client<P> {
         }
     }
 
-    /// Narrates that the client is sending its request to `to`, and why.
+    /// Adds a story line saying that the client is sending its request to `to`, and why.
     pub fn tell_whom(&self, to: NodeId, cx: &mut Context<P>) {
         let Some(request) = self.requests.outstanding() else { return };
         let op = &request.what.op;
@@ -221,7 +221,8 @@ impl<P: ClientBehaviour> Client<P> {
         Some(done.what)
     }
 
-    /// Handles a successful reply: completes and narrates the outstanding request, then sends the next.
+    /// Handles a successful reply: completes the outstanding request, narrates the result and sends the next
+    /// request.
     pub fn on_done(&mut self, from: NodeId, response: &Response, cx: &mut Context<P>) {
         let Some(done) = self.finish(Outcome::Ok(response.as_deref().map(str::to_owned)), cx) else { return };
         if done.op.value.is_some() {

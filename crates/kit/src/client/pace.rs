@@ -6,7 +6,7 @@ use netsplit_sim::{Context, Micros, Probability, Protocol};
 const LOOK: Micros = 1_000_000;
 
 /// Returns the mean wake-up interval in µs and the probability of sending on each wake-up. Together they
-/// produce `rate` (in hundredths of a request per second), which may change at any time.
+/// yield a request rate of `rate`, which is in hundredths of a request per second and may change at any time.
 pub fn wake_schedule(rate: u64) -> (Micros, Probability) {
     let mean = 100_000_000_u64.checked_div(rate).unwrap_or(Micros::MAX);
     let wait = mean.clamp(1, LOOK);

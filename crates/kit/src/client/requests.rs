@@ -17,7 +17,7 @@ pub struct Outstanding<T> {
 /// The maximum length of the queue. New requests are dropped while the queue is full.
 const QUEUED_MAX: usize = 10_000;
 
-/// A client's requests: at most one is outstanding.
+/// A client's requests, of which at most one is outstanding.
 #[derive(Clone, Debug, Serialize)]
 #[serde(bound = "T: Serialize + Clone")]
 pub struct Requests<T> {
@@ -26,8 +26,8 @@ pub struct Requests<T> {
     queue: Queue<T>,
 }
 
-/// A FIFO queue that is cheap to clone, because it grows long at high request rates and worlds are cloned
-/// often.
+/// A FIFO queue that is cheap to clone. This matters because the queue grows long at high request rates, and
+/// worlds are cloned often.
 #[derive(Clone, Debug)]
 struct Queue<T> {
     all: SharedVec<T>,

@@ -1,4 +1,4 @@
-//! Display of clients and their messages in leader-based protocols.
+//! How clients and their messages are displayed in leader-based protocols.
 
 use super::{Answer, Client, ClientBehaviour, KnownLeader};
 use crate::kv::{Op, RequestId};

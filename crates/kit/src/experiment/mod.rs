@@ -1,9 +1,9 @@
-//! Experiments, which run a lab many times while varying one parameter and compare the results with published
-//! figures.
+//! Experiments, which run a lab many times while varying one parameter, and compare the results with
+//! published figures.
 //!
-//! An experiment consists of a parameter table ([`netsplit_sim::config!`]) and a [`Trial`], which is a single
-//! run of the lab's own world that produces one or more numbers. Everything else, from the command-line
-//! options to the chart, is derived from these two.
+//! An experiment consists of a parameter table ([`netsplit_sim::config!`]) and a [`Trial`]. A trial is a
+//! single run of the lab's own world, and produces one or more numbers. Everything else, from the
+//! command-line options to the chart, is derived from these two parts.
 
 mod plan;
 mod possibility;
@@ -31,10 +31,11 @@ pub enum Sample {
     Ways(u32),
 }
 
-/// Runs all events at the next due time and returns that time, or `None` if nothing is due by `limit`.
+/// Runs all the events that are due next and returns their time, or `None` if nothing is due by `limit`.
 ///
-/// A trial that waits for a condition uses this to step from instant to instant. Running to an event count
-/// wouldn't work, because such a run stops just before the following event and so reports that event's time.
+/// A trial that waits for a condition uses this to step from instant to instant. Running up to a given event
+/// count wouldn't work, because such a run stops just before the following event and so reports that event's
+/// time.
 pub fn advance(world: &mut dyn Sim, limit: Micros, trace: Option<&mut Trace>) -> Option<Micros> {
     let due = world.next_event_time().filter(|due| *due <= limit)?;
     world.run(When::after_all_events_at(due), trace);
@@ -45,7 +46,7 @@ pub fn advance(world: &mut dyn Sim, limit: Micros, trace: Option<&mut Trace>) ->
 pub const MESSAGES: &[Measure] =
     &[Measure { key: "messages", label: msg!("Messages"), kind: Kind::Numbers(msg!("messages")) }];
 
-/// Counts the messages sent by time `end`, when the only input is `first`, applied at the start.
+/// Counts the messages sent up to time `end`. The only input is `first`, which is applied at the start.
 pub fn messages(world: &mut dyn Sim, first: Option<&Input>, end: Micros) -> Vec<Sample> {
     let mut trace = Trace::default();
     world.run(When::after_all_events_at(0), Some(&mut trace));
@@ -126,12 +127,12 @@ pub struct About {
     pub about: &'static str,
     /// The publication that the results are compared with.
     pub source: &'static str,
-    /// The measures, most important first. Either all of them are of [`Kind::Ways`] or none is.
+    /// The measures, most important first. Either all of them have the kind [`Kind::Ways`] or none does.
     pub measures: &'static [Measure],
     /// The key of the parameter that the experiment varies.
     pub axis: &'static str,
-    /// A heading for the points when they represent more than a value of the axis parameter, such as a range
-    /// of timeouts.
+    /// A heading for the points, used when each point represents more than just a value of the axis
+    /// parameter, such as a range of timeouts.
     pub heading: Option<&'static str>,
     /// The default values of the axis parameter, in ascending order.
     pub points: &'static [i64],

@@ -175,8 +175,9 @@ impl Plan {
         self.measures().iter().any(|measure| matches!(measure.kind, Kind::Ways(_)))
     }
 
-    /// Runs trial `number`, which must be less than [`Plan::total`], and returns its point's index and its
-    /// samples. Trials cycle through the points, and the n-th trial has the same seed at every point.
+    /// Runs trial `number`, which must be less than [`Plan::total`], and returns the index of the trial's
+    /// point along with its samples. Trials cycle through the points, and the n-th trial has the same seed at
+    /// every point.
     pub fn run(&self, number: u64) -> (usize, Vec<Sample>) {
         let points = self.points.len() as u64;
         let (place, nth) = ((number % points) as usize, number / points);

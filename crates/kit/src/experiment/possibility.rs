@@ -15,7 +15,7 @@ pub enum Possibility {
 }
 
 impl Possibility {
-    /// Classifies an event of which `seen` out of `ways` variants have been observed.
+    /// Classifies an event that has `ways` variants, of which `seen` have been observed.
     pub fn of(seen: u32, ways: u32) -> Self {
         match seen {
             0 => Possibility::No,

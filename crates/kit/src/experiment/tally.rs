@@ -1,5 +1,5 @@
 //! Statistics over trials: counts, means, quantiles and confidence intervals. The order of the trials doesn't
-//! matter, so they can run anywhere and be merged afterwards.
+//! matter, so they can run anywhere and their results can be merged afterwards.
 
 use super::{Kind, Possibility, Sample};
 use netsplit_sim::sorted_indices;
@@ -21,8 +21,8 @@ pub struct Interval {
 pub struct Tally {
     /// The number of trials.
     pub count: u64,
-    /// The number of trials in which the event happened. For durations, it must have happened before the
-    /// trial gave up.
+    /// The number of trials in which the event happened. For durations, an event counts only if it happened
+    /// before the trial gave up.
     pub happened: u64,
     /// A bit set of the event's variants observed in any trial.
     seen: u32,
@@ -119,8 +119,8 @@ impl Tally {
         ordered.get(rank as usize - 1).map(|value| *value as f64 / self.scale)
     }
 
-    /// Returns the cumulative distribution as pairs of a value and a proportion of all trials, in at most
-    /// `steps` steps of roughly equal height.
+    /// Returns the cumulative distribution in at most `steps` steps of roughly equal height. Each step pairs
+    /// a value with a proportion of all trials.
     pub fn steps(&self, steps: usize) -> Vec<(f64, f64)> {
         let ordered = &self.values[..self.ordered];
         let steps = steps.min(ordered.len());

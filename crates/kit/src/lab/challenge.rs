@@ -25,7 +25,7 @@ impl<Name> Aim<Name> {
         }
     }
 
-    /// Maps the name with `by`, keeping the kind of aim.
+    /// Maps the name with `by`, keeping the same variant.
     pub fn map<Other>(&self, by: impl FnOnce(&Name) -> Other) -> Aim<Other> {
         match self {
             Aim::Violate(name) => Aim::Violate(by(name)),

@@ -1,4 +1,4 @@
-//! One-click comparisons, defined as data next to the protocol shown on the left.
+//! One-click comparisons, each defined as data next to the protocol of its left-hand run.
 
 use super::Settings;
 

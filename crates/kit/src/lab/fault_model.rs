@@ -12,7 +12,7 @@ use netsplit_text::t;
 pub struct Faults {
     /// Whether nodes may crash.
     pub crash: bool,
-    /// Whether crashed nodes restart. If they don't, fewer than half of the nodes crash.
+    /// Whether crashed nodes restart. If they don't, fewer than half of the nodes may crash.
     pub restart: bool,
     /// Whether nodes may pause.
     pub pause: bool,
@@ -104,8 +104,8 @@ impl Participants {
         (1..).zip(self.lies).filter(move |(_, lie)| lie.at.contains(&role)).map(|(place, _)| place)
     }
 
-    /// Generates a command for a random client to read or write `x` at a random server. On average, one in
-    /// `reads` requests is a read.
+    /// Generates a command that makes a random client read or write `x` at a random server. On average, one
+    /// in `reads` requests is a read.
     pub fn request(&self, reads: u64, rng: &mut RandomStream) -> Option<Input> {
         let server = self.random_with_role("server", rng)?;
         let value = rng.random_in_range(1, 999).to_string();
@@ -133,13 +133,14 @@ pub struct FaultModel {
     pub targets: &'static [&'static str],
     /// Returns the faults under which the properties are guaranteed, given the world's settings.
     pub tolerated: fn(&dyn Sim) -> Faults,
-    /// Pairs of a rule and the settings needed to expose a failure when that rule is off.
+    /// Rules, each paired with the settings needed to expose a failure when that rule is off.
     pub required_settings: &'static [(&'static str, Settings)],
-    /// Pairs of a rule and a prologue that sets up a failure which random faults would rarely reach. Half of
-    /// the runs use a prologue when its rule is off.
+    /// Rules, each paired with a prologue that sets up a failure which random faults would rarely cause. When
+    /// a rule is off, half of the runs use its prologue.
     pub prologues: &'static [(&'static str, Prologue)],
-    /// Cluster settings that runs from time 0 cycle through, since smaller clusters fail sooner. The user's
-    /// own settings take precedence, and an empty list means the lab's defaults.
+    /// The cluster settings to cycle through when runs start from time 0. They are varied because smaller
+    /// clusters fail sooner. The user's own settings take precedence, and an empty list means that the lab's
+    /// defaults are used.
     pub clusters: &'static [Settings],
     /// Optionally generates a user command to issue between faults.
     pub command: fn(&Participants, &mut RandomStream) -> Option<Input>,

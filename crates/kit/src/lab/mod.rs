@@ -1,4 +1,5 @@
-//! The types with which a protocol's `lab` folder describes its lab: title, scenes, challenges, comparisons and fault model.
+//! The types that a protocol's `lab` folder uses to describe its lab: title, scenes, challenges, comparisons
+//! and fault model.
 
 mod challenge;
 mod comparison;
@@ -14,13 +15,13 @@ use crate::experiment::Experiment;
 use crate::model::Model;
 use netsplit_sim::StoryTemplate;
 
-/// Pairs of a setting's name and its stored value.
+/// Setting names, each paired with its stored value.
 pub type Settings = &'static [(&'static str, i64)];
 
 /// The run that a lab shows when it is opened without any options.
 #[derive(Clone, Copy, Debug)]
 pub struct Opening {
-    /// The scenario to play if the lab's default run wouldn't show its subject. The run continues after the
+    /// The scenario to play if the default run wouldn't show the lab's subject. The run continues after the
     /// scenario ends.
     pub scene: Option<&'static str>,
     /// The id of the milestone or other story sentence that the reader must see within ten seconds.
@@ -79,7 +80,7 @@ pub struct About {
     pub about: &'static str,
     /// The author, title and year of the protocol's source.
     pub source: &'static str,
-    /// The ways in which the lab omits or departs from parts of its source, in a sentence or two each.
+    /// The parts of its source that the lab omits or departs from, each described in a sentence or two.
     pub simplifications: &'static [&'static str],
     /// The run that is shown when the lab is opened.
     pub opening: Opening,
@@ -88,7 +89,7 @@ pub struct About {
     /// The lab's family. Labs in the same family can be compared side by side: by default, their nodes have
     /// the same names and their clients send the same requests.
     pub family: Option<&'static str>,
-    /// One-click comparisons with another lab of the family, or with other settings.
+    /// One-click comparisons with another lab in the family, or with different settings.
     pub comparisons: &'static [Comparison],
     /// Goals for the reader to achieve by hand, in order of increasing difficulty.
     pub challenges: &'static [Challenge],

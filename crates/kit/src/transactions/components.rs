@@ -1,4 +1,4 @@
-//! Finds the transactions that lie on any cycle, so that the search for the shortest cycle can skip the rest.
+//! Finds the transactions that lie on a cycle, so that the search for the shortest cycle can skip the rest.
 
 use super::Dependency;
 use super::graph::Arrow;
@@ -11,7 +11,7 @@ use std::rc::Rc;
 /// anti-dependency, and reached through any other edge.
 pub struct Components {
     apart: bool,
-    /// The component number of each state, with two states per transaction.
+    /// The component number of each state. There are two states per transaction.
     of: Vec<u32>,
 }
 

@@ -29,8 +29,8 @@ enum Turns {
 /// starts from every edge in turn, so without a limit it could take quadratic time on a large graph.
 const ARROWS_MAX: usize = 3_000_000;
 
-/// The patterns, most severe first. Apart from the required `mark`, a cycle that matches one pattern also
-/// matches the later patterns.
+/// The patterns, most severe first. A cycle that matches one pattern also matches the later patterns, except
+/// that it may lack their required `mark`.
 const PATTERNS: [Pattern; 8] = [
     // Only write dependencies.
     Pattern { phenomenon: Phenomenon::G0, mark: Dependency::WriteWrite, turns: Turns::Any },
@@ -40,8 +40,8 @@ const PATTERNS: [Pattern; 8] = [
     Pattern { phenomenon: Phenomenon::LostUpdate, mark: Dependency::ReadWrite, turns: Turns::Any },
     // A single transaction missed a write.
     Pattern { phenomenon: Phenomenon::GSingle, mark: Dependency::ReadWrite, turns: Turns::One },
-    // No two consecutive anti-dependencies, whereas every cycle that snapshot isolation allows has such a
-    // pair (Cerone and Gotsman).
+    // The cycle has no two consecutive anti-dependencies, so snapshot isolation forbids it: every cycle that
+    // this level allows has such a pair (Cerone and Gotsman).
     Pattern { phenomenon: Phenomenon::GNonadjacent, mark: Dependency::ReadWrite, turns: Turns::Apart },
     // The remaining case: the cycle has two consecutive anti-dependencies.
     Pattern { phenomenon: Phenomenon::G2Item, mark: Dependency::ReadWrite, turns: Turns::Together },
@@ -58,8 +58,8 @@ impl Pattern {
         }
     }
 
-    /// Returns `None` if an edge of kind `how` can't be followed, and otherwise the new value of `used`,
-    /// which is true while anti-dependencies are forbidden.
+    /// Returns the new value of `used` after following an edge of kind `how`, or `None` if the edge can't be
+    /// followed. `used` is true while anti-dependencies are forbidden.
     fn step(&self, used: bool, how: Dependency) -> Option<bool> {
         let turn = how == Dependency::ReadWrite;
         match self.turns {
@@ -99,8 +99,8 @@ fn shown_by(cycle: &[Edge]) -> Phenomenon {
         _ if has(Dependency::Process) => Phenomenon::Process,
         0 if has(Dependency::WriteRead) => Phenomenon::G1c,
         0 => Phenomenon::G0,
-        // All the transactions wrote the same object. This includes two transactions that each missed the
-        // other's write, whichever wrote last.
+        // All the transactions wrote the same object. This includes the case in which two transactions each
+        // missed the other's write, regardless of which wrote last.
         _ if !has(Dependency::WriteRead) && cycle.iter().all(|edge| edge.key == cycle[0].key) => {
             Phenomenon::LostUpdate
         }

@@ -3,8 +3,8 @@
 use super::Phenomenon;
 use netsplit_text::msg;
 
-/// An isolation level. The variants are in the conventional order, although repeatable read and snapshot
-/// isolation are strictly incomparable: each forbids something that the other allows.
+/// An isolation level. The variants are in the conventional order, although, strictly speaking, repeatable
+/// read and snapshot isolation are incomparable: each forbids something that the other allows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Level {
     /// Adya's level PL-1.

@@ -96,7 +96,7 @@ proptest! {
         }
         let found: BTreeMap<_, _> = found.iter().map(|found| (found.phenomenon, found.cycle.len())).collect();
         for (phenomenon, length) in &all {
-            // Skip G-single to G2-item, which a more severe phenomenon can mask.
+            // Skip the phenomena from G-single to G2-item, because a more severe phenomenon can mask them.
             if *phenomenon < Phenomenon::GSingle || *phenomenon > Phenomenon::G2Item {
                 prop_assert_eq!(found.get(phenomenon), Some(length), "{:?}", phenomenon);
             }

@@ -39,8 +39,8 @@ pub struct Causes {
     commits: Vec<Commit>,
     /// For each term, the index of the first command that its leader received.
     first_commands: BTreeMap<u64, u64>,
-    /// Stale votes by candidate and current term: the term in which the vote was cast, and the event that
-    /// received it.
+    /// Stale votes, keyed by candidate and current term. Each value holds the term in which the vote was cast
+    /// and the event at which it was received.
     stale_votes: BTreeMap<(u16, u64), (u64, u32)>,
 }
 

@@ -114,8 +114,8 @@ impl<'a> Columns<'a> {
         Some(rest)
     }
 
-    /// Returns whether `word` is a topic: a short word in capitals, or any word directly before the node that
-    /// follows the time or is in brackets.
+    /// Returns whether `word` is a topic. A topic is either a short word in capitals, or any word that
+    /// directly precedes the node and is in brackets or comes after the time.
     fn is_topic(&self, word: &str, rest: &str) -> bool {
         let is_capitals = word.bytes().take(2).all(|byte| byte.is_ascii_uppercase())
             && word.bytes().all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit());

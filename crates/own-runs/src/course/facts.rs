@@ -64,7 +64,8 @@ pub struct Facts<'a> {
     pub peer: Option<u16>,
     /// The role that the node takes on.
     pub becomes: Option<Role>,
-    /// The role, and perhaps the term, that some students print on every line: `[Leader T3]`.
+    /// The role, and optionally the term, from a label such as `[Leader T3]`, which some students print on
+    /// every line.
     pub label: Option<(Role, Option<u64>)>,
     /// The node's term after this line, if the line reports it.
     pub term: Option<u64>,
@@ -286,7 +287,7 @@ impl Line<'_> {
             })
     }
 
-    /// Returns a hash that is equal for lines that differ only in their numbers.
+    /// Returns a hash of the wording. Lines that differ only in their numbers have the same hash.
     fn wording(&self) -> u64 {
         let code = |word: &Word| match word {
             Number(_) => 1,

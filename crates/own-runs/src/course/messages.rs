@@ -75,7 +75,7 @@ impl Messages {
         let Link { in_flight, handled } = self.link(from, to);
         let sent_by = |place: &usize| builder.run.arrows[in_flight[*place].0].first_event();
         let age = |place: &usize| age(builder, sent_by(place));
-        // A line that repeats a request's `prevLogIndex` is very likely about that request.
+        // A line that repeats a request's `prevLogIndex` very likely refers to that request.
         let is_named = |place: &usize| {
             let index = in_flight[*place].1.previous_index;
             index.is_some_and(|index| {

@@ -31,8 +31,8 @@ use words::Words;
 /// A line's number, its text, and its columns if it has any.
 type Line<'a> = (u32, &'a str, Option<Columns<'a>>);
 
-/// The maximum amount by which threads print out of order, in µs. A larger step back in time means that the
-/// program has restarted.
+/// The maximum amount by which lines from different threads can be out of order, in µs. A larger step back in
+/// time means that the program has restarted.
 const DISORDER_MAX: Micros = 1_000 * MS;
 
 pub fn read(text: &str) -> Result<Log, ImportError> {
@@ -85,8 +85,8 @@ fn time_of(line: &Line) -> Option<Time> {
     line.2.as_ref()?.time
 }
 
-/// Returns whether a line's time is far from both its neighbours' while theirs agree. This happens when two
-/// threads print at the same time.
+/// Returns whether a line's timestamp is far from those of both its neighbours, which are close to each
+/// other. This happens when two threads print at the same time.
 fn is_outlier(lines: &[Line], place: usize) -> bool {
     let time = |place: usize| Some(time_of(lines.get(place)?)?.micros());
     let (Some(before), Some(own), Some(after)) = (time(place.wrapping_sub(1)), time(place), time(place + 1))

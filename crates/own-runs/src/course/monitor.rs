@@ -1,5 +1,5 @@
-//! Follows each server's state through the log, and checks those of Raft's safety properties that a log can show (Ongaro
-//! and Ousterhout, *In Search of an Understandable Consensus Algorithm*, 2014, Figures 2 and 3).
+//! Tracks each server's state through the log, and checks Raft's safety properties as far as the log allows
+//! (Ongaro and Ousterhout, *In Search of an Understandable Consensus Algorithm*, 2014, Figures 2 and 3).
 
 use super::causes::Causes;
 use super::facts::{CommitIndex, Facts, Fault, Role};
@@ -36,8 +36,9 @@ pub struct Monitor {
     leaders: BTreeMap<u64, u32>,
     /// The votes cast, keyed by voter and term. Each value holds the candidate and the event.
     votes: BTreeMap<(u16, u64), (u16, u32)>,
-    /// The first command applied at each index and its event, keyed by topic and index. The topic matters
-    /// because a service built on Raft prints commands in a different form, usually under a different topic.
+    /// The first command applied at each index, with the event that applied it, keyed by topic and index. The
+    /// topic matters because a service built on Raft prints commands in a different form, usually under a
+    /// different topic.
     applied: BTreeMap<(Option<u16>, u64), (String, u32)>,
     /// The pairs of servers known to have diverged. Each pair is reported only once, because one difference
     /// shifts all later commands.
@@ -232,7 +233,7 @@ impl Monitor {
         });
     }
 
-    /// Records the result of each check, or that the log lacked the lines needed for it.
+    /// Records the result of each check, or notes that the log lacks the lines that the check needs.
     pub fn finish(self, builder: &mut Builder) {
         let terms = self.leaders.len() as u64;
         let checks = [

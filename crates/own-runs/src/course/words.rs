@@ -30,7 +30,7 @@ pub enum Word {
     Now,
     /// Means `Become` when `To` follows.
     Change,
-    /// Signals a role change before `Follower`, but otherwise refers to messages.
+    /// Signals a role change when it precedes `Follower`. Otherwise it refers to a message.
     Back,
     Elected,
     Election,

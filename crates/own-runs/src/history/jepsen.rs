@@ -1,5 +1,5 @@
-//! Parses Jepsen and Maelstrom histories. A history is either one EDN or JSON map per event, in sequence or
-//! in a single vector, or the lines that Jepsen prints during a test.
+//! Parses Jepsen and Maelstrom histories. A history is either a series of EDN or JSON maps (one per event,
+//! optionally wrapped in a vector) or the lines that Jepsen prints during a test.
 
 use super::{Record, add, judge};
 use crate::builder::Builder;

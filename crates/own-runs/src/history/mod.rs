@@ -48,7 +48,7 @@ struct Operation<'a> {
     /// The operation's first event. This is the invocation, unless that line is damaged.
     event: u32,
     call: &'a Record,
-    /// The operation began after this many events.
+    /// The number of events that precede the start of the operation.
     after: u32,
     end: Option<(u32, &'a Record)>,
 }
@@ -95,7 +95,7 @@ fn add<'a>(
     builder.run.axis = if origin.is_some() { Axis::Time } else { Axis::Order };
     let lanes = lane_names(records);
     let mut operations: Vec<Operation> = Vec::new();
-    // For each process: its open operation, and the number of events up to its last one.
+    // For each process: its open operation, and the total event count just after its latest event.
     let mut processes: BTreeMap<_, (Option<usize>, u32)> = BTreeMap::new();
     let mut unread = unread.iter().peekable();
     for (step, record) in (0..).zip(records) {
@@ -157,8 +157,8 @@ fn span(builder: &Builder, operation: &Operation) -> Span {
 }
 
 /// Returns the lane name of each process. Jepsen replaces a process whenever an outcome is unknown, so a long
-/// history has hundreds. A replacement's number is the old number plus the thread count, so such histories
-/// get one lane per thread.
+/// history has hundreds of processes. A replacement's number is the old number plus the thread count, so such
+/// histories get one lane per thread.
 fn lane_names(records: &[Record]) -> BTreeMap<&str, String> {
     let mut lives: BTreeMap<&str, (usize, usize)> = BTreeMap::new();
     for (place, process) in

@@ -21,8 +21,8 @@ pub struct Part {
     pub whole: History,
 }
 
-/// Returns a counterexample from whose core no operation can be removed. `stuck` is the index of the
-/// operation whose response no order explains.
+/// Returns a counterexample with a minimal core, from which no operation can be removed. `stuck` is the index
+/// of the operation whose response can't be explained by any order.
 pub fn smallest(history: &History, stuck: usize) -> Part {
     let mut shrinker = Shrinker::new(history, &history.operations[stuck]);
     let all = shrinker.ops.len();
@@ -50,7 +50,7 @@ pub fn smallest(history: &History, stuck: usize) -> Part {
 struct Shrinker {
     /// A template history with no operations.
     empty: History,
-    /// The operations on the key at the moment when the unexplained response arrives, in order of completion.
+    /// The operations on the key as they stand when the unexplained response arrives, in order of completion.
     ops: Vec<Op>,
     /// For each operation, a cache of the indices of the operations whose effects it might have seen.
     sources: Vec<Option<Vec<usize>>>,
@@ -132,8 +132,8 @@ fn sources(ops: &[Op], reader: &Op) -> Vec<usize> {
         (0..ops.len()).filter(|place| ops[*place].invoked < reader.completed && is_source(&ops[*place]));
     let (mut live, overwritten): (Vec<_>, Vec<_>) =
         matching.partition(|place| ops[*place].completed > overwritten_before);
-    // A stale read is a violation on its own, but is only understandable next to the write it saw and a write
-    // it missed.
+    // A stale read is a violation on its own, but it is only understandable when shown alongside the write it
+    // saw and a write it missed.
     if let Some(stale) = overwritten.into_iter().rfind(|place| overwrites(&ops[*place]))
         && !live.iter().any(|place| overwrites(&ops[*place]))
     {

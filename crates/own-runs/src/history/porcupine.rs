@@ -111,7 +111,7 @@ fn records(line: u32, elements: &[&Element], notes: &[Element]) -> (Vec<Record>,
     let mut order: Vec<_> =
         ends.chain(notes.iter().enumerate().map(|(place, note)| (note.times().0, 2, place))).collect();
     order.sort_unstable();
-    // Hand-written histories count 0, 1, 2 rather than nanoseconds.
+    // Hand-written histories use times like 0, 1, 2 rather than nanoseconds.
     let origin = order[0].0;
     let has_times = order[order.len() - 1].0.abs_diff(origin) > 10_000 * order.len() as u64;
     let mut events = vec![[0; 2]; elements.len()];

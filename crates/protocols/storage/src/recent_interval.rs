@@ -12,8 +12,8 @@ pub struct RecentInterval {
 }
 
 impl RecentInterval {
-    /// Records that the timer was set to `interval`. A longer interval is forgotten once shorter intervals
-    /// add up to `memory`.
+    /// Records that the timer was set to `interval`. The longest interval is forgotten once the shorter
+    /// intervals set after it add up to `memory`.
     pub fn note(&mut self, interval: Micros, memory: Micros) {
         if interval >= self.longest || self.since >= memory {
             *self = RecentInterval { longest: interval, since: 0 };

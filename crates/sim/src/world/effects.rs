@@ -24,7 +24,7 @@ const HOLDS_MAX: u8 = 8;
 /// A message's fate, as decided by the network at send time.
 struct DeliveryPlan {
     delay: Micros,
-    /// If the message is lost, how long after sending and why.
+    /// For a lost message, the time from sending until the loss, and the reason.
     lost: Option<(Micros, LossReason)>,
 }
 
@@ -181,8 +181,8 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
             lane.timer_slot_mut(place).set = None;
             return;
         };
-        // A non-zero wait must last at least 1 µs, however fast the node's clock runs. Otherwise a node could
-        // wait for the remainder forever without time advancing.
+        // A non-zero wait must last at least 1 µs, however fast the node's clock runs. Otherwise, a node
+        // could keep setting a timer for the remaining time, and time would never advance.
         let whole = lane.skew.true_duration(after).max(after.min(1));
         let set = ArmedTimer { due: self.now.saturating_add(whole), whole, seq: self.queue.next_seq(), by };
         self.arm_timer(node, place, set);

@@ -55,8 +55,8 @@ fn reusable_timer_slots(alarms: &[TimerSlot]) -> Vec<u16> {
     alarms.iter().enumerate().filter(over).map(|(place, _)| place as u16).collect()
 }
 
-/// The limit on events caused at a single instant. It grows by 100 for each node and for each event that
-/// was already due, which can be many after a long pause.
+/// The base limit on the number of events caused at a single instant. The limit grows by 100 for each node
+/// and for each event that was already due. There can be many such events after a long pause.
 const ZERO_DELAY_EVENTS_MAX: u64 = 20_000;
 
 /// Counts the events caused at one instant, to detect a loop in which time never advances.
@@ -65,8 +65,8 @@ struct ZeroDelayLoopGuard {
     at: Micros,
     /// Queue entries with a higher sequence number than this were scheduled with zero delay.
     since: u64,
-    /// The number of processed events that were already due. `followed` counts those scheduled with zero
-    /// delay.
+    /// The number of processed events that were already due. Events scheduled with zero delay are counted in
+    /// `followed`.
     due: u64,
     followed: u64,
     /// Whether the run has been found to be stuck.
@@ -418,7 +418,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
     }
 }
 
-/// Whether a call ticks the logical clock. Booting doesn't if the nodes keep their own clocks.
+/// Whether a call ticks the logical clock. If the nodes keep their own clocks, booting doesn't tick it.
 fn ticks_logical_clock(call: HandlerCall, face: Option<LogicalClockDisplay>) -> bool {
     face.is_none() || !matches!(call, HandlerCall::Start)
 }

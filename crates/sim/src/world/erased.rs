@@ -27,7 +27,7 @@ pub enum HandlerCall {
     Timer(u16),
     /// The node executes the most recently parsed command.
     Command,
-    /// The stream to this node broke.
+    /// The stream to the given node has broken.
     Disconnect(NodeId),
 }
 
@@ -160,7 +160,7 @@ pub trait ErasedProtocol {
     fn do_liveness_assumptions_hold(&self, network: &crate::NetworkConfig) -> bool;
     /// Whether the `eventually` property at this index is currently fulfilled.
     fn is_liveness_fulfilled(&self, property: usize) -> bool;
-    /// Returns when the current wait for the `eventually` property at this index began, if there is one.
+    /// Returns the start time of the current wait, if any, for the `eventually` property at this index.
     fn waiting_since(&self, property: usize) -> Option<Micros>;
     /// Describes the condition that the property is waiting for, if the protocol provides a description.
     fn describe_wait(&self, property: usize) -> Option<crate::StoryLine>;

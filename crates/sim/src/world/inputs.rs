@@ -46,9 +46,9 @@ templates! {
     RESEEDED "world.reseeded" "From now on, random events use a new seed.";
 }
 
-/// The maximum clock offset, µs.
+/// The maximum clock offset, in µs.
 const OFFSET_MAX: i64 = 3_600_000_000;
-/// The maximum clock drift, ppm.
+/// The maximum clock drift, in ppm.
 const DRIFT_MAX: i32 = 500_000;
 
 impl<T: ErasedProtocol + ?Sized> Engine<T> {

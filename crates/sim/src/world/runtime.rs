@@ -35,8 +35,8 @@ pub(super) struct TimerSlot {
     /// The timer's deadline, if it is set.
     pub set: Option<ArmedTimer>,
     /// The sequence number of this timer's queue entry, or 0 if there is none. Postponing the timer only
-    /// updates `set`, and the entry is requeued when it reaches the front. This halves the work for a queue
-    /// full of heartbeats.
+    /// updates `set`, and the entry is requeued when it reaches the front. This halves the work when the
+    /// queue is full of heartbeats.
     pub queued: u64,
     /// The due time of the timer's queue entry.
     pub queued_due: Micros,

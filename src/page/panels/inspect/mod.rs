@@ -119,7 +119,7 @@ fn missing_selection_view(text: &'static str) -> Html {
     html! { <section class="sect"><p class="empty">{ text }</p></section> }
 }
 
-/// Renders a button that dispatches `msg`; `label` is its accessible name.
+/// Renders a button that dispatches `msg` and has `label` as its accessible name.
 fn action_button(text: &'static str, label: String, msg: Msg, dispatch: &Callback<Msg>) -> Html {
     let onclick = dispatch.reform(move |_: MouseEvent| msg.clone());
     html! { <button type="button" class="btn" aria-label={label} {onclick}>{ text }</button> }

@@ -13,7 +13,7 @@ use netsplit_text::{t, tn, tr};
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
-/// The maximum number of rows in a table. A note below the table counts any omitted rows.
+/// The maximum number of rows in a table. A note below the table says how many rows were omitted.
 const ROWS_MAX: usize = 120;
 
 /// Renders the three collapsible tables. A collapsed table's contents aren't built.

@@ -1,4 +1,4 @@
-//! A hovered, selected or focused node of a swarm, drawn on top of its dot.
+//! Draws a hovered, selected or focused swarm node on top of its dot.
 
 use netsplit_draw::class::class;
 use netsplit_draw::numbers::{px, translate};

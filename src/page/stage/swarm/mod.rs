@@ -1,5 +1,5 @@
 //! The stage for a swarm, whose nodes are painted as dots on a canvas. Only hovered, selected or focused
-//! nodes are drawn in full on top, with their names.
+//! nodes are drawn in full, with their names, on top of the canvas.
 
 mod highlight;
 mod paint;

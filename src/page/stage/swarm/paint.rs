@@ -38,13 +38,13 @@ struct CanvasPen<'a>(&'a Brush);
 impl Pen for CanvasPen<'_> {
     fn circle(&mut self, at: Point, radius: f64) {
         self.0.move_to(at.x + radius, at.y);
-        // Fails only for a negative radius.
+        // This fails only for a negative radius.
         let _ = self.0.arc(at.x, at.y, radius, 0.0, TURN);
     }
 
     fn line(&mut self, points: &[Point], close: bool) {
-        // Close the shape by retracing its first edge, which joins the corner. `closePath` makes Chromium
-        // measure the whole path so far, which takes a second for ten thousand nodes.
+        // Close the shape by retracing its first edge, so that the corner is joined. Avoid `closePath`, which
+        // makes Chromium measure the whole path so far and takes a second for ten thousand nodes.
         let again = if close { &points[..points.len().min(2)] } else { &[] };
         for (i, point) in points.iter().chain(again).enumerate() {
             if i == 0 { self.0.move_to(point.x, point.y) } else { self.0.line_to(point.x, point.y) }

@@ -10,7 +10,7 @@ use web_sys::Element;
 use web_sys::wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-/// The swarm stage's state needed to hit-test and handle pointer events.
+/// The state that the swarm stage needs to hit-test and handle pointer events.
 pub struct SwarmPointerContext {
     /// The stage's SVG element.
     pub svg: NodeRef,
@@ -67,7 +67,7 @@ impl SwarmPointerContext {
             return;
         }
         if let Some(svg) = self.svg.cast::<Element>() {
-            // Fails only if the pointer is no longer active.
+            // This fails only if the pointer is no longer active.
             let _ = svg.set_pointer_capture(event.pointer_id());
         }
         gesture.stroke = Some(Stroke::new(self.point(event)));

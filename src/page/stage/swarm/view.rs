@@ -121,8 +121,8 @@ pub fn SwarmCanvasStage(props: &StageProps) -> Html {
     }
 }
 
-/// Returns the palette at the stage's element, or `None` before the element is mounted. In an embed, the
-/// palette can differ from that of the page's root.
+/// Returns the palette that applies to the stage's element, or `None` before the element is mounted. In an
+/// embed, the palette can differ from that of the page's root.
 #[hook]
 fn use_ink(place: &NodeRef) -> Option<Rc<Palette>> {
     let ink = use_state_eq(|| None::<Rc<Palette>>);
@@ -215,7 +215,8 @@ struct PointedNodes {
 }
 
 impl PointedNodes {
-    /// Renders the hovered, selected and keyboard cursor nodes. The last node is the stage's tab stop.
+    /// Renders the nodes that are hovered, selected or under the keyboard cursor. The last node is the
+    /// stage's tab stop.
     fn picks(
         &self,
         frame: &Frame,

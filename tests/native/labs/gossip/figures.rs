@@ -15,8 +15,8 @@ fn measured(id: &str, settings: &[(&str, &str)]) -> Vec<(String, Vec<Mean>)> {
     support::measured(lab("gossip"), id, settings).into_iter().map(means).collect()
 }
 
-/// Asserts that a mean matches the published figure, to within the fraction `part` or half of `printed`, the
-/// unit of the last published digit.
+/// Asserts that a mean matches the published figure. The tolerance is the larger of the relative error `part`
+/// and half of `printed`, which is the unit of the last published digit.
 fn agrees(what: &str, (mean, published): Mean, part: f64, printed: f64) {
     let Some(PublishedFigure::Mean(figure)) = published else { panic!("{what}: nothing was published") };
     println!("{what}: {mean:.4}, published {figure}");

@@ -37,7 +37,7 @@ fn settings(seed: u64) -> Vec<(&'static str, i64)> {
     ]
 }
 
-/// Generates the schedule for `seed`, using only faults that the world's settings tolerate.
+/// Generates the schedule for `seed`, using only faults that are tolerated under the world's settings.
 fn schedule(world: &dyn Sim, seed: u64, length: Micros, gap: Micros) -> Vec<(Micros, Input)> {
     let command = if world.setting("spares") > Some(0) { change } else { order };
     support::schedule(&Plan { command, ..plan(lab("raft"), world, length, gap) }, seed)
@@ -84,7 +84,7 @@ fn random_schedules_with_client_faults_violate_nothing() {
         let inputs = support::schedule(&Plan { struck: plan.cast.all().collect(), ..plan }, seed);
         let wrong = play_until(&mut *world, &inputs, TROUBLE + CALM);
         assert_eq!(wrong, None, "seed {seed}");
-        // These schedules also remove servers, after which liveness can be unknown.
+        // These schedules also remove servers, which can leave the liveness verdict unknown.
         let standing = world.verdicts().iter().all(|verdict| match verdict.property.kind {
             PropertyKind::Safety => verdict.standing == PropertyStatus::Holds,
             PropertyKind::Eventually(_) => verdict.standing != PropertyStatus::Violated,

@@ -170,7 +170,7 @@ fn slow_heartbeats_cause_needless_elections_and_a_warning() {
     let played = played("slow-heartbeat");
     assert!(played.milestones("leader elected") >= 3, "needless elections");
     assert!(played.milestones("leader steps down") >= 2, "of leaders that were alive");
-    // The warning names the longest gap between heartbeats and the shortest election timeout.
+    // The warning mentions both the longest gap between heartbeats and the shortest election timeout.
     support::assert_says(&played.world.setting_warnings()[0], &["160 ms", "150 ms"]);
 }
 

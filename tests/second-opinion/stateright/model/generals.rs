@@ -1,7 +1,8 @@
-//! Enumerates every way in which one traitor among the Byzantine generals can lie, without signatures.
+//! Enumerates every way in which a single traitor among the Byzantine generals can lie when messages are
+//! unsigned.
 //!
-//! The algorithm fixes who sends a message to whom and when, so the only freedom is the content of the
-//! traitor's messages. Each loyal lieutenant's decision is computed by the same code that the page runs.
+//! The algorithm fixes who sends a message to whom and when, so only the content of the traitor's messages
+//! can vary. Each loyal lieutenant's decision is computed by the same code that the page runs.
 
 use netsplit_consensus::generals::{COMMANDER, Config, General, Path, Plan};
 use netsplit_sim::NodeId;

@@ -1,5 +1,5 @@
 //! A Rust transcription of Lamport's `Paxos.tla` from the TLA+ examples, and a mapping from our Paxos states
-//! to its states.
+//! to those of the specification.
 //!
 //! A ballot is a proposal number, starting at 1, and 0 stands for the specification's −1. The specification
 //! lets an unconstrained leader choose any value; here the caller lists the allowed values.
@@ -142,9 +142,10 @@ pub fn reachable(ballots: &[(u64, &[&str])]) -> BTreeSet<State> {
     known
 }
 
-/// Returns whether a state is comparable with the specification. The proposers must still be on their first
-/// ballots, 1 and 2. States are also excluded after steps that the specification lacks and that don't affect
-/// acceptors: a refusal, a reply to a duplicate prepare request after voting, or a proposer receiving votes.
+/// Returns whether a state can be compared with the specification. The proposers must still be on their first
+/// ballots, 1 and 2. The state also must not result from any of these steps, which are absent from the
+/// specification and don't affect acceptors: refusing a request, replying to a duplicate prepare request
+/// after voting, or receiving votes at a proposer.
 pub fn is_worth_a_look(whole: &Whole<Paxos>) -> bool {
     let ballots = whole.nodes.iter().zip([1, 2]).all(|(node, ballot)| node.slot.disk.highest <= ballot);
     let is_said = |sent: &super::Sent<Paxos>| match &sent.message {

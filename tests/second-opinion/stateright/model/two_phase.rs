@@ -1,7 +1,7 @@
 //! Two-phase commit, transcribed from Lamport and Gray's specification in the TLA+ examples
 //! (`transaction_commit/TwoPhase.tla`). Node 0 is the transaction manager, and the others are resource
-//! managers. In this test fixture, actions are commands and message deliveries, and each is a no-op unless
-//! the specification enables it.
+//! managers. This test fixture models the specification's actions as commands and message deliveries, each of
+//! which is a no-op unless its action is enabled.
 
 use netsplit_sim::config;
 use netsplit_sim::*;

@@ -7,7 +7,8 @@ use crate::scenario::{Scenario, link};
 use crate::search::{Failure, Job, JobProgress, JobUpdate, SearchProgress, SearchQuestion};
 use netsplit_sim::{Micros, NetworkConfig, When};
 
-/// The number of schedules that a solution must pass. The command line uses the same number for marking.
+/// The number of schedules that a solution must pass. The command line uses the same number when marking
+/// solutions.
 const SCHEDULES_TO_PASS: u64 = 1_000;
 
 /// An action that the reader can take on the search card.
@@ -109,7 +110,7 @@ impl SearchPhase {
 pub enum WorkerInstruction {
     /// Continue with the current job.
     Continue,
-    /// Abandon the current jobs and run this shrinking job.
+    /// Abandon the current jobs and run this job to shrink the failing schedule.
     Shrink(Box<Job>),
     /// Abandon all jobs.
     Stop,
@@ -137,8 +138,8 @@ pub struct SearchState {
 
 impl SearchState {
     /// Returns the run to search. Unless the search continues from the moment shown, faults injected by an
-    /// earlier search are removed: they would be missing from the report, and permanent message loss excuses
-    /// a lack of progress.
+    /// earlier search are removed. Otherwise they would be missing from the report, and permanent message
+    /// loss would excuse a lack of progress.
     pub fn scenario_to_search(&self, player: &Player) -> Scenario {
         if self.form.from_shown {
             return player.to_scenario();
@@ -209,12 +210,13 @@ impl SearchState {
             && !self.request().from_shown
     }
 
-    /// Returns the settings that the search overrides because no violation could occur otherwise.
+    /// Returns the settings that the search had to override to make a violation possible.
     pub fn setting_overrides(&self) -> &[(String, i64)] {
         self.parts.iter().map(|part| &part.assumed[..]).max_by_key(|assumed| assumed.len()).unwrap_or(&[])
     }
 
-    /// Returns the progress as a percentage of the schedule limit or the time limit, whichever is higher.
+    /// Returns the progress towards the schedule limit or the time limit, whichever is further along, as a
+    /// percentage.
     pub fn progress_percent(&self) -> u64 {
         let wish = self.request();
         let share = |done: f64, all: u64| done / all.max(1) as f64 * 100.0;
@@ -277,9 +279,9 @@ impl SearchState {
         self.parts.iter().filter_map(|part| part.failure.as_ref()).min_by_key(|failure| failure.run)
     }
 
-    /// Decides what to do next, given the shards' progress. The result is always the lowest-numbered failing
-    /// schedule, regardless of the number or speed of the workers, so it is final only once no shard can find
-    /// a lower one.
+    /// Decides what to do next, given the shards' progress. The search always reports the lowest-numbered
+    /// failing schedule, regardless of the number or speed of the workers. A failure is therefore only final
+    /// once no shard can find a lower-numbered one.
     fn conclude(&mut self) -> WorkerInstruction {
         let parts = || self.parts.iter().zip(&self.over);
         let Some(failure) = self.lowest().cloned() else {
@@ -326,8 +328,8 @@ mod tests {
         BEGIN.get().expect("what begins jobs is there")(job)
     }
 
-    /// Runs a search with its shards taking turns, each doing `haste` more steps per turn than the previous
-    /// one. Returns when the search ends or a failure needs shrinking.
+    /// Runs a search in which the shards take turns. Each shard does `haste` more steps per turn than the
+    /// shard before it. Returns when the search ends or a failure needs shrinking.
     fn searched(
         run: &Scenario,
         wish: SearchRequest,

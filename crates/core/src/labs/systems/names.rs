@@ -1,4 +1,4 @@
-//! The names of well-known systems, as used by the search on the home page.
+//! The names of well-known systems, as used by the search box on the home page.
 
 /// A system's id in URLs, and its display name.
 pub type Name = (&'static str, &'static str);

@@ -4,11 +4,12 @@ use super::Point;
 use crate::numbers::px;
 use yew::prelude::*;
 
-/// The length of an arrowhead, px.
+/// The length of an arrowhead, in px.
 const HEAD: f64 = 9.0;
-/// The distances that a curve's control points may lie from the straight line, in px, in order of preference.
+/// The candidate distances between a curve's control points and the straight line, in px, in order of
+/// preference.
 const BENDS: [f64; 5] = [12.0, 24.0, 36.0, 50.0, 66.0];
-/// The directions of the two control points: a bow to either side, or an S.
+/// The directions in which the two control points are offset, giving either a bow to one side or an S-curve.
 const SHAPES: [(f64, f64); 4] = [(1.0, 1.0), (-1.0, -1.0), (1.5, -1.5), (-1.5, 1.5)];
 
 /// A cubic Bézier curve with an arrowhead.

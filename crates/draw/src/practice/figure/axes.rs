@@ -1,4 +1,4 @@
-//! Lanes along a time axis. Time runs to the right where there is room, and downwards on a phone.
+//! Lanes along a time axis. Time runs from left to right if there is room, and from top to bottom on a phone.
 
 use super::Point;
 

@@ -7,7 +7,7 @@ use netsplit_practice::Handle;
 use netsplit_practice::figure::{Bar, History};
 use yew::prelude::*;
 
-/// The smallest tick spacing at which the shortest bar still fits its label, in px.
+/// The smallest tick spacing at which the shortest bar still has room for its label, in px.
 const STEP_MIN: f64 = 24.0;
 /// The space reserved for tick numbers, in px.
 const NUMBERS: f64 = 24.0;

@@ -1,5 +1,5 @@
-//! Draws the figures of an exercise. Figures handle no events: each element carries its name in `data-name`
-//! for the page to look up.
+//! Draws the figures of an exercise. Figures don't handle events themselves: each element carries its name in
+//! `data-name` for the page to look up.
 
 mod arrow;
 mod axes;

@@ -7,7 +7,7 @@ use netsplit_practice::figure::{Event, SpaceTime};
 use yew::prelude::*;
 
 const RADIUS: f64 = 14.0;
-/// The narrowest column in which an event can still be tapped, in px.
+/// The minimum column width at which an event can still be tapped, in px.
 const STEP_MIN: f64 = 44.0;
 /// The space for notes beside the outer lanes when time runs downwards, in px.
 const BESIDE: f64 = 72.0;
@@ -31,8 +31,9 @@ fn place(event: &Event, axes: &Axes) -> Point {
     axes.point(f64::from(event.column) + 0.5, event.lane, 0.0)
 }
 
-/// Returns each message's arrow, with the positions of the other events. An arrow bends around other events
-/// so that it doesn't appear to start or end at one, and avoids their notes where possible.
+/// Returns each message's arrow, along with the positions of the events that it doesn't connect. An arrow
+/// bends around those events so that it doesn't appear to start or end at any of them, and avoids their notes
+/// where possible.
 fn arrows(diagram: &SpaceTime, axes: &Axes) -> Vec<(Arrow, Vec<Point>)> {
     let places: Vec<Point> = diagram.events.iter().map(|event| place(event, axes)).collect();
     let note = |(index, event): (usize, &Event)| {

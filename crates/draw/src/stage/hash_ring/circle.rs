@@ -7,7 +7,7 @@ use crate::stage::places::{RingScale, round};
 
 /// The number of straight segments that approximate the ellipse.
 const PIECES: usize = 180;
-/// The gap between the nodes and a ring that lies inside them, in px.
+/// The gap between the ring and the nodes when the nodes surround it, in px.
 const GAP: f64 = 24.0;
 /// The minimum radius of the ellipse along either axis, in px.
 const RADIUS_MIN: f64 = 12.0;
@@ -17,8 +17,8 @@ pub fn turn(position: u32) -> f64 {
     f64::from(position) / 4_294_967_296.0
 }
 
-/// The ring as drawn on the stage. It passes through the nodes if they have ring positions, and lies inside
-/// them otherwise.
+/// The ring as drawn on the stage. It passes through the nodes if they have ring positions. Otherwise the
+/// nodes surround it.
 ///
 /// A *share* is a fraction of the ring's length, measured clockwise from the top. A share can exceed 1, so
 /// that an arc can wrap around the top.

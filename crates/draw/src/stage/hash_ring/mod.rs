@@ -61,7 +61,7 @@ impl HashRingProps {
     }
 }
 
-/// Draws the ring, which belongs beneath links, messages and nodes.
+/// Draws the ring, which must be layered beneath links, messages and nodes.
 pub fn hash_ring(props: &HashRingProps) -> Html {
     let HashRingProps { members, layout } = props;
     if members.is_empty() {
@@ -80,7 +80,7 @@ pub fn hash_ring(props: &HashRingProps) -> Html {
     }
 }
 
-/// Draws a pin on the ring, with the key's name further inside, where no node covers it.
+/// Draws a pin on the ring for a key, with the key's name further inwards, where no node covers it.
 fn wanted_key(turn: f64, name: &str, circle: &Circle, layout: &Layout) -> Html {
     let (width, height) = (text_width(name, layout.unit) + 10.0, TEXT_HEIGHT * layout.unit + 2.0);
     let share = circle.share(turn);

@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 /// The distance between the points of an arrow's path, in px.
 const STEP: f64 = 5.0;
-/// The spacing between the arrows of two rings where both pass a node, in px.
+/// The spacing between the arrows of two rings that pass the same node, in px.
 const LANE: f64 = 10.0;
 
 /// The result of following successor arrows from a node.

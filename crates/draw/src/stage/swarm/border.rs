@@ -7,8 +7,8 @@ use netsplit_sim::Cut;
 
 /// Half the length of an edge, as a fraction of the distance between the two neighbours.
 const HALF: f64 = 0.3;
-/// The number of bisection steps used to find where a message is blocked, which gives a precision of 1/128 of
-/// its path.
+/// The number of bisection steps used to find where a message is blocked. The result is accurate to 1/128 of
+/// the message's path.
 const HALVINGS: u32 = 7;
 /// The size of the button that heals a cut.
 const PILL: (f64, f64) = (104.0, 26.0);
@@ -41,7 +41,7 @@ pub fn border(grid: &Grid, sides: &[Option<u8>]) -> Vec<(Point, Point)> {
     pairs.filter(apart).map(edge).collect()
 }
 
-/// Returns the fraction of its path at which a message leaves its sender's side.
+/// Returns how far along its path a message leaves its sender's side, as a fraction of the path's length.
 pub fn crossing(grid: &Grid, cut: &Cut, (from, to): (Point, Point)) -> Option<f64> {
     let side = |at: Point| {
         let node = netsplit_sim::NodeId::from(grid.node_at(at)?);

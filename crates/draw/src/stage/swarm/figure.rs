@@ -1,5 +1,5 @@
-//! Draws a swarm as a static figure. The page paints swarms on canvases, but a figure uses SVG paths, with
-//! one path for all the elements that look alike.
+//! Draws a swarm as a static figure. The page paints swarms on canvases, but a figure uses SVG, merging
+//! elements that look alike into a single path.
 
 use super::border::{border, sides};
 use super::grid::Grid;

@@ -1,5 +1,5 @@
 //! Lays out a swarm in rows, with alternate rows offset by half a step. This fills the whole stage, keeps
-//! each node in a fixed place, and lets the node under a point be found arithmetically.
+//! each node in a fixed place, and makes it possible to find the node under a point by arithmetic alone.
 
 use crate::stage::geometry::{Point, Rect};
 
@@ -93,7 +93,7 @@ impl Grid {
         beside.into_iter().chain(below.into_iter().flatten()).filter(move |node| *node < count)
     }
 
-    /// Returns the node that pressing `key` moves to from `node`, or `None` if `key` isn't a navigation key.
+    /// Returns the node reached by pressing `key` at `node`, or `None` if `key` isn't a navigation key.
     pub fn step(&self, node: usize, key: &str) -> Option<usize> {
         let last = self.count.checked_sub(1)?;
         let to = match key {

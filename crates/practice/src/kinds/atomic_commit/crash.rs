@@ -31,7 +31,7 @@ const FATES: &[(&str, Fate)] = &[
     ("commit.blocked", Fate::Blocked),
 ];
 
-/// A run paused after the coordinator's crash, once its last messages have arrived.
+/// A run that is paused after the coordinator has crashed and its last messages have arrived.
 #[derive(Clone)]
 pub struct Crash {
     pub protocol: Protocol,
@@ -152,7 +152,7 @@ impl Aftermath {
         banks.iter().filter(|bank| self.fate(bank) == Some(fate)).count() as u32
     }
 
-    /// Returns a link to the moment at which the last of the given banks decides or is blocked.
+    /// Returns a link to the moment at which the last of the given banks decides or becomes blocked.
     pub fn link(&self, banks: &[Bank], caption: &str) -> String {
         let moments = banks.iter().filter_map(|bank| latest(&self.run, bank.node, FATES));
         self.run.link_at(moments.map(|(_, when)| when).fold(self.since, When::max), caption)

@@ -125,7 +125,8 @@ fn two_transfers(two: &Crash, three: &Crash, parts: Vec<Part>) -> Exercise {
     Exercise { setting, figures: vec![two.table(), three.table()], parts }
 }
 
-/// Returns random bank states that a 2PC crash can leave behind, with all but `informed` banks in doubt.
+/// Returns random bank states that a coordinator crash in 2PC can leave behind. `informed` is the number of
+/// banks that are not in doubt.
 fn two_phase_states(banks: u32, informed: u32, dice: &mut Dice) -> Vec<State> {
     let commits = dice.chance(50);
     let state = |nth| match nth {

@@ -14,8 +14,8 @@ pub enum Protocol {
     ThreePhase,
 }
 
-/// A bank's progress, in order of precedence: in a termination protocol, the earliest variant present
-/// determines the outcome.
+/// A bank's progress. The variants are listed in order of precedence: in a termination protocol, the
+/// first-listed state that any bank is in determines the outcome.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum State {
     Committed,

@@ -11,7 +11,7 @@ use crate::{Answer, Form, Part, Verdict};
 use netsplit_text::t;
 use std::rc::Rc;
 
-/// Returns whether both questions have solutions, but too few to find by guessing.
+/// Returns whether both questions have solutions, but so few that guessing is unlikely to succeed.
 pub fn is_worth_asking(logs: &Logs, leader: Server) -> bool {
     (1..=6).contains(&unsafe_majorities(logs, leader).len()) && cheapest_majorities(logs, leader).len() <= 3
 }
@@ -31,7 +31,8 @@ fn unsafe_majorities(logs: &Logs, leader: Server) -> Vec<Vec<Server>> {
     solutions
 }
 
-/// Asks for a majority on which the entry can still be overwritten, as in Figure 8(d).
+/// Asks for a majority that can store the entry without protecting it from being overwritten, as in Figure
+/// 8(d).
 pub fn unsafe_majority(now: &Leadership) -> Part {
     let (now, logs, leader) = (now.clone(), now.cluster.logs(), now.leader);
     let (options, index, solutions) =

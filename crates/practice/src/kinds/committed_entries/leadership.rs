@@ -106,7 +106,8 @@ impl Successions {
         self.0.iter().any(|succession| succession.kept < index)
     }
 
-    /// Returns a verdict that shows how the entry at `index` can be overwritten, or that it always survives.
+    /// Returns a verdict that shows either how the entry at `index` can be overwritten or that it always
+    /// survives.
     pub fn verdict(&self, is_right: bool, index: usize) -> Verdict {
         let Some(Succession { cluster, successor, voters, .. }) = self.0.iter().find(|it| it.kept < index)
         else {

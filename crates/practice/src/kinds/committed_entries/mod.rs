@@ -40,8 +40,8 @@ pub static KIND: Kind = Kind {
     generate,
 };
 
-/// The maximum number of histories sketched for the chosen trap. Without these retries, most exercises would
-/// use the trap that is easier to generate.
+/// The maximum number of histories to sketch for the chosen trap. Without these repeated attempts, most
+/// exercises would use whichever trap is easier to generate.
 const SKETCHES_MAX: u32 = 200;
 
 fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exercise> {

@@ -13,7 +13,7 @@ use std::rc::Rc;
 
 type Pair = (Event, Event);
 
-/// The allowed number of correct orderings, which keeps all variants about equally hard.
+/// The allowed range for the number of correct orderings, which keeps all variants about equally hard.
 const RIGHT_ORDERS: RangeInclusive<usize> = 3..=9;
 
 pub fn exercise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
@@ -31,7 +31,7 @@ pub fn exercise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     })
 }
 
-/// Returns all pairs of the given events, preserving their order within each pair.
+/// Returns all pairs of the given events. Within each pair, the events keep their original order.
 fn pairs(events: &[Event]) -> impl Iterator<Item = Pair> {
     (0..events.len())
         .flat_map(move |first| events[first + 1..].iter().map(move |second| (events[first], *second)))
@@ -124,7 +124,8 @@ fn linearize(lab: &'static Lab, diagram: &Diagram, dice: &mut Dice) -> Option<Pa
         dice.shuffled(concurrent).into_iter().find(|it| clocks[it.0].lamport < clocks[it.1].lamport)?;
     let across: Vec<Pair> =
         ordered.iter().copied().filter(|it| diagram.processes[it.0] != diagram.processes[it.1]).collect();
-    // Moving one event to the front must not be enough: one of its causes on another process has to move too.
+    // Moving a single event to the front must not be enough. One of that event's causes on another process
+    // has to move too.
     across.iter().find(|&&(cause, effect)| effect == early && cause > late)?;
     let form = Form::Order(diagram.names(&events));
     let is_right = |answer: &Answer| {

@@ -1,4 +1,4 @@
-//! The two ways to determine how events are causally related, and the explanations for each.
+//! The two ways to determine how events are causally related, and the explanations that go with each method.
 
 use crate::figure::{Figure, Table};
 use crate::kinds::space_time::{Diagram, Event, PROCESSES, Played, vector_text};
@@ -95,8 +95,8 @@ impl Evidence {
     }
 }
 
-/// For each other process, describes the chain between `event` and the nearest event on the given `side` of
-/// it.
+/// For each of the other processes, describes the chain between `event` and that process's nearest event on
+/// the given `side`.
 pub fn chain_steps(diagram: &Diagram, event: Event, options: &[Event], side: Causality) -> Vec<String> {
     let step = |lane: usize| {
         let mut related =

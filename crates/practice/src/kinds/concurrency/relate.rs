@@ -20,7 +20,7 @@ pub struct Question {
 }
 
 impl Question {
-    /// Returns one question about `order` and one about concurrency, each for a different event from
+    /// Returns one question about `order` and one about concurrency. Each concerns a different event from
     /// `events`.
     pub fn pair(diagram: &Diagram, events: &[Event], order: Causality, dice: &mut Dice) -> Option<[Self; 2]> {
         let clocks = diagram.clocks();
@@ -38,9 +38,9 @@ impl Question {
         Some([first, second])
     }
 
-    /// Returns whether the question is worth asking. It needs several right and several wrong options, the
-    /// right options must not be exactly one process's events, and comparing Lamport timestamps must give a
-    /// wrong answer.
+    /// Returns whether the question is worth asking. There must be several right and several wrong options,
+    /// the right options must not be exactly the events of one process, and comparing Lamport timestamps must
+    /// give a wrong answer.
     fn is_instructive(&self, diagram: &Diagram, clocks: &[Clock]) -> bool {
         let by_lamport = |option: &Event| match clocks[*option].lamport.cmp(&clocks[self.event].lamport) {
             Ordering::Less => Causality::Before,

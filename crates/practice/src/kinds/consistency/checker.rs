@@ -37,7 +37,7 @@ impl Check {
         matches!(self.judged, Judged::Allowed(_))
     }
 
-    /// Returns whether the model forbids the history, but no explanation is short enough for an exam.
+    /// Returns whether the model forbids the history for reasons that are too long to explain in an exam.
     pub fn is_intricate(&self) -> bool {
         let part = consistency_board::smallest_forbidden_part(&self.board, self.model, LIMIT);
         part.is_some_and(|part| !(1..=REASONS_MAX).contains(&part.reasons.len()))

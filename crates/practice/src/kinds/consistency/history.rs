@@ -16,7 +16,7 @@ pub const CLIENTS: [&str; 3] = ["c1", "c2", "c3"];
 const SERVERS: u16 = 3;
 const TICKS_MAX: u32 = 24;
 const BAR_MIN: u32 = 3;
-/// The number of reads per run. This is more than an exercise shows, so that one run yields many candidate
+/// The number of reads per run. A run has more reads than an exercise shows, so that it yields many candidate
 /// histories.
 const READS_PLAYED: u32 = 10;
 const SELECTIONS_PER_RUN: u32 = 15;
@@ -112,7 +112,8 @@ impl Workload {
             run.advance(Micros::from(dice.number(0..=20)) * MS);
             run.advance_until(TIMEOUT, |run| !idle_clients(run).is_empty());
             let client = dice.pick(&idle_clients(&run))?;
-            // Each client cycles through the keys, because it takes two keys to tell the weaker models apart.
+            // Each client cycles through the keys, because two keys are needed to tell the weaker models
+            // apart.
             let issued = run.world().client_operations().iter().filter(|it| it.client == client).count();
             let key = self.keys[(client.index() + issued) % self.keys.len()];
             run.apply(if is_write {
@@ -163,8 +164,8 @@ impl Workload {
         })
     }
 
-    /// Keeps all writes and a random subset of the reads, since dropping reads can't violate any model.
-    /// Returns `None` if a client or a key ends up unused.
+    /// Keeps all writes and a random subset of the reads, since dropping reads can't cause a violation of any
+    /// model. Returns `None` if a client or a key ends up unused.
     fn select(&self, played: &[Operation], mut last_read: u32, dice: &mut Dice) -> Option<Vec<Operation>> {
         let kept = &dice.shuffled(reads(played))[..self.reads];
         let mut history = Vec::with_capacity(played.len());

@@ -95,8 +95,8 @@ fn recognise(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
     })
 }
 
-/// Builds an exercise with two histories. With only one, asking for a sequential order would give away its
-/// strongest model.
+/// Builds an exercise with two histories. With only one history, asking for a sequential order would give
+/// away the strongest model that allows it.
 fn apply(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
     let model = dice.pick(&MODELS)?;
     let first =
@@ -133,7 +133,7 @@ fn apply(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
 fn is_clear_case(history: &[Operation], model: Consistency) -> bool {
     match model {
         Consistency::Linearizable => !rule::has_obvious_linearization(history),
-        // Every definition of causal consistency forbids missing a cause.
+        // Under every definition of causal consistency, a read must not miss a write in its causal past.
         Consistency::Eventual => rule::misses_a_cause(history),
         // The lab's causal store converges, and the rule checks causal memory, so both variants of causal
         // consistency hold.

@@ -28,7 +28,7 @@ fn explained(options: &[(Check, String)]) -> Vec<String> {
 }
 
 /// Asks which values the hidden read can return. Returns `None` if the only possible value is the obvious
-/// one, from the last write that ended before the read.
+/// one: the value of the last write that ended before the read.
 pub fn values(history: &[Operation], hidden: usize) -> Option<Part> {
     let (read, writes) = (history[hidden], history.iter().filter(|operation| operation.is_write));
     let largest = writes.clone().count() as u32;
@@ -178,7 +178,7 @@ fn order(
     }
 }
 
-/// Explains where the reads of each value must go, in a history with one key.
+/// Explains where the reads of each value must go in a single-key history.
 fn placement_of_reads(history: &[Operation]) -> Vec<String> {
     let readers = |value| list(history.iter().filter(|it| !it.is_write && it.value == value));
     let of_initial = Some(readers(0)).filter(|reads| !reads.is_empty());

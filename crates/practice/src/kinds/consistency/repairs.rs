@@ -18,8 +18,9 @@ pub struct Repair {
 }
 
 impl Repair {
-    /// Creates a question about moving an operation. Returns `None` unless the solutions form one window that
-    /// has wrong positions on both sides and is more than one tick from the starting position.
+    /// Creates a question about moving an operation. Returns `None` unless the solutions form a single
+    /// window, with wrong positions on both sides of it, that lies more than one tick from the starting
+    /// position.
     pub fn by_moving(history: &[Operation], index: usize) -> Option<Self> {
         let (operation, room) = (history[index], room(history, index));
         let range = *room.start()..=room.end() - (operation.end - operation.start);
@@ -60,7 +61,7 @@ impl Repair {
         replaced(&self.history, self.index, new)
     }
 
-    /// Checks the history with the handle dragged to `time`, and returns the check with an explanation.
+    /// Checks the history with the handle dragged to `time`, and returns the result with an explanation.
     fn attempt(&self, time: u32) -> (Check, String) {
         let history = self.dragged(time);
         let (check, operation) = (Check::linearizable(&history), history[self.index]);
@@ -83,8 +84,8 @@ impl Repair {
         (check, finding)
     }
 
-    /// Asks for the smallest change that works. If any change were accepted, guessing the middle of the axis
-    /// would usually succeed.
+    /// Asks for the smallest change that works. If every working change were accepted, guessing the middle of
+    /// the axis would usually succeed.
     pub fn part(self) -> Part {
         let operation = self.history[self.index];
         let (origin, question) = if self.handle == Handle::End {

@@ -20,7 +20,7 @@ fn legal_orders(history: &[Operation], precedes: Precedes) -> Vec<Answer> {
     orders
 }
 
-/// Adds every legal order that begins with `order` to `orders`.
+/// Finds every legal order that begins with `order`, and appends it to `orders`.
 fn complete(history: &[Operation], precedes: Precedes, order: &mut Answer, orders: &mut Vec<Answer>) {
     if order.len() == history.len() {
         return orders.push(order.clone());
@@ -79,7 +79,8 @@ pub fn causal_views(history: &[Operation]) -> Option<Vec<Vec<Operation>>> {
     (0..CLIENTS.len()).map(view).collect()
 }
 
-/// Whether a read returns a value that was overwritten in its causal past (Bouajjani et al. 2017, the bad patterns of CC).
+/// Returns whether a read yields a value that was overwritten in its causal past. See the bad patterns of CC
+/// in Bouajjani et al. 2017.
 pub fn misses_a_cause(history: &[Operation]) -> bool {
     let writes = || history.iter().filter(|operation| operation.is_write);
     history.iter().filter(|operation| !operation.is_write).any(|read| {
@@ -128,7 +129,8 @@ pub fn culprits(history: &[Operation]) -> Answer {
 mod tests {
     use super::*;
 
-    /// Builds a history without overlaps from tuples of client, `w` or `r`, key and value.
+    /// Builds a history without overlaps from (client, kind, key, value) tuples, where the kind is `w` or
+    /// `r`.
     fn in_turn(steps: &[(usize, char, &'static str, u32)]) -> Vec<Operation> {
         let operation = |(number, &(client, kind, key, value)): (u32, _)| {
             let (start, end) = (4 * number, 4 * number + 3);

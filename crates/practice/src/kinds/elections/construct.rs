@@ -63,8 +63,8 @@ impl Crashes {
     }
 }
 
-/// Asks which followers the next leader has to reach before it crashes, so that only the `winners` can
-/// succeed it.
+/// Asks which followers the next leader has to reach before it crashes, so that only the `winners` can be its
+/// successor.
 pub struct Replication {
     leader: Server,
     term: u32,
@@ -75,8 +75,8 @@ impl Replication {
     pub fn random(logs: &Logs, term: u32, dice: &mut Dice) -> Option<Self> {
         let leader = dice.pick(&logs.winners(&[]))?;
         let mut goal = Replication { leader, term, winners: Vec::new() };
-        // If two followers get the new entry, they are the winners themselves. That is too obvious, so keep
-        // it rare.
+        // If two followers get the new entry, those two are the winners. That is too obvious, so keep this
+        // case rare.
         let count = if dice.chance(15) { 2 } else { 1 };
         let followers = &dice.shuffled(leader.others())[..count];
         goal.winners = goal.logs_after(logs, followers).winners(&[leader]);

@@ -50,7 +50,7 @@ fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exer
     if sketch.longest() > longest || sketch.winners(&[]) == sketch.without_terms().winners(&[]) {
         return None;
     }
-    // Play the run lazily, because most sketches are discarded first.
+    // Play the run lazily, because most sketches are discarded before the run is needed.
     let cluster = LazyCell::new(|| {
         let (mut cluster, _) = history.play(labs[0]);
         cluster.crash(&[history.leader()]);
@@ -97,7 +97,7 @@ fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exer
 /// Picks a second candidate that is equally likely to win or lose. Servers with the best log are excluded,
 /// because the answer would be obvious.
 fn rival(logs: &Logs, candidate: Server, dice: &mut Dice) -> Option<Server> {
-    // Look for a winner slightly more often, because some logs have no suitable winner.
+    // Look for a winner slightly more often than for a loser, because some logs have no suitable winner.
     let (best, winners, wins) = (logs.most_up_to_date(), logs.winners(&[]), dice.chance(57));
     if best.len() >= MAJORITY {
         return None;
@@ -114,8 +114,8 @@ fn casualty(logs: &Logs, dice: &mut Dice) -> Option<Server> {
     dice.shuffled(SERVERS).into_iter().find(|down| costs_a_majority(down) == is_decisive)
 }
 
-/// Picks a candidate that doesn't get every vote, and for which comparing only log lengths gives the wrong
-/// voters.
+/// Picks a candidate that doesn't get every vote, and whose voters can't be worked out from log lengths
+/// alone.
 fn misleading_candidate(logs: &Logs, dice: &mut Dice) -> Option<Server> {
     let lengths = logs.without_terms();
     dice.shuffled(SERVERS).into_iter().find(|candidate| {

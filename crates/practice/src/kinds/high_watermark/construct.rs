@@ -97,8 +97,8 @@ pub struct Fetch {
 }
 
 impl Fetch {
-    /// Picks a goal in which reaching the high watermark isn't enough: the successor also needs a later
-    /// record that was sent with acks=1.
+    /// Picks a goal in which reaching the target high watermark isn't enough: the successor also needs a
+    /// later record that was sent with `acks=1`.
     pub fn random(now: &Partition, dice: &mut Dice) -> Option<Self> {
         let last = now.acknowledged().last()?.0;
         let watermark = dice.pick(&(now.high_watermark() + 1..=last).collect::<Vec<_>>())?;
@@ -183,8 +183,8 @@ impl Fetch {
     }
 }
 
-/// Returns the partition after its in-sync followers have fetched up to the given log end offsets. The error
-/// is a follower that can't reach its offset by fetching.
+/// Returns the partition after its in-sync followers have fetched up to the given log end offsets. If a
+/// follower can't reach its offset by fetching, returns that follower as the error.
 fn after_fetching(now: &Partition, ends: &Answer) -> Result<Partition, Broker> {
     let fetches = || now.isr[1..].iter().zip(ends).map(|(follower, end)| (*follower, *end as usize));
     if let Some((follower, _)) = fetches().find(|(it, end)| !(now.end(*it)..=now.end(LEADER)).contains(end)) {

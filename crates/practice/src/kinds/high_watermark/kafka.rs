@@ -1,5 +1,5 @@
-//! A partition simulated in the lab. Timeouts never expire here, so a follower is made to lag by cutting it
-//! off from the leader, and is removed from the ISR by restarting it.
+//! A partition simulated in the lab. Timeouts never expire here, so the simulation makes a follower lag by
+//! cutting it off from the leader, and removes a follower from the ISR by restarting it.
 
 use super::partition::{Acks, Broker, LEADER, Partition, Record};
 use crate::figure::{Cell, Table};

@@ -48,7 +48,7 @@ pub static KIND: Kind = Kind {
 
 fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exercise> {
     let plan = sketch(level, dice)?;
-    // Play the run lazily, because some plans are discarded first.
+    // Play the run lazily, because some plans are discarded before the run is needed.
     let kafka = LazyCell::new(|| Kafka::play(labs[0], &plan));
     let parts = match level {
         Level::Recognise => {
@@ -73,8 +73,8 @@ fn generate(labs: &[&'static Lab], level: Level, dice: &mut Dice) -> Option<Exer
     Some(Exercise { setting: setting(&kafka.partition(), level), figures: vec![kafka.figure()], parts })
 }
 
-/// Generates a partition that has both acks=1 and acks=all records above the high watermark, and whose
-/// out-of-sync followers are below it.
+/// Generates a partition with both `acks=1` and `acks=all` records above the high watermark. The logs of the
+/// out-of-sync followers end below the high watermark.
 fn sketch(level: Level, dice: &mut Dice) -> Option<Partition> {
     let (brokers, in_sync, records) = match level {
         Level::Recognise => (4, 2 + dice.index(3), 5 + dice.index(2)),

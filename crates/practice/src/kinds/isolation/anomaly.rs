@@ -1,4 +1,5 @@
-//! The anomalies between two transactions (Berenson et al. 1995, §3 and §4.2), recognised by the values that were read.
+//! The anomalies that can occur between two transactions (Berenson et al. 1995, §3 and §4.2). Each is
+//! recognised from the values that were read.
 
 use super::levels::NEW_ROW;
 use crate::kinds::schedule::Statement::{Commit, Read, Sum, Write};

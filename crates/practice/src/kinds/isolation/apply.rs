@@ -69,7 +69,7 @@ fn is_instructive(steps: &[Step], balance: u32, has_rollback: bool, dice: &mut D
     }
     let committed = under(Isolation::ReadCommitted);
     let is_untouched = |at: &&usize| [&committed, &snapshot].iter().all(|it| it[**at].value == Some(balance));
-    // If two steps were waiting, the values could depend on which step gets its lock first.
+    // If two steps were waiting, the values could depend on which step got its lock first.
     committed.iter().filter(|effect| effect.blocked_by.is_some()).count() <= 1
         && reads.iter().any(|at| committed[*at].value != snapshot[*at].value)
         && reads.iter().filter(|at| reads_own_write(steps, **at) || is_untouched(at)).count() <= 1

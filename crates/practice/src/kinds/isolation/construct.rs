@@ -16,7 +16,7 @@ use netsplit_core::labs::Lab;
 use netsplit_kit::transactions::Level as Isolation;
 use netsplit_text::t;
 
-/// The two orders in which the transactions strictly alternate, which a reader would try without thinking.
+/// The two orders in which the transactions strictly alternate. A reader would try these without thinking.
 const ALTERNATING: [[u32; 6]; 2] = [[0, 3, 1, 4, 2, 5], [3, 0, 4, 1, 5, 2]];
 
 #[derive(Clone, Copy)]

@@ -58,8 +58,8 @@ pub fn is_undisturbed(effects: &[Effect]) -> bool {
     effects.iter().all(|effect| effect.blocked_by.is_none() && effect.loses_to.is_none())
 }
 
-/// Returns whether an open transaction that has executed `held` blocks another transaction's `wanted`
-/// statement.
+/// Returns whether an open transaction that has executed the statement `held` blocks another transaction from
+/// executing `wanted`.
 pub fn blocks(level: Isolation, held: Statement, wanted: Statement) -> bool {
     match (held, wanted) {
         _ if level == Isolation::SnapshotIsolation => false,

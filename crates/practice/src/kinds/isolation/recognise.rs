@@ -41,7 +41,7 @@ pub fn exercise(lab: &'static Lab, balance: u32, dice: &mut Dice) -> Option<Exer
 fn schedule(anomaly: Option<Anomaly>, setup: Setup, dice: &mut Dice) -> Option<Vec<Step>> {
     let mut programs = prone_to(anomaly.or_else(|| dice.pick(&Anomaly::ALL))?, setup.balance, dice);
     let is_read_only = programs[0].iter().all(|statement| statement.written().is_none());
-    // Abort the writer, because a dirty read of half a transfer that later commits could also be called read
+    // Abort the writer. If it committed, a dirty read of its half-finished transfer could also be called read
     // skew.
     let aborts = is_read_only && anomaly.map_or_else(|| dice.chance(30), |it| it == Anomaly::DirtyRead);
     for (program, end) in programs.iter_mut().zip([Commit, if aborts { Abort } else { Commit }]) {
@@ -132,8 +132,8 @@ fn first_difference(shown: &Played, effects: &[Effect]) -> Option<usize> {
     effects.iter().zip(&shown.effects).position(|(effect, shown)| effect != shown)
 }
 
-/// Describes the first difference between the effects at `level` and the effects shown, or states that there
-/// is none.
+/// Describes the first difference between the effects at `level` and the effects shown, or states that they
+/// are the same.
 fn compare(level: Isolation, shown: &Played, effects: &[Effect]) -> String {
     let difference = |at| {
         let disturbance = sentences::wait(level, &shown.steps, effects, at);

@@ -1,5 +1,5 @@
-//! A cluster of five servers in the Raft lab. Timeouts never expire here, and partitions control which
-//! followers a leader reaches.
+//! A cluster of five servers in the Raft lab. Timeouts never expire here, and network partitions control
+//! which followers a leader reaches.
 
 use super::raft::{Logs, SERVERS, Server};
 use super::{DELAY, NEVER, cells, position, rows, settle, story, verdict};
@@ -13,7 +13,7 @@ use netsplit_kit::script::{cut, heal, kill, restart, run_command};
 use netsplit_sim::{Micros, NodeId};
 use netsplit_text::t;
 
-/// The heartbeat interval, long enough to repair any log between two heartbeats.
+/// The heartbeat interval. It is long enough for any log to be repaired between two heartbeats.
 const HEARTBEAT: Micros = 20 * DELAY;
 
 #[derive(Clone)]
@@ -166,7 +166,8 @@ impl Election {
         } else {
             t!("{candidate} needs three votes but gets only two, including its own.", candidate)
         };
-        // The reader is most likely to have overlooked the refusal from the server with the shortest log.
+        // Explain the refusal that the reader is most likely to have overlooked: the one from the server with
+        // the shortest log.
         let (logs, refusers) = (cluster.logs(), except(&except(&SERVERS, voters), &cluster.down));
         let reason = match refusers.into_iter().min_by_key(|refuser| logs.last_index(*refuser)) {
             Some(refuser) => logs.explain_vote(refuser, *candidate),

@@ -17,8 +17,8 @@ struct Term {
     leader: Server,
     /// The followers, ordered by how long they stay connected to the leader, longest first.
     followers: Vec<Server>,
-    /// The number of followers that the leader reaches right after its election, and then with each new
-    /// entry.
+    /// The number of followers that the leader reaches right after its election, followed by the number that
+    /// it reaches with each new entry.
     reach: Vec<usize>,
 }
 

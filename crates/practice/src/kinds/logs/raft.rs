@@ -46,7 +46,8 @@ impl Logs {
         self.0.iter().map(Vec::len).max().unwrap_or(0)
     }
 
-    /// Returns the logs with all terms made equal, which models a reader who only compares lengths.
+    /// Returns the logs with all terms made equal. This models a reader who compares only the lengths of
+    /// logs.
     pub fn without_terms(&self) -> Logs {
         Logs(self.0.each_ref().map(|log| vec![1; log.len()]))
     }

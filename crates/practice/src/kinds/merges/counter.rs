@@ -24,8 +24,8 @@ fn entries_form() -> Form {
     Form::Numbers { labels: DEVICES.map(String::from).into(), range: 0..=ENTRY_MAX }
 }
 
-/// Returns whether two states share some increments and each also has its own. In that case, the merged value
-/// is neither the sum nor the maximum of their values.
+/// Returns whether two states share some increments while each also has increments that the other lacks. In
+/// that case, the merged value is neither the sum nor the maximum of the two states' values.
 pub fn overlap(states: [Counter; 2]) -> bool {
     let ([one, other], merged) = (states.map(value), value(merge_counters(states[0], states[1])));
     one.max(other) < merged && merged < one + other
@@ -186,8 +186,8 @@ impl Merge {
         self.after.verdict(is_right, why)
     }
 
-    /// Marks the claim that the `wanted` states can coexist, and that `goal` holds the values of the second
-    /// state and of the merge.
+    /// Marks a claim that the `wanted` states can coexist, and that the second state and the merged state
+    /// have the values in `goal`.
     fn judge_state(&self, wanted: [Counter; 2], goal: [u32; 2]) -> Verdict {
         let (own, merged) = (value(wanted[1]), self.after.count(self.pair[0]));
         let stale =

@@ -32,7 +32,7 @@ pub enum Step {
     Sync(Device, Device),
 }
 
-/// A write to the register. Of two writes, the one that compares greater wins.
+/// A write to the register. When two writes conflict, the one that compares as greater wins.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Write {
     pub timestamp: u32,

@@ -104,7 +104,7 @@ fn apply(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
     let (device, items) = (pair[0], &ITEMS[..3]);
     let counts = redraw(|| outline(pair, dice))?;
     let titles = register::fill(&counts, dice);
-    // The later write must sometimes win, or readers would learn to always bet against it.
+    // The later write must sometimes win, or readers would learn to assume that it always loses.
     if register::later_write_wins(&titles, pair) && dice.chance(85) {
         return None;
     }
@@ -122,8 +122,8 @@ fn apply(lab: &Lab, dice: &mut Dice) -> Option<Exercise> {
     })
 }
 
-/// Generates a sequence of increments and syncs. In the last sync, each device in `pair` has updates that the
-/// other lacks, and at least one has updates from the third device.
+/// Generates a sequence of increments and syncs. Just before the last sync, each device in `pair` has updates
+/// that the other lacks, and at least one of the two has updates from the third device.
 fn outline(pair: [Device; 2], dice: &mut Dice) -> Option<Vec<Step>> {
     let mut steps = Vec::new();
     for _ in TITLES {

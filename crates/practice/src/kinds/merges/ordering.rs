@@ -6,7 +6,7 @@ use crate::{Answer, Form, Part, Verdict};
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
-/// The allowed number of correct orderings, which keeps all variants about equally hard.
+/// The allowed range for the number of correct orderings, which keeps all variants about equally hard.
 const RIGHT_ORDERS: RangeInclusive<usize> = 3..=12;
 
 /// Builds an ordering question. Returns `None` if too few or too many orders are correct, or if the steps are

@@ -78,7 +78,7 @@ impl Played {
     }
 
     /// Returns the number of updates that `device` has seen from each device. The lab doesn't expose a
-    /// counter's entries, but they equal these numbers if every update adds 1.
+    /// counter's entries, but the entries equal these numbers as long as every update adds 1.
     pub fn version_vector(&self, device: Device) -> Counter {
         let Value::Map(entries) = self.field(device, "version vector") else { return Counter::default() };
         std::array::from_fn(|author| {

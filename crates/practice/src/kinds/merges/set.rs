@@ -155,9 +155,9 @@ pub fn contents(
 /// Whether each device has the item at the end of the run.
 type Holders = [bool; DEVICES.len()];
 
-/// Asks for an order in which an item is removed last, yet comes back to the device that removed it.
-/// Sometimes the goal is instead that both devices that added the item lose it. Any other goal would have too
-/// many solutions.
+/// Asks for an order in which the removal of an item is the last update, yet the item comes back to the
+/// device that removed it. Sometimes the goal is instead for the item to disappear from both of the devices
+/// that added it. Any other goal would have too many solutions.
 pub fn construct(lab: &'static Lab, adders: [Device; 2], dice: &mut Dice) -> Option<Part> {
     let (item, remover) = (dice.pick(&ITEMS)?, adders[0]);
     let removal = Step::At(remover, Update::Remove(item));

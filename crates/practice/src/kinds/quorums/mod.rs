@@ -119,15 +119,16 @@ fn construct(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     let plan = plan(dice.number(5..=7), 4, dice.number(2..=3), dice);
     let (r, versions) = (plan.quorums.r, plan.versions());
     let holders = |order| versions.iter().filter(|version| plan.acknowledged().cmp(version) == order).count();
-    // A stale read must be possible and a single repair must be able to rule it out, but most quorums should
-    // find a failed write instead.
+    // A stale read must be possible, and a single repair must be enough to rule it out. However, most read
+    // quorums should return the value of a failed write rather than a stale value.
     let is_repairable = (r..=2 * r - 2).contains(&plan.stale_count(&versions));
     if !is_repairable || !(1..=holders(Ordering::Less)).contains(&holders(Ordering::Equal)) {
         return None;
     }
     let store = Store::play(lab, &plan, dice.seed());
     let stale = reads::stale_quorum(&store);
-    // If more than one choice in 20 were stale, this variant would be much easier to guess than the others.
+    // If more than one choice in 20 gave a stale read, this variant would be much easier to guess than the
+    // others.
     if 20 * stale.accepted.len() as u64 > stale.form.answer_count() {
         return None;
     }
@@ -135,8 +136,8 @@ fn construct(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     Some(after_writes(&store, parts))
 }
 
-/// Plans a series of writes in which version 1 reaches every replica and each later version reaches only
-/// some. Failed writes come last, because definitions of staleness disagree about a failed write that is
+/// Plans a series of writes in which version 1 reaches every replica and each later version reaches only some
+/// replicas. Failed writes come last, because definitions of staleness disagree about a failed write that is
 /// followed by an acknowledged write.
 fn plan(n: u32, versions: u32, acknowledged: u32, dice: &mut Dice) -> Situation {
     let (r, w) = (dice.number(2..=n - 1), dice.number(2..=n - 1));

@@ -1,4 +1,4 @@
-//! Questions about how large quorums have to be, and how many crashes they tolerate.
+//! Questions about how large quorums have to be, and how many crashes the store then tolerates.
 
 use super::reads::staleness;
 use super::rule::Quorums;
@@ -155,7 +155,8 @@ fn failed_read(store: &Store, down: u32) -> Option<(Store, String)> {
 
 pub fn design(store: &Store, dice: &mut Dice) -> Part {
     let (n, store) = (store.situation().quorums.n, store.clone());
-    // With overlapping quorums, the crashes tolerated by reads and by writes add up to at most N − 1.
+    // With overlapping quorums, the number of crashes that reads tolerate plus the number that writes
+    // tolerate is at most N − 1.
     let total = n - dice.number(1..=2);
     let for_reads = dice.number(1..=total - 1);
     let for_writes = total - for_reads;

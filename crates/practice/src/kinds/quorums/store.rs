@@ -11,7 +11,7 @@ use netsplit_sim::{MS, Micros, NodeId, Outcome, Value};
 
 /// Long enough for a coordinator to give up on the replicas that it can't reach, and to repair the others.
 const SETTLING: Micros = 150 * MS;
-/// How long to wait for a request to finish, which is longer than the client's own timeout.
+/// How long to wait for a request to finish. This is longer than the client's own timeout.
 const TIMEOUT: Micros = 1_000 * MS;
 
 /// A run in which every node is a replica of the key x. Client c1 writes the version numbers 1, 2, … as
@@ -77,8 +77,9 @@ impl Store {
         self.replicas().map(|replica| version(replica).unwrap_or(0)).collect()
     }
 
-    /// Returns the `r` most up-to-date replicas that hold nothing newer than `version`, or the `r` oldest if
-    /// there are too few. If any quorum returns `version`, this quorum does.
+    /// Returns the `r` most up-to-date replicas that hold nothing newer than `version`. If there are too few
+    /// such replicas, returns the `r` least up-to-date ones. If a read from any quorum can return `version`,
+    /// a read from this quorum does.
     pub fn quorum_for(&self, version: u32, r: u32) -> Replicas {
         let mut by_age: Vec<_> = self.versions().into_iter().zip(0..).collect();
         by_age.sort_unstable();

@@ -8,12 +8,12 @@ use netsplit_kit::script::run_command;
 use netsplit_sim::{MS, Micros, NodeId, Value};
 use netsplit_text::t;
 
-/// The number of nodes. The lab's first ten nodes are far enough apart on the ring to be drawn.
+/// The number of nodes. The lab's first ten nodes are far enough apart on the ring to be drawn clearly.
 const NODES: u16 = 10;
 const KEEPER: NodeId = NodeId(0);
 const CLIENT: NodeId = NodeId(NODES + 1);
-/// Long enough for every node to fetch the new map, and for any transfer that arrived before the map to be
-/// retried.
+/// Long enough for every node to fetch the new map, and for senders to retry any transfer that arrived before
+/// that map did.
 const REBALANCING: Micros = 500 * MS;
 
 pub fn nodes() -> Vec<NodeId> {
@@ -85,8 +85,8 @@ impl Cluster {
         keys.iter().map(|key| key.display_text(&[])).collect()
     }
 
-    /// Returns a link to the moment when a client requests the key from its node, which highlights the key on
-    /// the lab's ring.
+    /// Returns a link to the moment when a client requests the key from its node. At that moment, the lab
+    /// highlights the key on the ring.
     pub fn link(&self, key: &Key, caption: &str) -> String {
         let mut run = self.run.clone();
         run.apply(run_command(CLIENT, "read", &[("key", &key.name)]));

@@ -20,14 +20,14 @@ pub struct Goals {
     /// The keys that are meant to move.
     moving: Vec<Key>,
     moving_pairs: Vec<Answer>,
-    /// The lowest achievable number of keys on the busiest node.
+    /// The lowest number of keys that the busiest node can end up with.
     limit: usize,
     balancing_pairs: Vec<Answer>,
 }
 
 impl Goals {
-    /// Creates goals in which the keys to move are the keys that `example` takes over. Returns `None` if a
-    /// goal is too easy, or if one pair achieves both.
+    /// Creates goals in which the keys to move are those that the `example` nodes take over. Returns `None`
+    /// if a goal is too easy, or if one pair achieves both goals.
     pub fn new(ring: &Ring, spares: &[NodeId], example: &[NodeId]) -> Option<Self> {
         let moving = moved(ring, example);
         if moving.len() > 5 || spares.iter().any(|spare| moved(ring, &[*spare]) == moving) {

@@ -136,8 +136,8 @@ fn table(ring: &Ring, spares: &[NodeId]) -> Figure {
     })
 }
 
-/// Picks members and keys that are far enough apart to be drawn. No key shares its rounded position with any
-/// node.
+/// Picks members and keys that are far enough apart to be drawn clearly. No key shares its rounded position
+/// with any node.
 fn excerpt(whole: &Ring, member_count: usize, key_count: usize, dice: &mut Dice) -> Option<Ring> {
     let mut members = Vec::new();
     for node in dice.shuffled(whole.members.clone()) {
@@ -173,8 +173,8 @@ fn spares(ring: &Ring) -> Vec<NodeId> {
     cluster::nodes().into_iter().filter(|node| gap(ring, *node, &ring.members) > 0).collect()
 }
 
-/// Picks a spare node that would take over several keys, but leave at least one of their previous owners with
-/// some keys.
+/// Picks a spare node that would take over several keys, while leaving at least one of those keys' previous
+/// owners with some keys.
 fn newcomer(ring: &Ring, dice: &mut Dice) -> Option<NodeId> {
     dice.shuffled(spares(ring)).into_iter().find(|node| {
         let after = ring.toggled(&[*node]);

@@ -1,5 +1,5 @@
-//! Consistent hashing by hand, with successors, virtual nodes and replicas as in Dynamo (DeCandia et al. 2007,
-//! §4.2 and §4.3).
+//! Consistent hashing as it is worked out by hand, with successors, virtual nodes and replicas as in Dynamo
+//! (DeCandia et al. 2007, §4.2 and §4.3).
 
 use crate::figure::{self, Figure};
 use netsplit_sim::NodeId;

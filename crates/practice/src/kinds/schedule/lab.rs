@@ -46,8 +46,8 @@ impl Setup {
         let transactions = transactions(steps);
         let run = Run::new(self.lab, &self.settings(transactions.len()), 1);
         let mut played = Played { run, steps: steps.to_vec(), effects: Vec::new() };
-        // With locks, beginning early makes no difference, and it gives each transaction the right number
-        // regardless of which runs first.
+        // Under lock-based isolation, beginning a transaction early doesn't affect the results, and it gives
+        // each transaction the right number regardless of which one runs first.
         if self.level != Isolation::SnapshotIsolation {
             for tx in transactions {
                 played.enter(run_command(client(tx), "begin", &[]));

@@ -74,7 +74,7 @@ impl Statement {
     }
 }
 
-/// Returns whether a program never repeats a statement and never accesses a row after writing it.
+/// Returns `true` if a program neither repeats a statement nor accesses a row after writing it.
 pub fn is_sensible(program: &[Statement]) -> bool {
     let is_needless = |earlier: &Statement, later: &Statement| {
         earlier == later || earlier.written().is_some_and(|row| later.row() == Some(row))
@@ -147,8 +147,8 @@ pub fn names(items: impl IntoIterator<Item = impl fmt::Display>) -> Vec<String> 
     items.into_iter().map(|item| item.to_string()).collect()
 }
 
-/// Retries `draw` until it yields a schedule for the case that the caller has already chosen, so that rare
-/// cases come up as often as common ones.
+/// Calls `draw` repeatedly until it yields a schedule for the case that the caller has already chosen, so
+/// that rare cases come up as often as common ones.
 pub fn search<T>(dice: &mut Dice, mut draw: impl FnMut(&mut Dice) -> Option<T>) -> Option<T> {
     (0..1_000).find_map(|_| draw(dice))
 }

@@ -44,8 +44,8 @@ pub fn exercise(setup: Setup, dice: &mut Dice) -> Option<Exercise> {
     })
 }
 
-/// Returns whether the graph has at most one cycle, and two reads of the same row suggest an arrow that isn't
-/// in the graph.
+/// Returns `true` if the graph has at most one cycle and a pair of reads of the same row suggests an arrow
+/// that isn't in the graph.
 fn is_instructive(steps: &[Step], arrows: &[Arrow], cycle: &[Arrow]) -> bool {
     (4..=5).contains(&arrows.len())
         && TRANSACTIONS.iter().all(|tx| arrows.iter().any(|(from, to)| from == tx || to == tx))
@@ -146,8 +146,8 @@ fn serial_orders(steps: &[Step]) -> Vec<Answer> {
     Form::Order(names(&transactions)).answers().filter(is_equivalent).collect()
 }
 
-/// Asks for a serial order with one transaction left out, so that there is an answer whether or not the graph
-/// has a cycle.
+/// Asks for a serial order with one transaction left out, so that there is an answer even if the graph has a
+/// cycle.
 fn find_order(setup: Setup, steps: &[Step], aborted: Tx) -> Part {
     let steps = without(steps, aborted);
     let (transactions, observed) = (participants(&steps), Observed::new(setup, &steps));

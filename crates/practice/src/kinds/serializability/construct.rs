@@ -28,8 +28,8 @@ pub fn exercise(setup: Setup, dice: &mut Dice) -> Option<Exercise> {
     })
 }
 
-/// Generates three transactions of two steps each. Each pair of transactions shares a row, which one reads
-/// and the other writes.
+/// Generates three transactions of two steps each. Each pair of transactions shares a row, which one
+/// transaction reads and the other writes.
 fn ring(dice: &mut Dice) -> Vec<Step> {
     let mut programs = [const { Vec::new() }; 3];
     for (index, row) in dice.shuffled(ROWS).into_iter().enumerate() {
@@ -84,8 +84,8 @@ fn close_cycle(setup: Setup, steps: &[Step], orders: &[Answer], trip: &[Tx]) -> 
     }))
 }
 
-/// Returns the orders that meet a goal. Returns `None` unless there is exactly one such order (to keep all
-/// variants equally hard), or if simple round robin in the order of `turns` meets the goal.
+/// Returns the orders that meet a goal. To keep all variants equally hard, returns `None` if there isn't
+/// exactly one such order. Also returns `None` if simple round robin in the order of `turns` meets the goal.
 fn solutions(
     steps: &[Step],
     orders: &[Answer],

@@ -68,8 +68,8 @@ fn access(row: schedule::Row, is_write: bool, program: usize) -> Statement {
     if is_write { Statement::Write(row, 110 + 10 * program as u32) } else { Statement::Read(row) }
 }
 
-/// Generates a random schedule of transactions with the given numbers of steps. Returns `None` if the lab
-/// couldn't show the whole precedence graph.
+/// Generates a random schedule whose transactions have the given `lengths`, counted in steps. Returns `None`
+/// if the lab wouldn't be able to show the whole precedence graph.
 fn random_schedule(lengths: &[usize], dice: &mut Dice) -> Option<Vec<Step>> {
     let mut program = |(index, length): (usize, &usize)| loop {
         let program: Vec<_> =
@@ -83,9 +83,9 @@ fn random_schedule(lengths: &[usize], dice: &mut Dice) -> Option<Vec<Step>> {
     (0..steps.len()).all(|at| suits_the_lab(&steps, at)).then_some(steps)
 }
 
-/// Returns whether the lab handles step `at` as the textbook does. There are two differences to avoid: even
-/// read uncommitted makes a write wait for an unfinished writer, and the lab draws an arrow to a read only
-/// from the last earlier writer rather than from every earlier writer.
+/// Returns whether the lab handles step `at` as the textbook does. There are two differences to avoid. In the
+/// lab, a write waits for an unfinished writer even under read uncommitted. The lab also draws an arrow to a
+/// read only from the most recent writer, rather than from every earlier writer.
 fn suits_the_lab(steps: &[Step], at: usize) -> bool {
     let mut writers = steps[..at].iter().filter(|it| it.statement.written() == steps[at].statement.row());
     match steps[at].statement {
@@ -116,7 +116,7 @@ fn figure(steps: &[Step]) -> Figure {
 struct Observed {
     played: Played,
     arrows: Vec<Arrow>,
-    /// The arrows that the lab marks as a cycle.
+    /// The arrows that the lab marks as part of a cycle.
     cycle: Vec<Arrow>,
 }
 

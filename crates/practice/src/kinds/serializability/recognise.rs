@@ -31,8 +31,8 @@ pub fn exercise(setup: Setup, dice: &mut Dice) -> Option<Exercise> {
     })
 }
 
-/// Returns whether there are at least two conflicts, and mistaking a pair of reads for a conflict would
-/// suggest a cycle.
+/// Returns `true` if there are at least two conflicts and a reader who mistook a pair of reads for a conflict
+/// would see a cycle.
 fn is_deceptive(steps: &[Step]) -> bool {
     let is_opposed = |(a, b): (Step, Step)| conflicts(steps).any(|(c, d)| (c.tx, d.tx) == (b.tx, a.tx));
     conflicts(steps).count() >= 2 && shared_reads(steps).any(is_opposed)

@@ -19,7 +19,7 @@ pub type Message = (Event, Event);
 
 #[derive(Clone)]
 pub struct Diagram {
-    /// The process of each event.
+    /// The process on which each event occurs.
     pub processes: Vec<usize>,
     pub messages: Vec<Message>,
 }
@@ -92,8 +92,8 @@ impl Diagram {
         Diagram { processes: self.processes.clone(), messages: [&self.messages[..], &[message]].concat() }
     }
 
-    /// Returns an order in which the events can occur that also respects `order`. The result is incomplete if
-    /// the remaining events wait for each other.
+    /// Returns a feasible order of the events that also respects `order`. The result is incomplete if the
+    /// remaining events wait for each other.
     pub fn schedule(&self, order: &[Event]) -> Vec<Event> {
         let causes = |event| {
             let ahead = order.windows(2).find(|pair| pair[1] == event).map(|pair| pair[0]);

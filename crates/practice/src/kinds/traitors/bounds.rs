@@ -16,7 +16,7 @@ use netsplit_sim::NodeId;
 use netsplit_text::t;
 use std::rc::Rc;
 
-/// The armies' names, which avoid C because that is the commander's name.
+/// The armies' names. C is avoided because it is the commander's name.
 const NAMES: [&str; 4] = ["W", "X", "Y", "Z"];
 
 const TOO_SMALL: Army = Army { generals: 3, traitors: 1, is_signed: false, rounds: 2 };
@@ -40,8 +40,8 @@ pub fn exercise(lab: &'static Lab, dice: &mut Dice) -> Option<Exercise> {
     are_apart.then(|| Exercise { setting: vec![setting.to_owned()], figures: vec![table(&armies)], parts })
 }
 
-/// Generates four different armies. One army has a loyal majority but at most 3m generals, so its safety
-/// depends on whether messages are signed.
+/// Generates four different armies. One army has a loyal majority but at most 3m generals for m traitors, so
+/// its safety depends on whether messages are signed.
 fn armies(dice: &mut Dice) -> Option<Vec<Army>> {
     let (generals, traitors) = dice.pick(&[(3, 1), (5, 2), (6, 2)])?;
     let mut armies = vec![Army { generals, traitors, is_signed: dice.chance(40), rounds: traitors + 1 }];
@@ -72,8 +72,8 @@ fn table(armies: &[Army]) -> Figure {
     })
 }
 
-/// Plays the classic attack on an army with too few generals. If the army withstands it, plays the attack on
-/// too few rounds.
+/// Plays the classic attack against an army with too few generals. If the army withstands it, plays the
+/// attack that exploits having too few rounds.
 fn attack(lab: &Lab, army: Army) -> Siege {
     let outvoted = Siege::play(lab, army, true, &lying_lieutenants(army));
     if outvoted.is_consistent() { Siege::play(lab, army, true, &lying_commander(army)) } else { outvoted }
@@ -86,8 +86,8 @@ fn lying_lieutenants(army: Army) -> Vec<Traitor> {
     traitors.iter().map(|traitor| (*traitor, loyal.to_vec())).collect()
 }
 
-/// Returns a traitorous commander that gives conflicting orders, so that its accomplice (if any) can tip the
-/// balance at L1 alone.
+/// Returns a traitorous commander that gives conflicting orders, so that its accomplice (if any) can change
+/// the decision of L1 and no other lieutenant.
 fn lying_commander(army: Army) -> Vec<Traitor> {
     let all = lieutenants(army.generals);
     let (last, minority) = (all[all.len() - 1], ((all.len() - 1) / 2).max(1));
@@ -242,7 +242,8 @@ fn judge_effort(lab: &Lab, traitors: u32, generals: u32, rounds: u32) -> Verdict
         );
         return enough(lab, false, reason);
     }
-    // An order passes through a different general in each round, and at least one of them has to be loyal.
+    // An order passes through a different general in each round, and at least one of those generals has to be
+    // loyal.
     match rounds.saturating_sub(traitors) {
         0 => {
             let reason = t!(
@@ -275,8 +276,9 @@ fn judge_effort(lab: &Lab, traitors: u32, generals: u32, rounds: u32) -> Verdict
     }
 }
 
-/// Returns whether the impossibility proof (§2) applies. If the generals split into three groups, any one of
-/// which could be the traitors, then a solution would let three generals tolerate one traitor.
+/// Returns whether the impossibility proof (§2) applies. If the generals can be split into three groups, any
+/// one of which could consist entirely of traitors, then a solution would let three generals tolerate one
+/// traitor.
 fn reduces_to_three(generals: u32, traitors: u32) -> bool {
     (0..3).all(|group| (group..generals).step_by(3).count() as u32 <= traitors)
 }

@@ -1,5 +1,5 @@
-//! Level 3: the reader plays the commander and an accomplice, one traitor more than OM(1) and SM(1) can
-//! tolerate.
+//! Level 3: the reader plays the commander and an accomplice, which is one more traitor than OM(1) and SM(1)
+//! can tolerate.
 
 use super::rule::{self, Army};
 use super::siege::{COMMANDER, Siege, lieutenants, name, names};

@@ -1,4 +1,5 @@
-//! Level 2: working through OM(1) by hand, from a table of the commander's and the traitors' messages.
+//! Level 2: the reader works through OM(1) by hand, from a table of the commander's and the traitors'
+//! messages.
 
 use super::rule::{self, Army};
 use super::siege::{COMMANDER, Siege, Traitor, lieutenants, name, names, tally};
@@ -16,7 +17,7 @@ use std::rc::Rc;
 struct Messages {
     generals: u32,
     traitors: Vec<NodeId>,
-    /// For the commander and each traitor, the lieutenants that it tells to attack.
+    /// The commander and each traitor, paired with the lieutenants that it orders to attack.
     rows: Vec<(NodeId, Vec<NodeId>)>,
 }
 

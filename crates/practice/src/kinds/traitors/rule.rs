@@ -16,7 +16,7 @@ pub fn rounds_needed(traitors: u32) -> u32 {
     traitors + 1
 }
 
-/// The numbers of generals and traitors, and the algorithm that they run.
+/// The number of generals, the number of traitors, and the algorithm that the generals run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Army {
     pub generals: u32,

@@ -54,8 +54,8 @@ impl Siege {
         Siege(run)
     }
 
-    /// Returns the sender of each message to a lieutenant, and whether the message says “attack”. The lab
-    /// encodes the order in the message's tone.
+    /// Returns each message that a lieutenant received, as its sender and a flag that is set if it says
+    /// “attack”. The lab encodes the order in the message's tone.
     pub fn heard(&self, lieutenant: NodeId) -> impl Iterator<Item = (NodeId, bool)> {
         let received = self.0.trace().messages.iter().filter(move |message| message.name.to == lieutenant);
         received.map(|message| (message.name.from, message.style.tone == Tone::Bad))

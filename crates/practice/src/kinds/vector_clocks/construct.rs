@@ -29,8 +29,8 @@ fn differs_twice(one: Clock, other: Clock) -> bool {
     one.vector.iter().zip(other.vector).filter(|(one, other)| *one != other).count() == 2
 }
 
-/// Explains an event's vector by giving, for each other process, the chain from the latest event that the
-/// vector counts.
+/// Explains an event's vector. For each of the other processes, gives the chain that leads from that
+/// process's latest event counted in the vector.
 fn chains(diagram: &Diagram, event: Event) -> impl Iterator<Item = String> {
     let vector = diagram.clocks()[event].vector;
     (0..PROCESSES.len()).filter(move |entry| *entry != diagram.processes[event]).map(move |entry| {
@@ -100,7 +100,8 @@ fn verdict(played: &Played, target: Event, is_right: bool, outcome: String) -> V
 }
 
 fn reorder(lab: &'static Lab, diagram: &Diagram, dice: &mut Dice) -> Option<Part> {
-    // Require exactly one internal event, because the reader couldn't tell two apart.
+    // Require exactly one internal event, because the reader wouldn't be able to tell two internal events
+    // apart.
     let is_busy =
         |process: &usize| diagram.events_of(*process).filter(|it| diagram.is_internal(*it)).count() == 1;
     let process = (0..PROCESSES.len()).find(is_busy)?;
@@ -117,7 +118,7 @@ fn reorder(lab: &'static Lab, diagram: &Diagram, dice: &mut Dice) -> Option<Part
     let drawn = diagram.clocks()[target];
     let goal = dice.shuffled(&outcomes).into_iter().find(|it| differs_twice(it.1, drawn))?.1;
     let accepted: Vec<Answer> = outcomes.into_iter().filter(|it| it.1 == goal).map(|it| it.0).collect();
-    // With more solutions, moving the send to one end would be enough.
+    // With more solutions, simply moving the send event to one end of the lane would solve the question.
     if accepted.len() > 2 {
         return None;
     }

@@ -117,7 +117,8 @@ fn needs_both_maxima(diagram: &Diagram, receipts: &[Event]) -> bool {
         && any(&keeps_entry)
 }
 
-/// Whether a message raises the entry of the third process as well as that of its sender.
+/// Returns whether a message raises the vector entry for the third process as well as the entry for the
+/// sender.
 fn brings_hearsay(diagram: &Diagram, receipt: Event) -> bool {
     let clocks = diagram.clocks();
     let [own, carried] = diagram.inputs(receipt, |cause| clocks[cause]);

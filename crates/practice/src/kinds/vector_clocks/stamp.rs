@@ -6,7 +6,8 @@ use crate::{Answer, Form, Part};
 use netsplit_text::t;
 use std::rc::Rc;
 
-/// Asks for the Lamport timestamps of `events`, a subset of the `receipts` that the solution works through.
+/// Asks for the Lamport timestamps of `events`. The solution works through all of the `receipts`, which
+/// include those events.
 pub fn lamport(played: &Rc<Played>, events: &[Event], receipts: &[Event], points: u32) -> Part {
     let (diagram, clocks) = (&played.diagram, played.diagram.clocks());
     let names = diagram.names(events);

@@ -1,7 +1,7 @@
 //! The adversary of Fischer, Lynch and Paterson 1985, §3. It sees every process's state and delivers a
-//! message only if the run can stay bivalent afterwards (Lemma 3). Any other message is delayed until its
-//! receiver has finished the step without it. So every message arrives and no process crashes, yet no process
-//! ever decides (Theorem 1).
+//! message only if the run can stay bivalent afterwards (Lemma 3). Any other message is delayed until the
+//! receiver has finished the step without that message. So every message arrives and no process crashes, yet
+//! no process ever decides (Theorem 1).
 //!
 //! The adversary can't predict a coin flip, and gives up once the coins have made the configuration
 //! univalent.

@@ -14,8 +14,8 @@ pub struct Process;
 pub struct Disk {
     /// The process's current value.
     pub x: Value,
-    /// The value to adopt if no proposal arrives and the coin is off: that of the lowest-numbered other
-    /// process heard from in this round.
+    /// The value to adopt if no proposal arrives and the coin is off. It comes from the lowest-numbered of
+    /// the other processes heard from in this round.
     pub other: Value,
     /// The process's own vote in each step so far. The last entry belongs to the current step.
     pub said: Vec<Vote>,
@@ -87,7 +87,7 @@ pub enum ReportOutcome {
     /// More than t processes proposed this value, so every process receives at least one of those proposals
     /// and it is safe to decide.
     Decides(Value),
-    /// At most t of the received messages propose this value, so other processes might miss it. The process
+    /// At most t of the received messages propose this value, so other processes might miss it. This process
     /// adopts the value without deciding.
     Takes(Value),
     /// There is no proposal to adopt. The process flips a coin for its next value or, with the coin off,

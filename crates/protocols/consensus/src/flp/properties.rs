@@ -16,8 +16,8 @@ const RESENDS_BY_THEN: u64 = 40;
 /// Termination is checked only if the deadline leaves time for this many message delays. A round takes two.
 const DELAYS_BY_THEN: u64 = 400;
 
-/// The largest gap, in rounds, between the slowest and the fastest process at which the monitor computes the
-/// valence. The cost grows with the gap, so beyond this only the panel computes it.
+/// The monitor computes the valence only while the slowest process is at most this many rounds behind the
+/// fastest. The cost grows with the gap, so for larger gaps only the panel computes the valence.
 const LAG_MAX: u64 = 4;
 
 netsplit_sim::properties! {
@@ -33,7 +33,7 @@ netsplit_sim::properties! {
 pub struct Monitors {
     /// The first value decided, and the process that decided it.
     decided: Option<(Value, NodeId)>,
-    /// The slowest process's round and the possible outcomes when the story was last updated.
+    /// The slowest process's round and the possible outcomes, as of the last update to the story.
     told: Option<(u64, Outcomes)>,
 }
 

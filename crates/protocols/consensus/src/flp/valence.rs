@@ -4,8 +4,8 @@
 //!
 //! The search covers all runs without simulating each one. Steps of different processes commute (Lemma 1), so
 //! all that matters is which N − t messages each process receives first in each phase. A round therefore maps
-//! one value per process to another, and five processes can start a round in only 32 ways. These starts form
-//! a small graph, which is searched once for each choice of settings.
+//! one assignment of values to processes (a *start*) to another, and five processes have only 32 possible
+//! starts. The starts form a small graph, which is searched once for each choice of settings.
 //!
 //! With a rule switched off, the result can include a value that is reachable only with the help of a process
 //! that has already decided and stopped.
@@ -23,9 +23,9 @@ pub type Outcomes = [bool; 2];
 
 /// The values with which the processes start a round. Bit i is the value of process i.
 type Start = u32;
-/// A set of starts: bit s is set if it contains the start s.
+/// A set of starts. Bit s is 1 if the set contains start s.
 type Starts = u32;
-/// A short list, such as one item for each process.
+/// A short list, for example with one item per process.
 type Few<T> = SmallVec<[T; 8]>;
 
 /// The possible futures of a configuration.
@@ -95,7 +95,7 @@ pub fn only_value(outcomes: Outcomes) -> Option<Value> {
 struct Past {
     /// The other processes heard from in each phase, including those whose messages arrived early.
     heard: [Tally; 2],
-    /// The process's proposal, and the value that it falls back on if it receives none.
+    /// The process's proposal, and the value that the process falls back on if it receives no proposal.
     proposed: Option<(Vote, Value)>,
     /// The value with which the process started the next round.
     next: Option<Value>,
@@ -103,8 +103,8 @@ struct Past {
 }
 
 impl Past {
-    /// Returns a process's past in each of `rounds`. `senders` lists the step and sender of each vote
-    /// received from another process.
+    /// Returns what a process has already completed in each of `rounds`. `senders` lists the step and sender
+    /// of each vote received from another process.
     fn of(
         disk: &Disk,
         senders: impl Iterator<Item = (u64, NodeId)>,
@@ -225,7 +225,7 @@ fn votes_of(quorum: u32, votes: &[Vote]) -> Few<Vote> {
     members(quorum).map(|place| votes[place as usize]).collect()
 }
 
-/// The outcomes that are reachable from each start of a round, over any number of rounds.
+/// The outcomes that are reachable, over any number of rounds, from each way of starting a round.
 #[derive(Clone, Copy)]
 struct Graph {
     /// The starts from which 0 can be decided, and those from which 1 can.

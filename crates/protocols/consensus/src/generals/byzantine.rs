@@ -46,8 +46,8 @@ pub const AS_TOLD: ByzantineFault = ByzantineFault {
 /// Every strategy that a traitor can follow.
 pub const BYZANTINE_FAULTS: &[ByzantineFault] = &[TWO_FACED, OPPOSITE, SILENT, AS_TOLD];
 
-/// Returns the order that this general actually sends to `to` where a loyal general would send `plan`, or
-/// `None` if it sends nothing.
+/// Returns the order that this general actually sends to `to` when a loyal general would send `plan`, or
+/// `None` if this general sends nothing.
 pub(super) fn reported_plan(to: NodeId, plan: Plan, cx: &mut Context) -> Option<Plan> {
     let lies = cx.has_byzantine_fault(&OPPOSITE)
         || cx.has_byzantine_fault(&TWO_FACED) && to.0 % 2 == 1

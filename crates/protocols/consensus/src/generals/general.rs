@@ -52,7 +52,8 @@ impl General {
         cx.set_timer(Timer::Round, cx.config.round);
     }
 
-    /// Step 1 of OM(m) and SM(m): the commander gives every lieutenant the order, signed in SM(m).
+    /// Step 1 of OM(m) and SM(m): the commander sends the order to every lieutenant. In SM(m), the order is
+    /// signed.
     fn command(&mut self, cx: &mut Context) {
         let plan = Plan::from(cx.config.order);
         self.obeys = Some(plan);

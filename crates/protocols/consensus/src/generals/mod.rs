@@ -5,9 +5,9 @@
 //! implements OM(m) (§3), `signed` implements SM(m) (§4), and `properties` checks the conditions IC1 and IC2.
 //! The traitors' strategies are in `byzantine`.
 //!
-//! The paper assumes that a missing message can be detected (assumption A3). Here, timed rounds provide that:
-//! every general sends its messages at the start of a round, and a message that hasn't arrived by the end
-//! counts as missing. The algorithm runs once per day, with a new order each time.
+//! The paper assumes that a missing message can be detected (assumption A3). Here, timed rounds make that
+//! possible: every general sends its messages at the start of a round, and a message that hasn't arrived by
+//! the end of the round counts as missing. The algorithm runs once per day, with a new order each time.
 
 pub mod byzantine;
 mod disk;

@@ -16,8 +16,8 @@ pub fn all_orders(general: &General, me: NodeId, config: &Config) -> Vec<(Path, 
     paths.into_iter().map(|path| (path.clone(), heard(general, &path))).collect()
 }
 
-/// Step 3 of OM(m): returns the majority of the order received directly from the commander and the orders
-/// that the other lieutenants received, each of which is determined recursively by OM(m − 1).
+/// Step 3 of OM(m): takes a majority vote over the order received directly from the commander and the orders
+/// that the other lieutenants received. Each of the latter is determined recursively by OM(m − 1).
 pub fn majority(general: &General, me: NodeId, config: &Config) -> Plan {
     resolve(general, &Path::from_slice(&[COMMANDER]), me, config)
 }

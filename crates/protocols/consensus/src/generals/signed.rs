@@ -1,8 +1,8 @@
 //! Signed messages (§4): the algorithm SM(m). An order signed by a loyal general can't be altered, so under a
 //! loyal commander a traitor can only stay silent. A traitorous commander can sign two orders, and each
-//! accomplice can hide one of them from the loyal lieutenants for another round. That is why m traitors take
-//! m + 1 rounds: an order with m + 1 signatures has passed through a loyal general, who has relayed it to all
-//! the others.
+//! accomplice can hide one of them from the loyal lieutenants for another round. That is why tolerating m
+//! traitors takes m + 1 rounds: an order with m + 1 signatures has passed through a loyal general, who has
+//! relayed it to all the others.
 
 use super::general::General;
 use super::message::{Path, Plan};
@@ -22,7 +22,7 @@ pub fn new_orders(general: &General) -> Vec<(Path, Plan)> {
     new
 }
 
-/// Step 3 of SM(m): returns the order if the lieutenant has seen exactly one, and otherwise retreat. Two
+/// Step 3 of SM(m): returns the order if the lieutenant has seen exactly one, and RETREAT otherwise. Two
 /// different orders can only come from a traitorous commander.
 pub fn choice(general: &General) -> Plan {
     if has(general, Plan::Attack) && !has(general, Plan::Retreat) { Plan::Attack } else { Plan::Retreat }

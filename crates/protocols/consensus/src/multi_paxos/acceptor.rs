@@ -16,8 +16,8 @@ pub fn start(cx: &mut Context) {
     }
 }
 
-/// Phase 1b (§3): makes one promise for `slot` and all later slots, and reports the commands accepted or
-/// known to be chosen in them.
+/// Phase 1b (§3): makes one promise for `slot` and all later slots, and reports the commands that have been
+/// accepted, or are known to be chosen, for those slots.
 pub fn promise(n: u64, slot: u64, cx: &mut Context) -> Promise {
     cx.disk.promised = n;
     let disk = &*cx.disk;
@@ -63,8 +63,8 @@ impl Server {
     }
 }
 
-/// Refuses a request and reports the higher number promised, so that the sender gives up without waiting for
-/// its timeout (§2.2).
+/// Refuses a request and reports the higher number that has been promised, so that the sender gives up
+/// without waiting for its timeout (§2.2).
 pub fn refuse(from: NodeId, n: u64, cx: &mut Context) {
     let promised = cx.disk.promised;
     narrate!(cx, story::REFUSES, n, from, promised);

@@ -88,7 +88,7 @@ impl Disk {
     }
 }
 
-/// The proposal number of the previous leader, n5, in the preset with gaps.
+/// The proposal number that the previous leader (n5) used in the preset with gaps.
 const OLD: u64 = 5;
 
 /// Builds a disk for the example in §3. The new leader has learned slots 1 to 134, 138 and 139. One other

@@ -19,7 +19,7 @@ pub struct Leader {
     pub promises: Tally,
     /// Whether a majority has promised, which completes phase 1.
     pub leads: bool,
-    /// The highest-numbered proposal that the promises reported for each slot.
+    /// For each slot, the highest-numbered proposal that any promise has reported.
     pub begun: SortedMap<u64, Entry>,
     /// The next slot in which to propose a command.
     pub next: u64,
@@ -52,8 +52,8 @@ impl Leader {
 
 /// Phase 1.
 impl Server {
-    /// Starts phase 1 for all slots together (§3). One prepare request with a number and the first open slot
-    /// covers them all.
+    /// Starts phase 1 for all slots together (§3). A single prepare request, which carries a proposal number
+    /// and the first open slot, covers them all.
     pub(super) fn prepare(&mut self, cx: &mut Context) {
         let n = ballot::next(cx.disk.promised, cx.me, cx.config.total_servers());
         let slot = cx.disk.first_unknown_slot();
@@ -68,7 +68,7 @@ impl Server {
         self.on_promise(cx.me, own, cx);
     }
 
-    /// Handles a promise: records the accepted proposals that it reports and learns its chosen commands.
+    /// Handles a promise: records the accepted proposals and learns the chosen commands that it reports.
     pub(super) fn on_promise(&mut self, from: NodeId, promise: Promise, cx: &mut Context) {
         let Role::Leader(leader) = &mut self.role else { return };
         if leader.n != promise.n {
@@ -120,7 +120,7 @@ impl Server {
 
 /// Phase 2.
 impl Server {
-    /// Proposes commands for the next slots until there are none left or the window is full.
+    /// Proposes commands for the next slots until no commands are left or the window is full.
     pub(super) fn propose(&mut self, cx: &mut Context) {
         while let Some(command) = self.next_command(cx) {
             let Role::Leader(leader) = &mut self.role else { return };
@@ -169,8 +169,8 @@ impl Server {
         Some(command)
     }
 
-    /// Returns the slot up to which gaps must be filled: the last one that holds an accepted or chosen
-    /// command, or at which new members take over.
+    /// Returns the slot up to which gaps must be filled: the last slot that either holds an accepted or
+    /// chosen command, or marks the point at which new members take over.
     fn last_begun(&self, cx: &Context) -> u64 {
         let Role::Leader(leader) = &self.role else { return 0 };
         let last = |entries: &SortedMap<u64, Entry>| entries.iter().last().map_or(0, |(slot, _)| *slot);
@@ -200,7 +200,7 @@ impl Server {
         self.propose(cx);
     }
 
-    /// Sends heartbeats, and resends proposals that no majority has accepted yet in case a message was lost
+    /// Sends heartbeats and, in case a message was lost, resends proposals that no majority has accepted yet
     /// (§3).
     pub(super) fn on_heartbeat(&mut self, cx: &mut Context) {
         if !self.members.from(cx.disk.first_unknown_slot()).contains(cx.me) {

@@ -1,5 +1,5 @@
-//! Membership and reconfiguration (end of §3). A command in slot i sets the members from slot i + α on. A
-//! leader never runs further ahead than that, so it always knows which servers form a majority for a slot.
+//! Membership and reconfiguration (end of §3). A command in slot i sets the members from slot i + α onwards.
+//! A leader never runs more than α slots ahead, so it always knows which servers form a majority for a slot.
 
 use super::disk::Command;
 use super::message::Message;
@@ -48,8 +48,8 @@ impl Server {
         }
     }
 
-    /// Asks a random member for newly chosen commands. A non-member might have been added without hearing of
-    /// it, and if the old members have left, no leader will ever tell it.
+    /// Asks a random member for newly chosen commands. A server might have been made a member without hearing
+    /// about it, and if the old members have left, no leader will ever inform that server.
     pub(super) fn poll_members(&self, cx: &mut Context) {
         let members: Vec<_> = self.others(cx).collect();
         if let Some(member) = cx.random_choice(&members) {

@@ -3,12 +3,12 @@
 //!
 //! Source: Leslie Lamport, *Paxos Made Simple*, 2001, §3, "Implementing a State Machine", where a slot is
 //! called an *instance*. `leader` and `acceptor` follow that section, `replica` executes the chosen commands,
-//! and `members` implements the reconfiguration described at its end. Robbert van Renesse and Deniz
-//! Altinbuken give the protocol as pseudocode in *Paxos Made Moderately Complex*, 2015. The term *slot* comes
-//! from there, as does the idea that each server is leader, acceptor and replica in one.
+//! and `members` implements the reconfiguration described at the end of the section. Robbert van Renesse and
+//! Deniz Altinbuken give the protocol as pseudocode in *Paxos Made Moderately Complex*, 2015. The term *slot*
+//! comes from there, as does the idea that each server is leader, acceptor and replica in one.
 //!
 //! The papers leave leader election open. Here, as in Raft, a server tries to become leader when it hasn't
-//! heard from one for a random timeout.
+//! heard from a leader within a random timeout.
 
 mod acceptor;
 mod client;

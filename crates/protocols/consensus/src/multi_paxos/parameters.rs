@@ -1,4 +1,5 @@
-//! The parameters, and the rules that can be switched off. Settings that Raft also has use the same names.
+//! The parameters, and the rules that can be switched off. Settings shared with Raft have the same names in
+//! both labs.
 
 use netsplit_sim::Unit;
 use netsplit_text::t;

@@ -42,7 +42,7 @@ struct Seen {
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     seen: Vec<Seen>,
-    /// The command chosen for each slot, and the server at which that was first observed.
+    /// The command chosen for each slot, and the server at which the choice was first observed.
     chosen: SharedVec<Option<(NodeId, Command)>>,
     /// Each proposal that isn't known to be chosen, with its slot and the servers that have accepted it.
     votes: Vec<(u64, Entry, Tally)>,
@@ -103,7 +103,7 @@ impl Properties for MultiPaxos {
 
 impl Monitors {
     /// Registers the preset's writes with the linearizability monitor, because clients can read them. All
-    /// logs start out the same, and only their last write is visible.
+    /// logs start out the same, and only the last write in the log is visible.
     fn take_in_preset(&mut self, nodes: &[NodeState<MultiPaxos>], report: &mut PropertyReport) {
         let log = &nodes[0].disk.log;
         if let Some(Command::Op { op, .. }) = log.get(log.last_index()).map(|entry| &entry.command) {
@@ -143,7 +143,7 @@ impl Monitors {
                 self.agreement(seen.node, *slot, entry, report);
             }
         }
-        // No server accepts anything for a slot that it has learned.
+        // A server accepts no more proposals for a slot once it has learned the chosen command.
         let learned_by_all = self.seen.iter().map(|seen| seen.log).min().unwrap_or(0);
         self.votes
             .retain(|(slot, entry, _)| *slot > learned_by_all && !is_chosen(&self.chosen, *slot, entry));
@@ -163,8 +163,8 @@ impl Monitors {
         }
     }
 
-    /// Records that `node` has just shown `entry` to be chosen for `slot`, and reports a violation if the
-    /// slot already has a different command.
+    /// Records that `entry` is chosen for `slot`, as just observed at `node`. Reports a violation if the slot
+    /// already has a different command.
     fn agreement(&mut self, node: NodeId, slot: u64, entry: &Entry, report: &mut PropertyReport) {
         match first(&mut self.chosen, slot) {
             Some((_, command)) if *command == entry.command => {}

@@ -106,8 +106,8 @@ impl Server {
         }
     }
 
-    /// Handles the timeout after hearing from no leader, or receiving too few promises. A member starts phase
-    /// 1; a non-member polls the members.
+    /// Handles the timeout that expires when the server hears from no leader or receives too few promises. A
+    /// member starts phase 1; a non-member polls the members.
     fn on_patience(&mut self, cx: &mut Context) {
         if self.members.from(cx.disk.first_unknown_slot()).contains(cx.me) {
             narrate!(cx, story::HEARS_NOBODY, Value::Time(self.patience));

@@ -14,8 +14,8 @@ pub struct Learner {
 }
 
 impl Learner {
-    /// Boots a learner. Until it has learned a value it runs a timeout, because it can't tell whether nothing
-    /// has been chosen or it missed the messages.
+    /// Boots a learner. It keeps a timer running until it has learned a value, because it can't tell whether
+    /// nothing has been chosen or it has missed the messages.
     pub fn start(cx: &mut Context) -> Self {
         if cx.disk.learned.is_none() {
             cx.set_timer(Timer::Query, cx.config.learner_timeout);

@@ -30,6 +30,6 @@ pub enum Message {
         /// The higher number that the acceptor has promised.
         promised: u64,
     },
-    /// A learner that has learned nothing asks a proposer to issue a proposal (§2.3).
+    /// Asks a proposer to issue a proposal. Sent by a learner that hasn't learned a value yet (§2.3).
     Query,
 }

@@ -160,8 +160,8 @@ impl Config {
         ids(self.proposers + self.acceptors, self.learners)
     }
 
-    /// Returns how many acceptors must promise, or accept a proposal. This is normally a majority, because
-    /// any two majorities have an acceptor in common.
+    /// Returns how many acceptors must give their promise in phase 1, or accept the proposal in phase 2. This
+    /// is normally a majority, because any two majorities have an acceptor in common.
     pub fn quorum_size(&self) -> u64 {
         if self.majority {
             netsplit_kit::quorum::majority(self.acceptors)

@@ -1,5 +1,5 @@
-//! The properties that are checked after every event: the requirements of §2.1, and the invariants of
-//! Lamport's TLA+ specification *Voting* from which they are proved.
+//! The properties that are checked after every event: the requirements of §2.1, and the invariants that are
+//! used to prove them in Lamport's TLA+ specification *Voting*.
 
 use super::disk::Proposal;
 use super::{Config, Paxos, Step, story};
@@ -124,11 +124,11 @@ impl Monitors {
         }
     }
 
-    /// Returns the highest number below `n` at which a value other than `v` can still be chosen, if any: the
-    /// negation of *Voting*'s `SafeAt`.
+    /// Returns the highest number below `n` at which a value other than `v` can still be chosen, if any. This
+    /// is the negation of *Voting*'s `SafeAt`.
     ///
     /// Numbers start at 1. Among the numbers without votes, only the highest needs checking, because an
-    /// acceptor that can no longer vote there can't vote at any lower number either.
+    /// acceptor that can no longer vote at that number can't vote at any lower number either.
     fn unsafe_at(
         &self,
         Proposal { n, v }: &Proposal,
@@ -140,7 +140,7 @@ impl Monitors {
         used.chain(unused).filter(|lower| !self.none_other_choosable_at(*lower, v, slots, config)).max()
     }
 
-    /// *Voting*'s `NoneOtherChoosableAt`: returns whether every acceptor in some majority has either voted
+    /// *Voting*'s `NoneOtherChoosableAt`: returns whether every acceptor in some majority either has voted
     /// for `v` at `n`, or hasn't voted at `n` and no longer can.
     fn none_other_choosable_at(
         &self,

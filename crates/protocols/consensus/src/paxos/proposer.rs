@@ -45,8 +45,8 @@ pub enum Step {
 }
 
 impl Proposer {
-    /// Schedules the first attempt. Proposers start one after another; a proposer that crashed after an
-    /// attempt waits for one timeout instead.
+    /// Schedules the first attempt. Proposers start one after another, except that a proposer that has
+    /// already made an attempt and then crashed waits for one timeout period.
     pub fn start(cx: &mut Context) -> Self {
         let begun = cx.disk.highest > 0;
         let turn = FIRST + Micros::from(cx.me.0) * cx.config.apart;
@@ -157,9 +157,9 @@ impl Proposer {
         }
     }
 
-    /// Abandons the attempt because an acceptor has promised a higher number, which is always safe (§2.2).
-    /// The retry comes after a random pause, because two proposers that retry immediately can outbid each
-    /// other for ever (§2.4).
+    /// Abandons the attempt because an acceptor has promised a higher number. Abandoning an attempt is always
+    /// safe (§2.2). The retry comes after a random pause, because two proposers that retry immediately can
+    /// outbid each other for ever (§2.4).
     fn on_refusal(&mut self, refused: u64, promised: u64, cx: &mut Context) {
         cx.disk.highest = cx.disk.highest.max(promised);
         if self.number() != Some(refused) {

@@ -76,7 +76,7 @@ pub const SLOW: ByzantineFault = ByzantineFault {
     at: REPLICA,
 };
 
-/// A client that uses a timestamp twice. Safety holds with any number of faulty clients (§3).
+/// The client uses a timestamp twice. Safety holds with any number of faulty clients (§3).
 pub const TWO_REQUESTS: ByzantineFault = ByzantineFault {
     id: "two-requests",
     label: msg!("equivocates"),
@@ -94,8 +94,8 @@ pub const BYZANTINE_FAULTS: &[ByzantineFault] =
 /// The result that a replica puts in a forged reply.
 const FORGED: &str = "0";
 
-/// Returns the message that this replica actually sends where an honest one would send `message`, or `None`
-/// if it stays silent.
+/// Returns the message that this replica actually sends when an honest replica would send `message`, or
+/// `None` if this replica stays silent.
 pub(super) fn outgoing_message(message: Message, cx: &Context) -> Option<Message> {
     let own = |vote: &Signed<Vote>| vote.author() == cx.me && !vote.is_lie();
     Some(match message {
@@ -152,16 +152,16 @@ pub struct Twin {
     /// The write's operation number in the history. It has to be recorded, because honest clients can read
     /// its value.
     operation: u32,
-    /// Whether this write took effect instead of the first one, once a reply has revealed that. Ghost state,
-    /// which the protocol never reads.
+    /// Whether this write took effect instead of the first one, or `None` until a reply reveals the answer.
+    /// Ghost state, which the protocol never reads.
     #[serde(skip)]
     pub took_effect: Option<bool>,
 }
 
 impl Twin {
-    /// Ends the twin in the history and returns the outcome of the first write. Marking both as unknown would
-    /// also be correct, but the cost of checking linearizability grows exponentially with the number of such
-    /// writes.
+    /// Records the twin's outcome in the history and returns the outcome of the first write. Marking both
+    /// writes as unknown would also be correct, but the cost of checking linearizability grows exponentially
+    /// with the number of such writes.
     pub(super) fn end(self, cx: &mut Context) -> Outcome {
         let outcome = |took_effect: Option<bool>| match took_effect {
             Some(true) => Outcome::Ok(None),
@@ -190,9 +190,9 @@ pub(super) fn send_twin(client: &Client, cx: &mut Context) -> Option<Twin> {
 }
 
 impl Replica {
-    /// Handles a request at a stalling primary. Backups only time requests that they know of, so the primary
-    /// can ignore a request until a backup forwards it. It then waits for half the view-change timeout,
-    /// leaving the other half for the three phases.
+    /// Handles a request at a stalling primary. Backups run a timer only for requests that they know of, so
+    /// the primary can ignore a request until a backup forwards it. The primary then waits for half the
+    /// view-change timeout, leaving the other half for the three phases.
     pub(super) fn stall(&mut self, d: &Digest, is_forwarded: bool, cx: &mut Context) {
         if self.stalling {
             return;
@@ -216,7 +216,7 @@ impl Replica {
         }
     }
 
-    /// If the primary equivocates, gives this request the latest sequence number a second time and sends the
+    /// If the primary equivocates, reuses the latest sequence number for this request and sends the
     /// PRE-PREPARE to all backups. (Only half of the backups received the first request with that number.)
     /// Returns whether the number was reused.
     pub(super) fn assign_twice(d: &Digest, request: &Signed<Request>, cx: &mut Context) -> bool {

@@ -19,8 +19,8 @@ pub type Client = client::Client<Pbft>;
 /// A client's protocol-specific state: the replies received and the presumed primary.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Replies {
-    /// The primary of the view named in the last accepted replies. While this is `None`, the client assumes
-    /// view 0.
+    /// The primary of the view named in the most recently accepted replies. While this is `None`, the client
+    /// assumes view 0.
     pub primary: Option<NodeId>,
     /// The replies to the outstanding request, at most one per replica.
     pub replies: Vec<Signed<Reply>>,
@@ -68,7 +68,7 @@ impl ClientBehaviour for Pbft {
         Some(Message::Request(Signed::new(Request { o, t }, cx)))
     }
 
-    /// Returns the presumed primary, which is the only replica that a request goes to at first.
+    /// Returns the presumed primary. At first, a request is sent only to this replica.
     fn prefers(client: &Client) -> Option<NodeId> {
         client.memory.primary.or(Some(NodeId(0)))
     }
@@ -108,7 +108,7 @@ pub fn on_reply(client: &mut Client, reply: Signed<Reply>, cx: &mut Context) {
 fn accept(client: &mut Client, r: &Response, equal: Tally, cx: &mut Context) {
     let replies = std::mem::take(&mut client.memory.replies);
     let same = |reply: &&Signed<Reply>| reply.r == *r;
-    // Replies name the view, which is how a client learns of a new primary.
+    // Each reply includes the view number, which is how a client learns of a new primary.
     let view = replies.iter().filter(same).map(|reply| reply.v).min();
     let primary = view.map(|view| cx.config.primary(view));
     let taken_in = replies.iter().filter(same).any(Signed::is_lie);

@@ -34,8 +34,8 @@ pub struct Disk {
     pub states: SortedMap<u64, Store>,
     /// The NEW-VIEW that started the current view, kept for replicas that missed it.
     pub new_view: Option<Signed<Rc<NewView>>>,
-    /// The request executed at each sequence number from 1, or `None` where a state transfer skipped it.
-    /// Ghost state for the monitors and the display, which the protocol never reads.
+    /// The request executed at each sequence number, starting at 1, or `None` if a state transfer skipped
+    /// that number. This is ghost state for the monitors and the display, and the protocol never reads it.
     #[serde(skip)]
     pub executed: SharedVec<Option<Executed>>,
 }

@@ -70,8 +70,9 @@ pub struct Reply {
     pub t: RequestId,
     /// The result.
     pub r: Response,
-    /// Set only in a replica's first reply for a timestamp: whether the executed request was a Byzantine
-    /// client's second one. Ghost state for the history, which the protocol never reads.
+    /// Whether the executed request was a Byzantine client's second request with this timestamp. Set only in
+    /// a replica's first reply for the timestamp. This is ghost state for the history, and the protocol never
+    /// reads it.
     #[serde(skip)]
     pub is_for_twin: Option<bool>,
 }
@@ -92,7 +93,7 @@ pub struct Stable {
     pub n: u64,
     /// Matching CHECKPOINTs from a quorum of replicas: the paper's C.
     pub proof: Rc<Vec<Signed<Checkpoint>>>,
-    /// The quorum size in force when the proof was collected, as in a [`Certificate`].
+    /// The quorum size that applied when the proof was collected, as in a [`Certificate`].
     #[serde(skip)]
     pub quorum: u64,
 }
@@ -104,9 +105,9 @@ pub struct Certificate {
     pub pre_prepare: Signed<Vote>,
     /// Matching PREPAREs from different backups.
     pub prepares: Vec<Signed<Vote>>,
-    /// The quorum size in force when the certificate was collected. If the user switches the `quorums` rule
-    /// back on, requests that prepared while it was off must stay prepared, or no VIEW-CHANGE that includes
-    /// them would ever be valid.
+    /// The quorum size that applied when the certificate was collected. If the user switches the `quorums`
+    /// rule back on, requests that prepared while it was off must stay prepared, or no VIEW-CHANGE that
+    /// includes them would ever be valid.
     #[serde(skip)]
     pub quorum: u64,
 }

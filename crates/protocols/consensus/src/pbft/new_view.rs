@@ -15,7 +15,7 @@ type ViewChanges = [Signed<Rc<ViewChange>>];
 
 impl Replica {
     /// Sends the NEW-VIEW if this replica is the next primary and holds VIEW-CHANGEs from 2f + 1 replicas,
-    /// including itself. They are enclosed as proof.
+    /// including itself. The VIEW-CHANGEs are enclosed as proof.
     pub(super) fn begin_view(&mut self, cx: &mut Context) {
         let v = cx.disk.view;
         let enough = self.supporters(v..=v).count() >= cx.config.quorum();
@@ -94,8 +94,8 @@ fn newest(view_changes: &ViewChanges) -> Option<&Stable> {
     view_changes.iter().map(|view_change| &view_change.stable).max_by_key(|stable| stable.n)
 }
 
-/// Computes the contents of O. Each sequence number after min-s gets the request that prepared with it in the
-/// highest view, because that request might have been executed. Gaps get the null request.
+/// Computes the contents of O. Each sequence number after min-s gets the request that prepared with that
+/// number in the highest view, because the request might have been executed. Gaps get the null request.
 fn carried_over(view_changes: &ViewChanges) -> Vec<(u64, Digest)> {
     let min_s = newest(view_changes).map_or(0, |stable| stable.n);
     let prepared = || {

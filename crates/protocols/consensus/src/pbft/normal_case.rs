@@ -8,8 +8,9 @@ use netsplit_sim::narrate;
 use std::rc::Rc;
 
 impl Replica {
-    /// Pre-prepare: the primary assigns the next sequence number to each waiting request and sends it to the
-    /// backups. Once the high water mark is reached, requests wait for the next stable checkpoint.
+    /// Pre-prepare: the primary assigns the next sequence number to each waiting request and sends the
+    /// request to the backups. Once the high water mark is reached, requests wait for the next stable
+    /// checkpoint.
     pub(super) fn assign_numbers(&mut self, cx: &mut Context) {
         if !cx.has_byzantine_fault(&byzantine::SLOW) {
             self.assign_numbers_now(cx);
@@ -131,8 +132,8 @@ impl Replica {
         }
     }
 
-    /// Commit: multicasts a COMMIT once the request is prepared at this replica. Being prepared isn't enough
-    /// to execute it, because it might not be prepared anywhere else.
+    /// Commit: multicasts a COMMIT once the request is prepared at this replica. The request can't be
+    /// executed yet, because it might not be prepared anywhere else.
     pub(super) fn commit_if_prepared(&mut self, n: u64, cx: &mut Context) {
         if cx.disk.changing {
             return;
@@ -154,9 +155,9 @@ impl Replica {
         self.execute(cx);
     }
 
-    /// Executes committed requests strictly in sequence order and replies to their clients. Of a client's
-    /// requests with the same timestamp, only the first takes effect (§4.1), and all replicas agree on which
-    /// that is.
+    /// Executes committed requests strictly in sequence order and replies to their clients. If a client sends
+    /// several requests with the same timestamp, only the first takes effect (§4.1), and all replicas agree
+    /// on which is first.
     pub(super) fn execute(&mut self, cx: &mut Context) {
         while let Some(pre_prepare) = committed_local(cx.disk.last_executed + 1, cx) {
             let Vote { v, n, ref d, .. } = *pre_prepare;

@@ -1,4 +1,5 @@
-//! The properties of §4.5, checked after every event among the replicas that have never been Byzantine.
+//! The properties of §4.5. They are checked after every event, and apply only to replicas that have never
+//! been Byzantine.
 
 use super::client::Client;
 use super::disk::{Disk, Executed};
@@ -12,7 +13,7 @@ use netsplit_sim::{
     PropertyReport, SharedVec,
 };
 
-/// The time after the last fault has healed at which liveness is checked.
+/// Liveness is checked this long after the last fault has healed.
 const CALM: Micros = 15_000 * MS;
 /// The longest that a client may have been waiting when liveness is checked.
 const WAIT_MAX: Micros = 10_000 * MS;
@@ -44,7 +45,7 @@ pub struct Monitors {
     seen: Vec<usize>,
     /// The request executed at each sequence number, and the honest replica that executed it first.
     executed: SharedVec<Option<(NodeId, Digest)>>,
-    /// Checks that the results that clients accept are linearizable.
+    /// Checks that the results accepted by clients are linearizable.
     answers: LinearizabilityMonitor,
 }
 
@@ -90,8 +91,8 @@ impl Properties for Pbft {
         }
     }
 
-    /// Requires a lossless, timely network. Message loss, or a timeout that has to double many times, can
-    /// outlast any deadline.
+    /// Requires a lossless, timely network. If messages are lost, or the timeout has to double many times, a
+    /// request can miss any deadline.
     fn do_liveness_assumptions_hold(_: &[NodeState<Self>], config: &Config, network: &NetworkConfig) -> bool {
         network.loss == 0 && network.delay_max < config.view_timeout
     }

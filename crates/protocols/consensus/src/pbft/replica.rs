@@ -32,7 +32,7 @@ pub struct Replica {
 }
 
 impl Config {
-    /// Returns |R| = 3f + 1, the fewest replicas that can tolerate f Byzantine ones (§3).
+    /// Returns |R| = 3f + 1, the smallest number of replicas that can tolerate f Byzantine replicas (§3).
     pub fn replicas(&self) -> u64 {
         3 * self.f + 1
     }
@@ -43,14 +43,14 @@ impl Config {
         NodeId((view % self.replicas()) as u16)
     }
 
-    /// Returns the size of a certificate, normally 2f + 1. Any two such sets share f + 1 replicas, at least
-    /// one of which is honest.
+    /// Returns the size of a certificate, normally 2f + 1. Any two sets of 2f + 1 replicas have f + 1 in
+    /// common, at least one of which is honest.
     pub fn quorum(&self) -> u64 {
         if self.quorums { 2 * self.f + 1 } else { self.f + 1 }
     }
 
-    /// Returns 2f, the number of PREPAREs that make a request prepared, together with the primary's
-    /// PRE-PREPARE.
+    /// Returns 2f, the number of PREPAREs that a request needs, in addition to the primary's PRE-PREPARE, to
+    /// become prepared.
     pub fn two_f(&self) -> u64 {
         self.quorum() - 1
     }
@@ -137,8 +137,8 @@ impl Replica {
     }
 }
 
-/// Returns whether `vote` is for a view that this replica hasn't entered yet and has a sequence number
-/// between the water marks.
+/// Returns whether `vote` has a sequence number between the water marks but is for a view that this replica
+/// hasn't entered yet.
 fn is_early(vote: &Vote, cx: &Context) -> bool {
     (vote.v, true) > (cx.disk.view, !cx.disk.changing) && cx.disk.is_between_marks(vote.n, cx.config)
 }

@@ -67,9 +67,9 @@ impl Replica {
         }
     }
 
-    /// Resends the PRE-PREPAREs and this replica's own votes for the sequence numbers that `to` hasn't
-    /// executed in its view. A replica does this even after leaving that view, because the others might still
-    /// need its votes.
+    /// Resends the PRE-PREPAREs and this replica's own votes from the view that `to` is in, for the sequence
+    /// numbers that `to` hasn't executed. A replica does this even after leaving that view, because the
+    /// others might still need its votes.
     fn send_votes(to: NodeId, status: Status, cx: &mut Context) {
         let entries = cx.disk.log.iter().filter(|(n, _)| *n > status.executed);
         let votes = entries.flat_map(|(_, entry)| {

@@ -40,13 +40,14 @@ impl Replica {
         self.update_status_timer(cx);
     }
 
-    /// Returns the event that the view-change timer should wait for, if any. A backup times its waiting
-    /// requests one at a time (§4.4). During a view change, the timer starts only once 2f + 1 replicas want
-    /// this view or a later one (§4.5.2); otherwise a slow network would use up one view after another.
+    /// Returns the event that the view-change timer should wait for, if any. A backup runs the timer for one
+    /// waiting request at a time (§4.4). During a view change, the timer starts only once 2f + 1 replicas
+    /// want this view or a later one (§4.5.2); otherwise a slow network would trigger one view change after
+    /// another.
     ///
-    /// Here the primary also times requests that it has prepared. A Byzantine replica might have sent its
-    /// COMMIT only to some replicas, which have then executed the request and stopped waiting, and a single
-    /// waiting backup can't force a view change.
+    /// Here the primary also runs the timer for requests that it has prepared. A Byzantine replica might have
+    /// sent its COMMIT to only some replicas, which have then executed the request and stopped waiting, and a
+    /// single waiting backup can't force a view change.
     fn to_await(&self, cx: &Context) -> Option<TimerReason> {
         let v = cx.disk.view;
         if !cx.config.new_primary {

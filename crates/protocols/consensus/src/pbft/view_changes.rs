@@ -41,7 +41,7 @@ impl Replica {
     }
 
     /// Joins a view change once f + 1 other replicas want a later view (§4.5.2), because at least one of them
-    /// is honest. Picks the lowest of their views, so as not to skip any.
+    /// is honest. Picks the lowest of the views that they want, so that none is skipped.
     fn join(&mut self, cx: &mut Context) {
         let later = self.view_changes.iter().filter(|((v, by), _)| *v > cx.disk.view && *by != cx.me);
         let later: Vec<_> = later.map(|(key, _)| *key).collect();
@@ -59,8 +59,8 @@ impl Replica {
     }
 }
 
-/// Returns whether a VIEW-CHANGE proves its claims: the checkpoint with C, and each prepared request with a
-/// signed PRE-PREPARE and 2f matching PREPAREs.
+/// Returns whether a VIEW-CHANGE proves its claims. The checkpoint must be backed by C, and each prepared
+/// request by a signed PRE-PREPARE and 2f matching PREPAREs.
 pub(super) fn is_valid(view_change: &ViewChange, cx: &Context) -> bool {
     let h = view_change.stable.n;
     let within = |n: u64| n > h && n <= h + cx.config.water_mark_distance();

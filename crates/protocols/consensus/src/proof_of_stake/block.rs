@@ -51,8 +51,8 @@ pub struct Block {
     pub slot: u64,
     /// The validator that proposed the block.
     pub proposer: NodeId,
-    /// The block's audience: 0 for all validators, or 1 or 2 for the half that an equivocating proposer made
-    /// it for.
+    /// The block's audience: 0 for all validators, or 1 or 2 if an equivocating proposer made the block for
+    /// that half of the others.
     pub made_for: u8,
     /// Votes that aren't included in any ancestor of this block.
     pub votes: Vec<Vote>,

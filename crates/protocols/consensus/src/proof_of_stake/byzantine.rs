@@ -62,7 +62,7 @@ pub(super) fn listeners(cx: &Context) -> Vec<NodeId> {
     others.filter(|to| cx.disk.face == 0 || cx.disk.face == half(*to, cx)).collect()
 }
 
-/// Runs `act` on a validator. An equivocating validator runs it on the face that it shows to `toward`, or on
+/// Runs `act` on a validator. For an equivocating validator, `act` runs on the face shown to `toward`, or on
 /// both faces if `toward` is `None`.
 pub(super) fn with_each_face(
     validator: &mut Validator,

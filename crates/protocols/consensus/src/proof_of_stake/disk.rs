@@ -27,7 +27,8 @@ pub struct Disk {
     pub face: u8,
     /// An equivocating validator's second face: a separate state with its own history.
     pub twin: Option<Box<Disk>>,
-    /// The evidence collected against other validators. They aren't slashed until it is included in a block.
+    /// The evidence collected against other validators. A validator isn't slashed until the evidence is
+    /// included in a block.
     pub evidence: SortedMap<NodeId, Evidence>,
 }
 

@@ -1,8 +1,9 @@
-//! The inactivity leak (§4.2). If more than a third of the stake stops voting, nothing can be finalized. So
-//! validators that don't vote lose stake, until those that do vote hold two thirds of what is left.
+//! The inactivity leak (§4.2). If validators with more than a third of the stake stop voting, nothing can be
+//! finalized. So validators that don't vote lose stake, until the remaining voters hold two thirds of what is
+//! left.
 //!
-//! A chain can't tell a crashed validator from one on the other side of a network partition. During a
-//! partition, each side drains the other's stake and finalizes its own branch.
+//! The chain doesn't reveal whether a validator has crashed or is on the other side of a network partition.
+//! During a partition, each side drains the other's stake and finalizes its own branch.
 
 use super::stake::COIN;
 use super::{Block, Context, story};

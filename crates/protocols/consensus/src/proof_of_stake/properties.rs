@@ -1,5 +1,4 @@
-//! The properties: accountable safety (§2.1), that no honest validator is slashed, and that finalization
-//! continues.
+//! The properties: safety is accountable (§2.1), no honest validator is slashed, and finalization continues.
 
 use super::slashing::is_slashable;
 use super::validator::KEPT;
@@ -27,13 +26,13 @@ netsplit_sim::properties! {
 /// Liveness is checked only if the deadline leaves time for this many checkpoints.
 const CHECKPOINTS_BY_THEN: u64 = 25;
 
-/// The monitors look for new votes only this many checkpoints back from a validator's finalized one.
+/// How far back from a validator's finalized checkpoint the monitors look for new votes, in checkpoints.
 const RECENT: u64 = 2;
 
 /// The state that the property monitors keep between events.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
-    /// Every block that any validator has had.
+    /// Every block that any validator has ever held.
     pub blocks: Chain,
     /// How many blocks each validator had when it was last checked.
     seen: Vec<usize>,
@@ -186,6 +185,6 @@ impl Properties for Validator {
     }
 }
 
-/// How many checkpoints finality may lag behind the tip. After losing votes, a validator might have to wait
-/// until a proposer that has them includes them in a block.
+/// The number of checkpoints by which finality may lag behind the tip. A validator that has missed some votes
+/// might have to wait for a proposer to include those votes in a block.
 const BEHIND: u64 = 30;

@@ -1,5 +1,5 @@
 //! The two commandments (§2, Figure 2). A validator must not cast two different votes for the same target
-//! height, nor a vote whose span lies strictly within that of another of its votes. Two conflicting
+//! height, or two votes such that the span of one lies strictly within the span of the other. Two conflicting
 //! checkpoints can't both be finalized unless validators with a third of the deposits break a commandment.
 
 use super::{Block, Context, Evidence, Vote, story};

@@ -15,7 +15,7 @@ use std::rc::Rc;
 const BLOCKS_MAX: usize = 20;
 
 /// Votes are kept, and included in blocks, until this many later checkpoints have been finalized, because a
-/// validator might have been missing them for that long.
+/// validator might go that long without receiving them.
 pub(super) const KEPT: u64 = 100;
 
 /// A validator. It has no volatile state: everything is stored on disk.
@@ -80,8 +80,8 @@ impl Validator {
     }
 }
 
-/// Adds a block whose parent is known, then its votes and any blocks that were waiting for it. A block
-/// proposed out of turn is ignored.
+/// Adds a block whose parent is known, followed by the block's votes and any blocks that were waiting for it.
+/// A block proposed out of turn is ignored.
 fn take(block: &Rc<Block>, cx: &mut Context) {
     let before = &cx.disk.chain.get(block.prev).expect("the block before it is known").block;
     if before.next_proposer(block.slot, cx.config) != block.proposer {

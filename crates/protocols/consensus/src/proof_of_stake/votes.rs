@@ -15,8 +15,8 @@ struct Link {
 }
 
 impl Config {
-    /// Returns whether `stake` is enough for a supermajority link: two thirds of `total`. Any two such groups
-    /// share a third of the stake.
+    /// Returns whether `stake` is enough for a supermajority link: two thirds of `total`. Any two
+    /// supermajorities have a third of the stake in common.
     fn is_supermajority(&self, stake: u64, total: u64) -> bool {
         if self.two_thirds { 3 * stake >= 2 * total } else { 2 * stake > total }
     }
@@ -67,8 +67,8 @@ pub fn count(cx: &mut Context) -> bool {
 }
 
 /// Finds a supermajority link from a justified checkpoint to a descendant that isn't justified yet. Votes are
-/// weighted by the stakes at the target, so a validator that has been slashed by then counts neither for the
-/// link nor in the total.
+/// weighted by the stakes at the target, so a validator that has been slashed by then counts towards neither
+/// the link nor the total.
 fn next_link(cx: &Context) -> Option<Link> {
     let (disk, config) = (&*cx.disk, cx.config);
     // Votes for targets up to the finalized checkpoint no longer matter.

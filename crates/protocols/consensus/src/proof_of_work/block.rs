@@ -37,7 +37,7 @@ pub struct Block {
     pub prev: Hash,
     /// The number of blocks before this one in its chain.
     pub height: u64,
-    /// The timestamp, in µs: when the miner started searching for this block, by its own clock.
+    /// The timestamp, in µs: the time on the miner's clock when it started searching for this block.
     pub time: Micros,
     /// The miner that found the block and earns its reward and fees.
     pub miner: NodeId,

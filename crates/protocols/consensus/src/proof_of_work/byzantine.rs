@@ -1,5 +1,5 @@
-//! The strategies of Byzantine miners. How much an attacker can achieve depends on its share of the hash
-//! rate, the `share` setting.
+//! The strategies of Byzantine miners. How much an attacker can achieve depends on its share of the hash rate
+//! (the `share` setting).
 
 use super::{Coin, Context, Payment};
 use netsplit_sim::{ByzantineFault, NodeId};
@@ -55,8 +55,8 @@ pub const BACKDATES: ByzantineFault = ByzantineFault {
 /// Every strategy that a Byzantine miner can follow.
 pub const BYZANTINE_FAULTS: &[ByzantineFault] = &[TWICE, SELFISH, THIEF, IDLE, BACKDATES];
 
-/// If this miner is a thief, returns a payment that gives it one of the next miner's coins. A thief can only
-/// sign that payment in its own name.
+/// If this miner is a thief, returns a payment that transfers one of the next miner's coins to the thief. The
+/// thief can sign that payment only in its own name.
 pub(super) fn theft(height: u64, cx: &Context) -> Option<Payment> {
     let victim = NodeId(cx.me.0 % cx.config.miners as u16 + 1);
     let coin = Coin { of: victim, number: height as u32 };

@@ -25,7 +25,8 @@ pub enum DoubleSpend {
 }
 
 impl DoubleSpend {
-    /// Returns the payment for the attacker's first secret block, which pays the coin to the attacker itself.
+    /// Returns the payment in which the attacker transfers the coin to itself. It goes into the first secret
+    /// block.
     pub fn payment(self, cx: &Context) -> Option<Payment> {
         let is_first = self == DoubleSpend::Prepares && cx.has_byzantine_fault(&byzantine::TWICE);
         let coin = Coin { of: cx.me, number: cx.disk.spent + 1 };
@@ -39,8 +40,8 @@ impl DoubleSpend {
         self != DoubleSpend::Prepares || block.payments.iter().any(is_own)
     }
 
-    /// Handles a new secret block: pays the shop if it is the first, and publishes the chain if the attack
-    /// has succeeded.
+    /// Handles a new secret block: pays the shop if this is the first such block, and publishes the chain if
+    /// the attack has succeeded.
     pub fn on_found(miner: &mut Miner, peer: &mut Peer, cx: &mut Context) {
         if miner.heist == DoubleSpend::Prepares {
             cx.disk.spent += 1;

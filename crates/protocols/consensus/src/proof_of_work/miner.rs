@@ -18,7 +18,7 @@ const NONCE_MAX: u64 = 999_999;
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Miner {
     /// The block that the current search will yield when the timer fires, if any. The hashes are computed up
-    /// front, and the timer simulates the time that they take.
+    /// front, and the timer simulates the time that computing them would take.
     pub finds: Option<Rc<Block>>,
     /// The blocks that the miner has found but not published, oldest first.
     pub secret: Vec<Hash>,
@@ -34,8 +34,8 @@ impl Miner {
         let found =
             if cx.has_byzantine_fault(&byzantine::IDLE) { Some(block.hashed()) } else { find(block, tries) };
         let tried = found.as_ref().map_or(tries, |block| block.nonce - first + 1);
-        // A miner has many machines working in parallel, so the winning hash can complete at any point within
-        // the time for one try.
+        // A miner has many machines working in parallel, so the winning hash can turn up at any point during
+        // the time that one try takes.
         let early = if found.is_some() { cx.random(0, cx.config.duration(cx.me, 1)) } else { 0 };
         self.finds = found.map(Rc::new);
         cx.set_timer(Timer::Search, cx.config.duration(cx.me, tried).saturating_sub(early));
@@ -146,8 +146,9 @@ impl Miner {
         self.mine(peer, cx);
     }
 
-    /// Rewrites the block at `height` in this miner's chain (§4). Its hash changes, which invalidates all
-    /// later blocks, so the miner has to mine them again faster than the others extend the real chain.
+    /// Rewrites the block at `height` in this miner's chain (§4). The block's hash changes, which invalidates
+    /// all later blocks, so the miner has to mine them again faster than the other miners extend the real
+    /// chain.
     pub fn alter_block(&mut self, height: u64, words: &str, peer: &mut Peer, cx: &mut Context) {
         let old = cx.disk.chain.block_at_height(cx.disk.head, height).cloned();
         let Some(old) = old.filter(|_| height > 0) else {

@@ -1,16 +1,17 @@
 //! Proof of work: a chain of blocks that anyone can extend by doing work, and that can't be changed
 //! afterwards without redoing that work.
 //!
-//! Source: Satoshi Nakamoto, *Bitcoin: A Peer-to-Peer Electronic Cash System*, 2008. The modules that follow
-//! it are `block` (§2 and §3), `work` (§4), `chain`, `peer` and `miner` (§5), `rewards` (§6), `shop` (the
-//! recipient in §11) and `odds` (§11). `odds` also has the exact figures from Meni Rosenfeld, *Analysis of
-//! Hashrate-Based Double Spending*, 2014, and `timestamps` has Bitcoin's own checks. `selfish` is Algorithm 1
-//! of Ittay Eyal and Emin Gün Sirer, *Majority Is Not Enough*, 2014. `properties` checks the common prefix
-//! property of Juan Garay, Aggelos Kiayias and Nikos Leonardos, *The Bitcoin Backbone Protocol*, 2015.
+//! Source: Satoshi Nakamoto, *Bitcoin: A Peer-to-Peer Electronic Cash System*, 2008. The modules based on
+//! that paper are `block` (§2 and §3), `work` (§4), `chain`, `peer` and `miner` (§5), `rewards` (§6), `shop`
+//! (the recipient in §11) and `odds` (§11). `odds` also has the exact figures from Meni Rosenfeld, *Analysis
+//! of Hashrate-Based Double Spending*, 2014, and `timestamps` has Bitcoin's own checks. `selfish` is
+//! Algorithm 1 of Ittay Eyal and Emin Gün Sirer, *Majority Is Not Enough*, 2014. `properties` checks the
+//! common prefix property of Juan Garay, Aggelos Kiayias and Nikos Leonardos, *The Bitcoin Backbone
+//! Protocol*, 2015.
 //!
-//! The work is real: a block's hash is the SHA-256 of its text, and miners search for a nonce that makes it
-//! low enough. The simulated duration of a search follows from the number of hashes tried. A block lists its
-//! payments directly; the Merkle tree of §7, which only saves space, is left out. Every miner starts with
+//! The work is real: a block's hash is the SHA-256 of its text, and miners search for a nonce that makes the
+//! hash low enough. The simulated duration of a search follows from the number of hashes tried. A block lists
+//! its payments directly; the Merkle tree of §7, which only saves space, is left out. Every miner starts with
 //! coins, and its earnings are tallied but never spent. Nodes send their own blocks to all other nodes and
 //! don't relay blocks.
 
@@ -80,7 +81,7 @@ pub enum Command {
     Alter(u64, Box<str>),
 }
 
-/// New information from a message that a node has to react to.
+/// New information that arrived in a message and that the node has to react to.
 enum News {
     Payment(Payment),
     LongerChain,

@@ -53,7 +53,7 @@ pub fn selfish_revenue(alpha: f64, gamma: f64) -> f64 {
 }
 
 /// Returns the probability that a block is found while another is still propagating, given the `delay` as a
-/// fraction of the block interval. Blocks are found as a Poisson process.
+/// fraction of the block interval. Block discovery is a Poisson process.
 pub fn fork_rate(delay: f64) -> f64 {
     1.0 - exp(-delay)
 }

@@ -21,7 +21,7 @@ pub struct Disk {
     pub chain: Chain,
     /// The tip of the chain that the node builds on.
     pub head: Hash,
-    /// How many of its own coins the node has spent.
+    /// The number of its own coins that the node has spent.
     pub spent: u32,
     /// The alteration that the user has requested: a block height and the note to write into that block.
     pub note: Option<(u64, Box<str>)>,
@@ -173,7 +173,7 @@ impl Peer {
     }
 }
 
-/// Moves the node's head to `head`, which either extends its chain or abandons its current branch.
+/// Moves the node's head to `head`. The node thereby either extends its chain or abandons its current branch.
 pub fn switch_to_chain(head: Hash, cx: &mut Context) {
     let fork = cx.disk.chain.common_ancestor(cx.disk.head, head).block.clone();
     let (lost, height) = (cx.disk.height() - fork.height, fork.height);

@@ -10,7 +10,7 @@ use netsplit_sim::{
     Value,
 };
 
-/// The number of blocks at the end of a chain that the common prefix property allows to differ.
+/// The number of blocks at the end of a chain that may differ without violating the common prefix property.
 pub const DEPTH: u64 = 6;
 
 netsplit_sim::properties! {
@@ -28,7 +28,7 @@ netsplit_sim::properties! {
          the node's own clock.";
 }
 
-/// How many of the most recent blocks are searched for a sibling when detecting a fork.
+/// Fork detection looks for a sibling among this many of the most recent blocks.
 const LATEST: usize = 30;
 
 /// The monitors' record of one node.
@@ -36,7 +36,7 @@ const LATEST: usize = 30;
 struct Watched {
     /// How many of the node's blocks have been checked.
     seen: usize,
-    /// The most work in any valid chain that the node knows.
+    /// The total work of the heaviest valid chain that the node knows.
     best: u64,
     /// The node's head when it was last checked.
     head: Hash,
@@ -60,7 +60,7 @@ impl Validity {
 /// The state that the property monitors keep between events.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
-    /// Every block that any node has had.
+    /// Every block that any node has ever held.
     pub blocks: Chain,
     /// The validity of each block in `blocks`, at the same index.
     pub judged: Vec<Validity>,
@@ -89,7 +89,7 @@ impl Monitors {
         self.nodes[node.index()].seen = chain.len();
     }
 
-    /// Validates and records a block that no node has had before. Returns its index.
+    /// Validates and records a block that is new to all nodes. Returns the block's index.
     fn judge(&mut self, entry: &Entry<Block>, report: &mut PropertyReport) -> u32 {
         let block = &entry.block;
         if self.blocks.is_empty() {
@@ -123,7 +123,7 @@ impl Monitors {
         latest.find(|other| other.prev == block.prev && other.miner != block.miner).map(|twin| twin.miner)
     }
 
-    /// Returns whether two chains agree up to the last `DEPTH` blocks of the shorter one.
+    /// Returns whether two chains agree except, possibly, in the last `DEPTH` blocks of the shorter chain.
     fn agree(&self, one: Hash, other: Hash) -> bool {
         let height = |hash| self.blocks.get(hash).map_or(0, |entry| entry.block.height);
         one == other

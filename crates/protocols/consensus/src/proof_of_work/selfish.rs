@@ -33,7 +33,7 @@ pub fn on_others(miner: &mut Miner, peer: &mut Peer, cx: &mut Context) {
     }
 }
 
-/// Publishes the pool's longer branch, so that the honest miners lose the rewards for theirs.
+/// Publishes the pool's longer branch, so that the honest miners lose the rewards for their own branch.
 fn overtake(miner: &mut Miner, peer: &mut Peer, cx: &mut Context) {
     miner.publish(usize::MAX, peer, cx);
     narrate!(

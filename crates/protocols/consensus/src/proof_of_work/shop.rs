@@ -47,11 +47,11 @@ impl Shop {
         }
     }
 
-    /// Switches to the longest chain and updates the status of each order against it.
+    /// Switches to the longest chain and updates the status of each order to match that chain.
     pub fn on_news(&mut self, peer: &Peer, cx: &mut Context) {
         if peer.public != cx.disk.head {
-            // Look for payments in the new blocks too, because the message that announced one might have been
-            // lost.
+            // Look for payments in the new blocks too, because the message that announced a payment might
+            // have been lost.
             let known = cx.disk.chain.common_ancestor(cx.disk.head, peer.public).block.hash;
             let new = cx.disk.chain.ancestors(peer.public).take_while(|entry| entry.block.hash != known);
             new.flat_map(|entry| &entry.block.payments).for_each(|payment| self.expect(payment));

@@ -11,7 +11,7 @@ const STEP_MAX: u64 = 4;
 /// The number of values that the first eight hex digits of a hash can take.
 const ALL: u64 = 1 << 32;
 
-/// The lowest allowed target, which is too hard for any run to reach.
+/// The lowest allowed target, which is too hard for a miner to meet in any run.
 const TARGET_MIN: u64 = 1 << 8;
 
 /// Returns the expected number of hashes needed to find a block with this target.
@@ -25,7 +25,7 @@ pub fn first_target(config: &Config) -> u32 {
 }
 
 /// Returns the target for the block after `last` (§4). If blocks have come too quickly, the target drops and
-/// mining gets harder. As in Bitcoin, it changes only after a fixed number of blocks.
+/// mining gets harder. As in Bitcoin, the target changes only after a fixed number of blocks.
 pub fn next_target(chain: &Chain, last: &Block, config: &Config) -> u32 {
     let span = config.retarget;
     if span == 0 || !(last.height + 1).is_multiple_of(span) {
@@ -42,8 +42,8 @@ pub fn next_target(chain: &Chain, last: &Block, config: &Config) -> u32 {
     (target as u64).clamp(TARGET_MIN, ALL - 1) as u32
 }
 
-/// Tries `tries` consecutive nonces, starting with the block's own. Returns the block with the first nonce
-/// that meets the target, if any.
+/// Tries `tries` consecutive nonces, starting with the block's current nonce. Returns the block with the
+/// first nonce that meets the target, if any.
 pub fn find(block: Block, tries: u64) -> Option<Block> {
     let search = NonceSearch::new(&block.head());
     let tried = (block.nonce..block.nonce + tries).map(|nonce| (nonce, search.with(nonce)));
@@ -53,8 +53,8 @@ pub fn find(block: Block, tries: u64) -> Option<Block> {
 }
 
 impl Config {
-    /// Returns a miner's hash rate, in ten-thousandths of a hash per interval. The total is `miners × rate`,
-    /// of which the first miner can have a different share from the rest.
+    /// Returns a miner's hash rate, in ten-thousandths of a hash per interval. The total rate is
+    /// `miners × rate`. The first miner's share of that total can differ from the other miners' shares.
     fn power(&self, miner: NodeId) -> u64 {
         let all = self.miners * self.rate;
         let share = self.first_share();

@@ -39,8 +39,8 @@ impl Server {
         }
     }
 
-    /// Narrates that this leader has lost contact with a majority, which is all that happens when
-    /// `CheckQuorum` is off.
+    /// Narrates that this leader has lost contact with a majority. When `CheckQuorum` is off, losing contact
+    /// has no other effect.
     pub(super) fn notice_whether_cut_off(&mut self, cx: &mut Context) {
         let Role::Leader(leader) = &mut self.role else { return };
         let cut_off = leader.has_lost_quorum(cx);

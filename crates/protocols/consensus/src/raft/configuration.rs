@@ -1,4 +1,4 @@
-//! Cluster configurations, and the history of those in a server's log (dissertation, ch. 4).
+//! Cluster configurations, and the history of configurations in a server's log (dissertation, ch. 4).
 
 use netsplit_kit::quorum::{Tally, reached_by_majority};
 use netsplit_sim::NodeId;
@@ -63,8 +63,8 @@ impl fmt::Display for Configuration {
 }
 
 /// The configurations in one server's log. Each takes effect as soon as it is appended, committed or not, and
-/// is dropped if its entry is deleted. This is derived from the log and the snapshot, so it isn't separate
-/// state.
+/// is dropped if its entry is deleted. The history is derived from the log and the snapshot, so it isn't
+/// separate state.
 #[derive(Clone, Debug, Default)]
 pub struct ConfigurationHistory {
     first: Configuration,

@@ -18,8 +18,8 @@ impl Server {
         cx.set_timer(Timer::Election, self.timeout);
     }
 
-    /// Handles the election timeout: no leader has been heard from, or the last election had no winner, so
-    /// the server tries to get elected (§5.2).
+    /// Handles the election timeout. Either no leader has been heard from or the last election had no winner,
+    /// so the server tries to get elected (§5.2).
     pub(super) fn on_election_timeout(&mut self, cx: &mut Context) {
         let leads = matches!(self.role, Role::Leader(_));
         if !leads && self.can_start_election(cx) && !self.must_wait_for_lease_expiry(cx) {
@@ -109,8 +109,8 @@ fn should_grant_vote(candidacy: &VoteRequest, cx: &mut Context) -> bool {
         narrate!(cx, story::REFUSES_TERM, candidate, candidacy.term, term);
         return false;
     }
-    // Vote at most once per term, or two candidates could both win. The same candidate gets the vote again,
-    // because the first reply might have been lost.
+    // Vote at most once per term, or two candidates could both win. If the same candidate asks again, grant
+    // the vote again, because the first reply might have been lost.
     let voted_for = cx.disk.voted_for;
     if cx.config.vote_once && voted_for.is_some_and(|other| other != candidate) {
         narrate!(cx, story::REFUSES_VOTED, candidate, term, voted_for);
@@ -133,8 +133,8 @@ fn should_grant_vote(candidacy: &VoteRequest, cx: &mut Context) -> bool {
     true
 }
 
-/// Returns whether the candidate's log is at least as up to date as this server's (§5.4.1). The last entry's
-/// term is compared first and the length only breaks ties, because a long log can be full of entries that
+/// Returns whether the candidate's log is at least as up to date as this server's (§5.4.1). The terms of the
+/// last entries are compared first. Length only breaks ties, because a long log can be full of entries that
 /// were never committed.
 fn is_up_to_date(candidacy: &VoteRequest, cx: &Context) -> bool {
     let log = &cx.disk.log;
@@ -206,8 +206,8 @@ impl Server {
 
 /// Pre-vote (dissertation, §9.6).
 impl Server {
-    /// Asks the other members whether they would vote for this server in the next term, without incrementing
-    /// its term.
+    /// Asks the other members whether they would vote for this server in the next term. The server's own term
+    /// isn't incremented.
     fn ask_for_pre_votes(&mut self, cx: &mut Context) {
         let mut votes = Tally::default();
         votes.add(cx.me);
@@ -260,8 +260,9 @@ impl Server {
 
 /// Ignoring disruptive candidates (dissertation, §4.2.3).
 impl Server {
-    /// Returns whether to ignore a vote request because a leader is still active, which protects both that
-    /// leader and its lease. A request that is part of a leadership transfer is never ignored.
+    /// Returns whether to ignore a vote request because a leader is still active. Ignoring the request
+    /// protects both that leader and its lease. A request that is part of a leadership transfer is never
+    /// ignored.
     pub(super) fn should_ignore_vote_request(&mut self, message: &Message, cx: &mut Context) -> bool {
         let Message::RequestVote(candidacy) = message else { return false };
         if candidacy.transfer
@@ -287,8 +288,8 @@ impl Server {
     }
 }
 
-/// Returns whether servers ignore candidates while they hear from a leader. Leases depend on this, so they
-/// turn it on.
+/// Returns whether servers ignore candidates while they are still hearing from a leader. Leases depend on
+/// this behaviour, so it is always on when leases are used.
 pub(super) fn is_leader_stickiness_on(config: &Config) -> bool {
     config.heed_leader || uses_leases(config)
 }

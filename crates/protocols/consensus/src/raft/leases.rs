@@ -2,8 +2,8 @@
 //! heartbeats that `reads` waits for.
 //!
 //! Each round that a majority acknowledges extends the lease. No other server can be elected before the lease
-//! expires, because until then a server that has acknowledged the round neither votes for another (see
-//! `election`) nor starts an election.
+//! expires, because until then a server that has acknowledged the round neither votes for another candidate
+//! (see `election`) nor starts an election.
 
 use super::reads::{LeaderReadState, ReadMode};
 use super::server::{Role, Server};
@@ -65,7 +65,7 @@ impl LeaderReadState {
         }
     }
 
-    /// Returns when the lease expires on this leader's clock, or `None` if there is no lease.
+    /// Returns the time at which the lease expires, by this leader's clock, or `None` if there is no lease.
     pub fn lease_end(&self, config: &Config) -> Option<Micros> {
         let start = self.lease_start.filter(|_| uses_leases(config))?;
         Some(start + lease_within(self.timeout(config), config))
@@ -90,8 +90,8 @@ impl Server {
         true
     }
 
-    /// Returns whether the leader's lease might still be valid, and if so restarts the election timer. A
-    /// server that must not vote for another during a lease must not start an election either.
+    /// Returns whether the leader's lease might still be valid, and if so restarts the election timer. During
+    /// a lease, a server must not vote for another candidate, so it must not start an election either.
     pub(super) fn must_wait_for_lease_expiry(&mut self, cx: &mut Context) -> bool {
         let promised = uses_leases(cx.config) && self.has_heard_from_leader_recently(cx);
         if promised {

@@ -9,7 +9,7 @@ use netsplit_kit::quorum::Tally;
 use netsplit_sim::{Micros, NodeId, narrate};
 use serde::Serialize;
 
-/// The number of rounds in which a new server is caught up.
+/// The number of rounds used to bring a new server up to date.
 const ROUNDS: u64 = 10;
 
 /// A membership change that the user requests.
@@ -51,8 +51,8 @@ pub struct NewServerCatchUp {
 }
 
 impl Server {
-    /// Handles the user's request to change the members. Only the leader can do so, and only one change at a
-    /// time.
+    /// Handles the user's request to change the members. Only the leader can change them, and it can make
+    /// only one change at a time.
     pub fn on_reconfigure(&mut self, wanted: MembershipRequest, cx: &mut Context) {
         let current = cx.disk.configurations.latest();
         let Role::Leader(leader) = &mut self.role else {
@@ -80,9 +80,9 @@ impl Server {
         }
     }
 
-    /// Advances the catch-up of new servers (§4.2.1). Each round replicates the entries added during the
-    /// previous one. If the last round takes less than an election timeout, the servers are close enough;
-    /// otherwise the change is aborted.
+    /// Advances the process of bringing new servers up to date (§4.2.1). Each round replicates the entries
+    /// added during the previous round. If the last round takes less than an election timeout, the servers
+    /// are sufficiently caught up; otherwise the change is aborted.
     pub(super) fn advance_new_server_catch_up(&mut self, from: NodeId, cx: &mut Context) {
         let Role::Leader(leader) = &mut self.role else { return };
         let Some(PendingMembershipChange { catch_up: Some(catch_up), .. }) = &mut leader.change else {
@@ -153,8 +153,8 @@ impl Server {
     }
 
     /// Continues a membership change after the leader's `commitIndex` has advanced from `before`. Once
-    /// `C_old,new` is committed, the leader appends `C_new`. Once a configuration that excludes the leader is
-    /// committed, it steps down (§4.2.2).
+    /// `C_old,new` is committed, the leader appends `C_new`. The leader steps down once a configuration that
+    /// excludes it is committed (§4.2.2).
     pub(super) fn on_committed_configuration(&mut self, before: u64, cx: &mut Context) {
         let (index, current) = (cx.disk.configurations.latest_log_index(), cx.disk.configurations.latest());
         if index > self.commit_index || !matches!(self.role, Role::Leader(_)) {
@@ -180,7 +180,8 @@ impl Server {
     }
 
     /// Tells the user about any unfinished change when the leader steps down. A change that hasn't been
-    /// appended is dropped; the fate of an uncommitted one depends on the next leader (§4.1).
+    /// appended is dropped. If it has been appended but not committed, its fate depends on the next leader
+    /// (§4.1).
     pub(super) fn report_unfinished_change(&self, cx: &mut Context) {
         let (index, latest) = (cx.disk.configurations.latest_log_index(), cx.disk.configurations.latest());
         if index > self.commit_index && cx.disk.log.term(index) == Some(cx.disk.current_term) {
@@ -202,7 +203,8 @@ impl Server {
 }
 
 impl LeaderState {
-    /// Starts catching up `servers` from index 1, because their logs might be empty.
+    /// Starts bringing `servers` up to date. Replication begins at index 1, because their logs might be
+    /// empty.
     fn begin_to_catch_up(&mut self, servers: Tally, cx: &Context) -> NewServerCatchUp {
         for server in servers.iter() {
             let peer = &mut self.peers[server.index()];

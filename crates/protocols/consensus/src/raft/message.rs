@@ -1,7 +1,7 @@
-//! The messages that nodes exchange: the RPCs of Figure 2, each as a request and a reply.
+//! The messages that nodes exchange: a request and a reply for each RPC in Figure 2.
 //!
-//! An RPC layer matches each reply to its request. These messages are datagrams, so a reply has to identify
-//! its request itself.
+//! An RPC layer would match each reply to its request. These messages are datagrams, so each reply has to say
+//! which request it answers.
 
 use super::disk::Entry;
 use super::snapshot::Snapshot;
@@ -59,8 +59,8 @@ pub enum Message {
         /// The leader that is handing over.
         leader_id: NodeId,
     },
-    /// Sends a snapshot to a follower that needs entries that the leader has discarded (dissertation, Figure
-    /// 5.3).
+    /// Sends a snapshot to a follower when the leader has already discarded entries that the follower needs
+    /// (dissertation, Figure 5.3).
     InstallSnapshot(InstallSnapshot),
     /// The reply to `InstallSnapshot`.
     InstallSnapshotReply {
@@ -97,7 +97,7 @@ pub struct AppendEntriesRequest {
     pub term: u64,
     /// The leader's ID, so that followers can redirect clients.
     pub leader_id: NodeId,
-    /// The index of the entry just before the new ones, at which both logs must match.
+    /// The index of the entry just before the new entries. The two logs must match at this index.
     pub prev_log_index: u64,
     /// The term of the entry at `prev_log_index`.
     pub prev_log_term: u64,
@@ -105,15 +105,14 @@ pub struct AppendEntriesRequest {
     pub entries: Vec<Entry>,
     /// The leader's commit index.
     pub leader_commit: u64,
-    /// The heartbeat round that this request belongs to, which is used for reads (dissertation, §6.4), or 0
-    /// if there is none.
+    /// The heartbeat round that this request belongs to, or 0 if there is none. Rounds are used for reads
+    /// (dissertation, §6.4).
     #[serde(skip_serializing_if = "is_zero")]
     pub round: u64,
 }
 
 impl AppendEntriesRequest {
-    /// Returns the index up to which the follower's log matches the leader's once it has accepted this
-    /// request.
+    /// Returns the index up to which the two logs match once the follower has accepted this request.
     pub fn last_index(&self) -> u64 {
         self.prev_log_index + self.entries.len() as u64
     }
@@ -124,8 +123,8 @@ impl AppendEntriesRequest {
 pub struct AppendEntriesResponse {
     /// The follower's current term. A leader with a lower term steps down.
     pub term: u64,
-    /// Whether the follower accepted the request, which requires a current term and a matching entry at
-    /// `prev_log_index`.
+    /// Whether the follower accepted the request. It does so only if the request's term is current and the
+    /// entry at `prev_log_index` matches.
     pub success: bool,
     /// The request's `prevLogIndex`, which identifies the request that this reply answers.
     pub prev_log_index: u64,
@@ -171,7 +170,8 @@ impl Message {
     }
 }
 
-/// Used to leave zero fields out of the digest, so that runs that don't use them keep their old digests.
+/// Used to leave fields out of the digest when they are zero, so that runs that don't use those fields keep
+/// their old digests.
 #[cfg_attr(
     target_pointer_width = "64",
     expect(clippy::trivially_copy_pass_by_ref, reason = "serde asks like this")

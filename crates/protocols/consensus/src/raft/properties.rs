@@ -51,7 +51,8 @@ struct ServerSummary {
     last_applied: u64,
 }
 
-/// A committed entry, with the term in which it was committed and the log's fingerprint up to it.
+/// A committed entry, with the term in which it was committed and the fingerprint of the log up to that
+/// entry.
 #[derive(Clone, Debug)]
 struct Committed {
     term: u64,
@@ -300,8 +301,8 @@ fn leads(slot: &NodeState<Raft>) -> Option<u64> {
     matches!(server_of(slot)?.role, Role::Leader(_)).then_some(slot.disk.current_term)
 }
 
-/// Narrates when two servers are leaders in different terms. That isn't a violation, because only one of them
-/// can commit anything.
+/// Adds a story line when two servers are leaders in different terms. That isn't a violation, because only
+/// one of them can commit anything.
 fn two_leaders(look: &ServerTransition, report: &mut PropertyReport) {
     let Some(term) = look.after.leads.filter(|_| look.before.leads != look.after.leads) else { return };
     for (place, slot) in look.slots.iter().enumerate() {

@@ -43,13 +43,13 @@ pub struct PendingRead {
     pub origin: RequestId,
     /// The read operation.
     pub op: Op,
-    /// The read's `readIndex` and the round that a majority must acknowledge first. `None` until the leader
-    /// has committed an entry from its own term.
+    /// The read's `readIndex`, and the round that a majority must acknowledge before the read is answered.
+    /// `None` until the leader has committed an entry from its own term.
     pub index: Option<(u64, u64)>,
 }
 
 /// A leader's state for reads that bypass the log. The methods that start and confirm rounds are in `leases`,
-/// which needs their start times.
+/// because that module needs each round's start time.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct LeaderReadState {
     /// The latest round of heartbeats.
@@ -60,9 +60,9 @@ pub struct LeaderReadState {
     pub begun: VecDeque<(u64, Micros)>,
     /// The start of the lease on this leader's clock: the time when the latest acknowledged round started.
     pub lease_start: Option<Micros>,
-    /// The lowest minimum election timeout under which this leader has started a round, so that raising the
-    /// setting can't extend a lease retroactively. It is left out of the digest so that older links stay
-    /// valid.
+    /// The lowest value that the minimum election timeout has had at the start of any of this leader's
+    /// rounds. Tracking it ensures that raising the setting can't extend a lease retroactively. It is left
+    /// out of the digest so that older links stay valid.
     #[serde(skip)]
     pub shortest_timeout: Option<Micros>,
     /// Whether the leader has given up its lease for the rest of its term.
@@ -72,8 +72,8 @@ pub struct LeaderReadState {
 }
 
 impl LeaderReadState {
-    /// Returns whether this state has never been used. It is then left out of the digest, so that runs
-    /// without such reads keep their old digests.
+    /// Returns whether this state has never been used. If so, it is left out of the digest, so that runs in
+    /// which no read bypasses the log keep their old digests.
     pub(super) fn is_unused(&self) -> bool {
         self.round == 0 && self.waiting.is_empty() && !self.lease_over
     }

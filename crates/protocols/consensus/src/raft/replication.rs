@@ -9,7 +9,7 @@ use super::{Context, Log, Timer, story};
 use netsplit_sim::{NodeId, narrate};
 use netsplit_text::{t, tn};
 
-/// The most entries that one `AppendEntries` carries.
+/// The maximum number of entries in one `AppendEntries`.
 const BATCH_MAX: usize = 64;
 
 impl Server {
@@ -34,7 +34,7 @@ impl Server {
         }
     }
 
-    /// Sends each follower the entries that it is missing, or a heartbeat if there are none.
+    /// Sends each follower the entries that it is missing, or a heartbeat if it isn't missing any.
     pub(super) fn broadcast_append_entries(&mut self, cx: &mut Context) {
         let Role::Leader(leader) = &mut self.role else { return };
         if uses_leases(cx.config) {
@@ -269,15 +269,15 @@ fn reply(append: &AppendEntriesRequest, success: bool, cx: &mut Context) {
         prev_log_index: append.prev_log_index,
         match_index: if success { append.last_index() } else { 0 },
         conflict_index: if success { 0 } else { conflict_index(append.prev_log_index, cx) },
-        // The sender might be leader again by now, and must not mistake a round from an earlier term for one
-        // from the current term.
+        // The sender might be leader again by now, and must not mistake a round of an earlier term for a
+        // round of the current term.
         round: if append.term == cx.disk.current_term { append.round } else { 0 },
     };
     cx.send(append.leader_id, Message::AppendEntriesReply(reply));
 }
 
-/// Returns the first index of the term of the entry at `index`, or the index after the last entry if the log
-/// is too short (§5.3).
+/// Returns the first index that has the same term as the entry at `index`, or the index after the last entry
+/// if the log is too short (§5.3).
 fn conflict_index(index: u64, cx: &Context) -> u64 {
     let log = &cx.disk.log;
     let Some(term) = log.term(index) else { return log.last_index() + 1 };

@@ -37,7 +37,7 @@ pub struct Server {
     pub store: Store,
 }
 
-/// The three roles of §5.1, and the one that pre-vote adds.
+/// The three roles of §5.1, plus the role that pre-vote adds.
 #[derive(Clone, Debug, Serialize)]
 pub enum Role {
     /// Responds to requests from leaders and candidates.
@@ -260,8 +260,8 @@ impl Server {
             self.last_applied += 1;
             let LogCommand::Op { origin, op } = command else { continue };
             let response = self.store.apply(*origin, op);
-            // The leader replies once the entry is applied, but only for entries from its own term, whose
-            // requests it received itself.
+            // The leader replies once the entry is applied, but only if the entry is from its own term, which
+            // means that it received the request itself.
             let asked_here = matches!(self.role, Role::Leader(_)) && *term == cx.disk.current_term;
             if let Some(origin) = origin.filter(|_| asked_here) {
                 let answer = Answer::Done(response);

@@ -41,8 +41,8 @@ impl Server {
         }
     }
 
-    /// Replaces the applied prefix of the log with a snapshot once it is long enough. Each server does this
-    /// independently of the leader.
+    /// Replaces the applied prefix of the log with a snapshot once that prefix is long enough. Each server
+    /// does this independently of the leader.
     pub(super) fn compact_log_if_due(&mut self, cx: &mut Context) {
         let (every, last) = (cx.config.snapshot_after, self.last_applied);
         if every == 0 || last < cx.disk.log.last_discarded() + every {
@@ -92,7 +92,8 @@ impl Server {
             // 8. Load the cluster configuration from the snapshot.
             cx.disk.configurations = ConfigurationHistory::new(snapshot.configuration);
         }
-        // 8. Reset the state machine from the snapshot, unless it has already applied that far.
+        // 8. Reset the state machine from the snapshot, unless it has already applied all the entries that
+        //    the snapshot covers.
         if self.last_applied < index {
             self.store = snapshot.store.clone();
             self.last_applied = index;

@@ -64,8 +64,9 @@ impl Server {
         }
     }
 
-    /// Step ℓ.1.1: once a majority follows it, the prospective leader proposes an epoch later than any they
-    /// have promised. After a majority promises that epoch, earlier leaders can't get new proposals accepted.
+    /// Step ℓ.1.1: once a majority of the servers follow the prospective leader, it proposes an epoch later
+    /// than any that they have promised. After a majority promises that epoch, earlier leaders can't get new
+    /// proposals accepted.
     fn choose_epoch(&mut self, cx: &mut Context) {
         let Phase::Leading(leading) = &mut self.phase else { return };
         if leading.epoch.is_some() || (leading.backups.len() as u64) < majority(cx.config.servers) {
@@ -102,8 +103,9 @@ impl Server {
         cx.send(from, Message::AckEpoch { epoch, again, current_epoch, history });
     }
 
-    /// Step ℓ.1.2: once a majority has replied, picks the epoch's initial history: the one with the highest
-    /// current epoch, then the highest zxid. That history contains every committed transaction.
+    /// Step ℓ.1.2: once a majority has replied, picks the epoch's initial history. It chooses the history
+    /// with the highest current epoch, breaking ties by the highest zxid. That history contains every
+    /// committed transaction.
     pub(super) fn on_ack_epoch(
         &mut self,
         from: NodeId,

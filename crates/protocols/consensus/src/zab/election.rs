@@ -1,5 +1,6 @@
-//! ZooKeeper's fast leader election (Medeiros 2012, §3.1). Each server votes for the candidate with the
-//! newest history that it has heard of, until a quorum votes for the same candidate.
+//! ZooKeeper's fast leader election (Medeiros 2012, §3.1). Of the candidates that it has heard of, each
+//! server votes for the one with the newest history. This continues until a quorum votes for the same
+//! candidate.
 
 use super::disk::Zxid;
 use super::message::Message;
@@ -28,7 +29,7 @@ pub struct Election {
     pub vote: Vote,
     /// The votes cast in this round, including this server's own.
     pub votes: SortedMap<NodeId, Vote>,
-    /// The servers that already follow this one, each with the last epoch it promised.
+    /// The servers that already follow this server, each with the last epoch that it promised.
     pub followers: Vec<(NodeId, u64)>,
 }
 
@@ -75,7 +76,8 @@ impl Server {
 
     /// Handles another server's vote.
     pub(super) fn on_notification(&mut self, from: NodeId, round: u64, vote: Vote, cx: &mut Context) {
-        // A follower joins the election if it has lost its leader, or if that leader has started a new one.
+        // A follower joins the election if it has lost its leader, or if that leader has started a new
+        // election.
         let joins = matches!(self.phase, Phase::Following { leader, step }
             if step == Step::Lost || leader == from && round > self.round);
         if joins {
@@ -118,7 +120,7 @@ impl Server {
         }
     }
 
-    /// Ends the election once no better candidate has appeared, and starts leading or following.
+    /// Ends the election after the wait for a better candidate has expired, and starts leading or following.
     pub(super) fn on_election_settled(&mut self, cx: &mut Context) {
         let Phase::Election(election) = &mut self.phase else { return };
         let (leader, followers) = (election.vote.leader, std::mem::take(&mut election.followers));

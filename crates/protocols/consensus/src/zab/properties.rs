@@ -72,16 +72,16 @@ pub struct Monitors {
     /// Whether two servers have delivered different transactions at the same index. If so, there is no single
     /// order to check replies against.
     has_forked: bool,
-    /// For each index of `order`, the server that delivered it first.
+    /// For each transaction in `order`, the server that delivered it first.
     first: SharedVec<NodeId>,
     primaries: Vec<Primary>,
     /// Every transaction that a primary has broadcast.
     broadcast: SharedVec<Transaction>,
     /// Checks the replies to clients for linearizability.
     answers: LinearizabilityMonitor,
-    /// Whether a client has read without a sync, after which the run needn't be linearizable.
+    /// Whether a client has done a read without a sync. If so, the run needn't be linearizable.
     has_plain_reads: bool,
-    /// For each client, a lower bound on the index in `order` that it has observed.
+    /// For each client, a lower bound on how much of `order` the client has observed, as an index.
     views: SortedMap<NodeId, u64>,
     waits: LivenessMonitor,
 }
@@ -129,8 +129,8 @@ impl Properties for Zab {
         }
     }
 
-    /// A new leader needs two round trips before its followers time out, or the election starts again. Loss
-    /// doesn't affect streams.
+    /// A new leader must complete two round trips before its followers time out, or the election starts
+    /// again. Message loss doesn't affect streams.
     fn do_liveness_assumptions_hold(_: &[NodeState<Self>], config: &Config, network: &NetworkConfig) -> bool {
         config.heartbeat.max(config.settle) + 4 * network.delay_max < config.timeout_min
     }
@@ -184,8 +184,9 @@ impl Monitors {
         }
     }
 
-    /// Advances the client's view to the first index in the order that explains the reply; having to move it
-    /// back is a violation. The check relies on values only, not on the zxids that servers report.
+    /// Advances the client's view to the first index in the reference order that explains the reply. It is a
+    /// violation if the view would have to move backwards. The check relies on values only, not on the zxids
+    /// that servers report.
     fn fifo_client_order(&mut self, operation: &Operation, report: &mut PropertyReport) {
         let Some((_, Outcome::Ok(result))) = &operation.ended else { return };
         let (client, is_read) = (operation.client, operation.value.is_none());
@@ -213,7 +214,7 @@ impl Monitors {
         }
     }
 
-    /// Records the transactions that a leader has just appended to its history as broadcast.
+    /// Records that a leader has broadcast the transactions that it has just appended to its history.
     fn note_broadcasts(
         &mut self,
         node: NodeId,
@@ -281,7 +282,8 @@ impl Monitors {
         }
         if common < delivered.min(known) {
             self.has_forked = true;
-            // Only the first order is stored, so later deliveries can't be compared with every earlier one.
+            // Only the reference order is stored, so later deliveries can't be compared with every earlier
+            // delivery.
             report.mark_undecided(TOTAL_ORDER);
             return self.disagreement(node, history, common + 1, report);
         }

@@ -1,5 +1,5 @@
-//! Reads (Hunt 2010, §4.4): any server answers from its own data, but never with data older than the client
-//! has already seen. After a `sync`, the answer reflects all previously committed writes.
+//! Reads (Hunt 2010, §4.4): any server answers from its own data, but never with data that is older than what
+//! the client has already seen. After a `sync`, the answer reflects all previously committed writes.
 
 use super::disk::Zxid;
 use super::message::Message;
@@ -45,7 +45,7 @@ impl Server {
     /// Handles a sync at the leader, which replies once all its proposals so far are committed. A deposed
     /// leader could miss newer commits, so the leader proves that it still leads by committing a no-op (the
     /// paper's null transaction). A proposal already in flight would prove nothing, because the followers
-    /// might have accepted it before they left.
+    /// might have accepted it before they abandoned this leader.
     pub(super) fn on_sync(&mut self, from: NodeId, origin: RequestId, cx: &mut Context) {
         if !matches!(self.phase, Phase::Leading(LeaderState { step: Step::Broadcast, .. })) {
             return;
@@ -75,8 +75,9 @@ impl Server {
         }
     }
 
-    /// Answers a read after its sync. `Synced` is sent after the leader's commits, so this server has already
-    /// delivered them unless the channel broke in between, in which case the client has to retry.
+    /// Answers a read after its sync. `Synced` is sent after the leader's commits, so this server has
+    /// normally delivered those transactions already. If the channel broke in between, the client has to
+    /// retry.
     pub(super) fn on_synced(&mut self, origin: RequestId, index: u64, cx: &mut Context) {
         if index <= self.delivered && self.waiting.iter().any(|(other, _)| *other == origin) {
             narrate!(cx, story::SYNCED, origin.client);

@@ -27,8 +27,8 @@ pub struct Server {
     pub store: Store,
     /// The client requests that this server has yet to answer.
     pub waiting: Vec<(RequestId, Op)>,
-    /// The waiting reads whose clients have seen a transaction that this server hasn't delivered yet, each
-    /// with that transaction's zxid.
+    /// The waiting reads whose clients have seen a transaction that this server hasn't delivered yet. Each
+    /// read is stored with that transaction's zxid.
     pub early_reads: SortedMap<RequestId, Zxid>,
 }
 
@@ -64,7 +64,7 @@ pub enum Step {
 /// A leader's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub struct LeaderState {
-    /// The leader's epoch, chosen once a quorum has reported the epochs it last promised.
+    /// The leader's epoch, chosen once every server in a quorum has reported the last epoch that it promised.
     pub epoch: Option<u64>,
     /// The protocol phase that the leader has reached.
     pub step: Step,
@@ -72,7 +72,8 @@ pub struct LeaderState {
     pub backups: SortedMap<NodeId, FollowerState>,
     /// When the leader was last in contact with a majority.
     pub with_majority: Micros,
-    /// The pending syncs: the index that must be delivered first, the server that asked, and the read's id.
+    /// The pending syncs. Each consists of the index that must be delivered first, the server that asked, and
+    /// the read's id.
     pub syncs: Vec<(u64, NodeId, RequestId)>,
 }
 
@@ -83,8 +84,8 @@ pub struct FollowerState {
     pub accepted_epoch: u64,
     /// Whether the follower has promised the leader's epoch.
     pub agreed: bool,
-    /// The current epoch and history that the follower reported, if it counts towards the majority. Used only
-    /// during discovery.
+    /// The current epoch and history that the follower reported, if the follower counts towards the majority.
+    /// Used only during discovery.
     pub had: Option<(u64, History)>,
 
     /// The number of transactions that the follower has accepted, or `None` until it has acknowledged the
@@ -270,7 +271,7 @@ impl Server {
         }
     }
 
-    /// Replies to a client, including the zxid of the last delivered transaction.
+    /// Replies to a client. The reply includes the zxid of the last delivered transaction.
     pub(super) fn answer(&mut self, origin: RequestId, answer: Answer, cx: &mut Context) {
         self.waiting.retain(|(other, _)| *other != origin);
         self.early_reads.remove(&origin);

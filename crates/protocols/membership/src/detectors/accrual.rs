@@ -1,8 +1,9 @@
-//! The φ accrual failure detector (Hayashibara et al. 2004, §4): a level of suspicion instead of a verdict.
+//! The φ accrual failure detector (Hayashibara et al. 2004, §4), which gives a level of suspicion instead of
+//! a verdict.
 //!
-//! `φ(t) = −log₁₀(P_later(t − T_last))`, where `P_later` is the probability that a heartbeat takes even longer, if the
-//! intervals between heartbeats are normally distributed. Instead of polling φ, a member works out when it will reach
-//! each threshold and sets a timer.
+//! `φ(t) = −log₁₀(P_later(t − T_last))`, where `P_later` is the probability that a heartbeat takes even
+//! longer to arrive, assuming that the intervals between heartbeats are normally distributed. Instead of
+//! polling φ, a member works out when φ will reach each threshold and sets a timer.
 
 use super::Config;
 use netsplit_sim::Micros;
@@ -14,11 +15,11 @@ const WINDOW: usize = 32;
 /// An interval longer than this many periods counts as an outage and is ignored, because it would distort the
 /// estimate.
 const OUTAGE_PERIODS: u64 = 4;
-/// How many standard deviations late a heartbeat is when φ reaches 1, 2, 3…, in thousandths.
+/// How late a heartbeat is when φ reaches 1, 2, 3 and so on, in thousandths of a standard deviation.
 pub const LATENESS: [u64; 12] =
     [1_282, 2_326, 3_090, 3_719, 4_265, 4_753, 5_199, 5_612, 5_998, 6_361, 6_706, 7_034];
 
-/// The latest intervals between one member's heartbeats.
+/// The most recent intervals between one member's heartbeats.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct SamplingWindow {
     intervals: VecDeque<Micros>,
@@ -26,7 +27,7 @@ pub struct SamplingWindow {
 }
 
 impl SamplingWindow {
-    /// Records that a heartbeat arrived now.
+    /// Records that a heartbeat arrived at time `now`.
     pub fn record_arrival(&mut self, now: Micros, config: &Config) {
         let Some(previous) = self.last_arrival.replace(now) else { return };
         let interval = now.saturating_sub(previous);
@@ -55,15 +56,15 @@ impl SamplingWindow {
 /// A normal distribution of the intervals between heartbeats.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Estimate {
-    /// The mean, µs.
+    /// The mean, in µs.
     pub mean: Micros,
-    /// The standard deviation, µs.
+    /// The standard deviation, in µs.
     pub deviation: Micros,
 }
 
 impl Estimate {
-    /// Returns φ after the given silence. The value stops growing at about 300, where the probability
-    /// underflows.
+    /// Returns φ after a silence of the given length. The value stops growing at about 300, where the
+    /// probability underflows.
     pub fn phi(self, silence: Micros) -> f64 {
         let lateness = (silence as f64 - self.mean as f64) / self.deviation.max(1) as f64;
         let later = 0.5 * libm::erfc(lateness / std::f64::consts::SQRT_2);

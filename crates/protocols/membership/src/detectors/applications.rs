@@ -1,7 +1,7 @@
 //! Applications that share one φ accrual detector, each with its own threshold (Hayashibara et al. 2004, §3).
 //!
-//! The cheaper an application's mistakes are, the lower its threshold can be. The group's membership is a third
-//! application: its threshold decides who is suspected (see `heartbeats`).
+//! The cheaper an application's mistakes are, the lower its threshold can be. Group membership is a third
+//! application, whose threshold determines which members are suspected (see `heartbeats`).
 
 use super::{Config, Context, Member, Timer, story};
 use netsplit_sim::{NodeId, Value, narrate};
@@ -38,7 +38,8 @@ impl Member {
         }
     }
 
-    /// φ has reached an application's threshold, so the application avoids the member until its next heartbeat.
+    /// Called when φ reaches an application's threshold. The application then avoids the member until that
+    /// member's next heartbeat arrives.
     pub fn on_threshold(&mut self, member: NodeId, application: Application, cx: &mut Context) {
         let Some(peer) = self.peers.get_mut(&member) else { return };
         peer.avoided_by.insert(application, ());

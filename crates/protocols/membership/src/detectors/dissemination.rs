@@ -1,14 +1,15 @@
-//! SWIM's dissemination (§4.1, §4.2): updates are piggybacked on probes, and a member refutes suspicions of itself.
+//! SWIM's dissemination (§4.1, §4.2): updates are piggybacked on probes, and a member refutes any suspicion
+//! against it.
 //!
-//! For the same incarnation number, *suspected* overrides *alive*, and *dead* overrides both. A higher number, which only
-//! the member itself can issue, overrides everything. In the paper, *dead* is final; here, as in HashiCorp's memberlist,
-//! it isn't.
+//! For the same incarnation number, *suspected* overrides *alive*, and *dead* overrides both. A higher
+//! number, which only the member itself can issue, overrides everything. In the paper, *dead* is final; here,
+//! as in HashiCorp's memberlist, it isn't.
 
 use super::{Context, Member, Opinion, Timer, story};
 use netsplit_sim::{NodeId, narrate};
 use serde::Serialize;
 
-/// The most updates that one message carries.
+/// The maximum number of updates in one message.
 const PIGGYBACKED_MAX: usize = 6;
 
 /// A claim about a member's state.
@@ -35,7 +36,8 @@ impl UpdateBuffer {
         self.0.push((update, 0));
     }
 
-    /// Picks the updates that were sent least often. After O(log n) sends, an update has probably reached every member.
+    /// Picks the updates that have been sent the fewest times. After O(log n) sends, an update has probably
+    /// reached every member.
     fn take(&mut self, members: u64) -> Vec<Update> {
         self.0.sort_by_key(|(_, sent)| *sent);
         let most = 3 * (members.ilog2() + 1);
@@ -153,7 +155,7 @@ impl Member {
         self.apply(Update { member, opinion: Opinion::Suspected, incarnation, by: cx.me }, cx);
     }
 
-    /// Sets the timer for the time that a suspected member has left to refute the suspicion.
+    /// Sets a timer that fires when a suspected member runs out of time to refute the suspicion.
     pub fn start_suspicion_timer(&mut self, member: NodeId, cx: &mut Context) {
         let since = self.peers.get(&member).map_or(cx.now, |peer| peer.suspected);
         let waited = cx.now.saturating_sub(since);

@@ -23,7 +23,7 @@ impl Peer {
 impl Member {
     /// Starts sending heartbeats and expecting them from all other members.
     pub fn start_heartbeats(&mut self, cx: &mut Context) {
-        // Staggered, so that the members don't all send at the same instant.
+        // Stagger the first heartbeats, so that the members don't all send at the same instant.
         cx.set_timer(Timer::Period, cx.config.every * (u64::from(cx.me.0) + 1) / (cx.config.members + 1));
         let peers: Vec<NodeId> = self.peers.iter().map(|(peer, _)| *peer).collect();
         for peer in peers {

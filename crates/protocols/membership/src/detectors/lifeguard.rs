@@ -9,7 +9,7 @@ use netsplit_sim::{Micros, NodeId, narrate};
 
 /// The highest local health score. The paper, whose groups are larger, uses 8.
 const HEALTH_MAX: u32 = 4;
-/// The suspicion timeout with one, two and three accusers, in tenths of the setting.
+/// The suspicion timeout with one, two and three accusers, in tenths of the configured timeout.
 const SUSPICION_TENTHS: [Micros; 3] = [30, 17, 10];
 
 impl Member {

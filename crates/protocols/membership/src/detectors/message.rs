@@ -15,7 +15,7 @@ pub enum Message {
     Ping {
         /// The probe's sequence number.
         serial: u32,
-        /// In an indirect probe, the member that started it.
+        /// For an indirect probe, the member that started the probe.
         behalf: Option<NodeId>,
         /// Piggybacked updates.
         news: Vec<Update>,
@@ -35,7 +35,7 @@ pub enum Message {
         serial: u32,
         /// The member that was pinged.
         of: NodeId,
-        /// In an indirect probe, the member that started it.
+        /// For an indirect probe, the member that started the probe.
         behalf: Option<NodeId>,
         /// Piggybacked updates.
         news: Vec<Update>,

@@ -59,7 +59,7 @@ pub struct Peer {
     pub heard: Micros,
     /// The highest heartbeat sequence number received from the peer.
     pub latest_heartbeat: u32,
-    /// φ accrual: the latest intervals between the peer's heartbeats.
+    /// φ accrual: the most recent intervals between the peer's heartbeats.
     pub window: SamplingWindow,
     /// φ accrual: the estimated distribution of heartbeat intervals, as of the last heartbeat.
     pub estimate: Estimate,
@@ -92,7 +92,7 @@ pub struct Member {
     /// Lifeguard: the local health score. The higher it is, the more likely it is that this member is itself
     /// slow.
     pub health: u32,
-    /// The last peer that this member suspected on its own evidence, and when.
+    /// The last peer that this member suspected based on its own evidence, and the time of that suspicion.
     pub accused: Option<(NodeId, Micros)>,
 }
 

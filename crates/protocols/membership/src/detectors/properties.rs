@@ -1,4 +1,5 @@
-//! Completeness and accuracy (Chandra and Toueg 1996), checked against which members have actually crashed.
+//! Completeness and accuracy (Chandra and Toueg 1996), checked by comparing the suspicions with the actual
+//! crashes.
 
 use super::suspicion_log::SuspicionLog;
 use super::{Config, Member, Method, Opinion, accrual, story};
@@ -10,8 +11,8 @@ use netsplit_sim::{
 /// How long a suspicion can last after all faults have ended, in µs.
 const WITHIN: Micros = 12_000_000;
 
-/// Random probing has no deadline, so it is allowed this multiple of the round-robin deadline. The
-/// probability that it misses a member for that long is below e⁻³⁰.
+/// Random probing has no upper bound on detection time, so its deadline is this multiple of the round-robin
+/// deadline. The probability that it misses a member for that long is below e⁻³⁰.
 const RANDOM_PROBING_FACTOR: u64 = 15;
 
 /// The extra periods that Lifeguard needs while acks lower the health score from its maximum: 4 + 3 + 2 + 1.
@@ -31,17 +32,18 @@ netsplit_sim::properties! {
 /// The state of the property monitors.
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
-    /// When each crashed member went down, µs.
+    /// When each crashed member went down, in µs.
     down: SortedMap<NodeId, Micros>,
-    /// When each running member last started or resumed, and the time of its latest event, µs.
+    /// When each running member last started or resumed, and the time of its latest event, in µs.
     runs: SortedMap<NodeId, (Micros, Micros)>,
     /// For each member, the most recent suspicion that the monitors have checked.
     accused: SortedMap<NodeId, (NodeId, Micros)>,
     /// The crashed members that all the others already suspect.
     known: Vec<NodeId>,
-    /// For each member that suspects others, when the oldest of its suspicions began, µs.
+    /// For each member that suspects others, when the oldest of its suspicions began, in µs.
     oldest_suspicion: SortedMap<NodeId, Micros>,
-    /// The longest detection time that the settings have ever allowed, µs. Timers keep running when a setting changes.
+    /// The longest detection time that the settings have ever allowed, in µs. Earlier settings still matter,
+    /// because timers keep running when a setting changes.
     detection_time: Micros,
     /// The data for the suspicion chart.
     pub(super) log: SuspicionLog,
@@ -52,7 +54,7 @@ fn slowest(config: &Config) -> Micros {
     if config.lifeguard { 5 } else { 1 }
 }
 
-/// The longest time from a crashed member's last sign of life until it is suspected, µs.
+/// The longest time from a crashed member's last sign of life until it is suspected, in µs.
 fn detection_time(config: &Config) -> Micros {
     // Allows for messages in flight, and for a pause too short for `running_since` to notice.
     let slack = 100_000 + 2 * config.every * slowest(config);
@@ -123,9 +125,9 @@ impl Properties for Member {
         let needed = match config.method {
             Method::Swim if round_trip >= config.every => return false,
             Method::Swim => {
-                // If gossip misses the suspected member, it learns of the suspicion only once it is declared
-                // dead. Lifeguard tells it immediately, but uses longer periods until the health score is
-                // back to zero.
+                // If gossip misses the suspected member, that member learns of the suspicion only once it is
+                // declared dead. Lifeguard tells the member immediately, but uses longer periods until the
+                // health score is back to zero.
                 let wait =
                     if config.lifeguard { LIFEGUARD_EXTRA_PERIODS * config.every } else { config.suspicion };
                 wait + 2 * config.members * config.every

@@ -6,10 +6,10 @@ use super::{Config, Estimate, Member, Method, Opinion, Peer};
 use netsplit_sim::{Health, MS, Micros, MonitorContext, NodeId};
 use std::collections::VecDeque;
 
-/// How far back the log reaches, µs.
+/// How far back the log reaches, in µs.
 pub const SPAN: Micros = 8_000 * MS;
 
-/// How the level of suspicion grows. Times are by the observer's clock.
+/// How the level of suspicion grows. Times are measured on the observer's clock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Growth {
     /// The level stays at zero.
@@ -63,13 +63,14 @@ pub struct SuspicionLog {
     pub target: NodeId,
     /// The segments, oldest first.
     pub segments: VecDeque<Segment>,
-    /// The time of the latest event, where the last segment ends, µs.
+    /// The time of the latest event, in µs. This is where the last segment ends.
     pub now: Micros,
 }
 
 impl Default for SuspicionLog {
     fn default() -> Self {
-        // The scenarios make n3 fail, so watch n3 from the start to chart the time before the failure too.
+        // The scenarios make n3 fail, so watch n3 from the start. That way the chart also covers the time
+        // before the failure.
         SuspicionLog { observer: NodeId(0), target: NodeId(2), segments: VecDeque::new(), now: 0 }
     }
 }

@@ -112,7 +112,7 @@ impl Member {
         }
     }
 
-    /// Ends the probe, unless the ack is for an earlier one.
+    /// Ends the current probe, unless the ack is for an earlier probe.
     fn on_ack(&mut self, from: NodeId, answered: Probe, cx: &mut Context) {
         if self.prober.open != Some(answered) {
             return;

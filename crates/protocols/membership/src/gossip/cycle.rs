@@ -1,8 +1,8 @@
-//! The paper's simulations run in cycles: at the start of each, every active node picks a partner, and the results
-//! only take effect at its end.
+//! The paper's simulations run in cycles. Every active node picks a partner at the start of each cycle, and
+//! the results take effect only at the end of that cycle.
 //!
-//! Here all cycle timers fire at whole multiples of the period, and delays are short enough for a conversation to end
-//! within its cycle. A node passes an update on from the cycle after the one in which it learned it.
+//! Here all cycle timers fire at whole multiples of the period, and delays are short enough for a
+//! conversation to end within its cycle. A node that learns an update starts passing it on in the next cycle.
 
 use super::{Context, Gossip, Phase, Timer, anti_entropy};
 use netsplit_sim::{MS, Micros, NodeId};

@@ -1,8 +1,9 @@
-//! Deletion and death certificates: §2.
+//! Deletion and death certificates (§2).
 //!
-//! Erasing an item doesn't work, because gossip restores it from the other copies. Instead, a deletion is an update of
-//! its own, a death certificate, which replaces older copies as it spreads. Certificates take up space, so they can be
-//! discarded after a fixed time; a copy that has survived until then comes back.
+//! Erasing an item doesn't work, because gossip restores it from the other copies. Instead, a deletion is
+//! itself an update, called a death certificate, which replaces older copies as it spreads. Certificates take
+//! up space, so they can be discarded after a fixed time. If a copy of the item has survived until then, the
+//! item comes back.
 
 use super::{Context, Gossip, Phase, Timer, Update, story};
 use netsplit_sim::{Micros, narrate};

@@ -8,7 +8,8 @@ use super::{Config, Gossip, Phase, story};
 use netsplit_sim::{Health, Micros, MonitorContext, NodeState, PropertyReport, SharedVec, format_decimal};
 use netsplit_text::marked;
 
-/// The number of cycles that push with one partner needs to reach all nodes: log₂ n + ln n + O(1) (Pittel 1987).
+/// The number of cycles needed to reach all nodes by pushing to one partner per cycle: log₂ n + ln n + O(1)
+/// (Pittel 1987).
 pub fn pittel(nodes: u64) -> f64 {
     let nodes = nodes as f64;
     libm::log2(nodes) + libm::log(nodes)
@@ -178,7 +179,7 @@ impl Epidemic {
         }
     }
 
-    /// Narrates the events that no node can observe: the update has reached all nodes, or the rumour has died
+    /// Narrates the two events that no node can observe: the update reaching all nodes, and the rumour dying
     /// out.
     fn narrate(&self, before: Counts, cycle: u32, config: &Config, report: &mut PropertyReport) {
         let Counts { susceptible, infective, .. } = self.counts;

@@ -1,19 +1,20 @@
-//! Gossip: updates spread as epidemics do.
+//! Gossip: updates spread like epidemics.
 //!
-//! Source: Alan Demers and others, *Epidemic Algorithms for Replicated Database Maintenance*, 1987. Read these files
-//! alongside it:
+//! Source: Alan Demers and others, *Epidemic Algorithms for Replicated Database Maintenance*, 1987. Read
+//! these modules alongside the paper:
 //!
-//! - §1.1, Notation: `update`, and `disk`, which keeps it.
-//! - §1.3, Anti-entropy: `anti_entropy`. It also backs up a rumour: §1.5.
-//! - §1.4, Complex Epidemics: `rumour_mongering`, and `variations` with Blind vs. Feedback, Counter vs. Coin and Push
-//!   vs. Pull. What an epidemic is judged by (residue, traffic, delay) is in `epidemic`.
+//! - §1.1, Notation: `update`, and `disk`, which stores the update.
+//! - §1.3, Anti-entropy: `anti_entropy`, which also covers its use as a backup for rumours (§1.5).
+//! - §1.4, Complex Epidemics: `rumour_mongering`, and `variations` for Blind vs. Feedback, Counter vs. Coin
+//!   and Push vs. Pull. The metrics of an epidemic (residue, traffic and delay) are in `epidemic`.
 //! - §2, Deletion and Death Certificates: `deletion`.
-//! - The cycles in which all of that is simulated: `cycle`. Tables 1 to 3 are run by `lab::experiments`.
+//! - The simulation cycles: `cycle`. `lab::experiments` reproduces Tables 1 to 3.
 //!
-//! Boris Pittel, *On Spreading a Rumor*, 1987, gives the number of cycles that push needs: `epidemic::pittel`.
+//! Boris Pittel, *On Spreading a Rumor*, 1987, gives the number of cycles that push needs; see
+//! `epidemic::pittel`.
 //!
-//! Left out are direct mail (§1.2), dormant death certificates (§2.1), spatial distributions (§3), and the variations
-//! Minimization, Connection Limit and Hunting.
+//! Direct mail (§1.2), dormant death certificates (§2.1), spatial distributions (§3) and the variations
+//! Minimization, Connection Limit and Hunting aren't implemented.
 
 mod anti_entropy;
 mod cycle;
@@ -73,7 +74,7 @@ pub struct Gossip {
     pub contact: Contact,
     /// The number of consecutive cycles in which the node's contacts were unnecessary.
     pub counter: u32,
-    /// The number of times the node has sent the update, which counts towards the traffic m.
+    /// The number of times the node has sent the update. Each send counts towards the traffic m.
     pub sent: u32,
 }
 

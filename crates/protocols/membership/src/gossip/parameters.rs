@@ -111,7 +111,8 @@ impl Config {
         self.mode != Mode::Push
     }
 
-    /// How many of the first `count` nodes are down from the start. They are spread evenly, and n1 is never one of them.
+    /// Returns how many of the first `count` nodes are down from the start. The nodes that are down are
+    /// spread evenly, and n1 is never one of them.
     pub fn dead_up_to(&self, count: u64) -> u64 {
         count * self.dead / 10_000
     }

@@ -8,8 +8,8 @@ use netsplit_sim::{
     PropertyReport, Value,
 };
 
-/// The deadline after the last fault by which all nodes must agree and all rumours must have ended, in µs.
-/// This is at least 300 cycles.
+/// How soon after the last fault all nodes must agree and all rumours must have ended, in µs. This is at
+/// least 300 cycles.
 const WITHIN: Micros = 30_000 * MS;
 /// The extra rounds, beyond the average, allowed for an unlucky epidemic.
 const SPARE_ROUNDS: f64 = 10.0;
@@ -93,10 +93,10 @@ impl Properties for Gossip {
     }
 }
 
-/// How long an unlucky epidemic can take to spread and, if it's a rumour, to die out, µs.
+/// How long an unlucky epidemic can take to spread and, if it's a rumour, to die out, in µs.
 fn time_to_settle(config: &Config, network: &NetworkConfig) -> f64 {
     let (nodes, period) = (config.nodes as f64, config.period as f64);
-    // A contact has up to three messages, and is wasted if the partner is down.
+    // A contact involves up to three messages, and is wasted if the partner is down.
     let useful = config.running() as f64 / nodes;
     let exchange = 3.0 * network.delay_max as f64;
     let mut rounds = pittel(config.nodes) + SPARE_ROUNDS;

@@ -11,7 +11,7 @@ use super::{Contact, Context, Gossip, Message, Phase, story};
 use netsplit_sim::{NodeId, narrate};
 
 impl Gossip {
-    /// Contacts this cycle's random partners, to push the node's rumour or to pull theirs.
+    /// Contacts this cycle's random partners, to push the rumour to them or pull it from them.
     pub(super) fn share_rumour(&mut self, cx: &mut Context) {
         for partner in partners(cx) {
             self.push_or_pull(partner, cx);

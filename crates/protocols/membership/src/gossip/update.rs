@@ -6,7 +6,7 @@ use super::{Config, Context, Gossip, Phase, story};
 use netsplit_sim::{Micros, NodeId, Value, narrate};
 use serde::Serialize;
 
-/// An update of the database's only item. The item's value doesn't matter here, so it is left out.
+/// An update to the database's only item. The item's value doesn't matter here, so it is left out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Update {
     /// When the update was made, in µs by its origin's clock.
@@ -18,8 +18,8 @@ pub struct Update {
 }
 
 impl Update {
-    /// Creates an update at this node, with a timestamp later than the stored update's even if the node's
-    /// clock is behind.
+    /// Creates an update at this node. Its timestamp is later than that of the stored update, even if the
+    /// node's clock is behind.
     pub(super) fn next(cx: &Context) -> Self {
         let later = cx.disk.update().map_or(0, |update| update.stamp + 1);
         Update { stamp: cx.now.max(later), origin: cx.me, is_certificate: false }

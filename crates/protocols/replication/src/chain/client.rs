@@ -19,7 +19,8 @@ pub struct ChainEnds {
     pub tail: Option<NodeId>,
 }
 
-/// n1 is the first head. The tail depends on the settings, so it's filled in with the first request.
+/// Initially, n1 is the head. The tail depends on the settings, so it's filled in when the first request is
+/// sent.
 impl Default for ChainEnds {
     fn default() -> Self {
         ChainEnds { head: Some(NodeId(0)), tail: None }

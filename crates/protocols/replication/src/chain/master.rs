@@ -19,7 +19,8 @@ pub struct Member {
     pub incarnation: u64,
     /// The number of the link from the server's predecessor.
     pub link: u64,
-    /// The length of the server's history when it was given that link, or `None` until it has reported it.
+    /// The length of the server's history when it was given that link, or `None` if the server hasn't
+    /// reported it yet.
     pub has: Option<u64>,
     /// Whether the server has caught up. Until it has, it can't be the tail.
     pub current: bool,
@@ -34,7 +35,7 @@ pub struct Chain {
     pub members: Vec<Member>,
     /// The link number used to tell the last server that it has no successor.
     pub end: u64,
-    /// When the last lease of each server expires, by the master's clock.
+    /// When each server's latest lease expires, by the master's clock.
     pub leases: Vec<Micros>,
 }
 
@@ -110,8 +111,8 @@ impl Master {
         let Timer::Silence(node) = timer else { return };
         let Some(place) = cx.disk.chain.place(node) else { return };
         if !cx.config.master || cx.disk.chain.is_only_replica(place) {
-            // The only server that has the data can't be removed. Another might catch up, so check again
-            // later.
+            // The only server that has the data can't be removed. Another server might catch up, so check
+            // again later.
             return expect_heartbeat(node, cx);
         }
         narrate!(cx, story::DECLARES_DEAD, node);
@@ -160,7 +161,7 @@ impl Master {
         }
     }
 
-    /// Repeats the message that tells a server its neighbour, at most once per heartbeat interval.
+    /// Resends the message that tells a server who its neighbour is, at most once per heartbeat interval.
     fn remind(&mut self, send: fn(usize, &mut Context), place: usize, cx: &mut Context) {
         if cx.now.abs_diff(self.last_sent) >= cx.config.heartbeat {
             self.last_sent = cx.now;
@@ -208,8 +209,8 @@ impl Master {
         send_predecessor(place, cx);
     }
 
-    /// Reinstates the only server that has the data after a restart. It continues from the history on its
-    /// disk.
+    /// Reinstates a restarted server that has the only copy of the data. The server continues from the
+    /// history on its disk.
     fn reinstate(&mut self, place: usize, status: &Status, cx: &mut Context) {
         self.last_sent = cx.now;
         let chain = &mut cx.disk.chain;
@@ -241,7 +242,7 @@ fn expect_heartbeat(server: NodeId, cx: &mut Context) {
     cx.set_timer(Timer::Silence(server), cx.config.patience.max(lease_left));
 }
 
-/// Tells a server its predecessor.
+/// Tells a server who its predecessor is.
 fn send_predecessor(place: usize, cx: &mut Context) {
     let members = &cx.disk.chain.members;
     let Member { node: server, incarnation, link, current, .. } = members[place];
@@ -249,7 +250,7 @@ fn send_predecessor(place: usize, cx: &mut Context) {
     cx.send(server, Message::Predecessor { incarnation, link, node, anew: !current });
 }
 
-/// Tells a server its successor, once the successor has reported the length of its history.
+/// Tells a server who its successor is, once the successor has reported the length of its history.
 fn send_successor(place: usize, cx: &mut Context) {
     let chain = &cx.disk.chain;
     let Member { node: server, incarnation, .. } = chain.members[place];

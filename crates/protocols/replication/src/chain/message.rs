@@ -30,7 +30,7 @@ pub enum Message {
     },
     /// A server's heartbeat to the master.
     Status(Status),
-    /// The master's reply to a heartbeat: it won't replace the server before this lease has expired.
+    /// The master's reply to a heartbeat: a promise not to replace the server until this lease has expired.
     Lease {
         /// When the lease expires, by the server's clock.
         until: Micros,

@@ -116,7 +116,7 @@ impl Protocol for ChainReplication {
         (0..config.servers).map(server).chain((0..config.clients).map(client)).chain([master]).collect()
     }
 
-    /// The master is down if its rule is off.
+    /// The master starts out down if the `master` rule is off.
     fn is_initially_down(node: NodeId, config: &Config) -> bool {
         node == master(config) && !config.master
     }

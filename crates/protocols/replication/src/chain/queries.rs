@@ -1,8 +1,9 @@
-//! Queries (§3): the tail answers them from its own data. Every server has the tail's updates, and no other
-//! update has been acknowledged.
+//! Queries (§3): the tail answers them from its own data. Every server has all the updates that the tail has,
+//! and only those updates have been acknowledged.
 //!
 //! This is safe only if there is one tail at a time. The paper assumes that a replaced tail has stopped. Here
-//! it might only be cut off from the master, so the master waits for its lease to expire before replacing it.
+//! it might only be cut off from the master, so the master waits for the tail's lease to expire before
+//! replacing it.
 
 use super::message::Message;
 use super::server::Server;

@@ -1,4 +1,4 @@
-//! A server of the chain.
+//! A server in the chain.
 
 use super::client::ChainEnds;
 use super::message::{Message, Status};
@@ -22,8 +22,8 @@ pub struct Server {
     pub lease_end: Micros,
     /// The result of applying the whole history.
     pub store: Store,
-    /// The length of the history at the last heartbeat. Any of those updates still unconfirmed at the next
-    /// heartbeat are resent.
+    /// The length of the history at the last heartbeat. Updates up to this index are resent if they are still
+    /// unconfirmed at the next heartbeat.
     pub last_beat: u64,
     /// The number of consecutive heartbeats at which the successor was behind.
     pub repeats: u64,
@@ -77,7 +77,7 @@ impl Server {
         self.link > 0 && self.successor.node.is_none() && self.current
     }
 
-    /// Processes a message now, or queues it if that takes time.
+    /// Processes a message immediately, or queues it if processing takes time.
     pub fn on_message(&mut self, from: NodeId, message: Message, cx: &mut Context) {
         if self.must_queue(&message, cx) {
             self.enqueue(from, message, cx);

@@ -1,8 +1,8 @@
 //! Causal and eventual consistency: a server replies on its own and informs the others afterwards.
 //!
-//! Ahamad et al. 1995, §4: a write takes effect locally and is broadcast with its dependencies, which are all the updates
-//! that its server had applied. The others apply it after those. Without that condition, the store is only eventually
-//! consistent.
+//! Ahamad et al. 1995, §4: a write takes effect locally and is broadcast with its dependencies, which are all
+//! the updates that its server had applied. The other servers apply the write only after its dependencies.
+//! Without that condition, the store is only eventually consistent.
 
 use super::server::{Server, acknowledge, apply_update, broadcast, is_written, read};
 use super::update::Update;

@@ -73,7 +73,7 @@ impl ClientBehaviour for SharedMemory {
     }
 }
 
-/// Completes the outstanding request, and adds the reply's token to the client's own.
+/// Completes the outstanding request, and merges the reply's token into the client's token.
 pub fn on_reply(client: &mut Client, from: NodeId, reply: Reply, cx: &mut Context) {
     if client.outstanding_for(reply.origin).is_some() {
         let value = reply.value();

@@ -15,9 +15,9 @@ use std::rc::Rc;
 /// The data model that clients see.
 pub const MODEL: Model = Model::KeyValue;
 
-/// The deadline after the last fault by which every update must have reached every server, in µs.
+/// How soon after the last fault every update must have reached every server, in µs.
 const EVERYWHERE_WITHIN: Micros = 5_000_000;
-/// Updates younger than this might still be in flight, in µs.
+/// The age up to which an update might still be in flight, in µs.
 const IN_TRANSIT: Micros = 2_000_000;
 
 netsplit_sim::properties! {
@@ -111,7 +111,7 @@ impl Properties for SharedMemory {
         }
     }
 
-    /// Anti-entropy has no deadline if its messages can be lost or it runs rarely.
+    /// There is no bound on how long anti-entropy takes if it runs rarely or its messages can be lost.
     fn do_liveness_assumptions_hold(_: &[NodeState<Self>], config: &Config, network: &NetworkConfig) -> bool {
         !config.repair || (network.loss == 0 && config.catch_up <= IN_TRANSIT)
     }

@@ -8,11 +8,11 @@ use netsplit_kit::kv::{Op, RequestId};
 use netsplit_sim::{ArityCheckedTemplate, NodeId, SharedVec, SortedMap, StoryLine};
 use std::rc::Rc;
 
-/// Identifies a client session, which lasts from a start to the next crash.
+/// Identifies a client session, which lasts from when the client starts until it next crashes.
 type SessionId = (NodeId, u32);
 
-/// A causal past, represented as a vector clock: for each session, the serial number of its latest included
-/// write.
+/// A causal past, represented as a vector clock: for each session, the serial number of the latest write in
+/// that past.
 type Past = SortedMap<SessionId, u32>;
 
 fn session_of(origin: RequestId) -> SessionId {
@@ -33,8 +33,8 @@ struct Session {
     position: u32,
     /// The client's writes to each key, oldest first.
     writes: SortedMap<Rc<str>, SharedVec<Write>>,
-    /// The client's last acknowledged write to each key. With a rule off, a server can acknowledge a write
-    /// before its update exists.
+    /// The client's last acknowledged write to each key. If a rule is switched off, a server can acknowledge
+    /// a write before the corresponding update exists.
     acknowledged: SortedMap<Rc<str>, (u32, Op)>,
     /// For each key, the write that the client read most recently.
     read: SortedMap<Rc<str>, Rc<Update>>,
@@ -118,8 +118,8 @@ impl Sessions {
         read.misses(earlier).then(|| read.sentence(&story::GOES_BACK, &earlier.op))
     }
 
-    /// Checks causal consistency: a write in the client's causal past must not be missed, or be overridden by
-    /// one of its own causes.
+    /// Checks causal consistency: a read must not miss a write in the client's causal past, or return one of
+    /// that write's causes instead.
     pub fn check_causes(&self, read: &Read) -> Option<StoryLine> {
         let found_a_cause_of = |write: &Write| {
             read.reply.found.as_ref().is_some_and(|found| {

@@ -1,7 +1,7 @@
 //! Causal tokens: session guarantees for a client that changes servers (Terry et al. 1994, §4 and §5).
 //!
-//! Every reply carries the server's version vector. The client merges these into one token and sends it with its next
-//! request, which a server executes only once it has caught up with the token.
+//! Every reply carries the server's version vector. The client merges these vectors into one token and sends
+//! it with its next request. A server executes the request only once it has caught up with the token.
 
 use super::server::Server;
 use super::{Context, story};

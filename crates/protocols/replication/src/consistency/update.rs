@@ -6,7 +6,8 @@ use netsplit_sim::Micros;
 use serde::Serialize;
 use std::fmt;
 
-/// A replicated operation: a write or, in a linearizable store, a read or a write.
+/// A replicated operation. This is always a write, except in a linearizable store, where it can also be a
+/// read.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Update {
     /// The id of the client's request.

@@ -13,7 +13,7 @@ pub enum Edit {
     Undo,
     /// Redoes the last undone edit.
     Redo,
-    /// Adds guests, or removes them if negative.
+    /// Adds guests, or removes them if the number is negative.
     Increment(i64),
     /// Sets the title.
     Assign(Rc<str>),

@@ -11,7 +11,8 @@ pub enum Message {
     Operations(Vec<Rc<Operation>>),
     /// The reply to `Have`: the operations missing from the receiver's version vector.
     Missing(Vec<Rc<Operation>>),
-    /// The sender's version vector, sent to request any operations that it doesn't cover.
+    /// The sender's version vector, which serves as a request for any operations that the vector doesn't
+    /// cover.
     Have(VersionSet),
     /// The sender's whole state, with its version vector.
     State(Rc<Note>, VersionSet),

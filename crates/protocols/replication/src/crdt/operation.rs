@@ -14,7 +14,8 @@ pub struct Operation {
     pub dot: Dot,
     /// The originating device's version vector just before this operation.
     pub past: VersionSet,
-    /// The operation's Lamport timestamp. A text update uses one count per letter, starting with this one.
+    /// The operation's Lamport timestamp. A text update uses one clock tick per letter, starting at this
+    /// timestamp.
     pub stamp: Stamp,
     /// When the operation was created, in µs by its device's clock. Only the liveness check uses this.
     pub made: Micros,
@@ -104,10 +105,10 @@ impl fmt::Display for Update {
     }
 }
 
-/// The maximum length of a text in a label.
+/// The maximum length of the text in a label.
 const BRIEF: usize = 14;
 
-/// Shortens a text to a one-line label.
+/// Shortens text to a one-line label.
 pub fn brief(text: &str) -> String {
     let line = text.replace('\n', "/");
     let line = if line.trim().is_empty() { "␣" } else { line.trim() };

@@ -7,9 +7,9 @@ use netsplit_sim::{
     PropertyReport, SharedVec,
 };
 
-/// The deadline after the last fault by which all updates must be delivered, in µs.
+/// How soon after the last fault all updates must be delivered, in µs.
 const EVERYWHERE_WITHIN: Micros = 5_000_000;
-/// Updates more recent than this might still be in flight, µs.
+/// The age up to which an update might still be in flight, in µs.
 const RECENT: Micros = 2_000_000;
 
 // Strong Convergence and Eventual Delivery together make up strong eventual consistency (Shapiro et al.,
@@ -83,7 +83,7 @@ impl Properties for Replica {
         property != SEAT_LIMIT || config.seats > 0
     }
 
-    /// Anti-entropy has no deadline if its messages can be lost or it runs rarely.
+    /// There is no bound on how long anti-entropy takes if it runs rarely or its messages can be lost.
     fn do_liveness_assumptions_hold(_: &[NodeState<Self>], config: &Config, network: &NetworkConfig) -> bool {
         !config.repair || (network.loss == 0 && config.catch_up <= RECENT)
     }

@@ -14,7 +14,8 @@ impl Register {
         self.0.as_ref().map(|(_, value)| &**value)
     }
 
-    /// Assigns a value unless the current one has a later timestamp. With `by_stamp` off, it always assigns.
+    /// Assigns a value unless the current one has a later timestamp. With `by_stamp` off, the value is always
+    /// assigned.
     pub fn assign(&mut self, stamp: Stamp, value: &Rc<str>, by_stamp: bool) {
         if !by_stamp || self.0.as_ref().is_none_or(|(mine, _)| *mine < stamp) {
             self.0 = Some((stamp, value.clone()));

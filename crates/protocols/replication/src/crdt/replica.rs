@@ -236,7 +236,7 @@ fn receive(operation: &Rc<Operation>, cx: &mut Context) {
     }
 }
 
-/// Replies to a version vector with the operations that it lacks.
+/// Replies to another device's version vector with the operations that the device lacks.
 pub(super) fn on_have(from: NodeId, known: &VersionSet, cx: &mut Context) {
     if known.covers(&cx.disk.known) {
         return;

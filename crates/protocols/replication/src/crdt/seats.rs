@@ -8,9 +8,9 @@
 use super::{Config, Context, Update, story};
 use netsplit_sim::{NodeId, narrate};
 
-/// Decides whether this device can add `guests`, and narrates any rejection. A device can remove up to as
-/// many guests as it counts, and the freed seats join its share. Concurrent removals can still take the count
-/// below zero.
+/// Decides whether this device can add `guests`, and narrates any rejection. A device can't remove more
+/// guests than its own counter shows, and the seats that it frees are added to its share. Concurrent removals
+/// can still take the count below zero.
 pub fn admit(guests: i64, cx: &mut Context) -> bool {
     let (seats, share) = (cx.config.seats, share(cx.me, cx.config));
     let counter = &cx.disk.note.guests;

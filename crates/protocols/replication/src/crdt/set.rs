@@ -45,8 +45,8 @@ impl Set {
         self.0.retain(|_, tags| !tags.is_empty());
     }
 
-    /// Merges another replica. A tag has been removed if a replica's version vector covers it but its set
-    /// doesn't contain it. With `by_tag` off, the result is the plain union.
+    /// Merges another replica. A tag has been removed if it is covered by a replica's version vector but is
+    /// missing from that replica's set. With `by_tag` off, the result is the plain union.
     pub fn merge(&mut self, known: &VersionSet, theirs: &Set, their_known: &VersionSet, by_tag: bool) {
         if by_tag {
             self.0.retain(|element, tags| {

@@ -12,7 +12,7 @@ use std::rc::Rc;
 /// The number of letters in a copy-on-write chunk.
 const CHUNK: usize = 64;
 
-/// A Lamport timestamp, made unique by its device (Lamport 1978).
+/// A Lamport timestamp, made unique by including the device's id (Lamport 1978).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Stamp {
     /// Higher than any count that the device had seen.
@@ -104,7 +104,7 @@ impl Text {
     /// are ordered newest first on every replica. With `by_stamp` off, the last to arrive comes first.
     pub fn insert(&mut self, after: Option<Stamp>, first: Stamp, text: &str, by_stamp: bool) {
         let behind = |after: Stamp| self.letters().position(|letter| letter.stamp == after);
-        // If the reference letter is missing, the new ones go at the end.
+        // If the letter to insert after is missing, the new letters go at the end.
         let mut place = after.map_or(0, |after| behind(after).map_or(usize::MAX, |place| place + 1));
         if by_stamp && place != usize::MAX {
             place += self.letters().skip(place).take_while(|letter| letter.stamp > first).count();
@@ -164,7 +164,8 @@ impl Text {
         self.newest.get(&stamp.node).is_some_and(|newest| stamp.count <= *newest)
     }
 
-    /// Merges another replica: the union of both replicas' letters and deletions, in their common order.
+    /// Merges another replica, taking the union of both replicas' letters and deletions and keeping the order
+    /// that they share.
     pub fn merge(&mut self, theirs: &Text, by_stamp: bool) {
         let mut merged: Vec<Letter> = Vec::new();
         let (mut mine, mut other) = (self.letters().peekable(), theirs.letters().peekable());
@@ -211,7 +212,7 @@ fn within(runs: &[Run], stamp: Stamp) -> bool {
     runs.iter().any(|run| run.contains(stamp))
 }
 
-/// Inserts into a sorted list without duplicates.
+/// Inserts `deletion` into a sorted list, unless it is already there.
 fn add(deletions: &mut SmallVec<[Dot; 1]>, deletion: Dot) {
     let place = deletions.partition_point(|other| *other < deletion);
     if deletions.get(place) != Some(&deletion) {

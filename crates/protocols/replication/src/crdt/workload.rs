@@ -5,7 +5,7 @@ use super::{Context, Edit};
 const WORDS: [&str; 8] = ["cake ", "music ", "garden ", "friends ", "tea ", "games ", "cheese ", "candles "];
 const THINGS: [&str; 4] = ["juice", "bread", "chairs", "cups"];
 const TITLES: [&str; 3] = ["Party", "Picnic", "Friday"];
-/// Above this length, random edits delete words instead of inserting them.
+/// When the text is longer than this, random edits delete words instead of inserting them.
 const FULL: usize = 36;
 
 /// Picks a random edit that makes sense for this replica.

@@ -11,15 +11,15 @@ use netsplit_sim::{MonitorContext, NodeId, PropertyReport, SharedVec, Value};
 #[derive(Clone, Debug, Default)]
 pub struct Acknowledgements {
     kept: SharedVec<Acknowledged>,
-    /// The lost records, each with the brokers that have yet to delete it.
+    /// The lost records, each paired with the brokers that have yet to delete it.
     lost: SharedVec<(Acknowledged, Tally)>,
-    /// The latest leader epoch, and its leader while that broker still leads.
+    /// The latest leader epoch and its leader, or `None` if that broker has stopped leading.
     latest: (u64, Option<NodeId>),
 }
 
 impl Acknowledgements {
     /// Records an acknowledgement. A former leader can still acknowledge a record that its successor will
-    /// never receive; in that case, returns the successor and the record.
+    /// never receive. In that case, this returns the successor and the record.
     pub fn on_acknowledged(
         &mut self,
         new: &Acknowledged,

@@ -99,7 +99,7 @@ impl Broker {
     }
 
     /// Adopts the controller's partition state, unless it is stale. A message for an earlier incarnation is
-    /// also ignored, because it could revive a leadership that ended long ago (KIP-380).
+    /// also ignored, because it could restore a leader role that ended long ago (KIP-380).
     fn on_leader_and_isr(&mut self, incarnation: u32, partition: Partition, cx: &mut Context) {
         if incarnation != cx.disk.boots || partition.partition_epoch <= self.partition.partition_epoch {
             return;
@@ -118,8 +118,8 @@ impl Broker {
         }
     }
 
-    /// Checks that this broker is the leader of the epoch given in a request (KIP-320). Either side might be
-    /// out of date.
+    /// Checks that this broker is the leader for the epoch given in a request (KIP-320). Either the broker or
+    /// the sender might be out of date.
     pub(super) fn check_leader_epoch(&self, epoch: u64, cx: &Context) -> Result<(), Refusal> {
         let own = self.partition.leader_epoch;
         match self.role {

@@ -1,7 +1,7 @@
 //! A consumer reads committed records in order.
 //!
-//! It tracks its own offset and can go back (§4.7). Here it keeps what it has read on disk, so that the
-//! monitors can compare that with the brokers' logs.
+//! It tracks its own offset and can rewind (§4.7). Here it stores the records that it has read on disk, so
+//! that the monitors can compare them with the brokers' logs.
 
 use super::fetcher::{Fetcher, Step};
 use super::message::{Message, Refusal};

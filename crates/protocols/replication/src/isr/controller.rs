@@ -106,7 +106,8 @@ impl Controller {
         if self.publish(before, None, cx) {
             return;
         }
-        // If the broker's state is out of date, resend it, unless the last message might still be in flight.
+        // If the broker's copy of the partition's state is out of date, resend the state, unless the last
+        // message might still be in flight.
         let partition = cx.disk.cluster.partition;
         let due = partition_epoch == 0 || cx.now.abs_diff(self.last_sent) >= cx.config.heartbeat;
         if partition_epoch < partition.partition_epoch && due {
@@ -115,8 +116,8 @@ impl Controller {
     }
 
     /// Handles a leader's request to change the ISR. The sender must still be the leader and know the current
-    /// state, which fences a former leader that hasn't heard of its successor. A new member must not have
-    /// restarted since it caught up, because it might have lost records in the crash (KIP-903).
+    /// state. This check fences a former leader that hasn't heard of its successor. A new member must not
+    /// have restarted since it caught up, because it might have lost records in the crash (KIP-903).
     fn on_alter_partition(
         &mut self,
         from: NodeId,
@@ -186,8 +187,8 @@ impl Controller {
     }
 }
 
-/// Ends a broker's session, removing it from the leadership and the ISR. Without KIP-966, the ISR keeps its
-/// last member, so that the controller knows which broker to wait for.
+/// Ends a broker's session, so that it is no longer the leader or a member of the ISR. Without KIP-966, the
+/// ISR keeps its last member, so that the controller knows which broker to wait for.
 fn fence(broker: NodeId, cx: &mut Context) {
     let partition = &mut cx.disk.cluster.partition;
     partition.live = partition.live.without(broker);

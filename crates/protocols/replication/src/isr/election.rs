@@ -1,8 +1,8 @@
 //! How the controller chooses a leader.
 //!
-//! Before KIP-966, the last in-sync replica stayed in the ISR and was elected when it came back, even if a crash
-//! had cost it records. Now the ISR can be empty. The controller then turns to the eligible leader replicas (ELR),
-//! and to the last leader only if there are none.
+//! Before KIP-966, the last in-sync replica stayed in the ISR and was elected when it came back, even if it
+//! had lost records in a crash. Now the ISR can be empty. The controller then turns to the eligible leader
+//! replicas (ELR), and falls back on the last leader only if the ELR is empty too.
 
 use super::controller::Cluster;
 use super::{Context, story};
@@ -31,7 +31,8 @@ impl Cluster {
     }
 }
 
-/// Elects a leader if there is none. With `unclean.leader.election.enable`, any live broker is the last resort.
+/// Elects a leader if there is none. With `unclean.leader.election.enable`, any live broker can be elected as
+/// a last resort.
 pub fn elect(cx: &mut Context) {
     if cx.disk.cluster.partition.leader.is_some() {
         return;
@@ -44,7 +45,7 @@ pub fn elect(cx: &mut Context) {
     }
 }
 
-/// Begins a new leader epoch. A leader from outside the ISR becomes its only member.
+/// Begins a new leader epoch. If the new leader isn't in the ISR, it becomes the ISR's only member.
 pub fn install(broker: NodeId, grounds: Grounds, cx: &mut Context) {
     let Cluster { partition, last_leader, .. } = &mut cx.disk.cluster;
     (partition.leader, *last_leader) = (Some(broker), Some(broker));
@@ -78,7 +79,7 @@ pub fn on_unclean_shutdown(broker: NodeId, cx: &mut Context) {
 }
 
 /// Applies a change to `min.insync.replicas`. This clears the ELR, because the high watermark might now
-/// advance without its members.
+/// advance without waiting for the ELR's members.
 pub fn adopt_min_isr(cx: &mut Context) {
     let Cluster { partition, last_leader, .. } = &mut cx.disk.cluster;
     if partition.strict_min_isr == cx.config.strict_min_isr() {

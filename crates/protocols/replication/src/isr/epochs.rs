@@ -1,7 +1,7 @@
-//! Finding where a log diverges from its leader's (KIP-101, KIP-279).
+//! Finding where a log diverges from the leader's (KIP-101, KIP-279).
 //!
 //! Each record carries the epoch in which it was appended, and epochs never decrease along a log. Two logs
-//! therefore match up to the end of their last common epoch, in whichever log it ends first.
+//! therefore match up to the point where their last common epoch ends in one of them.
 
 use super::disk::Log;
 use serde::Serialize;
@@ -33,9 +33,9 @@ pub fn end_of_epoch(log: &Log, leader_epoch: u64) -> EpochEnd {
     EpochEnd { leader_epoch: log.term(low).unwrap_or(0), end_offset: low }
 }
 
-/// Returns the offset to truncate to, and whether the logs are known to match before it. A follower with no
-/// records from the epoch in the leader's response truncates to the end of its own previous epoch and asks
-/// again (KIP-279).
+/// Returns the offset to truncate to, and whether the logs are known to match before it. If the follower has
+/// no records from the epoch named in the leader's response, it truncates to the end of its own previous
+/// epoch and asks again (KIP-279).
 pub fn truncation(log: &Log, leader: EpochEnd) -> (u64, bool) {
     let own = end_of_epoch(log, leader.leader_epoch);
     if own.leader_epoch == leader.leader_epoch {

@@ -12,7 +12,7 @@ use std::rc::Rc;
 pub struct Fetcher {
     /// The broker to fetch from.
     pub leader: NodeId,
-    /// The epoch that `leader` is believed to lead.
+    /// The epoch in which `leader` is believed to be the leader.
     pub leader_epoch: u64,
     /// The id of the most recent request.
     pub correlation_id: u32,

@@ -26,7 +26,8 @@ impl Broker {
         }
         let Role::Leader(leader) = &mut self.role else { return };
         let Fetch { incarnation, fetch_offset, .. } = fetch;
-        // A late request from before a crash can claim records that the follower has since lost (KIP-903).
+        // A delayed request from before a crash can claim that the follower has records that it has since
+        // lost (KIP-903).
         if incarnation < leader.incarnation_of(from) {
             return;
         }
@@ -65,8 +66,9 @@ impl Broker {
 }
 
 impl Leader {
-    /// Records a replica's progress. The replica counts as caught up now if it has the whole log, or as of
-    /// its previous fetch if it has everything that the log held then.
+    /// Records a replica's progress. If the replica has the whole log, it counts as caught up now. Otherwise,
+    /// if it has everything that the log held at its previous fetch, it counts as having been caught up at
+    /// that time.
     fn note(&mut self, broker: NodeId, incarnation: u32, fetch_offset: u64, cx: &Context) {
         let (end, now) = (cx.disk.log_end_offset(), cx.now);
         let Some(replica) = self.replicas.get_mut(broker.index()) else { return };

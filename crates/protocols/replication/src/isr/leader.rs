@@ -1,4 +1,4 @@
-//! The leader appends records and tracks how far each replica has copied them.
+//! The leader appends records and tracks how much of the log each replica has copied.
 
 use super::broker::{Broker, Role};
 use super::disk::{Entry, Log, Record};
@@ -123,7 +123,8 @@ impl Broker {
     /// Appends a record unless it's a duplicate. Returns its offset, or `None` if a later record from the
     /// same producer has overtaken it.
     fn store(&self, record: &Record, acks: Acks, cx: &mut Context) -> Result<Option<u64>, Refusal> {
-        // Only records with acks=all are refused (§4.8). Others are appended, but might not be committed.
+        // Only records sent with `acks=all` are refused (§4.8). Others are appended, but might not be
+        // committed.
         let in_sync = self.partition.isr.count();
         if acks == Acks::All && in_sync < cx.config.effective_min_isr() {
             let value = Value::from(&*record.value);
@@ -202,8 +203,8 @@ impl Broker {
         }
     }
 
-    /// Requests a smaller ISR if a follower hasn't caught up for `replica.lag.time.max.ms` (§4.8). The leader
-    /// checks twice per interval.
+    /// Requests a smaller ISR if a follower has been behind for longer than `replica.lag.time.max.ms` (§4.8).
+    /// The leader checks twice per interval.
     pub(super) fn on_lag_check(&mut self, cx: &mut Context) {
         let Role::Leader(leader) = &self.role else { return };
         cx.set_timer(Timer::Lag, cx.config.lag_time_max / 2);
@@ -265,8 +266,8 @@ impl Leader {
 }
 
 /// Searches the log for `record` among its producer's records, newest first. Kafka deduplicates only with
-/// `enable.idempotence`, which needs `acks=all`. This lab always does, because its network duplicates
-/// messages and TCP doesn't.
+/// `enable.idempotence`, which needs `acks=all`. This lab always deduplicates, because its network, unlike
+/// TCP, can duplicate messages.
 fn known(log: &Log, record: &Record) -> Known {
     let mut later = false;
     for index in (1..=log.last_index()).rev() {

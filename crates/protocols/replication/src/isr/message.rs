@@ -44,7 +44,7 @@ pub struct Fetch {
     pub current_leader_epoch: u64,
     /// The follower's incarnation, equivalent to Kafka's broker epoch (KIP-903), or 0 for a consumer.
     pub incarnation: u32,
-    /// The first offset to fetch. A follower thereby confirms that it has all earlier records.
+    /// The first offset to fetch. By asking for it, a follower confirms that it has all earlier records.
     pub fetch_offset: u64,
     /// The record that the fetcher has just stored. It's only used in the message's label.
     #[serde(skip)]
@@ -107,7 +107,7 @@ pub enum Message {
     },
     /// The response to a produce request.
     ProduceResponse {
-        /// The record being answered. Kafka's response carries the request's id instead.
+        /// The record that this response is for. Kafka's response carries the request's id instead.
         record: Record,
         /// The record's offset, or the reason for refusing it.
         result: Result<u64, Refusal>,

@@ -32,8 +32,8 @@ impl Metadata {
         cx.now.abs_diff(self.learned) > cx.config.request_timeout
     }
 
-    /// Handles a metadata response, returning the leader and its epoch if the client was waiting for them. A
-    /// response with no leader, or from an earlier epoch (KIP-320), schedules a retry.
+    /// Handles a metadata response, returning the leader and its epoch if the client was waiting for them.
+    /// Schedules a retry if the response names no leader or is from an earlier epoch (KIP-320).
     pub fn on_response(
         &mut self,
         leader: Option<NodeId>,

@@ -91,7 +91,7 @@ pub enum Timer {
     Flush,
     /// A leader checks for lagging followers.
     Lag,
-    /// The wait for this node's held fetch request has expired.
+    /// This node's fetch request has been held for the maximum time.
     Wait(NodeId),
     /// A fetch request has timed out, or its retry is due.
     Fetch,

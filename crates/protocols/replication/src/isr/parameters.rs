@@ -1,4 +1,5 @@
-//! The settings, most of them Kafka's own under shorter names, and the rules that can be switched off.
+//! The settings, and the rules that can be switched off. Most of the settings are Kafka's own, under shorter
+//! names.
 
 use netsplit_sim::{NodeId, Unit};
 

@@ -13,8 +13,8 @@ pub struct Partition {
     pub leader_epoch: u64,
     /// The in-sync replicas, including the leader.
     pub isr: Tally,
-    /// The eligible leader replicas (KIP-966): replicas that have left the ISR, but without which the high
-    /// watermark hasn't advanced.
+    /// The eligible leader replicas (KIP-966): replicas that have left the ISR, provided that the high
+    /// watermark hasn't advanced since they left.
     pub elr: Tally,
     /// The smallest ISR that can commit records, or `None` without KIP-966. Leaders get this setting from the
     /// controller, so that they never use a lower value than the one that `elr` relies on.

@@ -10,7 +10,7 @@ use netsplit_sim::{NodeId, Outcome, narrate};
 use serde::Serialize;
 use std::rc::Rc;
 
-/// The key used for every record in the clients' operation history.
+/// The key used for every record in the history of client operations.
 const PARTITION: &str = "partition";
 
 /// The values of generated records: letters that no node's name begins with.
@@ -19,7 +19,7 @@ const LETTERS: &[u8] = b"xyzadefghijlmnoqrstuvw";
 /// A producer's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub struct Producer {
-    /// The session id. It changes on each restart, when sequence numbers start again.
+    /// The session id. On each restart, it changes and the sequence numbers start again.
     pub session: u32,
     /// The values that the producer has yet to write.
     pub requests: Requests<Rc<str>>,
@@ -93,7 +93,8 @@ impl Producer {
             let Some(record) = self.record(cx) else { return };
             let Some(leader) = self.metadata.leader else { return };
             if acks == Acks::Zero && self.metadata.is_old(cx) {
-                // With acks=0, no response ever reveals a leader change, so refresh old metadata first.
+                // With acks=0, there are no responses to reveal a leader change, so refresh the metadata
+                // first if it's old.
                 return self.metadata.ask(cx);
             }
             narrate!(cx, story::PRODUCES, &*record.value, leader);
@@ -139,7 +140,7 @@ impl Producer {
         }
     }
 
-    /// Generates a unique value: a letter, with a number once the letters have run out.
+    /// Generates a unique value: a letter, followed by a number once the letters have run out.
     fn generate_value(&mut self, cx: &Context) -> Rc<str> {
         let NodeId(me) = cx.me;
         let first = u64::from(me) - cx.config.brokers;

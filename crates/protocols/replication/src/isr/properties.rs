@@ -2,7 +2,8 @@
 //! the same names. The next three follow Jack Vanlightly's specification. The last two cover acknowledgements
 //! to producers, and KIP-966.
 //!
-//! Logs are compared by the fingerprints of their prefixes, so an event that changes nothing is cheap.
+//! Logs are compared by the fingerprints of their prefixes, so an event that changes nothing is cheap to
+//! check.
 
 use super::acknowledgements::Acknowledgements;
 use super::broker::{Broker, Role};
@@ -169,8 +170,8 @@ impl Monitors {
         }
     }
 
-    /// Remembers newly committed records, and checks them against any leader of a later epoch that already
-    /// exists.
+    /// Remembers newly committed records, and checks them against any broker that already leads a later
+    /// epoch.
     fn commit(&mut self, epoch: u64, leader: &Disk, slots: &[NodeState<Isr>], report: &mut PropertyReport) {
         let known = self.committed.len() as u64;
         if leader.high_watermark <= known {
@@ -271,7 +272,7 @@ fn report_loss(loss: Option<(NodeId, Acknowledged)>, report: &mut PropertyReport
     report.add_violation(NO_ACKNOWLEDGED_RECORD_LOST, &[leader, record.producer], line);
 }
 
-/// Checks that the last record that a leader has just committed is stored on enough brokers.
+/// Checks that a leader's most recently committed record is stored on enough brokers.
 fn enough_copies(seen: &MonitorContext<Isr>, report: &mut PropertyReport) {
     let NodeState { state: Some(Isr::Broker(leader)), disk, .. } = &seen.nodes[seen.node.index()] else {
         return;

@@ -19,7 +19,7 @@ pub struct Disk {
     pub made: u32,
     /// The highest write timestamp seen so far, in µs.
     pub latest: Micros,
-    /// For each client session, the last request that any leader is known to have executed.
+    /// For each client session, the last request known to have been executed by any leader.
     pub answered: SortedMap<(NodeId, u32), u32>,
     /// Whether the data centre has been destroyed. If so, all other fields are empty.
     pub is_destroyed: bool,

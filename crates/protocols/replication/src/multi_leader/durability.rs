@@ -11,8 +11,8 @@ use std::rc::Rc;
 /// Tracks the writes that have been acknowledged to clients.
 #[derive(Clone, Debug, Default)]
 pub struct DurabilityMonitor {
-    /// Each client's newest write at each leader. An acknowledgement can arrive after its leader's log has
-    /// been destroyed, so the write can't be looked up there.
+    /// Each client's newest write at each leader. An acknowledgement can arrive after the leader's log has
+    /// been destroyed, so the write can't be looked up in that log.
     newest: SortedMap<(NodeId, NodeId), Rc<Write>>,
     /// The acknowledged writes that haven't been superseded, indexed by key and by the leader that accepted
     /// them.
@@ -95,7 +95,7 @@ impl DurabilityMonitor {
         leader: NodeId,
         nodes: &[NodeState<MultiLeader>],
     ) -> Option<&Write> {
-        // A leader that has failed since it replied might have returned the write.
+        // If the leader has failed since it replied, its reply might have included the write.
         if !is_running(&nodes[leader.index()]) {
             return None;
         }
@@ -111,8 +111,7 @@ pub fn is_running(node: &NodeState<MultiLeader>) -> bool {
     matches!(node.state, Some(MultiLeader::Leader(_)))
 }
 
-/// Returns whether a running leader has `write`, or has the same value because the client retried at that
-/// leader.
+/// Returns whether a running leader has either `write` itself or the same value from a retry by the client.
 fn survives(write: &Write, nodes: &[NodeState<MultiLeader>]) -> bool {
     nodes.iter().filter(|node| is_running(node)).any(|node| {
         let stored = node.disk.store.get(&write.key);

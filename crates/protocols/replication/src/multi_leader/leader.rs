@@ -61,7 +61,7 @@ impl Leader {
     }
 
     /// Runs a round of anti-entropy: sends this leader's version vector to its peers, which reply with the
-    /// writes that it lacks.
+    /// writes that this leader lacks.
     pub fn catch_up(&mut self, cx: &mut Context) {
         self.last_catch_up = cx.now;
         cx.set_timer(Timer::CatchUp, cx.config.catch_up);

@@ -73,8 +73,8 @@ impl Properties for MultiLeader {
         }
     }
 
-    /// Anti-entropy can't guarantee a deadline if messages can be lost, if rounds are too infrequent, or if a
-    /// destroyed data centre has broken the ring.
+    /// There is no bound on how long anti-entropy takes if messages can be lost, if rounds are too
+    /// infrequent, or if a destroyed data centre has broken the ring.
     fn do_liveness_assumptions_hold(
         slots: &[NodeState<Self>],
         config: &Config,

@@ -7,8 +7,8 @@ use serde::Serialize;
 use std::fmt;
 use std::rc::Rc;
 
-/// A replicated write. The version's dot counts its leader's writes to all keys, and the version's past is
-/// that leader's whole version vector, so causal order holds across keys.
+/// A replicated write. The version's dot counts the leader's writes to all keys, not just this one, and the
+/// version's past is that leader's whole version vector. Causal order therefore holds across keys.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Write {
     /// The ID of the client's request, so that any leader that has this write can recognise a retry.
@@ -20,7 +20,7 @@ pub struct Write {
     pub made: Micros,
 }
 
-/// Formats the write as `x←5`.
+/// Formats the write as, for example, `x←5`.
 impl fmt::Display for Write {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}←{}", self.key, self.version.value)

@@ -1,5 +1,5 @@
-//! The consistent strategies, which use the ABD algorithm (Attiya, Bar-Noy and Dolev 1995). A server that
-//! can't reach a quorum refuses the request.
+//! The strategies that favour consistency, which use the ABD algorithm (Attiya, Bar-Noy and Dolev 1995). A
+//! server that can't reach a quorum refuses the request.
 //!
 //! Every operation has two phases. The server first queries a quorum for the latest version. It then takes
 //! the version that it's writing, or is about to return, and stores it on a quorum. Any two quorums overlap,

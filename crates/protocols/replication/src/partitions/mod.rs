@@ -1,12 +1,13 @@
-//! The CAP theorem: one replicated store with five strategies for a network partition. Two stay consistent,
-//! and three stay available.
+//! The CAP theorem: one replicated store with five strategies for handling a network partition. Two keep the
+//! store consistent, and three keep it available.
 //!
 //! Sources: Seth Gilbert and Nancy Lynch, *Brewer's Conjecture and the Feasibility of Consistent, Available,
 //! Partition-Tolerant Web Services*, 2002, for the theorem. Daniel Abadi, *Consistency Tradeoffs in Modern
 //! Distributed Database System Design*, 2012, for PACELC. Hagit Attiya, Amotz Bar-Noy and Danny Dolev,
 //! *Sharing Memory Robustly in Message-Passing Systems*, 1995, for a linearizable register without a leader.
 //!
-//! Read `atomic` alongside Attiya et al., then `available`. `server` decides which of them handles a request.
+//! Read `atomic` alongside Attiya et al., then `available`. `server` decides which of the two modules handles
+//! a request.
 
 mod atomic;
 mod available;

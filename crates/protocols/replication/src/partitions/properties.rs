@@ -37,7 +37,7 @@ impl Properties for Register {
 
     const PROPERTIES: &'static [PropertyDescription] = PROPERTIES;
 
-    /// Checks the replies that clients receive for stale reads and for linearizability.
+    /// Checks the replies to clients for stale reads and violations of linearizability.
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         for read in
             seen.operations.ended.iter().filter_map(|number| seen.operations.operation_by_number(*number))
@@ -71,7 +71,7 @@ impl Properties for Register {
         property != ATOMIC || matches!(config.coordination(), Coordination::Ask(_))
     }
 
-    /// Anti-entropy can't guarantee a deadline if messages can be lost.
+    /// There is no bound on how long anti-entropy takes if messages can be lost.
     fn do_liveness_assumptions_hold(_: &[NodeState<Self>], config: &Config, network: &NetworkConfig) -> bool {
         !config.repair || network.loss == 0
     }

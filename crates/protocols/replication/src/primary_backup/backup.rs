@@ -8,8 +8,8 @@ use netsplit_kit::log::Entry;
 use netsplit_sim::{NodeId, narrate};
 
 impl Server {
-    /// Follows `from` as the primary and returns true, unless its view is out of date. In that case, replies
-    /// with the newer view and returns false.
+    /// Follows `from` as the primary and returns true. If the sender's view is out of date, replies with the
+    /// newer view and returns false instead.
     pub(super) fn accepts_primary(&mut self, from: NodeId, view: u64, cx: &mut Context) -> bool {
         if view < cx.disk.view && cx.config.fence {
             cx.send(from, Message::Refusal { view: cx.disk.view });
@@ -63,7 +63,7 @@ pub fn copy(server: &mut Server, primary: NodeId, index: u64, entry: Entry<Updat
 /// Replaces the log with the primary's, discarding any updates that the primary lacks.
 pub fn adopt_state(server: &mut Server, primary: NodeId, state: State, cx: &mut Context) {
     let State { view, log, .. } = state;
-    // The message is late or duplicated: the backup already has every entry in it.
+    // The message is late or duplicated: the backup already has all the entries that it contains.
     if cx.disk.copied == view && log.last_index() <= cx.disk.log.last_index() {
         return;
     }

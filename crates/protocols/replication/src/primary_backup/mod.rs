@@ -42,8 +42,8 @@ use serde::Serialize;
 pub enum PrimaryBackup {
     /// A server, which stores a replica of the data.
     Server(Server),
-    /// A client. For the monitors, the second field records which server sent the last reply, and which write
-    /// that reply acknowledged or returned.
+    /// A client. The second field, which is for the monitors, records which server sent the last reply and
+    /// which write that reply acknowledged or returned.
     Client(Client, #[serde(skip)] Option<(NodeId, RequestId)>),
 }
 

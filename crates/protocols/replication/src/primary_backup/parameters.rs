@@ -86,8 +86,8 @@ impl Config {
     }
 
     /// Returns how many logs a new primary must collect, including its own. The new primary can't know what
-    /// `copies` was when a write was acknowledged, so it assumes the minimum of two servers, which allows
-    /// only one log to be missing.
+    /// `copies` was set to when a write was acknowledged, so it assumes the minimum of two servers. This
+    /// means that at most one log can be missing.
     pub fn take_over_quorum(&self) -> u64 {
         if self.overlap { self.servers - 1 } else { 1 }
     }

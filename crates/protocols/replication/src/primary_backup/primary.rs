@@ -22,7 +22,7 @@ pub struct Primary {
     pub waiting: SortedMap<RequestId, Micros>,
     /// The length of the primary's log when the view began.
     pub inherited: u64,
-    /// The reads that are waiting until the inherited log is committed, with their keys.
+    /// The reads that are waiting for the inherited log to be committed, along with their keys.
     pub reads: SortedMap<RequestId, Rc<str>>,
     /// Whether the primary has fallen back to asynchronous replication after a timeout.
     pub has_fallen_back: bool,
@@ -103,7 +103,8 @@ impl Server {
         self.answer_waiting_reads(cx);
     }
 
-    /// Sends heartbeats. A backup that hasn't confirmed the last update gets that update instead.
+    /// Sends heartbeats. A backup that hasn't confirmed the last update gets that update instead of a
+    /// heartbeat.
     pub(super) fn on_heartbeat(&mut self, cx: &mut Context) {
         // A changed setting might allow waiting writes to commit.
         self.commit(cx);

@@ -158,7 +158,7 @@ impl Monitors {
         }
         let both = log.last_index().min(self.longest.log.last_index());
         let op = |log: &Log, index| log.get(index).map(|entry| entry.command.op.clone());
-        // Compare only the operations: entries that differ just in their view produce the same data.
+        // Compare only the operations: entries that differ only in their view produce the same data.
         let mut unequal = log.common_prefix(&self.longest.log) + 1..=both;
         if let Some(index) = unequal.find(|index| op(log, *index) != op(&self.longest.log, *index)) {
             let update =

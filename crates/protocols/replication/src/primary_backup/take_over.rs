@@ -2,8 +2,8 @@
 //!
 //! Server k can start only the views k, k + N, k + 2N and so on, so no view has two primaries. A server that
 //! sends its log to a candidate rejects older primaries from then on. The candidate adopts the newest log.
-//! That log has every acknowledged update, because the servers that reply overlap with those that stored it
-//! (Oki and Liskov 1988; Gifford 1979).
+//! That log has every acknowledged update, because at least one of the servers that stored the update is
+//! among those that reply (Oki and Liskov 1988; Gifford 1979).
 
 use super::backup::adopt_state;
 use super::message::{Message, State};

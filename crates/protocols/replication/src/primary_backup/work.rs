@@ -18,7 +18,8 @@ impl Server {
     }
 
     pub(super) fn enqueue(&mut self, from: NodeId, message: Message, cx: &mut Context) {
-        // An update doubles as a heartbeat, which must count even while the backup is busy.
+        // An update doubles as a heartbeat, so it must be treated as one straight away, even if the backup is
+        // busy.
         if let Message::Copy { view, .. } = message
             && !self.accepts_primary(from, view, cx)
         {

@@ -1,5 +1,5 @@
-//! The client (§4.1). With each write it passes a context, the versions of the key that it has seen. It also
-//! reconciles the conflicting versions that nodes can't (§4.4).
+//! The client (§4.1). With each write, it passes a context: the versions of the key that it has seen. It also
+//! reconciles the conflicting versions that the nodes can't reconcile themselves (§4.4).
 
 use super::message::{AcknowledgedVersion, Answer, Message};
 use super::session::OwnWrites;

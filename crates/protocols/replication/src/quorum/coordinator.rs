@@ -25,7 +25,7 @@ pub struct ActiveRequest {
     pub asked: Tally,
     /// The nodes that have replied.
     pub answered: Tally,
-    /// Pairs of an unresponsive replica and a node that was asked to stand in for it.
+    /// Each unresponsive replica, paired with a node that was asked to stand in for it.
     pub stand_ins: Vec<(NodeId, NodeId)>,
     /// Whether the coordinator has replied to the client.
     pub told: bool,
@@ -112,8 +112,9 @@ impl Replica {
             let walks_on = match (reads, open.told) {
                 (true, true) => false,
                 (true, false) => cx.config.sloppy,
-                // A write should reach N nodes, even though W are enough for the client. But stand-ins can't
-                // complete a strict quorum, so trying more of them mustn't delay reporting the failure.
+                // A write should reach N nodes, even though W are enough for the client. But stand-ins don't
+                // count towards a strict quorum, so the failure must be reported without waiting to try more
+                // of them.
                 (false, _) => cx.config.sloppy || open.told || !open.again,
             };
             let has_asked = walks_on && open.turn_to_others(cx);

@@ -20,14 +20,14 @@ pub struct Disk {
     pub made: SortedMap<Rc<str>, u32>,
     /// The number of operations that this node has coordinated.
     pub operations: u64,
-    /// For the monitors: the number of times that the stored data or hints have changed.
+    /// The number of times that the stored data or hints have changed. Only the monitors use this.
     #[serde(skip)]
     pub changes: u32,
-    /// For the monitors: the versions that the tombstones in `store` have replaced, by key.
+    /// The versions that the tombstones in `store` have replaced, by key. Only the monitors use this.
     #[serde(skip)]
     pub deleted: SortedMap<Rc<str>, VersionSet>,
-    /// For the monitors: the tombstones that this node has purged and the versions that they had replaced, by
-    /// key.
+    /// The tombstones that this node has purged and the versions that they had replaced, by key. Only the
+    /// monitors use this.
     #[serde(skip)]
     pub purged: SortedMap<Rc<str>, VersionSet>,
 }
@@ -55,7 +55,7 @@ impl Disk {
         self.store.get(key).into_iter().chain(hints.map(|(_, kept)| kept))
     }
 
-    /// Returns all of this node's versions of a key, including hints, reconciled.
+    /// Returns the result of reconciling all of this node's versions of a key, including hints.
     pub fn all_versions(&self, key: &str, config: &Config) -> Siblings {
         reconciled(self.copies(key), config)
     }

@@ -1,5 +1,6 @@
 //! Execution of `get()` and `put()` operations (§4.5): the coordinator sends the request to all N replicas of
-//! the key, and replies to the client as soon as R (for a read) or W (for a write) have responded.
+//! the key, and replies to the client as soon as R of them (for a read) or W of them (for a write) have
+//! responded.
 //!
 //! Any node can coordinate a request, as in Cassandra. In the paper, a node that isn't a replica of the key
 //! forwards the request to the first node that is.
@@ -95,7 +96,7 @@ impl Replica {
 }
 
 impl ActiveRequest {
-    /// Sends the read or write to a node. The coordinator's own replica needs no message.
+    /// Sends the read or write to a node. No message is needed if that node is the coordinator itself.
     pub(super) fn ask(&mut self, node: NodeId, purpose: Purpose, cx: &mut Context) {
         self.asked.add(node);
         if node == cx.me {

@@ -23,8 +23,8 @@ impl ActiveRequest {
         self.answered.among(self.replicas(config).fold(Tally::default(), Tally::with))
     }
 
-    /// For each replica that hasn't replied, either itself or through a stand-in, asks the next node in the
-    /// preference list. Returns whether any node was asked.
+    /// Asks the next node in the preference list to stand in for each replica that has neither replied nor
+    /// been covered by a stand-in's reply. Returns whether any node was asked.
     pub(super) fn turn_to_others(&mut self, cx: &mut Context) -> bool {
         let (asked, before) = (self.asked, self.stand_ins.len());
         let replied = self.stand_ins.iter().filter(|(_, other)| self.answered.contains(*other));
@@ -110,7 +110,8 @@ impl Disk {
         }
     }
 
-    /// Turns keys that this node no longer replicates, because N has changed, into hints for their replicas.
+    /// Turns the keys that this node no longer replicates after a change to N into hints for their current
+    /// replicas.
     fn move_out(&mut self, me: NodeId, config: &Config) {
         let stays = |key: &str| is_replica(me, home(key, config), config);
         let leave: Vec<Rc<str>> =

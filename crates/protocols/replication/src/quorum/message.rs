@@ -76,7 +76,8 @@ pub enum Message {
     },
     /// Merkle tree hashes for the receiver to compare with its own (§4.7).
     Hashes {
-        /// Triples of a range's home node, an index in that range's tree, and the hash at that index.
+        /// The hashes, each given as a triple: a range's home node, an index in that range's tree, and the
+        /// hash at that index.
         hashes: Vec<(NodeId, TreeIndex, u64)>,
     },
     /// The entries under Merkle tree leaves whose hashes differ (§4.7).

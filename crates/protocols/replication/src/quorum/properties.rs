@@ -105,8 +105,8 @@ impl Properties for Quorum {
         }
     }
 
-    /// Fresh reads are guaranteed only if read and write quorums overlap, and read your writes only if
-    /// clients request that session guarantee.
+    /// Fresh reads are guaranteed only if read and write quorums overlap. The read-your-writes guarantee
+    /// applies only if clients request it.
     fn is_property_enabled(property: usize, config: &Config) -> bool {
         match property {
             FRESH_READS => config.r + config.w > config.n && !config.sloppy,
@@ -115,9 +115,9 @@ impl Properties for Quorum {
         }
     }
 
-    /// Convergence is checked only without a workload or message loss. While clients keep writing, some
-    /// replica can always be behind, and with loss, a Merkle tree comparison, which takes many messages, can
-    /// fail any number of times.
+    /// Convergence is checked only if there is no workload and no message loss. While clients keep writing,
+    /// there might always be a replica that is behind. If messages are lost, a Merkle tree comparison can
+    /// fail any number of times, because it takes many messages.
     fn do_liveness_assumptions_hold(_: &[NodeState<Self>], config: &Config, network: &NetworkConfig) -> bool {
         config.rate == 0 && network.loss == 0
     }
@@ -253,8 +253,8 @@ impl Monitors {
     }
 }
 
-/// Returns the writes that a read reflects. These include purged deletes, unless the read returned a value
-/// that they had deleted.
+/// Returns the writes that a read reflects. These include deletes whose tombstones have been purged, unless
+/// the read returned one of the deleted values.
 fn reflected_by(read: &ClientOutcome, key: &str, nodes: &[NodeState<Quorum>]) -> VersionSet {
     let mut reflected = read.seen.clone();
     for (disk, purged) in nodes.iter().filter_map(|slot| Some((&slot.disk, slot.disk.purged.get(key)?))) {

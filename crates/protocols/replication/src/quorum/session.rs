@@ -1,5 +1,5 @@
-//! Read your writes (Terry et al. 1994): a client sends a list of its own writes with each read, and the
-//! result must include them.
+//! The read-your-writes guarantee (Terry et al. 1994): a client sends a list of its own writes with each
+//! read, and the result must include them.
 
 use netsplit_kit::dotted_versions::{Siblings, Version, VersionSet};
 use serde::Serialize;
@@ -18,8 +18,8 @@ pub struct OwnWrites {
 }
 
 impl OwnWrites {
-    /// Returns a version in `found` that is either the client's most recent write or beats it under last
-    /// write wins.
+    /// Returns a version in `found` that either is the client's most recent write or beats that write under
+    /// last write wins.
     pub fn winner<'a>(&self, found: &'a Siblings) -> Option<&'a Rc<Version>> {
         let last = self.last.as_ref()?;
         found.iter().find(|version| (version.stamp, version.dot) >= (last.stamp, last.dot))

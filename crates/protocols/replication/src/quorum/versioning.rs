@@ -1,14 +1,14 @@
 //! Data versioning (§4.4): versions are immutable, and each write adds a new one.
 //!
-//! Versions and their clocks are in [`netsplit_kit::dotted_versions`]. Clients reconcile the versions that
-//! nodes can't: see `client`.
+//! Versions and their clocks are in [`netsplit_kit::dotted_versions`]. Clients reconcile any versions that
+//! the nodes can't reconcile themselves: see `client`.
 
 use super::{Config, Context};
 use netsplit_kit::dotted_versions::{Dot, Siblings, Version, VersionSet};
 use std::rc::Rc;
 
 /// Creates a version for a client's write. The context, which the client got from an earlier read, lists the
-/// versions that it replaces. This node's next sequence number identifies the new version.
+/// versions that the write replaces. This node's next sequence number identifies the new version.
 pub fn new_version(key: &Rc<str>, value: Rc<str>, context: VersionSet, cx: &mut Context) -> Version {
     let made = cx.disk.made.get_or_insert_default(key.clone());
     *made += 1;

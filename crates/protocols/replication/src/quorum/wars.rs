@@ -14,10 +14,12 @@ netsplit_sim::choices! {
     }
 }
 
-/// LNKD-SSD: a mixture of 91.22% Pareto (xm = 0.235, α = 10) and the rest exponential (λ = 1.66).
+/// LNKD-SSD: a mixture of a Pareto distribution (91.22%, xm = 0.235, α = 10) and an exponential distribution
+/// (λ = 1.66).
 const SSD: DelayDistribution =
     DelayDistribution::Mixture { share_milli: 91_220, min: 235, alpha_milli: 10_000, mean: 602 };
-/// Writes in LNKD-DISK: a mixture of 38% Pareto (xm = 1.05, α = 1.51) and the rest exponential (λ = 0.183).
+/// Writes in LNKD-DISK: a mixture of a Pareto distribution (38%, xm = 1.05, α = 1.51) and an exponential
+/// distribution (λ = 0.183).
 const DISK_WRITES: DelayDistribution =
     DelayDistribution::Mixture { share_milli: 38_000, min: 1_050, alpha_milli: 1_510, mean: 5_464 };
 

@@ -10,7 +10,7 @@ use super::worker::Worker;
 use netsplit_sim::NodeId;
 use serde::Serialize;
 
-/// Identifies a lease. It includes the holder because, without the majority rule, two workers can get the
+/// Identifies a lease. The holder is included because, without the majority rule, two workers can get the
 /// same token.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct FencingToken {
@@ -29,8 +29,8 @@ impl FencingToken {
 }
 
 impl Account {
-    /// Returns the newest token that the storage has seen if a request with the token `right` must be
-    /// rejected, or `None` otherwise.
+    /// If a request with the token `right` must be rejected, returns the newest token that the storage has
+    /// seen. Otherwise, returns `None`.
     pub(super) fn rejects(&self, right: FencingToken, fencing: bool) -> Option<FencingToken> {
         self.newest.filter(|_| fencing && !right.follows(self.newest))
     }

@@ -49,8 +49,8 @@ impl Worker {
         self.request(cx);
     }
 
-    /// Handles the storage's reply. After a write, the next job starts with a fresh read, which also retries a
-    /// conditional write that has failed.
+    /// Handles the storage's reply. After a write, the next job starts with a fresh read. This is also how a
+    /// failed conditional write is retried.
     pub(super) fn on_reply(&mut self, boot: u32, nth: u32, answer: Answer, cx: &mut Context) {
         let Some(job) = self.job.filter(|_| (boot, nth) == (self.boot, self.nth)) else { return };
         if self.clean {
@@ -109,8 +109,8 @@ impl Worker {
         cx.set_timer(Timer::Answer, cx.config.patience);
     }
 
-    /// Resends a request that the storage hasn't answered in time, or abandons the job if the lease won't
-    /// last for the rest of it.
+    /// Resends a request that the storage hasn't answered in time, or abandons the job if the lease will
+    /// expire before the job can finish.
     pub(super) fn on_answer_timeout(&mut self, cx: &mut Context) {
         let Some(job) = self.job else { return };
         let needs = match job.step {

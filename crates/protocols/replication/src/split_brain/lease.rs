@@ -27,7 +27,7 @@ pub struct LeaseRequest {
     pub yes: Tally,
     /// The replicas that have refused.
     pub no: Tally,
-    /// Whether a replica refused only because the token was too low.
+    /// Whether a replica has refused for no other reason than that the token was too low.
     pub outbid: bool,
     /// Earlier holders that haven't released their lease cleanly.
     pub doubtful: Vec<WorkerLife>,
@@ -47,9 +47,9 @@ pub struct Lease {
 
 /// The lock service's side of the lease protocol.
 impl Grants {
-    /// Handles a worker's request for the lease. While another worker holds the lease, the replica refuses,
-    /// and the worker retries later, since leases expire on their own (§2). A grant binds the replica even
-    /// after a crash, so it's stored on disk.
+    /// Handles a worker's request for the lease. While another worker holds the lease, the replica refuses.
+    /// The requester retries later, since leases expire on their own (§2). A grant is binding even after a
+    /// crash, so it's stored on disk.
     pub(super) fn on_acquire(
         &mut self,
         from: WorkerLife,
@@ -186,8 +186,8 @@ impl Worker {
         }
     }
 
-    /// Takes up the lease. The worker relies on it for less time than was granted (§3.1), subtracting the
-    /// delay of the grant and the clock uncertainty ε.
+    /// Takes up the lease. The worker relies on it for less time than was granted (§3.1), to allow for the
+    /// grant's time in transit and the clock uncertainty ε.
     fn acquire(&mut self, cx: &mut Context) {
         let Some(asking) = self.asking.take() else { return };
         cx.cancel_timer(Timer::Asking);
@@ -209,8 +209,8 @@ impl Worker {
         self.next_job(cx);
     }
 
-    /// Gives up the lease if the clock shows that it has expired, or if its timer is `due`. This check comes
-    /// before anything else, including after a pause.
+    /// Gives up the lease if the clock shows that it has expired, or if its timer is `due`. The worker makes
+    /// this check before doing anything else, including when it resumes after a pause.
     ///
     /// If a replica's clock runs faster than the holder's by more than ε allows for, there can be two holders
     /// (§5).

@@ -19,7 +19,7 @@ impl WorkerLife {
     }
 }
 
-/// A protocol message. Messages carry a boot number so that those from a worker's earlier life can be
+/// A protocol message. Messages carry a boot number so that any left over from a worker's earlier life can be
 /// ignored.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub enum Message {

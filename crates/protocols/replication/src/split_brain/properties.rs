@@ -38,8 +38,8 @@ pub struct Held {
 struct Holder {
     /// The token of the node's lease, or 0 if it has none.
     token: u64,
-    /// When the node starts to count as a holder, in µs of simulated time. A worker that resumes is given
-    /// that instant to notice that its lease has expired.
+    /// When the node starts to count as a holder, in µs of simulated time. A worker doesn't count at the
+    /// instant that it resumes, so that it has a chance to notice that its lease has expired.
     counts_from: Micros,
 }
 

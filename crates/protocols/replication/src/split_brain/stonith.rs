@@ -76,8 +76,9 @@ impl PowerSwitch {
 }
 
 impl Account {
-    /// Fences off a worker's life, so that none of its requests is executed, even those already in flight.
-    /// The fence agent `fence_scsi` does the same by making a shared disk reject the failed node's key.
+    /// Fences off one life of a worker, so that none of the requests from that life are executed, even those
+    /// already in flight. The fence agent `fence_scsi` does the same by making a shared disk reject the
+    /// failed node's key.
     pub(super) fn keep_out(&mut self, life: WorkerLife) {
         let session = self.sessions.get_or_insert_default(life.worker);
         session.out = session.out.max(life.boot);
@@ -91,7 +92,7 @@ impl Account {
 }
 
 impl Worker {
-    /// Powers the worker off, or reports to the power switch if the targeted life has already ended.
+    /// Powers the worker off or, if the targeted life has already ended, reports that to the power switch.
     pub(super) fn on_power_off(&mut self, boot: u32, cx: &mut Context) {
         if self.boot > boot {
             cx.send(cx.config.power(), Message::Booted { boot: self.boot });
@@ -101,8 +102,8 @@ impl Worker {
         self.reboot(cx);
     }
 
-    /// Reboots a worker that has been fenced off. The storage won't serve this life again, so keeping the
-    /// lease would only block other workers.
+    /// Reboots a worker that has been fenced off. The storage won't serve the worker again in its current
+    /// life, so keeping the lease would only block other workers.
     pub(super) fn on_fenced(&mut self, cx: &mut Context) {
         narrate!(cx, story::FENCES_ITSELF);
         self.reboot(cx);

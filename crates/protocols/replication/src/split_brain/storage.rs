@@ -19,7 +19,7 @@ pub(super) struct Session {
     pub boot: u32,
     pub nth: u32,
     pub answer: Option<Answer>,
-    /// Requests with this boot number or a lower one are refused as fenced.
+    /// Requests with this boot number or a lower one are refused, because their sender has been fenced off.
     pub out: u32,
 }
 

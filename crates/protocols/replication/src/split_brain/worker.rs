@@ -52,7 +52,8 @@ impl Worker {
         }
         self.expire(false, cx);
         match message {
-            // Ignore replies to a previous life: a lease granted then might since have been released.
+            // Ignore replies to requests from a previous life: a lease granted in that life might since have
+            // been released.
             Message::Grant { boot, .. } | Message::Refuse { boot, .. } if boot != self.boot => {}
             Message::Grant { token, doubtful, .. } => self.on_grant(from, token, doubtful, cx),
             Message::Refuse { token, highest, holder, .. } => {

@@ -44,8 +44,8 @@ impl Analysis {
         group.failed += u32::from(!succeeded);
     }
 
-    /// Judges the new version. Clear evidence of errors fails it early, but it passes only after handling
-    /// enough requests.
+    /// Judges the new version. It fails as soon as there is clear evidence of errors, but passes only after
+    /// handling enough requests.
     pub fn verdict(&self, config: &Config) -> Verdict {
         let control = config.has_control_group().then_some(self.control);
         if self.canary.error_rate() > control.map_or(0, Group::error_rate) + config.bear {
@@ -62,7 +62,8 @@ impl Analysis {
         }
     }
 
-    /// The two-proportion z-test, squared and multiplied out so that it needs only integers.
+    /// Performs a two-proportion z-test. The inequality is squared and multiplied out so that it needs only
+    /// integer arithmetic.
     fn is_significant(&self) -> bool {
         let [a, n, b, m] =
             [self.canary.failed, self.canary.requests, self.control.failed, self.control.requests]

@@ -23,7 +23,7 @@ pub struct Balancer {
     pub assigned: SortedMap<u32, Assignment>,
     /// A round-robin counter that selects the next server.
     pub turn: u32,
-    /// The number of requests refused since the balancer started because no server was available.
+    /// The number of requests refused for lack of an available server since the balancer started.
     pub refused: u32,
 }
 

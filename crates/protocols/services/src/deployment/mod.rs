@@ -98,17 +98,17 @@ impl Default for Revision {
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Disk {
-    /// For the users: the number of their last request. It survives a crash, so that an old reply is never
+    /// The serial number of the last request (users only). It survives a crash, so that an old reply is never
     /// matched to a new request.
     pub serial: u32,
-    /// For a server: the installed revision.
+    /// The installed revision (servers only).
     pub installed: Revision,
-    /// For a server: the revision that it has stopped to make way for. This is on disk so that a reboot
-    /// doesn't bring the old version back.
+    /// The revision that the server has stopped to make way for (servers only). This is on disk so that a
+    /// reboot doesn't bring the old version back.
     pub stopped: Option<Revision>,
-    /// For the database: the format version of each customer's record.
+    /// The format version of each customer's record (database only).
     pub records: SortedMap<u8, Version>,
-    /// For the balancer: the progress of the rollout.
+    /// The progress of the rollout (balancer only).
     pub rollout: Rollout,
 }
 

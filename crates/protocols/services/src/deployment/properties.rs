@@ -90,13 +90,14 @@ impl Properties for Deployment {
     }
 
     /// The deadline applies only if no messages are lost, restarts are quick enough and no verdict is
-    /// pending, since the time that a verdict takes depends on the traffic.
+    /// pending. The time needed to reach a verdict depends on the traffic.
     fn do_liveness_assumptions_hold(
         slots: &[NodeState<Self>],
         config: &Config,
         network: &NetworkConfig,
     ) -> bool {
-        // Each restart waits for two round trips: the balancer's command, and a last request to the database.
+        // Each restart waits for two round trips: one for the balancer's command, and one for a final request
+        // to the database.
         let restarts = config.servers * (config.grace + config.work + config.boot + 4 * network.delay_max);
         network.loss == 0 && 2 * restarts <= WITHIN && !is_watching(&slots[BALANCER.index()].disk.rollout)
     }

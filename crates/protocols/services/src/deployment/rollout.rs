@@ -22,13 +22,13 @@ pub enum Stage {
     Idle,
     /// Servers are being replaced.
     Rolling,
-    /// The new version is being watched, and has been since this time, in µs.
+    /// The new version has been under observation since this time, in µs.
     Watching(Micros),
 }
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Rollout {
-    /// The version that all servers should run; 0 before the first start.
+    /// The version that all servers should run, or 0 before the first start.
     pub target: Version,
     /// How many rollouts have been started, including rollbacks.
     pub number: u32,
@@ -57,7 +57,8 @@ impl Rollout {
     }
 
     pub fn set_target(&mut self, version: Version, cx: &mut Context) {
-        // A feature that has been switched off can be released again, although its code is already installed.
+        // A feature that has been switched off can be released again, even though its code is already
+        // installed.
         let is_switched_off = version == 2 && cx.config.has_flag() && !self.feature;
         if self.target == version && !is_switched_off {
             return;

@@ -9,8 +9,7 @@ use serde::Serialize;
 /// The maximum number of servers to try for a request before refusing it.
 const TRIES: u32 = 3;
 
-/// The number of open requests at one server, while another is idle, at which the story mentions the
-/// imbalance.
+/// The story mentions an imbalance when one server has this many open requests while another is idle.
 const UNEVEN: u32 = 3;
 
 #[derive(Clone, Copy, Debug, Serialize)]
@@ -99,8 +98,8 @@ impl Balancer {
         self.rotation.take_out(server, cx);
     }
 
-    /// Handles a broken link. A server's open requests are reassigned, and a client's are dropped, since the
-    /// client has given up on them.
+    /// Handles a broken link. If the peer is a server, its open requests are reassigned. If it's a client,
+    /// its open requests are dropped, since it has given up on them.
     pub fn on_closed(&mut self, peer: NodeId, cx: &mut Context) {
         if usize::from(peer.0) <= self.rotation.all.len() {
             self.rotation.on_unreachable(peer, cx);

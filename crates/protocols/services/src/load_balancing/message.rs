@@ -26,7 +26,7 @@ pub enum Message {
     Done(Job, Reply),
     /// A health check, with its round number.
     Check(u32),
-    /// The reply to the health check of the given round or, with `None`, to `Start`.
+    /// The reply to the health check of the given round, or to `Start` if the round is `None`.
     Healthy(Option<u32>),
     Start,
     Closed,

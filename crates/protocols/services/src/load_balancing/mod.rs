@@ -60,7 +60,7 @@ pub enum Timer {
     Check,
     /// The given server hasn't answered its health check in time.
     Overdue(NodeId),
-    /// The server's worker with this index has finished its request.
+    /// On a server, the worker with this index has finished its request.
     Served(u8),
     Started,
     Broken(NodeId),
@@ -150,7 +150,7 @@ impl Protocol for Balancing {
     }
 
     /// Handles a broken link, which only the sender notices. A node that owes a reply notifies its peer once
-    /// the link works again, like a TCP reset; otherwise, the peer would wait for ever.
+    /// the link works again, much as TCP sends a reset. Otherwise, the peer would wait for ever.
     fn on_disconnect(&mut self, peer: NodeId, cx: &mut Context) {
         // All connections go through the balancer.
         if ![cx.me, peer].contains(&BALANCER) {

@@ -25,8 +25,7 @@ netsplit_sim::properties! {
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     pub waits: ResponseTimes,
-    /// For each client, the time at which it sent its oldest open request, in µs, and the number of errors
-    /// that it has received.
+    /// For each client, when it sent its oldest open request (in µs) and how many errors it has received.
     clients: SortedMap<NodeId, (Option<Micros>, u32)>,
     /// A bit for each recent request, set if it ended with an error.
     recent_errors: u64,
@@ -57,7 +56,7 @@ impl Properties for Balancing {
     }
 
     /// The deadline doesn't apply while a server has a long backlog or is still starting, since a request can
-    /// then be late without being forgotten.
+    /// then be late without having been forgotten.
     fn do_liveness_assumptions_hold(slots: &[NodeState<Self>], config: &Config, _: &NetworkConfig) -> bool {
         slots.iter().all(|slot| match &slot.state {
             Some(Balancing::Server(server)) if server.phase == Phase::Starting => server.open() == 0,

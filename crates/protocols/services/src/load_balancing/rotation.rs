@@ -83,7 +83,7 @@ impl Rotation {
     }
 
     /// Recomputes which servers receive requests. If most servers are unhealthy, the health check itself
-    /// might be at fault, so all of them stay in rotation.
+    /// might be at fault, so every server stays in rotation.
     fn update_used(&mut self, cx: &mut Context) {
         let (healthy, all) =
             (self.with_status(&[Status::Healthy]), self.with_status(&[Status::Healthy, Status::Unhealthy]));

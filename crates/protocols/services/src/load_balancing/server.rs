@@ -54,7 +54,7 @@ impl Server {
             _ => return,
         }
         // A request or health check also wakes a standby server, because `Start` might have been lost or the
-        // server might have crashed since.
+        // server might have crashed since receiving it.
         if self.phase == Phase::Standby {
             self.phase = Phase::Starting;
             cx.set_timer(Timer::Started, cx.config.boot);

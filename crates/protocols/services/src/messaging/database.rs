@@ -6,7 +6,8 @@
 use super::{Context, Message, Timer, story};
 use netsplit_sim::{MS, Micros, NodeId, Value, narrate};
 
-/// The delay before an order's ID is stored when that isn't part of the shipment's transaction, in µs.
+/// How long after a shipment the order's ID is stored, if the two aren't written in the same transaction, in
+/// µs.
 const SECOND_WRITE: Micros = 50 * MS;
 
 /// Executes a packer's transaction to ship an order. A duplicate gets the same reply, because the packer can

@@ -23,20 +23,20 @@ pub struct Job {
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Disk {
-    /// For the shop: every order that it has taken.
+    /// Every order that has been taken (shop only).
     pub orders: Wal<Order>,
-    /// For the shop: the number of orders that the queue has acknowledged.
+    /// The number of orders that the queue has acknowledged (shop only).
     pub acknowledged: u32,
-    /// For the queue: the orders received, in the sequence in which they were accepted.
+    /// The orders received, in the sequence in which they were accepted (queue only).
     pub arrived: Wal<Order>,
-    /// For the queue: the unfinished orders, by serial number.
+    /// The unfinished orders, by serial number (queue only).
     pub jobs: SortedMap<u32, Job>,
-    /// For the queue: the dead letters, which are orders that no packer could pack.
+    /// The dead letters, which are orders that no packer could pack (queue only).
     pub dead_letters: SortedMap<u32, Order>,
-    /// For a packer: every order that it has packed. For the database: every shipment.
+    /// Every order that a packer has packed, or every shipment that the database has recorded.
     pub parcels: Wal<u32>,
-    /// For a packer: the automatically acknowledged orders that it has received.
+    /// The automatically acknowledged orders that have been received (packers only).
     pub received: SharedMap<u32, ()>,
-    /// For any node that deduplicates orders: the IDs of the orders already handled.
+    /// The IDs of the orders already handled. Used by any node that deduplicates orders.
     pub processed: SharedMap<u32, ()>,
 }

@@ -75,7 +75,7 @@ pub enum Timer {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Command {
-    /// Places an order for a lamp on behalf of this customer, an index into `CUSTOMERS`.
+    /// Places an order for a lamp on behalf of the customer at this index in `CUSTOMERS`.
     Order(u8),
 }
 

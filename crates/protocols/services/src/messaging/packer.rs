@@ -1,4 +1,5 @@
-//! A packer, which packs orders one at a time and acknowledges each, unless the queue has already deleted it.
+//! A packer, which packs orders one at a time and acknowledges each one that the queue hasn't already
+//! deleted.
 
 use super::disk::Order;
 use super::message::Message;
@@ -43,8 +44,8 @@ impl Packer {
     pub fn on_order(&mut self, order: Order, acknowledged: bool, cx: &mut Context) {
         let serial = order.serial;
         if acknowledged {
-            // AMQP relies on TCP to discard duplicates, even after a restart. These links don't discard them,
-            // so the packer has to.
+            // AMQP relies on TCP to discard duplicates, even after a restart. The links in this lab don't
+            // discard them, so the packer has to.
             if cx.disk.received.contains(&serial) {
                 narrate!(cx, story::IGNORES, Value::from(serial));
                 return;

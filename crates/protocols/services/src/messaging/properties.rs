@@ -41,15 +41,15 @@ pub struct Monitors {
     customers: SortedMap<u8, u32>,
     /// Nodes that were down at their last event.
     down: SortedSet<NodeId>,
-    /// Automatically acknowledged orders that haven't reached a packer, each with the time at which this was
-    /// first noticed, in µs.
+    /// Automatically acknowledged orders that haven't reached a packer, each with the time at which it was
+    /// first seen to be missing, in µs.
     in_flight: SortedMap<u32, Micros>,
     /// The orders that have already been reported as lost.
     lost: SortedSet<u32>,
     /// Every order up to this serial number is packed, dead-lettered or reported as lost.
     settled: u32,
-    /// Orders up to this serial number might have been acknowledged before packing, so they are allowed to be
-    /// lost. This is tracked because settings can change during a run.
+    /// Orders up to this serial number might have been acknowledged before being packed, so losing them isn't
+    /// a violation. This is tracked because settings can change during a run.
     unsafe_up_to: u32,
     /// Orders up to this serial number arrived without an ordering guarantee, so they can be packed in any
     /// sequence.
@@ -111,9 +111,10 @@ impl Properties for Messaging {
         }
     }
 
-    /// The deadline doesn't apply to a backlog that keeps all packers busy, which is slow to clear but not
-    /// stuck. Nor does it apply under message loss, which can delay an order indefinitely, unless the queue
-    /// has forgotten an order, which will then never be finished.
+    /// The deadline doesn't apply while a backlog keeps all packers busy, because such a backlog is slow to
+    /// clear but not stuck. Nor does it apply under message loss, which can delay an order indefinitely. It
+    /// does apply despite message loss if the queue has forgotten an order, since that order will never be
+    /// finished.
     fn do_liveness_assumptions_hold(
         slots: &[NodeState<Self>],
         config: &Config,

@@ -28,7 +28,7 @@ pub struct Queue {
 
 impl Queue {
     /// Recovers the queue from disk. Orders that were delivered to packers might or might not be finished, so
-    /// the queue waits for an acknowledgement or the visibility timeout.
+    /// the queue waits until they are acknowledged or their visibility timeouts expire.
     pub fn start(cx: &mut Context) -> Self {
         cx.disk.arrived.recover();
         let arrived: SortedSet<u32> = cx.disk.arrived.iter().map(|order| order.serial).collect();
@@ -108,7 +108,7 @@ impl Queue {
         self.assign(cx);
     }
 
-    /// Delivers to each idle packer the first order that it's eligible for.
+    /// Gives each idle packer the first order that the packer is eligible for.
     fn assign(&mut self, cx: &mut Context) {
         let ready: Vec<NodeId> = self.ready.iter().map(|(packer, ())| *packer).collect();
         for packer in ready {

@@ -1,4 +1,5 @@
-//! Assigns orders to packers: either to any idle packer, or always to the same packer for each customer.
+//! Assigns orders to packers. An order goes either to any idle packer, or to the packer that handles all of
+//! that customer's orders.
 //!
 //! In Kafka, each partition belongs to one consumer in a group, so its records are processed in order. Here,
 //! each customer is a partition.

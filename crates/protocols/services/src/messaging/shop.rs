@@ -1,4 +1,4 @@
-//! The shop, which logs each order to disk and resends it to the queue until it is acknowledged.
+//! The shop, which logs each order to disk and keeps sending it to the queue until the order is acknowledged.
 
 use super::disk::Order;
 use super::{Context, Message, QUEUE, Timer, story};

@@ -76,8 +76,8 @@ impl Breaker {
         self.enter(Circuit::Open(cx.now + cx.config.rest));
     }
 
-    /// Returns whether the outcome of a call should affect the breaker, which requires a permit from the
-    /// current generation.
+    /// Returns whether the outcome of a call should affect the breaker. It does so only if the call's permit
+    /// is from the current generation.
     fn counts(&mut self, permit: Permit, cx: &Context) -> bool {
         if cx.config.breaker == 0 {
             self.enter(Circuit::Closed);

@@ -1,4 +1,4 @@
-//! The caller of a service, which waits for replies and retries calls that time out.
+//! The caller of a service. It waits for replies and retries calls that time out.
 
 use super::breaker::{Breaker, Permit};
 use super::budget::Budget;

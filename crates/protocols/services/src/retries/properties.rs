@@ -11,7 +11,7 @@ use netsplit_sim::{
 
 /// The longest that the service can go without a sign of recovery after the last fault, in µs.
 const WITHIN: Micros = 10_000 * MS;
-/// How far the backlog must shrink to count as a sign of recovery, in µs of work.
+/// How much the backlog must shrink for that to count as a sign of recovery, in µs of work.
 const PROGRESS: Micros = 500 * MS;
 /// The highest load at which recovery is guaranteed, in hundredths of a per cent.
 const LOAD_MAX: u64 = 5_000;
@@ -81,7 +81,7 @@ impl Properties for Retries {
     }
 
     /// Recovery is guaranteed only if replies can arrive in time and the deadline is long enough for many
-    /// calls. Duplicates count towards the load, and any message loss is excluded because it keeps causing
+    /// calls. Duplicates count towards the load. There must be no message loss, because it keeps causing
     /// retries.
     fn do_liveness_assumptions_hold(_: &[NodeState<Self>], config: &Config, network: &NetworkConfig) -> bool {
         let load = config.load * (10_000 + network.duplicate) / 10_000;

@@ -5,8 +5,8 @@ use super::{Caller, Crowd, Layer, Retries, callee_of, last_service, story};
 use netsplit_sim::{MS, Micros, MonitorContext, NodeId, PropertyReport, SharedVec, SortedMap};
 
 const SAMPLE_EVERY: Micros = 200 * MS;
-/// The number of consecutive late replies after which the story reports wasted work, and of timely replies
-/// after which it reports recovery.
+/// The story reports wasted work after this many consecutive late replies, and recovery after this many
+/// consecutive timely ones.
 const STREAK: u32 = 10;
 /// The number of calls per request at which the story reports retry amplification.
 const AMPLIFICATION: u32 = 10;

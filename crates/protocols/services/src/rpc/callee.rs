@@ -24,8 +24,8 @@ pub struct Execution {
     pub call: Call,
     /// When the call arrived, in µs on the callee's clock.
     pub arrived: Micros,
-    /// The time that this copy of the call had left when it was sent, in µs, even if the call doesn't carry
-    /// its deadline. Only the property checks read this.
+    /// The time that this copy of the call had left when it was sent, in µs. This is recorded even if the
+    /// call doesn't carry its deadline. Only the property checks read it.
     #[serde(skip)]
     pub true_time_left: Option<u32>,
     /// The result to send when the procedure returns, or `None` while the call is queued.
@@ -77,8 +77,8 @@ impl Callee {
         }
     }
 
-    /// Starts the procedure, unless the call's deadline has passed in the queue. As in gRPC, the call carries
-    /// a duration instead of a time of day, so the two clocks needn't agree.
+    /// Starts the procedure, unless the deadline passed while the call was queued. As in gRPC, the call
+    /// carries a duration instead of a time of day, so the two clocks needn't agree.
     pub fn on_dequeue(&mut self, number: u32, cx: &mut Context) {
         let Some(execution) = self.executions.get_mut(&number) else { return };
         let Execution { caller, call, arrived, .. } = *execution;
@@ -114,8 +114,7 @@ impl Callee {
         }
     }
 
-    /// Returns whether a call's idempotency key is new. An order that has been paid is never paid again, even
-    /// after a crash.
+    /// Returns whether a call's idempotency key is new. An order is never paid for twice, even after a crash.
     fn has_new_key(&self, from: NodeId, call: Call, cx: &mut Context) -> bool {
         // A duplicate of a call in progress gets no reply: the result isn't final yet.
         if self.executions.iter().any(|(_, other)| (other.caller, other.call.order) == (from, call.order)) {

@@ -204,8 +204,8 @@ impl Caller {
         }
     }
 
-    /// Fails the pending call, where the paper's runtime would raise an exception. The call might still have
-    /// been executed.
+    /// Fails the pending call. The paper's runtime would raise an exception at this point. The call might
+    /// still have been executed.
     fn fail(&mut self, cx: &mut Context) {
         let Some(pending) = self.pending.take() else { return };
         if pending.tries > 0 {

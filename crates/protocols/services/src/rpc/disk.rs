@@ -19,15 +19,15 @@ pub struct Receipt {
 pub struct Disk {
     /// The number of times that this node has started.
     pub starts: u32,
-    /// For the payment server: every payment, in order.
+    /// Every payment, in order (payment server only).
     pub receipts: Wal<Receipt>,
-    /// For the payment server: the total that each customer has paid, in euros.
+    /// The total that each customer has paid, in euros (payment server only).
     pub paid: SortedMap<NodeId, u32>,
-    /// For the payment server: the results of calls, by idempotency key.
+    /// The results of calls, by idempotency key (payment server only).
     pub keys: SortedMap<OrderId, u32>,
-    /// For a customer: the number of orders begun.
+    /// The number of orders begun (customers only).
     pub orders: u32,
-    /// For a customer that uses idempotency keys: the unfinished order, its procedure and its operation
-    /// number in the history.
+    /// The unfinished order, its procedure and its operation number in the history. Only customers that use
+    /// idempotency keys store this.
     pub open: Option<(u32, Procedure, u32)>,
 }

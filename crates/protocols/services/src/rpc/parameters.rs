@@ -10,7 +10,7 @@ netsplit_sim::choices! {
         AtLeastOnce "at least once",
         /// The callee remembers the last call of each caller until it crashes.
         AtMostOnce "at most once",
-        /// The callee remembers every order that was paid, even after a crash.
+        /// The callee remembers every order that has been paid for, even after a crash.
         ByKey "by idempotency key" => "idempotency keys",
     }
 }

@@ -86,7 +86,7 @@ impl Properties for Rpc {
         network.loss == 0 && 4 * network.delay_max + config.queueing + config.work < REPEATED_FOR
     }
 
-    /// Returns whether no caller has been retransmitting the same call for longer than `REPEATED_FOR`.
+    /// Checks that no caller has been retransmitting the same call for longer than `REPEATED_FOR`.
     fn is_liveness_fulfilled(_: usize, slots: &[NodeState<Self>], _: &Config) -> bool {
         let waits = |slot: &NodeState<Self>| match &slot.state {
             Some(Rpc::Caller(caller)) => caller.pending,

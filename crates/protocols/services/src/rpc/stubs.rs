@@ -23,7 +23,8 @@ pub enum Procedure {
 /// calls.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct CallId {
-    /// The number of times the caller has started, so that IDs keep increasing after a crash.
+    /// The number of times that the caller has started. Including it ensures that IDs keep increasing after a
+    /// crash.
     pub conversation: u32,
     /// The call's sequence number since the caller last started.
     pub sequence: u32,

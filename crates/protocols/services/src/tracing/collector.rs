@@ -6,7 +6,7 @@ use netsplit_sim::{MS, Micros, SortedMap, Value, narrate};
 use serde::Serialize;
 use std::collections::VecDeque;
 
-/// How long tail sampling waits for further spans once the root span has arrived, µs.
+/// How long tail sampling waits for further spans once the root span has arrived, in µs.
 const WAIT_AFTER_ROOT: Micros = 100 * MS;
 /// How long tail sampling waits for a root span that might never arrive, in µs.
 const WAIT_FOR_ROOT: Micros = 30_000 * MS;
@@ -29,7 +29,7 @@ pub struct Collector {
 }
 
 impl Collector {
-    /// Adds a reported span to its trace, however late it arrives. Only tail sampling has a deadline.
+    /// Adds a reported span to its trace, however late the span arrives. Only tail sampling has a deadline.
     pub fn on_report(&mut self, span: Span, cx: &mut Context) {
         let id = span.context.trace;
         if self.dropped.contains(&id) {

@@ -43,9 +43,10 @@ pub struct TrueSpan {
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     orders: SortedMap<u32, Vec<TrueSpan>>,
-    /// The order shown in the waterfall. Changes only when a new order begins after this one has finished.
+    /// The order shown in the waterfall. It changes only when a new order begins after the one shown has
+    /// finished.
     followed: u32,
-    /// The true time of the latest event, µs.
+    /// The true time of the latest event, in µs.
     pub now: Micros,
     /// Spans whose caller has stopped waiting.
     abandoned: SortedSet<u64>,

@@ -13,7 +13,7 @@ const ENDED_SPANS: usize = 32;
 /// The length of one step of work, in µs. Panels update only on events, so long work is split into steps to
 /// make the waterfall grow.
 const WORK_STEP: Micros = 25 * MS;
-/// The story reports work that takes more than this many times as long as usual.
+/// The story reports any work that exceeds its usual duration by more than this factor.
 const FAR_LONGER: u64 = 5;
 
 /// A span that a service has started but not yet ended.
@@ -161,7 +161,8 @@ fn child_context(parent: SpanContext, cx: &mut Context) -> SpanContext {
     SpanContext { span, parent: Some(parent.span), sampled, ..parent }
 }
 
-/// Makes a new sampling decision. Tail sampling needs every span.
+/// Makes a new sampling decision. With tail sampling, every span is sampled, because the collector needs them
+/// all.
 pub(super) fn sample(cx: &mut Context) -> bool {
     cx.config.tail || cx.random_bool(Probability(cx.config.share as u32 * 100))
 }

@@ -1,8 +1,9 @@
 //! Clock skew adjustment, modelled on Jaeger's. Spans are timed by different clocks, so their timestamps can
 //! contradict causality.
 //!
-//! A span that begins before its parent or ends after it is centred within the parent. A span that is longer
-//! than its parent might really have outlived it, so it is shifted only enough not to begin first.
+//! A span that begins before its parent or ends after it is moved to the centre of the parent. A span that is
+//! longer than its parent might really have outlived it, so it is shifted just far enough that it doesn't
+//! begin before the parent.
 
 use super::Span;
 

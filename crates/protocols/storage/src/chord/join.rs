@@ -5,7 +5,7 @@ use super::ring::{BITS, Peer};
 use super::{Chord, Context, Timer, story};
 use netsplit_sim::narrate;
 
-/// A node that still hasn't joined after this many timeouts retries.
+/// A node tries again if it still hasn't joined after this many timeouts.
 const TIMEOUTS_PER_ATTEMPT: u64 = 4;
 
 impl Chord {

@@ -29,7 +29,7 @@ pub struct WantedKey {
     pub key: String,
     /// The lookup's number in the history.
     pub operation: u32,
-    /// The node that the lookup found, and the time it finished, in µs.
+    /// The node that the lookup found, and when the lookup finished, in µs.
     pub result: Option<(Peer, Micros)>,
 }
 
@@ -46,8 +46,8 @@ pub struct Lookup {
     pub hops: u32,
 }
 
-/// Takes one lookup step using the local tables. Returns the successor of `id` with `true`, or the next node
-/// to ask with `false`.
+/// Takes one lookup step using the local tables. Returns either the successor of `id` and `true`, or the next
+/// node to ask and `false`.
 fn step(disk: &Disk, id: u32, unresponsive: &[NodeId]) -> Option<(Peer, bool)> {
     let successor = disk.successors.iter().find(|peer| !unresponsive.contains(&peer.node)).copied();
     if let Some(successor) = successor.filter(|peer| within(id, disk.me.id, peer.id)) {

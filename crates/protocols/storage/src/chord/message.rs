@@ -4,7 +4,7 @@ use serde::Serialize;
 
 #[derive(Clone, Debug, Serialize)]
 pub enum Message {
-    /// Asks for the successor of an identifier, or a node that is closer to it.
+    /// Asks for the successor of an identifier, or for a node that is closer to the identifier.
     FindSuccessor {
         number: u32,
         id: u32,

@@ -68,9 +68,9 @@ fn check_lookups(seen: &MonitorContext<Chord>, report: &mut PropertyReport) {
 
 /// Checks that a node still has a live successor after choosing a new one.
 ///
-/// Zave assumes that no crash removes a node's last live successor, and proves that no protocol step does
-/// either, so only the node's own choices are checked. Queries are atomic in her model, so a successor that
-/// crashes after replying counts as crashing after the step.
+/// Zave assumes that no crash removes a node's last live successor, and proves that no protocol step removes
+/// it either, so only the node's own choices are checked. Queries are atomic in her model, so a successor
+/// that crashes after replying counts as crashing after the step.
 fn check_new_successor(before: &[Peer], seen: &MonitorContext<Chord>, report: &mut PropertyReport) {
     let slot = &seen.nodes[seen.node.index()];
     let (Some(state), Some(successor)) = (&slot.state, slot.disk.successors.first()) else { return };

@@ -28,7 +28,8 @@ pub fn on_ask_neighbours(from: NodeId, state: &Chord, cx: &mut Context) {
 }
 
 impl Chord {
-    /// The paper's `stabilize`: checks that the successor is alive and that no node has joined in between.
+    /// The paper's `stabilize`: checks that the successor is alive and that no node has joined between this
+    /// node and the successor.
     pub fn stabilise(&mut self, cx: &mut Context) {
         cx.set_timer(Timer::Stabilise, cx.config.period);
         self.interval.note(cx.config.period, WITHIN);

@@ -164,8 +164,8 @@ impl ChunkServer {
         cx.set_timer(Timer::Unconfirmed(chunk, offset), cx.config.patience / 2);
     }
 
-    /// Writes a record on a secondary at the offset chosen by the primary, padding any missed offsets.
-    /// Returns whether the write succeeded.
+    /// Writes a record on a secondary at the offset chosen by the primary, filling any gap before it with
+    /// padding. Returns whether the write succeeded.
     fn apply(&self, (chunk, offset): (u32, u32), version: u32, record: Record, cx: &mut Context) -> bool {
         let replica = cx.disk.replicas.get_mut(&chunk).filter(|replica| replica.version == version);
         let Some(replica) = replica.filter(|_| self.buffer.contains(&record)) else { return false };

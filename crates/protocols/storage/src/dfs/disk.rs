@@ -12,7 +12,7 @@ pub struct Record {
 pub struct Chunk {
     /// Increases whenever the chunk's members change, so that a stale replica can be recognised (§4.5).
     pub version: u32,
-    /// The latest version that a replica has confirmed. No lease has been granted for a later one.
+    /// The latest version that a replica has confirmed. No lease has been granted for a later version.
     pub confirmed: u32,
     /// The servers that should have a replica, the primary first.
     pub members: Vec<NodeId>,

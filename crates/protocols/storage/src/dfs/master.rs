@@ -59,8 +59,8 @@ impl Master {
         }
     }
 
-    /// Replies with the location of the last chunk, first creating a new chunk if there is none or the client
-    /// found it full.
+    /// Replies with the location of the last chunk. Creates a new chunk first if the file has none or the
+    /// client found the last one full.
     fn on_locate(&self, client: NodeId, operation: u32, full: Option<u32>, cx: &mut Context) {
         let count = cx.disk.chunks.len() as u32;
         if count == 0 || full == Some(count - 1) {
@@ -118,7 +118,7 @@ impl Master {
         }
     }
 
-    /// Replaces the dead servers of a chunk (§4.3).
+    /// Replaces a chunk's dead servers (§4.3).
     fn repair(&self, chunk: u32, primary: NodeId, cx: &mut Context) {
         let known = &cx.disk.chunks[chunk as usize];
         // An unreachable primary might still be serving clients, so wait for its lease to expire (§3.1).
@@ -145,7 +145,7 @@ impl Master {
     }
 
     /// Sends the lease to the primary, and the version number to the other up-to-date replicas (§4.5). While
-    /// the version is tentative, the primary also gets just the version number.
+    /// the version is tentative, the primary gets only the version number, like the others.
     fn announce(&self, chunk: u32, cx: &mut Context) {
         let known = cx.disk.chunks[chunk as usize].clone();
         self.send_lease(chunk, cx);
@@ -162,8 +162,8 @@ impl Master {
     }
 
     /// Grants or extends a lease. The primary measures the lease from when it sent its last heartbeat, and
-    /// the master from when that heartbeat arrived. The lease therefore expires at the primary first,
-    /// whatever the message delay.
+    /// the master measures it from when that heartbeat arrived. The lease therefore expires at the primary
+    /// first, whatever the message delay.
     fn grant(&self, chunk: u32, cx: &mut Context) -> Option<Grant> {
         let known = &mut cx.disk.chunks[chunk as usize];
         // Former members can still be reinstated, so appends must not succeed without them.
@@ -238,8 +238,8 @@ impl Chunk {
     }
 
     /// Reinstates a server that has the last confirmed version. The server has missed no appends, so it
-    /// replaces the members that have no copy yet. The tentative version can stay, because no lease has been
-    /// granted for it.
+    /// replaces the members that have no copy yet. The tentative version number can be kept, because no lease
+    /// has been granted for it.
     fn take_back(&mut self, server: NodeId) {
         self.members.retain(|member| self.up_to_date.contains(member));
         self.members.push(server);

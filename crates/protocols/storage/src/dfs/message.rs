@@ -103,7 +103,7 @@ pub enum Message {
         chunk: u32,
         version: u32,
     },
-    /// The master asks for an empty replica of a new chunk.
+    /// The master asks a server to create an empty replica of a new chunk.
     Create {
         chunk: u32,
         version: u32,

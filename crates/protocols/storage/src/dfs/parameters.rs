@@ -1,7 +1,8 @@
 use netsplit_sim::{FormattedMs, NetworkConfig, Unit};
 use netsplit_text::t;
 
-/// One client timeout has to cover all of an append's messages, from asking the master to the primary's reply.
+/// The number of hops in an append, which begins with a request to the master and ends with the reply from
+/// the primary. A single client timeout has to cover all of them.
 const HOPS_PER_APPEND: u64 = 10;
 
 netsplit_sim::choices! {

@@ -30,7 +30,7 @@ pub struct Monitors {
     acknowledged: SortedMap<u32, SortedMap<Record, u64>>,
     /// The event in which each client's current read began.
     reading_since: SortedMap<NodeId, u64>,
-    /// The first under-replicated chunk, and the time it became the first.
+    /// The first under-replicated chunk, and the time since which it has been the first.
     under_replicated: Option<(u32, Micros)>,
     /// The time until which a repair might still be waiting for a slow heartbeat.
     excused_until: Micros,
@@ -67,8 +67,8 @@ impl Properties for Files {
         !config.is_nfs()
     }
 
-    /// With message loss or longer delays, the master keeps declaring healthy servers dead. With slow
-    /// heartbeats, a repair can miss the deadline.
+    /// If messages are lost or delayed for too long, the master keeps declaring healthy servers dead. With
+    /// slow heartbeats, a repair can miss the deadline.
     fn do_liveness_assumptions_hold(_: &[NodeState<Self>], config: &Config, network: &NetworkConfig) -> bool {
         network.loss == 0 && network.delay_max <= 2 * config.every && config.every <= SLOW_HEARTBEAT
     }
@@ -94,7 +94,7 @@ impl Monitors {
                 report_difference(chunk, record, seen.nodes, report);
             }
         }
-        // An operation that ended in this event ended before the next one began.
+        // If one operation ended and another began in this event, they did so in that order.
         if !seen.operations.ended.is_empty()
             && let (Some(began), Some((chunk, lines))) = (self.reading_since.remove(&node), &client.read)
         {
@@ -138,8 +138,8 @@ impl Monitors {
     }
 }
 
-/// Returns the first under-replicated chunk, counting the replicas on the servers' disks rather than in the
-/// master's table.
+/// Returns the first under-replicated chunk. Counts the replicas that are on the servers' disks, rather than
+/// those listed in the master's table.
 fn first_under_replicated(nodes: &[NodeState<Files>], config: &Config) -> Option<u32> {
     let has_too_few = |(chunk, known): &(u32, &Chunk)| {
         let replicas = known.members.iter().filter_map(|at| nodes[at.index()].disk.replicas.get(chunk));

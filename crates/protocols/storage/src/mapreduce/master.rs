@@ -15,7 +15,7 @@ pub struct Master {
     /// Each worker's last reported start count. A higher count means that the worker has restarted and lost
     /// its files.
     pub starts: SortedMap<NodeId, u32>,
-    /// The longest time per word and the longest ping interval that a pending timer might still be based on,
+    /// The longest per-word time and the longest ping interval that a pending timer might still be based on,
     /// in µs. Read only by the property checks.
     #[serde(skip)]
     pub slowest_settings: (Micros, Micros),
@@ -38,7 +38,8 @@ impl Master {
         self.assign(cx);
     }
 
-    /// Moves on to the next rhyme after a pause. The result for a user's own text stays on the screen.
+    /// Moves on to the next rhyme after a pause. If the user supplied the text, its result stays on the
+    /// screen instead.
     fn begin_next_if_due(&mut self, cx: &mut Context) {
         let is_due = self.job.took.is_some_and(|took| self.job.began + took + cx.config.next <= cx.now);
         if is_due && cx.config.next > 0 && cx.disk.text.is_none() {
@@ -114,7 +115,8 @@ impl Master {
         self.assign(cx);
     }
 
-    /// Records that a worker is alive, and detects a restart that was too quick to miss a ping.
+    /// Records that a worker is alive, and detects restarts that were too quick for the worker to miss a
+    /// ping.
     fn note_alive(&mut self, worker: NodeId, starts: u32, cx: &mut Context) {
         self.workers.insert(worker, cx.now);
         let known = self.starts.get_or_insert_default(worker);
@@ -155,7 +157,8 @@ impl Master {
     }
 
     /// Handles a reducer's request for file locations. If a lost map task is idle and no map task is in
-    /// progress, every worker might be stuck waiting for files, so this reducer is freed to re-execute it.
+    /// progress, every worker might be stuck waiting for files, so this reducer is freed to re-execute the
+    /// lost task.
     fn on_files(&mut self, from: NodeId, task: u32, cx: &mut Context) {
         let any_map_is = |status| self.job.maps.iter().any(|map| map.status == status);
         if any_map_is(Status::Idle) && !any_map_is(Status::InProgress) {

@@ -13,7 +13,8 @@ pub enum Message {
     /// Asks whether the worker is alive.
     Ping,
     Alive {
-        /// The number of times the worker has started. A restart loses its intermediate files.
+        /// The number of times the worker has started. A worker loses its intermediate files when it
+        /// restarts.
         starts: u32,
         /// The worker's current job, phase and task, if any.
         at: Option<(u32, Phase, u32)>,
@@ -26,7 +27,8 @@ pub enum Message {
     Mapped {
         job: u32,
         task: u32,
-        /// The worker's start count when it wrote the files. They are lost if it has restarted since.
+        /// The worker's start count when it wrote the files. The files are lost if the worker has restarted
+        /// since then.
         starts: u32,
     },
     Reduce {

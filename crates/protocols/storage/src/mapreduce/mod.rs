@@ -1,5 +1,5 @@
-//! MapReduce: many machines count the words of a text. A master splits the work among workers, some of which
-//! fail.
+//! MapReduce: many machines count the words in a document. A master splits the work among workers, some of
+//! which fail.
 //!
 //! Source: Jeffrey Dean and Sanjay Ghemawat, *MapReduce: Simplified Data Processing on Large Clusters*,
 //! OSDI 2004. How the paper maps to the code:
@@ -81,7 +81,7 @@ pub type Context<'a> = netsplit_sim::Context<'a, MapReduce>;
 /// The master's node ID. The workers' IDs follow it.
 pub const MASTER: NodeId = NodeId(0);
 
-/// Traditional nursery rhymes, which the master counts in turn.
+/// Traditional nursery rhymes, which the master uses as input one after another.
 pub const TEXTS: [&str; 3] = [
     "Humpty Dumpty sat on a wall, Humpty Dumpty had a great fall. All the king's horses and all the king's \
      men couldn't put Humpty together again.",

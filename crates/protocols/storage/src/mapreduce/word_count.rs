@@ -1,11 +1,11 @@
-//! The two functions that a user of MapReduce writes, here for counting words (§2.1), and the partitioning
-//! and grouping that the library does between them.
+//! The map and reduce functions for counting words (§2.1), which a user of MapReduce would write, and the
+//! partitioning and grouping that the library does between them.
 
 use netsplit_sim::{SortedMap, scramble_bits};
 use serde::Serialize;
 use std::cmp::Reverse;
 
-/// Key/value pairs: (the, 1) (the, 1) or, once combined, (the, 2).
+/// Key/value pairs, such as `(the, 1) (the, 1)` before combining and `(the, 2)` afterwards.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Counts(pub Vec<(String, u32)>);
 
@@ -49,7 +49,7 @@ pub fn abridged(mut texts: impl Iterator<Item = String>) -> String {
     line
 }
 
-/// Splits a text into lower-case words without punctuation.
+/// Splits `text` into lower-case words without punctuation.
 pub fn words(text: &str) -> Vec<String> {
     let is_part = |letter: char| letter.is_alphanumeric() || letter == '\'' || letter == '’';
     let pieces = text.split(|letter: char| !is_part(letter));

@@ -1,4 +1,4 @@
-//! A client computes locally which node has a key, and reads the key from that node.
+//! A client locally computes which node holds a key, and reads the key from that node.
 
 use super::map::Map;
 use super::schemes::owners;

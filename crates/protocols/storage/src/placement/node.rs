@@ -11,8 +11,8 @@ use std::rc::Rc;
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Node {
-    /// The reads waiting for a key or a newer map, at most one per client, as (client, key, epoch of the
-    /// client's map).
+    /// The reads that are waiting for a key or a newer map, as (client, key, epoch of the client's map). Each
+    /// client has at most one.
     pub waiting: Vec<(NodeId, u16, u32)>,
     /// Read only by the property checks.
     #[serde(skip)]
@@ -60,8 +60,8 @@ impl Node {
     }
 
     /// Accepts a key only if this node's map is at least as new as the sender's; until then, the sender
-    /// retries. Under an older map the key might belong to the sender, so it would be sent straight back,
-    /// cross its own acknowledgement and be lost.
+    /// retries. Under an older map the key might belong to the sender, so this node would send it straight
+    /// back. The key would then cross its own acknowledgement in flight and be lost.
     fn on_transfer(&mut self, from: NodeId, key: u16, epoch: u32, cx: &mut Context) {
         if cx.disk.map.epoch < epoch && cx.config.same_map {
             cx.send(KEEPER, Message::Newer { epoch: cx.disk.map.epoch });
@@ -87,7 +87,7 @@ impl Node {
         for (client, key, epoch) in std::mem::take(&mut self.waiting) {
             let found = cx.disk.keys.contains(&key);
             if cx.disk.map.epoch < epoch {
-                // The client has a newer map than this node, which will get it soon.
+                // The client's map is newer than this node's, but this node will catch up soon.
                 self.waiting.push((client, key, epoch));
             } else if !is_owner(key, cx) {
                 cx.send(client, Message::Map(cx.disk.map.clone()));
@@ -142,8 +142,8 @@ fn send_transfers(cx: &mut Context) {
     }
 }
 
-/// Handles an acknowledgement of a transfer. It counts only in the same epoch, because after a map change the
-/// receiver might have passed the key on.
+/// Handles the acknowledgement of a transfer. An acknowledgement counts only if it is from the current epoch,
+/// because the receiver might have passed the key on after a map change.
 fn on_transfer_done(from: NodeId, key: u16, epoch: u32, cx: &mut Context) {
     let Some(place) = cx.disk.transfers.iter().position(|transfer| *transfer == (key, from)) else { return };
     if cx.disk.map.epoch == epoch || !cx.config.same_map {

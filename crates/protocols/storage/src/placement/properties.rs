@@ -85,8 +85,8 @@ impl Properties for Placement {
         }
     }
 
-    /// With message loss, a transfer can need any number of retries. But a key that is on no node will never
-    /// come back, so that case is always checked.
+    /// With message loss, a transfer might need any number of retries. However, a key that no node holds will
+    /// never come back, so that case is always checked.
     fn do_liveness_assumptions_hold(
         slots: &[NodeState<Self>],
         config: &Config,

@@ -9,11 +9,12 @@ netsplit_sim::choices! {
     pub enum Scheme {
         /// The key's hash modulo the number of nodes.
         Modulo "modulo",
-        /// Consistent hashing (Karger): a key belongs to the node with the next point clockwise on a ring.
+        /// Consistent hashing (Karger): a key belongs to the node whose point comes next, going clockwise
+        /// round a ring.
         Ring "a ring" => "hash ring",
         /// Thaler and Ravishankar: each node draws a straw for the key, and the longest wins.
         Rendezvous "rendezvous",
-        /// Weil: first the racks draw straws, then the nodes of the winning rack.
+        /// Weil: the racks draw straws first, and then the nodes in the winning rack do the same.
         Crush "CRUSH",
     }
 }
@@ -85,7 +86,7 @@ fn node(number: u64) -> NodeId {
 }
 
 /// Returns the ring position of a node's `nth` point. The constant is chosen so that the first few nodes are
-/// well apart.
+/// well spaced.
 pub fn ring_position(node: NodeId, nth: u64) -> u64 {
     hash(node.0.into(), 3_599_001 + nth)
 }
@@ -96,7 +97,7 @@ pub fn ring_points(member: Member, points: u64) -> impl Iterator<Item = u64> {
     (0..points * u64::from(member.weight)).map(move |nth| ring_position(member.node, nth))
 }
 
-/// Karger's ring: a key belongs to the node whose point comes next, clockwise.
+/// Karger's ring: a key belongs to the node whose point comes next in clockwise order.
 fn ring(key: u64, members: &[Member], points: u64) -> Option<NodeId> {
     let at = key_position(key);
     let nearest = |member: Member| ring_points(member, points).map(|point| point.wrapping_sub(at)).min();

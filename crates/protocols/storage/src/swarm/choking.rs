@@ -1,4 +1,4 @@
-//! The choking algorithm, which decides which peers to upload to, or *unchoke*.
+//! The choking algorithm, which decides which peers to *unchoke*, that is, upload to.
 //!
 //! - Tit-for-tat (§3.2): a peer unchokes the neighbours that have recently uploaded the most to it.
 //! - Optimistic unchoke (§3.3): it also unchokes at least one neighbour at random.

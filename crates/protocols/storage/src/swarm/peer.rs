@@ -33,10 +33,10 @@ pub struct Neighbour {
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Peer {
     pub neighbours: SortedMap<NodeId, Neighbour>,
-    /// The outstanding requests by piece, each with the neighbour asked and the local time of the request, in
-    /// µs.
+    /// The outstanding requests by piece, each with the neighbour that was asked and the local time of the
+    /// request, in µs.
     pub asked: SortedMap<Piece, (NodeId, Micros)>,
-    /// The upload queue of receivers and pieces. The front entry is currently being sent.
+    /// The upload queue, as (receiver, piece) pairs. The front entry is currently being sent.
     pub uploads: VecDeque<(NodeId, Piece)>,
     /// The number of pieces that this peer has sent.
     pub sent: u32,
@@ -214,8 +214,8 @@ impl Peer {
                 narrate_choice(*node, now, cx);
             }
         }
-        // Finish the upload in progress, or a piece that takes longer than a choking interval would never
-        // arrive.
+        // Finish the upload in progress. Otherwise, a piece that takes longer than a choking interval would
+        // never arrive.
         let sending = self.uploads.front().copied();
         self.uploads.retain(|upload| Some(*upload) == sending || chosen.contains(&upload.0));
         if cx.config.again {

@@ -23,8 +23,8 @@ netsplit_sim::properties! {
 pub struct Monitors {
     /// Each peer's torrent ID and piece count, as of its last event.
     counts: SortedMap<NodeId, (u32, usize)>,
-    /// The latest torrent ID for which each milestone was narrated: the seed is no longer needed, a piece is
-    /// lost, and all peers are done.
+    /// For each of three milestones, the ID of the latest torrent for which it was narrated. The milestones
+    /// are that the seed is no longer needed, that a piece is lost, and that all peers are done.
     narrated: [u32; 3],
     /// The percentage of all pieces that have been delivered, over time.
     points: SharedVec<(Micros, u32)>,
@@ -60,8 +60,8 @@ impl Properties for Peer {
         property == VALID || config.riders == 0
     }
 
-    /// The deadline must leave the seed time to serve every peer by itself, a few peers in each interval.
-    /// With message loss, a piece can need any number of requests.
+    /// The deadline must leave enough time for the seed to serve every peer by itself, at a rate of a few
+    /// peers per interval. With message loss, a piece might need any number of requests.
     fn do_liveness_assumptions_hold(
         slots: &[NodeState<Self>],
         config: &Config,

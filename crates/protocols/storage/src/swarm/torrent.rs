@@ -16,8 +16,8 @@ pub struct Torrent {
 }
 
 impl Torrent {
-    /// Splits a text into `pieces` pieces and returns them with their torrent. A text that is too short is
-    /// repeated, so that no piece is empty.
+    /// Splits `text` into the given number of pieces and returns them with their torrent. If the text is too
+    /// short, it is repeated so that no piece is empty.
     pub fn of(text: &str, pieces: u64, id: u32) -> (Self, SortedMap<Piece, String>) {
         let count = pieces as usize;
         let letters: Vec<char> =

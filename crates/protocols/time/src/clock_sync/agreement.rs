@@ -1,7 +1,7 @@
 //! Selects the time on which most clocks agree, when some of them may be wrong (Marzullo 1984; RFC 5905,
 //! §11.2.1).
 
-/// An interval that contains the true offset, according to one clock, µs.
+/// An interval that, according to one clock, contains the true offset, in µs.
 pub type Interval = (i64, i64);
 
 fn holding(intervals: &[Interval], point: i64) -> impl Iterator<Item = &Interval> {
@@ -18,7 +18,8 @@ pub fn largest_overlap(intervals: &[Interval]) -> Option<(usize, Interval)> {
 }
 
 /// Returns the offset on which most intervals agree, with an error bound that holds if fewer than half of the
-/// `all` clocks are wrong. Returns `None` if too few clocks have replied or agree.
+/// clocks are wrong. `all` is the total number of clocks. Returns `None` if too few clocks have replied or
+/// too few agree.
 pub fn majority_offset(intervals: &[Interval], all: usize) -> Option<(i64, u64)> {
     let wrong = all.saturating_sub(1) / 2;
     // The agreeing clocks must outnumber the wrong clocks, so that at least one of them is correct.

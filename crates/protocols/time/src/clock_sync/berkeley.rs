@@ -9,8 +9,8 @@ use super::computer::{Computer, Correction};
 use super::{Context, Message, story};
 use netsplit_sim::{Micros, NodeId, Value, narrate};
 
-/// Returns whether a reply answers a request from before the last average. Its sender has been corrected
-/// since, so using the reply would correct the same offset twice.
+/// Returns whether a reply answers a request that was sent before the clocks were last averaged. The replying
+/// computer has been corrected since then, so using the reply would correct the same offset twice.
 pub fn is_outdated(master: &Computer, t1: Micros, now: Micros) -> bool {
     master.last.as_ref().is_some_and(|last| t1 < last.at && last.at <= now)
 }
@@ -25,13 +25,14 @@ pub fn average_clocks(master: &mut Computer, cx: &mut Context) {
         Some((*node, newest.offset - own))
     });
     let ahead: Vec<(NodeId, i64)> = std::iter::once((cx.me, 0)).chain(answers).collect();
-    // On slow links, most replies can still be on their way.
+    // On slow links, most replies might still be on their way.
     if 2 * ahead.len() <= cx.config.computers as usize && master.extend_deadline(cx) {
         return;
     }
     let gamma = cx.config.gamma as i64;
     let near = |width: i64| ahead.iter().map(|(_, by)| (by - width, by + width)).collect::<Vec<Interval>>();
-    // Clocks within γ of each other are those whose intervals of width γ overlap.
+    // Give each clock an interval of width γ. Two clocks are then within γ of each other if their intervals
+    // overlap.
     let among =
         largest_overlap(&near(gamma / 2)).filter(|(count, _)| 2 * count > ahead.len() || !cx.config.majority);
     let Some((_, (low, _))) = among.filter(|_| 2 * ahead.len() > cx.config.computers as usize) else {

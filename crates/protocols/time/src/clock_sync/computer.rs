@@ -16,7 +16,8 @@ const FIRST_REQUEST: Micros = 60 * MS;
 const REPLY_DEADLINE: Micros = 150 * MS;
 /// Corrections up to this size count as negligible in the story, in µs.
 const SMALL: i64 = 500;
-/// NTP steps a clock that is further off than this (RFC 5905, §11.3: STEPT; the value is ntpd's).
+/// NTP steps a clock whose offset exceeds this threshold (`STEPT` in RFC 5905, §11.3). The value comes from
+/// ntpd.
 const STEP_THRESHOLD: Micros = 128 * MS;
 
 /// The most recent correction of a clock.
@@ -118,9 +119,9 @@ impl Computer {
         }
     }
 
-    /// Returns the samples of the servers that have replied since the last request. A silent server gets no
-    /// vote, because its error bound keeps growing until it agrees with any time (RFC 5905, §11.2.1, also
-    /// admits only reachable servers).
+    /// Returns the samples from the servers that have replied since the last request. A silent server gets no
+    /// vote, because its error bound keeps growing until it is consistent with any time at all. RFC 5905,
+    /// §11.2.1, likewise admits only reachable servers.
     fn replies(&self, now: Micros) -> impl Iterator<Item = &(NodeId, Vec<Sample>)> {
         let is_new = move |sample: &Sample| (self.asked..=now).contains(&sample.times.3);
         self.samples.iter().filter(move |(_, samples)| samples.last().is_some_and(is_new))
@@ -166,8 +167,8 @@ impl Computer {
         self.set(offset, cx);
     }
 
-    /// Finishes slewing, or sets the timer again if rounding made it fire early. The clock must not jump even
-    /// by a rounding error.
+    /// Finishes slewing, or sets the timer again if rounding made it fire early. The clock must not jump,
+    /// even by as little as a rounding error.
     pub fn finish_slewing(&mut self, cx: &mut Context) {
         match self.clock.slew(cx.now, self.clock.correction) {
             0 => self.clock.slewing = None,

@@ -109,7 +109,7 @@ impl Protocol for Node {
     const BYZANTINE_FAULTS: &'static [ByzantineFault] = &[FALSETICKER];
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
-        // A single server is drawn apart; several servers are on a ring with the computers.
+        // A single server is drawn separately, whereas multiple servers share a ring with the computers.
         let on_ring = config.time_servers() != 1;
         let server = |nth: u64| NodeSpec {
             name: if config.time_servers() == 1 { "time".to_owned() } else { format!("time{}", nth + 1) },

@@ -1,4 +1,4 @@
-//! The clocks' guarantees, checked by an observer that has the true time.
+//! The clocks' guarantees, checked by an observer that knows the true time.
 
 use super::{Computer, Config, Correction, LEASE, Method, Node, SoftwareClock, story};
 use netsplit_sim::{
@@ -25,7 +25,7 @@ const CURVES: usize = 5;
 const APART: i64 = 100_000;
 /// The story mentions a newly set clock that is off by more than this many µs.
 const OFF: u64 = 5_000;
-/// Interval between two points of a curve, µs.
+/// The interval between two points on a curve, in µs.
 const POINT_INTERVAL: Micros = 20_000;
 
 #[derive(Clone, Debug, Default)]
@@ -124,8 +124,8 @@ impl Monitors {
     ) {
         let reading = current.reading(quartz);
         let clock = self.clocks.get_or_insert_default(node);
-        // Compare with the old clock's current reading too, or the time elapsed since the previous event
-        // would hide a small step back.
+        // Also compare with the old clock's current reading. Otherwise, the time elapsed since the previous
+        // event would hide a small backward step.
         let before = clock.previous.map(|(old, then)| old.reading(quartz).max(then));
         if let Some(before) = before.filter(|before| reading < *before) {
             let args = [node.into(), Value::Time(before.abs_diff(reading))];

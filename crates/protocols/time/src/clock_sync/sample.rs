@@ -17,7 +17,7 @@ pub struct Sample {
     pub times: (Micros, i64, i64, Micros),
     /// θ: how far the responder's clock is ahead of the local hardware clock, in µs.
     pub offset: i64,
-    /// δ: the time that request and reply spent on the network, µs.
+    /// δ: the time that the request and the reply spent on the network, in µs.
     pub delay: Micros,
 }
 

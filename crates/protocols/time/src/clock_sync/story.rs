@@ -15,7 +15,7 @@ netsplit_sim::story! {
     LOGS "clock-sync.logs" "{0} writes log entry {1}.";
     LOGS_OUT_OF_ORDER "clock-sync.logs-out-of-order" "{0} writes log entry {1}, but its timestamp is {2} earlier than the previous entry's." => "log out of order";
     ENDS_JOB "clock-sync.ends-job" "By {0}'s clock, the lease has expired, so {0} ends its job.";
-    // Reported by the monitors, which have the true time.
+    // Reported by the monitors, which know the true time.
     APART "clock-sync.apart" "The clocks are {0} apart." => "apart" => "far apart";
     OFF_AFTER_ALL "clock-sync.off-after-all" "{0}'s new time is {2} off, which is within its error bound of {1}." => "off after all" => "still off";
 }

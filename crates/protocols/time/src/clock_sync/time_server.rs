@@ -13,7 +13,7 @@ pub const FALSETICKER: ByzantineFault = ByzantineFault {
     at: &["time server"],
 };
 
-/// How far a falseticker is ahead, µs.
+/// How far a falseticker's clock is ahead, in µs.
 pub const FALSETICKER_OFFSET: i64 = 400_000;
 
 /// A time server's state. The server reads the time directly from its hardware clock.

@@ -1,5 +1,5 @@
-//! A shopping cart that is replicated on every process: *Dynamo*, §4.4, "Data Versioning". Concurrent
-//! versions are kept side by side until a write merges all the versions on its process.
+//! A shopping cart that is replicated on every process, following *Dynamo*, §4.4, "Data Versioning". A
+//! process keeps concurrent versions side by side until a local write merges them all.
 
 use super::Config;
 use netsplit_kit::version_vector::{VersionVector, add_sibling};
@@ -15,8 +15,8 @@ pub struct Change {
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Version {
-    /// The writes that this version includes, counting its own. Dynamo calls this a vector clock, but it
-    /// counts only writes.
+    /// The writes that this version includes, up to and including the write that created it. Dynamo calls
+    /// this a vector clock, but it counts only writes.
     pub vector: VersionVector,
     /// The write's position in Lamport's total order, which decides the winner under *last write wins*.
     pub written: (u32, NodeId),

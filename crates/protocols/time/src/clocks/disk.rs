@@ -1,4 +1,4 @@
-//! The clocks survive a crash, because a clock that went back would order new events before old ones.
+//! The clocks survive a crash, because a clock that went backwards would order new events before old ones.
 
 use super::{Cart, Change, HybridClock};
 use netsplit_sim::{LogicalClock, NodeId};

@@ -1,5 +1,6 @@
-//! The hybrid logical clock (Kulkarni et al. 2014, §3.3, Figure 5). Its timestamps satisfy the Clock Condition
-//! like Lamport's, but stay close to physical time. The names l, c and pt are the paper's.
+//! The hybrid logical clock (Kulkarni et al. 2014, §3.3, Figure 5). Like Lamport timestamps, its timestamps
+//! satisfy the Clock Condition, but they also stay close to physical time. The names `l`, `c` and `pt` come
+//! from the paper.
 
 use serde::Serialize;
 use std::fmt;

@@ -4,7 +4,7 @@ use serde::Serialize;
 
 #[derive(Clone, Debug, Serialize)]
 pub struct Message {
-    /// Tm: the sender's clocks at the sending event.
+    /// Tm: the sender's clocks at the send event.
     pub timestamp: LogicalClock,
     pub hybrid: HybridClock,
     /// The number of the send event within the sender, starting at 1.

@@ -48,7 +48,8 @@ pub struct Timer;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
-    /// Sends a message to the given process. Sending to oneself counts as an internal event instead.
+    /// Sends a message to the given process. If the process names itself, this counts as an internal event
+    /// instead.
     Send(NodeId),
     /// An internal event.
     Local,

@@ -46,7 +46,8 @@ netsplit_sim::config! {
 }
 
 impl ShownClock {
-    /// Returns the clock to show beside events in the space-time diagram, which can't display hybrid clocks.
+    /// Returns the clock to show beside events in the space-time diagram. The diagram can't display hybrid
+    /// clocks.
     pub fn in_diagram(self) -> LogicalClockDisplay {
         match self {
             ShownClock::Vector => LogicalClockDisplay::Vector,

@@ -1,8 +1,8 @@
-//! Checks the Clock Condition for Lamport and hybrid clocks, Mattern's Theorem 10 for vector clocks, and that
-//! the cart loses no writes.
+//! Checks the Clock Condition for Lamport and hybrid clocks, and Mattern's Theorem 10 for vector clocks. Also
+//! checks that the cart loses no writes.
 //!
-//! The simulator counts every process's events itself, so it has the true happened-before relation,
-//! independent of the clocks under test.
+//! The simulator counts every process's events itself, so it knows the true happened-before relation,
+//! independently of the clocks under test.
 
 use super::story::{self, entries, event_name};
 use super::{Disk, Event, EventKind, HybridClock, Process};
@@ -11,8 +11,8 @@ use netsplit_sim::{
     PropertyReport, SharedVec, StoryLine, Value, first_index_where,
 };
 
-// *Strong Clock Condition* is Babaoglu and Marzullo's name (1993) for the property of vector clocks.
-// Lamport's own condition of that name also covers what happens outside the system.
+// *Strong Clock Condition* is the name that Babaoglu and Marzullo (1993) give to the property that vector
+// clocks satisfy. Lamport's own condition of that name also covers what happens outside the system.
 netsplit_sim::properties! {
     CLOCK_CONDITION "Clock Condition":
         "If event a happened before event b, a has the smaller Lamport timestamp: a → b implies C(a) < \
@@ -123,7 +123,7 @@ impl Monitors {
     }
 
     /// Checks the Strong Clock Condition. A vector that counts exactly the events in its causal past is
-    /// correct (Mattern, Theorem 10), so only other vectors are compared with every event, using
+    /// correct (Mattern, Theorem 10). Only a vector that fails this test is compared with every event, using
     /// [`LogicalClock::compare`].
     fn strong_clock_condition(&mut self, here: EventId, report: &mut PropertyReport) {
         let Some(event) =
@@ -187,8 +187,9 @@ impl Monitors {
             return;
         }
         let Some(event) = self.event(here) else { return };
-        // Another process's events outside this event's causal past are concurrent with it. Their Lamport
-        // timestamps increase, so if any of them differs from this event's, the first or the last does.
+        // Another process's events are concurrent with this event if they lie outside its causal past. Their
+        // Lamport timestamps increase, so if any of those timestamps differs from this event's, then the
+        // first or the last one does.
         let unheard = |(process, history): (usize, &History)| {
             let heard = event.truth.vector.get(process).copied().unwrap_or(0);
             [history.events.len() as u32, heard + 1].map(|number| (NodeId::from(process), number))
@@ -209,8 +210,8 @@ impl Monitors {
     }
 }
 
-/// Returns the story template for two vectors that contradict the true causal order, and whether it names the
-/// events in reverse order.
+/// Returns the story template for two vectors that contradict the true causal order, along with a flag that
+/// is set if the template names the events in reverse order.
 fn contradiction(truth: Causality, own: Causality) -> Option<(&'static ArityCheckedTemplate<4>, bool)> {
     match (truth, own) {
         (truth, own) if truth == own => None,

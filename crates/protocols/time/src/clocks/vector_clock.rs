@@ -1,5 +1,5 @@
 //! The vector clock, with one entry per process (Mattern, §7, "Vector time").
-//! [`netsplit_sim::LogicalClock::compare`] compares two vectors by his Definition 4.
+//! [`netsplit_sim::LogicalClock::compare`] compares two vectors according to Mattern's Definition 4.
 //!
 //! Fidge's timestamps for asynchronous communication are similar, except that the receiver also increments
 //! the sender's entry.

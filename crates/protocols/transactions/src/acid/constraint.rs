@@ -27,8 +27,8 @@ impl Database {
     }
 
     /// Counts the doctors on call as the transaction sees them. Rows that it has already read aren't read
-    /// again, since that would wait for other writers and so prevent write skew at levels that allow it
-    /// (Berenson et al. 1995, Table 4).
+    /// again, since a second read would wait for other writers and thereby prevent write skew at levels that
+    /// allow it (Berenson et al. 1995, Table 4).
     fn doctors_on_call(&mut self, tx: Tx, cx: &mut Context) -> Result<i64, LockRequest> {
         let mut count = 0;
         for row in Row::all() {

@@ -170,8 +170,8 @@ impl Database {
         })
     }
 
-    /// Blocks a statement on a conflicting lock, and tells the client which transaction holds it. Returns
-    /// whether a deadlock was broken, which might let other statements continue.
+    /// Blocks a statement on a conflicting lock, and tells the client which transaction holds the lock.
+    /// Returns whether a deadlock was broken, in which case other statements might be able to continue.
     fn wait(&mut self, tx: Tx, request: LockRequest, cx: &mut Context) -> bool {
         let (holder, before) = (self.locks.conflicting(tx, request).next(), self.open.len());
         let Some(PendingStatement { serial, statement, reported_holder, .. }) =

@@ -42,8 +42,8 @@ impl Database {
         false
     }
 
-    /// Breaks any deadlock involving a transaction that has just started to wait, which is the only time a
-    /// new deadlock can form. The victim is the youngest transaction in the cycle, because it has done the
+    /// Breaks any deadlock involving a transaction that has just started to wait. A new deadlock can form
+    /// only at that moment. The victim is the youngest transaction in the cycle, because it has done the
     /// least work.
     pub(super) fn break_deadlock(&mut self, waits: Tx, cx: &mut Context) {
         while let Some(cycle) = self.cycle(waits).filter(|_| cx.config.deadlocks) {

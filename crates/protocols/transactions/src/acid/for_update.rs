@@ -29,8 +29,8 @@ impl Database {
         Ok(Answer::Value(self.read_version(tx, row, ReadMethod::Named, cx)))
     }
 
-    /// Makes a committing transaction wait for any row it has written that another has locked for update.
-    /// Under snapshot isolation, writes don't take effect until commit.
+    /// Makes a committing transaction wait if another transaction has locked one of its written rows for
+    /// update. Under snapshot isolation, writes don't take effect until commit.
     pub(super) fn wait_for_locked_rows(&self, tx: Tx) -> Result<(), LockRequest> {
         let writes = self.open.iter().filter(|open| open.tx == tx).flat_map(|open| &open.writes);
         let mut requests = writes.map(|(row, _)| LockRequest::to_write(*row));

@@ -31,7 +31,7 @@ netsplit_sim::choices! {
         RepeatableRead "repeatable read",
         /// A transaction reads the data that was committed when it began.
         Snapshot "snapshot",
-        /// Degree 3: as if transactions ran one after another.
+        /// Degree 3: transactions behave as if they ran one after another.
         Serializable "serialisable" => "serializable",
     }
 }

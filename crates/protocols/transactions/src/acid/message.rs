@@ -37,6 +37,7 @@ pub enum AbortReason {
     Deadlock,
     /// The transaction's changes would have broken the constraint.
     Constraint,
-    /// Since this transaction began, another has committed a change to a row that this one writes or locks.
+    /// Since this transaction began, another transaction has committed a change to a row that this one writes
+    /// or locks.
     FirstCommitter,
 }

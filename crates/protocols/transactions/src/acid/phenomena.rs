@@ -56,7 +56,7 @@ impl Phenomenon {
         }
     }
 
-    /// Returns the variants in which the phenomenon can occur. Some levels prevent only one of them.
+    /// Returns the variants of the phenomenon that can occur. Some levels prevent only one of these variants.
     pub const fn variants(self) -> &'static [Variant] {
         match self {
             Phenomenon::DirtyWrite => &[Variant::Named],
@@ -83,9 +83,9 @@ pub enum Variant {
 pub struct Occurrence {
     pub phenomenon: Phenomenon,
     pub variant: Variant,
-    /// T1 of the pattern, which read or wrote something that it should not have.
+    /// T1 in the pattern: the transaction that read or wrote something it should not have.
     pub tx: Tx,
-    /// T2 of the pattern.
+    /// T2 in the pattern.
     pub other: Tx,
     /// The row on which the phenomenon was observed.
     pub row: Row,
@@ -122,8 +122,8 @@ pub struct RowWrite {
     pub row: Row,
     /// The transaction whose version this write replaced.
     pub over: Option<Tx>,
-    /// The writer of the version that the transaction read before this write, and how it was read. `None` for
-    /// a blind write.
+    /// The writer of the version that the transaction read before this write, and how that version was read.
+    /// `None` for a blind write.
     read: Option<(Option<Tx>, ReadMethod)>,
     /// The number of times the transaction's cursor had moved before this write.
     cursor: u32,
@@ -195,17 +195,17 @@ impl PhenomenonDetector {
         found
     }
 
-    /// Returns whether `to` depends on `from`: it read or replaced a version that `from` wrote, or replaced a
-    /// version that `from` read.
+    /// Returns whether `to` depends on `from`, that is, whether `to` read or replaced a version that `from`
+    /// wrote, or replaced a version that `from` read.
     fn precedes(&self, from: &WatchedTransaction, to: &WatchedTransaction) -> bool {
         to.reads.iter().any(|read| read.by == Some(from.tx))
             || from.writes.iter().any(|change| self.is_later(change.row, Some(from.tx), to.tx))
             || from.reads.iter().any(|read| self.is_later(read.row, read.by, to.tx))
     }
 
-    /// Forgets the transactions that no future cycle can pass through. A new dependency can lead to a
-    /// committed transaction only from one that overlapped with it, but from there a cycle can follow old
-    /// dependencies to transactions that ended long ago.
+    /// Forgets the transactions that no future cycle can pass through. A new edge into a committed
+    /// transaction can come only from a transaction that overlapped with it. From there, however, a cycle can
+    /// follow old edges to transactions that ended long ago.
     fn prune(&mut self) {
         let oldest = self.known.iter().filter(|known| !known.committed).map(|known| known.life.0).min();
         let oldest = oldest.unwrap_or(self.events);
@@ -243,7 +243,8 @@ impl PhenomenonDetector {
             if self.known(other).is_some_and(|other| !other.committed) {
                 all.push(found(Phenomenon::DirtyRead, variant(how), other));
             }
-            // An atomic addition is meant to start from the current value, whatever the client has read before.
+            // An atomic addition is meant to start from the current value, regardless of what the client read
+            // earlier.
             let is_query = how != ReadMethod::Added;
             for before in known.reads.iter().filter(|before| is_query && before.by != Some(tx)) {
                 match (before.row == row, before.how) {
@@ -273,7 +274,8 @@ impl PhenomenonDetector {
         all
     }
 
-    /// Returns whether transaction `by` has committed a later version of the row than `read` saw.
+    /// Returns whether transaction `by` has committed a version of the row that is later than the one `read`
+    /// saw.
     fn has_replaced(&self, by: Tx, read: RowRead) -> bool {
         let wrote = |known: &WatchedTransaction| {
             known.committed && known.writes.iter().any(|change| change.row == read.row)
@@ -336,7 +338,7 @@ impl PhenomenonDetector {
         all
     }
 
-    /// Returns the reads of `one` that missed a version written by `other`.
+    /// Returns the reads by transaction `one` that missed a version written by `other`.
     fn missed<'a>(
         &self,
         one: &'a WatchedTransaction,

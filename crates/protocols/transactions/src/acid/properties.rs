@@ -33,7 +33,8 @@ netsplit_sim::properties! {
         "Once the database has committed a transaction, no crash can undo it.";
 }
 
-/// A graph with more transactions than this is rebuilt from those that can still be part of a cycle.
+/// Once the graph has more transactions than this, it is rebuilt from only the transactions that can still be
+/// part of a cycle.
 const GRAPH_MAX: usize = 16;
 
 #[derive(Clone, Default)]
@@ -167,8 +168,9 @@ impl Monitors {
         self.total = sum(&self.expected);
     }
 
-    /// Reports the committed writes that damaged rows have lost: every write after the row's current version.
-    /// A lost write violates Durable, and also Atomic if another write by the same transaction has survived.
+    /// Reports the committed writes that are missing from damaged rows, namely every write after the row's
+    /// current version. A lost write violates the Durable property. It also violates Atomic if another write
+    /// by the same transaction has survived.
     fn check_lost_writes(
         &self,
         damaged: &[Row],
@@ -178,8 +180,8 @@ impl Monitors {
     ) {
         let mut is_reached = [false; Row::COUNT];
         let (mut kept, mut lost) = (Vec::new(), Vec::new());
-        // Scan back to the previous recovery, which ended with a checkpoint, so older writes are safe. The
-        // newest event might be the current recovery, so don't stop there.
+        // Scan back only as far as the previous recovery. That recovery ended with a checkpoint, so older
+        // writes are safe. The newest event might be the current recovery, so don't stop there.
         let since_checkpoint = history.iter().rev().enumerate();
         let since_checkpoint =
             since_checkpoint.take_while(|(age, event)| *age == 0 || event.action != Action::Recovered);
@@ -207,8 +209,8 @@ impl Monitors {
         self.committed.iter().rev().any(|committed| *committed == tx)
     }
 
-    /// Checks Isolated: adds the transaction's incoming and outgoing dependencies to the graph, and looks for
-    /// a new cycle.
+    /// Checks the Isolated property: adds the transaction's incoming and outgoing dependencies to the graph,
+    /// and looks for a new cycle.
     fn isolated(&mut self, tx: Tx, config: &Config, report: &mut PropertyReport) {
         let Some(known) = self.detector.known(tx) else { return };
         let level = config.isolation;
@@ -290,7 +292,8 @@ impl Monitors {
             }
         }
         for read in from.reads.iter().filter(|read| read.by != Some(from.tx) && read.by != Some(to.tx)) {
-            // Repeatable read guarantees nothing about missing rows: it is defined by item dependencies.
+            // Repeatable read is defined in terms of item dependencies, so it guarantees nothing about
+            // missing rows.
             let counts = read.how != ReadMethod::Missed || level != Level::RepeatableRead;
             if counts && wrote(to, read.row) && detector.is_later(read.row, read.by, to.tx) {
                 edges.push(edge(from.tx, to.tx, Dependency::ReadWrite, read.row));
@@ -344,7 +347,7 @@ fn narrate_phenomenon(found: &Occurrence, level: Level, report: &mut PropertyRep
     }
 }
 
-/// Checks Consistent: the committed data must satisfy the constraint.
+/// Checks the Consistent property: the committed data must satisfy the constraint.
 fn consistent(
     expected: &[(Option<Tx>, Option<Datum>)],
     no_doctor: StoryLine,
@@ -363,8 +366,8 @@ fn consistent(
     report.add_violation(CONSISTENT, &[DATABASE], line);
 }
 
-/// Checks Total Money: the balances must add up to the initial total plus the changes that committed
-/// transactions intended.
+/// Checks the Total Money property: the balances must add up to the initial total plus the changes that
+/// committed transactions intended to make.
 fn money(expected: &[(Option<Tx>, Option<Datum>)], total: i64, config: &Config, report: &mut PropertyReport) {
     let there = sum(expected);
     if config.keeps == Dataset::Accounts && there != total {

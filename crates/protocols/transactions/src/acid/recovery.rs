@@ -48,7 +48,7 @@ impl Database {
     }
 
     /// The redo pass, or *repeating history*: reapplies every logged change that is missing from its page,
-    /// whether committed or not.
+    /// whether or not the change was committed.
     fn redo(&mut self, log: &[Record], first: usize, cx: &mut Context) {
         let mut rows = Vec::new();
         for (lsn, record) in (1..).zip(log).skip(first) {

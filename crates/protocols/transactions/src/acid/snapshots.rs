@@ -47,8 +47,9 @@ impl Database {
         open.writes.push((row, value));
     }
 
-    /// Checks the first-committer-wins rule: a transaction must not commit a change to a row if another has
-    /// done so since it began. On a conflict, returns the row and the other transaction.
+    /// Checks the first-committer-wins rule: a transaction must not commit a change to a row if, since it
+    /// began, another transaction has committed a change to the same row. On a conflict, returns the row and
+    /// the other transaction.
     pub(super) fn first_committer(&self, tx: Tx) -> Option<(Row, Option<Tx>)> {
         let open = self.open.iter().find(|open| open.tx == tx)?;
         let (row, _) = open.writes.iter().find(|(row, _)| self.changed_since_snapshot(tx, *row))?;
@@ -56,7 +57,7 @@ impl Database {
     }
 
     /// Returns whether a newer version of `row` has been committed since the transaction's snapshot. Always
-    /// `false` with locking, where commits aren't counted.
+    /// `false` under lock-based isolation, which doesn't count commits.
     pub(super) fn changed_since_snapshot(&self, tx: Tx, row: Row) -> bool {
         self.open.iter().any(|open| open.tx == tx && self.rows[row.index()].committed > open.start)
     }
@@ -79,8 +80,8 @@ impl Database {
     pub(super) fn discard_old_versions(&mut self) {
         let oldest = self.open.iter().map(|open| open.start).min().unwrap_or(self.commits);
         for stored in &mut self.rows {
-            // The oldest snapshot sees the last version committed up to `oldest`, so no transaction can see
-            // an earlier one.
+            // The oldest snapshot sees the last version committed at or before `oldest`, so no transaction
+            // can see an earlier version.
             let seen = stored.old.iter().rposition(|(committed, _)| *committed <= oldest).unwrap_or(0);
             stored.old.drain(..seen);
             if stored.committed <= oldest {

@@ -14,7 +14,7 @@ pub struct Row(u8);
 
 impl Row {
     pub const COUNT: usize = 4;
-    /// alice and bob exist from the start.
+    /// The rows alice and bob exist from the start.
     pub const ALICE: Row = Row(0);
     pub const BOB: Row = Row(1);
 
@@ -119,7 +119,7 @@ impl From<Tx> for Value {
 pub enum Statement {
     Begin,
     Read(Row),
-    /// Reads a row through a cursor, which stays on it until the next fetch.
+    /// Reads a row through a cursor. The cursor stays on that row until the next fetch.
     Fetch(Row),
     /// Adds up all rows.
     Sum,

@@ -11,7 +11,8 @@ use netsplit_text::msg;
 use serde::Serialize;
 use std::collections::VecDeque;
 
-/// The time between the clients' first transactions, µs: short enough for them to overlap.
+/// The time between the clients' first transactions, in µs. It is short enough for the transactions to
+/// overlap.
 const STAGGER: Micros = 15 * MS;
 /// The client whose first transaction is a transfer.
 const FIRST_CLIENT: NodeId = NodeId(1);
@@ -139,8 +140,9 @@ impl Terminal {
     }
 }
 
-/// Generates a random transaction, which usually transfers money between accounts, or counts the doctors on
-/// call and updates one. A run begins with one transfer, during which the other clients add up the balances.
+/// Generates a random transaction. Most transactions either transfer money between accounts, or count the
+/// doctors on call and then update one doctor. A run begins with a single transfer, during which the other
+/// clients add up the balances.
 fn program(first: bool, cx: &mut Context) -> Vec<Statement> {
     let rows = [Row::ALICE, Row::BOB];
     let one = cx.random(0, 1) as usize;

@@ -9,7 +9,7 @@ use netsplit_kit::quorum::Tally;
 use netsplit_sim::{MS, NodeId, Outcome};
 use netsplit_text::msg;
 
-/// When the first random transfer begins, µs.
+/// The time at which the first random transfer begins, in µs.
 const FIRST_TRANSFER: u64 = 300 * MS;
 
 /// Records a client's request for a transfer.
@@ -30,7 +30,7 @@ pub fn answer(tx: Tx, decision: Decision, cx: &mut Context) {
     cx.end_operation(operation, outcome);
 }
 
-/// Schedules random transfers, the first one soon after the run has begun.
+/// Schedules random transfers. The first one starts soon after the run begins.
 pub fn start_workload(cx: &mut Context) {
     let (wait, _) = wake_schedule(cx.config.rate);
     let first = cx.me == NodeId(0) && cx.disk.begun == 0 && cx.config.rate > 0;
@@ -38,8 +38,8 @@ pub fn start_workload(cx: &mut Context) {
 }
 
 impl Coordinator {
-    /// Answers the clients whose transfers were left unanswered by a crash. A transfer with no log record
-    /// counts as aborted: its start record can be missing only under presumed abort.
+    /// Replies to the clients whose transfers were left unanswered by a crash. A transfer with no log record
+    /// counts as aborted, since a start record can go missing only under presumed abort.
     pub(super) fn answer_again(&mut self, cx: &mut Context) {
         for (tx, _) in cx.disk.asked.clone() {
             if self.transaction(tx).is_none() {

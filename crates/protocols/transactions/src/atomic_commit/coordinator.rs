@@ -31,8 +31,8 @@ pub enum Phase {
         /// Participants that have voted Yes.
         yes: Tally,
     },
-    /// Three-phase commit: all participants have voted Yes, and PRE-COMMIT tells them so before any process
-    /// commits.
+    /// Three-phase commit: all participants have voted Yes, and the coordinator announces this with
+    /// PRE-COMMIT before any process commits.
     PreCommitting {
         /// The participants that have acknowledged the PRE-COMMIT.
         acks: Tally,
@@ -45,7 +45,7 @@ pub enum Phase {
         /// The number of times the coordinator has asked.
         rounds: u32,
     },
-    /// Presumed abort: committed, but not yet acknowledged by all participants.
+    /// Presumed abort: the transaction has committed, but not all participants have acknowledged it yet.
     Committed {
         /// The participants that have acknowledged the COMMIT.
         acks: Tally,
@@ -74,7 +74,7 @@ impl Coordinator {
                 self.take_over(tx, transfer, cx);
                 continue;
             }
-            // With two phases, the coordinator doesn't need to ask and decides immediately.
+            // In two-phase commit, the coordinator doesn't need to ask the banks, so it decides immediately.
             let phase = Phase::Asking { recovering: Tally::default(), rounds: 0 };
             self.active.push(ActiveTransaction { tx, transfer, phase });
             if cx.config.is_three_phase() {

@@ -1,7 +1,7 @@
 //! The distributed transaction log, or DT log (Bernstein et al. 1987, 7.4), and the database.
 //!
-//! See `two_phase` for which process writes each record, and whether it does so before or after sending a
-//! message.
+//! The `two_phase` module shows which process writes each record, and whether it does so before or after
+//! sending a message.
 
 use super::paxos_commit_acceptor::Acceptor;
 use super::transaction::{Decision, Transfer, Tx};
@@ -37,7 +37,7 @@ pub struct Prepared {
     pub transfer: Transfer,
     /// The balance if the transaction commits (the after-image), in euros.
     pub after: i64,
-    /// When the account was locked, by the participant's clock, µs.
+    /// When the account was locked, in µs on the participant's clock.
     pub locked: Micros,
 }
 
@@ -53,7 +53,8 @@ pub struct Disk {
     pub(super) acceptors: SharedMap<Tx, Acceptor>,
     /// A bank's balance, in euros.
     pub balance: i64,
-    /// How many transactions a coordinator has begun, so that no number is used twice.
+    /// The number of transactions that a coordinator has begun. Kept on disk so that no transaction number is
+    /// reused.
     pub begun: u32,
     /// The transfers whose clients are still waiting for this coordinator's reply, with their operation
     /// numbers in the history. Kept here because clients survive the coordinator's crash and ask again.

@@ -1,5 +1,5 @@
-//! The protocol's messages, named as in Bernstein et al. 1987, chapter 7, and the extra messages of its
-//! variants.
+//! The protocol's messages, named as in Bernstein et al. 1987, chapter 7, and the extra messages that the
+//! protocol's variants use.
 
 use super::paxos_commit_acceptor::{Acceptor, Proposal};
 use super::transaction::{Decision, Transfer, Tx};

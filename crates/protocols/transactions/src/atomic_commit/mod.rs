@@ -86,9 +86,9 @@ pub enum Timer {
     Decision(Tx),
     /// A new coordinator stops waiting for states.
     States(Tx),
-    /// Sends the next message in the outbox.
+    /// Time to send the next message in the outbox.
     Send,
-    /// Starts a random transfer.
+    /// Time to start a random transfer.
     Workload,
 }
 

@@ -24,13 +24,13 @@ impl Outbox {
     }
 
     /// Returns an upper bound on the time until the last queued message is sent. A timeout that treats
-    /// silence as a crash must include this time, or it could give up on a process that hasn't been asked
-    /// yet.
+    /// silence as a crash must include this time. Otherwise, the sender could give up on a process that it
+    /// hasn't asked yet.
     pub(super) fn time_to_drain(&self, cx: &Context) -> Micros {
         self.backlog() * cx.config.send_gap
     }
 
-    /// Sends the same message to several processes, with a `send_gap` between them.
+    /// Sends the same message to several processes, waiting `send_gap` between sends.
     pub fn send_all(&mut self, to: Tally, tx: Tx, body: Body, cx: &mut Context) {
         let idle = self.waiting.is_empty();
         self.waiting.extend(to.iter().map(|node| (node, Message { tx, body })));

@@ -48,7 +48,7 @@ impl Coordinator {
         }
     }
 
-    /// Handles an in-doubt bank's request that this coordinator become the leader.
+    /// Handles a request from an in-doubt bank for this coordinator to become the leader.
     pub(super) fn on_take_over(&mut self, from: NodeId, tx: Tx, transfer: Transfer, cx: &mut Context) {
         if let Some(decision) = cx.disk.decision(tx) {
             send(from, tx, Body::Decision(decision), cx);
@@ -75,8 +75,8 @@ impl Coordinator {
         self.ask_acceptors(tx, cx);
     }
 
-    /// Sends the request of the current phase to the acceptors that haven't replied. The timeout is random,
-    /// so that two leaders don't keep interrupting each other.
+    /// Sends the current phase's request to the acceptors that haven't replied. The timeout is random, so
+    /// that two leaders don't keep interrupting each other.
     fn ask_acceptors(&mut self, tx: Tx, cx: &mut Context) {
         let Some((_, &mut ballot)) = self.ballot(tx) else { return };
         let body =
@@ -147,8 +147,8 @@ impl Coordinator {
         }
     }
 
-    /// Retries after a timeout. A new ballot is needed after ballot 0, or if another leader has started a
-    /// higher ballot.
+    /// Retries after a timeout. A new ballot is needed if the current one is ballot 0, or if another leader
+    /// has started a higher ballot.
     pub(super) fn on_ballot_timeout(&mut self, tx: Tx, cx: &mut Context) {
         let Some((_, ballot)) = self.ballot(tx) else { return };
         ballot.rounds += 1;

@@ -78,8 +78,8 @@ impl Coordinator {
         self.deliver(from, tx, Body::Phase2b(proposal.ballot), cx);
     }
 
-    /// Sends a message, or handles it directly if it is addressed to this node, as between a leader and its
-    /// own acceptor.
+    /// Sends a message, or handles it directly if it is addressed to this node, as happens when a leader
+    /// contacts its own acceptor.
     pub(super) fn deliver(&mut self, to: NodeId, tx: Tx, body: Body, cx: &mut Context) {
         if to == cx.me {
             self.on_message(to, Message { tx, body }, cx);

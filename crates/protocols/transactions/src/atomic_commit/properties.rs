@@ -1,5 +1,5 @@
-//! The properties of the atomic commitment problem, checked after every event, and their consequence that no
-//! money is lost.
+//! Checks the properties of the atomic commitment problem after every event. Also checks that no money is
+//! lost, which follows from those properties.
 //!
 //! The numbering follows Babaoglu and Toueg (*Understanding Non-Blocking Atomic Commitment*, 1993). Bernstein
 //! et al. (1987, 7.3) number the same conditions differently:
@@ -26,12 +26,12 @@ use std::collections::BTreeMap;
 /// How long a process may stay undecided after the last fault, in µs.
 const DECIDED_WITHIN: u64 = 5_000_000;
 
-/// The longest timeout that is compatible with the deadline, in µs. A few longer timeouts in a row would
-/// exceed it.
+/// The longest timeout that is compatible with the deadline, in µs. With anything longer, a few consecutive
+/// timeouts would exceed the deadline.
 const SLOW_TIMEOUT: Micros = DECIDED_WITHIN / 4;
 
-/// The shortest wait that counts as blocking, in µs. Before then a reply might still be in flight, however
-/// often the bank has asked.
+/// The shortest wait that counts as blocking, in µs. During a shorter wait, a reply might still be in flight,
+/// no matter how often the bank has asked.
 const BLOCKED_AFTER: Micros = 1_000_000;
 
 netsplit_sim::properties! {
@@ -78,7 +78,7 @@ impl Properties for Commit {
 
     const PROPERTIES: &'static [PropertyDescription] = PROPERTIES;
 
-    /// Checks the node's new log records, its balance, and how long it has been waiting.
+    /// Checks the node's new log records, its balance and its waiting times.
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
         let (node, place) = (seen.node, seen.node.index());
         let slot = &seen.nodes[place];
@@ -134,8 +134,8 @@ impl Properties for Commit {
             && (!replaces || config.decision_timeout >= 2 * round_trip)
     }
 
-    /// Slow timeouts excuse a wait of any length, but Termination isn't reported as fulfilled until the wait
-    /// ends.
+    /// With slow timeouts, a wait of any length is allowed, but Termination isn't reported as fulfilled until
+    /// the wait ends.
     fn is_liveness_fulfilled(_: usize, slots: &[NodeState<Self>], config: &Config) -> bool {
         config.longest_timeout() <= SLOW_TIMEOUT || slots.iter().all(|slot| undecided(slot).is_empty())
     }
@@ -185,8 +185,8 @@ impl Monitors {
             Event::Start(transfer) => known.transfer = Some(transfer),
             Event::Yes(_) => known.yes.add(node),
             Event::Decided(decision) => {
-                // A process that loses a commit in a crash applies it again on relearning it, so count only
-                // the first.
+                // A process that loses a commit in a crash applies it again when it relearns the decision, so
+                // count only the first application.
                 let first = decision == Decision::Commit && !known.commit.contains(node);
                 if let (Some(transfer), true) = (known.transfer, first) {
                     self.transferred[node.index()] += transfer.change(node);
@@ -235,7 +235,7 @@ impl Decisions {
         }
     }
 
-    /// Returns the opposite decision and the processes that have ever made it.
+    /// Returns the opposite decision and the processes that have made that decision at some point.
     fn opposite(&self, decision: Decision) -> (Decision, Tally) {
         match decision {
             Decision::Commit => (Decision::Abort, self.abort),
@@ -253,7 +253,7 @@ fn agreement(known: &Decisions, node: NodeId, tx: Tx, decision: Decision, report
     }
 }
 
-/// AC2: reports a violation if a process commits although some participant has not voted Yes.
+/// AC2: reports a violation if a process commits even though some participant has not voted Yes.
 fn commit_needs_all_yes(
     known: &Decisions,
     node: NodeId,

@@ -21,7 +21,8 @@ impl Transfer {
         majority(self.participants().count())
     }
 
-    /// The smallest number of banks that overlaps every commit quorum.
+    /// Returns the size of an abort quorum: the smallest size that guarantees an overlap with every commit
+    /// quorum.
     fn abort_quorum(&self) -> u64 {
         self.participants().count() + 1 - self.commit_quorum()
     }
@@ -39,8 +40,8 @@ impl Coordinator {
 }
 
 impl Participation {
-    /// Moves an uncertain bank into the commit or the abort quorum. The choice is logged, so that the bank
-    /// can't join the other quorum after a crash.
+    /// Moves an uncertain bank into either the commit quorum or the abort quorum. The choice is logged, so
+    /// that the bank can't join the other quorum after a crash.
     pub(super) fn join_quorum(&mut self, decision: Decision, cx: &mut Context) {
         if self.stage == Stage::Uncertain {
             self.stage = Stage::ready_for(decision);
@@ -60,7 +61,7 @@ impl Participant {
         self.on_state_req(from, tx, cx);
     }
 
-    /// Records at the new coordinator that a bank is uncertain, committable or abortable.
+    /// Handles a bank's report to the new coordinator that it is uncertain, committable or abortable.
     pub(super) fn on_quorum_state(&mut self, from: NodeId, tx: Tx, state: State, cx: &mut Context) {
         let Some(part) = self.part(tx) else { return };
         let others = part.transfer.participants().without(cx.me);
@@ -85,7 +86,7 @@ impl Participant {
         self.decide_by_quorum(tx, cx);
         let Some(part) = self.part(tx) else { return };
         let Some(leading) = &mut part.leading else { return };
-        // An uncertain bank can change its state, so its reply only counts once.
+        // An uncertain bank can still change its state, so its reply is used only once.
         let mut uncertain = std::mem::take(&mut leading.uncertain);
         if part.stage == Stage::Uncertain {
             uncertain.add(cx.me);

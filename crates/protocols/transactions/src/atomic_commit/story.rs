@@ -77,7 +77,7 @@ pub fn decided(decision: Decision) -> &'static ArityCheckedTemplate<2> {
     }
 }
 
-/// `commit` or `abort` as a verb, in the reader's language.
+/// Converts a decision to the verb `commit` or `abort`, in the reader's language.
 impl From<Decision> for Value {
     fn from(decision: Decision) -> Self {
         Value::from(match decision {

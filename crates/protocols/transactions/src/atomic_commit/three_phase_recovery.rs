@@ -14,7 +14,8 @@ use netsplit_kit::quorum::Tally;
 use netsplit_sim::{NodeId, narrate};
 
 impl Coordinator {
-    /// Recovers a transaction that has a start-3PC record but no decision, by asking the participants.
+    /// Recovers a transaction by asking the participants for the decision. Used when the log has a start-3PC
+    /// record but no decision.
     pub(super) fn recover_in_doubt(&mut self, tx: Tx, cx: &mut Context) {
         narrate!(cx, story::COORDINATOR_ASKS, tx);
         self.ask_participants(tx, cx);

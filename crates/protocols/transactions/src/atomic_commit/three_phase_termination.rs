@@ -120,7 +120,8 @@ impl Participant {
         send(from, tx, Body::State(state), cx);
     }
 
-    /// The new coordinator collects the states. Aborted or Committed settles the outcome immediately.
+    /// Handles a participant's state report at the new coordinator. A report of `Aborted` or `Committed`
+    /// settles the outcome immediately.
     pub(super) fn on_state(&mut self, from: NodeId, tx: Tx, state: State, cx: &mut Context) {
         let Some(part) = self.part(tx) else { return };
         let others = part.transfer.participants().without(cx.me);
@@ -181,8 +182,8 @@ impl Participant {
     }
 
     /// TR4: some participant is committable, so no vote was No and the transaction can commit. The new
-    /// coordinator first makes the uncertain participants committable, so that its successor won't apply TR3
-    /// if it crashes.
+    /// coordinator first makes the uncertain participants committable, so that even if it crashes, its
+    /// successor won't apply TR3.
     fn tr4(&mut self, tx: Tx, cx: &mut Context) {
         let Some(part) = self.part(tx) else { return };
         let Some(leading) = &mut part.leading else { return };

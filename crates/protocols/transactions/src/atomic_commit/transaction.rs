@@ -13,7 +13,7 @@ pub struct Tx {
     pub number: u32,
 }
 
-/// The letters that prefix the transaction names of the first, second and third coordinator.
+/// The letters that prefix the transaction names of the first, second and third coordinators.
 const LETTERS: [char; 3] = ['T', 'U', 'V'];
 
 impl Tx {
@@ -47,7 +47,7 @@ pub struct Transfer {
 
 impl Transfer {
     /// Formats the transfer, as in `p1 → p2 p3, €30`. The number of coordinators is needed because the banks'
-    /// node ids come after theirs.
+    /// node ids come after the coordinators' ids.
     pub fn text(&self, coordinators: u64) -> String {
         let name = |bank: NodeId| format!("p{}", u64::from(bank.0) + 1 - coordinators);
         let to: Vec<String> = self.to.iter().map(name).collect();

@@ -137,8 +137,8 @@ impl Coordinator {
     }
 
     /// Logs the decision and then sends it to every participant except those in `know`, which have voted No
-    /// and already aborted. Participants whose votes are missing are included, because they might have voted
-    /// Yes.
+    /// and already aborted. Participants whose votes are missing also receive the decision, because they
+    /// might have voted Yes.
     pub(super) fn decide(&mut self, tx: Tx, decision: Decision, know: Tally, cx: &mut Context) {
         let Some(run) = self.transaction(tx) else { return };
         let others = run.transfer.participants().except(know);

@@ -54,8 +54,8 @@ impl Participant {
             return send_decision(from, tx, decision, cx);
         }
         match self.part(tx) {
-            // This participant is also in doubt, so it can't help. In three-phase commit, it reports if it is
-            // recovering from a crash.
+            // This participant is also in doubt, so it can't help. In three-phase commit, a participant that
+            // is recovering from a crash says so.
             Some(part) if part.stage != Stage::Waiting => {
                 if cx.config.is_three_phase() && !part.operational {
                     send(from, tx, Body::State(State::Recovering), cx);
@@ -68,7 +68,8 @@ impl Participant {
         }
     }
 
-    /// Aborts a transaction that this participant has not voted on, which no process can have committed.
+    /// Aborts a transaction that this participant has not voted on. No process can have committed such a
+    /// transaction.
     pub(super) fn abort_unvoted(&mut self, tx: Tx, cx: &mut Context) {
         narrate!(cx, story::NOT_VOTED, tx);
         if self.part(tx).is_some() {

@@ -1,4 +1,5 @@
-//! The services' accounts of money and lamps, and the changes that each step makes to them.
+//! The accounts in which the services track money and lamps, and the changes that each step makes to those
+//! accounts.
 
 use super::work::{Purpose, Saga, Step};
 use netsplit_sim::{NodeId, SortedMap};

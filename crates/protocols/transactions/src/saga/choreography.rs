@@ -1,5 +1,5 @@
-//! Choreography: a saga without a coordinator. Each service notifies the next service when it has executed
-//! its step, or the previous service if it can't.
+//! Choreography: a saga without a coordinator. Each service notifies the next service after executing its
+//! step, or notifies the previous service if it can't execute the step.
 
 use super::disk::Event;
 use super::message::Signal;
@@ -26,7 +26,7 @@ impl Service {
             }
         } else if !seen {
             if !self.compensate(saga, cx) {
-                // Without an acknowledgement the sender repeats its message, which retries the compensation.
+                // Without an acknowledgement, the sender repeats its message, so the compensation is retried.
                 return;
             }
             send_until_answered(saga.before(self.step), saga, Signal::Undone, cx);

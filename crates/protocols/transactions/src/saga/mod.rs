@@ -71,10 +71,10 @@ pub enum Kind {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
-    /// Resends the unanswered message about the given saga to the given node.
+    /// Time to resend the unanswered message about the given saga to the given node.
     Resend(u32, NodeId),
     Answer,
-    /// Places a random order.
+    /// Time to place a random order.
     Workload,
 }
 
@@ -88,7 +88,7 @@ pub enum Command {
 
 pub type Context<'a> = netsplit_sim::Context<'a, Shop>;
 
-/// The order service's node id. The services for the steps come next, followed by the customers.
+/// The order service's node id. The services that execute the steps come next, followed by the customers.
 pub const ORDER_SERVICE: NodeId = NodeId(0);
 
 const FIRST_CUSTOMER: NodeId = NodeId(Step::ALL.len() as u16 + 1);

@@ -48,8 +48,8 @@ pub fn on_answer(from: NodeId, saga: Saga, signal: Signal, cx: &mut Context) {
     continue_saga(saga, cx);
 }
 
-/// Returns whether the saga can be aborted even though no service has refused. That isn't safe if a restocked
-/// lamp might already have been sold, or if a parcel might have been shipped irreversibly.
+/// Returns whether the saga can be aborted even though no service has refused. Aborting isn't safe if a
+/// restocked lamp might already have been sold, or if a parcel might have been shipped irreversibly.
 pub fn is_undoable(saga: Saga, cx: &Context) -> bool {
     saga.purpose != Purpose::Restock && !pivot::is_requested(saga, cx)
 }

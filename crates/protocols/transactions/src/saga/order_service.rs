@@ -57,7 +57,7 @@ pub fn restock(cx: &mut Context) {
 fn earned(cx: &Context) -> i64 {
     let sagas = cx.disk.sagas.iter().map(|(_, history)| history.saga);
     let worth = |saga: Saga| match saga.purpose {
-        // A refund by the supplier doesn't count until it has arrived.
+        // A refund from the supplier doesn't count until it has arrived.
         Purpose::Restock => -i64::from(!(cx.disk.is_over(saga) && cx.disk.is_aborted(saga))),
         Purpose::Buy { .. } => i64::from(cx.disk.is_over(saga) && !cx.disk.is_aborted(saga)),
     };

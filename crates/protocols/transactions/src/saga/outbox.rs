@@ -1,6 +1,6 @@
 //! A *transactional outbox*. Messages are written to disk together with the work that they report, so a crash
-//! can't lose one without the other. Each message is resent until a reply arrives, which means that a service
-//! can receive any message more than once.
+//! loses either both or neither. Each message is resent until a reply arrives, which means that a service can
+//! receive any message more than once.
 
 use super::message::{Message, Signal};
 use super::work::{Saga, Step};
@@ -52,8 +52,8 @@ pub fn resend(number: u32, to: NodeId, cx: &mut Context) {
     cx.set_timer(Timer::Resend(number, to), cx.config.retry);
 }
 
-/// Removes the message that a reply answers from the outbox. Returns `false` for a late reply, which matches
-/// no pending message.
+/// Matches a reply to its pending message, and removes that message from the outbox. Returns `false` for a
+/// late reply, which matches no pending message.
 pub fn take_answered(from: NodeId, saga: Saga, asked: impl Fn(Signal) -> bool, cx: &mut Context) -> bool {
     let awaited = |entry: &OutboxEntry| entry.matches(saga.number, from) && asked(entry.signal);
     let Some(place) = cx.disk.outbox.iter().position(awaited) else { return false };

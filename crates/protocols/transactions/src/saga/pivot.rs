@@ -12,8 +12,8 @@ pub fn is_irreversible(step: Step, config: &Config) -> bool {
     step == Step::Shipping && config.irreversible && config.way != Coordination::TwoPhaseCommit
 }
 
-/// Returns whether the order service has requested the pivot. Until the reply arrives the parcel might
-/// already have left, so the order service must not abort the saga on its own.
+/// Returns whether the order service has requested the pivot. While the reply is outstanding, the parcel
+/// might already have left, so the order service must not abort the saga on its own.
 pub fn is_requested(saga: Saga, cx: &Context) -> bool {
     cx.disk.steps_in_effect(saga).into_iter().any(|step| is_irreversible(step, cx.config))
 }

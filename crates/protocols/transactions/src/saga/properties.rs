@@ -1,5 +1,5 @@
-//! The guarantees of a saga, checked against the logs of all services. Eventually a saga has either executed
-//! all of its steps or undone its executed steps in reverse order.
+//! The guarantees of a saga, checked against the logs of all services. Every saga must eventually either
+//! execute all of its steps or undo the executed ones in reverse order.
 
 use super::disk::{Event, Record};
 use super::parameters::Coordination;
@@ -10,7 +10,7 @@ use netsplit_sim::{
     PropertyReport, SharedMap,
 };
 
-/// How soon after the last fault every saga must finish, in µs.
+/// The deadline for every saga to finish after the last fault, in µs.
 const OVER_WITHIN: Micros = 5_000_000;
 /// How long a message may go unanswered in the absence of faults, in µs. Some delay is normal, because sagas
 /// wait for each other under two-phase commit.
@@ -71,7 +71,7 @@ impl Properties for Shop {
         property != IN_REVERSE || config.way != Coordination::TwoPhaseCommit
     }
 
-    /// With random message loss, even a correct saga can need any number of attempts.
+    /// With random message loss, even a correct saga might need any number of attempts.
     fn do_liveness_assumptions_hold(_: &[NodeState<Self>], _: &Config, network: &NetworkConfig) -> bool {
         network.loss == 0
     }

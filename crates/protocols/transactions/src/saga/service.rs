@@ -82,8 +82,8 @@ impl Service {
         done
     }
 
-    /// Undoes the service's step (the paper's C). If the step hasn't been requested yet, the service must
-    /// refuse the request when it arrives. Returns whether the step is now undone.
+    /// Undoes the service's step (the paper's C). If the request to execute the step hasn't arrived yet, the
+    /// service must refuse that request when it does arrive. Returns whether the step is now undone.
     pub(super) fn compensate(&mut self, saga: Saga, cx: &mut Context) -> bool {
         match cx.disk.latest(saga) {
             Some(Event::Done(_) | Event::Stuck(_)) => {}

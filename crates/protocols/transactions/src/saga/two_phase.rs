@@ -1,6 +1,7 @@
-//! The same work as a single transaction, using two-phase commit (Gray 1978). Every service executes its step
-//! and keeps its books locked until it learns the decision. No order sees another order's intermediate state,
-//! but orders have to wait for each other. The `atomic_commit` lab covers the protocol in detail.
+//! Performs the saga's work in a single transaction, using two-phase commit (Gray 1978). Every service
+//! executes its step and keeps its books locked until it learns the decision. No order sees another order's
+//! intermediate state, but orders have to wait for each other. The `atomic_commit` lab covers the protocol in
+//! detail.
 
 use super::disk::{Event, Lock};
 use super::message::Signal;
@@ -82,7 +83,7 @@ impl Service {
         if let Some(lock) = cx.disk.lock.filter(|lock| lock.saga == saga) {
             cx.disk.lock = None;
             narrate!(cx, story::UNLOCKS, saga, Value::Time(cx.now.saturating_sub(lock.since)));
-            // A refused step doesn't lock the books again.
+            // A refused step leaves the books unlocked, so keep going until a waiting saga takes the lock.
             while cx.disk.lock.is_none() && !self.waiting.is_empty() {
                 let next = self.waiting.remove(0);
                 self.vote(next, cx);

@@ -47,7 +47,7 @@ pub struct Saga {
     /// The saga's sequence number, starting at 1.
     pub number: u32,
     pub purpose: Purpose,
-    /// Whether shipping comes before payment. A saga keeps the order of steps with which it began.
+    /// Whether shipping comes before payment. The order of a saga's steps is fixed when the saga begins.
     pub ships_early: bool,
 }
 
@@ -66,12 +66,12 @@ impl Saga {
         self.steps().iter().copied().skip_while(move |other| *other != step).skip(1)
     }
 
-    /// Returns the service of the next step, or the order service if `step` is the last.
+    /// Returns the service that executes the next step, or the order service if `step` is the last.
     pub fn after(self, step: Step) -> NodeId {
         self.later_steps(step).next().map_or(ORDER_SERVICE, Step::service)
     }
 
-    /// Returns the service of the previous step, or the order service if `step` is the first.
+    /// Returns the service that executes the previous step, or the order service if `step` is the first.
     pub fn before(self, step: Step) -> NodeId {
         self.steps()
             .iter()

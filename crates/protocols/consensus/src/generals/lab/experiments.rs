@@ -11,8 +11,8 @@ use netsplit_text::{msg, t};
 pub static EXPERIMENTS: &[Experiment] = &[experiment::<Messages>()];
 
 netsplit_sim::config! {
-    /// The experiment's parameters. Each trial uses the fewest generals that tolerate `traitors` traitors,
-    /// but at least three.
+    /// The experiment's parameters. Each trial uses the smallest number of generals that can tolerate
+    /// `traitors` traitors, but never fewer than three.
     pub struct Messages {
         traitors: u64 = 1, 0..=2, Unit::Count, live, "Tolerated traitors (m)",
             "OM(m) needs 3m + 1 generals.";

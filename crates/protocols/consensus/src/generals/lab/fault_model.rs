@@ -3,8 +3,8 @@
 use netsplit_kit::lab::{FaultModel, Faults};
 use netsplit_sim::{MS, Sim};
 
-/// The generals tolerate m traitors if they number more than 3m or sign their messages. Every message must
-/// arrive in time (A1, A3).
+/// The generals tolerate m traitors if there are more than 3m generals or if messages are signed. Every
+/// message must arrive in time (A1, A3).
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["commander", "lieutenant"],
     tolerated,
@@ -19,7 +19,7 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
 fn tolerated(world: &dyn Sim) -> Faults {
     let setting = |key| world.setting(key).unwrap_or_default();
     let enough = setting("signed") > 0 || setting("generals") > 3 * setting("traitors");
-    // A general who is a traitor from the start is one of the m.
+    // A general who is a traitor from the start counts as one of the m traitors.
     let further = (setting("traitors") as u16).saturating_sub(u16::from(setting("liar") > 0));
     let liars = if enough { further } else { 0 };
     Faults {

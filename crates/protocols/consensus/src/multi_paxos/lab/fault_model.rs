@@ -20,7 +20,7 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
     gap: 100 * MS,
 };
 
-/// Starts a reconfiguration, then partitions off the old members before they learn of it.
+/// Starts a reconfiguration, then cuts off the old members before they learn of it.
 fn halves(cast: &Participants, _: Faults) -> Vec<(Micros, Input)> {
     let servers = cast.with("server");
     let [first, old @ .., four, five] = &*servers else { return Vec::new() };

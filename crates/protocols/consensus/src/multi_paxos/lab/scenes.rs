@@ -16,7 +16,7 @@ pub(super) const C2: NodeId = NodeId(6);
 /// Settings that give every message a delay of exactly 20 ms.
 pub(super) const EVEN: [(&str, i64); 2] = [("delay_min", 20_000), ("delay_max", 20_000)];
 
-/// Timeouts so long that no server tries to become leader during a scene unless the script makes it.
+/// Timeouts so long that no server tries to become leader during a scene unless the script tells it to.
 pub(super) const PATIENT: [(&str, i64); 2] = [("timeout_min", 4_000_000), ("timeout_max", 8_000_000)];
 
 /// A setting that stops clients from sending requests on their own.
@@ -187,8 +187,8 @@ fn out_of_order_bug() -> Vec<(Micros, Input)> {
     [out_of_order(), late].concat()
 }
 
-/// n3 leads and proposes two commands that reach no other server. Then n2 leads and proposes one. Finally n1
-/// leads, and hears of n2's command first.
+/// n3 leads and proposes two commands that reach no other server. Then n2 leads and proposes one command.
+/// Finally n1 leads, and hears of n2's command before it hears of n3's.
 fn figure_1() -> Vec<(Micros, Input)> {
     let [c1, c2, c3] = [NodeId(3), NodeId(4), NodeId(5)];
     let alone: &[NodeId] = &[N3, c1, c2];

@@ -15,7 +15,7 @@ use netsplit_text::{msg, t};
 /// The number of log cells shown beside a node.
 const CELLS: u64 = 5;
 
-/// The largest cluster in which there is room to show each server's data as well as its slots.
+/// The largest cluster size at which there is room to show each server's data as well as its slots.
 const FEW: u64 = 3;
 
 /// The number of columns in the panel of slots.

@@ -1,4 +1,5 @@
-//! The panels that show the replicas' logs side by side and the votes that each replica has received.
+//! Two panels: one shows the replicas' logs side by side, and the other shows the votes that each replica has
+//! received.
 
 use super::view::cells;
 use crate::pbft::{Config, Pbft, Phase};
@@ -7,7 +8,7 @@ use netsplit_text::{msg, t};
 
 /// The number of columns in the log panel.
 const COLUMNS: u64 = 60;
-/// How many of the latest sequence numbers the table of votes shows.
+/// The number of recent sequence numbers shown in the table of votes.
 const NUMBERS: usize = 3;
 
 /// Builds the log panel, with one row per replica and one column per sequence number.

@@ -94,8 +94,8 @@ fn coins(stake: u64) -> Value {
     Value::Text(marked(format_decimal(stake.div_ceil(COIN / 100) as i64, 2)))
 }
 
-/// Builds the table of stakes. A stake depends on the chain, and a crashed or partitioned validator can have
-/// a different chain from the rest.
+/// Builds the table of stakes. Stakes depend on the chain, and a crashed or partitioned validator can have a
+/// different chain from the other validators.
 fn stakes(slots: &[NodeState<Validator>], config: &Config) -> Panel {
     let heads: Vec<&Block> = slots.iter().map(|slot| slot.disk.head_block()).collect();
     let row = |(place, own): (usize, &&Block)| {
@@ -114,7 +114,8 @@ fn stakes(slots: &[NodeState<Validator>], config: &Config) -> Panel {
     Panel::Table { title: msg!("Stakes"), head, rows: heads.iter().enumerate().map(row).collect() }
 }
 
-/// Warns if a block can arrive after its slot has ended, or a vote too late to avoid the inactivity leak.
+/// Warns if a block can arrive after its slot has ended, or if a vote can arrive too late to avoid the
+/// inactivity leak.
 pub fn warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
     let (delay, slot) = (FormattedMs(network.delay_max), FormattedMs(config.slot));
     let mut warnings = Vec::new();

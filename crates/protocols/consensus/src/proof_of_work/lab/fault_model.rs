@@ -6,7 +6,7 @@ use netsplit_kit::lab::{FaultModel, Faults, Participants, Prologue};
 use netsplit_kit::script::byzantine;
 use netsplit_sim::{ByzantineFault, CommandCall, Input, MS, Micros, RandomStream};
 
-/// The chain tolerates crashing miners and lost messages, but not partitions: a long partition produces two
+/// The chain tolerates miner crashes and lost messages, but not partitions: a long partition produces two
 /// chains.
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["miner"],

@@ -29,7 +29,7 @@ fn tree(slots: &[NodeState<Node>], monitors: &Monitors) -> (Panel, Option<Hash>)
             secret.extend(&miner.secret);
         }
     }
-    // Pick the longest valid public chain, breaking ties by the number of nodes that follow it.
+    // Pick the longest valid public chain, breaking ties by the number of nodes that follow each chain.
     let counts = |place: &usize| monitors.judged[*place] == Validity::VALID;
     let rank = |place: &usize| {
         let entry = blocks.entry(*place as u32);
@@ -75,7 +75,8 @@ fn revenue(revenue: &Revenue, config: &Config) -> Panel {
     Panel::Table { title: msg!("Revenue"), head, rows: (1..=config.miners).map(row).collect() }
 }
 
-/// Builds a table of the probability that the first miner can reverse a payment, by number of confirmations.
+/// Builds a table that shows, for each number of confirmations, the probability that the first miner can
+/// reverse a payment.
 fn odds(config: &Config) -> Panel {
     let q = config.first_share() as f64 / 10_000.0;
     let row = |z: u64| {

@@ -14,9 +14,9 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
         // be counted on its own.
         ("commit_own_term", &[("noop", 0)]),
         ("joint_consensus", &[("servers", 3), ("spares", 2)]),
-        // Once other servers had the new leader's no-op, the earlier leader couldn't be re-elected.
+        // The earlier leader couldn't be re-elected once other servers had received the new leader's no-op.
         ("change_in_own_term", &[("servers", 4), ("spares", 1), ("noop", 0), ("clients", 0)]),
-        // Clock drift must stretch a lease by more than the time for an election and a write.
+        // Clock drift must stretch a lease by more than the time that an election and a write take.
         (
             "lease_drift",
             &[
@@ -43,12 +43,13 @@ fn tolerated(world: &dyn Sim) -> Faults {
     if setting("reads") != ReadMode::Lease as u64 {
         return Faults::ALL;
     }
-    // With one clock slow and another fast by a fraction d, (1 + d) / (1 − d) must be at most 1 + bound.
+    // If one clock is slow and another is fast, each by a fraction d, then (1 + d) / (1 − d) must be at most
+    // 1 + bound.
     let bound = setting("drift_bound");
     Faults { offset: 0, drift: (1_000_000 * bound / (2 * HUNDRED_PERCENT + bound)) as u32, ..Faults::ALL }
 }
 
-/// Makes the server with the slowest clock the leader. Left alone, the others would time out first.
+/// Makes the server with the slowest clock the leader. Otherwise the other servers would time out first.
 fn slow_leader(cast: &Participants, faults: Faults) -> Vec<(Micros, Input)> {
     let servers = cast.with("server");
     let Some(first) = servers.first().copied() else { return Vec::new() };

@@ -213,8 +213,8 @@ fn n1_leads_term_4() -> Vec<(Micros, Input)> {
     vec![(0, kill(N5)), (0, cut(&[&[N4], &[N1, N2, N3]])), (100 * MS, election_timeout_input(N1))]
 }
 
-/// Crashes n1 and restarts n5, which starts an election in term 4, where n2 and n3 have already voted, and
-/// then another in term 5.
+/// Crashes n1 and restarts n5. n5 starts an election in term 4, in which n2 and n3 have already voted, and
+/// then starts another election in term 5.
 fn n5_stands(from: Micros) -> Vec<(Micros, Input)> {
     vec![
         (from, kill(N1)),

@@ -119,7 +119,8 @@ fn view_configuration(configuration: Configuration, out: &mut NodeView) {
     }
 }
 
-/// Summarises a log: the number of earlier entries, then the term and command of the last few.
+/// Summarises a log by giving the term and command of the last few entries, preceded by a count of the
+/// earlier entries.
 fn log_in_short(disk: &Disk) -> String {
     let (base, last) = (disk.log.last_discarded(), disk.log.last_index());
     if last == base {
@@ -223,7 +224,8 @@ fn view_reads(reads: &LeaderReadState, config: &Config, out: &mut NodeView) {
     }
 }
 
-/// Maps each other server to one field of the leader's `FollowerProgress` for it.
+/// Maps each of the other servers to one field of the `FollowerProgress` that the leader keeps for that
+/// server.
 fn by_server(server: &Server, leader: &LeaderState, what: fn(&FollowerProgress) -> u64) -> Value {
     let peers = leader.peers.iter().enumerate().map(|(i, peer)| (NodeId::from(i), peer));
     // On a leader, `leader_id` is the server's own ID.

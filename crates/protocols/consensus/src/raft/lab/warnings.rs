@@ -76,7 +76,7 @@ pub fn setting_warnings(config: &Config, network: &NetworkConfig) -> Vec<String>
     warnings
 }
 
-/// Warns about settings that delay the reads that bypass the log.
+/// Warns about settings that slow down reads that bypass the log.
 fn about_reads(config: &Config, network: &NetworkConfig) -> Vec<String> {
     let mut warnings = Vec::new();
     if config.reads.uses_rounds() && !config.noop {

@@ -14,7 +14,7 @@ use netsplit_text::{msg, t, tr};
 /// The number of history cells shown beside a node.
 const CELLS: u64 = 5;
 
-/// The largest cluster in which there is room to show each server's history beside its data.
+/// The largest cluster size at which there is room to show each server's history beside its data.
 const FEW: u64 = 3;
 
 /// The number of columns in the histories panel.

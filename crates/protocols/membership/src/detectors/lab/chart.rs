@@ -5,7 +5,7 @@ use crate::detectors::{Config, Member, Method};
 use netsplit_sim::{Curve, LineChart, Micros, NodeState, Panel, Tone};
 use netsplit_text::msg;
 
-/// The time between two points of the curve, µs.
+/// The time between consecutive points on the curve, in µs.
 const STEP: Micros = SPAN / 200;
 
 /// A horizontal line: its name, its colour and its height.

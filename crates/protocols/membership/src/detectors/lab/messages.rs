@@ -28,7 +28,7 @@ impl netsplit_sim::Message for Message {
             }
             Message::Ack { .. } => (Label::untranslated("ack"), MessageRole::Reply, Tone::Good),
         };
-        // The first round is slow enough to follow. After that, only indirect probes stand out.
+        // The first round plays slowly enough to follow. After that, only indirect probes stand out.
         let routine = match self {
             Message::Heartbeat { nth } => *nth > 1,
             Message::Ping { serial, behalf: None, .. } | Message::Ack { serial, behalf: None, .. } => {

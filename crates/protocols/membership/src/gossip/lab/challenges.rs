@@ -1,4 +1,4 @@
-//! Challenges, each with a minimal solution, and comparisons.
+//! Side-by-side comparisons, and challenges with their minimal solutions.
 
 use super::scenes::{N4, N8, RUMOUR, SHORT_RETENTION, SPLIT};
 use netsplit_kit::lab::{Aim, Challenge, Comparison};

@@ -1,4 +1,4 @@
-//! One-click scenarios: small, so that every contact can be followed.
+//! One-click scenarios. They are small, so that the user can follow every contact.
 //!
 //! The first three differ only in their mode: push, pull or push-pull.
 
@@ -211,7 +211,7 @@ fn split() -> Vec<(Micros, Input)> {
     ]
 }
 
-/// n4 deletes the item after it has reached every node.
+/// Once the item has reached every node, n4 deletes it.
 fn deletion() -> Vec<(Micros, Input)> {
     vec![(750 * MS, run_command(N4, "delete", &[]))]
 }

@@ -36,7 +36,7 @@ impl ProtocolView for Gossip {
             let word = msg!("update from node");
             Epoch { word, mark: "u", number: u64::from(update.origin.0) + 1 }
         };
-        // Most runs only have n1's update, so it needs no label.
+        // In most runs n1's update is the only one, so it needs no label.
         let epoch = node.disk.update().filter(|update| update.origin != FIRST && !is_deleted).map(by);
         Glyph { role, shape, tone, epoch }
     }

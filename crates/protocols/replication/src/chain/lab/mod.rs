@@ -1,4 +1,4 @@
-//! The chain replication lab: its texts, scenarios and views.
+//! The chain replication lab: its description, scenarios and views.
 
 mod challenges;
 mod commands;

@@ -163,7 +163,8 @@ pub static SCENES: &[Scene] = &[
         ],
         seed: 1,
         script: || {
-            // No server is named, so that in a comparison each lab's clients choose their own.
+            // The command doesn't name a server, so that the clients on each side of a comparison choose one
+            // for themselves.
             let read = |ms| (ms * MS, run_command(C2, "read", &[("key", "x")]));
             vec![(2 * MS, write("1")), (112 * MS, write("2")), read(115), read(130), read(145), read(210)]
         },

@@ -46,7 +46,7 @@ impl netsplit_sim::Message for Message {
     }
 }
 
-/// Describes an operation, naming an insertion's reference letter by its id.
+/// Describes an operation. For an insertion, the preceding letter is identified by its id.
 fn described(change: &Rc<Operation>) -> String {
     let update = &change.update;
     match update {

@@ -32,7 +32,7 @@ fn list(device: NodeId, command: &str, thing: &str) -> Input {
     run_command(device, command, &[("thing", thing)])
 }
 
-/// Moves the second line of `milk`, `eggs` to the top by cutting and pasting it.
+/// Cuts and pastes the line `eggs` to move it above the line `milk`.
 fn moves_up(device: NodeId, at: Micros) -> [(Micros, Input); 2] {
     [(at, deletes(device, 5, 5)), (at + 2 * MS, types(device, 0, "eggs\n"))]
 }
@@ -69,7 +69,7 @@ fn two_guests() -> Vec<(Micros, Input)> {
     vec![(30 * MS, add_guest(LAPTOP)), (35 * MS, add_guest(PHONE))]
 }
 
-/// Two of three seats are taken. The laptop and the phone each try to fill the third during a partition.
+/// Two of the three seats are taken. The laptop and the phone each try to fill the third during a partition.
 fn last_seat() -> Vec<(Micros, Input)> {
     vec![
         (5 * MS, add_guest(LAPTOP)),
@@ -102,7 +102,7 @@ pub static SCENES: &[Scene] = &[
             partition heals, they merge their changes, and all replicas converge on “big cake, tea” and 2 \
             guests.",
         // The lab opens on this scene, so devices keep making random edits afterwards. At this rate, the
-        // first comes no earlier than 333 ms.
+        // first random edit comes no earlier than 333 ms.
         settings: &[("rate", 150), SCRIPTED[1], SCRIPTED[2], ("catch_up", 100_000)],
         seed: 1,
         script: || {

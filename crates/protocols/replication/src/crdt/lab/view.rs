@@ -1,4 +1,4 @@
-//! How devices are shown, and the editable note on each.
+//! How the devices and their editable notes are displayed.
 
 use super::commands::COMMANDS;
 use crate::crdt::operation::brief;

@@ -25,7 +25,7 @@ netsplit_sim::config! {
 
 /// The time by which all nodes know the leader and the followers are waiting for records.
 const SETTLED: Micros = 2_000 * MS;
-/// An unused node id, whose random stream decides when the record is sent.
+/// An unused node id, whose random stream determines when the record is sent.
 const TIMING: NodeId = NodeId(u16::MAX);
 
 impl Trial for AcksLatency {

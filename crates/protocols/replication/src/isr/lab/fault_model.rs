@@ -4,7 +4,8 @@ use netsplit_kit::lab::{FaultModel, Faults, Participants};
 use netsplit_kit::script::run_command;
 use netsplit_sim::{Input, MS, RandomStream};
 
-/// No crash, network fault or bad clock makes Kafka's replication unsafe, as long as disks keep their data.
+/// Kafka's replication is safe despite any crashes, network faults and clock errors, as long as disks keep
+/// their data.
 pub const FAULT_MODEL: FaultModel = FaultModel {
     targets: &["broker", "controller"],
     tolerated: |_| Faults::ALL,

@@ -1,4 +1,4 @@
-//! The in-sync replicas lab: its texts, scenarios and views.
+//! The in-sync replicas lab: its description, scenarios and views.
 
 mod challenges;
 mod commands;

@@ -121,7 +121,7 @@ fn view_broker(me: NodeId, broker: &Broker, out: &mut NodeView) {
     }
 }
 
-/// Shows a leader's state about its followers, using Kafka's field names.
+/// Shows what a leader knows about its followers, using Kafka's field names.
 fn view_leader(leader: &Leader, out: &mut NodeView) {
     let known = leader.replicas.iter().enumerate();
     let ends = known.filter_map(|(id, replica)| {

@@ -1,4 +1,4 @@
-//! The lab's commands: read, write and destroy a data centre.
+//! The lab's commands: reading, writing and destroying a data centre.
 
 use crate::multi_leader::{Command, MultiLeader};
 use netsplit_kit::client::parse_request;

@@ -77,7 +77,7 @@ pub static SCENES: &[Scene] = &[
         about: "c1 and c2 write x at almost the same time, each at its own leader. Both writes are \
             acknowledged, but every leader keeps only the one with the later timestamp, so c1's write is \
             lost.",
-        // The lab opens with this scene, so clients keep generating requests. At this rate, the first one
+        // The lab opens with this scene, so clients keep generating requests. At this rate, the first request
         // comes no earlier than 125 ms.
         settings: &[("rate", 400), SCRIPTED[1], SCRIPTED[2]],
         seed: 1,

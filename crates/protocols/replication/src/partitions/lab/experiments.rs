@@ -22,7 +22,7 @@ netsplit_sim::config! {
     }
 }
 
-/// The times, in µs, at which the partition begins, the partition heals, and the replicas have converged.
+/// The times, in µs, at which the partition begins and heals, and by which the replicas have converged.
 const SPLIT: Micros = 2_000 * MS;
 const HEALED: Micros = 4_000 * MS;
 const SETTLED: Micros = 8_000 * MS;

@@ -32,7 +32,7 @@ fn split(healed: Micros) -> Vec<(Micros, Input)> {
     vec![(10 * MS, isolate_n1()), (15 * MS, write(C1, "1")), (20 * MS, write(C2, "2")), (healed, heal())]
 }
 
-/// The fields that the scenes for the five strategies share.
+/// The fields shared by the five scenes that demonstrate the strategies.
 const SPLIT: Scene = Scene {
     id: "",
     title: "",
@@ -104,7 +104,7 @@ pub static SCENES: &[Scene] = &[
         about: "A network partition leaves n1 without a majority, so it refuses all of c1's requests, while c2's \
             succeed. The store has chosen consistency over availability. The partition lasts until you heal it.",
         // The lab opens with this scene, so clients keep generating requests. At the default rate, the first
-        // one comes no earlier than 250 ms.
+        // request comes no earlier than 250 ms.
         settings: &[SCRIPTED[1], SCRIPTED[2], QUICK_TIMEOUT],
         script: || vec![(5 * MS, isolate_n1()), (6 * MS, write(C1, "1")), (110 * MS, write(C2, "2"))],
         until: 245 * MS,

@@ -1,4 +1,4 @@
-//! The primary-backup lab: its texts, scenarios and views.
+//! The primary-backup lab: its description, scenarios and views.
 
 mod challenges;
 mod commands;

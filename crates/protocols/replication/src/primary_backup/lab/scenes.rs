@@ -44,7 +44,8 @@ pub static SCENES: &[Scene] = &[
                 (90 * MS, kill(N1)),
                 (340 * MS, read(C2, "n2")),
                 (450 * MS, restart(N1)),
-                // The lab opens with this scene, so the clients start sending random requests once it ends.
+                // The lab opens with this scene, so the clients start sending random requests once the scene
+                // ends.
                 (600 * MS, set("patience", 300_000)),
                 (600 * MS, set("rate", 200)),
             ]

@@ -115,8 +115,8 @@ fn updates(disk: &Disk, answered: u64) -> LogDisplay<'_> {
     LogDisplay { log: &disk.log, answered, number: |_, entry| entry.term }
 }
 
-/// Returns warnings about risky settings: a timeout that can expire without any fault, and an enabled
-/// fallback to asynchronous replication.
+/// Returns warnings about risky settings: a timeout so short that it can expire without any fault, or having
+/// the fallback to asynchronous replication enabled.
 pub fn warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
     let gap = config.heartbeat + network.delay_max.saturating_sub(network.delay_min);
     let shortest = config.patience * 3 / 2;

@@ -115,7 +115,7 @@ impl Staleness {
         }
     }
 
-    /// Writes, waits for `wait` µs after the acknowledgement, and reads.
+    /// Performs a write, waits for `wait` µs after the acknowledgement, and then performs a read.
     pub fn write_and_read(&self, seed: u64, wait: Micros) -> Option<Seen> {
         let network = NetworkConfig { delay_min: 0, delay_max: 0, ..NetworkConfig::default() };
         let mut world = World::<Quorum>::new(self.config(), network, seed).without_monitors();
@@ -177,8 +177,8 @@ fn later(trace: &Trace, asked: Micros, r: u64) -> Micros {
     early.min().unwrap_or(0)
 }
 
-/// Returns how long before `write` the `read` arrived. If the read was delivered first within the same µs,
-/// the result is 1 µs.
+/// Returns how much earlier `read` arrived than `write`. If both arrived in the same µs but the read was
+/// delivered first, the result is 1 µs.
 fn ahead(read: &MessageRecord, write: &MessageRecord) -> Micros {
     let least = match (read.fate, write.fate) {
         (DeliveryStatus::Arrived(read), DeliveryStatus::Arrived(write)) => Micros::from(read < write),

@@ -24,7 +24,7 @@ fn tolerated(_world: &dyn Sim) -> Faults {
     Faults::ALL
 }
 
-/// A random client reads, writes or deletes x through a random node.
+/// Makes a random client read, write or delete x through a random node.
 fn command(cast: &Participants, rng: &mut RandomStream) -> Option<Input> {
     let (coordinator, node) = (cast.random_with_role("node", rng)?, cast.random_with_role("client", rng)?);
     let (to, value) = (cast.name(coordinator), rng.random_in_range(1, 999).to_string());

@@ -17,8 +17,9 @@ pub const FAULT_MODEL: FaultModel = FaultModel {
     gap: 150 * MS,
 };
 
-/// Returns the maximum tolerable clock drift, in ppm. A slow holder stops relying on its lease before a fast
-/// replica expires it, as long as ε is at least twice the drift that accumulates over one lease.
+/// Returns the maximum tolerable clock drift, in ppm. A holder with a slow clock stops relying on its lease
+/// before a replica with a fast clock expires it, as long as ε is at least twice the drift that accumulates
+/// over one lease.
 fn drift(world: &dyn Sim) -> u32 {
     let of = |key| world.setting(key).unwrap_or_default();
     (of("epsilon") * 1_000_000 / (2 * of("lease").max(1))).min(i64::from(Faults::ALL.drift)) as u32

@@ -73,8 +73,8 @@ impl Trial for Supermarket {
         vec![Sample::Counted(sum * 1_000_000 / (count * WORK).max(1))]
     }
 
-    /// Returns the expected time in the system as the number of servers grows large: Σ λ^((dⁱ − d) / (d − 1))
-    /// over i ≥ 1, or 1 / (1 − λ) for d = 1.
+    /// Returns the expected time in the system, in the limit of many servers: Σ λ^((dⁱ − d) / (d − 1)) over i
+    /// ≥ 1, or 1 / (1 − λ) for d = 1.
     fn published(&self, _: usize) -> Option<PublishedFigure> {
         let (load, d) = (self.load as f64 / 10_000.0, self.choices as f64);
         let term = |i: i32| libm::pow(load, (libm::pow(d, f64::from(i)) - d) / (d - 1.0));

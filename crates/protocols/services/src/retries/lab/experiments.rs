@@ -1,5 +1,4 @@
-//! Measures how many attempts, and how much time, contending clients need until all of them have updated the
-//! row.
+//! Measures how many attempts and how much time it takes for all contending clients to update the row.
 
 use crate::retries::{Backoff, Config, Retries, Row};
 use netsplit_kit::experiment::{

@@ -14,7 +14,7 @@ pub(super) fn orders(crowd: NodeId) -> Input {
     run_command(crowd, "order", &[])
 }
 
-/// The service stalls for a moment, late enough for the chart to show healthy traffic first.
+/// The service stalls for a moment. The stall comes late enough for the chart to show healthy traffic first.
 fn slow_moment() -> Vec<(Micros, Input)> {
     vec![
         (1_470 * MS, orders(CROWD)),

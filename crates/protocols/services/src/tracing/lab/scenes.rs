@@ -3,7 +3,7 @@ use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{kill, restart, run_command};
 use netsplit_sim::{Input, MS, Micros, NodeId};
 
-/// Settings with no random or slow orders and a fixed message delay of 10 ms.
+/// Settings with no random orders, no slow orders and a fixed message delay of 10 ms.
 pub(super) const EVEN: [(&str, i64); 4] =
     [("rate", 0), ("delay_min", 10_000), ("delay_max", 10_000), ("slow", 0)];
 

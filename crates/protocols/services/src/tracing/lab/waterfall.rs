@@ -16,7 +16,8 @@ const LINES: usize = 60;
 pub const RUNNING: Tone = Tone::Lead;
 /// The colour of the collector on the stage.
 pub const COLLECTED: Tone = Tone::Follow;
-/// The colour of a span that has ended but is not at the collector: in flight, lost, not sampled or dropped.
+/// The colour of a span that has ended but isn't at the collector, because it's in flight, was lost or
+/// dropped, or wasn't sampled.
 const NOT_COLLECTED: Tone = Tone::Candidate;
 
 /// Builds the live waterfall of the current order, as the observer sees it. Colours show which spans have
@@ -107,7 +108,7 @@ fn parent(span: &Span, spans: &[Span]) -> Option<usize> {
     spans.iter().position(|other| other.context.span == parent)
 }
 
-/// Builds a table of the log lines with the current order's trace ID, sorted by local timestamp.
+/// Builds a table of the log lines that carry the current order's trace ID, sorted by local timestamp.
 pub fn logs(slots: &[NodeState<Tracing>], monitors: &Monitors) -> Panel {
     let trace = followed_trace(monitors);
     let mut lines = Vec::new();

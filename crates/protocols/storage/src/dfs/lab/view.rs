@@ -10,7 +10,7 @@ use netsplit_sim::{
 };
 use netsplit_text::{msg, t, tn};
 
-/// The number of a replica's lines shown in its caption.
+/// How many of a replica's lines are shown in its caption.
 const LINES_SHOWN: usize = 3;
 
 impl ProtocolView for Files {

@@ -23,7 +23,7 @@ impl netsplit_sim::Message for Message {
             Message::Reduced { .. } => (label!("Reduced" => "reduced"), MessageRole::Reply, Tone::Good),
             Message::Cancel { .. } => (label!("Cancel" => "job done"), MessageRole::Request, Tone::Follow),
         };
-        // Messages that carry tasks, results or pairs are worth watching; the rest are routine.
+        // Messages that carry tasks, results or key–value pairs are worth watching; the rest are routine.
         let routine = match self {
             Message::File { counts, .. } => counts.0.is_empty(),
             Message::Map { .. }

@@ -13,7 +13,7 @@ fn joins() -> Vec<(Micros, Input)> {
     vec![(50 * MS, change_map("take-in", "n6"))]
 }
 
-/// Crashes n1, n3 and n5 together, then has c1 read a key whose first replica is on one of them.
+/// Crashes n1, n3 and n5 together, then has c1 read a key whose first replica is on one of those nodes.
 fn rack_a_fails() -> Vec<(Micros, Input)> {
     let crashes = [1, 3, 5].map(|node| (50 * MS, kill(NodeId(node))));
     crashes.into_iter().chain([(60 * MS, run_command(NodeId(7), "read", &[("key", "k1")]))]).collect()

@@ -11,7 +11,7 @@ use netsplit_text::{msg, t, tn};
 impl ProtocolView for Placement {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
 
-    /// Nodes talk to each other only while keys move.
+    /// Storage nodes talk to each other only while keys are moving.
     fn talks_to(from: &NodeContext<Self>, to: &NodeContext<Self>) -> bool {
         !matches!((from.kind, to.kind), (Kind::Node, Kind::Node))
     }

@@ -1,4 +1,4 @@
-//! Measures how the time for all peers to get the file depends on the number of peers.
+//! Measures how long it takes for all peers to get the file, as a function of the number of peers.
 
 use crate::swarm::{Config, Peer};
 use netsplit_kit::experiment::{
@@ -62,7 +62,7 @@ impl Trial for Spread {
         vec![done.map_or(Sample::Never, Sample::After)]
     }
 
-    /// A single server needs one upload per piece per peer, one after the other.
+    /// A single server has to upload every piece to every peer, one upload at a time.
     fn published(&self, _: usize) -> Option<PublishedFigure> {
         (!self.together).then(|| PublishedFigure::Mean((self.peers * PIECES * UPLOAD) as f64 / 1e3))
     }

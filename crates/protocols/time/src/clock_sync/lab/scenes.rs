@@ -3,13 +3,13 @@ use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{byzantine, delay, run_command};
 use netsplit_sim::{Input, MS, Micros, NodeId};
 
-/// The first time server, or the first computer if there is none.
+/// The first time server, or the first computer if there are no time servers.
 pub(super) const TIME: NodeId = NodeId(0);
 pub(super) const N1: NodeId = NodeId(1);
 const N2: NodeId = NodeId(2);
 
-/// One computer without drift, and messages that take 20 ms, so that only the effect of the network
-/// remains.
+/// Settings with one drift-free computer and a fixed message delay of 20 ms, which isolate the effect of the
+/// network.
 pub(super) const EVEN: [(&str, i64); 4] =
     [("computers", 1), ("drift", 0), ("delay_min", 20_000), ("delay_max", 20_000)];
 

@@ -80,10 +80,10 @@ fn hybrid_timestamps(slots: &[NodeState<Process>]) -> Panel {
 }
 
 /// Builds a table of recent events in Lamport's total order, newest last. The last column shows whether the
-/// previous row's event happened before this one, or the two are ordered arbitrarily.
+/// previous row's event happened before the current row's, or whether the two are ordered arbitrarily.
 fn all_events(slots: &[NodeState<Process>]) -> Panel {
     let mut events = recent_events(slots);
-    // Events of one process only have equal clocks if a rule is switched off.
+    // Two events in the same process can have equal timestamps only if a rule is switched off.
     events.sort_by_key(|(process, event)| (total_order(&event.clock, *process), event.number));
     let first = events.len().saturating_sub(ROWS);
     let above = |i: usize| i.checked_sub(1).map(|above| events[above].1);

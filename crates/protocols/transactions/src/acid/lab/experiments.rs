@@ -1,5 +1,5 @@
-//! Finds out which phenomena each isolation level allows. Two simulated clients run small random transactions
-//! concurrently, and a phenomenon that never occurs counts as impossible.
+//! Determines which phenomena each isolation level allows. Two simulated clients run small random
+//! transactions concurrently, and a phenomenon that never occurs counts as impossible.
 
 use crate::acid::lab::table_4::PUBLISHED;
 use crate::acid::{Acid, Config, DATABASE, Level, Occurrence, Phenomenon, PhenomenonDetector};
@@ -44,8 +44,8 @@ impl Trial for Phenomena {
         axis: "isolation",
         heading: None,
         points: &[0, 1, 2, 3, 4, 5],
-        // A fifth as many trials find nearly every phenomenon. At this count, 200 consecutive seeds missed
-        // none.
+        // A fifth of this number is enough to find nearly every phenomenon. With the full number, no
+        // phenomenon was missed across 200 consecutive seeds.
         trials: 4_000,
     };
 
@@ -73,7 +73,7 @@ impl Trial for Phenomena {
 /// The duration of a trial, in µs. Two short transactions finish much sooner, even if they block each other.
 const LENGTH: Micros = 1_000 * MS;
 
-/// The two clients, each with a row that only that client inserts.
+/// The two clients, each paired with a row that no other client inserts.
 const CLIENTS: [(NodeId, &str); 2] = [(NodeId(1), "carol"), (NodeId(2), "dave")];
 
 /// Runs two random transactions concurrently, and returns the phenomena that occurred.

@@ -150,7 +150,7 @@ pub fn describe(record: &Record) -> String {
     }
 }
 
-/// Builds a table of how often each phenomenon has occurred, and whether the current level allows it.
+/// Builds a table that shows how often each phenomenon has occurred and whether the current level allows it.
 fn phenomena(monitors: &Monitors, config: &Config) -> Panel {
     let published = PUBLISHED[config.isolation as usize];
     let in_table_4 = Phenomenon::ALL.map(|phenomenon| {

@@ -1,4 +1,4 @@
-//! What real databases provide under the names of the SQL standard's isolation levels.
+//! What real databases actually provide when asked for each of the SQL standard's isolation levels.
 //!
 //! Sources: the products' manuals, and Martin Kleppmann's test suite *Hermitage*.
 
@@ -9,8 +9,8 @@ use netsplit_text::{msg, t, tr};
 struct Product {
     name: &'static str,
     default: Level,
-    /// For each level that a client can request: what the product provides, and this lab's closest level in
-    /// terms of anomalies.
+    /// For each level that a client can request: what the product provides, and the level in this lab whose
+    /// anomalies match it most closely.
     levels: &'static [(Level, &'static str, Option<Level>)],
 }
 

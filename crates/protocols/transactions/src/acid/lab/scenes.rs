@@ -304,8 +304,9 @@ pub fn transfer() -> Vec<(Micros, Input)> {
     dialogue(&[(10, C1, "add alice -50"), (50, C1, "add bob 50"), (90, C1, "commit")])
 }
 
-/// Crashes the database mid-transfer. Rows are flushed 70 ms after the first change, so alice's uncommitted
-/// change reaches the disk at 100 ms, but c2's committed change to bob's row doesn't before the crash.
+/// Crashes the database mid-transfer. Rows are flushed 70 ms after the first change, so the uncommitted
+/// change to alice's row reaches the disk at 100 ms. The crash happens before c2's committed change to bob's
+/// row is flushed.
 fn crash() -> Vec<(Micros, Input)> {
     let typed =
         [(10, C1, "add alice -50"), (85, C2, "add bob 20"), (125, C2, "commit"), (150, C1, "add bob 50")];

@@ -41,7 +41,7 @@ pub static TWO_PHASE: &[Challenge] = &[
         seed: 1,
         script: transfer,
         aim: Aim::Violate("AC1 Agreement"),
-        // p2 forgets its vote, and has recovered when COMMIT arrives.
+        // p2 forgets its vote, and is back up by the time COMMIT arrives.
         solution: || vec![(130 * MS, kill(P2)), (150 * MS, restart(P2))],
     },
 ];
@@ -57,7 +57,7 @@ pub static THREE_PHASE: &[Challenge] = &[
         seed: 1,
         script: transfer,
         aim: Aim::Violate("AC1 Agreement"),
-        // p1's PRE-COMMIT arrives, p2's doesn't.
+        // p1's PRE-COMMIT arrives, but p2's doesn't.
         solution: || vec![(150 * MS, cut(&[&[TM, P1], &[P2]]))],
     },
     Challenge {
@@ -69,7 +69,7 @@ pub static THREE_PHASE: &[Challenge] = &[
         seed: 1,
         script: transfer,
         aim: Aim::Violate("AC1 Agreement"),
-        // p1 has committed, and p2, alone and uncertain, aborts.
+        // p1 has committed, but p2 is left alone and uncertain, so it aborts.
         solution: || vec![(170 * MS, kill(TM)), (190 * MS, kill(P1))],
     },
 ];

@@ -69,7 +69,7 @@ fn transfer_and(participants: &Participants, then: &[Step]) -> Vec<(Micros, Inpu
     std::iter::once((100 * MS, begin)).chain(rest).collect()
 }
 
-/// The coordinator crashes after sending to only one bank, and then that bank crashes too.
+/// The coordinator crashes after sending a message to only one bank, and then that bank crashes too.
 fn crash_between_decisions(participants: &Participants, _: Faults) -> Vec<(Micros, Input)> {
     transfer_and(participants, &[(141 * MS, kill, 0), (165 * MS, kill, 1)])
 }
@@ -81,8 +81,8 @@ fn all_crash(participants: &Participants, _: Faults) -> Vec<(Micros, Input)> {
     transfer_and(participants, &[all, back].concat())
 }
 
-/// A bank crashes while in doubt. The other processes commit without it and crash, and then the bank recovers
-/// alone.
+/// A bank crashes while in doubt. The other processes commit without it and then crash, after which only that
+/// bank recovers.
 fn left_behind(participants: &Participants, _: Faults) -> Vec<(Micros, Input)> {
     transfer_and(
         participants,

@@ -11,12 +11,12 @@ use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{kill, restart, run_command};
 use netsplit_sim::{Input, MS, Micros, NodeId};
 
-/// The first coordinator. If it is the only one, the banks' IDs follow directly.
+/// The first coordinator. If there are no other coordinators, the banks' IDs come directly after it.
 pub(super) const TM: NodeId = NodeId(0);
 pub(super) const P1: NodeId = NodeId(1);
 pub(super) const P2: NodeId = NodeId(2);
 
-/// Turns off random transfers, leaving only the script's.
+/// Turns off random transfers, leaving only the scripted ones.
 const QUIET: (&str, i64) = ("rate", 0);
 /// Settings with a fixed message delay of 20 ms, so that scripts can predict which messages are in flight.
 pub(super) const EVEN: [(&str, i64); 3] = [QUIET, ("delay_min", 20_000), ("delay_max", 20_000)];
@@ -52,7 +52,7 @@ fn coordinator_crash() -> Vec<(Micros, Input)> {
     vec![pays(), (130 * MS, kill(TM)), (2_200 * MS, restart(TM))]
 }
 
-/// A bank crashes in doubt and recovers.
+/// A bank crashes while in doubt and then recovers.
 fn bank_recovers() -> Vec<(Micros, Input)> {
     vec![pays(), (130 * MS, kill(P2)), (600 * MS, restart(P2))]
 }

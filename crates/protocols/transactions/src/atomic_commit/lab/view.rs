@@ -49,7 +49,7 @@ impl ProtocolView for Commit {
         match node.state {
             Some(Commit::Coordinator(coordinator)) => view_coordinator(coordinator, out),
             Some(Commit::Participant(participant)) => view_participant(participant, node.disk, out),
-            // Only banks ever have money.
+            // Only banks can have a non-zero balance.
             None if node.disk.balance != 0 => view_balance(node.disk, out),
             None => {}
         }
@@ -315,7 +315,7 @@ pub fn warnings(config: &Config, network: &NetworkConfig) -> Vec<String> {
             patience = FormattedMs(config.decision_timeout),
         ));
     }
-    // A timeout that is too short even without a queue has its own warning.
+    // If the timeout is too short even without queueing, a separate warning covers that case.
     let slack = config.decision_timeout.checked_sub(undisturbed);
     let is_overloaded = config.queueing_delay().is_none_or(|delay| slack.is_some_and(|slack| delay > slack));
     if is_overloaded && trusts_timeouts {

@@ -57,8 +57,8 @@ impl netsplit_sim::Message for Message {
     }
 }
 
-/// Describes a message by what the step does (`pay #1`), so that one saga can be followed from service to
-/// service.
+/// Describes a message in terms of what its step does, as in `pay #1`, so that a saga can be followed from
+/// service to service.
 fn about(saga: Saga, step: Step, signal: Signal, kind: &str) -> String {
     let buys = saga.purpose != Purpose::Restock;
     match (signal, step) {

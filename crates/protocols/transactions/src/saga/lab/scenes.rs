@@ -53,7 +53,7 @@ pub static SCENES: &[Scene] = &[
             steps in reverse order: the lamp goes back into stock, then ann gets her money back.",
         settings: &EVEN,
         seed: 1,
-        // The lab opens on this scene, so customers go on ordering after it.
+        // This is the lab's opening scene, so keep the customers ordering after it ends.
         script: || [last_step_fails(), vec![(390 * MS, set("rate", 100))]].concat(),
         until: 400 * MS,
         point: Aim::Reach("money back"),

@@ -6,8 +6,8 @@ use netsplit_kit::lab::{Aim, Scene};
 use netsplit_kit::script::{self, cut, heal};
 use netsplit_sim::{ByzantineFault, Input, MS, Micros, NodeId};
 
-/// Makes replicas rarely ask for retransmissions. Nothing is lost in these scenes, so the requests would only
-/// clutter the stage.
+/// A setting that makes replicas ask for retransmissions only rarely. Nothing is lost in these scenes, so the
+/// requests would just clutter the stage.
 const RARELY: (&str, i64) = ("resend", 400_000);
 
 pub(super) const SILENT: Scene = Scene {

@@ -79,7 +79,7 @@ impl Trial for Selfish {
             world.apply_input(&input, None).expect("an experiment does what can be done");
         }
         world.run(When::after_all_events_at(BLOCKS * INTERVAL), None);
-        // Run on until all miners agree on the head again, so that no block's fate is still open.
+        // Keep running until all miners agree on the head again, so that the fate of every block is settled.
         while is_ahead(&world) && advance(&mut world, u64::MAX, None).is_some() {}
         let honest = &world.nodes().last().expect("there are honest miners").disk;
         let blocks = honest.chain.ancestors(honest.head).filter(|entry| entry.block.height > 0);

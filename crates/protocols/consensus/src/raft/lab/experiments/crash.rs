@@ -100,7 +100,7 @@ impl Trial for LeaderCrashExperiment {
 }
 
 impl LeaderCrashExperiment {
-    /// Restarts n1, gets it re-elected so that its heartbeat resets all election timers together, and applies
+    /// Restarts n1, gets it re-elected so that its heartbeat resets all election timers at once, and applies
     /// the trial's timeouts. Then crashes n1 at a random instant before its next heartbeat, and returns the
     /// time of the crash.
     fn lead_and_crash(&self, world: &mut World<Raft>, seed: u64) -> Micros {
@@ -118,8 +118,9 @@ impl LeaderCrashExperiment {
     }
 }
 
-/// Leaves n1 and n2 with three entries, n3 with two, n4 with one and n5 with none, so that of n2 to n5, only
-/// n2 and n3 can get three votes. The followers' replies never reach n1, so it doesn't repair their logs.
+/// Leaves n1 and n2 with three entries, n3 with two, n4 with one and n5 with none, so that n2 and n3 are the
+/// only followers that can get three votes. The followers' replies never reach n1, so it doesn't repair their
+/// logs.
 fn make_logs_uneven(world: &mut World<Raft>) {
     let deaf = DelayRule {
         from: NodeSet::default(),

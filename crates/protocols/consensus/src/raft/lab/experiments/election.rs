@@ -29,7 +29,7 @@ netsplit_sim::config! {
     );
 }
 
-/// A trial with no leader by this time counts as never electing one.
+/// A trial that has no leader by this time counts as having failed to elect one.
 const PATIENCE: Micros = 60_000 * MS;
 
 impl Trial for ElectionTimeExperiment {

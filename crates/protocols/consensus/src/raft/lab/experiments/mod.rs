@@ -43,8 +43,8 @@ pub fn first_leader(world: &mut World<Raft>, limit: Micros) -> Option<(Micros, u
     }
 }
 
-/// Returns an error message if `up` of `servers` servers can't elect a leader, or if a range's minimum
-/// exceeds its maximum.
+/// Returns an error message if a cluster of size `servers` can't elect a leader with `up` servers running, or
+/// if a range's minimum exceeds its maximum.
 fn conflict(servers: u64, up: u64, ranges: &[(&'static str, Range)]) -> Option<String> {
     if up > servers {
         return Some(t!("A cluster of {servers} can't have {up} running servers", up, servers));

@@ -28,7 +28,7 @@ netsplit_sim::config! {
     );
 }
 
-/// A trial that has no leader after this many maximum timeouts counts as a split vote.
+/// A trial counts as a split vote if it still has no leader after this many times the maximum timeout.
 const PATIENCE: u64 = 20;
 
 impl Trial for SplitVoteExperiment {

@@ -7,7 +7,7 @@ use netsplit_sim::{Input, MS, Micros, NetworkConfig, NodeId, Unit, When, World};
 use netsplit_text::{msg, tn};
 
 netsplit_sim::config! {
-    /// SWIM with targets chosen at random.
+    /// An experiment that runs SWIM with randomly chosen probe targets.
     pub struct Detection {
         members: u64 = 30, 3..=100, Unit::Count, live, "Members",
             "Number of members that monitor each other.";

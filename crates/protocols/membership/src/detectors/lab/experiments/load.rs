@@ -7,7 +7,7 @@ use netsplit_sim::{MS, Micros, NetworkConfig, Sim, Unit, When, World};
 use netsplit_text::{msg, tn};
 
 netsplit_sim::config! {
-    /// A group without faults.
+    /// An experiment that runs a group without any faults.
     pub struct Load {
         members: u64 = 30, 2..=100, Unit::Count, live, "Members",
             "Number of members that monitor each other.";

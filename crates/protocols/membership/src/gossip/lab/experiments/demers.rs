@@ -8,7 +8,7 @@ use netsplit_sim::{NodeState, Unit};
 use netsplit_text::msg;
 
 netsplit_sim::config! {
-    /// A rumour that spreads until it dies out.
+    /// An experiment in which a rumour spreads until it dies out.
     pub struct Demers {
         nodes: u64 = 1_000, 10..=10_000, Unit::Count, live, "Nodes",
             "Number of nodes.";

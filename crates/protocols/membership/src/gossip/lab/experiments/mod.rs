@@ -35,7 +35,8 @@ fn run_until(world: &mut World<Gossip>, done: impl Fn(&[NodeState<Gossip>]) -> b
     }
 }
 
-/// The delay in cycles of each node that the update has reached, except its origin.
+/// Returns the delay, in cycles, with which the update reached each node other than its origin. Nodes that it
+/// hasn't reached are left out.
 fn reached(slots: &[NodeState<Gossip>]) -> Vec<u64> {
     let began = slots[FIRST.index()].disk.held.map_or(0, |held| held.learned / PERIOD);
     let others = slots.iter().enumerate().filter(|(i, _)| NodeId::from(*i) != FIRST);

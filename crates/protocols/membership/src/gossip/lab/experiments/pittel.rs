@@ -1,4 +1,4 @@
-//! How long pushing takes to reach every node: Pittel, *On Spreading a Rumor*.
+//! Measures how long a pushed update takes to reach every node (Pittel, *On Spreading a Rumor*).
 
 use super::{MILLION, PERIOD, reached, run_until, world};
 use crate::gossip::Config;
@@ -9,7 +9,7 @@ use netsplit_sim::Unit;
 use netsplit_text::{msg, tn};
 
 netsplit_sim::config! {
-    /// An update that is pushed until every node has it.
+    /// An experiment in which an update is pushed until every node has it.
     pub struct Pittel {
         nodes: u64 = 1_000, 10..=10_000, Unit::Count, live, "Nodes",
             "Number of nodes. With push, reaching ten times as many nodes takes only about six more cycles.";

@@ -44,7 +44,7 @@ pub(super) const DIVERGE: Scene = Scene {
         leader and stores z at the offset that y had. Then b1 restarts. It truncates its log only to its \
         high watermark, so it keeps y. The two logs differ, and neither broker notices.",
     settings: &[("brokers", 2), QUIET[0], QUIET[1], EVEN[0], EVEN[1], FLUSH, SHORT_TIMEOUT, BY_WATERMARK],
-    // With this seed, b1 flushes its log between storing y and the crash, but b2 doesn't.
+    // With this seed, b1 flushes its log after storing y and before the crash, but b2 doesn't.
     seed: 4,
     script: power_fails,
     until: 2_600 * MS,

@@ -36,7 +36,7 @@ impl Trial for Moved {
     };
 
     fn run(&self, seed: u64) -> Vec<Sample> {
-        // Different nodes and a different key in every trial.
+        // Use different nodes and a different key in every trial.
         let node = |nth: u64| Member { node: NodeId((hash(seed, nth) % 60_000 + 1) as u16), weight: 1 };
         let mut members: Vec<Member> = (0..self.nodes).map(node).collect();
         let key = hash(seed, KEY_SALT);
