@@ -1,6 +1,6 @@
 # Tests every change, and `main` thoroughly once a week.
-# What is on `main` becomes the page (Settings → Pages → Source: GitHub Actions); a tag `v1.2.3` becomes a release
-# with the package and the archive that authors take.
+# `main` is published as the website (Settings → Pages → Source: GitHub Actions); a tag `v1.2.3` becomes a release
+# with the npm package and the zip archive.
 name: Netsplit
 on:
   push:
@@ -16,7 +16,7 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-latest
-    # Debian has Firefox and WebKit for the tours; Ubuntu has Firefox as a snap only. The version is that of rust-toolchain.toml.
+    # Debian has Firefox and WebKit for the tours; Ubuntu has Firefox as a snap only. The version must match rust-toolchain.toml.
     container: rust:1.95.0-trixie
     timeout-minutes: 120
     steps:
@@ -33,7 +33,7 @@ jobs:
           cache-bin: false
       - run: cargo xtask test ${{ github.event_name == 'schedule' && '--thorough' || '--full' }}
         env:
-          # Firefox refuses to start as root in a home that belongs to another.
+          # Firefox refuses to start as root if another user owns HOME.
           HOME: /root
       - run: cargo xtask package
       - uses: actions/upload-artifact@v7

@@ -1,6 +1,6 @@
 // Tests labs embedded in other sites against docs/embedding.md.
 import { test } from "node:test";
-import { LIMIT, THOROUGH, assert, axe, hostTest, launch, newPage, pageTest, serve } from "./support/lib.mjs";
+import { LIMIT, QUICK, THOROUGH, assert, axe, hostTest, launch, newPage, pageTest, serve } from "./support/lib.mjs";
 import { button, dialog, eventually, frames, seek, state } from "./support/lab.mjs";
 
 const page10 = `<!doctype html><html lang="en"><head><title>Ten</title><meta name="viewport" content="width=device-width">
@@ -550,7 +550,7 @@ pageTest("snippets from the Embed dialog show the same moment on another site", 
   await server.close();
 });
 
-test("an embed works on another origin whose CSP allows the Netsplit origin", { timeout: LIMIT }, async () => {
+if (!QUICK) test("an embed works on another origin whose CSP allows the Netsplit origin", { timeout: LIMIT }, async () => {
   const netsplit = await serve();
   const policy = `default-src 'self'; script-src 'self' 'wasm-unsafe-eval' ${netsplit.url}; style-src 'self'; connect-src ${netsplit.url}; img-src 'self' data: ${netsplit.url}`;
   const html = one('lab="raft" seed="7" controls="full"').replace("/netsplit.js", `${netsplit.url}/netsplit.js`);

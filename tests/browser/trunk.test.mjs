@@ -1,4 +1,5 @@
 // Tests the page that Trunk builds, which is what a Yew developer gets from `trunk serve`.
+import { existsSync } from "node:fs";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { LIMIT, assert, launch, newPage, open, serve } from "./support/lib.mjs";
@@ -8,6 +9,7 @@ import { native } from "./support/native.mjs";
 const FOLDER = fileURLToPath(new URL("../../target/trunk-page", import.meta.url));
 
 test("a lab runs in the page that Trunk builds", { timeout: LIMIT }, async () => {
+  assert.ok(existsSync(FOLDER), "Trunk hasn't built the page yet. `cargo xtask test --only browser` does that.");
   const server = await serve({ dist: () => FOLDER });
   const browser = await launch();
   try {

@@ -68,7 +68,7 @@ fn interrupted(arguments: &str, activity: &str) -> (String, String) {
     assert!(sent.is_ok_and(|status| status.success()));
     let Output { status, stdout, .. } = child.wait_with_output().expect("it ends");
     assert!(first.starts_with(activity), "{first}");
-    assert_eq!(status.code(), Some(130));
+    assert_eq!(std::os::unix::process::ExitStatusExt::signal(&status), Some(2), "it ends with SIGINT");
     (String::from_utf8(stdout).expect("it prints text"), reports.collect())
 }
 
@@ -89,6 +89,7 @@ fn an_interrupted_search_says_how_many_schedules_it_tried() {
 fn an_interrupted_experiment_prints_the_trials_that_it_finished() {
     let (output, report) = interrupted("experiment choices --trials 100000 --jobs 1 --json", "measuring: ");
     let result: serde_json::Value = serde_json::from_str(&output).expect("it prints JSON");
+    assert_eq!(result["interrupted"], true);
     let series = result["series"].as_array().expect("there is a series");
     let trials: u64 = series.iter().filter_map(|point| point["n"].as_u64()).sum();
     assert!(report.contains(&format!("interrupted while measuring: {trials} of ")), "{report}");

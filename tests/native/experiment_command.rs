@@ -119,14 +119,17 @@ fn experiments_are_listed_with_their_options_and_sources() {
 #[test]
 fn invalid_arguments_are_rejected_with_an_explanation() {
     for (words, why) in [
-        ("warp", "there is no experiment `warp`; there are election-time, election-time-lan, split-vote"),
+        (
+            "warp",
+            "there is no experiment called `warp`. Available experiments: election-time, election-time-lan, split-vote",
+        ),
         (
             "split-vote --warp 9",
             "--warp: `split-vote` has no setting called `warp`. Available settings: servers, up, timeout_min",
         ),
         ("split-vote --latency 120", "--latency: `latency` is 120%, but should be 0 to 100%"),
-        ("split-vote --trials", "--trials needs a value behind it"),
-        ("split-vote 10", "`10` belongs to no option: parameters are written `--key value`"),
+        ("split-vote --trials", "--trials needs a value"),
+        ("split-vote 10", "unexpected argument `10`. Write parameters as `--key value`"),
         ("election-time --up 2", "2 of 5 servers can't elect a leader: a candidate needs 3 votes"),
         (
             "election-time --timeout_min 700",

@@ -67,7 +67,7 @@ fn transactions_are_checked_against_the_chosen_isolation_level() {
     assert_eq!(anomaly["cycle"][0], json!({ "from": 1, "to": 2, "how": "rw", "key": "bob" }));
     assert_eq!(anomaly["transactions"][0]["answered_in_line"], json!(3));
     for (args, says) in [
-        (vec!["--consistency", "sequential"], "transactions are held to a --level"),
+        (vec!["--consistency", "sequential"], "Use --level instead"),
         (vec!["--level", "nonsense"], "the levels are read-uncommitted, read-committed"),
     ] {
         assert!(text(&judge(&args).stderr).contains(says), "{}", text(&judge(&args).stderr));

@@ -107,6 +107,7 @@ fn the_example_in_the_authors_guide_passes_the_lesson_checker() {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --full` runs it"]
 fn every_handout_has_all_steps_questions_and_answers_of_its_lesson() {
     for id in chosen_lessons() {
         let lesson = lesson::find(id).expect("it was compiled");

@@ -220,6 +220,7 @@ fn error(playback: &Playback) -> &str {
 /// Messages in this run take up to a minute, so every snapshot holds a hundred thousand of them.
 #[cfg(target_os = "linux")]
 #[test]
+#[ignore = "slow: `cargo xtask test --full` runs it"]
 fn a_link_with_many_messages_in_flight_reaches_the_event_limit_within_1_gb() {
     let link = include_str!("../cases/memory-raft.link").trim();
     let mut shell = std::process::Command::new("sh");

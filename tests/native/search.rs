@@ -85,6 +85,7 @@ fn a_search_of_a_damaged_link_or_an_unknown_lab_is_refused() {
 /// With zero message delay, simulated time can stop advancing. That isn't a violation, so the search
 /// continues.
 #[test]
+#[ignore = "slow: `cargo xtask test --full` runs it"]
 fn a_stuck_schedule_is_not_reported_as_a_failure() {
     let at_once =
         Scenario { lab: "flp".to_owned(), ..scenario(&[("coin", 0), ("delay_min", 0), ("delay_max", 0)]) };

@@ -6,8 +6,7 @@
 use crate::tidy_support::{self, Source, contrast, quotation, sources, sources_in, themes};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The layers that share a crate, each with the other layers that it may use. Between crates, Cargo enforces
-/// the direction of dependencies.
+/// The modules of `core` and of the page that each layer may use. Cargo enforces the direction between whole crates.
 const MAY_USE: &[(&str, &[&str])] = &[
     ("lazy", &[]),
     ("languages", &["lazy"]),
@@ -18,8 +17,24 @@ const MAY_USE: &[(&str, &[&str])] = &[
     ("player", &["labs", "scenario"]),
     ("lesson", &["lazy", "languages", "labs", "scenario", "player"]),
     ("controls", &["labs", "scenario", "search", "player", "lesson"]),
+    ("practice", &["labs", "scenario", "search"]),
+    ("draw", &["labs", "scenario", "search", "player"]),
     ("platform", &[]),
-    ("page", &["platform"]),
+    (
+        "page",
+        &[
+            "lazy",
+            "languages",
+            "labs",
+            "scenario",
+            "search",
+            "partition_comparison",
+            "player",
+            "lesson",
+            "controls",
+            "platform",
+        ],
+    ),
 ];
 
 /// Layers that affect the outcome of a run, and so must be deterministic.
@@ -209,7 +224,7 @@ fn comments_contain_no_long_quotations() {
 #[test]
 fn crates_without_a_test_target_contain_no_tests() {
     let why = "this crate's tests belong in tests/native";
-    report(&scan(&["protocols", "playground", "own-runs", "page", "platform"], why, |_, line| {
+    report(&scan(&["", "protocols", "playground", "own-runs", "page", "platform"], why, |_, line| {
         line.contains("#[test]").then(|| "a unit test".to_owned())
     }));
 }
@@ -339,13 +354,17 @@ fn the_tidy_helpers_detect_names_colours_imports_and_cycles() {
     assert!(tidy_support::colour("href=\"#/lesson\" #[derive(Clone)] r#\"text\"#").is_none());
 
     let code = "use crate::{sim::{World, ids}, kit};\n// use crate::page;\nlet a = '\"'; crate::labs::all(); /* crate::page */\n";
-    let source = tidy_support::Source::new("crates/kit/src/log.rs", code.to_owned());
+    let source = tidy_support::Source::new("crates/core/src/player/mod.rs", code.to_owned());
     let used = source.uses();
     let names: Vec<(usize, &str)> = used.iter().map(|(line, name)| (*line, name.as_str())).collect();
     assert_eq!(names, [(1, "sim"), (1, "kit"), (3, "labs")]);
     let source =
         tidy_support::Source::new("crates/core/src/player/mod.rs", "use netsplit_time::clocks;".to_owned());
     assert_eq!(source.uses(), [(1, "protocols".to_owned())]);
+
+    let code = "use crate::stage; use netsplit_core::lesson;";
+    let source = tidy_support::Source::new("crates/draw/src/film.rs", code.to_owned());
+    assert_eq!(source.uses(), [(1, "lesson".to_owned())]);
 
     let siblings = |path: &str, code: &str| {
         let source = tidy_support::Source::new(path, code.to_owned());

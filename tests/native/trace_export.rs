@@ -39,7 +39,10 @@ fn the_player_and_the_command_line_export_identical_traces() {
     let link = route::address(&scenario);
     assert_eq!(text_export::json(&player), written(&link, "--trace"));
     assert_eq!(text_export::shiviz(&player).expect("few nodes"), written(&link, "--shiviz"));
-    assert_eq!(text_export::json(&text_export::play_scenario(&scenario).expect("it fits")), text_export::json(&player));
+    assert_eq!(
+        text_export::json(&text_export::play_scenario(&scenario).expect("it fits")),
+        text_export::json(&player)
+    );
 }
 
 /// Parses a ShiViz log into (text, host, clock) tuples. Each event takes two lines: its text, then its host
@@ -141,7 +144,8 @@ fn the_documentation_shows_a_real_log() {
     let example =
         doc.split("```text\n").nth(1).and_then(|rest| rest.split("```").next()).expect("an example");
     let scenario = Scenario { shown: netsplit_sim::When::after_all_events_at(300_000), ..raft() };
-    let log = text_export::shiviz(&text_export::play_scenario(&scenario).expect("it fits its lab")).expect("few nodes");
+    let log = text_export::shiviz(&text_export::play_scenario(&scenario).expect("it fits its lab"))
+        .expect("few nodes");
     let (written, shown): (Vec<&str>, Vec<&str>) = (log.lines().collect(), example.lines().collect());
     // Locate the example by its clocks, because the event text may have been reworded.
     let is_shown = |lines: &&[&str]| lines.iter().skip(1).step_by(2).eq(shown.iter().skip(1).step_by(2));

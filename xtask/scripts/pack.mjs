@@ -1,4 +1,4 @@
-// Packages dist/ and npm/ for site authors: `netsplit-<version>.tgz` for npm, and `netsplit-<version>.zip` for copying by hand. Both go to
+// Packages dist/ and xtask/npm/ for site authors: `netsplit-<version>.tgz` for npm, and `netsplit-<version>.zip` for copying by hand. Both go to
 // target/packages/, beside the unpacked folder.
 // Usage: node xtask/scripts/pack.mjs
 import { execFileSync } from "node:child_process";

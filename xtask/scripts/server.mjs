@@ -96,5 +96,5 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const [port = 8090, lesson] = positionals;
   const { url } = await serve({ port: Number(port), files: lesson ? { "/lesson.md": lesson } : {}, dist: () => values.folder ?? DIST });
   if (values.folder) process.stdin.on("end", () => process.exit()).resume();
-  else console.log(`dist/ is served at ${url}/ and ${url}${SUB_PATH}; examples/ at ${url}/examples/`);
+  else console.log(`${DIST} is served at ${url}/ and ${url}${SUB_PATH}; examples/ at ${url}/examples/`);
 }

@@ -16,10 +16,10 @@ const USAGE: &str = "\
 cargo xtask <command>
 
   serve [--port N] [--release]  Serve the page at http://127.0.0.1:8080/ and rebuild it on every change
-  test                          Check formatting, and run the native tests and a sample of the browser tests
-  test --full                   Also run the lints, and test the published page in Chromium, Firefox and WebKit
+  test                          Check formatting, and run the quick tests, natively and in Chromium
+  test --full                   Also run the lints and slow tests, and test the published page in Chromium, Firefox and WebKit
   test --thorough               Like --full, but with more random cases and every lab instead of a sample
-  test --only native            Run the tests that need no browser
+  test --only native            Run the quick tests that need no browser
   test --only browser           Build the published page and run all the browser tests
   test --only slow              Run only the steps that --full adds
   test --engine firefox|webkit  Run the browser tests in Firefox, or the tour in WebKit

@@ -24,7 +24,7 @@ pub fn new_lab(path: &str) -> Outcome {
     }
     let tests = root().join(format!("tests/native/labs/{}.rs", place.name));
     if let Some(there) = [&folder, &tests].into_iter().find(|path| path.exists()) {
-        return failed(format!("{} is there already: choose another name", there.display()));
+        return failed(format!("{} already exists: choose another name", there.display()));
     }
     copy(&root().join("examples/lab"), &folder, &place)?;
     std::fs::rename(folder.join("tests.rs"), &tests).map_err(|error| cannot("write", &tests, &error))?;

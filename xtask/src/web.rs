@@ -67,7 +67,7 @@ pub fn serve(args: &[&str]) -> Outcome {
             eprintln!("\nxtask: {why}");
         }
     }
-    failed("the server has ended")
+    failed("the server has stopped")
 }
 
 const SOURCES: [&str; 6] = ["src", "crates", "static", "index.html", "Cargo.toml", "Cargo.lock"];
@@ -110,7 +110,7 @@ fn serve_options(args: &[&str]) -> Outcome<(u16, bool)> {
                 port =
                     number.ok_or_else(|| Failure::Usage("--port takes a number from 1 to 65535".into()))?;
             }
-            other => return Err(Failure::Usage(format!("serve does not know `{other}`"))),
+            other => return Err(Failure::Usage(format!("unknown option `{other}`"))),
         }
     }
     Ok((port, release))

@@ -7,7 +7,7 @@ pub mod events;
 pub mod history;
 pub mod linearizability;
 pub mod lines;
-mod visited;
 pub mod sequential;
 pub mod sessions;
 pub mod transactions;
+mod visited;

@@ -1,4 +1,4 @@
-//! Definitions of the terms that the lab uses. Terms that several labs share are in `kit::glossary`.
+//! Definitions of the terms that the lab uses. Terms that several labs share are in `netsplit_kit::glossary`.
 
 use netsplit_kit::glossary::{self, Word};
 

@@ -92,7 +92,7 @@ pub fn check_reached(world: &dyn Sim, asked: When, option: &str) -> Result<(), S
         return Ok(());
     }
     Err(format!(
-        "a recording ends after {events} events, here at {}. Ask for less with {option}",
+        "a recording ends after {events} events, which this run reaches at {}. Choose an earlier time with {option}",
         FormattedMs(at)
     ))
 }
@@ -137,8 +137,8 @@ impl Source {
         if let Some((_, hash)) = self.what.split_once('#') {
             return match route::parse(hash).map_err(|why| why.to_string())? {
                 Route::Lab(scenario) if named.is_none() => Ok(*scenario),
-                Route::Lab(_) => Err("--scenario goes with a lab, not with a link".to_owned()),
-                _ => Err(format!("`{}` is no lab and no moment", self.what)),
+                Route::Lab(_) => Err("--scenario can't be used with a link".to_owned()),
+                _ => Err(format!("`{}` doesn't link to a lab or to a moment in a run", self.what)),
             };
         }
         if is_file(&self.what) && named.is_none() {

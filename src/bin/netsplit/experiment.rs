@@ -73,7 +73,7 @@ fn all() -> impl Iterator<Item = &'static Experiment> {
 fn find(name: &str) -> Result<&'static Experiment, String> {
     all().find(|experiment| experiment.about.id == name).ok_or_else(|| {
         let known = all().map(|experiment| experiment.about.id).collect::<Vec<_>>().join(", ");
-        format!("there is no experiment `{name}`; there are {known}")
+        format!("there is no experiment called `{name}`. Available experiments: {known}")
     })
 }
 
@@ -84,9 +84,7 @@ fn read(experiment: &'static Experiment, settings: &[String]) -> Result<Asked, S
     let mut words = settings.iter();
     while let Some(word) = words.next() {
         let option = word.strip_prefix("--").ok_or_else(|| {
-            format!(
-                "`{word}` belongs to no option: parameters are written `--key value`, such as `--trials 500`"
-            )
+            format!("unexpected argument `{word}`. Write parameters as `--key value`, such as `--trials 500`")
         })?;
         if option == "json" {
             json = true;
@@ -96,7 +94,7 @@ fn read(experiment: &'static Experiment, settings: &[String]) -> Result<Asked, S
             Some((key, value)) => (key, Some(value)),
             None => (option, words.next().map(String::as_str)),
         };
-        let value = value.ok_or_else(|| format!("--{key} needs a value behind it"))?;
+        let value = value.ok_or_else(|| format!("--{key} needs a value"))?;
         if key == "jobs" {
             let wanted = value.parse().ok().filter(|jobs| (1..=256).contains(jobs));
             jobs = wanted.ok_or_else(|| format!("--jobs is `{value}`, but should be 1 to 256"))?;
@@ -173,6 +171,9 @@ fn to_text(plan: &Plan, tallies: &[Vec<Tally>]) -> String {
         );
     }
     let _ = writeln!(out, "\npublished: {}", about.source);
+    if progress::is_interrupted() {
+        out += "\nThe experiment was interrupted, so these figures come from fewer trials than planned.\n";
+    }
     out
 }
 
@@ -233,7 +234,7 @@ fn to_json(plan: &Plan, tallies: &[Vec<Tally>]) -> String {
         "axis": about.axis, "unit": plan.axis().unit.suffix().trim(), "seed": plan.seed, "trials": plan.trials,
         "series": series.collect::<Vec<_>>(),
     });
-    format!("{out:#}\n")
+    progress::json_report(out)
 }
 
 /// One point as JSON. A single measure's fields go directly into the object; several measures go under
@@ -320,9 +321,9 @@ fn listed(settings: &[String]) -> Result<String, String> {
     match settings {
         [] => Ok(all().map(details).collect()),
         [json] if json == "--json" => Ok(format!("{:#}\n", all().map(details_json).collect::<Value>())),
-        [other, ..] => {
-            Err(format!("`{other}` is not known here: name an experiment first, or list them with --json"))
-        }
+        [other, ..] => Err(format!(
+            "unexpected argument `{other}`. Put the experiment's name first; without a name, only --json is allowed"
+        )),
     }
 }
 

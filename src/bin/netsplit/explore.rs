@@ -135,7 +135,10 @@ fn run_of(args: &Args) -> Result<Scenario, String> {
     for rule in &args.bug {
         if !lab.params().any(|param| param.rule && param.key == rule) {
             let rules: Vec<_> = lab.params().filter(|param| param.rule).map(|param| param.key).collect();
-            return Err(format!("--bug {rule}: this lab has no such rule; it has {}", rules.join(", ")));
+            return Err(format!(
+                "--bug {rule}: this lab has no such rule. Available rules: {}",
+                rules.join(", ")
+            ));
         }
         route::set(&mut scenario.settings, rule, 0);
         let concerns = |input: &Input| matches!(input, Input::Set { key, .. } if key == rule);
@@ -280,5 +283,5 @@ fn to_json(search: &Search, tried: &Tried, args: &Args) -> Result<String, String
         "faults": search.faults().describe(), "assumed": assumed.collect::<serde_json::Map<_, _>>(),
         "violation": violation,
     });
-    Ok(format!("{out:#}\n"))
+    Ok(progress::json_report(out))
 }

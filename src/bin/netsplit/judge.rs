@@ -131,7 +131,7 @@ pub fn judge(args: &Args) -> Result<(String, ExitCode), String> {
     let bytes = || bytes(args).map_err(|why| format!("cannot read {shown}: {why}"));
     match (args.model, args.consistency, args.level) {
         (Used::Transactions, Some(_), _) => {
-            Err("--consistency is for single operations: transactions are held to a --level".to_owned())
+            Err("--consistency doesn't apply to transactions. Use --level instead".to_owned())
         }
         (Used::Transactions, None, level) => {
             isolation::judge(&shown, &bytes()?, level.unwrap_or(Level::Serializable), steps(args), args.json)

@@ -42,5 +42,5 @@ fn read(name: &str) -> Result<netsplit_lesson_format::Lesson, String> {
     if problems.is_empty() {
         return Ok(lesson);
     }
-    Err(format!("{name} cannot be given as it is; `netsplit check {name}` says why"))
+    Err(format!("{name} has mistakes. Run `netsplit check {name}` to see them"))
 }

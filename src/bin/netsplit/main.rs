@@ -45,7 +45,8 @@ Run `netsplit help <COMMAND>` to see the options and examples for a command.";
 /// Every command exits with code 2 if its arguments are invalid or it can't read or write a file.
 ///
 /// Commands that take a long time show their progress on standard error. If you press Ctrl-C, they report how
-/// far they got and exit with code 130; `run`, `explore` and `experiment` also print their partial results.
+/// far they got. `explore` and `experiment` also print their partial results, and so does `run` unless it is
+/// recording a transcript or a trace.
 #[derive(Parser)]
 #[command(version, after_help = EXAMPLES)]
 struct Cli {
@@ -174,14 +175,13 @@ fn main() -> ExitCode {
         Verb::Check(args) => check::check(&args),
         Verb::Judge(args) => judge::judge(&args),
     };
-    let interrupted = progress::finish();
-    match result {
-        Ok((output, code)) => say::print(&output, interrupted.unwrap_or(code)),
+    progress::finish(|| match result {
+        Ok((output, code)) => say::print(&output, code),
         Err(why) => {
             say::complain(format_args!("netsplit: {why}"));
             ExitCode::from(2)
         }
-    }
+    })
 }
 
 /// Pairs a command's output with exit code 0.

@@ -177,7 +177,7 @@ fn search(args: &Args, runs: &[(usize, &Run)]) -> Result<String, String> {
         .why
         .filter(|line| !runs.iter().any(|(_, run)| run.events.iter().any(|event| event.line == *line)))
     {
-        return Err(format!("--why {line}: no event begins in this line"));
+        return Err(format!("--why {line}: no event starts on this line"));
     }
     if args.json {
         return Ok(format!(

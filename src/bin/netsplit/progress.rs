@@ -11,6 +11,7 @@
 use crate::say;
 use signal_hook::consts::{SIGINT, SIGTERM};
 use signal_hook::flag;
+use signal_hook::low_level::emulate_default_handler;
 use std::io::IsTerminal;
 use std::process::ExitCode;
 use std::sync::atomic::{AtomicBool, AtomicU64, AtomicUsize, Ordering};
@@ -46,16 +47,18 @@ fn task() -> MutexGuard<'static, Option<Task>> {
 /// Starts the thread that reports progress. After this call, the first Ctrl-C asks the command to stop, and a
 /// second one ends the process.
 pub fn start() {
-    let is_repeated = Arc::new(AtomicBool::new(false));
+    let is_armed = Arc::new(AtomicBool::new(false));
     for signal in [SIGINT, SIGTERM] {
         // If a handler can't be installed, the signal ends the process as it normally does.
-        let _ = flag::register_conditional_shutdown(signal, 128 + signal, is_repeated.clone());
-        let _ = flag::register(signal, is_repeated.clone());
+        let _ = flag::register_conditional_default(signal, is_armed.clone());
         let _ = flag::register_usize(signal, SIGNAL.clone(), signal as usize);
     }
-    std::thread::spawn(|| {
+    std::thread::spawn(move || {
         loop {
+            // `timeout` sends its signal twice in quick succession, which must count as one interruption.
+            let was_interrupted = is_interrupted();
             std::thread::sleep(TICK);
+            is_armed.store(was_interrupted, Ordering::Relaxed);
             tick();
         }
     });
@@ -82,40 +85,46 @@ pub fn advance(amount: u64) {
     DONE.fetch_add(amount, Ordering::Relaxed);
 }
 
+/// Formats a command's JSON report, with `"interrupted": true` added if its results are partial.
+pub fn json_report(mut report: serde_json::Value) -> String {
+    if is_interrupted() {
+        report["interrupted"] = true.into();
+    }
+    format!("{report:#}\n")
+}
+
 pub fn is_interrupted() -> bool {
     SIGNAL.load(Ordering::Relaxed) != 0
 }
 
-/// Removes the progress line. If a signal interrupted the command, reports how far the command got and
-/// returns the exit code for that signal.
-pub fn finish() -> Option<ExitCode> {
+/// Removes the progress line, and calls `print` to write the command's output. If the command was interrupted, also says how
+/// far it got and ends the process.
+pub fn finish(print: impl FnOnce() -> ExitCode) -> ExitCode {
+    // Holding the lock keeps the background thread from ending the process halfway through the output.
     let mut task = task();
-    let code = close(task.take().as_ref());
-    // Otherwise the background thread would end the process while the partial results are printed.
-    SIGNAL.store(0, Ordering::Relaxed);
-    code.map(ExitCode::from)
+    say::clear_status();
+    let was_interrupted = is_interrupted();
+    let code = print();
+    if was_interrupted {
+        exit_interrupted(task.as_ref());
+    }
+    *task = None;
+    code
 }
 
-fn close(task: Option<&Task>) -> Option<u8> {
-    say::clear_status();
-    let signal = SIGNAL.load(Ordering::Relaxed);
-    if signal == 0 {
-        return None;
-    }
+fn exit_interrupted(task: Option<&Task>) {
     if let Some(task) = task {
         say::complain(format_args!("netsplit: interrupted while {}", task.describe()));
     }
-    Some(128 + signal as u8)
+    // A shell only leaves a loop if the command died from the signal; an exit code of 130 isn't enough.
+    let _ = emulate_default_handler(SIGNAL.load(Ordering::Relaxed) as i32);
 }
 
 fn tick() {
     let mut task = task();
     let stops_itself = task.as_ref().is_some_and(|task| task.count.is_some());
-    if is_interrupted()
-        && !stops_itself
-        && let Some(code) = close(task.as_ref())
-    {
-        std::process::exit(code.into());
+    if is_interrupted() && !stops_itself {
+        exit_interrupted(task.as_ref());
     }
     let Some(task) = task.as_mut().filter(|task| task.began.elapsed() >= task.next_report) else { return };
     if std::io::stderr().is_terminal() {

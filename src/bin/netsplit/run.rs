@@ -123,7 +123,9 @@ fn ran(mut scenario: Scenario) -> Result<Ran, String> {
     let mut outline = Trace::milestones_only();
     play_in_slices(&scenario, &mut *world, &mut outline);
     let digest = world.digest();
-    let faithful = scenario.digest.is_none_or(|recorded| recorded == digest as u32);
+    // An interrupted run hasn't reached the moment that the recorded digest belongs to.
+    let faithful =
+        progress::is_interrupted() || scenario.digest.is_none_or(|recorded| recorded == digest as u32);
     (scenario.shown, scenario.digest) = (world.when(), Some(digest as u32));
     Ok(Ran { scenario, world, outline, faithful })
 }
@@ -221,5 +223,5 @@ fn to_json(ran: &Ran) -> String {
         "verdicts": verdicts.collect::<Vec<_>>(),
         "warnings": world.setting_warnings(), "link": route::address(&ran.scenario),
     });
-    format!("{out:#}\n")
+    progress::json_report(out)
 }

@@ -1,4 +1,4 @@
-// A student's election with leases, for playground-bench.mjs. It stores the time in every state, so the cache hardly helps.
+// A student's election with leases, for playground.mjs. It stores the time in every state, so the cache hardly helps.
 export const title = "My election";
 export const nodes = 5;
 const LEASE = 300;

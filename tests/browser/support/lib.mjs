@@ -52,7 +52,9 @@ export function pageTest(name, options, body) {
   });
 }
 
-const isSelected = ({ quick }) => quick || !("NETSPLIT_QUICK" in process.env);
+// Whether this run is limited to the tests marked `quick`.
+export const QUICK = "NETSPLIT_QUICK" in process.env;
+const isSelected = ({ quick }) => quick || !QUICK;
 
 // The reason why tests that save a file run only in Chromium.
 export const DOWNLOADS = "a stock Firefox tells Playwright of no download";

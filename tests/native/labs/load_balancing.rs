@@ -21,6 +21,7 @@ fn equal_shares_overload_the_slower_server() {
 /// times with three. The formula assumes a very large number of servers; with 200, queues are a little
 /// longer.
 #[test]
+#[ignore = "slow: `cargo xtask test --full` runs it"]
 fn response_times_with_two_and_three_choices_match_mitzenmacher() {
     let settings = [("choices", "2,3"), ("servers", "200"), ("time", "200"), ("trials", "6")];
     for row in measured(lab("load-balancing"), "choices", &settings) {

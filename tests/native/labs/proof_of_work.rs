@@ -178,6 +178,7 @@ fn forks_are_as_frequent_as_calculated() {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --full` runs it"]
 fn selfish_mining_revenue_matches_the_formula() {
     agrees("selfish-mining", &[("alpha", "20, 33.33"), ("trials", "8")]);
 }

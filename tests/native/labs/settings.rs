@@ -271,6 +271,7 @@ fn disagreement(lab: &Lab, world: &dyn Sim) -> Option<(String, String)> {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --full` runs it"]
 fn sampled_settings_cause_no_violation_that_the_lab_does_not_announce() {
     let set = std::env::var("NETSPLIT_SETTINGS").ok();
     let runs = set.map_or(effort(40, 600), |text| text.parse().expect("NETSPLIT_SETTINGS is a number"));

@@ -65,9 +65,11 @@ fn imported_happens_before_matches_the_original_vector_clocks() {
             shown: When { at: u64::MAX, events: 250 },
             ..Scenario::default()
         };
-        let player =
-            text_export::play_scenario(&Scenario { shown: When { at: 5_000_000, ..scenario.shown }, ..scenario })
-                .unwrap();
+        let player = text_export::play_scenario(&Scenario {
+            shown: When { at: 5_000_000, ..scenario.shown },
+            ..scenario
+        })
+        .unwrap();
         let run = run(&text_export::shiviz(&player).unwrap());
         let clock =
             |event: u32| &player.trace().event(u64::from(run.event(event).line.div_ceil(2))).unwrap().clock;

@@ -39,6 +39,7 @@ fn exercise(text: &str) {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --full` runs it"]
 fn randomly_damaged_files_cause_no_panic() {
     const PIECES: [&str; 16] = [
         "{",

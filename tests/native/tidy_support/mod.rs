@@ -160,11 +160,16 @@ impl Source {
             .any(|line| line.contains("tidy-ok: "))
     }
 
-    /// Returns the top-level modules that this file refers to through `crate::`, each with the line number of
-    /// the reference.
+    /// Whether the file's layer is a crate rather than a module.
+    fn is_whole_crate(&self) -> bool {
+        self.path.starts_with(&format!("crates/{}/", self.layer))
+    }
+
+    /// Returns the top-level modules of `core` and of the page that this file uses, with line numbers.
     pub fn uses(&self) -> Vec<(usize, String)> {
         let mut uses = Vec::new();
-        for (at, root) in self.code.match_indices("crate::") {
+        let own = self.code.match_indices("crate::").filter(|_| !self.is_whole_crate());
+        for (at, root) in own.chain(self.code.match_indices("netsplit_core::")) {
             let line = self.code[..at].matches('\n').count() + 1;
             let rest = &self.code[at + root.len()..];
             uses.extend(lexer::first_segments(rest).into_iter().map(|name| (line, name)));
@@ -190,8 +195,8 @@ impl Source {
         }
         // The number of `super::` steps from this file up to its layer.
         let depth = below.trim_end_matches("/mod.rs").split('/').count();
-        let is_crate = self.path.starts_with(&format!("crates/{}/", self.layer));
-        let absolute = if is_crate { "crate::".to_owned() } else { format!("crate::{}::", self.layer) };
+        let absolute =
+            if self.is_whole_crate() { "crate::".to_owned() } else { format!("crate::{}::", self.layer) };
         let ways = [absolute, "super::".repeat(depth)];
         let mut used = BTreeSet::new();
         for way in &ways {

@@ -266,7 +266,7 @@ fn raft_with_three_servers_is_safe_within_small_bounds() {
 }
 
 /// Takes several minutes and uses gigabytes of memory. Run it with
-/// `cargo test --test second_opinion -- --ignored`.
+/// `cargo test --features second-opinion --test stateright -- --ignored`.
 #[test]
 #[ignore = "takes minutes"]
 fn raft_with_two_servers_is_safe_within_wider_bounds() {

@@ -145,7 +145,7 @@ fn list(changes: &[Change], ids: &BTreeSet<String>) -> Result<(), String> {
         }
     }
     if !left.is_empty() {
-        println!("Change these yourself, if they mean it:{left}");
+        println!("These lines still mention the old text. Change them if they refer to it:{left}");
     }
     Ok(())
 }
@@ -159,12 +159,12 @@ fn draw(changes: &[Change]) -> Result<(), String> {
     if !files_in(PICTURES).chain([root().join(LOG)]).any(shows) {
         return Ok(());
     }
-    println!("Pictures or {LOG} show it. Writing them anew: {WRITE}");
+    println!("The old text appears in pictures or in {LOG}. Regenerating them: {WRITE}");
     let mut draw = Command::new(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
     draw.args(WRITE.split(' ').skip(1)).env("UPDATE_GOLDEN", "1").current_dir(root());
     match draw.status() {
         Ok(status) if status.success() => Ok(()),
-        _ => Err(format!("that failed. When the tests pass: UPDATE_GOLDEN=1 {WRITE}")),
+        _ => Err(format!("regenerating them failed. Once the tests pass, run: UPDATE_GOLDEN=1 {WRITE}")),
     }
 }
 

@@ -1,4 +1,4 @@
-//! Lessons, which play on a live run that the reader can interfere with at any time. The `netsplit-lesson`
+//! Lessons, which play on a live run that the reader can interfere with at any time. The `netsplit-lesson-format`
 //! crate defines the format, and this module interprets its roles, milestones and inputs.
 
 pub mod check;

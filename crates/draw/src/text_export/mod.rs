@@ -1,12 +1,12 @@
 //! Text exports of a run. The command line and the page share this code, so their output is identical.
 
+mod file_name;
 mod json;
 mod shiviz;
-mod file_name;
 
+pub use file_name::stem;
 pub use json::json;
 pub use shiviz::{NoVectorClocks, shiviz};
-pub use file_name::stem;
 
 use netsplit_core::player::{Player, stop_slicing};
 use netsplit_core::scenario::{Scenario, ScenarioError};

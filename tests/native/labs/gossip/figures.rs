@@ -47,6 +47,7 @@ fn blind_push_matches_table_2_of_demers() {
 
 /// Table 3: pull, feedback, counter.
 #[test]
+#[ignore = "slow: `cargo xtask test --full` runs it"]
 fn pull_with_feedback_matches_table_3_of_demers() {
     let points = measured("demers", &[("k", "1,2,3"), ("trials", "100"), ("mode", "pull")]);
     for (label, means) in &points {

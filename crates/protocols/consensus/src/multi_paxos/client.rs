@@ -1,5 +1,5 @@
 //! Clients send their requests to the leader and try another server after a timeout. That logic is in
-//! `kit::client`; this module only adapts it to the protocol's messages.
+//! `netsplit_kit::client`; this module only adapts it to the protocol's messages.
 
 use super::message::Message;
 use super::{Context, MultiPaxos, Timer};

@@ -1,6 +1,6 @@
 //! The client (§4.1).
 //!
-//! The logic that the clients of all labs share is in `kit::client`. This module adds what is specific to
+//! The logic that the clients of all labs share is in `netsplit_kit::client`. This module adds what is specific to
 //! this protocol, and the replicas' handling of client requests.
 
 use super::byzantine::{self, Twin};

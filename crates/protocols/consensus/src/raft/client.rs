@@ -1,5 +1,5 @@
 //! Clients (§8) find the leader, retry after a timeout, and number their requests so that each takes effect
-//! only once. That logic is in `kit::client`; this module only adapts it to the protocol's messages.
+//! only once. That logic is in `netsplit_kit::client`; this module only adapts it to the protocol's messages.
 
 use super::message::Message;
 use super::{Context, Raft, Timer};

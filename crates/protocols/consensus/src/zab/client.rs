@@ -1,5 +1,5 @@
 //! The client, which sticks to one server for as long as that server replies. The generic logic is in
-//! `kit::client`; this module builds the requests.
+//! `netsplit_kit::client`; this module builds the requests.
 
 use super::disk::Zxid;
 use super::message::Message;

@@ -1,5 +1,5 @@
 //! Clients. Each client sticks to its nearest server, because another server might lack updates that the
-//! client has already seen. The rest of their behaviour is in `kit::client`.
+//! client has already seen. The rest of their behaviour is in `netsplit_kit::client`.
 
 use super::message::{Message, Reply};
 use super::{Config, Context, SharedMemory, Timer, story};

@@ -6,7 +6,7 @@
 //! Maintenance of Duplicate Databases* (RFC 677), 1975, for last write wins.
 //!
 //! Start with `leader`, which follows a write from its client to every replica. Conflicts are resolved in
-//! `kit::conflicts`, and `durability` finds the acknowledged writes that a failure loses.
+//! `netsplit_kit::conflicts`, and `durability` finds the acknowledged writes that a failure loses.
 
 mod client;
 mod disk;

@@ -1,5 +1,5 @@
 //! Local reads, and the strategies that favour availability: a server replies without contacting any other
-//! server. Conflicts are resolved when the replicas exchange their writes (`kit::conflicts`).
+//! server. Conflicts are resolved when the replicas exchange their writes (`netsplit_kit::conflicts`).
 
 use super::message::{Answer, Message};
 use super::server::{Server, merge_versions};

@@ -1,4 +1,4 @@
-//! Clients send their requests to the primary, and try other servers if it doesn't reply. `kit::client` does
+//! Clients send their requests to the primary, and try other servers if it doesn't reply. `netsplit_kit::client` does
 //! most of the work.
 
 use super::message::Message;

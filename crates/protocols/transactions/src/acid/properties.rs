@@ -2,7 +2,7 @@
 //! transactions and nothing else, and must satisfy the constraint. Transactions must not interfere more than
 //! their isolation level allows.
 //!
-//! Isolation is checked by looking for cycles in Adya's dependency graph (`kit::transactions`). The detector
+//! Isolation is checked by looking for cycles in Adya's dependency graph (`netsplit_kit::transactions`). The detector
 //! reports dirty reads, dirty writes and violations of cursor stability directly, without the graph.
 
 use super::deadlock::cycle_text;
