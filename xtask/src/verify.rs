@@ -1,8 +1,8 @@
 //! `cargo xtask test`: two tiers of tests.
 //!
 //! The quick tier runs the native tests, plus a sample of the browser tests against the development build of
-//! the page. The slow tier adds everything that is slow to compile or install: the lints, the published build
-//! and the other browsers.
+//! the page. The slow tier adds the lints, the published build, the other browsers, and the few native tests that
+//! are marked `#[ignore]`.
 
 use crate::page::{self, Profile};
 use crate::run::{cargo, command, in_parallel, root, step, step_with_last_line, timings};
