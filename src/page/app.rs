@@ -187,7 +187,7 @@ async fn load_page_renderer(route: &Route) -> Result<Draw, LoadError> {
 static COMPARE: Lazy<Draw> = lazy!(compare: Draw = |key, route| html! { <ComparePage {key} {route} /> });
 static BENCH: Lazy<Draw> = lazy!(bench: Draw = |key, _| html! { <BenchmarkPage {key} /> });
 
-/// Returns the lab that an invalid URL names, falling back to the first lab.
+/// Returns the lab named in an invalid URL, falling back to the first lab.
 fn mentioned_lab(hash: &str) -> Option<&'static str> {
     let path = hash.trim_start_matches("#/");
     let id = path.split(['?', '/']).next()?;

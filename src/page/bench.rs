@@ -22,11 +22,11 @@ use yew::html::Scope;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-/// The number of events in the run used to measure seeking. They are recorded `SLICE` at a time.
+/// The number of events in the run used to measure seek times. The events are recorded `SLICE` at a time.
 const SEEK_RUN_EVENTS: u64 = 1_000_000;
 const SLICE: u64 = 10_000;
-/// The time limit, in ms, that applies separately to recording and to seeking. A slow machine records fewer
-/// events and performs fewer seeks.
+/// The time limit for recording, and separately for seeking, in ms. A slow machine records fewer events and
+/// performs fewer seeks.
 const RECORD_AND_SEEK_LIMIT_MS: f64 = 5_000.0;
 /// How long each measurement runs, in ms.
 const SPAN: f64 = 400.0;
@@ -62,7 +62,7 @@ struct Trial {
     _end: Timeout,
 }
 
-/// A measurement of the search speed of a single worker, for the lab at index `lab`.
+/// A measurement of how fast a single worker searches the lab at index `lab`.
 struct SearchMeasurement {
     lab: usize,
     team: SearchWorkers,
@@ -76,7 +76,7 @@ pub enum Event {
     Start,
     /// A measurement that needs no rendering has finished.
     Measured(Measurement),
-    /// Starts measuring the search for the lab at this index.
+    /// Starts measuring search speed in the lab at this index.
     Search(usize),
     /// A search worker reported its progress.
     Told(WorkerUpdate),
@@ -162,7 +162,7 @@ impl Component for BenchmarkPage {
     }
 }
 
-/// How long frame times are measured, in ms. The first `WARM_UP` frames are ignored, because the page is
+/// How long each frame-time trial lasts, in ms. The first `WARM_UP` frames are ignored, because the page is
 /// still being built.
 const TRIAL: u32 = 6_000;
 const WARM_UP: usize = 60;
@@ -191,7 +191,7 @@ fn trials() -> impl Iterator<Item = (String, Rc<Route>, Option<&'static Lab>)> {
     })
 }
 
-/// Returns a job that keeps searching a lab until the job is stopped.
+/// Returns a job that searches a lab until stopped.
 fn search_of(lab: &Lab, shard: u64, of: u64) -> Job {
     let run = Scenario { lab: lab.about.id.to_owned(), seed: 1, ..Scenario::default() };
     let question = SearchQuestion { run: link::encode(&run), from_shown: false, any_fault: false, seed: 1 };
@@ -199,7 +199,7 @@ fn search_of(lab: &Lab, shard: u64, of: u64) -> Job {
 }
 
 impl BenchmarkPage {
-    /// Starts measuring the search for the lab at index `number`. After the last lab, moves on to the
+    /// Starts measuring search speed in the lab at index `number`. After the last lab, moves on to the
     /// frame-time trials.
     fn search(&mut self, number: usize, link: &Scope<BenchmarkPage>) {
         self.search = None;
@@ -239,7 +239,7 @@ impl BenchmarkPage {
         true
     }
 
-    /// Records how many schedules and events a worker tried per second, then moves on to the next lab.
+    /// Records a worker's throughput in schedules and events per second, then moves on to the next lab.
     fn searched(&mut self, number: usize, rates: Option<(f64, f64)>, link: &Scope<BenchmarkPage>) {
         let value = rates.map_or_else(
             || t!("search failed").to_owned(),
@@ -292,8 +292,8 @@ impl Trial {
     }
 }
 
-/// Runs the measurements that need no rendering, reporting each result as it arrives, then starts the
-/// searches. Returns `None` if the reader has left the page.
+/// Runs the measurements that need no rendering, reporting each result as it arrives, then starts the search
+/// measurements. Returns `None` if the reader has left the page.
 async fn measure(link: &Scope<BenchmarkPage>) -> Option<()> {
     let tell = |what: String, value: String| link.send_message(Event::Measured(Measurement { what, value }));
     for lab in labs::all() {
@@ -366,7 +366,7 @@ fn fork_and_digest(lab: &'static Lab) -> (f64, f64) {
     (fork, digest)
 }
 
-/// Records the run that is used to measure seeking.
+/// Records the run used to measure seek times.
 async fn record(player: &mut Player, link: &Scope<BenchmarkPage>) -> Option<()> {
     let start = platform::now();
     for events in (SLICE..=SEEK_RUN_EVENTS).step_by(SLICE as usize) {

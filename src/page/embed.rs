@@ -26,7 +26,7 @@ use yew::prelude::*;
 static ASK: Lazy<EmbedCommandInterpreter> = lazy!(embed: EmbedCommandInterpreter = interpret_embed_command);
 
 thread_local! {
-    /// The language of the first lab embedded in the page, which all later labs also use.
+    /// The language of the first lab embedded in the page. All later labs use the same language.
     static FIRST: OnceCell<String> = const { OnceCell::new() };
 }
 
@@ -184,7 +184,7 @@ impl Engine {
     }
 }
 
-/// Converts an event into the name and details object passed to the host page.
+/// Converts an event into the name and the details object that are passed to the host page.
 fn said(told: &EmbedHostEvent<'_>) -> (&'static str, Object) {
     match told {
         EmbedHostEvent::Time(player) => ("time", state(player)),

@@ -1,4 +1,4 @@
-//! The demo on the home page: a small live cluster in trouble, whose nodes the reader can kill.
+//! The demo on the home page: a small live cluster that is already in trouble. The reader can kill its nodes.
 
 use super::lazy_view::load_error_view;
 use super::memo::memo_view_by_version;
@@ -49,7 +49,7 @@ pub struct HomePageDemo {
     failed: Option<LoadError>,
     size: (f64, f64),
     reduced: bool,
-    /// Stage options that hide the labels that only make sense to a reader who knows the lab.
+    /// Stage options that hide any labels that would make sense only to a reader who knows the lab.
     light: Rc<Highlights>,
     seen: bool,
     dispatch: Callback<Msg>,
@@ -252,8 +252,8 @@ impl Run {
                 return;
             }
             Event::Do(Msg::Act(input)) => input,
-            // In the demo, selecting a node with the keyboard has the same effect as clicking it with the
-            // kill tool.
+            // In the demo, selecting a node from the keyboard is equivalent to clicking it with the kill
+            // tool.
             Event::Do(Msg::Select(Some(Selection::Node(node)))) => self.kill_or_restart(node),
             _ => return,
         };

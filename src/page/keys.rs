@@ -27,8 +27,8 @@ pub fn should_handle_keys(root: &NodeRef) -> bool {
 }
 
 /// Forwards key presses to a component, and immediately prevents the default action of any key that the
-/// component uses. This can't be left to the component: after a slow frame, Yew delivers messages so late
-/// that the browser would already have scrolled.
+/// component uses. The component can't do this itself: after a slow frame, Yew delivers messages so late that
+/// the browser would already have scrolled.
 pub fn listen<C: Component>(
     within: Option<&web_sys::Element>,
     link: Scope<C>,

@@ -1,5 +1,5 @@
-//! A table that compares how replication strategies handle the same network partition. Each row links to
-//! its run.
+//! A table that compares how different replication strategies handle the same network partition. Each row
+//! links to the corresponding run.
 
 use super::header::page_header;
 use crate::platform;

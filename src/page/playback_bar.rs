@@ -1,4 +1,5 @@
-//! The playback bar: play, pause, stepping, the scrubber, the speed and the branch selector.
+//! The playback bar: the play, pause and step buttons, the scrubber, the speed control and the branch
+//! selector.
 
 use super::memo::memo_view_by_version;
 use netsplit_core::controls::{Msg, PlayerHandle, describe_pruned_history};
@@ -85,8 +86,8 @@ fn scrubber(runs: &[PlayerHandle], time: f64, dispatch: &Callback<Msg>) -> Html 
     }
 }
 
-/// Returns a click handler that removes the focus from a slider in presenter mode. A focused slider would
-/// swallow key presses from a presentation remote.
+/// Returns a click handler that takes the focus away from a slider when the page is in presenter mode. A
+/// focused slider would swallow key presses from a presentation remote.
 fn leave() -> Callback<MouseEvent> {
     Callback::from(|event: MouseEvent| {
         let slider: HtmlInputElement = event.target_unchecked_into();
@@ -99,7 +100,7 @@ fn leave() -> Callback<MouseEvent> {
 /// Properties of [`TimeSlider`].
 #[derive(Properties, PartialEq)]
 struct RailProps {
-    /// The slider's maximum time, in ms. `ms` is the time shown.
+    /// The slider's maximum value, in ms. The `ms` field holds the time shown.
     scale: u64,
     ms: f64,
     /// The current time as text for screen readers.
@@ -111,8 +112,9 @@ struct RailProps {
 /// How far a touch must move horizontally to count as scrubbing, in CSS pixels.
 const ALONG: i32 = 5;
 
-/// The scrubber's slider. The browser moves the thumb as soon as a finger touches it, but the reader might
-/// only be scrolling the page. A touch therefore seeks only once the finger has moved sideways or lifted.
+/// The scrubber's slider. The browser moves the thumb as soon as a finger touches the slider, but the reader
+/// might only be scrolling the page. Seeking is therefore deferred until the finger moves sideways or is
+/// lifted.
 #[component]
 fn TimeSlider(props: &RailProps) -> Html {
     // The x position at which the current touch began. It is cleared once the touch moves sideways.
@@ -161,8 +163,8 @@ fn TimeSlider(props: &RailProps) -> Html {
     }
 }
 
-/// The maximum number of marks on the scrubber, counted separately for milestones and faults. More would be
-/// unreadable.
+/// The maximum number of marks on the scrubber. The limit applies separately to milestones and faults. Any
+/// more marks would be unreadable.
 const MARKS_MAX: usize = 60;
 
 fn marks(player: &Player, scale: u64) -> Html {
@@ -190,7 +192,7 @@ fn marks(player: &Player, scale: u64) -> Html {
     }
 }
 
-/// Renders the speed slider and the button that restores automatic speed.
+/// Renders the speed slider and the button that switches back to automatic speed.
 fn pace_control(pace: SpeedMode, shown: &str, dispatch: &Callback<Msg>) -> Html {
     let exponent = match pace {
         SpeedMode::Automatic => -1.9,
@@ -252,8 +254,8 @@ fn branches(player: &Player, dispatch: &Callback<Msg>) -> Html {
     }
 }
 
-/// If the run has been rewound, renders a notice of how far back the playhead is, with a button that returns
-/// to the present.
+/// If the run has been rewound, renders a notice that says how far back the playhead is, along with a button
+/// that returns to the present.
 pub fn rewound_notice_view(player: &PlayerHandle, dispatch: &Callback<Msg>) -> Html {
     let player = player.get();
     let past =

@@ -1,5 +1,5 @@
-//! Renders prose: node names in bold, non-numeric values in italics, and technical terms with their
-//! definitions.
+//! Renders prose, with node names in bold, non-numeric values in italics, and definitions attached to
+//! technical terms.
 
 use netsplit_draw::numbers::fixed;
 use netsplit_draw::words::{Glossary, Piece, split_at_formulas, split_at_terms};
@@ -75,7 +75,8 @@ struct Shown {
     focused: bool,
 }
 
-/// A glossary term. Hovering, focusing or tapping shows its definition, and Escape hides it.
+/// A glossary term. Hovering over, focusing or tapping the term shows its definition, and pressing Escape
+/// hides the definition.
 #[component]
 fn Word(props: &WordProps) -> Html {
     let id = use_memo((), |()| own_id());
@@ -123,8 +124,8 @@ fn Word(props: &WordProps) -> Html {
     }
 }
 
-/// Positions a tooltip below its word, or above it if there is no room, keeping the tooltip inside the
-/// window. This uses the `style` object, because the content security policy forbids `style` attributes.
+/// Positions a tooltip below its word, or above the word if there is no room, and keeps the tooltip inside
+/// the window. This uses the `style` object, because the content security policy forbids `style` attributes.
 fn place_beside(tip: &HtmlElement, word: &HtmlElement) {
     let Some(window) = web_sys::window() else { return };
     let size = |value: Result<wasm_bindgen::JsValue, _>| value.ok().and_then(|v| v.as_f64()).unwrap_or(800.0);

@@ -1,4 +1,4 @@
-//! Parses an address and loads everything that its page needs.
+//! Parses an address and loads everything that the corresponding page needs.
 
 use super::exam::PREPARE_EXAM;
 use super::lesson::{LOAD_LESSON, OPEN_LESSON};
@@ -29,7 +29,7 @@ pub async fn parse_and_load_route(hash: &str) -> Result<RouteLoadResult, LoadErr
             Err(why) => return Ok(RouteLoadResult::Refused(why)),
         },
     };
-    // Two passes are needed, because the first lab can name the second.
+    // Two passes are needed, because the second lab's id might not be known until the first lab has loaded.
     for _ in 0..2 {
         for lab in route::lab_ids(hash) {
             labs::load(&lab).await?;

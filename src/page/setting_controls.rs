@@ -7,8 +7,8 @@ use netsplit_text::{marked, tr, unmarked};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-/// Returns the typed text and resets the field to the current value, which stays on display until the new
-/// value is accepted.
+/// Returns the text that was typed and resets the field to the current value. The field keeps showing that
+/// value until the new one is accepted.
 pub fn read_and_reset_input(event: &Event, holds: &str) -> String {
     let field = event.target_unchecked_into::<HtmlInputElement>();
     let text = field.value();
@@ -16,8 +16,8 @@ pub fn read_and_reset_input(event: &Event, holds: &str) -> String {
     text
 }
 
-/// Renders a slider for a small numeric parameter that can change during a run. Changes take effect
-/// immediately.
+/// Renders a slider for a numeric parameter that has a small range and can be changed during a run. Changes
+/// take effect immediately.
 pub fn setting_slider_view(param: &'static Param, value: i64, change: &Callback<String>) -> Html {
     let (id, hint) = (format!("set-{}", param.key), format!("set-hint-{}", param.key));
     let holds = value.to_string();
@@ -36,7 +36,8 @@ pub fn setting_slider_view(param: &'static Param, value: i64, change: &Callback<
     }
 }
 
-/// Returns whether a parameter is a live count with a range small enough for a slider.
+/// Returns whether a parameter is a count that can be changed during a run and has a small enough range for a
+/// slider.
 pub fn should_use_slider(param: &Param) -> bool {
     param.live && param.unit == Unit::Count && param.max - param.min < FEW
 }

@@ -112,7 +112,7 @@ fn chips(handle: &PlayerHandle, dispatch: &Callback<Msg>) -> Html {
     }
 }
 
-/// Summarises the nodes by kind, such as `5 servers, 2 clients`.
+/// Summarises the nodes by kind, for example `5 servers, 2 clients`.
 fn roster(frame: &netsplit_sim::Frame) -> String {
     let mut kinds: Vec<(&str, usize)> = Vec::new();
     for node in &frame.nodes {

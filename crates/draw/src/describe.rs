@@ -27,7 +27,7 @@ pub fn happened(trace: &Trace, n: u64, names: &[String]) -> String {
     }
 }
 
-/// Returns the story lines about event `n`.
+/// Returns the lines of the story that describe event `n`.
 pub fn told(trace: &Trace, n: u64, names: &[String]) -> Vec<String> {
     let Some(record) = trace.event(n) else { return Vec::new() };
     let lines = trace.story.iter_from(trace.story_index_after(When { at: record.at, events: n - 1 }));
@@ -35,7 +35,7 @@ pub fn told(trace: &Trace, n: u64, names: &[String]) -> Vec<String> {
     own.map(|line| line.line.plain_text(names)).collect()
 }
 
-/// Describes event `n` for a list of causes, giving its node and what happened.
+/// Describes event `n` for use in a list of causes. The description names the node and says what happened.
 pub fn cause(trace: &Trace, n: u64, names: &[String]) -> String {
     let node = trace.event(n).map_or("?", |record| name(names, record.node));
     t!("{node}: {what}", node, what = happened(trace, n, names))
@@ -48,20 +48,21 @@ pub struct Cause {
     pub when: When,
     /// The event number, or `None` for a fault.
     pub event: Option<u64>,
-    /// The story's text about the cause, or else a generic description.
+    /// What the story says about the cause, or else a generic description.
     pub text: String,
 }
 
 /// The maximum number of faults in a list of causes.
 const FAULTS_MAX: usize = 8;
 
-/// Describes `events`, earliest first. For a program, the latest faults before those events are listed too. A
-/// pause or a partition isn't an event, but it's usually what a student has to understand.
+/// Describes `events`, earliest first. If the lab runs a user's program, the most recent faults leading up to
+/// those events are listed too. A pause or a partition isn't an event, but it's usually what a student has to
+/// understand.
 pub fn causes(player: &Player, events: &[u64]) -> Vec<Cause> {
     let (trace, names) = (player.trace(), player.node_names());
     let of_event = |&event: &u64| {
         let mut told = told(trace, event, names);
-        // A program's own story lines rarely say which message the node is reacting to.
+        // The lines that a program adds to the story rarely say which message the node is reacting to.
         if let Some(message) = trace.message_received_by(event).filter(|_| player.lab().program().is_some()) {
             if !told.iter().any(|sentence| sentence.contains(&*message.label)) {
                 let (node, sender) = (name(names, message.name.to), name(names, message.name.from));
@@ -86,7 +87,7 @@ pub fn causes(player: &Player, events: &[u64]) -> Vec<Cause> {
         return all;
     };
     let earlier = (0..trace.story_index_after(end)).rev().map_while(|index| trace.story.get(index));
-    // A fault right after the last event has the same instant, but it can't be a cause.
+    // A fault injected right after the last event shares that event's instant, but can't be a cause.
     let faults: Vec<_> =
         earlier.filter(|line| line.event.is_none() && line.when < end).take(FAULTS_MAX).collect();
     all.extend(faults.iter().rev().map(|line| Cause {
@@ -132,7 +133,7 @@ pub fn event_caption(trace: &Trace, n: u64, names: &[String]) -> Option<[String;
     Some([first, format!("{} · {}", happened(trace, n, names), milliseconds(record.at))])
 }
 
-/// Formats an event's Lamport clock, which is added to the caption of the selected event.
+/// Formats an event's Lamport clock for use in the selected event's caption.
 pub fn lamport(trace: &Trace, n: u64) -> String {
     let said = |clock: u32| t!("Lamport {clock}", clock);
     trace.event(n).map(|record| said(record.displayed_logical_clock().lamport)).unwrap_or_default()

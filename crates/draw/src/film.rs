@@ -1,7 +1,7 @@
 //! Encodes part of a run as an animated GIF, a format that slides, wikis and emails can all display.
 //!
-//! The drawings use flat colours, so each frame's palette holds the exact values of its most frequent
-//! colours, and unchanged pixels are left transparent. This avoids flicker and keeps files small.
+//! Because the drawings use flat colours, each frame's palette can hold that frame's most frequent colours
+//! exactly. Unchanged pixels are left transparent. This avoids flicker and keeps files small.
 
 use gif::{DisposalMethod, Encoder, EncodingError, Frame, Repeat};
 use netsplit_sim::{Micros, SortedMap, sorted_indices};
@@ -107,7 +107,7 @@ fn palette(pixels: &[u8]) -> Vec<Rgb> {
 }
 
 /// Hashes a colour to break ties, so that the colours dropped from the palette are spread out rather than
-/// clustered at one end.
+/// clustered at one end of the colour range.
 fn scattered([red, green, blue]: Rgb) -> u32 {
     u32::from_be_bytes([0, red, green, blue]).wrapping_mul(0x9e37_79b1)
 }

@@ -1,5 +1,5 @@
-//! Renders runs as drawings and text, for both the page and the command line, without needing a browser.
-//! Nothing here is specific to a protocol.
+//! Renders runs as drawings and text for both the page and the command line. Nothing here needs a browser or
+//! is specific to a protocol.
 
 pub mod chart;
 pub mod class;

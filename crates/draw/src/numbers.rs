@@ -10,8 +10,9 @@ pub fn milliseconds(at: Micros) -> String {
     format!("{}{}{} ms", at / 1_000, decimal_mark(), at % 1_000 / 100)
 }
 
-/// Clamps `value` to `low..=high`. Use this instead of `f64::clamp` when the bounds aren't constants: its
-/// panic message formats them, which adds 20 KB of float formatting code to the Wasm module.
+/// Clamps `value` to `low..=high`. Use this instead of `f64::clamp` when the bounds aren't constants. The
+/// panic message in `f64::clamp` includes the bounds, which adds 20 KB of float formatting code to the Wasm
+/// module.
 pub fn within(value: f64, low: f64, high: f64) -> f64 {
     value.max(low).min(high)
 }
@@ -21,7 +22,7 @@ pub fn number(value: f64, places: u32) -> String {
     format_decimal(libm::round(value * 10_u64.pow(places) as f64) as i64, places)
 }
 
-/// Formats a translation for a `transform` attribute.
+/// Formats an SVG `translate()` for a `transform` attribute.
 pub fn translate(x: f64, y: f64) -> String {
     format!("translate({} {})", px(x), px(y))
 }

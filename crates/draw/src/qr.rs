@@ -5,14 +5,15 @@ use std::fmt::Write;
 
 /// The maximum length of a link. A longer link makes the squares too small to scan from the back of a room.
 pub const LINK_MAX: usize = 300;
-/// The width of the white border, in squares. Scanners require four.
+/// The width of the white border, in squares. Scanners require a width of four.
 const QUIET: i32 = 4;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Qr {
     /// The encoded link.
     pub link: String,
-    /// Whether `link` points to the start of the run because the link to the current moment was too long.
+    /// Whether `link` points to the start of the run. This is the fallback when the link to the current
+    /// moment is too long.
     pub of_start: bool,
     /// The dark squares, as an SVG path.
     pub path: String,
@@ -20,8 +21,8 @@ pub struct Qr {
     pub side: i32,
 }
 
-/// Encodes `link`, which points to a moment in a run. If it is too long, encodes `start`, the link to the
-/// start of the run, instead.
+/// Encodes `link`, which points to a moment in a run. If `link` is too long, falls back to `start`, which
+/// points to the start of the run.
 pub fn of(link: &str, start: Option<&str>) -> Option<Qr> {
     let fits = |link: &&str| link.len() <= LINK_MAX;
     let (link, of_start) =
@@ -30,7 +31,7 @@ pub fn of(link: &str, start: Option<&str>) -> Option<Qr> {
     Some(Qr { link: link.to_owned(), of_start, path: path(&code), side: code.size() + 2 * QUIET })
 }
 
-/// Builds the SVG path of the dark squares, merging horizontal runs.
+/// Builds the SVG path of the dark squares, merging those that are adjacent in a row.
 fn path(code: &QrCode) -> String {
     let mut out = String::new();
     for y in 0..code.size() {

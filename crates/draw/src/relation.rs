@@ -47,7 +47,7 @@ pub fn word(causality: Causality) -> &'static str {
     }
 }
 
-/// Returns the symbol that compares two vector entries.
+/// Returns the symbol for the result of comparing two vector entries.
 pub fn sign(a: u32, b: u32) -> &'static str {
     match a.cmp(&b) {
         std::cmp::Ordering::Less => "<",

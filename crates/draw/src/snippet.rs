@@ -21,7 +21,7 @@ pub struct Look {
     /// The language code for an `<iframe>`. A `<netsplit-lab>` element uses the language of the surrounding
     /// text instead.
     pub language: &'static str,
-    /// The title, used by screen readers and when scripts don't run.
+    /// The title that is read out by screen readers and shown when scripts don't run.
     pub title: String,
     /// The lab's ID, which selects the fallback picture. The playground has no picture.
     pub lab: &'static str,
@@ -63,7 +63,8 @@ pub fn snippet(form: Form, address: &str, look: &Look, home: &str) -> String {
     }
 }
 
-/// Returns the fallback for feed readers, print and pages without scripts: a picture and a link to the lab.
+/// Returns a picture of the lab and a link to it, as a fallback for feed readers, printouts and pages without
+/// scripts.
 fn still(address: &str, look: &Look, home: &str) -> String {
     let theme = if look.theme == "dark" { "dark" } else { "light" };
     let [picture, link, title] =

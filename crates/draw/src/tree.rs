@@ -202,7 +202,8 @@ fn spoken(tree: &BlockTree) -> String {
     )
 }
 
-/// Describes a block in words: its level, label and branch status, and the nodes whose chain ends there.
+/// Describes a block in words: its level, its label, its branch status and which nodes have it as their chain
+/// tip.
 fn told(node: &BlockTreeNode, names: &[String]) -> String {
     let stands = match node.status {
         BlockBranchStatus::Main => t!("on the main chain"),

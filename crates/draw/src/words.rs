@@ -41,8 +41,8 @@ pub fn split_at_terms<'a>(text: &'a str, glossary: &[(&str, &str)]) -> Vec<Piece
     pieces
 }
 
-/// Finds the longest term that `text` starts with, in any of the term's forms. Returns the length of the
-/// match and the term's index.
+/// Finds the longest term, in any of its forms, at the start of `text`. Returns the length of the match and
+/// the term's index.
 fn longest(text: &str, words: &[Vec<&str>]) -> Option<(usize, usize)> {
     let fits = |(place, forms): (usize, &Vec<&str>)| {
         let length = forms.iter().filter_map(|form| begins(text, form)).max()?;

@@ -83,7 +83,7 @@ impl LogicalClock {
         }
     }
 
-    /// Returns the causal order of this clock's event and `other`'s: V(a) < V(b) iff a → b.
+    /// Returns the causal order of the events stamped with `self` and `other`: V(a) < V(b) iff a → b.
     ///
     /// Mattern defines this for time vectors u and v (*Virtual Time and Global States of Distributed
     /// Systems*, 1988):

@@ -24,9 +24,10 @@ pub struct CommandSpec {
 pub enum CommandIssuer {
     /// The user, who gives the command directly to the selected node.
     User,
-    /// A client node, which sends its request to the selected node. That node is named by the `to` argument.
+    /// A client node, which sends its request to the selected node. The `to` argument names the selected
+    /// node.
     Client,
-    /// A client with no node of its own, which calls the selected node.
+    /// A client that has no node of its own and calls the selected node.
     ImplicitClient,
 }
 

@@ -25,9 +25,9 @@ pub enum RunOutcome {
     ReachedTarget,
     /// A property was violated by the last event.
     Violated,
-    /// Time can't advance. Either events keep causing more events at the same instant (only an input can
-    /// break the loop), too many messages are in flight to fit in memory, or the protocol has
-    /// [halted](Sim::halt_reason) the run.
+    /// Time can't advance, for one of three reasons: events keep causing more events at the same instant
+    /// (only an input can break the loop), too many messages are in flight to fit in memory, or the protocol
+    /// has [halted](Sim::halt_reason) the run.
     Stuck,
 }
 
@@ -51,11 +51,11 @@ pub struct NodeFrame {
     /// The node's Byzantine fault, if any.
     pub fault: Option<&'static ByzantineFault>,
     pub glyph: Glyph,
-    /// The node's next timer to fire.
+    /// The timer that fires next on this node.
     pub countdown: Option<Countdown>,
     /// The offset (µs) and drift (ppm) of the node's clock.
     pub skew: (i64, i32),
-    /// Fields, cells and caption; empty in a swarm.
+    /// The node's fields, cells and caption. Empty in a swarm.
     pub view: NodeView,
 }
 
@@ -106,16 +106,16 @@ impl dyn Sim + '_ {
 
 /// A simulation of any protocol.
 ///
-/// Methods that take a `trace` record into it. If a trace is given, it must match this run exactly up to the
-/// current instant.
+/// Methods that take a `trace` record what happens in that trace. If a trace is given, it must match this run
+/// exactly up to the current instant.
 pub trait Sim {
     /// Returns the current instant.
     fn when(&self) -> When;
     /// Returns the time of the next event, or `None` if there are no events or the run is stuck.
     fn next_event_time(&mut self) -> Option<Micros>;
-    /// Processes the events that are due by `until.at`, without exceeding the event count `until.events`, and
-    /// advances the clock to that time. Stops early after an event that violates a property for the first
-    /// time.
+    /// Processes the events that are due by `until.at` and advances the clock to that time, without letting
+    /// the event count exceed `until.events`. Stops early after an event that violates a property for the
+    /// first time.
     fn run(&mut self, until: When, trace: Option<&mut Trace>) -> RunOutcome;
     /// Checks whether `input` could be applied now, without applying it.
     ///
@@ -124,7 +124,7 @@ pub trait Sim {
     fn check_input(&self, input: &Input) -> Result<(), InputError>;
     /// Whether the last run ended with [`RunOutcome::Stuck`] and no input has been applied since.
     fn is_stuck(&self) -> bool;
-    /// Returns the reason if the protocol has permanently halted the run. See
+    /// If the protocol has permanently halted the run, returns the reason. See
     /// [`PropertyReport::halt`](crate::PropertyReport::halt).
     fn halt_reason(&self) -> Option<&StoryLine>;
     /// See [`Properties::steps_taken`](crate::Properties::steps_taken).

@@ -5,8 +5,8 @@ use crate::{ByzantineFault, Config, NetworkConfig, Param, ProtocolView, SettingE
 /// A function that creates a world at time 0 from settings and a seed.
 type Build = fn(&[(String, i64)], u64) -> Result<Box<dyn Sim>, SettingError>;
 
-/// A protocol with its type erased. Keep it in a `static` beside the protocol, so that the simulator is
-/// compiled for the protocol once, in that crate, rather than in every crate that runs it.
+/// A protocol with its type erased. Keep the factory in a `static` beside the protocol, so that the
+/// protocol's simulator is compiled once, in that crate, rather than in every crate that runs the protocol.
 pub struct Factory {
     /// The protocol's own parameters, without the network's.
     pub params: fn() -> &'static [Param],
@@ -25,8 +25,8 @@ fn build<P: ProtocolView>(settings: &[(String, i64)], seed: u64) -> Result<Box<d
     Ok(Box::new(World::<P>::new(config, network, seed)))
 }
 
-/// Builds the protocol and network configurations from `settings`, validating each value and then their
-/// combination.
+/// Builds the protocol and network configurations from `settings`, validating the values first individually
+/// and then in combination.
 ///
 /// # Errors
 /// Fails if a key is unknown, a value is out of range, or values conflict.

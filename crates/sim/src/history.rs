@@ -29,15 +29,16 @@ pub struct Operation {
     pub invoked: Micros,
     /// The end time and outcome, or `None` while the operation is pending.
     pub ended: Option<(Micros, Outcome)>,
-    /// The numbers of the events in which the operation began and ended (0 while pending). They are used to
-    /// order operations within the same µs. Within one event, completions precede invocations.
+    /// The numbers of the events in which the operation began and ended. The second number is 0 while the
+    /// operation is pending. These numbers order operations within the same µs. Within one event, completions
+    /// precede invocations.
     pub events: (u64, u64),
 }
 
 /// Counts and latencies of the operations that have ended.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct OperationStats {
-    /// The number of operations that got a reply, whether success or failure.
+    /// The number of operations that got a reply, whether they succeeded or failed.
     pub answered: u64,
     /// The total latency of the answered operations.
     pub total_latency_us: Micros,

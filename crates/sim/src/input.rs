@@ -7,7 +7,7 @@ use super::network::{CutId, DelayRule};
 use netsplit_text::t;
 use serde::{Deserialize, Serialize};
 
-/// Identifies a message: the `nth` sent from `from` to `to`, plus a copy number for duplicates.
+/// Identifies a message as the `nth` one that `from` sent to `to`. A copy number distinguishes duplicates.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct MessageId {
     pub from: NodeId,

@@ -1,5 +1,5 @@
-//! The simulated network: delays, loss, duplication and cuts. A message's fate is decided when it is sent, by
-//! random draws that depend only on its id and the seed.
+//! The simulated network: delays, loss, duplication and cuts. A message's fate is decided at send time, by
+//! random draws that depend only on the message's id and the seed.
 
 use super::ids::{Micros, NodeId, NodeSet};
 use super::param::Unit;

@@ -54,9 +54,9 @@ pub enum Panel {
     Graph(DependencyGraph),
     /// Terminals in which the user types commands to nodes.
     Screens(Vec<TerminalScreen>),
-    /// A chain of blocks that can fork.
+    /// A blockchain, which can fork.
     Tree(BlockTree),
-    /// Each node's replica of a document that the user can edit.
+    /// Each node's replica of a user-editable document.
     Sheets(Vec<DocumentReplica>),
     /// The nested spans of a trace, with their durations.
     Waterfall(SpanWaterfall),
@@ -69,7 +69,7 @@ pub struct SpanWaterfall {
     pub title: &'static str,
     /// The bars, from top to bottom.
     pub bars: Vec<WaterfallBar>,
-    /// The same trace as a file for use in another tool.
+    /// The same trace, exported as a file for use in another tool.
     pub file: Option<DownloadableFile>,
 }
 
@@ -132,7 +132,7 @@ pub struct DocumentCharacter {
 pub struct DocumentField {
     pub name: &'static str,
     pub value: Value,
-    /// The field's buttons, as pairs of a label and the command to issue.
+    /// The field's buttons. Each pair holds a label and the command to issue.
     pub presses: Vec<(String, CommandCall)>,
 }
 
@@ -163,7 +163,8 @@ pub struct BlockTreeNode {
     pub at: Vec<NodeId>,
     /// The block's full contents. The SHA-256 hash of this text identifies the block.
     pub text: String,
-    /// The proof-of-work target, if any. The first eight digits of the block's hash must be below this value.
+    /// The proof-of-work target, if any. The first eight digits of the block's hash must form a number below
+    /// this value.
     pub limit: Option<u32>,
 }
 
@@ -228,7 +229,7 @@ pub struct LineChart {
     pub y: (&'static str, f64),
     /// The curves, in back-to-front order.
     pub curves: Vec<Curve>,
-    /// Positions on the x axis that theory predicts, each with a label such as `log₂ n + ln n`.
+    /// The x values predicted by theory, each with a label such as `log₂ n + ln n`.
     pub marks: Vec<(String, f64)>,
     /// Related measurements, named as in the paper.
     pub measures: Vec<(&'static str, Value)>,

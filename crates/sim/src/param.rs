@@ -183,7 +183,8 @@ fn choice(choices: &[Label], value: i64) -> Option<Label> {
     choices.get(usize::try_from(value).ok()?).copied()
 }
 
-/// Converts a choice's name to its id in links and files, which can't contain spaces, e.g. `read-committed`.
+/// Converts a choice's name to the id used in links and files, e.g. `read-committed`. An id can't contain
+/// spaces.
 pub fn choice_name_to_id(name: &str) -> String {
     name.replace(' ', "-")
 }
@@ -206,8 +207,8 @@ pub fn parse_fixed_point(text: &str, places: u32) -> Option<i64> {
 pub trait Config: Clone + Default + 'static {
     /// Every parameter, in the order in which the page shows them.
     fn params() -> &'static [Param];
-    /// Returns this configuration's parameters. These are the type's parameters, unless the protocol is
-    /// defined at run time.
+    /// Returns this configuration's parameters. These are the same as `Self::params()`, unless the protocol
+    /// is defined at run time.
     fn own_params(&self) -> &'static [Param] {
         Self::params()
     }

@@ -23,7 +23,7 @@ pub enum PropertyKind {
 pub struct PropertyDescription {
     /// The published name, e.g. `Election Safety`, and the id that links and lessons use.
     pub label: Label,
-    /// A one-sentence paraphrase of the property, with a reference to the paper's section, e.g.
+    /// A one-sentence paraphrase of the property, citing the relevant section of the paper, e.g.
     /// `No term ever has two leaders. (§5.2)`.
     pub about: &'static str,
     pub kind: PropertyKind,
@@ -109,7 +109,8 @@ impl PropertyReport {
         self.found.iter().map(|(_, _, line)| line)
     }
 
-    /// Adds a story line about something that no single node can see, such as two leaders.
+    /// Adds a line to the story about something that no single node can see, such as the existence of two
+    /// leaders.
     pub fn add_story_line(&mut self, line: StoryLine) {
         self.story_lines.push(line);
     }
@@ -151,7 +152,7 @@ pub struct MonitorContext<'a, P: Protocol> {
     pub config: &'a P::Config,
     /// The client operations that began or ended in the event.
     pub operations: OperationUpdates<'a>,
-    /// Whether any node, clock or message fault has occurred so far.
+    /// Whether any fault has affected a node, a clock or a message so far.
     pub faulty: bool,
     /// The simulator's logical clock for this node. It is exact, regardless of which clocks the protocol
     /// keeps.
@@ -173,7 +174,8 @@ pub trait Properties: Protocol {
     fn properties(_config: &Self::Config) -> &'static [PropertyDescription] {
         Self::PROPERTIES
     }
-    /// Whether crashed nodes are expected to stay down, so that `eventually` properties don't wait for their restart.
+    /// Whether crashed nodes are expected to stay down. If so, `eventually` properties don't wait for those
+    /// nodes to restart.
     fn is_crash_stop(_config: &Self::Config) -> bool {
         false
     }
@@ -206,8 +208,8 @@ pub trait Properties: Protocol {
     fn is_liveness_fulfilled(_property: usize, _slots: &[NodeState<Self>], _config: &Self::Config) -> bool {
         true
     }
-    /// Returns when the current wait began, for an `eventually` property that must be fulfilled repeatedly.
-    /// The property is violated if a single wait reaches its deadline.
+    /// For an `eventually` property that must be fulfilled repeatedly, returns the time at which the current
+    /// wait began. The property is violated if any one wait reaches its deadline.
     fn waiting_since(_property: usize, _monitors: &Self::Monitors) -> Option<Micros> {
         None
     }

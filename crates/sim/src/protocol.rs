@@ -1,8 +1,8 @@
 //! The sans-I/O interface between a protocol and the simulator.
 //!
 //! A protocol's type holds one node's volatile state. Each handler receives an event and a [`Context`],
-//! updates the state and queues effects in the context. It never accesses a clock, a random source or the
-//! network directly.
+//! updates the state and queues effects in the context. A handler never accesses a clock, a random source or
+//! the network directly.
 //!
 //! A protocol's guarantees are in [`Properties`](super::Properties), and its display and commands are in
 //! [`ProtocolView`](super::ProtocolView).
@@ -88,9 +88,9 @@ pub trait Protocol: Clone + Serialize + std::fmt::Debug + 'static {
     fn delay_rules(_config: &Self::Config) -> Vec<DelayRule> {
         Vec::new()
     }
-    /// Whether an omniscient adversary holds back a message that is about to arrive. If so, this is called
-    /// again after the network's maximum delay. It is only called a few times per message, so every message
-    /// arrives eventually.
+    /// Whether an omniscient adversary holds back a message that is about to arrive. If so, this method is
+    /// called again after the network's maximum delay. The method is called at most a few times per message,
+    /// so every message arrives eventually.
     fn holds_back(
         _from: NodeId,
         _to: NodeId,
@@ -204,7 +204,8 @@ impl<P: Protocol> Context<'_, P> {
         these.get(self.random(0, last as u64) as usize)
     }
 
-    /// Picks one of the first `count` nodes uniformly at random, excluding `but` unless it is the only node.
+    /// Picks one of the first `count` nodes uniformly at random. The node given as `but` is excluded unless
+    /// it is the only one.
     pub fn random_node(&mut self, count: u64, but: Option<NodeId>) -> NodeId {
         let Some(but) = but.map(|but| u64::from(but.0)).filter(|but| count > 1 && *but < count) else {
             return NodeId(self.random(0, count - 1) as u16);

@@ -17,7 +17,7 @@ pub enum QueuedEvent {
     Disconnect(NodeId, NodeId),
 }
 
-/// An event and its due time. `seq` breaks ties and is also used to detect stale entries.
+/// An event and its due time. `seq` is used to break ties and to detect stale entries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct QueueEntry {
     /// The due time, in simulated µs.

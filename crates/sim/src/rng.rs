@@ -60,7 +60,7 @@ pub struct MessageRandomDraws {
     pub duplicate: u32,
     /// Decides the duplicate's delay.
     pub duplicate_delay: u64,
-    /// Decides how far a lost message gets.
+    /// Decides how far a message travels before it is lost.
     pub progress: u32,
 }
 
@@ -162,8 +162,8 @@ impl DelayDistribution {
                 round(min as f64 * libm::pow(unit(draw), -1000.0 / f64::from(alpha_milli.max(1))))
             }
             DelayDistribution::Mixture { share_milli, min, alpha_milli, mean } => {
-                // One draw picks both the component and the delay. The draw is still uniform after the range
-                // on its side of `border` is rescaled.
+                // One draw picks both the component and the delay. The range on each side of `border` is
+                // rescaled to the full range, so the draw remains uniform.
                 let border = (u128::from(share_milli) << 64) / u128::from(WHOLE_MILLI);
                 let draw = u128::from(draw);
                 if draw < border {

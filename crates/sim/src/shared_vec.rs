@@ -1,4 +1,5 @@
-//! An append-only list in shared chunks, so that forking a world does not copy its logs and histories.
+//! An append-only list stored in shared chunks, so that forking a world doesn't copy the world's logs and
+//! histories.
 
 use serde::ser::SerializeSeq;
 use serde::{Serialize, Serializer};
@@ -80,7 +81,7 @@ impl<T: Clone> SharedVec<T> {
         self.len += 1;
     }
 
-    /// Appends a point to a curve, first dropping every other point if the curve has grown too long.
+    /// Appends a point to a curve, first dropping every second point if the curve has grown too long.
     pub fn push_with_downsampling(&mut self, point: T) {
         if self.len >= POINTS_MAX {
             *self = self.iter().step_by(2).cloned().collect();

@@ -6,8 +6,8 @@
 use serde::{Serialize, Serializer};
 use std::borrow::Borrow;
 
-/// A map backed by a vector sorted by key. Inserting in key order appends; any other insertion shifts the
-/// later entries.
+/// A map backed by a vector sorted by key. Inserting keys in ascending order only appends to the vector; any
+/// other insertion shifts the later entries.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SortedMap<K, V>(Vec<(K, V)>);
 

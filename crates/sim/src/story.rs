@@ -21,13 +21,14 @@ pub struct StoryTemplate {
 pub struct ArityCheckedTemplate<const N: usize>(pub StoryTemplate);
 
 impl<const N: usize> ArityCheckedTemplate<N> {
-    /// Builds a story line from this template and `args`.
+    /// Builds a line of the story from this template and `args`.
     pub fn fill_placeholders(&'static self, args: [Value; N]) -> StoryLine {
         StoryLine::new(&self.0, args.into())
     }
 }
 
-/// Returns the number of placeholders in `text`, which is one more than the highest index and at most ten.
+/// Returns the number of placeholders in `text`, defined as the highest index plus one. The result is at most
+/// ten.
 pub const fn placeholder_count(text: &str) -> usize {
     let bytes = text.as_bytes();
     let (mut place, mut count) = (0, 0);
@@ -100,7 +101,7 @@ pub struct StoryLine {
     pub args: Vec<Value>,
 }
 
-/// A piece of a sentence, for rendering. Node names are shown in bold, values in italics, and ordinary words
+/// A piece of a sentence, for rendering. Node names are shown in bold and values in italics. Ordinary words
 /// can have definitions attached.
 #[derive(Clone, Debug, PartialEq)]
 pub enum SentencePart {

@@ -4,7 +4,7 @@
 //! A trace can therefore be truncated to any instant using the world's own counters.
 //!
 //! To bound memory use, the early part of a long run can be pruned down to its milestones and inputs.
-//! Replaying from an instant in that part recovers the details in a continuation trace.
+//! Replaying from an instant in that part records the details again, in a continuation trace.
 
 use super::clock::LogicalClock;
 use super::ids::{Micros, NodeId, When};
@@ -110,7 +110,7 @@ pub struct InputRecord {
     pub applied: bool,
 }
 
-/// A story line and its position in the run.
+/// A line of the story and its position in the run.
 #[derive(Clone, Debug, Serialize)]
 pub struct StoryRecord {
     /// The instant just after the event or input that the line describes.
@@ -147,11 +147,11 @@ pub struct AppearanceChange {
     pub health: Health,
 }
 
-/// The number of messages per block of the index. The index speeds up queries for in-flight messages and
-/// traffic totals.
+/// The number of messages per block of the index. The index makes it faster to find in-flight messages and to
+/// compute traffic totals.
 const BLOCK: usize = 64;
 
-/// The maximum number of story lines kept from the pruned part of a run.
+/// The maximum number of lines of the story that are kept from the pruned part of a run.
 const PRUNED_STORY_LINES_MAX: usize = 4_000;
 
 /// The index's summary of one block of messages.
@@ -188,7 +188,8 @@ struct PrunedSummary {
     looks: Vec<Look>,
     /// The surviving lines (milestones and inputs), each with its index in the story.
     lines: SharedVec<(usize, StoryRecord)>,
-    /// The loss times, in µs, of messages that were still in flight at the end of the pruned part.
+    /// For pruned messages that were still in flight at the end of the pruned part, the times (in µs) at
+    /// which they were lost.
     late_losses: Vec<Micros>,
 }
 
@@ -245,7 +246,8 @@ impl Trace {
         }
     }
 
-    /// Copies the inputs and earlier milestones from the trace of the whole run. These are never pruned.
+    /// Copies the inputs and the earlier milestones from the trace of the whole run. Inputs and milestones
+    /// are never pruned.
     pub fn copy_earlier_milestones_and_inputs(&mut self, whole: &Trace) {
         (self.inputs, self.looks) = (whole.inputs.clone(), self.forgotten.looks.clone());
         let before = whole.story_lines(0..self.story.first_kept_index());
@@ -328,7 +330,7 @@ impl Trace {
         sent.enumerate().map(move |(i, message)| ((first + i) as u64, message))
     }
 
-    /// Returns the index of the first story line after `when`.
+    /// Returns the index of the story's first line after `when`.
     pub fn story_index_after(&self, when: When) -> usize {
         let place =
             first_index_where(self.story.len(), |i| self.story.get(i).is_some_and(|line| line.when > when));
@@ -340,7 +342,8 @@ impl Trace {
         earlier.get(first_index_where(earlier.len(), is_later)).map_or(place, |(place, _)| *place)
     }
 
-    /// Iterates over the retained story lines in the index range `places`, with their indices.
+    /// Iterates over the story's retained lines in the index range `places`, yielding each line with its
+    /// index.
     pub fn story_lines(
         &self,
         places: Range<usize>,
@@ -407,7 +410,8 @@ impl Trace {
         firsts.zip(&self.blocks)
     }
 
-    /// Counts the bytes of a message that a milestones-only trace doesn't store.
+    /// Adds a message's size to the byte count. Used by milestones-only traces, which don't store the message
+    /// itself.
     pub(super) fn add_message_bytes(&mut self, bytes: u32) {
         if self.blocks.is_empty() {
             self.blocks.push(Block::default());
@@ -415,7 +419,7 @@ impl Trace {
         self.blocks[0].bytes += u64::from(bytes);
     }
 
-    /// Appends a story line. A milestones-only trace ignores lines that aren't milestones.
+    /// Appends a line to the story. A milestones-only trace ignores lines that aren't milestones.
     pub(super) fn push_story(&mut self, told: StoryRecord) {
         if !self.outline || told.line.milestone.is_some() {
             self.story.push(told);
@@ -506,7 +510,7 @@ fn set_look(looks: &mut Vec<Look>, change: &AppearanceChange) -> bool {
     std::mem::replace(&mut looks[lane], look) != look
 }
 
-/// Repeatedly drops every other occurrence of the most common milestone until the number of lines is small
+/// Repeatedly drops every second occurrence of the most common milestone until the number of lines is small
 /// enough. Rare milestones survive, as does the first milestone of each kind after any input.
 fn thin_out_milestones(lines: &SharedVec<(usize, StoryRecord)>) -> SharedVec<(usize, StoryRecord)> {
     let mut kept: Vec<_> = lines.iter().cloned().collect();

@@ -6,8 +6,8 @@ use super::ids::{FormattedClockOffset, Micros, NodeId};
 use netsplit_text::{Label, marked, msg, t};
 use serde::Serialize;
 
-/// A compact summary of a node's appearance. In a swarm of 10,000, this is all that is computed per node, so
-/// it is `Copy`.
+/// A compact summary of a node's appearance. It is `Copy` because, in a swarm of 10,000 nodes, it is all that
+/// is computed for each node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Glyph {
     /// The protocol's name for the node's role, e.g. `leader`, `follower` or `client`.
@@ -95,12 +95,13 @@ pub enum StagePosition {
     Ring,
     /// Outside the ring. Used for clients.
     Side,
-    /// In the given column, counting from the left, below earlier nodes. Used for tiers and pipelines. On a
-    /// portrait stage, the columns become rows, counting from the top.
+    /// In the given column, counting from the left, and below any earlier nodes in that column. Used for
+    /// tiers and pipelines. On a stage in portrait orientation, the columns become rows, counting from the
+    /// top.
     Column(u8),
     /// On a circle, at this many thousandths of a turn clockwise from the top. Used for hash rings.
     At(u16),
-    /// In the given data centre or rack, each of which has its own ring.
+    /// In the given data centre or rack. Each site has its own ring.
     Site(u8),
 }
 
@@ -219,7 +220,8 @@ pub struct LogCell {
     pub epoch: u64,
     /// The cell's contents, shown on hover, e.g. `x←5`.
     pub value: String,
-    /// Committed cells are drawn filled, and uncommitted cells outlined.
+    /// Whether the cell is committed. Committed cells are drawn filled, and uncommitted cells are drawn as
+    /// outlines.
     pub committed: bool,
 }
 
@@ -234,7 +236,7 @@ impl LogCell {
 }
 
 /// A short tag beside a node, such as `A €100`, `stale` or, with a stopwatch, `lock A 340 ms`. Only the first
-/// few badges are shown, so put the most important first.
+/// few badges are shown, so list them in order of importance.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Badge {
     /// The badge's text. At most 16 characters, including six for the stopwatch if there is one.
@@ -302,7 +304,7 @@ pub struct NodeView {
     pub cells: Vec<LogCell>,
     /// The total number of cells.
     pub cells_total: u64,
-    /// A text summary of the cells for when space is tight, e.g. `len 12 · commit 9`.
+    /// A textual summary of the cells, used when space is tight, e.g. `len 12 · commit 9`.
     pub cells_summary: String,
     /// An optional caption that explains the state, e.g. `old leader, cannot commit`.
     pub caption: Option<String>,

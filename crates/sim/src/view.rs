@@ -111,8 +111,8 @@ pub trait ProtocolView: Properties {
     fn glyph(node: &NodeContext<Self>) -> Glyph;
     /// Fills `out` with the node's state for the inspector, using the paper's names.
     fn fill_node_view(node: &NodeContext<Self>, out: &mut NodeView);
-    /// Whether one node normally sends messages to another. The stage always draws a line between such nodes.
-    /// Other nodes are joined by a line only while a message is in flight.
+    /// Whether one node normally sends messages to another. The stage always draws a line between two such
+    /// nodes. Any other pair is joined by a line only while a message is in flight between them.
     fn talks_to(_from: &NodeContext<Self>, _to: &NodeContext<Self>) -> bool {
         true
     }
@@ -126,7 +126,7 @@ pub trait ProtocolView: Properties {
         Vec::new()
     }
     /// Returns which clock to show beside each event, if the nodes keep their own logical clocks. Those
-    /// clocks replace the simulator's in the display, and booting doesn't count as an event for them.
+    /// clocks are displayed instead of the simulator's, and they don't count booting as an event.
     fn clock_display(_config: &Self::Config) -> Option<LogicalClockDisplay> {
         None
     }

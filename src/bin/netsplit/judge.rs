@@ -68,8 +68,8 @@ pub struct Args {
     json: bool,
     /// Maximum number of search states to try before giving up and reporting the verdict as unknown.
     ///
-    /// The output calls these states configurations. For causal consistency, session guarantees and isolation
-    /// levels, the search proceeds in much cheaper steps, so the limit is multiplied by 100.
+    /// In the output, a state is called a "configuration". For causal consistency, session guarantees and
+    /// isolation levels, the search takes much cheaper steps, so the limit is multiplied by 100.
     #[arg(long, value_name = "N", default_value_t = 1_000_000, value_parser = clap::value_parser!(u64).range(1..))]
     limit: u64,
 }

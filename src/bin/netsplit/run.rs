@@ -30,8 +30,8 @@ pub struct Args {
     /// Stop at this simulated time, such as 1500ms, 60s or 2m.
     ///
     /// By default, the run stops at the moment saved in the link or scenario file. If no moment is saved, it
-    /// stops at the end of the built-in scenario, or after 10s if you aren't using one. In these two cases,
-    /// the run is extended if necessary to include its last scheduled action.
+    /// stops at the end of the built-in scenario, or after 10s if there is no built-in scenario, but never
+    /// before the last scheduled action.
     #[arg(long, value_name = "TIME")]
     until: Option<String>,
     /// Print the report as JSON.

@@ -21,8 +21,8 @@ pub struct Topic {
     lessons: Vec<Heading>,
 }
 
-/// The group of introductory lessons. Each of them gets its own card, because its topic differs from that of
-/// the lab it uses.
+/// The group of introductory lessons. Each lesson in it gets its own card, because the lesson and its lab
+/// cover different topics.
 const FIRST: &str = "Foundations";
 
 /// Returns all topics, in registry order.
@@ -74,8 +74,8 @@ pub fn topic_card_view(topic: &Topic) -> Html {
     }
 }
 
-/// Renders the link to lesson `i` of a topic that has `of` lessons. `done` is true if the reader has finished
-/// them all.
+/// Renders the link to lesson `i` of a topic. `of` is the number of lessons in the topic, and `done` is true
+/// if the reader has finished them all.
 fn lesson_link_view(i: usize, lesson: &Heading, of: usize, done: bool) -> Html {
     let step = match load_progress(&lesson.id) {
         Progress::Begun(steps) => steps - 1,

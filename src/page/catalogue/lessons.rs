@@ -1,4 +1,4 @@
-//! Lists all lessons in order, with each lesson's duration, its prerequisite and the reader's progress.
+//! Lists all lessons in order. Each entry shows the duration, the prerequisite and the reader's progress.
 
 use crate::page::header::page_header;
 use crate::page::lesson::progress::load_progress;

@@ -1,5 +1,4 @@
-//! The home page: a map of the field, where each topic's card appears under the question that the topic
-//! answers.
+//! The home page: a map of the subject, with each topic's card listed under the question it answers.
 
 mod card;
 mod lessons;

@@ -21,7 +21,8 @@ pub static FINDER: Lazy<fn() -> CatalogueSearchFn> = lazy!(find: fn() -> Catalog
 #[derive(Clone)]
 pub struct SearchResult {
     pub title: String,
-    /// A short description, such as the kind of result, a scenario's lab or a term's definition.
+    /// A short description, such as the kind of result, the lab that a scenario belongs to, or the definition
+    /// of a term.
     pub about: String,
     /// The URL that the result opens.
     pub href: String,

@@ -1,4 +1,4 @@
-//! The thumbnail on a card, which shows a lab's nodes and links as they first appear on the stage.
+//! The thumbnail on a card. It shows a lab's nodes and links as they first appear on the stage.
 
 use yew::prelude::*;
 

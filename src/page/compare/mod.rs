@@ -1,5 +1,5 @@
-//! The page that compares two runs. It shows two stages driven by one playback, along with each run's costs
-//! and results.
+//! The page that compares two runs. It shows two stages with shared playback, along with each run's costs and
+//! results.
 
 mod side;
 mod view;
@@ -126,7 +126,7 @@ impl Component for ComparePage {
             Event::Size(side, width, height) => self.sizes[side as usize] = (width, height),
             Event::CloseNotice => self.playback.notice = None,
             Event::Alone(side) => {
-                // Drop the caption, which describes the comparison and not this run alone.
+                // Drop the caption, because it describes the comparison rather than this run.
                 let alone = Scenario {
                     caption: String::new(),
                     ..self.playback.current_player(side).get().to_scenario()
@@ -204,7 +204,7 @@ impl ComparePage {
         self.shown.send_status_to_notes_window(&view::comparison_title(titles), None, &self.playback);
     }
 
-    /// Handles a message for one side. Messages that only apply to panels or to a single lab's page are
+    /// Handles a message for one side. Messages that apply only to panels or to the single-lab page are
     /// ignored.
     fn handle_msg(&mut self, side: Side, msg: Msg) {
         match self.shown.handle_msg(msg, &mut self.playback) {

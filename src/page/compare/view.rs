@@ -69,7 +69,8 @@ impl ComparePage {
         })
     }
 
-    /// Returns the error to show inside the open dialog, since the dialog covers the rest of the page.
+    /// Returns the error to show inside the open dialog. Errors go there because the dialog covers the rest
+    /// of the page.
     fn problem(&self) -> Option<String> {
         let notice =
             self.playback.notice.as_ref().filter(|notice| notice.is_error() && self.dialog.is_some());

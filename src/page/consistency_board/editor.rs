@@ -1,4 +1,4 @@
-//! The toolbar above the board and the editor for the selected operation.
+//! The toolbar above the board, and the editor for the selected operation.
 
 use super::{BoardPage, EDGES, Event, open_file};
 use crate::platform;

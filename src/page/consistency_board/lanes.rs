@@ -71,7 +71,7 @@ impl BoardPage {
     }
 
     /// Draws the evidence for the verdict: either numbers that show a valid order, or letters that mark the
-    /// contradictory operations.
+    /// operations that contradict each other.
     fn marks(&self, chart: &Chart, judgements: &Judgements) -> Html {
         let mark = |place: usize, bar: usize, at: f64, text: String| {
             let (left, top, width) = chart.bar(&self.board, bar);

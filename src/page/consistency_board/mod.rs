@@ -30,7 +30,7 @@ use yew::prelude::*;
 pub static BOARD: Lazy<fn(u32, &Rc<Route>) -> Html> =
     lazy!(board: fn(u32, &Rc<Route>) -> Html = |key, route| html! { <BoardPage {key} {route} /> });
 
-/// The limit at which the check for a model abandons its search (see [`consistency_board::judge`]).
+/// How much work the check for each model may do before it gives up (see [`consistency_board::judge`]).
 const LIMIT: u32 = 20_000;
 /// Boards with more bars than this are checked only after a short pause in editing.
 const IMMEDIATE_CHECK_BARS_MAX: usize = 120;
@@ -64,7 +64,7 @@ pub enum Event {
     Undo,
     /// Selects the consistency model whose verdict is explained.
     Ask(Consistency),
-    /// Loads the example history that separates two models, given its index in [`EDGES`].
+    /// Loads an example history that distinguishes two models. Holds the example's index in [`EDGES`].
     Example(usize),
     /// A file was read.
     File(Result<Board, String>),
@@ -74,7 +74,7 @@ pub enum Event {
     Copied,
 }
 
-/// The verdicts of the consistency models on the current board.
+/// Each consistency model's verdict on the current board.
 struct Judgements {
     all: [PropertyStatus; Consistency::ALL.len()],
     /// The verdict of the selected model.
@@ -281,7 +281,8 @@ impl BoardPage {
         format!("#/board?model={}&bars={}", self.model.id(), consistency_board::write(&self.board))
     }
 
-    /// Creates a read or a write, depending on the drawing mode, on the most recently used key.
+    /// Creates an operation on the most recently used key. The drawing mode determines whether it is a read
+    /// or a write.
     fn new_operation(&self, board: &Board, client: usize, from: u32, to: u32) -> BoardOperation {
         let latest = board.bars.last().and_then(|bar| bar.steps.last());
         let key = latest.map_or_else(|| "x".into(), |step| step.key().clone());

@@ -78,8 +78,8 @@ fn line(edge: &Edge) -> Html {
     html! { <path class="board-edge" d={format!("M{} {}L{} {}", px(x), px(y), px(to_x), px(to_y))} /> }
 }
 
-/// Draws the dot in the middle of an edge. Clicking the dot loads the edge's example; keyboard users have the
-/// list of examples instead.
+/// Draws the dot in the middle of an edge. Clicking the dot loads the edge's example; keyboard users can use
+/// the list of examples instead.
 fn dot(place: usize, edge: &Edge, link: &Scope<BoardPage>) -> Html {
     let [(x, y), (to_x, to_y)] = ends(edge);
     let (x, y) = (px(f64::midpoint(x, to_x)), px(f64::midpoint(y, to_y)));

@@ -11,7 +11,8 @@ use yew::prelude::*;
 pub struct DragState {
     /// The part of the board that was pressed.
     hit: Hit,
-    /// The fractional tick of the press. For a press inside a bar, this is relative to the bar's start.
+    /// The position of the press, in fractional ticks. For a press inside a bar, this is relative to the
+    /// bar's start.
     from: f64,
     /// The board as it was before the drag.
     before: Board,

@@ -1,4 +1,4 @@
-//! The diagram's toolbar, with controls for following the playhead, zooming, searching and hiding lanes.
+//! The diagram's toolbar, with controls to follow the playhead, zoom, search and hide lanes.
 
 use netsplit_core::controls::{Msg, PlayerHandle, Selection};
 use netsplit_text::t;
@@ -20,7 +20,7 @@ pub struct ControlsProps {
     pub hidden: Rc<netsplit_sim::SortedSet<u16>>,
     /// The text in the search field.
     pub query: AttrValue,
-    /// The selected event, from which a search continues.
+    /// The selected event, which is the starting point for a search.
     pub from: Option<u64>,
     /// Makes the view follow the playhead again.
     pub follow: Callback<()>,

@@ -1,5 +1,4 @@
-//! Pointer handling for the diagram: hovering, clicking, dragging to pan, and pinching or using Ctrl+wheel to
-//! zoom.
+//! Pointer handling for the diagram: hover, click, drag to pan, and pinch or Ctrl+wheel to zoom.
 
 use netsplit_core::controls::{Msg, PlayerHandle, Selection};
 use netsplit_core::player::Player;
@@ -22,8 +21,8 @@ const RADIUS: (f64, f64) = (12.0, 22.0);
 pub struct PointerState {
     /// The id and latest x coordinate of each pressed pointer.
     down: Vec<(i32, f64)>,
-    /// The x coordinate of the first press, and the time in µs that was at the window's left edge when the
-    /// press began.
+    /// The x coordinate of the first press, and the time at the window's left edge when that press began, in
+    /// µs.
     start: (f64, f64),
     /// The distance between the two fingers when a pinch began, and the scale at that time.
     spread: Option<(f64, f64)>,
@@ -41,7 +40,7 @@ pub struct MessageDrag {
     pub at: (f64, f64),
 }
 
-/// The pointer handlers, along with the state that they captured when they were rendered.
+/// The pointer handlers, along with the state captured at render time.
 #[derive(Clone)]
 pub struct DiagramPointerHandler {
     pub player: PlayerHandle,
@@ -59,8 +58,8 @@ pub struct DiagramPointerHandler {
     /// Sets the scale, in pixels per µs.
     pub rescale: Callback<f64>,
     pub selection: Option<Selection>,
-    /// Whether a click also seeks to the item that it selects. In a lesson, seeking would leave the current
-    /// step.
+    /// Whether a click also seeks to the item that it selects. In a lesson, seeking would take the reader
+    /// away from the current step.
     pub seeks: bool,
     /// The message being dragged, if any.
     pub sending: UseStateHandle<Option<MessageDrag>>,
@@ -175,7 +174,7 @@ impl DiagramPointerHandler {
         }
     }
 
-    /// Returns the selected event that would be compared with event `b` if the reader Shift+clicked on `b`.
+    /// Returns the selected event that `b` would be compared with if the reader Shift+clicked on `b`.
     fn first_of_pair(&self, b: u64) -> Option<u64> {
         match self.selection {
             Some(Selection::Event(a) | Selection::Pair(a, _)) => Some(a).filter(|a| *a != b),
@@ -241,7 +240,8 @@ fn selection(pick: Pick) -> Selection {
     }
 }
 
-/// Returns the messages for a click on `pick`: select the item, then seek to it or pause.
+/// Returns the messages for a click on `pick`. They select the item, then either seek to it or pause
+/// playback.
 fn choose(player: &Player, pick: Pick) -> Vec<Msg> {
     let go = match pick {
         Pick::Event(n) => player.instant_after_event(n).map(Msg::Seek),

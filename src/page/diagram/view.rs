@@ -47,13 +47,13 @@ pub struct DiagramProps {
     pub dispatch: Callback<Msg>,
 }
 
-/// Returns a number that is unique on the page, used in the ids of a diagram's SVG patterns.
+/// Returns a number that is unique within the page, for use in the ids of a diagram's SVG patterns.
 fn own_number() -> u32 {
     thread_local!(static NEXT: Cell<u32> = const { Cell::new(0) });
     NEXT.with(|next| next.replace(next.get() + 1))
 }
 
-/// Returns an upper bound on a message's flight time, in µs. Chunks are drawn this far to the left of the
+/// Returns an upper bound on a message's flight time, in µs. Drawing starts this far to the left of the
 /// window.
 fn flight_max(player: &PlayerHandle) -> f64 {
     player.get().world().network_config().delay_max as f64 * 1.2
@@ -354,7 +354,7 @@ fn picture(picture: &Picture) -> Html {
     }
 }
 
-/// The inputs for drawing the tints behind the events and the marks above the events.
+/// The inputs for drawing the tints that go behind the events and the marks that go on top.
 #[derive(Clone, PartialEq)]
 struct Backdrop {
     player: PlayerHandle,

@@ -23,8 +23,8 @@ pub struct Props {
     pub dispatch: Callback<Msg>,
 }
 
-/// Returns the default target when no node is selected: the crowned node with the highest epoch, or else the
-/// first eligible node that is up.
+/// Returns the default target when no node is selected: the crowned node with the highest epoch or, failing
+/// that, the first eligible node that is up.
 fn natural_target(frame: &Frame, command: &CommandSpec) -> Option<NodeId> {
     let fits =
         || frame.nodes.iter().filter(|node| command.at.contains(&node.kind) && node.health == Health::Up);
@@ -64,9 +64,9 @@ fn input(
     Ok(Input::Command { node, command: CommandCall { name: command.name.to_owned(), args } })
 }
 
-/// Returns the node names that `argument` accepts: those of the nodes with the argument's role or, if it has
-/// no role, of the nodes that offer the command. For a drag command, the list excludes the command's own
-/// target. For an optional argument, it starts with an empty name.
+/// Returns the node names that `argument` accepts. If the argument specifies a role, the list contains the
+/// nodes with that role; otherwise, it contains the nodes that offer the command. A drag command's own target
+/// is excluded. If the argument is optional, the list starts with an empty name.
 fn node_options(
     player: &Player,
     command: &CommandSpec,

@@ -1,5 +1,5 @@
-//! The dialog for comparing a run against the same lab with different settings, a related lab, or another
-//! branch.
+//! The dialog for choosing what to compare a run with: a related lab, another branch, or the same lab with
+//! different settings.
 
 use crate::page::setting_controls::setting_control_view;
 use netsplit_core::controls::{ComparisonTarget, Msg, PlayerHandle};

@@ -6,7 +6,7 @@ use netsplit_text::{msg, t, tr};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// Each shortcut and its description, roughly in the order in which they are used.
+/// Each shortcut and its description, roughly in order of use.
 const KEYS: &[(&str, &str)] = &[
     (msg!("Space"), msg!("play or pause")),
     ("← →", msg!("step back or forward in the story")),

@@ -1,5 +1,5 @@
-//! Modal dialogs, built on the native `<dialog>` element, which traps focus, closes on Escape and restores
-//! focus afterwards.
+//! Modal dialogs, built on the native `<dialog>` element. The element traps focus, closes on Escape and
+//! restores focus afterwards.
 
 mod command;
 mod compare;

@@ -17,9 +17,9 @@ pub struct Props {
     pub dispatch: Callback<Msg>,
 }
 
-/// Returns the initial group of each node. The ring is split into a minority and a majority. Nodes beside the
-/// ring alternate between the two groups, starting with the majority, because the stage places the second
-/// such node next to the ring's first node.
+/// Returns the initial group of each node. The ring is split into a minority and a majority. Nodes outside
+/// the ring alternate between the two groups. The alternation starts with the majority, because the stage
+/// places the second of these nodes next to the ring's first node.
 fn first_guess(frame: &Frame) -> Vec<usize> {
     let ring = frame.nodes.iter().filter(|node| node.place == StagePosition::Ring).count();
     let (mut rings, mut sides) = (0, 0);
@@ -31,7 +31,7 @@ fn first_guess(frame: &Frame) -> Vec<usize> {
     frame.nodes.iter().map(|node| place(node.place == StagePosition::Ring)).collect()
 }
 
-/// Converts a group index per node into sets of nodes, omitting empty groups.
+/// Converts per-node group indices into sets of nodes, omitting empty groups.
 fn sides(groups: &[usize]) -> Vec<NodeSet> {
     let side = |group| -> NodeSet {
         let members = groups.iter().enumerate().filter(|(_, g)| **g == group);

@@ -27,12 +27,12 @@ pub struct Props {
 struct Texts {
     /// The link to the current moment.
     link: String,
-    /// A description of the reader's achievement followed by the link, if there is an achievement.
+    /// If the reader has achieved something, a description of the achievement followed by the link.
     done: Option<String>,
     /// The link to the lesson's current step.
     lesson: Option<String>,
-    /// The QR code for the lesson or, if there is no lesson, for the current moment. If the link to a single
-    /// run is too long, the code links to the start of the run instead.
+    /// The QR code for the lesson or, if there is no lesson, for the current moment. Outside a comparison, if
+    /// the link is too long to encode, the code links to the start of the run instead.
     qr: Option<Qr>,
 }
 

@@ -1,4 +1,4 @@
-//! The page where teachers make exams, with the settings next to a print preview of the sheets.
+//! The page where teachers create exams. It shows the settings next to a print preview of the sheets.
 
 mod field;
 mod output;
@@ -141,7 +141,7 @@ impl ExamPage {
     }
 }
 
-/// Hides the exam's URL during printing, because browsers print it in the footer and it leads to the
+/// Hides the exam's URL during printing. Browsers print the URL in the footer, which would give away the
 /// solutions.
 fn hide_address_while_printing() -> [platform::Listener; 2] {
     let hidden = Rc::new(Cell::new(None));

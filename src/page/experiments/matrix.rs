@@ -1,4 +1,4 @@
-//! The results table for experiments that test which outcomes are possible. Its cells update as trials
+//! The results table for experiments that test which outcomes are possible. The cells update as trials
 //! complete.
 
 use netsplit_draw::experiments::numbers::{Drawn, Row, words};

@@ -7,8 +7,9 @@ use std::rc::Rc;
 
 /// The time spent on trials in each frame, in milliseconds.
 const FRAME_BUDGET_MS: f64 = 6.0;
-/// The chart is redrawn only once a minimum time has passed and the trial count has grown by 1/N, where N is
-/// this divisor. Redraws are limited because sorting the samples gets slower as they accumulate.
+/// The chart is redrawn only after a minimum interval, and only if the trial count has grown by a fraction
+/// 1/N, where N is this divisor. Redraws are limited because sorting the samples gets slower as they
+/// accumulate.
 const REDRAW_GROWTH_DIVISOR: u64 = 12;
 const REDRAW_INTERVAL_MS: f64 = 200.0;
 

@@ -1,4 +1,4 @@
-//! Banners for notices such as an error, a violation or a new branch.
+//! Banners that notify the reader of an error, a violation, a new branch and so on.
 
 use netsplit_core::controls::{ComparisonTarget, Dialog, Msg, Notice};
 use netsplit_draw::class::class;

@@ -20,8 +20,8 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// Breakpoints in CSS pixels. Below the first, the story line gets its own row; below the second, buttons
-/// lose their labels.
+/// Breakpoints in CSS pixels. Below the first, the latest line of the story gets its own row; below the
+/// second, buttons lose their labels.
 pub(super) const NARROW: [f64; 2] = [760.0, 480.0];
 
 /// The stage tools, loaded lazily because few embeds use them.
@@ -33,8 +33,8 @@ static DIAGRAM: Lazy<fn(&DiagramProps) -> Html> =
     lazy!(desk: fn(&DiagramProps) -> Html = |props| html! { <AutoSizedDiagram ..props.clone() /> });
 
 impl LabPage {
-    /// Returns the CSS classes for a narrow embed. A media query would measure the host page instead of the
-    /// embed.
+    /// Returns the CSS classes for a narrow embed. A media query wouldn't work, because it would measure the
+    /// host page instead of the embed.
     pub(super) fn narrow_embed_css_class(&self) -> Option<&'static str> {
         let [narrow, tight] = NARROW.map(|width| self.size.0 < width);
         match &self.place {
@@ -102,7 +102,8 @@ impl LabPage {
         )
     }
 
-    /// Renders the embed's bar: the latest story line, the most common actions and a link to the full page.
+    /// Renders the embed's bar: the latest line of the story, the most common actions and a link to the full
+    /// page.
     fn embed_bar(&self, embedding: &EmbedOptions) -> Html {
         let ask = |msg: Msg| self.dispatch.reform(move |_: MouseEvent| msg.clone());
         let undoable = self.player().undo_description().is_some();

@@ -1,4 +1,5 @@
-//! Commands from a host page. They run in order, and each is answered once the run has caught up with it.
+//! Commands from a host page. They run in order, and each is answered once the simulation has caught up with
+//! it.
 
 use super::{Event, LabPage};
 use gloo_timers::future::TimeoutFuture;
@@ -26,7 +27,7 @@ pub struct HostCommand {
 #[derive(Default)]
 pub struct HostQueue {
     commands: VecDeque<HostCommand>,
-    /// The reply callback of the command that the run is catching up with.
+    /// The reply callback for the command that is waiting for the run to catch up.
     unanswered: Option<Answer>,
 }
 
@@ -66,7 +67,7 @@ impl LabPage {
             let Some(command) = self.host_queue.commands.pop_front() else { return };
             let action = (command.read)(&command.line, &self.player());
             match action {
-                // Where a step ends must not depend on the speed of the machine.
+                // The point at which a step ends must not depend on the speed of the machine.
                 EmbedCommandAction::Do(Msg::Forward(step)) if !self.pause_and_look_for(step) => {
                     self.host_queue.commands.push_front(command);
                     break;
@@ -75,8 +76,8 @@ impl LabPage {
                     self.defer_command_until_role_exists(command, &role);
                 }
                 action => {
-                    // Commands with `waits` come from links in the host's text, and the reader who clicks one
-                    // wants to see its effect.
+                    // Commands with `waits` set come from links in the host page's text, and a reader who
+                    // clicks such a link wants to see its effect.
                     let resumes = command.waits
                         && matches!(action, EmbedCommandAction::Do(Msg::Act(_)))
                         && matches!(self.playback.notice, Some(Notice::Violation { .. }));

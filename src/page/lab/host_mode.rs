@@ -40,7 +40,7 @@ impl HostMode {
         }
     }
 
-    /// Returns whether an embed should leave this key to the host page. This applies to scrolling keys and
+    /// Returns whether an embed should leave this key to the host page, as it does for scrolling keys and
     /// presenter shortcuts.
     pub fn leaves_key_to_host(&self, key: &str, asked: &Msg) -> bool {
         let scrolls = matches!(key, "PageUp" | "PageDown" | "Home" | "End");
@@ -104,7 +104,7 @@ impl EmbedOptions {
     /// Applies the looping and autoplay options to `playback`.
     pub fn apply_to(&self, playback: &mut Playback) {
         playback.loop_after_us = self.repeat;
-        // Don't pause at cues if the run loops or if there is no button to resume it.
+        // Don't pause at cues if the run loops or if there is no button to resume playback.
         if self.repeat.is_some() || self.controls == EmbedControls::None {
             playback.player_mut().set_cues(Cues::Pace);
         }

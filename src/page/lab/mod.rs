@@ -73,7 +73,7 @@ pub enum Event {
     Panels(lab_panels::Event),
     /// A command from the host page.
     HostCommand(HostCommand),
-    /// Continues catching up and running the host page's queued commands.
+    /// Resumes catching up, and continues to run the host page's queued commands.
     ResumeHostCommands,
     /// The embed was scrolled out of view (`true`) or back into view.
     Suspend(bool),
@@ -147,7 +147,8 @@ impl Component for LabPage {
             frames: Some(frames(ctx)),
             keys: None,
         };
-        // Yew can call `rendered` a moment after the page is shown, and a key pressed in between would be lost.
+        // Yew can call `rendered` a moment after the page is shown, so listen now to avoid losing a key
+        // pressed in between.
         page.keys = (!page.place.is_embedded()).then(|| page.listen(ctx));
         if let Some(set_up) = LAB_PANELS.get().filter(|_| !page.place.is_embedded()) {
             page.install_panels(ctx, set_up);
@@ -216,8 +217,8 @@ fn frames(ctx: &Context<LabPage>) -> FrameLoop {
 
 /// The top and bottom insets of a lesson's stage when no tools overlay it, in CSS pixels.
 const BARE: (f64, f64) = (16.0, 16.0);
-/// The top and bottom insets of an embed's stage, which has the tools and the *Back to now* button at the
-/// top.
+/// The top and bottom insets of an embed's stage. The top inset leaves room for the tools and the *Back to
+/// now* button.
 const EMBED: (f64, f64) = (50.0, 8.0);
 /// The top and bottom insets of an embed so narrow that its tools move to the bottom.
 const TOOLS_BELOW: (f64, f64) = (50.0, 54.0);
@@ -320,7 +321,8 @@ impl LabPage {
         }
     }
 
-    /// Returns the error to show inside the open dialog, since the dialog covers the banner.
+    /// Returns the error to show inside the open dialog. Errors go there because the dialog covers the
+    /// banner.
     fn problem(&self) -> Option<String> {
         match (&self.dialog, &self.playback.notice) {
             (Some(_), Some(Notice::Error(why))) => Some(why.clone()),
@@ -341,8 +343,8 @@ impl LabPage {
         };
         let notice = self.playback.notice.as_ref().filter(|_| self.problem().is_none()).filter(news);
         let close = ctx.link().callback(|()| Event::CloseNotice);
-        // A result banner goes over the goal and caption, so that the nodes that caused the result stay
-        // visible.
+        // A result banner covers the goal and caption rather than the stage, so the nodes that caused the
+        // result stay visible.
         let (result, other) =
             (notice.filter(|said| said.is_result()), notice.filter(|said| !said.is_result()));
         // A violation banner stays open while the reader looks at the nodes, so it must not cover them.
@@ -446,8 +448,8 @@ impl LabPage {
         }
     }
 
-    /// Renders the first pending command or else the latest story line, for layouts where the panels are
-    /// drawers.
+    /// Renders the first pending command or, if there is none, the latest line of the story. Used in layouts
+    /// where the panels are drawers.
     fn latest(&self) -> Html {
         if let Some(first) = self.pending_commands.first() {
             return html! { <p class="waits">{ first.waiting_text() }</p> };

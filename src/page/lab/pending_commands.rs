@@ -1,5 +1,5 @@
-//! Commands from a host page that name a role which no node has yet, such as `kill leader` during an
-//! election. Each command runs as soon as a node has its role.
+//! Host page commands that are waiting for a node to take a role, such as `kill leader` during an election.
+//! Each command runs as soon as a node has the role that it names.
 
 use super::LabPage;
 use super::host_commands::HostCommand;

@@ -163,7 +163,8 @@ impl LabPage {
     }
 
     fn open(&mut self, dialog: Option<Dialog>) {
-        // Sharing and exporting capture a single moment, so pause playback. Experiments need the CPU time.
+        // Pause playback, because sharing and exporting capture a single moment and experiments need the CPU
+        // time.
         if matches!(dialog, Some(Dialog::Share | Dialog::Export | Dialog::Embed | Dialog::Experiments)) {
             self.playback.set_playing(false);
         }
@@ -174,8 +175,8 @@ impl LabPage {
     }
 }
 
-/// Loads the panels' code and the glossary terms that appear in their text. The panels still work if the
-/// terms fail to load.
+/// Loads the code for the panels and the glossary terms used in them. The panels still work if the terms fail
+/// to load.
 async fn panels() -> Result<lab_panels::CreateLabPanels, LoadError> {
     spawn_local(async { drop(LAB_PANELS.load().await) });
     let _ = labs::load_words().await;

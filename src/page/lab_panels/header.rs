@@ -9,7 +9,7 @@ use netsplit_text::{t, tr};
 use yew::prelude::*;
 
 /// Renders the header. In presenter mode, `notes` is the label of the button that opens the notes window.
-/// `lesson` holds the active lesson's title and a flag for whether all controls are shown.
+/// `lesson` holds the active lesson's title and a flag indicating whether all controls are shown.
 pub fn lab_header_view(
     player: &PlayerHandle,
     notes: Option<&'static str>,

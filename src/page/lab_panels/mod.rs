@@ -1,5 +1,5 @@
 //! The UI around the stage of a standalone lab: the header, panels, diagram, tools, violation search and
-//! presenter mode. The stage doesn't depend on this module, which loads once the stage is running.
+//! presenter mode. This module loads once the stage is running; the stage doesn't depend on it.
 
 mod challenges;
 mod header;
@@ -37,7 +37,7 @@ pub trait LabPanels {
     fn is_presenting(&self) -> bool;
     /// Returns the node in the presenter's spotlight, if any.
     fn spotlight_node(&self) -> Option<NodeId>;
-    /// Handles a message, and returns the message if the caller also has to handle it.
+    /// Handles a message, and hands it back if the caller needs to handle it too.
     fn handle_msg(&mut self, asked: Msg, playback: &mut Playback) -> Option<Msg>;
     /// Handles a panel event and returns whether the page needs to re-render. `lesson` is true if a lesson is
     /// active.
@@ -128,7 +128,8 @@ struct LoadedLabPanels {
     dispatch: Callback<Msg>,
     happens: Callback<Event>,
     drawer: Option<Drawer>,
-    /// Whether to open the panels drawer once the causes have been replayed, since that drawer lists them.
+    /// Whether to open the drawer with the panels once the causes have been replayed, so that the reader can
+    /// see the list of causes.
     opens_on_causes: bool,
     /// The index of the tab that the reader opened, if any.
     tab: Option<usize>,
@@ -182,8 +183,8 @@ impl LoadedLabPanels {
     fn sidebar(&self, playback: &Playback) -> Html {
         let (player, dispatch) =
             (playback.player_at_last_panel_refresh(Side::Left).clone(), self.dispatch.clone());
-        // Re-render when a notice appears, to reset a field whose value was rejected or to tick a solved
-        // challenge.
+        // Re-render when a notice appears, so that a rejected value is reset in its field and a solved
+        // challenge gets its tick.
         let noticed = playback.notice.is_some().into();
         let version = sidebar::sidebar_memo_key(&player.get());
         memo_view_by_version((version, noticed), move || sidebar::sidebar_view(&player, &dispatch))

@@ -57,7 +57,7 @@ impl SearchRunner {
         Rc::make_mut(&mut self.state)
     }
 
-    /// Performs any pending request to focus or scroll to the card, once the card is rendered.
+    /// Carries out any pending request to focus the card or scroll to it, once the card has been rendered.
     pub fn focus_card_if_requested(&mut self) {
         self.wants_focus = self.wants_focus && !platform::focus("hunt-go");
         self.wants_scroll = self.wants_scroll && !platform::scroll_to(".hunt");
@@ -121,7 +121,8 @@ impl LoadedLabPanels {
             }
             SearchCardAction::Cancel => {
                 self.search.cancel();
-                // Otherwise the previous failure would stay on the stage, beside the description of this one.
+                // Without this, the previous failure would stay on the stage next to the description of the
+                // new failure.
                 if is_program(playback) {
                     self.play_found(playback);
                 }
@@ -261,7 +262,7 @@ impl LoadedLabPanels {
         let Some(found) = self.search.state.found_failure().cloned() else { return };
         let from = self.search.state.replay_start_instant();
         let Ok(scenario) = link::decode(&found.failure.link) else { return };
-        // The playground's list of branches is too narrow for the name of a property.
+        // The playground's branch list is too narrow to fit a property name.
         let name = if is_program(playback) {
             t!("Violation").to_owned()
         } else {
@@ -270,7 +271,7 @@ impl LoadedLabPanels {
         if let Err(why) = playback.play_scenario_as_new_branch(&scenario, name, from) {
             playback.notice = Some(Notice::Error(format!("{why}.")));
         }
-        // A reader who has closed the panels has gone back to the code.
+        // If the panels are closed, the reader has gone back to the code, so don't scroll.
         if self.drawer.is_some() {
             scroll_to_stage();
         }

@@ -78,7 +78,7 @@ pub fn sidebar_view(player: &PlayerHandle, dispatch: &Callback<Msg>) -> Html {
     }
 }
 
-/// Renders the lab's sources, and the ways in which the lab simplifies them.
+/// Renders the lab's sources and the simplifications that the lab makes.
 fn about_view(lab: &Lab) -> Html {
     html! {
         <section class="about-lab" aria-labelledby="sources-head">
@@ -153,8 +153,8 @@ fn seed_control(seed: u64, dispatch: &Callback<Msg>) -> Html {
     }
 }
 
-/// Returns the message for a parameter change. A live parameter becomes an input to the run; any other
-/// parameter restarts the run.
+/// Returns the message for a parameter change. A change to a live parameter becomes an input to the run; any
+/// other change restarts the run.
 fn change(param: &'static Param, text: &str) -> Msg {
     match param.parse(text) {
         Ok(value) if param.live => Msg::Act(Input::Set { key: param.key.to_owned(), value }),

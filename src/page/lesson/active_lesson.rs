@@ -31,8 +31,8 @@ pub trait ActiveLesson {
     fn has_diagram(&self) -> bool;
     /// Handles the reader's action, such as continuing or choosing an answer.
     fn handle_msg(&mut self, turn: LessonAction, player: &mut Player);
-    /// Uses the clicked node, or the node of the clicked event, to answer an open question that asks for a
-    /// node. Returns whether the click was used.
+    /// Answers an open question that asks for a node, using the node that was clicked or the node where the
+    /// clicked event happened. Returns whether the click was used.
     fn try_answer_question_with_node(&mut self, clicked: Selection, player: &mut Player) -> bool;
     /// Updates the lesson after the run has changed.
     fn sync_with_run(&mut self, player: &mut Player);
@@ -42,7 +42,7 @@ pub trait ActiveLesson {
     fn card_view(&self, player: &PlayerHandle, dispatch: &Callback<Msg>) -> Html;
 }
 
-/// A function that opens a lesson at the given step and returns it with its player.
+/// A function that opens a lesson at the given step and returns the lesson and its player.
 type Open = fn(&LessonSource, usize) -> Result<(Box<dyn ActiveLesson>, Player), String>;
 
 /// The lazily loaded function that opens a lesson.
@@ -134,8 +134,8 @@ impl GuidedLesson {
         match self.controls {
             _ if self.is_summing_up() => false,
             Some(true) => true,
-            // If the lesson is hiding its tools, keep the parts that it shows, since its main picture might
-            // be the diagram.
+            // If the lesson hides its tools, keep the parts that it does show, since the diagram might be its
+            // main picture.
             Some(false) => self.guide.shows(part) && !self.guide.shows("tools"),
             None => self.guide.shows(part),
         }

@@ -1,5 +1,5 @@
-//! Scrolls a lesson's newest text into view. On a phone it would otherwise be off screen, and an audience
-//! can't scroll.
+//! Scrolls a lesson's newest text into view. Otherwise the text would be off screen on a phone, and the
+//! audience of a presentation can't scroll.
 
 use crate::platform::SizeObserver;
 use web_sys::Element;
@@ -8,14 +8,14 @@ use yew::prelude::*;
 /// The gap between the edge of the viewport and the text scrolled into view, in CSS pixels.
 const MARGIN: f64 = 8.0;
 
-/// The properties of the marker. A change in them signals that new text has appeared.
+/// The properties of the marker. Any change to them signals that new text has appeared.
 #[derive(Properties, PartialEq)]
 pub struct Props {
     /// The step's index, the number of text blocks shown and the lesson's state.
     pub shown: (usize, usize, &'static str),
 }
 
-/// An invisible marker that follows the newest text and scrolls it into view.
+/// An invisible marker that sits just after the newest text and scrolls that text into view.
 #[component]
 pub fn ScrollToNewestText(props: &Props) -> Html {
     let place = use_node_ref();
@@ -31,7 +31,7 @@ pub fn ScrollToNewestText(props: &Props) -> Html {
     html! { <span class="unseen" ref={place} /> }
 }
 
-/// Scrolls to the top of the text, or to the feedback, and further if needed to reveal the newest text. If
+/// Scrolls to the top of the text or of the feedback, then further if needed to reveal the newest text. If
 /// the newest text doesn't fit, its beginning is shown.
 fn scroll(place: &Element) -> Option<()> {
     let (text, newest) = (place.parent_element()?, place.previous_element_sibling()?);

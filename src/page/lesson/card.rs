@@ -146,7 +146,7 @@ fn mark_of(right: bool) -> &'static str {
     if right { "right" } else { "wrong" }
 }
 
-/// Returns the letter that labels an answer, so that an audience can vote for it.
+/// Returns the letter that labels an answer, so that an audience can vote by letter.
 pub fn answer_letter(place: usize) -> char {
     char::from(b'a' + place.min(25) as u8)
 }
@@ -197,7 +197,7 @@ fn stray_words(lesson: &LessonCardProps) -> Html {
 }
 
 /// Renders the end of a lesson: the rule that the lesson teaches and a link to the lab. If the summary is
-/// shown, renders links for practice and printing instead.
+/// shown, renders links to the exercises and the printable pages instead.
 fn end(lesson: &LessonCardProps) -> Html {
     if !lesson.guide.summary().is_empty() {
         return html! {
@@ -228,7 +228,7 @@ fn end(lesson: &LessonCardProps) -> Html {
     }
 }
 
-/// Renders a link to the next lesson, or to the list of lessons after the last one.
+/// Renders a link to the next lesson or, if this is the last one, to the list of lessons.
 fn onwards(lesson: &LessonCardProps) -> Html {
     match lesson.next {
         Some((id, title)) => {

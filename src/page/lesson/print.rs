@@ -32,8 +32,8 @@ pub static PRINT: Lazy<Draw> = lazy!(lessons: Draw = |key, route| {
     html! { <Handout {key} which={Which(which.clone())} /> }
 });
 
-/// The size of a figure, in CSS pixels. Figures are printed slightly smaller, beside their text, so that
-/// three steps fit on every page, including the first, even on US Letter paper.
+/// The size of a figure, in CSS pixels. Figures are printed beside their text at slightly below this size, so
+/// that three steps fit on every page (including the first), even on US Letter paper.
 const SIZE: (f64, f64) = (400.0, 262.0);
 
 #[derive(Clone, PartialEq)]
@@ -53,7 +53,7 @@ pub(super) fn use_paper() {
     });
 }
 
-/// Renders the header of a printable page, with a link back to its source.
+/// Renders the header of a printable page, with a link back to the lesson or the list of lessons.
 pub(super) fn paper_header(address: String, label: &'static str) -> Html {
     let print = Callback::from(|_: MouseEvent| platform::print());
     html! {
@@ -190,7 +190,7 @@ pub(super) fn section_prose(section: &Section) -> Html {
     section_text(section).iter().map(said).collect()
 }
 
-/// Renders the answer to each question and the outcome that follows, then the model answer to the exam
+/// Renders each question's answer and what happens next in the run, followed by the model answer to the exam
 /// question.
 fn answers(sheets: &[Sheet<Figure>], model: Option<&Section>) -> Html {
     let answers =

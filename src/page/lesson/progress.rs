@@ -12,8 +12,8 @@ pub fn load_progress(id: &str) -> Progress {
     of(&platform::stored(STORED).unwrap_or_default(), id)
 }
 
-/// Returns the id of the most recently started lesson that is still unfinished, and the number of its steps
-/// that have been started.
+/// Returns the id of the most recently started lesson that is still unfinished, and how many of its steps the
+/// reader has started.
 pub fn latest_unfinished_lesson() -> Option<(String, usize)> {
     let stored = platform::stored(STORED)?;
     lesson::progress::latest(&stored).map(|(id, steps)| (id.to_owned(), steps))

@@ -1,4 +1,5 @@
-//! The diagram of an open run: click to select, drag to pan, and zoom with the wheel or the buttons.
+//! The diagram of an open run. The reader can click to select, drag to pan, and zoom with the wheel or the
+//! buttons.
 
 use super::lines::step_of_key;
 use super::state::Action;
@@ -26,7 +27,7 @@ pub struct Props {
     pub stretch: Stretch,
 }
 
-/// The diagram's data, along with its size and element on the page.
+/// The diagram's data, along with its size and its DOM element.
 #[derive(Clone, PartialEq)]
 struct Surface {
     part: PartProps,

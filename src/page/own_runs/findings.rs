@@ -8,7 +8,7 @@ use netsplit_sim::PropertyStatus;
 use netsplit_text::t;
 use yew::prelude::*;
 
-/// The maximum number of lines that get a button in each finding.
+/// The maximum number of log lines that a finding shows buttons for.
 const LINES_MAX: usize = 16;
 
 pub fn findings_view(part: &PartProps) -> Html {

@@ -1,5 +1,5 @@
-//! The `#/open` page, which shows a log, trace or history from another program. Only this module is loaded
-//! eagerly, so that a file can be dropped on any page.
+//! The `#/open` page, which shows a log, trace or history from another program. This module is loaded eagerly
+//! so that a file can be dropped on any page; its submodules are loaded lazily.
 
 mod diagram;
 mod findings;
@@ -39,8 +39,8 @@ pub async fn load() -> Result<Draw, LoadError> {
     PREPARE.load().await?().await
 }
 
-/// Opens any file that is dropped on the window. If the page is already open, calls `reopen`, which must
-/// recreate the page.
+/// Opens any file that is dropped on the window. If the `#/open` page is already showing, calls `reopen`,
+/// which must recreate the page.
 pub fn listen_for_files(reopen: impl Fn() + 'static) -> [Listener; 2] {
     let over = platform::listen("dragover", |event| {
         claim_files(event);

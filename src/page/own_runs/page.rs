@@ -40,7 +40,7 @@ pub struct Source {
     pub from: Option<String>,
 }
 
-/// A source and the result of parsing it with a regular expression.
+/// A source, together with the result of applying a regular expression to it.
 struct Reading {
     source: Rc<Source>,
     pattern: String,
@@ -189,8 +189,8 @@ impl OwnRunsPage {
     }
 }
 
-/// Returns this page's URL for a regular expression and, optionally, a file on this site. The URL never
-/// contains the log itself.
+/// Returns this page's URL, encoding a regular expression and, optionally, the path of a file on this site.
+/// The URL never contains the log itself.
 pub fn address(pattern: &str, from: Option<&str>) -> String {
     let regex =
         (!pattern.is_empty()).then(|| format!("regex={}", utf8_percent_encode(pattern, NON_ALPHANUMERIC)));

@@ -1,4 +1,5 @@
-//! A field for a regular expression, with a live preview of how it parses the first lines of the file.
+//! A field for a regular expression, with a live preview of how the expression parses the first lines of the
+//! file.
 
 use super::page::address;
 use crate::platform;

@@ -40,7 +40,7 @@ pub enum Action {
     Select(u32),
     /// Selects an event, clearing the filters if they hide it.
     Reveal(u32),
-    /// Moves the selection by this many listed lines.
+    /// Moves the selection by this many rows in the list.
     Step(isize),
     ShowFinding(usize),
     Search(String),

@@ -1,4 +1,5 @@
-//! The controls for an open run: the file bar, the node and topic filters, search and stepping.
+//! The controls for an open run: the file bar, the node and topic filters, the search field and the step
+//! buttons.
 
 use super::page::Event;
 use super::start::file_button;

@@ -54,8 +54,8 @@ pub fn property_checks_view(props: &ChecksProps) -> Html {
 
 fn check(verdict: &Verdict, player: &Player, dispatch: &Callback<Msg>) -> Html {
     let (names, glossary) = (player.node_names(), player.lab().words());
-    // Only a running playground program always reports what it is waiting for, so that is the only case in
-    // which `None` means that the property currently holds.
+    // A running playground program is the only kind of protocol that always reports what it is waiting for,
+    // so only then does `None` mean that the property currently holds.
     let is_true_now =
         player.lab().program().is_some() && !player.world().is_stuck() && verdict.awaited.is_none();
     let (mark, class) = status_symbol_and_css_class(verdict.standing);

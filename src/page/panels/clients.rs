@@ -19,7 +19,8 @@ use netsplit_text::{t, tn, tr};
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The minimum width of the chart, in pixels: a 348 px panel minus its margins and the client names.
+/// The minimum width of the chart, in pixels. This is what remains of a 348 px panel after subtracting the
+/// margins and the column of client names.
 const WIDTH: f64 = 284.0;
 /// The width of the column of client names, in pixels.
 const NAMES: f64 = 28.0;
@@ -27,7 +28,7 @@ const NAMES: f64 = 28.0;
 const LETTER: f64 = 7.2;
 /// The name of the property that a lab declares if it guarantees linearizability.
 const LINEARIZABILITY: &str = "Linearizability";
-/// Space to the right of the current time for the labels of the last bars, in pixels.
+/// The space reserved to the right of the current time, in pixels, so that the labels of the last bars fit.
 const TAIL: f64 = 90.0;
 
 /// Shows the operations of all clients as a chart and as a table.
@@ -79,8 +80,8 @@ pub fn ClientOperationsPanel(props: &PanelProps) -> Html {
     }
 }
 
-/// Renders a button that opens the history on the consistency board, where the reader can edit it and see
-/// which models allow it.
+/// Renders a button that opens the history on the consistency board. There, the reader can edit the history
+/// and see which models allow it.
 fn on_the_board(player: &PlayerHandle) -> Html {
     let player = player.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
@@ -211,7 +212,7 @@ fn picture(chart: &Chart, history: &SharedVec<Operation>, marks: &Marks, dispatc
     }
 }
 
-/// Draws the linearization points of one key, joined in order by a line.
+/// Draws the linearization points for one key, with a line that connects them in order.
 fn order_line(order: &[Point], marks: &Marks) -> Html {
     let corner =
         |(i, (_, x, y)): (usize, &Point)| format!("{}{} {}", if i == 0 { "M" } else { "L" }, px(*x), px(*y));

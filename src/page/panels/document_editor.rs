@@ -19,7 +19,8 @@ use std::rc::Rc;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-/// The maximum text length, in characters, at which the stored form with its tombstones is also shown.
+/// The maximum text length, in characters, for which the editor also shows the stored text, including
+/// tombstones.
 const STORED_MAX: usize = 200;
 
 /// Properties of [`DocumentEditor`].
@@ -59,7 +60,7 @@ pub fn DocumentEditor(props: &Props) -> Html {
             dispatch.emit(Msg::ActAll(first.clone().into_iter().chain(inputs).collect()));
         })
     };
-    // Typed text is picked up only after earlier commands have been applied and rendered; see
+    // Typed text is read only after earlier commands have been applied and the result has been rendered. See
     // `Field::sync_with_document`.
     let redraw = use_force_update();
     let oninput = {
@@ -227,7 +228,7 @@ fn connection(player: &PlayerHandle, node: NodeId, dispatch: &Callback<Msg>) -> 
     </> }
 }
 
-/// Renders a copy of the text behind the text area, coloured by author.
+/// Renders a copy of the text, coloured by author, that sits behind the text area.
 fn author_colours_view(letters: &[DocumentCharacter]) -> Html {
     let shown: Vec<&DocumentCharacter> = letters.iter().filter(|letter| letter.shown).collect();
     let part = |part: &[&DocumentCharacter]| {

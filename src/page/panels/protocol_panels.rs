@@ -17,7 +17,7 @@ use yew::prelude::*;
 
 /// The width of a log column, in pixels.
 const COLUMN: f64 = 30.0;
-/// The height of a log cell and the height of a line of marks, in pixels.
+/// The heights of a log cell and of a line of marks, in pixels.
 const LINES: (f64, f64) = (24.0, 15.0);
 /// The height of the column headers, in pixels.
 const HEAD: f64 = 20.0;
@@ -89,14 +89,15 @@ fn table(title: &'static str, head: &[&'static str], rows: &[Vec<Value>], names:
 #[derive(Properties, PartialEq)]
 struct GridProps {
     names: Vec<String>,
-    /// The index of the first column, and the rows.
+    /// The index of the first column, paired with the grid's rows.
     grid: (u64, Vec<LogGridRow>),
     dispatch: Callback<Msg>,
 }
 
-/// Arranges a row's marks in lines below the row so that no labels or ticks overlap. Returns the number of
-/// lines, and each mark's line, x position and label. Marks are placed from right to left, moving down when
-/// they would collide.
+/// Arranges a row's marks in lines below the row so that no labels or ticks overlap. Marks are placed from
+/// right to left, and a mark that would collide with another moves down.
+///
+/// Returns the number of lines, along with the line, x position and label of each mark.
 fn mark_lines(row: &LogGridRow, first: u64) -> (usize, Vec<(usize, f64, String)>) {
     let mut at: SortedMap<u64, Vec<&str>> = SortedMap::default();
     for mark in row.marks.iter().filter(|mark| mark.index + 1 >= first) {
@@ -105,8 +106,8 @@ fn mark_lines(row: &LogGridRow, first: u64) -> (usize, Vec<(usize, f64, String)>
     let mut starts: Vec<f64> = Vec::new();
     let mut out = Vec::new();
     for (index, names) in at.into_iter().rev() {
-        // A mark just before the first column, which means that there are no entries yet, is clamped to the
-        // left edge.
+        // When there are no entries yet, a mark falls just before the first column. Clamp it to the left
+        // edge.
         let x = ((index as f64 - first as f64 + 0.5) * COLUMN).max(2.0);
         let text = names.join(" ");
         let end = mark_end(x, &text);

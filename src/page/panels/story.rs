@@ -57,7 +57,8 @@ pub fn StoryPanel(props: &PanelProps) -> Html {
     }
 }
 
-/// Renders the story lines in `start..end`, newest first. Lines from `here` onwards are after the playhead.
+/// Renders the lines of the story in `start..end`, newest first. Lines from index `here` onwards are after
+/// the playhead.
 pub fn story_line_views(
     player: &Player,
     start: usize,
@@ -138,7 +139,7 @@ pub fn replay_causes_button(event: Option<u64>, time: &str, dispatch: &Callback<
     html! { <button type="button" class="ask" aria-label={t!("Why? (at {time} s)", time)} {onclick}>{ t!("Why?") }</button> }
 }
 
-/// Scrolls the panel so that the current story line is visible.
+/// Scrolls the panel so that the current line of the story is visible.
 fn reveal(list: &NodeRef) {
     let Some(list) = list.cast::<HtmlElement>() else { return };
     let line = list.query_selector(".tale.now").ok().flatten();

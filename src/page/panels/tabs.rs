@@ -60,7 +60,7 @@ pub fn featured_panel_view(player: &PlayerHandle, dispatch: &Callback<Msg>) -> H
     html! { <div class="featured">{ lazy_view("featured", props, &FEATURED_PANEL) }</div> }
 }
 
-/// The delay before hidden panels are prefetched, in ms. It lets the page finish rendering first.
+/// The delay before hidden panels are prefetched, in ms. This gives the page time to finish rendering.
 const FETCHED_AFTER: u32 = 1_000;
 
 /// Prefetches the hidden panels after the page has rendered, so that they are ready when their tabs are
@@ -142,7 +142,8 @@ pub fn TabbedPanels(props: &PanelsProps) -> Html {
     }
 }
 
-/// Returns the tab reached by pressing `key` on the tab `open`, or `None` if `key` isn't a navigation key.
+/// Returns the tab to switch to when `key` is pressed on the tab at index `open`, or `None` if `key` isn't a
+/// navigation key.
 fn moved(open: usize, count: usize, key: &str) -> Option<usize> {
     match key {
         "ArrowRight" => Some((open + 1) % count),

@@ -17,7 +17,8 @@ pub struct Props {
     pub dispatch: Callback<Msg>,
 }
 
-/// Parses a line typed at `node` into a message that either runs the command or shows the parse error.
+/// Parses a line typed in `node`'s terminal. Returns a message that either runs the command or shows the
+/// parse error.
 fn input(player: &PlayerHandle, node: NodeId, line: &str) -> Msg {
     let typed = CommandCall::parse(line, &player.get().world().commands());
     match typed {

@@ -21,7 +21,7 @@ pub struct Props {
     pub names: Vec<String>,
 }
 
-/// Shows the block tree, and the text and hash of the selected block.
+/// Shows the block tree, along with the selected block's text and hash.
 #[component]
 pub fn BlockTreePanel(props: &Props) -> Html {
     let scroll = use_node_ref();

@@ -1,5 +1,5 @@
-//! Stores the reader's code in the browser. Editing an example, a link or a file starts a new draft, so
-//! opening code never overwrites earlier work.
+//! Stores the reader's code in the browser. Editing code from an example, a link or a file starts a new
+//! draft, so opening other code never overwrites earlier work.
 
 use crate::platform;
 use netsplit_core::scenario::playground::code_parameter;
@@ -7,8 +7,8 @@ use netsplit_playground::Program;
 
 /// The storage key for the list of draft numbers, most recently edited first.
 const INDEX: &str = "netsplit.playground";
-/// The session storage key for the number of this tab's open draft, so that the draft is reopened after a
-/// reload.
+/// The session storage key for the number of the draft that is open in this tab. Used to reopen the draft
+/// after a reload.
 const OPEN: &str = "netsplit.playground.open";
 
 #[derive(Clone, PartialEq)]
@@ -16,7 +16,7 @@ pub struct Draft {
     /// `None` until the draft has been edited.
     pub number: Option<u32>,
     pub title: String,
-    /// The id of the exercise that this draft solves, or an empty string.
+    /// The id of the exercise that this draft is for, or an empty string if there is none.
     pub exercise: String,
     /// The most recent version of the code that loaded successfully.
     pub running: String,
@@ -108,7 +108,8 @@ impl Draft {
     }
 }
 
-/// Returns the query string that opens `source`, as a solution to `exercise` unless `exercise` is empty.
+/// Returns the query string that opens `source`. If `exercise` isn't empty, the code is opened as a solution
+/// to that exercise.
 pub fn query_for(source: &str, exercise: &str) -> String {
     let code = code_parameter(source);
     if exercise.is_empty() { code } else { format!("exercise={exercise}&{code}") }

@@ -11,7 +11,7 @@ use yew::Callback;
 #[derive(Clone, Copy, Default, PartialEq)]
 pub struct Marks {
     pub mistake: u32,
-    /// The first line and the line count of the handler that ran.
+    /// The first line of the handler that ran, and the handler's length in lines.
     pub handler: (u32, u32),
 }
 
@@ -22,7 +22,8 @@ pub struct Editor {
 }
 
 impl Editor {
-    /// Opens an editor on `text` in `element`. `edited` is called with the full text after every change.
+    /// Opens an editor in `element`, with `text` as its contents. `edited` is called with the full text after
+    /// every change.
     pub fn open(element: Element, text: &str, edited: Callback<String>) -> Self {
         let edits = gloo_events::EventListener::new(&element, "edit", move |event| {
             edited.emit(event.unchecked_ref::<CustomEvent>().detail().as_string().unwrap_or_default());

@@ -8,8 +8,8 @@ use netsplit_sim::{DeliveryStatus, EventKind, NodeId, Value};
 use netsplit_text::t;
 use yew::prelude::*;
 
-/// Returns the selected event, or the event that received the selected message. Falls back to the latest
-/// event while the run is paused.
+/// Returns the selected event or, if a message is selected, the event in which it was received. Falls back to
+/// the latest event while the run is paused.
 pub fn shown_event(player: &Player, selection: Option<Selection>) -> Option<u64> {
     let selected = match selection {
         Some(Selection::Event(event)) => Some(event),

@@ -18,7 +18,7 @@ use netsplit_text::t;
 use workbench::Workbench;
 use yew::prelude::*;
 
-/// The lazily loaded editor and its surrounding controls.
+/// The editor and its surrounding controls, loaded lazily.
 pub static WORKBENCH: Lazy<fn(&WorkbenchProps) -> Html> =
     lazy!(playground_editor: fn(&WorkbenchProps) -> Html = |props| html! { <Workbench ..props.clone() /> });
 

@@ -25,7 +25,7 @@ const TYPING_PAUSE_MS: u32 = 150;
 /// Properties of the workbench.
 #[derive(Clone, Properties, PartialEq)]
 pub struct WorkbenchProps {
-    /// The player of a lab that runs a program.
+    /// The player for the lab that runs the program.
     pub player: PlayerHandle,
     pub selection: Option<Selection>,
     /// Sends messages to the page.
@@ -58,8 +58,8 @@ pub struct Workbench {
     _closers: [Listener; 2],
 }
 
-/// The number of branches and the number of inputs in a run. These change when the reader acts or starts
-/// another run.
+/// The number of branches and the number of inputs in a run. These counts change when the reader performs an
+/// action or starts another run.
 type RunSize = (usize, usize);
 
 fn run_size(ctx: &Context<Workbench>) -> RunSize {
@@ -119,7 +119,7 @@ impl Component for Workbench {
             Event::CloseMenu => return self.menu.take().is_some(),
             Event::Toolbar(Action::Toggle(menu)) => self.menu = (self.menu != Some(menu)).then_some(menu),
             Event::Toolbar(Action::Search) => {
-                // The last edit might still be waiting for a pause in typing.
+                // The last edit might not have run yet, because edits run only after a pause in typing.
                 if self.pause.is_some() {
                     self.run_draft(ctx);
                 }
@@ -223,8 +223,8 @@ impl Workbench {
         dispatch.emit(replayed.map_or_else(|why| Msg::ShowError(format!("{why}.")), |()| Msg::CodeChanged));
     }
 
-    /// Returns the line and explanation of the load error or, if there is none, of the error that halted the
-    /// run.
+    /// Returns the line number and explanation for the load error. If there is no load error, uses the error
+    /// that halted the run.
     fn mistake(&self, ctx: &Context<Self>) -> Option<(u32, String)> {
         let loading = self.load_mistake.map(|mistake| (mistake.line, mistake.explanation()));
         loading.or_else(|| Mistake::halting(ctx.props().player.get().world()))

@@ -1,5 +1,5 @@
-//! The controls for answering one part of an exercise. They offer keyboard and screen reader access to
-//! everything that can be done in a figure.
+//! The controls for answering one part of an exercise. Anything that can be done in a figure can also be done
+//! here with a keyboard or a screen reader.
 
 use netsplit_draw::class::class;
 use netsplit_draw::practice::drag_label;
@@ -14,12 +14,12 @@ pub enum Edit {
     ToggleNone,
     /// A click on the figure element with this name.
     Click(String),
-    /// New text in the input field with this index.
+    /// New text was typed into the input field at this index.
     Type(usize, String),
     DragTo(i64),
 }
 
-/// Returns the element id of the control for the option or number at `index`.
+/// Returns the element id of the control for the option or number field at `index`.
 pub fn control_id(index: usize) -> String {
     format!("answer-{index}")
 }
@@ -112,7 +112,7 @@ fn choices(form: &Form, level: Level, draft: &Draft, edit: &Callback<Edit>) -> H
     (0..).zip(options).map(option).chain(none).collect()
 }
 
-/// Renders an ordering question: the placed items in order, followed by the remaining items.
+/// Renders an ordering question. Items that have been placed appear first, in order, followed by the rest.
 fn order(items: &[String], draft: &Draft, edit: &Callback<Edit>) -> Html {
     let waiting = (0..items.len() as u32).filter(|item| !draft.answer.contains(item));
     let item = |(place, item): (usize, u32)| {

@@ -8,7 +8,7 @@ use netsplit_text::t;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The media query for screens on which figures are laid out [`NARROW`] pixels wide.
+/// The media query for small screens, where figures are laid out at a width of [`NARROW`] pixels.
 pub const PHONE: &str = "(max-width: 640px)";
 
 /// Returns the exercise's figures and marks, updated with the answers given so far.
@@ -46,8 +46,9 @@ pub fn figures_with_work(attempt: &Attempt, draft: &Draft) -> (Vec<Figure>, Mark
     (figures, marks)
 }
 
-/// Returns the typed numbers as notes for a figure. Either each number goes beside the element that its label
-/// names, or all the numbers are shown as a vector beside the focused element.
+/// Returns the numbers that the reader typed, as annotations for a figure. Each number goes beside the
+/// element named by its label. If there are several numbers and only one focused element, they are instead
+/// shown as a vector beside that element.
 fn written_numbers(part: &Part, typed: &[String]) -> Vec<(String, String)> {
     let Form::Numbers { labels, .. } = &part.form else { return Vec::new() };
     let entry = |text: &String| {

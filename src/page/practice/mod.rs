@@ -1,4 +1,4 @@
-//! The practice pages: an overview of the kinds of exercise, and a page for each exercise.
+//! The practice pages: an overview of the different kinds of exercises, and a page for each exercise.
 
 mod answer_form;
 mod exercise;

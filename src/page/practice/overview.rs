@@ -1,4 +1,5 @@
-//! The practice overview: the kinds of exercise, the reader's results and a suggested next exercise.
+//! The practice overview, which shows the available kinds of exercises and the reader's results, and suggests
+//! what to try next.
 
 use super::storage;
 use crate::page::header::page_header;
@@ -33,8 +34,8 @@ pub fn Overview(props: &Props) -> Html {
             </section>
         }
     };
-    // Kinds selected by the link come first. The order uses the initial selection, so cards don't move when
-    // ticked.
+    // The exercise kinds selected in the link come first. The order is based on the initial selection, so
+    // cards don't move when they are ticked.
     let others = kinds::ALL.iter().filter(|kind| !props.among.contains(kind));
     let start = if progress.is_empty() { t!("Start practising") } else { t!("Keep practising") };
     let reset = {
@@ -73,7 +74,7 @@ pub fn Overview(props: &Props) -> Html {
 }
 
 fn level_view(kind: &'static Kind, level: Level, progress: &Progress, among: &Selection) -> Html {
-    // A kind outside the current selection is practised on its own.
+    // If this kind of exercise isn't in the current selection, it is practised on its own.
     let among = if among.is_empty() || among.contains(&kind) { among.clone() } else { vec![kind] };
     let is_mastered = progress.is_mastered(kind, level);
     html! {

@@ -1,4 +1,5 @@
-//! Renders the parts of an exercise: the question, the controls or the submitted answer, and the verdict.
+//! Renders the parts of an exercise. Each part has a question, either the controls or the submitted answer,
+//! and a verdict.
 
 use super::answer_form::{Edit, controls_view, hint};
 use netsplit_core::scenario::ExerciseVisit;
@@ -19,7 +20,7 @@ pub struct Editor<'a> {
     pub complaint: Option<&'a str>,
     /// Whether the part's options can be clicked in a figure.
     pub is_in_figure: bool,
-    /// The details of the exercise, which are added to any link that opens a run.
+    /// Details about the exercise that are added to any link that opens a run.
     pub visit: ExerciseVisit,
     pub edit: Callback<Edit>,
     pub check: Callback<SubmitEvent>,

@@ -1,4 +1,4 @@
-//! Loads the resources that only exercises need.
+//! Loads the resources that are needed only for exercises.
 
 use crate::platform;
 use netsplit_core::lazy::{LoadError, LoadFuture};

@@ -1,5 +1,5 @@
-//! Browser storage for practice. Results persist between visits. Answers are kept until the tab is closed, so
-//! they are still there when the reader goes *Back* from a run.
+//! Browser storage for the practice pages. Results persist between visits. Answers are kept until the tab is
+//! closed, so they are still there when the reader returns from a run with the *Back* button.
 
 use crate::platform;
 use netsplit_practice::progress::Progress;

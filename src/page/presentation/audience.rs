@@ -1,5 +1,5 @@
-//! The audience window's side of a talk. It sends its status to the notes window and receives the speaker's
-//! actions.
+//! The audience window's side of a talk. The audience window sends its status to the notes window and
+//! receives the speaker's actions in return.
 
 use crate::platform::{self, Channel, Listener};
 use netsplit_core::controls::presentation_messages::{
@@ -42,7 +42,7 @@ pub struct AudienceWindowState<'a> {
 pub trait NotesWindowConnection {
     /// Sends the current status, unless it is unchanged since the last call.
     fn send_status(&mut self, player: &Player, lesson: Option<LessonStatus>, window: &AudienceWindowState);
-    /// Forgets the last status sent, so that a newly opened notes window receives it again.
+    /// Forgets the last status sent, so that the status is sent again to a newly opened notes window.
     fn forget_last_status(&mut self);
     /// Opens the notes window or brings it to the front. If the browser blocks the window, returns advice for
     /// the speaker.
@@ -58,8 +58,8 @@ pub type ConnectToNotesWindow = fn(&str, Callback<NotesEvent>) -> Option<Box<dyn
 /// The lazily loaded function that joins a talk.
 pub static TALK: Lazy<ConnectToNotesWindow> = lazy!(talk: ConnectToNotesWindow = join);
 
-/// The session storage key for the name of this window's talk, so that the talk survives navigation and
-/// reloads.
+/// The session storage key for the name of this window's talk. Storing the name lets the talk survive
+/// navigation and reloads.
 const KEPT: &str = "netsplit.talk";
 
 /// Returns the name of the talk that this window belongs to.

@@ -1,5 +1,5 @@
-//! Presenter mode, which enlarges the page, hides its chrome, and offers a blackout, a spotlight and a notes
-//! window.
+//! Presenter mode, which enlarges the page and hides its chrome. It also provides a blackout, a spotlight and
+//! a notes window.
 
 use super::{AudienceWindowState, ConnectToNotesWindow, NotesEvent, NotesWindowConnection, TALK};
 use crate::platform::{self, Listener};
@@ -41,8 +41,8 @@ pub struct Presentation {
 /// The session storage key that records whether this window is in presenter mode.
 const KEPT: &str = "netsplit.shown";
 
-/// Sets `data-keyed` on the page while the speaker is using the keyboard, so that an idle pointer doesn't
-/// trigger hover effects on content that moves under it.
+/// Sets `data-keyed` on the page while the speaker is using the keyboard. This prevents hover effects when
+/// content moves under an idle pointer.
 fn track_keyboard_use() -> [Listener; 2] {
     let keyed = Rc::new(Cell::new(false));
     let mark = move |on: bool| {
@@ -66,8 +66,8 @@ fn track_keyboard_use() -> [Listener; 2] {
 }
 
 impl Presentation {
-    /// Starts in the normal view, unless the previous page was presenting a talk. `heard` receives events
-    /// from the notes window, and `loaded` receives the result of loading the code for talks.
+    /// Starts in the normal view, unless a talk was being presented on the previous page. `heard` receives
+    /// events from the notes window, and `loaded` receives the result of loading the talk module.
     pub fn from_session_storage(
         heard: Callback<NotesEvent>,
         loaded: Callback<Result<ConnectToNotesWindow, LoadError>>,
@@ -89,7 +89,7 @@ impl Presentation {
         shown
     }
 
-    /// Starts loading the code for talks.
+    /// Starts loading the talk module.
     fn load(&self) {
         let loaded = self.loaded.clone();
         yew::platform::spawn_local(async move { loaded.emit(TALK.load().await) });
@@ -150,7 +150,7 @@ impl Presentation {
         None
     }
 
-    /// Opens the notes window. On first use, loads the code for talks and opens the window once loading
+    /// Opens the notes window. On first use, loads the talk module and opens the window once loading
     /// finishes.
     fn open_notes(&self, playback: &mut Playback) {
         match self.talk {
@@ -159,8 +159,8 @@ impl Presentation {
         }
     }
 
-    /// Starts a talk, or rejoins this window's previous talk, once the code for talks has loaded. Shows an
-    /// error if loading or connecting failed.
+    /// Starts a talk, or rejoins this window's previous talk, once the talk module has loaded. Shows an error
+    /// if loading or connecting failed.
     pub fn connect_to_notes_window(
         &mut self,
         loaded: Result<ConnectToNotesWindow, LoadError>,
@@ -228,8 +228,8 @@ impl Presentation {
         }
     }
 
-    /// Toggles the spotlight on a node. Turning it on clears the selection, because the action bar would
-    /// cover the spotlight.
+    /// Toggles the spotlight on a node. Turning the spotlight on clears the selection, because the action bar
+    /// would otherwise cover the spotlight.
     fn put_spotlight(&mut self, node: NodeId, playback: &mut Playback) {
         let there = playback.player().frame().nodes.len() > node.index();
         let on = self.is_presenting() && there && self.spot != Some(node);
@@ -238,8 +238,8 @@ impl Presentation {
     }
 }
 
-/// Renders the header's presenter buttons: a toggle for presenter mode, and a button labelled `notes` that
-/// opens the notes window.
+/// Renders the header's presenter buttons. One toggles presenter mode. The other opens the notes window and
+/// uses `notes` as its label.
 pub fn presenter_buttons_view(notes: Option<&'static str>, dispatch: &Callback<Msg>) -> Html {
     let ask = |msg: Msg| dispatch.reform(move |_: MouseEvent| msg.clone());
     html! {

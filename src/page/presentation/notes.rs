@@ -21,7 +21,7 @@ use yew::prelude::*;
 /// Renders the notes window for the talk named in the route.
 type Draw = fn(u32, &Rc<Route>) -> Html;
 
-/// The notes window, loaded lazily with the rest of the code for talks.
+/// The notes window, loaded lazily with the rest of the talk module.
 pub static NOTES: Lazy<Draw> = lazy!(talk: Draw = |key, route| {
     let Route::Notes(name) = &**route else { return Html::default() };
     html! { <SpeakerNotesWindow {key} name={name.clone()} /> }
@@ -57,7 +57,8 @@ pub enum Event {
     Split,
 }
 
-/// The storage key for the latest talk's start time, so that the timer survives reopening the notes window.
+/// The storage key for the latest talk's start time. Storing the time keeps the timer from resetting when the
+/// notes window is reopened.
 const BEGAN: &str = "netsplit.talk.began";
 
 /// Returns the saved start time of the talk called `name`, if any.

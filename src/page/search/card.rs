@@ -26,7 +26,7 @@ fn ask(dispatch: &Callback<Msg>, ask: SearchCardAction) -> Callback<MouseEvent> 
     dispatch.reform(move |_: MouseEvent| Msg::Search(ask.clone()))
 }
 
-/// Renders the search button, followed by the card if it is open.
+/// Renders the search button, followed by the search card if the card is open.
 pub fn search_card_view(search: &SearchState, player: &Player, dispatch: &Callback<Msg>) -> Html {
     html! {
         <section class="sect hunt" aria-label={t!("Search for a violation")} data-search={search.phase.as_str()} data-schedules={search.schedule_and_event_counts().0.to_string()}>
@@ -112,7 +112,7 @@ fn progress(search: &SearchState) -> Html {
     }
 }
 
-/// Renders the number of schedules and events tried, and the rate of each.
+/// Renders how many schedules and events have been tried, both in total and per second.
 fn figures(search: &SearchState) -> Html {
     let (runs, events) = search.schedule_and_event_counts();
     let rate =
@@ -185,7 +185,8 @@ fn nothing(search: &SearchState, words: &str, dispatch: &Callback<Msg>) -> Html 
     }
 }
 
-/// The search form's inputs. They exclude the run itself, which keeps changing while the reader types.
+/// The data needed to render the search form. The run itself is left out, because it keeps changing while the
+/// reader types.
 #[derive(PartialEq)]
 struct Form {
     wish: SearchRequest,
@@ -256,7 +257,7 @@ fn form(from: &Form) -> Html {
 /// The maximum number of schedules in one search.
 const RUNS_MAX: u64 = 1_000_000_000;
 const SECONDS_MAX: u64 = 86_400;
-/// The label of the seed field, the only field that accepts 0.
+/// The label of the seed field, which is the only field that accepts 0.
 const SEED: &str = msg!("Seed");
 
 fn number(

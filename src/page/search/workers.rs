@@ -9,8 +9,8 @@ use std::rc::Rc;
 use yew::Callback;
 use yew::platform::spawn_local;
 
-/// How long the main thread searches between two frames, in ms. The last step can overrun, but the total
-/// stays within 6 ms.
+/// How long the search runs on the main thread between frames, in ms. The last step can overrun, but the
+/// total stays within 6 ms.
 const SLICE: f64 = 4.0;
 
 /// A progress report from a worker.
@@ -23,7 +23,7 @@ pub struct WorkerUpdate {
     pub update: Option<JobUpdate>,
 }
 
-/// The workers running a page's search. Dropping this value stops them immediately.
+/// The workers that run a page's search. Dropping this value stops them immediately.
 pub struct SearchWorkers {
     workers: Vec<Worker>,
     /// The job running on the main thread, once the search code has loaded.
@@ -74,7 +74,7 @@ impl SearchWorkers {
     /// Stops all work immediately.
     pub fn stop(&mut self) {
         self.workers.clear();
-        // Replace the cell, so that a previous job that is still loading ends up in the old one and is
+        // Replace the cell, so that if a previous job is still loading, it ends up in the old cell and is
         // dropped.
         self.here = Rc::default();
         self.round += 1;

@@ -11,7 +11,7 @@ use netsplit_text::{msg, t, tr};
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-/// The maximum total length of the command labels shown together. A longer bar would cover too much of the
+/// The maximum combined length of the command labels in a bar. A longer bar would cover too much of the
 /// stage.
 const LETTERS_MAX: usize = 44;
 
@@ -115,7 +115,7 @@ pub fn NodeActionBar(props: &NodeActionBarProps) -> Html {
     }
 }
 
-/// Returns how many of the leading `labels` fit in the bar.
+/// Returns how many of `labels` fit in the bar, counting from the first.
 fn fitting(labels: impl Iterator<Item = String>) -> usize {
     let mut letters = 0;
     let fits = |label: &String| {
@@ -151,7 +151,7 @@ pub struct MessageActionBarProps {
     pub flying: bool,
     /// Whether the message is held until the reader delivers it manually.
     pub held: bool,
-    /// The time by which *Delay* postpones the message, in µs.
+    /// How long *Delay* postpones the message, in µs.
     pub delay: Micros,
     /// The anchor beside which the bar is placed.
     pub anchor: Anchor,

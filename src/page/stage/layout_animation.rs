@@ -1,5 +1,5 @@
-//! Animates the camera, which zooms out when a lesson adds nodes to the stage and zooms in when it removes
-//! them.
+//! Animates the camera, zooming out when a lesson adds nodes to the stage and zooming in when a lesson
+//! removes them.
 
 use crate::platform::{self, FrameLoop};
 use netsplit_draw::stage::layout::Layout;
@@ -15,7 +15,7 @@ struct Camera {
     /// The target layout.
     wanted: Option<Rc<Layout>>,
     shown: Option<Rc<Layout>>,
-    /// The starting layout and start time of the animation in progress.
+    /// The initial layout and start time of the animation in progress.
     moving: Option<(Rc<Layout>, f64)>,
     /// The frame loop, which exists only during an animation.
     frames: Option<FrameLoop>,

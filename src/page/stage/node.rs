@@ -19,7 +19,7 @@ pub struct NodeProps {
     pub selected: bool,
     /// Whether this node is the stage's tab stop.
     pub stop: bool,
-    /// The side that the node is on while a cut is being drawn.
+    /// While a cut is being drawn, the side of the cut that the node is on.
     pub side: Option<u8>,
     /// The caption shown above or below the node.
     pub caption: Option<Caption>,

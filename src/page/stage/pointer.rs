@@ -1,4 +1,5 @@
-//! Input handling for the stage: clicks, drags, drawing cuts, and keyboard navigation between nodes.
+//! Input handling for the stage: clicking, dragging, drawing cuts, and moving between nodes with the
+//! keyboard.
 
 use gloo_events::{EventListener, EventListenerOptions};
 use netsplit_core::controls::{Msg, PlayerHandle, Selection, Tool};
@@ -19,7 +20,7 @@ use yew::prelude::*;
 /// The offset by which each node has been dragged, keyed by node index.
 pub type NodeDragOffsets = netsplit_sim::SortedMap<usize, Point>;
 
-/// The stage state needed to hit-test and handle pointer events.
+/// The stage state needed for hit testing and for handling pointer events.
 pub struct PointerContext {
     /// The stage's SVG element.
     pub svg: NodeRef,
@@ -92,7 +93,7 @@ enum PointerAction {
 struct Press {
     node: usize,
     at: Point,
-    /// The time of the press, in ms. It is set only for a touch in an embed, where the touch might be the
+    /// The time of the press, in ms. Set only for a touch in an embed, because such a touch might be the
     /// start of a page scroll.
     passing: Option<f64>,
 }
@@ -110,7 +111,8 @@ struct Gesture {
     action: PointerAction,
     hovered: Option<u64>,
     aimed: Option<(NodeId, NodeId)>,
-    /// The message under a touch. It is selected only if the touch becomes a tap rather than a page scroll.
+    /// The message that was touched. It is selected only if the touch turns out to be a tap rather than a
+    /// page scroll.
     touched: Option<u64>,
     /// Whether to ignore the next click, because the gesture has already dragged, drawn or selected
     /// something.
@@ -191,7 +193,7 @@ impl PointerContext {
         } else if let Some(node) =
             self.layout.node_at(at, 2.0).filter(|_| self.tool == Tool::Select && (!touch || self.sends()))
         {
-            // A moving finger scrolls the page, unless this lab sends messages by dragging.
+            // A moving finger scrolls the page, unless dragging sends messages in this lab.
             let passing = (touch && on(event, ".embed").is_some()).then(|| event.time_stamp());
             gesture.action = PointerAction::Pressing(Press { node, at, passing });
         }
@@ -381,8 +383,8 @@ pub fn use_pointer_handlers(
     }
 }
 
-/// Returns the click handler for nodes. A click selects the node or, with the kill tool, kills or restarts
-/// it.
+/// Returns the click handler for nodes. A click normally selects the node. If the kill tool is active, the
+/// click kills or restarts the node instead.
 #[hook]
 pub fn use_node_click_handler(
     player: &PlayerHandle,

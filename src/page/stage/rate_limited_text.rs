@@ -1,4 +1,4 @@
-//! Limits text updates to one per second while a screen reader might be announcing them.
+//! Limits text updates to one per second while a screen reader might be announcing the text.
 
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;

@@ -44,11 +44,11 @@ pub struct StageProps {
     pub big: bool,
     /// Whether motion is reduced, so that messages move in steps instead of gliding.
     pub reduced: bool,
-    /// The heights covered by the page at the top and the bottom, in pixels. Defaults to the toolbar's insets
-    /// for the current window size.
+    /// How much of the top and bottom of the stage is covered by the page, in pixels. Defaults to the
+    /// toolbar's insets for the current window size.
     #[prop_or_default]
     pub insets: Option<(f64, f64)>,
-    /// The nodes that a lesson or the spotlight highlights or hides.
+    /// The nodes that are highlighted or hidden by a lesson or by the spotlight.
     #[prop_or_default]
     pub light: Rc<Highlights>,
     /// Sends messages to the page.
@@ -65,7 +65,8 @@ pub(super) fn toolbar_insets_px() -> (f64, f64) {
     (50.0, if little { 54.0 } else { 8.0 })
 }
 
-/// Renders the stage, with nodes and messages as SVG shapes, or as canvas dots if there are too many nodes.
+/// Renders the stage. Nodes and messages are drawn as SVG shapes, or as dots on a canvas if there are too
+/// many nodes.
 pub fn stage_view(props: StageProps) -> Html {
     let swarm = props.player.get().frame().is_swarm();
     if swarm {
@@ -371,7 +372,7 @@ fn bar(
     }
 }
 
-/// Returns the area available to action bars, clear of the stage's overlay.
+/// Returns the area in which action bars can be placed without overlapping the stage's overlay.
 pub(super) fn action_bar_bounds(layout: &Layout) -> Rect {
     let (width, height) = layout.size;
     Rect::new(0.0, layout.ceiling - 6.0, width, height - layout.floor - layout.ceiling + 12.0)

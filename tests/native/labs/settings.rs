@@ -1,6 +1,6 @@
-//! Tests verdicts under non-default settings. With all rules on, no valid settings should cause a panic, a
+//! Checks the verdicts under non-default settings. With all rules on, no valid settings should cause a panic, a
 //! stuck run or a violation that the lab doesn't warn about. The search varies only faults, so it can't find
-//! a deadline that ignores a setting.
+//! a deadline that was computed without regard to a setting.
 //!
 //! `NETSPLIT_SETTINGS=2000 LABS=gossip cargo test --test all labs::settings` tries more runs. Each failure
 //! includes a link.

@@ -6,8 +6,8 @@ use crate::player::Player;
 use netsplit_kit::lab::Aim;
 use netsplit_text::{t, tn, tr};
 
-/// Describes what the user has achieved by the instant shown, and in how many actions. The achievement is the
-/// run's goal if it has one, and otherwise the first violation.
+/// Describes what the user has achieved as of the instant shown, and how many actions it took. The
+/// achievement is the run's goal, or the first violation if there is no goal.
 pub fn describe_achievement(player: &Player) -> Option<String> {
     let Some(goal) = &player.current_branch().setup.goal else {
         let verdicts = player.world().verdicts();

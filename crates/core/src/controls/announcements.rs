@@ -20,8 +20,8 @@ impl Playback {
         self.speech_age = 0.0;
     }
 
-    /// Announces the playhead's position after a step. Sighted users can tell the position from the latest
-    /// story line instead.
+    /// Announces the playhead's position after a step. Sighted users can see the position from the latest
+    /// line of the story.
     pub(super) fn announce_position(&mut self) {
         let words = self.sides().map(|(side, run)| self.on_side(side, describe_current_moment(&run.get())));
         let words = words.collect::<Vec<_>>().join(" ");

@@ -8,8 +8,8 @@ impl Playback {
         self.current_players.iter().any(|run| run.get().is_catching_up())
     }
 
-    /// Catches up for the rest of the time slice, and shows any resulting notice once the target is reached.
-    /// `seconds` is the time since the last call.
+    /// Spends the rest of the time slice catching up, and shows any resulting notice once the target is
+    /// reached. `seconds` is the time since the last call.
     pub fn catch_up(&mut self, seconds: f64) -> AdvanceOutcome {
         for run in self.runs.player_handles() {
             let Some(arrival) = run.get_mut().catch_up() else { continue };

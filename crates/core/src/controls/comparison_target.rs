@@ -8,7 +8,7 @@ use crate::scenario::{ScenarioError, find_lab, route};
 /// The other side of a comparison with the current run.
 #[derive(Clone, Debug, PartialEq)]
 pub enum ComparisonTarget {
-    /// The same run in the lab with the given id, with the given settings changed.
+    /// The same run, replayed in the lab that has this id, with these changes to the settings.
     Lab(&'static str, Settings),
     /// Another branch of the same player.
     Branch(usize),

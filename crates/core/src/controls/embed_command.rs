@@ -31,14 +31,15 @@ pub enum ParseError {
         commands = .1
     ))]
     Command(String, String),
-    /// The user's program never mentions this name, so there is no point in waiting for it.
+    /// The user's program never mentions this name, so there is no point in waiting for a node to take on
+    /// that role.
     #[error("{}", t!("`{name}` isn't a node or a role in this protocol. Available nodes: {nodes}", name = .0, nodes = .1))]
     Name(String, String),
 }
 
 /// The result of interpreting a command line at the current instant.
 pub enum EmbedCommandAction {
-    /// Handle this message. A parse error becomes a message that displays the error.
+    /// The message to handle. A parse error becomes a message that displays the error.
     Do(Msg),
     /// No node has the named role yet, but one might soon.
     WaitFor(RoleNotHeld),
@@ -83,7 +84,7 @@ fn read_input(line: &str, player: &Player) -> Result<Input, ParseError> {
     let read = line::read(line, player);
     let Some(program) = player.lab().program() else { return Ok(read?) };
     let (commands, nodes) = (player.world().commands(), player.node_names());
-    // The code might spell a role in capitals and convert it in `look`.
+    // The program might spell a role in capitals and then change its case in `look`.
     let could_be_role = |name: &str| {
         let is_node = nodes.iter().any(|node| node.eq_ignore_ascii_case(name));
         program.source.contains(name) || !is_node && program.source.to_ascii_lowercase().contains(name)

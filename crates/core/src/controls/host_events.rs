@@ -4,14 +4,15 @@ use super::notice::describe_violation;
 use crate::player::Player;
 use netsplit_sim::{StoryRecord, When};
 
-/// The maximum number of story lines reported in one batch. If there are more, the oldest are skipped.
+/// The maximum number of lines of the story to report in one batch. If there are more, the oldest are
+/// skipped.
 const LINES_MAX: usize = 100;
 
 /// An event that an embedded lab sends to its host page.
 pub enum EmbedHostEvent<'a> {
     /// The playhead has moved.
     Time(&'a Player),
-    /// The playhead has passed a story line.
+    /// The playhead has passed a line of the story.
     Story(&'a StoryRecord, &'a Player),
     /// A property was violated. Holds the property's id and a description of the violation.
     Violation(&'a str, &'a str),
@@ -24,8 +25,8 @@ pub enum EmbedHostEvent<'a> {
 pub struct EmbedHostReporter {
     /// The last instant reported.
     when: When,
-    /// The number of story lines reported. `when` isn't enough, because an action can add a line at the same
-    /// instant.
+    /// How many lines of the story have been reported. `when` isn't enough, because an action can add a line
+    /// at the same instant.
     lines: usize,
     /// Whether the run was playing at the last report.
     running: bool,
@@ -44,8 +45,9 @@ impl From<&Player> for EmbedHostReporter {
 }
 
 impl EmbedHostReporter {
-    /// Emits events for everything that has happened since the last call, including `error`, if any. A story
-    /// line is emitted when the playhead first passes it, and again if the line is replayed after a rewind.
+    /// Emits events for everything that has happened since the last call, including `error`, if any. Each
+    /// line of the story is emitted when the playhead first passes it, and again if it is replayed after a
+    /// rewind.
     pub fn emit_new_events(
         &mut self,
         player: &Player,

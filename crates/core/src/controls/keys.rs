@@ -91,8 +91,8 @@ fn letter(key: &str, player: &PlayerHandle, selection: Option<Selection>) -> Opt
     })
 }
 
-/// In labs where messages are delivered by hand, delivers the selected message, or else the one that has
-/// waited longest.
+/// Delivers the selected message, or else the one that has waited longest. Only applies to labs where
+/// messages are delivered by hand.
 fn deliver(player: &Player, selection: Option<Selection>) -> Option<Msg> {
     let waiting = player
         .messages_in_flight(0)

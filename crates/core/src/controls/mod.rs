@@ -1,6 +1,6 @@
 //! Browser-independent playback of one run, or of two runs in lockstep. Given the elapsed time and the user's
-//! actions, it works out what to draw, announce and put in the URL. The pages in `src/page` are views of this
-//! state.
+//! actions, this module works out what to draw, what to announce and what to put in the URL. The pages in
+//! `src/page` are views of its state.
 
 pub mod achievement;
 mod announcements;
@@ -39,11 +39,12 @@ use netsplit_text::{capital, t, tr};
 use std::cell::{Ref, RefMut};
 use std::rc::Rc;
 
-/// Seconds between two refreshes of the panels during playback.
+/// Seconds between panel refreshes during playback.
 const PANEL_REFRESH_SECONDS: f64 = 0.1;
 /// Seconds between URL updates during playback. Browsers rate-limit these updates.
 const URL_UPDATE_SECONDS: f64 = 2.0;
-/// After this many events the URL is updated less often, because it includes a hash of the growing state.
+/// After this many events, the URL is updated less often, because it includes a hash of the state, and the
+/// state keeps growing.
 const URL_SLOWDOWN_EVENTS: u64 = 200_000;
 
 /// What needs redrawing after time has advanced.
@@ -55,15 +56,15 @@ pub enum AdvanceOutcome {
     TimePassed,
     /// The throttled panels need redrawing too.
     PanelsDue,
-    /// More than the time has changed, so the caller must [refresh](Playback::refresh_after_change) the
-    /// playback.
+    /// Something other than the time has changed, so the caller must
+    /// [refresh](Playback::refresh_after_change) the playback.
     Jumped,
-    /// Playback paused for this reason, and the caller must refresh it.
+    /// Playback paused for the given reason. The caller must refresh the playback.
     Stopped(StopReason),
 }
 
-/// The instant at which the goal was reached and the number of actions taken, plus a flag that is set if the
-/// goal was missed.
+/// If the goal was reached, the instant at which that happened and the number of actions taken. The flag is
+/// set if the goal was missed.
 type GoalStatus = (Option<(When, usize)>, bool);
 
 fn goal_status(player: &Player) -> GoalStatus {
@@ -75,7 +76,8 @@ pub struct Playback {
     runs: Box<dyn RunController>,
     /// Handles to the players at their current revisions.
     current_players: Vec<PlayerHandle>,
-    /// Handles to the players as of the last panel refresh, which happens ten times a second during playback.
+    /// Handles to the players as of the last panel refresh. The panels are refreshed ten times a second
+    /// during playback.
     throttled: Vec<PlayerHandle>,
     /// The simulated time of the last panel refresh, in µs.
     throttled_at: Micros,
@@ -96,10 +98,10 @@ pub struct Playback {
     /// The goal's status at the last check.
     goal: GoalStatus,
     announcement: String,
-    /// The number of story lines already announced, for each side.
+    /// How many lines of the story have already been announced for each side.
     announced: Vec<usize>,
     speech_age: f64,
-    /// Whether the run is catching up after an edit, in which case any violation has yet to be shown.
+    /// Whether the run is catching up after an edit. If so, any violation still needs to be shown.
     is_replaying_edit: bool,
     /// The instant at which the run was opened.
     opened_at: When,
@@ -156,8 +158,8 @@ impl Playback {
         }
         let (mut player, faithful) = Player::from_scenario(&scenario)?;
         let fell_short = Notice::fell_short(&player, scenario.shown.at);
-        // A link doesn't record who changed the network. In the playground, a link with network changes is
-        // usually a failing schedule that a student has reloaded.
+        // A link doesn't record who changed the network. In the playground, a link with network changes
+        // usually comes from a student reloading a failing schedule.
         if player.lab().program().is_some() {
             player.mark_as_injected(&scenario.inputs);
         }
@@ -188,12 +190,13 @@ impl Playback {
         &self.throttled[self.place(side)]
     }
 
-    /// Returns the player handles for the controls: throttled during playback, and up to date while paused.
+    /// Returns the player handles that the controls should use. They are throttled during playback and up to
+    /// date while paused.
     pub fn players_for_controls(&self) -> &[PlayerHandle] {
         if self.is_playing() { &self.throttled } else { &self.current_players }
     }
 
-    /// Returns a combined revision number of the players, as of the last panel refresh.
+    /// Returns a number that combines the players' revisions as of the last panel refresh.
     pub fn revision_at_last_panel_refresh(&self) -> u64 {
         self.throttled.iter().fold(0, |sum, run| sum.wrapping_add(run.revision()))
     }
@@ -231,7 +234,7 @@ impl Playback {
         self.cause_replay.is_some()
     }
 
-    /// Returns the highlighted events, which are the causes from the latest *Why?* request.
+    /// Returns the highlighted events. These are the causes found by the latest *Why?* request.
     pub fn highlighted_events(&self) -> &Rc<SortedSet<u64>> {
         &self.highlight
     }
@@ -297,7 +300,7 @@ impl Playback {
         }
     }
 
-    /// Brings the throttled panels' player handles up to date.
+    /// Updates the player handles used by the throttled panels.
     fn update_throttled(&mut self) {
         self.throttled.clone_from(&self.current_players);
         (self.throttled_at, self.throttled_age) = (self.player().current_instant().at, 0.0);
@@ -339,8 +342,8 @@ impl Playback {
         }
     }
 
-    /// Rewinds to the opening instant once the loop length has elapsed, and returns whether it did. A run in
-    /// which the user has acted never loops.
+    /// Rewinds to the opening instant if it is time to loop, and returns whether it rewound. A run never
+    /// loops once the user has acted in it.
     fn repeat_if_due(&self) -> bool {
         let Some(length) = self.loop_after_us else { return false };
         let mut player = self.player_mut();

@@ -20,7 +20,7 @@ pub enum Selection {
 }
 
 impl Selection {
-    /// Encodes a selection as a distinct number, for use as a memoisation key.
+    /// Encodes a selection as a unique number, for use as a memoisation key.
     pub fn to_memo_key(selection: Option<Self>) -> u64 {
         match selection {
             None => 0,
@@ -51,11 +51,11 @@ pub enum Tool {
 pub enum Dialog {
     /// Assign nodes to groups and cut the network between the groups.
     Split,
-    /// Enter the arguments of a command. Holds the target node, unless a client chooses it.
+    /// Enter the arguments of a command. Holds the target node, or `None` if a client chooses the target.
     Command(&'static str, Option<NodeId>),
     /// Adjust a node's clock.
     Skew(NodeId),
-    /// Measure thousands of runs of the lab.
+    /// Run the lab thousands of times and measure the results.
     Experiments,
     /// Choose what to compare the run with.
     Compare,
@@ -72,10 +72,11 @@ pub enum Dialog {
 /// An action that the reader can take in a lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LessonAction {
-    /// The lesson's main button, which continues, demonstrates or skips ahead, depending on the step.
+    /// Press the lesson's main button. Depending on the step, it continues, gives a demonstration or skips
+    /// ahead.
     Continue,
-    /// Continue with a presentation clicker. A clicker has no other button, so this also returns to the
-    /// lesson if the run has left the script.
+    /// Continue by pressing a presentation clicker. A clicker has no other button, so this also returns to
+    /// the lesson if the run has left the script.
     ContinueByClicker,
     /// Go back one step.
     Back,
@@ -143,11 +144,11 @@ pub enum Msg {
     ToggleSettings,
     /// The player's run has been replayed with edited code.
     CodeChanged,
-    /// An action on the card used to search for a violation.
+    /// An action on the search card, where the reader searches for a violation.
     Search(SearchCardAction),
     /// An action in the lesson.
     Lesson(LessonAction),
-    /// Highlight the causal past of an event and replay it, cause by cause.
+    /// Highlight an event's causal past and replay the causes one by one.
     ReplayCauses(u64),
     /// Toggle presenter mode.
     Present,
@@ -161,7 +162,8 @@ pub enum Msg {
     ShowError(String),
 }
 
-/// Returns the lab's main command: the first that clients issue, or else the one bound to dragging.
+/// Returns the lab's main command. This is the first command in the list that is issued by clients, or else
+/// the command bound to the drag gesture.
 pub fn primary_protocol_command(world: &dyn Sim) -> Option<&'static CommandSpec> {
     let (commands, drag) = (world.commands(), world.command_gestures().drag);
     let dragged = || commands.iter().find(|command| Some(command.name) == drag);

@@ -11,7 +11,7 @@ pub const RECORDING_FULL: &str = msg!(
     "This run ends here: it has 50 million events, and rewinding a longer run would take too long. Start a \
      new run."
 );
-/// The notice shown when there is no next stopping point to step forward to.
+/// The notice shown when the user steps forward but there is no next stopping point.
 pub const NO_NEXT_STEP: &str =
     msg!("Nothing is due to happen soon, so there's no next step. Press Play, or do something yourself.");
 
@@ -29,7 +29,7 @@ pub enum Notice {
         /// The number of the event that violated the property.
         event: u64,
     },
-    /// Acting in the past created a new branch. Holds the index of the original branch.
+    /// An action taken after rewinding created a new branch. Holds the index of the original branch.
     Branched(usize),
     /// The effect of an action on the two sides of a comparison.
     ActionEffect(String),
@@ -48,7 +48,7 @@ pub enum Notice {
     SceneEnd,
     /// A challenge is waiting for the reader to act.
     ReadersTurn,
-    /// The link was recorded by another version.
+    /// The link was created with a different version of Netsplit.
     OtherVersion,
 }
 
@@ -72,7 +72,7 @@ impl Notice {
         player.world().stuck_explanation().map(Notice::Error)
     }
 
-    /// Returns the notice for a goal that has been reached by the instant shown.
+    /// Returns a notice if the goal has been reached as of the instant shown.
     pub fn for_reached_goal(player: &Player) -> Option<Notice> {
         let goal = player.current_branch().setup.goal.as_ref()?;
         let (when, actions) = player.goal_progress()?.reached?;
@@ -83,7 +83,7 @@ impl Notice {
         })
     }
 
-    /// Returns the notice for a goal that has been missed by the instant shown.
+    /// Returns a notice if the goal has been missed as of the instant shown.
     pub fn for_missed_goal(player: &Player) -> Option<Notice> {
         let goal = player
             .current_branch()
@@ -177,7 +177,7 @@ pub fn describe_violation(property: &str, how: &Violation, player: &Player) -> S
     t!("{property} is violated: {how}", property, how = how.line.plain_text(player.node_names()))
 }
 
-/// Returns the challenge that the run started from, as long as the run still has its goal.
+/// Returns the challenge that the run started from, provided that the run still has a goal.
 pub fn current_challenge(player: &Player) -> Option<&'static Challenge> {
     let setup = &player.current_branch().setup;
     setup.goal.as_ref()?;
@@ -191,8 +191,8 @@ fn next(player: &Player) -> Option<&'static str> {
     after.nth(1).map(|challenge| challenge.id)
 }
 
-/// Returns the run's caption, falling back to that of its challenge. Built-in captions are translated, while
-/// user-written captions are left unchanged.
+/// Returns the run's caption, falling back to its challenge's caption. Built-in captions are translated,
+/// while user-written captions are left unchanged.
 pub fn caption_of_run(player: &Player) -> String {
     let own = player.current_branch().setup.caption.clone();
     if own.is_empty() {

@@ -10,7 +10,7 @@ const VERSION: u8 = 2;
 
 /// A message that one presentation window sends to the other.
 pub trait WindowMessage: Serialize + DeserializeOwned {
-    /// Identifies the sender, so that a window ignores messages from its own side.
+    /// Identifies the sender, so that a window can ignore messages sent by windows of its own kind.
     const BY: u8;
 }
 
@@ -34,7 +34,7 @@ pub enum MessageFromAudienceWindow {
 /// A message from the speaker's window to the audience's.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum MessageFromSpeakerWindow {
-    /// The speaker's window has opened and requests the current status.
+    /// The speaker's window has opened and is asking for the current status.
     Hello,
     /// Asks the audience's window to perform an action.
     Do(SpeakerAction),
@@ -46,7 +46,7 @@ pub enum MessageFromSpeakerWindow {
 /// validates before acting.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum SpeakerAction {
-    /// Advance the lesson, or go to the next milestone, like a clicker's forward key.
+    /// Advance the lesson, or go to the next milestone, as a clicker's forward key does.
     Continue,
     /// Go back in the lesson, or to the previous milestone.
     Back,
@@ -118,7 +118,8 @@ pub struct LessonStatus {
     pub steps: u32,
     /// The current step's heading.
     pub heading: String,
-    /// The part of the step's text that has been shown so far, up to the question if there is one.
+    /// The part of the step's text that has been shown so far. If the step has a question, this only covers
+    /// the text before it.
     pub said: Vec<String>,
     /// The step's question, once it has been asked.
     pub question: Option<String>,
@@ -153,8 +154,8 @@ pub fn encode<M: WindowMessage>(message: &M) -> Vec<u8> {
     bytes
 }
 
-/// Deserialises a message. Returns `None` unless the bytes are exactly one message of this version from the
-/// other side.
+/// Deserialises a message. Returns `None` unless the bytes hold exactly one message, in the current format
+/// and from the other side.
 pub fn decode<M: WindowMessage>(bytes: &[u8]) -> Option<M> {
     let body = bytes.strip_prefix(&[VERSION, M::BY])?;
     let (message, rest) = postcard::take_from_bytes(body).ok()?;

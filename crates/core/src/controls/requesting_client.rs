@@ -2,8 +2,8 @@
 
 use netsplit_sim::{CommandSpec, Frame, Health, NodeFrame, NodeId, StagePosition};
 
-/// Picks the client that sends a command to `target`. The client should be up and able to reach the target.
-/// One at the same site is preferred, because a client that changes servers can lose its guarantees.
+/// Picks the client that sends a command to `target`. The client should be up and able to reach the target. A
+/// client at the target's site is preferred, because switching servers can cost a client its guarantees.
 pub fn requesting_client(frame: &Frame, command: &CommandSpec, target: Option<NodeId>) -> Option<NodeId> {
     let clients = || frame.nodes.iter().filter(|node| !command.at.contains(&node.kind));
     let can_send = |client: &&NodeFrame| {

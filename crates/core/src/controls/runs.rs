@@ -32,8 +32,8 @@ pub trait RunController {
     /// Undoes the last action.
     fn undo(&self);
     fn switch_branch(&self, branch: usize);
-    /// Starts the new run that `asked` requests, or explains why it can't. Returns `None` if the message
-    /// doesn't request a new run.
+    /// Starts the new run requested by `asked`, or explains why the run can't be started. Returns `None` if
+    /// the message doesn't request a new run.
     fn start_requested_run(&self, asked: &Msg) -> Option<Result<(), String>>;
     /// Returns the URL fragment that reopens the current view.
     fn url_fragment(&self) -> String;
@@ -102,7 +102,7 @@ impl RunController for SingleRun {
     }
 }
 
-/// Returns the setup and inputs of the new run that `asked` requests, if any.
+/// Returns the setup and inputs of the new run requested by `asked`, if any.
 fn requested_run(player: &Player, asked: &Msg) -> Option<(Setup, Vec<TimedInput>)> {
     let (lab, setup) = (player.lab(), &player.current_branch().setup);
     // A scene's script wouldn't work with a different seed or different settings.
@@ -124,8 +124,8 @@ fn requested_run(player: &Player, asked: &Msg) -> Option<(Setup, Vec<TimedInput>
     }
 }
 
-/// Returns the reader's settings. An opening scene can keep clients quiet until it ends. The reader didn't
-/// ask for that, so the result also includes the setting changes that the scene has yet to make.
+/// Returns the reader's settings. An opening scene can silence the clients for its duration, but the reader
+/// didn't ask for that. Any changes that the scene has yet to make to the settings are therefore applied too.
 fn settings_for_new_run(player: &Player) -> Settings {
     let branch = player.current_branch();
     let mut settings = player.scenario_without_injected_faults().settings_at(player.current_instant());

@@ -4,9 +4,9 @@ use crate::player::Player;
 use netsplit_sim::When;
 use netsplit_text::{clock, shown, t};
 
-/// Summarises the events since story line `since` in one sentence. Reports a violation if there was one, or
-/// else the latest milestone and the number of other lines. Returns `None` if there was no violation or
-/// milestone.
+/// Summarises the events since line `since` of the story in one sentence. Reports a violation if there was
+/// one, or else the latest milestone and the number of other lines. Returns `None` if there was no violation
+/// or milestone.
 pub fn describe_events_since(player: &Player, since: usize) -> Option<String> {
     let (story, names) = (&player.trace().story, player.node_names());
     let end = player.trace().story_index_after(player.current_instant());
@@ -24,7 +24,7 @@ pub fn describe_events_since(player: &Player, since: usize) -> Option<String> {
     })
 }
 
-/// Describes the current time and the latest story line.
+/// Describes the current time and the latest line of the story.
 pub fn describe_current_moment(player: &Player) -> String {
     let time = clock(player.current_instant().at as f64);
     match player.latest_story_line() {
@@ -35,8 +35,8 @@ pub fn describe_current_moment(player: &Player) -> String {
     }
 }
 
-/// Explains that only milestones remain from the start of a long run. Returns `None` if nothing has been
-/// pruned.
+/// Explains that the early part of a long run has been pruned to just its milestones. Returns `None` if
+/// nothing has been pruned.
 pub fn describe_pruned_history(player: &Player) -> Option<String> {
     let time = shown(player.current_branch().whole_run_trace().details_start_time()? as f64 / 1e6, 0);
     Some(t!(

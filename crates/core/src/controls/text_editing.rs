@@ -14,7 +14,7 @@ pub fn visible_text(letters: &[DocumentCharacter]) -> String {
 }
 
 /// Maps a caret position in `old` to the corresponding position in `new`. The caret stays after the same
-/// character or, if that character was deleted, where it used to be.
+/// character. If that character was deleted, the caret goes where the character used to be.
 pub fn caret_position_after_change(
     old: &[DocumentCharacter],
     new: &[DocumentCharacter],
@@ -29,7 +29,7 @@ pub fn caret_position_after_change(
 }
 
 /// Converts the edit from `old` to `text` into commands for the document, whose current state is `now`.
-/// `caret` is in characters. Also returns the ids of the deleted characters.
+/// `caret` is an offset in characters. Also returns the ids of the deleted characters.
 pub fn diff_to_edit_commands(
     old: &[DocumentCharacter],
     now: &[DocumentCharacter],
@@ -61,9 +61,9 @@ pub fn diff_to_edit_commands(
     (commands, deleted)
 }
 
-/// Returns the field's characters after the document has applied the local edit. Characters that were
-/// inserted by `node` and aren't in `old` are newly typed, and those in `deleted` are hidden. Concurrent
-/// edits by other nodes aren't visible in the field yet.
+/// Returns the field's characters after the local edit has been applied to the document. Characters that were
+/// inserted by `node` and aren't in `old` count as newly typed. Characters in `deleted` are hidden.
+/// Concurrent edits by other nodes aren't visible in the field yet.
 pub fn text_field_letters_after_edit(
     old: &[DocumentCharacter],
     deleted: &SortedSet<u64>,
@@ -99,8 +99,8 @@ mod tests {
     use super::*;
     use netsplit_sim::NodeId;
 
-    /// Builds a document in which each character's id is its lowercase code point. Capitals stand for deleted
-    /// characters.
+    /// Builds a document in which each character's id is the code point of its lowercase form. Capitals stand
+    /// for deleted characters.
     fn letters(text: &str) -> Vec<DocumentCharacter> {
         let name = |letter: char| u64::from(letter.to_ascii_lowercase());
         let letter = |letter: char| DocumentCharacter {
@@ -142,7 +142,8 @@ mod tests {
     fn typing_before_a_redraw_does_not_repeat_the_previous_edit() {
         let (old, node) = (letters("abc"), NodeId(0));
         let (_, deleted) = diff_to_edit_commands(&old, &old, "axc", 2);
-        // The document now has x and another user's y, and the user goes on to type e in the field.
+        // The document now contains this user's `x` and another user's `y`. This user then types `e` in the
+        // field.
         let mut now = letters("yaBxc");
         now[0].by = NodeId(1);
         let field = text_field_letters_after_edit(&old, &deleted, &now, node);

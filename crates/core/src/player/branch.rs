@@ -10,8 +10,8 @@ use std::rc::Rc;
 
 /// The initial number of events between snapshots. The spacing doubles whenever there are too many snapshots.
 const SNAPSHOT_EVENTS: u64 = 1_000;
-/// The initial snapshot spacing in [steps](Sim::steps_taken), for protocols that count them. This corresponds
-/// to about a hundred ordinary events, or a single slow one.
+/// The initial snapshot spacing in [steps](Sim::steps_taken), for protocols that count steps. This
+/// corresponds to about a hundred ordinary events, or a single slow one.
 const SNAPSHOT_STEPS: u64 = 1_500_000;
 /// The minimum number of events between snapshots, per node. In a swarm, a snapshot costs as much as
 /// thousands of events.
@@ -68,7 +68,7 @@ impl Setup {
     }
 
     /// Returns the instant at which to open a run with these inputs. This is when the run's challenge begins
-    /// or, if it has no goal, when its scene opens.
+    /// or, if the run has no goal, when its scene opens.
     pub fn initial_playhead_position(&self, inputs: &[TimedInput]) -> When {
         let scene = || self.scene.and_then(|id| self.lab.scene(id));
         let opens = || When::after_all_events_at(scene().map_or(0, |scene| scene.opens));
@@ -82,8 +82,8 @@ pub(super) struct Snapshot {
     pub world: Rc<dyn Sim>,
     /// The number of inputs applied to `world`.
     pub inputs: usize,
-    /// The earliest seek target for which this snapshot can be used. Back-to-back inputs are replayed
-    /// together, so this is the instant at which they began.
+    /// The earliest seek target for which this snapshot can be used. Back-to-back inputs are replayed as a
+    /// group, so this is the instant at which the group began.
     pub reached_from: When,
     /// An empty continuation trace, used to re-record the run from this snapshot.
     pub trace: Trace,
@@ -102,7 +102,7 @@ pub struct Branch {
     /// Violations found so far, in order.
     pub violations: Vec<When>,
     pub(super) recorded: Trace,
-    /// The re-recorded trace around the playhead, if that part of the run had been pruned.
+    /// The re-recorded trace around the playhead, if that part of the run has been pruned.
     pub(super) replayed: Option<RerecordedTraceSection>,
     /// The maximum number of events to keep in full detail.
     pub(super) detailed_events_max: u64,
@@ -115,7 +115,7 @@ pub struct Branch {
     steps_between_snapshots: u64,
     /// The instants before and after the most recent group of back-to-back inputs.
     latest_inputs: Option<(When, When)>,
-    /// Whether the head last stopped because its time slice ran out.
+    /// Whether the head's most recent stop was caused by its time slice running out.
     pub(super) is_interrupted: bool,
     /// The scene's playback speed as a fraction of the usual speed, or `None` until it has been computed.
     pub(super) tempo: Option<f64>,
@@ -216,8 +216,8 @@ impl Branch {
         self.inputs.extend(later.into_iter().map(by_time));
     }
 
-    /// Inserts an input at the head and drops any later inputs that it makes invalid. For example, a scene
-    /// might set a timeout that now conflicts with the other settings.
+    /// Inserts an input at the head and drops any later inputs that become invalid as a result. For example,
+    /// a scene might later set a timeout that now conflicts with the other settings.
     pub(super) fn insert_input(&mut self, place: usize, stamped: TimedInput) {
         let later = self.inputs.split_off(place);
         self.inputs.push(stamped);

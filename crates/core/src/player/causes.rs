@@ -3,14 +3,14 @@
 use super::Player;
 use netsplit_sim::{EventRecord, NodeId};
 
-/// The maximum number of other nodes on which the causes of a violation are traced.
+/// The maximum number of other nodes to examine when looking for the causes of a violation.
 const OTHER_NODES_MAX: usize = 2;
 /// The maximum number of received messages that are replayed to explain a node's role.
 const RECEIPTS_MAX: usize = 3;
 
 impl Player {
-    /// Returns the chain of causes that ends in `event`, oldest first. The chain has at most `most` events,
-    /// and reaches back to an input or a boot.
+    /// Returns the chain of causes that ends in `event`, oldest first. The chain reaches back to an input or
+    /// a boot, but is limited to `most` events.
     pub fn causal_chain(&self, event: u64, most: usize) -> Vec<u64> {
         let mut chain = vec![event];
         while chain.len() < most
@@ -23,10 +23,10 @@ impl Player {
         chain
     }
 
-    /// Returns the events to replay in order to explain `event`. These are its causal chain plus, if it
-    /// violates a program's property, the events in which the other nodes involved took on their roles. The
-    /// extra events are needed because two leaders are usually unaware of each other, so neither appears in
-    /// the other's chain.
+    /// Returns the events that should be replayed to explain `event`, including its causal chain. If `event`
+    /// violates a program's property, the result also includes the events in which the other nodes involved
+    /// took on their roles. The extra events are needed because two leaders are usually unaware of each
+    /// other, so neither appears in the other's chain.
     pub fn causes_to_replay(&self, event: u64, most: usize) -> Vec<u64> {
         if self.is_last_before_missed_deadline(event) {
             return self.latest_story_events(event, most);
@@ -62,8 +62,8 @@ impl Player {
         deadlines.any(|when| when.events == event)
     }
 
-    /// Returns the latest events that the story mentions before `event`, followed by `event` itself. Used for
-    /// a lack of progress, which has no causal chain.
+    /// Returns the latest events that the story mentions before `event`, followed by `event` itself. Used to
+    /// explain a lack of progress, which has no causal chain.
     fn latest_story_events(&self, event: u64, most: usize) -> Vec<u64> {
         let told = self.trace().story_lines(0..usize::MAX).rev().filter_map(|(_, line)| line.event);
         let mut events: Vec<u64> =
@@ -73,12 +73,12 @@ impl Player {
         events
     }
 
-    /// Returns the event in which the node where `event` happened took on its previous role and term, plus
-    /// the send and receive events of that node's latest messages since then. If `event` is itself a
-    /// delivery, only messages of the same type count.
+    /// Returns the events that led up to `event` on its node: the event in which the node took on its
+    /// previous role and term, plus the send and receive events of the latest messages that it has received
+    /// since then. If `event` is itself a delivery, only messages of the same type count.
     ///
-    /// For a new leader, this yields the start of its election and its votes, whereas a causal chain includes
-    /// only one vote.
+    /// For a new leader, this yields the start of the election and the votes received, whereas a causal chain
+    /// includes only one vote.
     fn steps_towards(&self, event: u64) -> Vec<u64> {
         let trace = self.trace();
         let Some(node) = trace.event(event).map(|record| record.node) else { return Vec::new() };

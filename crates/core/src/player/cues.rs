@@ -6,7 +6,7 @@ use super::{Branch, Player, Setup, StopReason, pace};
 use netsplit_kit::lab::Scene;
 use netsplit_sim::{Input, MS, Micros, TimedInput, When};
 
-/// A scene takes at least this many seconds to watch.
+/// The minimum time that a scene takes to watch, in seconds.
 pub const SCENE_SECONDS: f64 = 8.0;
 /// The maximum number of events recorded in advance to measure a scene's length. A scene with more events is
 /// assumed to be long enough.
@@ -95,8 +95,8 @@ impl Player {
                 (speed.min((fault - start) as f64 / 1e6 / CALM_SECONDS), limit)
             }
             Some(fault) if (fault..scene.opens).contains(&at) => {
-                // The speed grows by a factor of e⁴ (about 50), so with a head start of 1/50 of the distance,
-                // playback covers the whole stretch in the allotted time.
+                // The speed grows by a factor of e⁴ (about 50) over this stretch. Playback therefore covers
+                // the whole stretch in the allotted time if it is given a head start of 1/50 of the distance.
                 let covered = time - fault as f64 + (scene.opens - fault) as f64 / 50.0;
                 (usual.max(covered / 1e6 * 4.0 / RUSH_SECONDS), scene.opens as f64)
             }

@@ -9,7 +9,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 /// Remembers the run as it was before a series of edits. Half-finished code might stop early or lack a node,
-/// and the reader must not lose their faults or their playhead position as a result.
+/// and that must not discard the faults that the reader injected or reset the playhead.
 #[derive(Default)]
 pub struct EditReplayer {
     last: Option<Replay>,
@@ -78,7 +78,7 @@ impl EditReplayer {
     }
 
     /// Returns the outcome of the last replay, or `None` if the player is still catching up or the reader
-    /// interrupted it.
+    /// interrupted the replay.
     pub fn outcome(&self) -> Option<ReplayOutcome> {
         self.last.as_ref()?.finished.get().map(|(_, outcome)| outcome)
     }

@@ -39,7 +39,7 @@ impl Player {
         Some(GoalProgress { actions, reached, missed })
     }
 
-    /// Whether scripted inputs remain before the challenge begins.
+    /// Whether any scripted inputs have yet to be applied before the challenge begins.
     pub(super) fn is_in_challenge_prologue(&self) -> bool {
         let goal = self.current_branch().setup.goal.as_ref();
         goal.is_some_and(|goal| self.inputs_at_playhead < goal.given as usize)
@@ -57,14 +57,15 @@ impl Player {
         self.current_branch().inputs.iter().take_while(|stamped| stamped.when < when).count()
     }
 
-    /// Returns the index of the first story line that counts towards the current branch's goal.
+    /// Returns the index of the first line in the story that counts towards the current branch's goal.
     fn goal_first_line(&self) -> usize {
         let branch = self.current_branch();
         let begins = branch.setup.goal.as_ref().map(|goal| goal.begins(&branch.inputs));
         self.trace().story_index_after(begins.unwrap_or_default())
     }
 
-    /// Returns the first story line between index `first` and the playhead whose milestone or id is `name`.
+    /// Searches the story from index `first` up to the playhead, and returns the first line whose milestone
+    /// or id is `name`.
     pub(super) fn first_story_line_with_milestone<'a>(
         &'a self,
         first: usize,
@@ -74,7 +75,8 @@ impl Player {
         self.story_lines_with_milestone(first, name).find(|(place, _)| *place < end).map(|(_, line)| line)
     }
 
-    /// Iterates over the story lines from index `first` whose milestone or id is `name`, with their indices.
+    /// Iterates over the story from index `first`, yielding each line whose milestone or id is `name`, along
+    /// with its index.
     pub(super) fn story_lines_with_milestone<'a>(
         &'a self,
         first: usize,
@@ -84,8 +86,8 @@ impl Player {
         lines.filter(move |(_, line)| line.line.has_id_or_milestone(name))
     }
 
-    /// Returns the recorded instant after `here` at which a milestone goal is first reached. Returns `None`
-    /// if the goal has already been reached.
+    /// Returns the instant at which a milestone goal is first reached, if that instant has been recorded and
+    /// lies after `here`. Returns `None` if the goal has already been reached.
     pub(super) fn next_goal_instant(&self, here: When) -> Option<When> {
         let goal = self.current_branch().setup.goal.as_ref()?;
         let Aim::Reach(name) = &goal.aim else { return None };

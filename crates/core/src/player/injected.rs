@@ -14,7 +14,7 @@ fn changed_setting(timed: &TimedInput) -> Option<&str> {
 }
 
 impl Player {
-    /// Marks the network setting changes among `inputs` as injected rather than chosen by the reader.
+    /// Marks any changes to network settings in `inputs` as injected rather than chosen by the reader.
     pub(crate) fn mark_as_injected(&mut self, inputs: &[TimedInput]) {
         let faults =
             inputs.iter().filter(|timed| changed_setting(timed).is_some_and(NetworkConfig::has_setting));
@@ -28,7 +28,8 @@ impl Player {
         self.injected_faults.iter().any(|fault| fault.when.at == timed.when.at && fault.input == timed.input)
     }
 
-    /// Returns the inputs that heal every partition and revert every injected network fault at the playhead.
+    /// Returns the inputs needed at the playhead to heal every partition and revert every injected network
+    /// fault.
     pub fn inputs_that_heal(&self) -> Vec<Input> {
         let mut inputs = if self.frame().cuts.is_empty() { Vec::new() } else { vec![Input::HealAll] };
         if self.injected_faults.is_empty() {

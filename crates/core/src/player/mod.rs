@@ -49,7 +49,7 @@ const UNDO_MAX: usize = 100;
 /// An entry in the undo history.
 struct Undo {
     branch: usize,
-    /// The run just before the action, if the action modified this branch instead of forking it.
+    /// The state of the run just before the action, if the action modified this branch instead of forking it.
     before: Option<Checkpoint>,
     cursor: When,
     /// The number of branches before the action.
@@ -71,7 +71,7 @@ pub struct Player {
     branches: Vec<Branch>,
     active: usize,
     world_at_playhead: Box<dyn Sim>,
-    /// The number of the branch's inputs that have been applied at the playhead.
+    /// The number of inputs in this branch that have been applied as of the playhead.
     inputs_at_playhead: usize,
     /// How far the playhead is ahead of the displayed world, as a fraction of a µs.
     fraction: f64,
@@ -85,14 +85,14 @@ pub struct Player {
     event_budget: u64,
     /// Whether the last tick ran out of budget before reaching its target time.
     throttled: bool,
-    /// The condition at which playback will pause, if any.
+    /// The condition that will pause playback, if any.
     wait: Option<WaitCondition>,
     /// The seek in progress, if any.
     catch_up: Option<slices::CatchUp>,
     cues: Cues,
     /// The read-only branch, if any. Acting on it forks a new branch.
     protected: Option<usize>,
-    /// The network setting changes that were injected by a search.
+    /// The changes to network settings that were injected by a search.
     injected_faults: Vec<TimedInput>,
     undo: Vec<Undo>,
     frame: Rc<Frame>,
@@ -172,7 +172,7 @@ impl Player {
         self.active
     }
 
-    /// Returns a counter that increases on every change other than the passing of time between events.
+    /// Returns a counter that increases on every change, except when time merely passes between events.
     pub fn change_counter(&self) -> u64 {
         self.revision
     }
@@ -192,7 +192,7 @@ impl Player {
         digest
     }
 
-    /// Returns the frame for the stage to draw at the playhead.
+    /// Returns the frame that the stage should draw for the playhead's position.
     pub fn frame(&self) -> Rc<Frame> {
         self.frame.clone()
     }
@@ -246,13 +246,13 @@ impl Player {
         self.current_branch().trace_around_playhead()
     }
 
-    /// Returns the latest story line as of the playhead.
+    /// Returns the latest line of the story as of the playhead.
     pub fn latest_story_line(&self) -> Option<&StoryRecord> {
         self.trace().story_lines(0..self.story_line_count_at_playhead()).next_back().map(|(_, line)| line)
     }
 
-    /// Returns the messages in flight at the playhead, with their numbers. Includes messages that arrived or
-    /// were lost up to `linger` µs earlier.
+    /// Returns the messages in flight at the playhead, with their numbers. Also includes any that arrived or
+    /// were lost within the last `linger` µs.
     pub fn messages_in_flight(&self, linger: Micros) -> Vec<(u64, &MessageRecord)> {
         let events = self.current_instant().events;
         let mut flights = self.trace().messages_in_flight(self.current_instant().at, linger);
@@ -406,7 +406,7 @@ impl Player {
         Checkpoint { branch: self.active, world: Rc::from(self.world_at_playhead.fork()), inputs }
     }
 
-    /// Returns to a checkpoint and discards everything recorded since.
+    /// Restores a checkpoint and discards everything recorded since.
     pub fn restore_checkpoint(&mut self, moment: &Checkpoint) {
         let Checkpoint { branch, world, inputs } = moment;
         let seen = inputs.partition_point(|stamped| stamped.when <= world.when());

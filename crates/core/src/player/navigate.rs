@@ -4,7 +4,7 @@ use super::slices::{CatchUp, is_slice_over};
 use super::{Player, SpeedMode, pace, retention};
 use netsplit_sim::{Micros, StoryRecord, Trace, When};
 
-/// How far ahead a step searches for a stopping point, in simulated µs and in events.
+/// How far ahead to search for a stopping point when stepping, in simulated µs and in events.
 const STEP_LOOKAHEAD_US_AND_EVENTS: (Micros, u64) = (120_000_000, 400_000);
 /// The maximum number of events in a run. The limit exists because rewinding replays from a snapshot, and
 /// there are only about a hundred snapshots.
@@ -18,7 +18,7 @@ pub(super) const TICK_EVENTS: u64 = 40_000;
 const TICK_EVENTS_MIN: u64 = 20;
 /// The fraction of a frame that a tick can use. The rest is left for drawing.
 const TICK_SHARE: f64 = 0.36;
-/// The minimum frame time assumed, in seconds, so that a faster display doesn't shrink a tick's budget.
+/// The shortest frame time to assume, in seconds, so that a faster display doesn't shrink a tick's budget.
 const FRAME_MIN: f64 = 1.0 / 60.0;
 
 /// Why playback paused during a tick.
@@ -47,12 +47,11 @@ pub enum StopReason {
 pub enum StepSize {
     /// The next or previous event.
     Event,
-    /// The next or previous story line.
+    /// The next or previous line of the story.
     Story,
     /// The next or previous milestone.
     Milestone,
-    /// The next or previous mark on the scrubber, which is a milestone or an input. Used by presentation
-    /// clickers.
+    /// The next or previous mark on the scrubber (a milestone or an input). Used by presentation clickers.
     Mark,
 }
 
@@ -77,7 +76,7 @@ impl Player {
         self.stop_reason(stop)
     }
 
-    /// Returns the reason, if any, for playback to pause after a tick that was due to end at `stop`.
+    /// Returns the reason, if any, to pause playback after a tick that was due to end at `stop`.
     pub(super) fn stop_reason(&self, stop: Option<(When, StopReason)>) -> StopReason {
         let met = if self.world_at_playhead.is_stuck() { StopReason::Stuck } else { StopReason::NotStopped };
         stop.filter(|(when, _)| self.is_at(*when)).map_or(met, |(_, met)| met)
@@ -110,13 +109,13 @@ impl Player {
         (self.playhead_time_us() + seconds * self.speed * 1e6).min(limit.max(self.playhead_time_us() + 1.0))
     }
 
-    /// Returns the furthest instant that a tick towards `target` can reach within the event budget.
+    /// Returns the furthest instant on the way to `target` that a tick can reach within the event budget.
     fn tick_limit(&self, target: f64) -> When {
         When { at: target as Micros, events: self.current_instant().events + self.event_budget }
     }
 
-    /// Clamps `when` to the head if the time slice ran out, because later events haven't been checked for
-    /// reasons to pause.
+    /// Clamps `when` to the head if the time slice ran out, because it isn't yet known whether later events
+    /// should pause playback.
     fn within_recorded_slice(&self, when: When) -> When {
         let branch = self.current_branch();
         if branch.is_interrupted { when.min(branch.head.when()) } else { when }
@@ -136,7 +135,7 @@ impl Player {
         stops.into_iter().flatten().min_by_key(|(when, _)| *when).filter(|(when, _)| when.at <= budget.at)
     }
 
-    /// Returns the time (µs) that a tick towards `target` can reach within the event budget. Call
+    /// Returns how far towards `target` a tick can get within the event budget, as a time in µs. Call
     /// [`Player::next_auto_pause`] first.
     pub(super) fn time_within_event_budget_us(&self, target: f64) -> f64 {
         let budget = self.within_recorded_slice(self.tick_limit(target));
@@ -173,7 +172,7 @@ impl Player {
     }
 
     /// Moves the playhead to just after the last event at time `at`. A single call extends the recording by
-    /// at most a step's lookahead.
+    /// no more than the lookahead used for stepping.
     pub fn seek_time(&mut self, at: Micros) {
         let events = self.current_branch().head.when().events + STEP_LOOKAHEAD_US_AND_EVENTS.1;
         let events = events.min(EVENTS_MAX);
@@ -227,7 +226,7 @@ impl Player {
         true
     }
 
-    /// Extends the recording to at least time `at`, inclusive.
+    /// Extends the recording to cover at least all events at or before time `at`.
     pub(super) fn record_until_time(&mut self, at: Micros) {
         self.branches[self.active].record_until(When::after_all_events_at(at));
     }
@@ -270,8 +269,8 @@ impl Player {
                     let mut later = trace.story_lines(trace.story_index_after(here)..usize::MAX);
                     later.find(|(_, line)| is_stop(step, line)).map(|(_, line)| line.when)
                 };
-                // In a long run, the trace around the playhead omits distant parts, but the whole-run trace
-                // still has the milestones from those parts.
+                // In a long run, the trace around the playhead omits distant parts, but their milestones are
+                // still in the trace of the whole run.
                 let far =
                     || stop(self.current_branch().whole_run_trace()).filter(|_| step != StepSize::Story);
                 stop(self.trace()).or_else(far)
@@ -294,8 +293,8 @@ impl Player {
     /// Moves the playhead to `when`, restoring a snapshot to go backwards. If the head hasn't reached `when`,
     /// it is advanced first.
     pub(super) fn move_playhead_to(&mut self, when: When) {
-        // A link without an instant defaults to the very start, where there is nothing to see, so always run
-        // the first event.
+        // If a link doesn't specify an instant, it opens at the very start. There is nothing to see there, so
+        // always run the first event.
         let when = When { events: when.events.max(1), ..when };
         self.fraction = 0.0;
         self.speed = 0.0;
@@ -366,7 +365,7 @@ impl Player {
 
 fn is_stop(step: StepSize, line: &StoryRecord) -> bool {
     let line = &line.line;
-    // Story lines about inputs have ids that start with `world.` (see `crates/sim/src/world/inputs.rs`).
+    // Lines that describe inputs have ids starting with `world.` (see `crates/sim/src/world/inputs.rs`).
     step == StepSize::Story
         || line.milestone.is_some()
         || step == StepSize::Mark && line.id.starts_with("world.")

@@ -1,5 +1,5 @@
-//! Builds the inputs that cut, restore or send over individual links. Used by click and drag gestures and by
-//! the link table.
+//! Builds the inputs that cut or restore an individual link, or send a message over it. Used by the link
+//! table and by click and drag gestures.
 
 use super::Player;
 use netsplit_sim::{CommandCall, Cut, Input, NodeId, NodeSet};
@@ -34,7 +34,7 @@ pub fn toggle_link_inputs(cuts: &[Cut], a: NodeId, b: NodeId) -> Vec<Input> {
 }
 
 /// Returns the inputs that restore only the link between `a` and `b`, in both directions. Each cut that
-/// blocks the link is healed, and the other pairs of nodes that it separated are then cut again.
+/// blocks the link is healed, and any other links that the cut was blocking are then cut again.
 pub fn restore_link_inputs(cuts: &[Cut], a: NodeId, b: NodeId) -> Vec<Input> {
     let stops = |cut: &&Cut| cut.blocks(a, b) || cut.blocks(b, a);
     let mut inputs = Vec::new();
@@ -45,7 +45,7 @@ pub fn restore_link_inputs(cuts: &[Cut], a: NodeId, b: NodeId) -> Vec<Input> {
     inputs
 }
 
-/// Returns cuts that separate the same pairs of nodes as `cut`, except for the pair of `a` and `b`.
+/// Returns cuts that separate the same pairs of nodes as `cut`, except that they don't separate `a` from `b`.
 fn without(cut: &Cut, a: NodeId, b: NodeId) -> Vec<Input> {
     let (a, b) = if cut.one_way && !cut.sides[0].contains(a) { (b, a) } else { (a, b) };
     let side = |node: NodeId| cut.sides.iter().position(|side| side.contains(node));

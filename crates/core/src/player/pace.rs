@@ -12,11 +12,11 @@ pub enum SpeedMode {
     Fixed(f64),
 }
 
-/// The screen time of a message that changes state, in seconds.
+/// How long a message stays on screen if it changes state, in seconds.
 const FLIGHT_SCREEN_SECONDS: f64 = 1.5;
-/// The minimum screen time of a message when many are in flight, in seconds.
+/// The minimum time that a message stays on screen when many are in flight, in seconds.
 const FLIGHT_SCREEN_SECONDS_MIN: f64 = 0.6;
-/// With more messages in flight than this, each gets less screen time.
+/// If more than this many messages are in flight, each gets less time on screen.
 const FLIGHTS_BEFORE_SPEEDUP: f64 = 8.0;
 /// While nothing notable is in flight, the speed is chosen so that the rest of the gap would take this many
 /// seconds. Playback therefore slows down as the next message approaches.
@@ -30,7 +30,7 @@ const MANUAL_MEAN_DELAYS_PER_SECOND: f64 = 1.0;
 const LOOKAHEAD_MEAN_DELAYS: f64 = 100.0;
 /// The frame duration used to estimate viewing time, in seconds.
 pub(super) const FRAME: f64 = 1.0 / 30.0;
-/// How many earlier messages to check for a previous loss on the same link.
+/// How many earlier messages to examine when looking for a previous loss on the same link.
 const REPEATED_LOSS_LOOKBACK_MESSAGES: u64 = 64;
 
 /// The mean one-way delay, in µs.
@@ -83,7 +83,7 @@ pub(super) fn frames(trace: &Trace, world: &dyn Sim, from: Micros, to: Micros) -
     std::iter::successors(Some(from as f64), next).take_while(move |time| *time < to as f64)
 }
 
-/// Returns the send time of the first notable message in the recording that is sent after `at`.
+/// Returns the time at which the first notable message after `at` is sent, if one has been recorded.
 fn next_notable(trace: &Trace, at: Micros) -> Option<Micros> {
     let first = netsplit_sim::first_index_where(trace.messages.len(), |i| {
         trace.messages.get(i).is_some_and(|message| message.sent > at)

@@ -56,8 +56,8 @@ pub struct PlayerPair {
 }
 
 impl PlayerPair {
-    /// Opens two runs at the later of their playhead times. Also returns whether both replay exactly as
-    /// recorded.
+    /// Opens two runs, both positioned at the later of their two playhead times. Also returns whether both
+    /// replay exactly as recorded.
     ///
     /// # Errors
     /// Fails if a scenario is invalid for its lab.
@@ -186,8 +186,8 @@ impl PlayerPair {
         }
     }
 
-    /// Moves both sides to time `at`. A side that has a stopping point at that time moves to that point. For
-    /// any other side, `bound` chooses between the last instant at that time and the side's current instant.
+    /// Moves both sides to time `at`. If a side has a stopping point at that time, it moves there. Otherwise,
+    /// `bound` chooses between the side's current instant and its last instant at time `at`.
     fn show_stops(&self, stops: &[Option<When>; 2], at: Micros, bound: fn(When, When) -> When) {
         for side in Side::BOTH {
             let here = self.player(side).current_instant();
@@ -237,7 +237,8 @@ impl PlayerPair {
         undone != [false; 2]
     }
 
-    /// Switches both sides to another branch, at the left side's last playhead position in that branch.
+    /// Switches both sides to another branch, and moves them to where the left side's playhead last was in
+    /// that branch.
     pub fn switch_branch(&self, branch: usize) {
         self.for_both(|player| player.switch_branch(branch));
         let when = self.player(Side::Left).current_instant();

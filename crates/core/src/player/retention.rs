@@ -4,8 +4,8 @@ use super::Player;
 use super::branch::Branch;
 use netsplit_sim::{RunOutcome, Sim, TimedInput, Trace, When};
 
-/// The maximum number of events whose details are kept. Together with their messages and story lines, this
-/// many events take about 60 MB.
+/// The maximum number of events whose details are kept. At this limit, the events, their messages and their
+/// lines in the story take about 60 MB.
 pub(super) const DETAILED_EVENTS_MAX: u64 = 100_000;
 /// The number of events before the playhead whose details are needed for drawing.
 const DETAILED_EVENTS_BEFORE_PLAYHEAD: u64 = 10_000;
@@ -100,7 +100,7 @@ impl Branch {
         }
     }
 
-    /// The number of events between successive checks for details to prune.
+    /// The number of events between one pruning check and the next.
     fn events_between_prunings(&self) -> u64 {
         self.detailed_events_max / 4 + 1
     }
@@ -141,8 +141,8 @@ impl Branch {
         self.record_until(When { events: head.events.min(shown + DETAILED_EVENTS_AFTER_PLAYHEAD), ..head });
     }
 
-    /// Frees the details of an inactive branch, unless they fit into `room` (measured in events). They are
-    /// restored when the user returns to the branch. Returns the remaining room.
+    /// Frees the details of an inactive branch, unless they fit into `room` (measured in events). Freed
+    /// details are restored when the user returns to the branch. Returns the remaining room.
     fn shrink(&mut self, room: u64) -> u64 {
         self.replayed = None;
         let events = (self.recorded.events.len() - self.recorded.events.first_kept_index()) as u64;
@@ -156,14 +156,14 @@ impl Branch {
 }
 
 impl Player {
-    /// Sets how many events of the current branch keep their details. In a long run, the oldest details are
-    /// pruned.
+    /// Sets the maximum number of events whose details are kept in the current branch. In a long run, the
+    /// oldest details are pruned.
     pub fn set_detailed_events_max(&mut self, events: u64) {
         self.branches[self.active].detailed_events_max = events;
     }
 
-    /// Shrinks the inactive branches so that together they keep no more details than the active branch is
-    /// allowed.
+    /// Shrinks the inactive branches so that their combined details don't exceed the limit for the active
+    /// branch.
     pub(super) fn shrink_inactive_branches(&mut self) {
         let others = self.branches.iter_mut().enumerate().rev().filter(|(number, _)| *number != self.active);
         others.fold(DETAILED_EVENTS_MAX, |room, (_, branch)| branch.shrink(room));

@@ -1,11 +1,12 @@
-//! Converts between a player and a scenario, the form in which links and files store a run.
+//! Converts between a player and a scenario. A scenario is the form in which a run is stored in links and
+//! files.
 
 use super::{Branch, Player, Setup, pace};
 use crate::labs::Settings;
 use crate::scenario::{EVENTS_MAX, Scenario, ScenarioError};
 use netsplit_sim::{Input, Micros, PropertyStatus, Verdict, When};
 
-/// How long before its key moment a recording starts to play, in seconds of playback.
+/// How much of a recording is played before its key moment, in seconds of playback.
 const LEAD_IN: f64 = 8.0;
 
 impl Branch {
@@ -84,15 +85,15 @@ impl Player {
         Ok(())
     }
 
-    /// Returns a program's liveness property that is overdue at the instant shown, if any. Returns `None` if
-    /// a safety property has been violated.
+    /// If the lab runs a user's program, returns a liveness property that is overdue at the instant shown, if
+    /// any. Returns `None` if a safety property has been violated.
     pub fn missed_deadline(&self) -> Option<Verdict> {
         self.lab().program().filter(|_| self.world().violation_count() == 0)?;
         self.world().verdicts().into_iter().find(|verdict| verdict.standing == PropertyStatus::Violated)
     }
 
     fn rewind_to_lead_in(&mut self, earliest: When) {
-        // No event marks a missed deadline, and the causes occur seconds earlier.
+        // A missed deadline has no event of its own, and its causes lie several seconds earlier.
         if self.missed_deadline().is_some() {
             let here = self.current_instant();
             self.branches[self.active].violations.push(here);
@@ -105,7 +106,7 @@ impl Player {
     }
 
     /// Creates a player positioned at the scenario's instant. Also returns whether the replay matches the
-    /// recording. If the player has to catch up first, this is instead reported once it has caught up.
+    /// recording. If the player has to catch up first, any mismatch is reported when it finishes instead.
     ///
     /// # Errors
     /// Fails if the scenario is invalid for its lab.

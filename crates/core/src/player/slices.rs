@@ -1,8 +1,8 @@
 //! Keeps the page responsive while it runs a user's program, which can take many seconds to simulate.
 //!
-//! The page starts a time slice for each frame and each action. When the slice is over, recording of the
-//! program's run stops. The player shows how far it has got, and catches up in the following frames. Without
-//! slices, as on the command line, everything is done in one go.
+//! The page starts a time slice for each frame and each action. When the slice is over, the player stops
+//! recording, shows how far it has got, and catches up in the following frames. Without slices, as on the
+//! command line, everything is done in one go.
 
 use super::Player;
 use netsplit_sim::{Micros, When};
@@ -44,7 +44,7 @@ pub(super) struct CatchUp {
     /// The instant that will eventually be shown. It can be earlier than `target`, because the `sequel`
     /// callback might rewind.
     pub(super) moment: When,
-    /// The digest that the link expects at the target.
+    /// The digest that the world should have at the target, according to the link.
     pub(super) digest: Option<u32>,
     sequel: Option<Sequel>,
 }
@@ -65,7 +65,7 @@ pub struct Arrival {
 }
 
 impl Player {
-    /// Returns whether a seek is still in progress. Another seek or an action cancels it.
+    /// Returns whether a seek is still in progress. A seek is cancelled by an action or by another seek.
     pub fn is_catching_up(&self) -> bool {
         self.catch_up.is_some()
     }
@@ -75,7 +75,7 @@ impl Player {
         self.catch_up.as_ref().map_or(self.current_instant(), |catch_up| catch_up.moment)
     }
 
-    /// Catches up for the rest of the slice. Returns `Some` if the playhead has just reached its target.
+    /// Spends the rest of the slice catching up. Returns `Some` if the playhead has just reached its target.
     pub fn catch_up(&mut self) -> Option<Arrival> {
         let mut catch_up = self.catch_up.take()?;
         // Back-to-back commands can take the head past the target.

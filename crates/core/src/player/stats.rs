@@ -8,7 +8,7 @@ use netsplit_sim::{Micros, Traffic};
 pub struct RunStats {
     /// Network traffic totals.
     pub traffic: Traffic,
-    /// The number of client operations that got a reply, whether success or failure.
+    /// The number of client operations that got a reply, whether they succeeded or failed.
     pub answered: u64,
     /// The mean time from request to reply, in µs.
     pub mean_latency_us: Option<Micros>,

@@ -4,30 +4,30 @@ use super::Player;
 use netsplit_kit::lab::Aim;
 use netsplit_sim::{Micros, When};
 
-/// A condition at which playback pauses.
+/// A condition that pauses playback once it is met.
 #[derive(Clone, Debug, PartialEq)]
 pub struct WaitCondition {
-    /// The milestone or violation to wait for. With `None`, the wait lasts until `until`.
+    /// The milestone or violation to wait for. If this is `None`, the wait ends at `until`.
     pub aim: Option<Aim<String>>,
-    /// The index of the first story line that counts.
+    /// The index of the first line of the story that can satisfy the condition.
     pub since: usize,
     /// The time at which the wait ends even if the condition hasn't been met, in µs.
     pub until: Micros,
 }
 
 impl Player {
-    /// Sets the condition at which playback pauses. `None` clears it.
+    /// Sets the condition that pauses playback. `None` clears it.
     pub fn set_pause_condition(&mut self, wait: Option<WaitCondition>) {
         self.wait = wait;
         self.revision += 1;
     }
 
-    /// Returns the number of story lines up to the instant shown.
+    /// Returns the number of lines in the story up to the instant shown.
     pub fn story_line_count_at_playhead(&self) -> usize {
         self.trace().story_index_after(self.current_instant())
     }
 
-    /// Returns whether the condition has been met by the instant shown.
+    /// Returns whether the condition has been met as of the instant shown.
     pub fn is_wait_condition_met(&self, wait: &WaitCondition) -> bool {
         match &wait.aim {
             None => self.current_instant().at >= wait.until,

@@ -44,8 +44,8 @@ pub enum Shape {
     Line(Vec<(f64, f64)>),
     /// A published point, drawn as a hollow marker.
     Known(f64, f64),
-    /// A published median, drawn as a hollow marker at 50%. The flag is set if the real median lies beyond
-    /// this value.
+    /// A published median, drawn as a hollow marker at 50%. The flag is set if the true median is greater
+    /// than this value.
     Median(f64, bool),
     /// A published mean, drawn as a full-height vertical line.
     Mean(f64),

@@ -3,8 +3,8 @@
 use super::Axis;
 use crate::numbers::within;
 
-/// An axis is logarithmic if the ratio of its maximum to its minimum is at least this large. On a linear
-/// axis, the small values would be indistinguishable.
+/// An axis is logarithmic if its maximum is at least this many times its minimum. On a linear axis, the small
+/// values would be indistinguishable.
 const LOG_FROM: f64 = 20.0;
 
 /// Maps an axis onto a pixel range, which can be descending.
@@ -43,7 +43,7 @@ impl Scale {
     }
 }
 
-/// Returns the smallest step of 1, 2 or 5 times a power of ten that is at least `least`.
+/// Rounds `least` up to a step size that is 1, 2 or 5 times a power of ten.
 fn round_step(least: f64) -> f64 {
     let power = libm::pow(10.0, libm::floor(libm::log10(least)));
     let factor = [1.0, 2.0, 5.0, 10.0].into_iter().find(|factor| factor * power >= least * 0.999_999);
@@ -59,7 +59,7 @@ fn even_ticks(low: f64, high: f64, room: f64) -> Vec<f64> {
     (0..=(last - first) as u32).map(|i| (first + f64::from(i)) * step).collect()
 }
 
-/// Returns ticks at 1, 2 and 5 times the powers of ten, covering `low..=high`. Uses only the powers of ten if
+/// Returns ticks at 1, 2 and 5 times each power of ten, covering `low..=high`. Uses only the powers of ten if
 /// space is tight.
 fn log_ticks(low: f64, high: f64, room: f64) -> Vec<f64> {
     let first = libm::floor(libm::log10(low)) as i32;

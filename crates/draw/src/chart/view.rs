@@ -158,8 +158,8 @@ impl Plot {
         path
     }
 
-    /// Draws a hollow marker at 50%, with a dashed line down to the axis. Adds an arrow if the real median
-    /// lies beyond `x`.
+    /// Draws a hollow marker at 50%, with a dashed line down to the axis. Adds an arrow if the true median is
+    /// greater than `x`.
     fn median(&self, look: usize, x: f64, beyond: bool) -> Html {
         let (x, y) = (self.x.at(x), self.y.at(50.0));
         let down = format!("M{} {}V{}", px(x), px(y), px(self.size.1 - MARGIN.2));

@@ -28,7 +28,7 @@ pub struct OperationBar {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Chart {
     pub bars: Vec<OperationBar>,
-    /// Each client and the top of its section, in px.
+    /// Each client, paired with the y coordinate of the top of its section, in px.
     pub clients: Vec<(NodeId, f64)>,
     /// Width and height, in px.
     pub size: (f64, f64),
@@ -80,7 +80,7 @@ pub fn chart(history: &SharedVec<Operation>, now: Micros, width: f64) -> Chart {
     chart
 }
 
-/// Computes each bar's gap to the next bar in its row.
+/// Computes the gap between each bar and the next one in its row.
 fn give_room(bars: &mut [OperationBar]) {
     for i in 0..bars.len() {
         let (left, top, width) = bars[i].place;

@@ -1,5 +1,5 @@
-//! Draws client operations as bars on a timeline, and shows whether a single order explains all their
-//! results.
+//! Draws client operations as bars on a timeline, and shows whether a single ordering of the operations
+//! explains all the results.
 
 pub mod bars;
 pub mod verdict;

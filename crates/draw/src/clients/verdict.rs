@@ -21,10 +21,10 @@ const LIMIT: u64 = 20_000;
 pub struct Judgement {
     /// The linearizability verdict, with the linearization points.
     pub verdict: Verdict,
-    /// Each operation's 1-based position in the order for its key, indexed by operation number.
+    /// Each operation's 1-based position among the operations on the same key, indexed by operation number.
     pub places: Vec<Option<usize>>,
-    /// The weaker guarantees, each with its name, description and status. An undecided guarantee also has a
-    /// reason.
+    /// The name, description and status of each weaker guarantee. If the status is undecided, the reason is
+    /// included too.
     pub weaker: Vec<(&'static str, &'static str, PropertyStatus, Option<String>)>,
 }
 

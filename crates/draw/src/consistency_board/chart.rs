@@ -13,7 +13,7 @@ pub const BAR: f64 = 30.0;
 const LETTER: f64 = 7.9;
 /// The minimum and maximum width of a tick, in px.
 const TICK: (f64, f64) = (9.0, 120.0);
-/// The maximum width to which a board grows to fit its labels, in px.
+/// The maximum width of a board that has been widened to fit its labels, in px.
 const WIDTH_MAX: f64 = 2_400.0;
 /// The minimum number of ticks, and the number of empty ticks after the last bar.
 const TICKS: (u32, u32) = (16, 4);
@@ -63,8 +63,8 @@ impl Chart {
         ((width - 8.0) / LETTER).max(1.0) as usize
     }
 
-    /// Returns a bar's left edge, top edge and width, in px. The bar of an operation that never got a reply
-    /// extends to its client's next operation.
+    /// Returns a bar's left edge, top edge and width, in px. If an operation never got a reply, its bar
+    /// extends to the same client's next operation.
     pub fn bar(&self, board: &Board, place: usize) -> (f64, f64, f64) {
         let bar = &board.bars[place];
         let top = LANE * bar.client as f64 + (LANE - BAR) / 2.0 + 4.0;
@@ -110,8 +110,8 @@ impl Chart {
     }
 }
 
-/// Returns the tick at which each entry of `order` takes effect. If `in_time` is set, the ticks follow the
-/// order and lie within their bars. Otherwise, each tick is the midpoint of its bar.
+/// Returns the tick at which each entry of `order` takes effect. If `in_time` is set, the ticks are
+/// consistent with `order` and each lies within its bar. Otherwise, each tick is the midpoint of its bar.
 pub fn effects(board: &Board, order: &[Spot], in_time: bool) -> Vec<f64> {
     let bars = || order.iter().map(|spot| &board.bars[spot.bar]);
     if !in_time {

@@ -10,8 +10,8 @@ pub const HEIGHT: f64 = 50.0;
 /// The distance between the centres of adjacent rows, in px.
 const ROW: f64 = 78.0;
 
-/// Returns the centre and width of a model's box, in px. Transactional models are on the left,
-/// single-operation models on the right, and stronger models higher up.
+/// Returns the centre and width of a model's box, in px. Transactional models are on the left and
+/// single-operation models are on the right. Stronger models are higher up.
 pub fn place(model: Consistency) -> (f64, f64, f64) {
     let (x, row, width) = match model {
         Consistency::StrictSerializable => (180.0, 0, 160.0),

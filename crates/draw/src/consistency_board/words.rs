@@ -130,7 +130,7 @@ fn sentence(board: &Board, reason: &Reason, called: &dyn Fn(Spot) -> String, las
     }
 }
 
-/// Truncates a label to `letters` characters, ending it with an ellipsis if needed.
+/// Truncates a label to `letters` characters. A truncated label ends with an ellipsis.
 pub fn cut(label: &str, letters: usize) -> String {
     if label.chars().count() <= letters {
         return label.to_owned();

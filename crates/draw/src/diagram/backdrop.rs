@@ -125,8 +125,8 @@ pub fn some_ticks(area: &Area, numbers: RangeInclusive<u64>) -> Html {
     html! { <>{ for ticks }</> }
 }
 
-/// Draws the marks for faults, commands and setting changes up to `edge`. A lesson shows only faults, because
-/// the reader didn't issue the commands or change the settings.
+/// Draws the marks for faults, commands and changes to settings, up to `edge`. A lesson shows only faults,
+/// because the reader didn't issue the commands or change the settings.
 pub fn marks(player: &Player, edge: When, area: &Area) -> Html {
     let seen = |mark: &Mark| {
         !player.is_branch_read_only() || !matches!(mark.sign, MarkSymbol::Tick | MarkSymbol::Tell(_))

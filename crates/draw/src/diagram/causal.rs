@@ -1,4 +1,4 @@
-//! Highlights the causal past and future of the selected event, or the causes that *Why?* replays.
+//! Highlights either the causes that *Why?* replays, or the causal past and future of the selected event.
 
 use netsplit_sim::{Causality, DeliveryStatus, EventRecord, LogicalClock, MessageRecord, SortedSet, Trace};
 use std::rc::Rc;
@@ -100,7 +100,7 @@ pub fn causes(trace: &Trace, n: u64) -> SortedSet<u64> {
     chain.into_iter().rev().collect()
 }
 
-/// Returns the events up to `until` whose recorded causes lead back to event `n`.
+/// Returns the events, up to `until`, that can be traced back to event `n` through their recorded causes.
 fn effects(trace: &Trace, n: u64, until: u64) -> SortedSet<u64> {
     let mut found = SortedSet::from_iter([n]);
     let later = trace.events.iter_from(n as usize).take(until.saturating_sub(n) as usize);

@@ -1,4 +1,4 @@
-//! Renders the diagram up to the instant shown as a static figure, without interactive controls.
+//! Renders a static figure of the diagram up to the instant shown, without interactive controls.
 
 use super::backdrop::{self, Area, patterns};
 use super::causal::{Focus, Highlighter};
@@ -27,10 +27,10 @@ pub fn height(nodes: usize) -> f64 {
     within(nodes as f64 * LANE + FRAME, 160.0, 360.0)
 }
 
-/// The maximum number of story lines in the text description.
+/// The maximum number of lines from the story to include in the text description.
 const TOLD_MAX: usize = 12;
 
-/// Describes the diagram in text: its nodes, time and event count, followed by the latest story lines.
+/// Describes the diagram in text: its nodes, time and event count, followed by the latest lines of the story.
 pub fn about(player: &Player) -> String {
     let (when, trace) = (player.current_instant(), player.trace());
     let end = trace.story_index_after(when);

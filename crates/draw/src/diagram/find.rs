@@ -4,7 +4,8 @@ use crate::words::contains;
 use netsplit_sim::{EventKind, EventRecord, Trace};
 use netsplit_text::{t, tr};
 
-/// Returns whether an event matches `query`, which is compared with the translated text that the reader sees.
+/// Returns whether an event matches `query`. The query is compared with the translated text that the reader
+/// sees.
 pub fn matches(trace: &Trace, event: &EventRecord, names: &[String], query: &str) -> bool {
     let name = |node: netsplit_sim::NodeId| names.get(node.index()).map_or("", String::as_str);
     if name(event.node).eq_ignore_ascii_case(query) || contains(event.glyph.role.text(), query) {

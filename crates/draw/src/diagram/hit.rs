@@ -13,8 +13,8 @@ pub enum Pick {
     Message(u64),
 }
 
-/// The maximum number of events to examine near the pointer. With more than this, they would be
-/// indistinguishable anyway.
+/// The maximum number of events to examine near the pointer. If there were more than this, they would be too
+/// crowded to tell apart anyway.
 const LOOK_MAX: u64 = 4_000;
 
 /// Returns the nearest event within `radius` px of (x, y), or else the nearest message whose line passes

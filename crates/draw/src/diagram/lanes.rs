@@ -11,7 +11,7 @@ use netsplit_sim::{
 pub enum Tint {
     /// A plain line.
     Plain,
-    /// The tint of a role with this tone.
+    /// The tint used for roles that have this tone.
     Role(Tone),
     Crashed,
     Paused,
@@ -39,7 +39,8 @@ pub fn tint(glyph: Glyph, health: Health) -> Tint {
     }
 }
 
-/// Returns the tint of each visible lane just before appearance change `start`, indexed by node.
+/// Returns the tint of each visible lane just before the appearance change at index `start`. The result is
+/// indexed by node.
 fn looks_before(trace: &Trace, lanes: &Lanes, start: usize) -> Vec<Option<Tint>> {
     let mut looks: Vec<Option<Tint>> = Vec::new();
     let mut missing = 0;
@@ -87,7 +88,7 @@ pub fn stretches(trace: &Trace, edge: When, lanes: &Lanes, from: Micros, until: 
     out
 }
 
-/// The symbol of a mark. Symbols drawn on a lane hold the lane's y coordinate.
+/// The symbol of a mark. Variants that are drawn on a lane hold the lane's y coordinate.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum MarkSymbol {
     /// A network partition, drawn as a dashed line across all lanes.

@@ -1,9 +1,9 @@
-//! The space-time diagram: one lane per actor, with time running to the right, messages as diagonals and
-//! faults as marks.
+//! The space-time diagram. Each actor has a lane and time runs to the right. Messages are drawn as diagonals,
+//! and faults as marks.
 //!
-//! Each frame only translates one SVG group. Its contents are drawn in chunks ([`piece`]), which are redrawn
-//! only when their geometry changes. The geometry is computed from the trace alone ([`scene`], [`lanes`]),
-//! using binary search.
+//! The only work done on every frame is to translate one SVG group. The group's contents are drawn in chunks
+//! ([`piece`]), which are redrawn only when their geometry changes. The geometry is computed from the trace
+//! alone ([`scene`], [`lanes`]), using binary search.
 
 pub mod backdrop;
 pub mod causal;

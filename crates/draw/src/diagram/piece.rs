@@ -50,7 +50,7 @@ fn clock((i, (x, y, text)): (usize, &(f64, f64, String))) -> Html {
     html! { <text key={i} class="st-clock" x={px(*x)} y={px(*y)}>{ text }</text> }
 }
 
-/// Returns a path with a box behind each clock, so that no message line runs between its digits.
+/// Returns a path with a box behind each clock label, so that message lines don't show between the digits.
 fn backgrounds_path(clocks: &[(f64, f64, String)]) -> String {
     let mut path = String::with_capacity(clocks.len() * 32);
     for (x, y, text) in clocks {
@@ -84,7 +84,7 @@ pub fn light_class(light: Emphasis) -> Option<&'static str> {
     }
 }
 
-/// Returns a path of zero-length strokes, which round line caps turn into dots.
+/// Returns a path of zero-length strokes. With round line caps, these are drawn as dots.
 fn points_path(points: &[(f64, f64)]) -> String {
     let mut path = String::with_capacity(points.len() * 14);
     for (x, y) in points {

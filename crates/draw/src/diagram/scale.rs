@@ -5,7 +5,7 @@ use netsplit_sim::{NetworkConfig, NodeId, SortedSet};
 
 /// The width of the chunks in which the diagram is drawn, in px.
 pub const CHUNK: f64 = 400.0;
-/// The playhead's position while the view follows it, as a fraction of the width.
+/// The playhead's position as a fraction of the width, while the view is following the playhead.
 pub const PLAYHEAD: f64 = 0.7;
 /// The margin above the first lane, in px. It holds the labels of faults.
 pub const TOP: f64 = 20.0;
@@ -25,7 +25,7 @@ const ZOOM: (f64, f64) = (1e-7, 1.0);
 pub enum View {
     /// The playhead stays in place while the run scrolls past.
     Follow,
-    /// The left edge stays at this time (µs) until the playhead reaches the position at which the view starts
+    /// The left edge stays at this time (µs) until the playhead has moved far enough for the view to start
     /// following it.
     Rest(f64),
     /// The left edge stays at this time (µs) until the user chooses to follow the playhead again.
@@ -105,7 +105,7 @@ impl Window {
         chunk as f64 * CHUNK - self.left * self.scale
     }
 
-    /// Returns the time at the left edge after zooming to `scale`, keeping the time at `x` in place.
+    /// Returns the time at the left edge after a zoom to `scale` that keeps the point at `x` fixed.
     pub fn zoomed(&self, scale: f64, x: f64) -> f64 {
         self.time(x) - x / scale
     }
@@ -166,7 +166,7 @@ impl Lanes {
         TOP + f64::from(self.count) * self.gap + BOTTOM
     }
 
-    /// Returns the interval, in lanes, at which there is room to show a name.
+    /// Returns the smallest `n` such that there is room to show a name on every `n`th lane.
     pub fn named_every(&self) -> usize {
         libm::ceil(NAME / self.gap) as usize
     }
@@ -186,7 +186,7 @@ impl Lanes {
     }
 }
 
-/// The offset of a plain-language name below its lane, in px.
+/// The distance from a lane down to its plain-language name, in px.
 pub const LABEL: f64 = 20.0;
 
 /// Returns the width needed for the longest name or label, in px.

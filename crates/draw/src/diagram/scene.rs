@@ -10,16 +10,16 @@ use netsplit_sim::{
     Trace, When, first_index_where,
 };
 
-/// With more events than this in the window, routine events are merged into one path.
+/// If the window has more than this many events, routine events are merged into one path.
 const FULL_MAX: u64 = 450;
-/// With more events than this in the window, only their density is drawn.
+/// If the window has more than this many events, only their density is drawn.
 const MERGED_MAX: u64 = 2_000;
-/// With this many events or fewer, each event is always drawn individually.
+/// If there are at most this many events, they are always drawn individually.
 const CROWD_MIN: u64 = 60;
 /// Two density thresholds, in events per px. Above the first, routine events are merged. Above the second,
 /// only the density is drawn.
 const CROWDED: (f64, f64) = (0.6, 1.5);
-/// The maximum number of dots in a chunk that shows density.
+/// The maximum number of dots in a chunk that is drawn as a density plot.
 const DOTS_MAX: usize = 60;
 /// The width of a density column, in px.
 const COLUMN: f64 = 3.0;
@@ -36,7 +36,7 @@ pub enum Detail {
     Full,
     /// One dot per significant event, and a single path for the rest.
     Merged,
-    /// The number of events in each column, with dots only for milestones.
+    /// Columns that show the number of events, with dots only for milestones.
     Density,
 }
 
@@ -115,8 +115,8 @@ pub struct ChunkContext<'a> {
     pub face: Option<LogicalClockDisplay>,
 }
 
-/// Returns the half-open range of event numbers between the times `from` and `until` (µs), excluding events
-/// past `edge`.
+/// Returns the events between the times `from` and `until` (µs) as a half-open range of event numbers. Events
+/// past `edge` are excluded.
 pub fn events_between(trace: &Trace, edge: When, from: Micros, until: Micros) -> (u64, u64) {
     let starting = |at: Micros| {
         let reached = |i: usize| trace.events.get(i).is_some_and(|event| event.at >= at);
@@ -187,7 +187,7 @@ impl ChunkContext<'_> {
         time * self.scale - chunk as f64 * CHUNK
     }
 
-    /// Returns the events that the story mentions, and whether each is a milestone.
+    /// Returns the events that the story mentions, each with a flag that is set for milestones.
     fn told(&self, first: u64, end: u64) -> SortedMap<u64, bool> {
         let start = first_index_where(self.trace.story.len(), |i| {
             self.trace.story.get(i).is_some_and(|line| line.when.events >= first)
@@ -217,8 +217,8 @@ impl ChunkContext<'_> {
         }
     }
 
-    /// Adds the clock labels that fit, keeping them to the left of the edge. Whether a label fits depends on
-    /// the labels in the previous chunk. A label belongs to the chunk in which it ends, so that the next
+    /// Adds the clock labels that fit, keeping them to the left of `self.edge`. Whether a label fits depends
+    /// on the labels in the previous chunk. A label belongs to the chunk in which it ends, so that the next
     /// chunk's lines aren't drawn over it.
     fn add_clocks(&self, scene: &mut Scene, chunk: i64, from: Micros, end: u64) {
         if self.detail != Detail::Full || self.face.is_none() {
@@ -227,7 +227,7 @@ impl ChunkContext<'_> {
         let before = from.saturating_sub((CHUNK / self.scale) as Micros);
         let (first, _) = events_between(self.trace, self.edge, before, from);
         let edge = self.x(chunk, self.edge.at as f64);
-        // The right ends of the latest labels above and below each lane.
+        // For each lane, the right edges of the latest label above it and the latest label below it.
         let mut ends = vec![[f64::NEG_INFINITY; 2]; self.names.len()];
         let events = self.trace.events.iter_from(first as usize - 1).take((end - first) as usize);
         for event in events {

@@ -32,9 +32,9 @@ pub struct Row {
 pub struct Drawn {
     /// The published result, if there is one.
     pub published: Option<PublishedFigure>,
-    /// For times, the cumulative distribution in per cent.
+    /// If the measure is a time, its cumulative distribution, in per cent.
     pub steps: Vec<(f64, f64)>,
-    /// For shares (in per cent) and numbers, the value and its confidence interval.
+    /// If the measure is a share (in per cent) or a number, its value and confidence interval.
     pub point: Option<Point>,
     /// For `Kind::Ways`, whether the outcome is possible, as far as the trials show.
     pub found: Option<Possibility>,
@@ -161,7 +161,8 @@ fn details(measure: &Measure, tally: &Tally, drawn: &Drawn) -> Vec<String> {
     vec![mean, median, most, thousands(tally.never()), published]
 }
 
-/// Returns the table cells for one of several measures, with the published result in brackets.
+/// Returns a measure's table cells for an experiment that has several measures. The published result is shown
+/// in brackets.
 fn summary(measure: &Measure, tally: &Tally, drawn: &Drawn) -> Vec<String> {
     let published = drawn.published.map(|figure| format!(" ({})", words(figure, measure.kind)));
     let first = format!("{}{}", drawn.said, published.unwrap_or_default());
@@ -229,7 +230,7 @@ pub fn words(figure: PublishedFigure, kind: Kind) -> String {
     fill(tr(text), &[("value", &spoken(value))])
 }
 
-/// Formats a published figure for CSV, which is never translated.
+/// Formats a published figure for CSV output. The text is never translated.
 fn plain(figure: PublishedFigure, kind: Kind) -> String {
     let (text, (number, unit)) = published(figure, kind);
     fill(text, &[("value", &format!("{number} {unit}").trim_end())])

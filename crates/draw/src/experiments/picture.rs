@@ -73,7 +73,7 @@ fn distributions(plan: &Plan, rows: &[Row], place: usize) -> Chart {
     }
 }
 
-/// Returns the time in a published figure, in ms, if it has one.
+/// Returns the time that a published figure gives, in ms, or `None` if the figure isn't a time.
 fn time(figure: PublishedFigure) -> Option<f64> {
     match figure {
         PublishedFigure::Mean(ms) | PublishedFigure::Median(ms) | PublishedFigure::MedianOver(ms) => Some(ms),
@@ -103,7 +103,7 @@ fn times(look: usize, row: &Row, place: usize) -> impl Iterator<Item = Item> {
 }
 
 /// Samples the published curve from the start of the axis to the last point, and returns the samples and
-/// their maximum. Shares are in per cent.
+/// their maximum. Shares are given as percentages.
 fn published_line(plan: &Plan, place: usize) -> (Vec<(f64, f64)>, f64) {
     let (least, last) = (plan.axis().min, plan.points().last().copied().unwrap_or(0));
     let mut line: Vec<(f64, f64)> = Vec::new();
@@ -132,9 +132,9 @@ mod tests {
     use netsplit_core::labs;
     use netsplit_kit::experiment::Tally;
 
-    /// Returns every experiment as it is before its first trial, plus the first experiment of each shape
-    /// after two trials per point. Running all the experiments would take a minute, because unit tests aren't
-    /// optimised.
+    /// Returns the results of every experiment before any trials have run. For the first experiment of each
+    /// shape, also returns the results after two trials per point. Running all the experiments would take a
+    /// minute, because unit tests aren't optimised.
     fn measured() -> impl Iterator<Item = (Plan, Vec<Row>)> {
         let mut shapes = Vec::new();
         let plans = labs::all().into_iter().flat_map(|lab| lab.about.experiments).map(Plan::new);

@@ -172,8 +172,8 @@ fn title(player: &Player) -> String {
     t!("{lab}: {branch}, at {time}", lab, branch, time = FormattedMs(player.current_instant().at))
 }
 
-/// Renders a drawing as a standalone SVG in the light theme. It is styled by `sheets` as if it were an
-/// element with the given `class`. `about` is its description.
+/// Renders a drawing as a standalone SVG in the light theme, with `about` as its description. The drawing is
+/// styled by `sheets` as if it were an element with the given `class`.
 pub(super) fn picture(
     drawing: Html,
     (width, height): (f64, f64),

@@ -6,7 +6,7 @@ use crate::stage::look::{Words, plan, tone_class};
 use crate::stage::{geometry, in_flight};
 use netsplit_core::player::Player;
 
-/// Extra margins, in addition to those that every stage has.
+/// The margins added to those that every stage has.
 const INSETS: (f64, f64) = (0.0, 0.0);
 /// The radius of a node's dot. `SMALL` is used when there are many nodes.
 const DOT: f64 = 7.0;

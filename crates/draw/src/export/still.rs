@@ -9,7 +9,7 @@ use netsplit_core::player::Player;
 use std::fmt::Write;
 use yew::virtual_dom::VNode;
 
-/// Renders the stage at the instant shown, at `size` px. `insets` are the top and bottom margins.
+/// Renders the stage at the instant shown. `size` is in px, and `insets` are the top and bottom margins.
 pub fn still(player: &Player, size: (f64, f64), insets: (f64, f64)) -> String {
     let (width, height) = (px(size.0), px(size.1));
     let mut out = format!(

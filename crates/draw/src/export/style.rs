@@ -106,7 +106,7 @@ struct Rule<'t> {
     declarations: Vec<(&'t str, &'t str)>,
 }
 
-/// Parsed style rules, and the design tokens of one theme.
+/// The parsed style rules and one theme's design tokens.
 pub struct Sheet<'t> {
     rules: Vec<Rule<'t>>,
     /// The custom properties of the root.

@@ -5,7 +5,8 @@ use super::style::{Element, PAINT_ORDER, Pairs, Sheet, expand, get, set};
 use std::fmt::Write;
 use yew::virtual_dom::{VNode, VTag};
 
-/// The attributes to keep: geometry, and presentation attributes that apply unless a sheet overrides them.
+/// The attributes to keep. Geometry attributes always apply, and presentation attributes apply unless a sheet
+/// overrides them.
 const KEPT: [&str; 26] = [
     "id",
     "x",
@@ -74,7 +75,7 @@ impl Writer<'_> {
         let outlined = get(&own, PAINT_ORDER).or(get(&attributes, PAINT_ORDER)).is_some();
         attributes.retain(|(name, _)| name != PAINT_ORDER);
         if outlined {
-            // SVG 1.1 paints the stroke of text over its fill, so draw the outline first as a separate
+            // SVG 1.1 paints a text element's stroke over its fill, so draw the outline first as a separate
             // element.
             let mut halo = attributes.clone();
             set(&mut halo, "fill", "none".to_owned());

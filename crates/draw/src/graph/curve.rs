@@ -1,5 +1,5 @@
-//! Draws arrows as quadratic curves between the outlines of two nodes. The curves are bent so that opposite
-//! arrows don't overlap.
+//! Draws each arrow as a quadratic curve between the outlines of two nodes. The curves are bent so that
+//! arrows in opposite directions don't overlap.
 
 use super::ring::{HEIGHT, RingNode};
 use crate::numbers::px;

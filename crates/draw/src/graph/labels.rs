@@ -60,8 +60,8 @@ pub fn place(ring: &Ring, arrows: &[Arrow<'_>], width: f64) -> Vec<Label> {
             let places = places.filter(|(x, y, ..)| {
                 (half..=width - half).contains(x) && (HALF..=ring.height - HALF).contains(y)
             });
-            // Covering a name or another label is never acceptable, but a line is still readable under a
-            // label.
+            // A label must never cover a name or another label, but a line is still easy to follow if it
+            // passes under a label.
             let cost = |area: &Area| {
                 let count = |taken: &[Area]| taken.iter().filter(|other| meet(*area, **other)).count();
                 100 * count(&taken) + count(&lines)

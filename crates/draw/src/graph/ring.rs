@@ -85,8 +85,8 @@ pub fn short(name: &str) -> String {
     name.chars().take(LETTERS - 1).chain(['…']).collect()
 }
 
-/// Chooses the nodes to show: the highlighted cycle in order, then its neighbours. If nothing is highlighted,
-/// the newest nodes are chosen.
+/// Chooses the nodes to show: those on the highlighted cycle, in order, and then their neighbours. If nothing
+/// is highlighted, the newest nodes are chosen.
 fn shown(graph: &DependencyGraph) -> Vec<u16> {
     let mut shown: Vec<u16> = Vec::new();
     let lit = |from: Option<u16>| {

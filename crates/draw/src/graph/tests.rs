@@ -1,4 +1,4 @@
-//! Tests that labels cover nothing and that highlighted cycles are shown.
+//! Tests that labels don't cover anything and that highlighted cycles are shown.
 
 use super::ring::{HEIGHT, Ring};
 use super::{WIDTH, arrows, labels};
@@ -15,7 +15,8 @@ fn graph(count: u16, edges: &[(u16, u16, bool)]) -> DependencyGraph {
     DependencyGraph { title: "Dependencies", nodes, edges: edges.iter().map(edge).collect(), caption: None }
 }
 
-/// Builds a graph with a highlighted cycle through the first `long` nodes, and about one plain edge per node.
+/// Builds a graph that has a highlighted cycle through the first `long` nodes, plus about one plain edge per
+/// node.
 fn cycle(count: u16, long: u16) -> DependencyGraph {
     let around = (0..long).map(|from| (from, (from + 1) % long, true));
     let besides =

@@ -1,6 +1,6 @@
 //! The space-time diagram of a run loaded from a file. It uses the same lanes, tints and styles as a lab's
-//! diagram, but draws only what is in the window, and each pixel only once, so that a frame costs about the
-//! same however long the log is.
+//! diagram. However, it skips everything outside the window and draws each pixel only once, so the cost of a
+//! frame barely depends on the length of the log.
 
 use super::marks;
 use crate::diagram::backdrop::{patterns, playhead, tinted_stretch};
@@ -43,7 +43,8 @@ impl Stretch {
         Stretch::between(from, until)
     }
 
-    /// Returns a stretch that covers `events`, which must be sorted, and `context` more events on each side.
+    /// Returns a stretch that covers `events` plus `context` more events on each side. `events` must be
+    /// sorted.
     pub fn around(run: &Run, events: &[u32], context: u32) -> Self {
         let first = events.first().map_or(0, |first| first.saturating_sub(context));
         let last = events.last().map_or(0, |last| last + context).min(run.events.len() as u32 - 1);
@@ -59,7 +60,7 @@ impl Stretch {
         if is_inside { self } else { self.moved(at as f64 - f64::midpoint(self.from, self.until)) }
     }
 
-    /// Moves the stretch back until it touches the run, if the two no longer overlap.
+    /// If the stretch no longer overlaps the run, moves it towards the run until the two touch.
     #[must_use]
     pub fn touching(self, run: &Run) -> Self {
         let (first, last) = run.extent();
@@ -72,8 +73,8 @@ impl Stretch {
         Stretch { from: self.from + by, until: self.until + by }
     }
 
-    /// Zooms in by `factor`, keeping the time `fixed` in place. The result is at most twice as long as the
-    /// run.
+    /// Zooms in by `factor` around the time given by `fixed`, which stays in place. The result is at most
+    /// twice as long as the run.
     #[must_use]
     pub fn zoomed(self, factor: f64, fixed: f64, run: &Run) -> Self {
         let (length, whole) = (self.until - self.from, Stretch::whole(run));
@@ -129,7 +130,7 @@ pub struct Diagram<'a> {
     pub selected: Option<u32>,
     /// The causal past and future to highlight.
     pub cone: Option<&'a Cone>,
-    /// The events to circle, such as those of a finding.
+    /// The events to circle, such as those involved in a finding.
     pub ringed: &'a [u32],
 }
 
@@ -145,7 +146,7 @@ pub enum Visibility {
 }
 
 impl Diagram<'_> {
-    /// Renders the contents of an `<svg>`, which must be inside an element of class `st`.
+    /// Renders the contents of an `<svg>`. The `<svg>` must be inside an element with the class `st`.
     pub fn drawing(&self) -> Html {
         let Geometry { window, lanes, gutter } = self.geometry;
         let chosen = self.selected.map(|event| self.geometry.x(self.run.event(event).at));
@@ -170,8 +171,8 @@ impl Diagram<'_> {
         }
     }
 
-    /// Returns the event whose bar is under a point, or else the nearest event. The point is in px from the
-    /// gutter and from the top.
+    /// Returns the event whose bar is under a point, or else the nearest event. The point is measured in px,
+    /// with x relative to the gutter and y relative to the top.
     pub fn event_at(&self, (x, y): (f64, f64), radius: f64) -> Option<u32> {
         let near =
             self.geometry.events(self.run, x - radius, x + radius).filter(|event| self.is_drawn(*event));
@@ -230,8 +231,8 @@ impl Diagram<'_> {
         })
     }
 
-    /// Returns the x ranges in the window over which `key` has a constant value for a lane's state. If the
-    /// value changes several times within a pixel, only the last change counts.
+    /// Splits the visible part of a lane into x ranges over which `key` returns the same value for the lane's
+    /// state. If the value changes several times within a pixel, only the last change counts.
     fn stretches<K: PartialEq>(&self, lane: u16, key: impl Fn(&NodeState) -> K) -> Vec<(f64, f64, K)> {
         let (geometry, changes) = (self.geometry, &self.run.states[usize::from(lane)]);
         let end = geometry.x(self.run.extent().1).min(geometry.window.width);
@@ -257,7 +258,7 @@ impl Diagram<'_> {
         found
     }
 
-    /// Draws a lane's role tints, and a dashed line under it while the node is disconnected.
+    /// Draws a lane's role tints, and underlines the lane with dashes wherever the node is disconnected.
     fn bands(&self, lane: u16, y: f64) -> Html {
         let height = (self.geometry.lanes.gap - 2.0).min(16.0);
         let roles = self.stretches(lane, |state| tint(state.glyph, state.health));

@@ -35,7 +35,7 @@ fn emphasis(diagram: &Diagram, event: u32) -> Emphasis {
 
 pub fn dots(diagram: &Diagram) -> Html {
     let Diagram { run, geometry, .. } = diagram;
-    // In a run with spans, the bars replace the dots of the nodes' events.
+    // In a run with spans, events on the nodes' lanes are drawn as bars instead of dots.
     let has_dot = |event: &u32| {
         diagram.is_drawn(*event) && (run.spans.is_empty() || Some(run.event(*event).lane) == run.outside_lane)
     };
@@ -135,7 +135,7 @@ fn write_arrow(path: &mut String, (x0, y0): (f64, f64), (x1, y1): (f64, f64), ha
     }
 }
 
-/// Returns the bars in the window, each with its left, top, width and height.
+/// Returns the bars in the window, each with its bounds as `[left, top, width, height]`.
 fn placed_bars<'a>(diagram: &'a Diagram) -> impl Iterator<Item = (&'a Span, [f64; 4])> {
     let Diagram { run, geometry, .. } = diagram;
     let mut rows = vec![1_u8; run.lanes.len()];
@@ -212,7 +212,7 @@ fn outcome_class(outcome: Outcome) -> &'static str {
     }
 }
 
-/// Draws rings around the selected event and the events of findings. Bars get outlines instead.
+/// Draws rings around the selected event and any events involved in findings. Bars get outlines instead.
 pub fn rings(diagram: &Diagram) -> Html {
     let Diagram { run, geometry, .. } = diagram;
     let ring = |index: u32, class: &'static str| {

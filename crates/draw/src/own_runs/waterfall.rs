@@ -9,9 +9,9 @@ const BARS_MAX: usize = 300;
 /// The deepest level of indentation. Spans nested more deeply aren't indented any further.
 const LEVEL_MAX: u32 = 6;
 
-/// Builds the waterfall for the trace of `event`, highlighting that event's span, and returns it with the
-/// span of each bar. Children follow their parents. A bar's `node` is its own index, so that each bar can
-/// have its own name.
+/// Builds the waterfall for the trace that contains `event`, highlighting that event's span. Also returns the
+/// span that each bar represents. Children follow their parents. A bar's `node` field is set to the bar's
+/// index, so that each bar can have its own name.
 pub fn waterfall(run: &Run, event: u32) -> Option<(SpanWaterfall, Vec<&Span>)> {
     let trace = run.spans[..run.spans.partition_point(|span| span.event <= event)].last()?.trace;
     let mut children: BTreeMap<Option<u32>, Vec<u32>> = BTreeMap::new();

@@ -15,5 +15,5 @@ pub use moodle::moodle;
 pub use sheet::sheets_view;
 pub use wording::{Sheets, drag_label, part_letter};
 
-/// The style sheets of figures and of printed exams.
+/// The style sheets for figures and printed exams.
 const STYLES: [&str; 2] = [super::export::TOKENS, include_str!("../../../../static/practice.css")];

@@ -1,4 +1,5 @@
-//! An exam as Moodle XML: a category for each exercise, with a cloze question for each variant, so that a quiz can pick one at random.
+//! Exports an exam as Moodle XML. Each exercise becomes a category with one cloze question per variant, so
+//! that a quiz can pick a variant at random.
 
 use super::figure::{Marks, WIDE, figure_view, svg};
 use super::html::markup;
@@ -9,8 +10,8 @@ use netsplit_practice::{Exam, Figure, Form, Level, Part, Points, Problem};
 use netsplit_text::t;
 use yew::html;
 
-/// The Moodle weight of half a point. Weights only set the proportions within a question and must be
-/// integers, and 12 can be split evenly among up to four fields.
+/// The Moodle weight that corresponds to half a point. Weights must be integers and only set the proportions
+/// within a question. The value 12 is used because it divides evenly among up to four fields.
 const WEIGHT: u32 = 12;
 
 /// Renders an exam as a file for Moodle's question bank.
@@ -73,7 +74,7 @@ fn paragraph(text: &str) -> String {
 }
 
 /// Renders the answer field for a part. Moodle's tick boxes and number fields accept only one correct
-/// combination, so if there are several, the answer is typed as a list.
+/// combination, so if a part has several correct answers, the student types a list instead.
 fn field(part: &Part, level: Level, is_unique: bool, weight: u32) -> String {
     let Part { form, accepted, .. } = part;
     let choices = |options: Vec<String>, right: &[u32]| {

@@ -10,8 +10,8 @@ use netsplit_practice::{Address, Exam, Form, Level, Part, Points, Problem};
 use netsplit_text::t;
 use yew::prelude::*;
 
-/// Renders the sheets of the first `count` variants. Solutions link to their exercises at `site`, Netsplit's
-/// URL.
+/// Renders the sheets for the first `count` variants. `site` is Netsplit's URL, used to link each solution to
+/// its exercise.
 pub fn sheets_view(exam: &Exam, count: usize, sheets: Sheets, site: &str) -> Html {
     let is_double_sided = exam.is_double_sided && sheets == Sheets::Questions;
     let class = class!("exam-sheet", sheets.file_stem(), is_double_sided.then_some("double-sided"));

@@ -39,7 +39,7 @@ pub fn part_letter(index: usize) -> String {
     format!("({})", char::from(b'a' + index as u8))
 }
 
-/// Returns the label of the value that dragging changes.
+/// Returns the label for the value that the reader changes by dragging.
 pub fn drag_label(Drag { name, handle, .. }: &Drag) -> String {
     match handle {
         Handle::Whole => t!("New start time of {name}", name),

@@ -23,8 +23,8 @@ pub struct PlacedBadge {
     pub rect: Rect,
 }
 
-/// Places each node's badges in the area reserved for them or, if there is no such area, wherever they don't
-/// cover anything. Badges that don't fit anywhere are omitted.
+/// Places each node's badges in the area reserved for them or, if there is no such area, anywhere that is
+/// free of obstacles. Badges that don't fit anywhere are omitted.
 pub fn plates(layout: &Layout, looks: &[NodeLook]) -> Vec<PlacedBadge> {
     let mut placed: Vec<PlacedBadge> = Vec::new();
     for (spot, look) in layout.spots.iter().zip(looks).filter(|(_, look)| !look.badges.is_empty()) {

@@ -1,4 +1,4 @@
-//! Positions the action bar next to the selection without covering anything.
+//! Positions the action bar next to the selection so that the bar doesn't cover anything.
 
 use super::geometry::{Point, Rect};
 use std::rc::Rc;

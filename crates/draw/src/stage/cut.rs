@@ -15,7 +15,8 @@ pub struct Stroke {
 pub struct DrawnCut {
     /// The polygon on one side of the stroke.
     pub region: Vec<Point>,
-    /// The line to display: either a closed loop or the stroke extended beyond the edges of the stage.
+    /// The line to display. This is either a closed loop or the stroke with its ends extended beyond the
+    /// edges of the stage.
     pub line: Vec<Point>,
     /// Whether the stroke encloses the region.
     pub closed: bool,
@@ -30,8 +31,8 @@ const SHORTEST: f64 = 24.0;
 /// The lower and upper bounds on how far a stroke may end from its start and still count as a closed loop.
 /// Within these bounds, the tolerance is a tenth of the stroke's length.
 const CLOSING: (f64, f64) = (36.0, 90.0);
-/// The distance over which the direction at each end of a stroke is measured. The last few pixels alone are
-/// mostly jitter.
+/// The distance over which the direction at each end of a stroke is measured. Using only the last few pixels
+/// would mostly measure jitter.
 const TAIL: f64 = 24.0;
 
 impl Stroke {
@@ -98,8 +99,8 @@ fn reach((width, height): (f64, f64)) -> f64 {
     3.0 * (width + height)
 }
 
-/// Turns a line whose ends lie far outside the stage into a polygon, by joining its end to its start with an
-/// arc around the stage.
+/// Turns a line into a polygon by joining its ends with an arc around the stage. Both ends must lie far
+/// outside the stage.
 fn around_outside(line: &[Point], size: (f64, f64)) -> Vec<Point> {
     let middle = Point::new(size.0 / 2.0, size.1 / 2.0);
     let angle = |point: &Point| libm::atan2(point.y - middle.y, point.x - middle.x);
@@ -118,7 +119,7 @@ fn around_outside(line: &[Point], size: (f64, f64)) -> Vec<Point> {
 }
 
 impl DrawnCut {
-    /// Formats the two sides by node name, as in `n1 n2 | n3 n4 n5`.
+    /// Formats the two sides as lists of node names, as in `n1 n2 | n3 n4 n5`.
     pub fn words(&self, names: &[String]) -> String {
         let side = |side: &NodeSet| {
             if side.is_empty() { t!("none").to_owned() } else { side.names_or_count(names) }
@@ -193,7 +194,8 @@ mod tests {
 
     #[test]
     fn a_u_shaped_stroke_isolates_the_node_inside_it() {
-        // The stroke runs down the left of n1, curves below it and goes back up on the right, isolating n1.
+        // The stroke runs down to the left of n1, curves below it and goes back up on the right, isolating
+        // n1.
         let hook = stroke(&[(330.0, 40.0), (330.0, 150.0), (400.0, 170.0), (470.0, 150.0), (470.0, 40.0)]);
         assert_eq!(sorted(&hook.divide(SIZE, &nodes()).unwrap()), [vec![0], vec![1, 2, 3, 4]]);
     }

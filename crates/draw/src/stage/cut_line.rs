@@ -17,7 +17,7 @@ pub struct CutLine {
     pub lines: Vec<Vec<Point>>,
     /// The bounds of the cut's button.
     pub pill: Rect,
-    /// For a one-way cut, the position of the arrow and the direction in which messages are blocked.
+    /// For a one-way cut, the arrow's position and the blocked direction.
     pub arrow: Option<(Point, Point)>,
     /// The outlines of each side's tinted patches.
     pub tints: Vec<Vec<Vec<Point>>>,
@@ -35,7 +35,7 @@ const TOOTH: (f64, f64) = (32.0, 5.5);
 /// The finer zigzag for a loop around a single node.
 const SMALL_TOOTH: (f64, f64) = (10.0, 2.0);
 
-/// Lays out every cut, placing the buttons so that they cover neither `obstacles` nor each other.
+/// Lays out every cut, placing the buttons so that they don't overlap `obstacles` or each other.
 pub fn cut_lines(cuts: &[Cut], layout: &Layout, obstacles: &[Rect]) -> Vec<CutLine> {
     let mut taken = obstacles.to_vec();
     let mut all = Vec::new();
@@ -120,7 +120,8 @@ fn tint(sides: &[Vec<Point>], i: usize, lines: &[Vec<Point>]) -> Vec<Vec<Point>>
     patches
 }
 
-/// Groups points into connected components under `linked`, preserving their order within each group.
+/// Groups points into connected components, where `linked` says whether two points are adjacent. Points keep
+/// their order within each group.
 fn groups(points: &[Point], linked: impl Fn(Point, Point) -> bool) -> Vec<Vec<Point>> {
     let mut group: Vec<usize> = (0..points.len()).collect();
     for (i, a) in points.iter().enumerate() {
@@ -190,7 +191,8 @@ fn pull(nodes: &[Point], at: Point) -> f64 {
     nodes.iter().map(one).sum()
 }
 
-/// Splits a line into runs of wanted points, each extended by one point at either end.
+/// Splits a line into runs of consecutive points that satisfy `wanted`. Each run is extended by one point at
+/// both ends.
 fn runs(line: &[Point], wanted: impl Fn(&Point) -> bool) -> Vec<Vec<Point>> {
     let wanted: Vec<bool> = line.iter().map(wanted).collect();
     let near = |i: usize| wanted[i.saturating_sub(1)..(i + 2).min(wanted.len())].contains(&true);
@@ -298,13 +300,13 @@ fn torn(line: &[Point]) -> Vec<Point> {
 /// The height reserved for the page's controls in the bottom corners of the stage, in px.
 const CORNER: f64 = 64.0;
 
-/// The distances below a loop at which to try placing its button, in px, best first. Several are needed
+/// The candidate distances between a loop and the button below it, in px, best first. Several are needed
 /// because a node's text might be in the way.
 const BELOW: [f64; 4] = [22.0, 4.0, 44.0, 66.0];
 
-/// Places a cut's button as low on the line as obstacles allow or, for a loop, below or beside it. The page's
-/// corners are avoided if possible. If every position is obstructed, the button covers as little as possible,
-/// and covers text rather than a node.
+/// Places a cut's button as low on the line as obstacles allow. If the line is a loop, the button goes below
+/// or beside it. The page's corners are avoided if possible. If every position is obstructed, the button
+/// covers as little as possible, and covers text rather than a node.
 fn pill(lines: &[Vec<Point>], layout: &Layout, taken: &[Rect]) -> Rect {
     let [above, all] = [layout.floor.max(CORNER), layout.floor].map(|floor| places(lines, layout, floor));
     let discs: Vec<Rect> =

@@ -1,4 +1,4 @@
-//! The stage as a static figure: drawn as on the page, but without interaction.
+//! Draws the stage as a static figure, which looks the same as on the page but isn't interactive.
 
 use super::badges::{badges, plates, rects};
 use super::cut_line::{CutLine, beside_pills, cut_lines};
@@ -20,7 +20,7 @@ use netsplit_text::{t, tn};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The top and bottom margins of a figure, which are small because no controls overlay it.
+/// The top and bottom margins of a figure. They are small because no controls overlay the figure.
 pub const INSETS: (f64, f64) = (8.0, 8.0);
 
 /// Describes the stage in words, leaving out anything that the lesson hides.

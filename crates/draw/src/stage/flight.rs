@@ -4,7 +4,8 @@ use super::geometry::Point;
 use super::layout::Layout;
 use netsplit_sim::{DeliveryStatus, LossReason, MessageRecord, Micros, NodeId};
 
-/// How far to the right of their link messages travel, so that a request and its reply pass each other.
+/// The distance by which messages keep to the right of their link, so that a request and its reply pass each
+/// other.
 const KEEP_RIGHT: f64 = 4.0;
 /// The sideways offset of a duplicate from the original message.
 const COPY: f64 = 9.0;
@@ -19,7 +20,7 @@ pub struct MessageDot {
     pub at: Point,
     /// Whether the message has been lost and is fading out.
     pub gone: bool,
-    /// The progress of the fade-out, from 1 (fully visible) down to 0.
+    /// How visible the dot still is as it fades out, from 1 (fully visible) down to 0.
     pub left: f64,
 }
 
@@ -78,8 +79,8 @@ fn share(message: &MessageRecord, time: f64, crossing: Option<f64>) -> f64 {
     .clamp(0.0, 1.0)
 }
 
-/// Positions a message's dot. With `steps`, the dot jumps instead of gliding, for readers who prefer reduced
-/// motion.
+/// Positions a message's dot. If `steps` is true, the dot jumps instead of gliding, for readers who prefer
+/// reduced motion.
 pub fn message_dot(
     message: &MessageRecord,
     time: f64,

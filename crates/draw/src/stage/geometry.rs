@@ -46,8 +46,8 @@ impl Point {
         self + (other - self) * share
     }
 
-    /// Returns the z component of the cross product, which is positive when `other` lies clockwise on the
-    /// screen.
+    /// Returns the z component of the cross product, which is positive when `other` is clockwise from `self`
+    /// on the screen.
     pub fn cross(self, other: Point) -> f64 {
         self.x * other.y - self.y * other.x
     }
@@ -181,7 +181,7 @@ pub fn length(points: &[Point]) -> f64 {
     points.windows(2).map(|pair| pair[0].distance(pair[1])).sum()
 }
 
-/// Returns the point `at` pixels along a polyline.
+/// Returns the point that lies a distance of `at` pixels along a polyline.
 pub fn point_at(points: &[Point], at: f64) -> Point {
     let mut left = at;
     for pair in points.windows(2) {

@@ -96,8 +96,7 @@ pub fn flights(
     shown
 }
 
-/// Returns how far along its path a message meets the first cut that blocks it, as a fraction of the path's
-/// length.
+/// Returns the fraction of its path that a message covers before it meets the first cut that blocks it.
 fn met(cuts: &[Cut], cut_lines: &[CutLine], name: MessageId, (from, to): (Point, Point)) -> Option<f64> {
     let stops = cuts.iter().zip(cut_lines).filter(|(cut, _)| cut.blocks(name.from, name.to));
     stops.filter_map(|(_, cut_line)| cut_line.crossing(from, to)).min_by(f64::total_cmp)
@@ -171,7 +170,7 @@ pub fn labels(
     place(&wanted, obstacles, &message_dots, layout.size, layout.unit)
 }
 
-/// Returns a message's label, followed by the cause of the loss once the message has been lost.
+/// Returns a message's label. Once the message has been lost, the cause is appended.
 fn loss_words(flight: &Flight) -> String {
     let label = &flight.label;
     match flight.fate {

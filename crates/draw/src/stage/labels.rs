@@ -40,7 +40,7 @@ pub fn text_width(text: &str, unit: f64) -> f64 {
 pub const TEXT_HEIGHT: f64 = 15.0;
 
 /// Places up to `LABELS_MAX` labels in rank order, skipping any that don't fit. Only the label of a selected
-/// or hovered message can cover a `shy` area, and only as a last resort.
+/// or hovered message can cover one of the areas in `shy`, and only as a last resort.
 pub fn place(
     wanted: &[WantedLabel],
     obstacles: &[Rect],

@@ -9,7 +9,7 @@ pub enum CellDisplay {
     Cells,
     /// As a text summary.
     Summary,
-    /// Hidden for lack of space. The selected node still shows a text summary.
+    /// Not at all, for lack of space. The selected node still shows a text summary.
     Hidden,
 }
 
@@ -39,9 +39,9 @@ pub struct Layout {
     pub strips: CellDisplay,
     /// The text scale: normally 1, and larger in presenter mode.
     pub unit: f64,
-    /// The height covered by the page's controls at the bottom.
+    /// The height of the area covered by the page's controls at the bottom.
     pub floor: f64,
-    /// The height covered by the page's controls at the top.
+    /// The height of the area covered by the page's controls at the top.
     pub ceiling: f64,
 }
 
@@ -64,10 +64,10 @@ pub const BADGES_MAX: usize = 3;
 /// The height of a badge, including the gap below it.
 pub const BADGE_ROW: f64 = 19.0;
 
-/// A top inset of at least this many CSS pixels means that the page has chips there.
+/// If the top inset is at least this many CSS pixels, the page has chips along the top.
 const CHIPS: f64 = 40.0;
-/// The size of the legend's chip in the bottom-left corner, including its margin. The width fits the chip's
-/// label in every language.
+/// The size of the legend's chip in the bottom-left corner, including its margin. It is wide enough for the
+/// chip's label in every language.
 const KEY: (f64, f64) = (108.0, 46.0);
 
 impl Layout {
@@ -121,7 +121,7 @@ impl Layout {
     #[must_use]
     pub fn between(from: &Layout, to: &Layout, share: f64) -> Layout {
         let spot = |(from, to): (&Spot, &Spot)| {
-            // A node that was hidden grows in place at its new position.
+            // A node that was hidden appears at its new position and grows there instead of moving.
             let start = if from.radius > 0.0 { from.at } else { to.at };
             let at = start.towards(to.at, share);
             let by = at - to.at;

@@ -35,8 +35,8 @@ pub struct LinkLook {
     pub busy: u8,
 }
 
-/// Returns the links to draw: those between connected nodes on the ring (unless there are too many), those
-/// between neighbours in a row, and any link that carries a message.
+/// Returns the links to draw: those between connected nodes on the ring (unless there are too many nodes),
+/// those between neighbours in a row, and any that carry a message.
 pub fn links(
     player: &Player,
     busy: &LinkTraffic,
@@ -82,7 +82,8 @@ pub fn links(
     pairs.into_iter().map(|(pair, ())| look(pair)).collect()
 }
 
-/// Returns the links that carry a non-routine message, each as a pair of endpoints with the lower ID first.
+/// Returns the links that carry a non-routine message. Each link is a pair of endpoints, with the lower ID
+/// first.
 fn notable_links(player: &Player) -> Vec<(NodeId, NodeId)> {
     let notable = player.messages_in_flight(0).into_iter().filter(|(_, message)| !message.style.routine);
     notable
@@ -92,7 +93,7 @@ fn notable_links(player: &Player) -> Vec<(NodeId, NodeId)> {
 }
 
 /// Returns the nodes in order if they form a row, with one node per column. If any column has several nodes,
-/// the result is empty, because nodes arranged in tiers have no unique neighbour.
+/// the result is empty, because a node in a tiered layout has no single neighbour on each side.
 fn row(frame: &Frame) -> Vec<NodeId> {
     let column =
         |place: StagePosition| if let StagePosition::Column(column) = place { Some(column) } else { None };
@@ -243,8 +244,8 @@ pub fn face_words(one_way: bool) -> &'static str {
     if one_way { t!("Heal cut") } else { t!("Heal partition") }
 }
 
-/// Returns the accessible name of a cut's button. The visible text is inserted through a placeholder, so the
-/// name contains it in every language.
+/// Returns the accessible name of a cut's button. The visible text is inserted through a placeholder, which
+/// ensures that it is part of the name in every language.
 pub fn pill_words(cut: &Cut, names: &[String]) -> String {
     let face = face_words(cut.one_way);
     let sides = cut.sides.iter().map(|side| side.names_or_count(names));

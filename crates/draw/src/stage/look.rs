@@ -33,9 +33,11 @@ pub struct NodeLook {
     /// The friendly name that a lesson gives the node, such as `your bank`. It is shown in the caption.
     pub label: Option<String>,
     pub badges: Vec<Badge>,
-    /// How many leading badges can be dropped if space is short. These badges represent older cells.
+    /// The number of badges at the start of the list that can be dropped if space is short. These badges
+    /// represent older cells.
     pub spare: usize,
-    /// If the leading badges represent cells, the number of earlier cells that have no badge.
+    /// If the list of badges starts with ones that represent cells, the number of earlier cells that have no
+    /// badge.
     pub untold: Option<u64>,
     /// The node's most recent cells.
     pub cells: Vec<LogCell>,
@@ -82,7 +84,7 @@ pub enum Words {
     #[default]
     All,
     /// Shows the contents of the latest cells as text, because a reader who has never heard of a log will
-    /// understand `ticket←Ann` better than `1`.
+    /// find `ticket←Ann` easier to understand than `1`.
     Told,
     /// Shows everything except cells.
     NoCells,
@@ -221,7 +223,7 @@ fn tell(cell: &LogCell) -> Badge {
     Badge { text: format!("{}{tick}", cell.value), tone, since: None, until: None, dial: None }
 }
 
-/// Describes a node for screen readers: its name, role, epoch and status.
+/// Describes a node for screen readers, giving its name, role, epoch and status.
 pub fn spoken(node: &NodeFrame, name: &str) -> String {
     let (role, status) = (node.glyph.role.text(), tr(node.health.as_str()));
     let epoch =
@@ -291,7 +293,7 @@ pub fn plan(frame: &Frame, size: (f64, f64), big: bool, insets: (f64, f64), show
     LayoutRequest { size, big, insets, seats: frame.nodes.iter().map(seat).collect() }
 }
 
-/// Returns the default position of the caption for a node with `badges` badges.
+/// Returns the default position of a node's caption. `badges` is the number of badges that the node has.
 fn caption_rect(spot: &Spot, says: &CaptionText, badges: usize, layout: &Layout) -> Rect {
     let (width, height) = (says.width(layout.unit), TEXT_HEIGHT * layout.unit);
     // Leave room for the cell summary and the badges if they are above or below the node.
@@ -368,8 +370,8 @@ pub fn captions(
     // Start from the last node, because clients sit in the corners and have the fewest options.
     let mut order: Vec<usize> = (0..looks.len().min(layout.spots.len())).rev().collect();
     let placed = captions_in(&order, layout, looks, tags, hint);
-    // Names given by a lesson must be visible, so if any of them didn't fit, try again with their nodes
-    // first.
+    // Names given by a lesson must be visible, so if any of them didn't fit, try again and place those
+    // captions first.
     let is_nameless = |place: &usize| placed[*place].is_none() && looks[*place].label.is_some();
     if !order.iter().any(is_nameless) {
         return placed;
@@ -408,8 +410,8 @@ fn captions_in(
     placed
 }
 
-/// Returns the candidate positions for a caption: the default position, the same shifted left or right, one
-/// line further out, and the opposite side of the node.
+/// Returns the candidate positions for a caption. After the default position come those shifted to the left,
+/// shifted to the right, one line further out and on the opposite side of the node.
 fn caption_places(base: Rect, spot: &Spot, layout: &Layout) -> [Rect; 5] {
     let shifted =
         |x: f64, y: f64| Rect { at: base.at + Point::new(x, y), ..base }.pushed_inside(layout.size, 4.0);
@@ -437,7 +439,7 @@ pub fn obstacles(
     all
 }
 
-/// Returns the occupied part of a strip, which grows away from its node.
+/// Returns the occupied part of a strip. Strips fill up from the end nearest to their node.
 pub fn used(strip: Rect, look: &NodeLook, layout: &Layout) -> Rect {
     if layout.strips != CellDisplay::Cells {
         return strip;

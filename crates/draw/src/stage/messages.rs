@@ -29,8 +29,8 @@ pub fn arcs(frame: &Frame, looks: &[NodeLook], layout: &Layout, time: f64) -> Ht
 }
 
 /// Returns the path of an arc that covers `share` of a circle, clockwise from the top. An arc longer than a
-/// semicircle is drawn in two parts, because when its endpoints nearly meet, rounding them would shift its
-/// centre by whole pixels.
+/// semicircle is drawn in two parts. Otherwise, when its endpoints nearly meet, rounding their coordinates
+/// would shift its centre by whole pixels.
 fn arc_path(share: f64, radius: f64) -> String {
     let (sin, cos) = libm::sincos(share * 2.0 * std::f64::consts::PI);
     let [size, x, y] = [radius, radius * sin, -radius * cos].map(|value| number(value, 2));

@@ -9,7 +9,7 @@ const STEPS: usize = 360;
 /// outer nodes don't pass over the inner ones.
 const LINE_MAX: usize = 2;
 
-/// The minimum gap between two nodes that leaves room for an arrow, as a fraction of the hash ring.
+/// The minimum gap that leaves room for an arrow between two nodes, as a fraction of the hash ring.
 const GAP_MIN: f64 = 0.075;
 
 /// Returns the positions of `seats`, which must not include side nodes. `rim` is a node's radius including
@@ -35,7 +35,8 @@ pub fn places(seats: &[StagePosition], frame: &Rect, rim: f64, stagger: bool, ta
 /// hashing has put two nodes too close together to draw. In that case, the gaps are evened out just enough to
 /// separate them, preserving the order of nodes and keys.
 pub struct RingScale {
-    /// Each node's ring position and its fraction of the ellipse, sorted by position.
+    /// The position of each node on the ring and the corresponding fraction of the ellipse, sorted by
+    /// position.
     nodes: Vec<(f64, f64)>,
 }
 
@@ -66,8 +67,8 @@ impl RingScale {
     }
 }
 
-/// Returns `count` evenly spaced points on the ellipse inscribed in `frame`, clockwise from the top. With
-/// `stagger`, every second point is moved inwards.
+/// Returns `count` evenly spaced points on the ellipse inscribed in `frame`, clockwise from the top. If
+/// `stagger` is true, every second point is moved inwards.
 pub fn around(frame: &Rect, count: usize, stagger: bool) -> Vec<Point> {
     let middle = frame.middle();
     if count == 1 {
@@ -81,8 +82,9 @@ pub fn around(frame: &Rect, count: usize, stagger: bool) -> Vec<Point> {
     points.into_iter().enumerate().map(drawn_in).collect()
 }
 
-/// Returns the points at the given fractions of the length of the ellipse inscribed in `frame`. The ellipse
-/// begins `start` half turns clockwise from its rightmost point.
+/// Returns points on the ellipse inscribed in `frame`, one for each fraction of its length in `shares`. The
+/// fractions are measured from a starting angle, which `start` gives in half turns clockwise from the
+/// rightmost point.
 pub fn round(frame: &Rect, start: f64, shares: impl Iterator<Item = f64>) -> Vec<Point> {
     let (middle, across, down) = (frame.middle(), frame.width / 2.0, frame.height / 2.0);
     let on = |step: usize| {
@@ -95,8 +97,8 @@ pub fn round(frame: &Rect, start: f64, shares: impl Iterator<Item = f64>) -> Vec
     shares.map(|share| middle + point_at(&outline, whole * (share - libm::floor(share)))).collect()
 }
 
-/// Lays out tiers as columns from left to right, each filled from the top. With `tall`, the tiers are rows
-/// instead.
+/// Lays out tiers as columns from left to right, each filled from the top. If `tall` is true, the tiers are
+/// rows instead.
 fn tiers(seats: &[StagePosition], frame: &Rect, rim: f64, tall: bool) -> Vec<Point> {
     let tier =
         |place: &StagePosition| if let StagePosition::Column(tier) = place { usize::from(*tier) } else { 0 };
@@ -109,7 +111,7 @@ fn tiers(seats: &[StagePosition], frame: &Rect, rim: f64, tall: bool) -> Vec<Poi
         let tier = tier(seat);
         let (i, of) = (next[tier], sizes[tier]);
         next[tier] += 1;
-        // The first column is at the frame's edge, so it curves by moving its ends inwards.
+        // The first column is at the frame's edge, so curve it by moving its ends inwards.
         let reach = if tier == 0 && count > 1 { 0.0 } else { 1.0 };
         let bow = if of > LINE_MAX { rim * 1.3 * (reach - share(i, of, 1.0).abs()) } else { 0.0 };
         let x = along * share(tier, count, 0.5) - bow;
@@ -119,8 +121,8 @@ fn tiers(seats: &[StagePosition], frame: &Rect, rim: f64, tall: bool) -> Vec<Poi
     seats.iter().map(place).collect()
 }
 
-/// Returns the position of item `i` when `of` items are spread evenly from `-reach` to `reach`. A single item
-/// is centred.
+/// Returns the position of item `i` when items are spread evenly from `-reach` to `reach`. `of` is the number
+/// of items. A single item is centred.
 fn share(i: usize, of: usize, reach: f64) -> f64 {
     if of < 2 { 0.0 } else { (2.0 * i as f64 / (of - 1) as f64 - 1.0) * reach }
 }

@@ -13,7 +13,7 @@ pub struct LayoutRequest {
     pub size: (f64, f64),
     /// Whether to enlarge everything for presenter mode.
     pub big: bool,
-    /// The heights covered by the page's chips and controls at the top and the bottom.
+    /// The heights of the areas covered by the page's chips and controls at the top and the bottom.
     pub insets: (f64, f64),
     /// The nodes, indexed by ID.
     pub seats: Vec<NodeRequest>,
@@ -52,7 +52,7 @@ impl NodeRequest {
 
 /// The margin along the edges of the stage.
 const EDGE: f64 = 8.0;
-/// The gap between a node and its cells, which leaves room for the selection ring.
+/// The gap between a node and its cells. It leaves room for the selection ring.
 const GAP: f64 = 10.0;
 /// The height of a line of small text.
 const LINE: f64 = 17.0;
@@ -64,9 +64,9 @@ const BADGE: f64 = 112.0;
 const BADGES_OUTWARDS: usize = 2;
 /// With at least this many nodes on the ring, cells are replaced by a text summary.
 const MANY: usize = 8;
-/// Below this width, cells are replaced by a text summary.
+/// On a stage narrower than this, cells are replaced by a text summary.
 const NARROW: f64 = 700.0;
-/// Below this height, the page's chips don't get a row to themselves.
+/// On a stage shorter than this, the page's chips don't get a row to themselves.
 const VERY_LOW: f64 = 300.0;
 
 /// The height of the collapsed legend in its corner.
@@ -132,8 +132,8 @@ impl LayoutRequest {
         let cells = ring < MANY && self.size.0 >= NARROW;
         let modes = [
             (CellDisplay::Cells, 22.0),
-            // With many nodes, summaries make the ellipse narrower if they go beside the nodes, and flatter
-            // if they go above and below.
+            // With many nodes, putting summaries beside the nodes makes the ellipse narrower, and putting
+            // them above and below makes it flatter.
             (CellDisplay::Summary, if ring < MANY { 18.0 } else { largest * 0.8 }),
             (CellDisplay::Summary, 18.0),
             (CellDisplay::Hidden, 7.0),
@@ -168,7 +168,7 @@ impl LayoutRequest {
         let mut all = variants.flat_map(|variant| asides.map(|aside| (aside, variant)));
         all.find_map(|(aside, variant)| {
             let layout = self.candidate(strips, radius, aside, variant);
-            // Showing text isn't worth flattening the ellipse into a line.
+            // Don't flatten the ellipse into a line just to make room for text.
             let height = self.frame(strips, radius, aside, variant).height;
             let flat = ring > 2 && strips != CellDisplay::Hidden && height < 3.2 * radius;
             (layout.is_clear() && !flat && self.has_room_for_arrows(&layout)).then_some(layout)
@@ -384,8 +384,8 @@ impl LayoutRequest {
     }
 }
 
-/// Returns whether a node's text goes above it. Text goes on the side away from the centre, to stay clear of
-/// the links.
+/// Returns whether a node's text goes above the node. Text goes on the side away from the centre, to stay
+/// clear of the links.
 fn is_upper(at: Point, middle: Point) -> bool {
     at.y <= middle.y + 1.0
 }

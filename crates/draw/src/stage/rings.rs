@@ -8,7 +8,7 @@ use crate::numbers::px;
 use netsplit_sim::NodeId;
 use yew::prelude::*;
 
-/// A group of nodes, and a short label for what they have in common.
+/// A group of nodes, with a short label that says what they have in common.
 pub type Ring = (Vec<NodeId>, String);
 
 /// The padding between a ring and its nodes, and the extra padding for each subsequent ring, in px.
@@ -39,7 +39,7 @@ fn ring(i: usize, nodes: &[NodeId], word: &str, layout: &Layout) -> Html {
 }
 
 /// Returns the position of a ring's label. The label goes outside the ring, on the side away from the centre
-/// of the stage. If a node would cover it there, it goes on the ring instead.
+/// of the stage. If that position is covered by a node, the label goes on the ring instead.
 fn word_at(points: &[Point], rim: f64, word: &str, layout: &Layout) -> Point {
     let sum = points.iter().fold(Point::new(0.0, 0.0), |sum, point| sum + *point);
     let middle = sum * (1.0 / points.len() as f64);

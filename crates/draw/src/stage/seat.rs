@@ -1,4 +1,4 @@
-//! Draws a node without any interaction: its disc, epoch, cells and caption.
+//! Draws a node's disc, epoch, cells and caption, without making them interactive.
 
 use super::geometry::Rect;
 use super::labels::text_width;
@@ -107,7 +107,7 @@ fn words(look: &NodeLook, radius: f64, unit: f64) -> Html {
     let lines = lines(look, radius, unit);
     let roomy = radius >= 24.0;
     let (class, large) = if roomy { ("name", 1.0) } else { ("name small", 0.8) };
-    // Limit the shrinking, because illegible text is worse than a name that overflows its disc.
+    // Limit how far the name shrinks, because illegible text is worse than a name that overflows its disc.
     let fits = (1.66 * radius / (width(&look.name) * large * unit)).max(0.6 / large);
     let size = lines.letters.min(fits);
     html! {
@@ -198,7 +198,7 @@ fn summary(look: &NodeLook, strip: &Rect, spot: &Spot, layout: &Layout) -> Html 
     }
 }
 
-/// Shortens a summary to fit by dropping its leading parts, because the end changes most often.
+/// Shortens a summary until it fits. Parts are dropped from the start, because the end changes most often.
 fn within(summary: &str, room: f64, unit: f64) -> &str {
     let mut text = summary;
     // Allow some slack, because `text_width` overestimates.

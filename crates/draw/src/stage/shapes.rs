@@ -36,7 +36,7 @@ pub fn body(shape: GlyphShape, radius: f64, hatched: bool) -> Html {
     html! { <circle {class} r={number(radius, 2)} fill={fill} /> }
 }
 
-/// Draws a role's symbol at height `y` and the given scale.
+/// Draws a role's symbol at the vertical position `y`, scaled by `scale`.
 pub fn role_sign(shape: GlyphShape, y: f64, scale: f64) -> Html {
     let Some(outline) = sign(shape) else { return Html::default() };
     let class = if shape == GlyphShape::Hand { "sign hand" } else { "sign" };

@@ -2,7 +2,7 @@
 
 use netsplit_core::player::Player;
 
-/// Returns the file stem for an export of the instant shown. The stem consists of the lab, the scene or seed,
+/// Returns the file stem for an export of the instant shown. The stem identifies the lab, the scene or seed,
 /// and the time.
 pub fn stem(player: &Player) -> String {
     let setup = &player.current_branch().setup;

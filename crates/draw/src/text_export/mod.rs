@@ -12,8 +12,7 @@ use netsplit_core::player::{Player, stop_slicing};
 use netsplit_core::scenario::{Scenario, ScenarioError};
 use netsplit_sim::When;
 
-/// Replays a scenario from its start to the instant that it specifies, keeping every detail, and returns the
-/// player.
+/// Replays a scenario from the start up to its saved instant, keeping every detail, and returns the player.
 ///
 /// # Errors
 /// Fails if the scenario is invalid for its lab.
@@ -26,8 +25,8 @@ pub fn play_scenario(scenario: &Scenario) -> Result<Player, ScenarioError> {
     Ok(player)
 }
 
-/// If the player has pruned any of the run, records the run again up to the instant shown. Otherwise, returns
-/// `None`.
+/// Returns a fresh recording of the run up to the instant shown, or `None` if the player hasn't pruned any
+/// events.
 pub fn again(player: &Player) -> Option<Player> {
     let forgotten = player.trace().events.first_kept_index() > 0;
     forgotten.then(|| play_scenario(&player.to_scenario()).expect("what is played can be played again"))

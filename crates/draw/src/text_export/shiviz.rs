@@ -41,7 +41,7 @@ pub fn shiviz(player: &Player) -> Result<String, NoVectorClocks> {
     Ok(out)
 }
 
-/// Returns the first story line of each event that has one.
+/// Returns each event's first line in the story, for the events that have one.
 fn told(player: &Player) -> SortedMap<u64, String> {
     let mut told = SortedMap::default();
     for line in player.trace().story.iter().take_while(|line| line.when <= player.current_instant()) {

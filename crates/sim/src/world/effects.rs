@@ -1,4 +1,4 @@
-//! Applies a handler's effects (messages, timers, client operations and story lines), then checks the
+//! Applies a handler's effects (messages, timers, client operations and lines of the story), then checks the
 //! properties and updates the trace.
 
 use super::erased::{ErasedProtocol, MessageLocation, MonitoredEvent};
@@ -24,7 +24,7 @@ const HOLDS_MAX: u8 = 8;
 /// A message's fate, as decided by the network at send time.
 struct DeliveryPlan {
     delay: Micros,
-    /// For a lost message, the time from sending until the loss, and the reason.
+    /// If the message is lost, how long after sending that happens, and why.
     lost: Option<(Micros, LossReason)>,
 }
 
@@ -73,7 +73,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
     }
 
     /// Applies the pending effects of one kind and keeps their buffer for reuse. Returns early in the common
-    /// case that there are none.
+    /// case where there are none.
     fn apply_each<E>(
         &mut self,
         pick: fn(&mut UntypedEffects) -> &mut Vec<E>,
@@ -107,8 +107,8 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         }
     }
 
-    /// Runs the monitors after an event at `node` and returns their story lines. `begun` is the number of the
-    /// first operation that began in the event.
+    /// Runs the monitors after an event at `node` and returns the lines that they add to the story. `begun`
+    /// is the number of the first operation that began in the event.
     pub(super) fn check_properties(&mut self, node: NodeId, begun: u32) -> Vec<StoryLine> {
         let told = if self.checks_properties { self.observe(node, begun) } else { Vec::new() };
         self.protocol.pending_effects().ended.clear();
@@ -166,7 +166,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         });
     }
 
-    /// Adds a story line that describes an input.
+    /// Adds a line to the story to describe an input.
     pub(super) fn narrate(&self, node: Option<NodeId>, line: StoryLine, trace: &mut OptionalTrace) {
         if let Some(trace) = trace {
             trace.push_story(StoryRecord { when: self.when(), inputs: self.inputs, event: None, node, line });
@@ -188,8 +188,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         self.arm_timer(node, place, set);
     }
 
-    /// Arms a timer. Only pushes a queue entry if the timer doesn't already have one that is due early
-    /// enough.
+    /// Arms a timer. Pushes a queue entry unless the timer already has one that is due early enough.
     pub(super) fn arm_timer(&mut self, node: NodeId, place: u16, set: ArmedTimer) {
         let alarm = self.nodes[node.index()].timer_slot_mut(place);
         alarm.set = Some(set);
@@ -249,7 +248,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         DeliveryPlan { delay, lost }
     }
 
-    /// Puts a message in flight. A message that will be lost is only recorded in the trace.
+    /// Puts a message in flight. If the message is going to be lost, it is merely recorded in the trace.
     fn put_in_flight(
         &mut self,
         name: MessageId,

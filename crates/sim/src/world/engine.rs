@@ -42,7 +42,7 @@ pub(super) struct NodeRoleAndPosition {
     pub place: StagePosition,
 }
 
-/// A node's timer slots are reused only once it has this many.
+/// The number of timer slots that a node must have before any of them are reused.
 const TIMER_SLOTS_KEPT: usize = 16;
 
 /// Returns the idle timer slots, but only once a node has many slots. Reuse matters because a protocol might
@@ -56,7 +56,7 @@ fn reusable_timer_slots(alarms: &[TimerSlot]) -> Vec<u16> {
 }
 
 /// The base limit on the number of events caused at a single instant. The limit grows by 100 for each node
-/// and for each event that was already due. There can be many such events after a long pause.
+/// and for each event that was already due. After a long pause, many events can already be due.
 const ZERO_DELAY_EVENTS_MAX: u64 = 20_000;
 
 /// Counts the events caused at one instant, to detect a loop in which time never advances.
@@ -92,7 +92,8 @@ pub(super) struct Engine<T: ?Sized> {
     pub violations: Vec<Violation>,
     /// The indices of the properties that can no longer be decided.
     pub undecided: Vec<usize>,
-    /// The time of the last effective input. Deadlines for `eventually` properties count from here.
+    /// The time of the last input that had an effect. Deadlines for `eventually` properties are measured from
+    /// this time.
     pub last_input_at: Micros,
     /// Whether any fault has occurred so far.
     pub faulty: bool,
@@ -251,8 +252,8 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         }
     }
 
-    /// Whether processing this entry runs a handler. No handler runs if the node is crashed or paused, or if
-    /// the message is held back.
+    /// Whether processing this entry would run a handler. No handler runs if the node is crashed or paused,
+    /// or if the message is held back.
     fn is_event(&self, key: QueueEntry) -> bool {
         let node = match key.due {
             QueuedEvent::Flight(slot) if self.is_held_back(slot) => None,
@@ -315,8 +316,8 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         self.schedule_delivery(slot, due);
     }
 
-    /// Delivers a message. A paused receiver adds the message to its backlog, and a crashed receiver loses
-    /// it.
+    /// Delivers a message. If the receiver is paused, the message joins its backlog. If the receiver has
+    /// crashed, the message is lost.
     fn arrive(&mut self, slot: u32, key: QueueEntry, trace: &mut OptionalTrace) {
         let Some(flight) = &self.flights[slot as usize] else { return };
         let node = flight.name.to;

@@ -21,7 +21,7 @@ use crate::view::MessageStyle;
 pub enum HandlerCall {
     /// The node boots.
     Start,
-    /// A message arrives from the given node and is taken out of the given slot.
+    /// A message arrives from the given node. The message is taken out of the given slot.
     Message(NodeId, u32),
     /// The timer in this slot fires.
     Timer(u16),
@@ -31,7 +31,7 @@ pub enum HandlerCall {
     Disconnect(NodeId),
 }
 
-/// The per-node state that the world passes to a handler call.
+/// The per-node state that the world passes to a handler.
 pub struct HandlerCallContext<'a> {
     /// The time on the node's own clock, in µs.
     pub now: Micros,

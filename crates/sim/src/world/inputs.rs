@@ -246,7 +246,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         }
     }
 
-    /// Adds a story line if `changed` is true. Returns `changed`.
+    /// Adds a line to the story if `changed` is true. Returns `changed`.
     fn narrate_if_changed(
         &self,
         changed: bool,
@@ -318,8 +318,8 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         true
     }
 
-    /// Resumes a paused node and requeues its backlog in order. If an earlier backlog event resets or cancels
-    /// a timer, the timer's old expiry doesn't fire.
+    /// Resumes a paused node and requeues its backlog in order. An expired timer in the backlog doesn't fire
+    /// if an earlier event in the backlog resets or cancels it.
     fn resume(&mut self, node: NodeId, trace: &mut OptionalTrace) -> bool {
         if self.protocol.health(node) != Health::Paused {
             return false;
@@ -358,7 +358,7 @@ impl<T: ErasedProtocol + ?Sized> Engine<T> {
         let id = self.network.cuts_made;
         let rest: NodeSet = sides[1..].iter().flat_map(NodeSet::iter).collect();
         let streams = self.protocol.link_kind() == LinkKind::Stream;
-        // Without acknowledgements, a stream breaks in the other direction too.
+        // A one-way cut also blocks acknowledgements, so a stream breaks in both directions.
         let cut = if one_way && streams {
             Cut { id, sides: vec![sides[0].clone(), rest.clone()], one_way: false }
         } else {

@@ -102,7 +102,7 @@ impl<P: ProtocolView> World<P> {
     }
 }
 
-/// Builds optimised for speed monomorphise the engine for each protocol.
+/// When optimising for speed, the engine is monomorphised for each protocol.
 #[cfg(not(feature = "small-code"))]
 impl<P: ProtocolView> World<P> {
     fn engine(&self) -> &Engine<ProtocolState<P>> {

@@ -36,7 +36,7 @@ struct Form {
     from: String,
     until: String,
     seconds: String,
-    /// The number of frames rendered so far and the total, while an export is running.
+    /// While an export is running, the number of frames rendered so far and the total number of frames.
     making: Option<(usize, usize)>,
 }
 

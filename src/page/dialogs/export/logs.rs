@@ -9,8 +9,8 @@ use netsplit_draw::text_export;
 use netsplit_text::t;
 use yew::prelude::*;
 
-/// The maximum number of events to export. Beyond this, the log reaches about 100 MB, which is too much for a
-/// page to hold.
+/// The maximum number of events to export. Beyond this, the log grows to 100 MB or so, which is too much for
+/// a page to hold.
 const EVENTS_MAX: u64 = 200_000;
 
 /// The name and URL of a viewer for logs with vector clocks.

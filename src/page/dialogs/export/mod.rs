@@ -26,7 +26,7 @@ pub struct Props {
 pub static EXPORT: Lazy<fn(&Props) -> Html> =
     lazy!(export: fn(&Props) -> Html = |props| html! { <Export ..props.clone() /> });
 
-/// The outcome of the most recent export.
+/// The status of the most recent export.
 #[derive(Clone, Debug, PartialEq)]
 enum ExportStatus {
     /// The export is in progress or has finished.
@@ -34,7 +34,7 @@ enum ExportStatus {
     Failed(String),
 }
 
-/// The choices of figure content, each with its id and label.
+/// The options for what a figure shows, each with its id and label.
 const WHAT: [(FigureContent, &str, &str); 3] = [
     (FigureContent::Stage, "stage", msg!("Stage")),
     (FigureContent::Diagram, "diagram", msg!("Space-time diagram")),

@@ -10,7 +10,7 @@ use netsplit_text::t;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-/// How many events before and after the selected event are offered for comparison.
+/// The number of events on each side of the selected event that are offered for comparison.
 const OFFERED: u64 = 40;
 
 /// Renders the inspector section that compares events `a` and `b`.

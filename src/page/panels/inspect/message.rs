@@ -10,9 +10,9 @@ use netsplit_text::{t, tn};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// The default time by which *Delay* postpones a message, in ms.
+/// How long *Delay* postpones a message by default, in ms.
 pub const DELAY_MS: f64 = 10.0;
-/// The maximum time by which *Delay* can postpone a message, in ms.
+/// The longest that *Delay* can postpone a message, in ms.
 const DELAY_MS_MAX: f64 = 60_000.0;
 
 /// Renders the inspector section for the selected message.
@@ -68,7 +68,7 @@ struct ActionsProps {
     dispatch: Callback<Msg>,
 }
 
-/// Buttons that deliver, drop, duplicate or delay a message, and an input for the delay.
+/// Buttons that deliver, drop, duplicate or delay a message, plus an input field for the length of the delay.
 #[component]
 fn Actions(props: &ActionsProps) -> Html {
     let by = use_state_eq(|| DELAY_MS);

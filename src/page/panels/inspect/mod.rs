@@ -17,7 +17,7 @@ use netsplit_sim::{CutId, Input, InspectorField, NodeId, Value};
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 
-/// The number of story lines shown under *What just happened*.
+/// The number of lines of the story shown under *What just happened*.
 const LATEST: usize = 6;
 
 /// Renders the inspector panel.
@@ -95,7 +95,7 @@ fn summary(player: &Player) -> Html {
     }
 }
 
-/// Renders the selected partition's sides and a button to heal it.
+/// Renders the sides of the selected partition, and a button that heals the partition.
 fn cut(player: &Player, id: CutId, dispatch: &Callback<Msg>) -> Html {
     let frame = player.frame();
     let Some(cut) = frame.cuts.iter().find(|cut| cut.id == id) else {

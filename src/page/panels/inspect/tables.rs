@@ -1,5 +1,5 @@
-//! Tables of nodes, messages and links. They provide keyboard access to every action that the stage offers to
-//! a pointer.
+//! Tables of nodes, messages and links. Anything that can be done on the stage with a pointer can be done
+//! here with the keyboard.
 
 use super::action_button;
 use super::message::DELAY_MS;
@@ -75,8 +75,8 @@ fn Fold(props: &FoldProps) -> Html {
     }
 }
 
-/// Renders the table of nodes whose name or role contains `query`. The search box appears only if there are
-/// too many nodes to list.
+/// Renders the table of nodes, filtered to those whose name or role contains `query`. The search box appears
+/// only if there are too many nodes to list.
 fn nodes(player: &Player, query: &str, find: Callback<InputEvent>, dispatch: &Callback<Msg>) -> Html {
     let (frame, names) = (player.frame(), player.node_names());
     let is_meant = |node: &&NodeFrame| {

@@ -1,4 +1,4 @@
-//! Draws a hovered, selected or focused swarm node on top of its dot.
+//! Draws a swarm node on top of its dot when the node is hovered, selected or focused.
 
 use netsplit_draw::class::class;
 use netsplit_draw::numbers::{px, translate};
@@ -37,7 +37,8 @@ impl HighlightedNode {
         format!("{} · {role}{epoch} · {health}", self.look.name)
     }
 
-    /// Returns the bounds of the node's label: above the node, or below it if there is no room.
+    /// Returns the bounds of the node's label. The label goes above the node, or below it if there is no
+    /// room.
     fn plate(&self, size: (f64, f64), unit: f64) -> Rect {
         let (width, height) = (text_width(&self.words(), unit) + 14.0 * unit, (TEXT_HEIGHT + 4.0) * unit);
         let away = self.radius + 8.0 + height / 2.0;

@@ -11,7 +11,7 @@ use std::rc::Rc;
 use web_sys::wasm_bindgen::JsCast;
 use web_sys::{CanvasRenderingContext2d as Brush, HtmlCanvasElement};
 
-/// The geometry and colours shared by all painting. Any change requires a full repaint.
+/// The geometry and colours shared by all painting operations. Any change requires a full repaint.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PaintContext {
     /// The positions of the nodes.
@@ -23,7 +23,7 @@ pub struct PaintContext {
     pub ink: Rc<Palette>,
 }
 
-/// Paints the node canvas, and remembers its contents so that unchanged nodes can be skipped.
+/// Paints the node canvas, and remembers what it has painted so that unchanged nodes can be skipped.
 #[derive(Default)]
 pub struct NodeCanvasPainter {
     ground: Option<PaintContext>,
@@ -43,8 +43,9 @@ impl Pen for CanvasPen<'_> {
     }
 
     fn line(&mut self, points: &[Point], close: bool) {
-        // Close the shape by retracing its first edge, so that the corner is joined. Avoid `closePath`, which
-        // makes Chromium measure the whole path so far and takes a second for ten thousand nodes.
+        // Close the shape by retracing its first edge, so that the corner is joined. Avoid `closePath`,
+        // because it makes Chromium measure the whole path so far. With ten thousand nodes, that takes a full
+        // second.
         let again = if close { &points[..points.len().min(2)] } else { &[] };
         for (i, point) in points.iter().chain(again).enumerate() {
             if i == 0 { self.0.move_to(point.x, point.y) } else { self.0.line_to(point.x, point.y) }

@@ -1,9 +1,9 @@
-//! The colours for painting a canvas, read from the style sheet whenever the theme changes.
+//! The colours used to paint a canvas. They are read from the style sheet whenever the theme changes.
 
 use netsplit_sim::Tone;
 use web_sys::{CssStyleDeclaration, Element};
 
-/// A colour from the style sheet and its softer variant.
+/// A colour from the style sheet, paired with a softer variant.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct StrongAndSoftColour {
     /// For outlines and solid shapes.

@@ -10,7 +10,7 @@ use web_sys::Element;
 use web_sys::wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-/// The state that the swarm stage needs to hit-test and handle pointer events.
+/// The state that the swarm stage needs for hit testing and for handling pointer events.
 pub struct SwarmPointerContext {
     /// The stage's SVG element.
     pub svg: NodeRef,

@@ -42,7 +42,7 @@ struct SwarmCut {
     pill: Rect,
 }
 
-/// Draws a swarm of nodes and its messages on canvases.
+/// Draws a swarm's nodes and messages on canvases.
 #[component]
 pub fn SwarmCanvasStage(props: &StageProps) -> Html {
     let (svg, below, above) = (use_node_ref(), use_node_ref(), use_node_ref());
@@ -139,14 +139,14 @@ fn use_ink(place: &NodeRef) -> Option<Rc<Palette>> {
     (*ink).clone()
 }
 
-/// Returns the top and bottom insets covered by page controls. Unlike an ellipse, a grid extends into the
-/// corner that holds the legend.
+/// Returns the heights that the page's controls cover at the top and bottom of the stage. Unlike an ellipse,
+/// a grid extends into the corner that holds the legend.
 fn insets() -> (f64, f64) {
     let (ceiling, floor) = toolbar_insets_px();
     (ceiling, floor.max(KEY))
 }
 
-/// Builds a layout without node positions, for the drawing code shared with the SVG stage.
+/// Builds a layout that has no node positions, for use by the drawing code that is shared with the SVG stage.
 fn bare(props: &StageProps, (ceiling, floor): (f64, f64)) -> Layout {
     let unit = if props.big { 20.0 / 12.0 } else { 1.0 };
     let ellipse = Rect::default();
@@ -215,8 +215,8 @@ struct PointedNodes {
 }
 
 impl PointedNodes {
-    /// Renders the nodes that are hovered, selected or under the keyboard cursor. The last node is the
-    /// stage's tab stop.
+    /// Renders the nodes that are hovered, selected or under the keyboard cursor. The node rendered last is
+    /// the stage's tab stop.
     fn picks(
         &self,
         frame: &Frame,

@@ -51,8 +51,8 @@ fn rules_off(lab: &Lab, run: &Scenario) -> Vec<&'static str> {
         .collect()
 }
 
-/// Lists the settings that differ between the failing schedule and the original run, because the search
-/// varied or shrank them. Settings in `assumed` are reported separately.
+/// Lists the settings that the search changed from the original run while finding or shrinking the failing
+/// schedule. Settings in `assumed` are reported separately.
 pub fn describe_changed_settings(
     run: &Scenario,
     failure: &Failure,
@@ -61,7 +61,7 @@ pub fn describe_changed_settings(
     let Ok(found) = link::decode(&failure.link) else { return Vec::new() };
     let Some(lab) = labs::find(&found.lab) else { return Vec::new() };
     let (before, begins) = (run.settings_at(run.shown), |param: &Param| value(&found.settings, param));
-    // A search that starts mid-run continues the original run, so its settings don't differ.
+    // A search that starts mid-run continues the original run, so the settings are the same.
     let fresh = !found.inputs.iter().any(|stamped| matches!(stamped.input, Input::Reseed(_)));
     let told = |param: &Param| assumed.iter().any(|(key, _)| key == param.key);
     let other = lab.params().filter(|param| fresh && !told(param) && begins(param) != value(&before, param));
@@ -119,7 +119,7 @@ pub fn failure_branch_name(failure: &Failure) -> String {
     t!("{property} broken (actions: {inputs})", property = &failure.property, inputs = failure.inputs)
 }
 
-/// Describes how much was searched without finding a violation.
+/// Describes how much work was done by a search that found no violation.
 pub fn describe_nothing_found(search: &SearchState, title: &str, late: bool) -> String {
     let (runs, events) = search.schedule_and_event_counts();
     let events = format_approximate_count(events);
@@ -154,7 +154,7 @@ pub fn describe_nothing_found(search: &SearchState, title: &str, late: bool) -> 
     tried + " " + &t!("Time ran out after {seconds} s.", seconds = search.request().seconds)
 }
 
-/// Describes how much was searched before the user stopped the search.
+/// Describes how far the search had got when the user stopped it.
 pub fn describe_stopped(search: &SearchState) -> String {
     tn!(
         search.schedule_and_event_counts().0,

@@ -1,5 +1,5 @@
 //! The state of a search: the request, the workers' progress and the result. This is pure data; the caller
-//! directs the workers according to each returned [`WorkerInstruction`].
+//! controls the workers by following each [`WorkerInstruction`] that is returned.
 
 use super::describe;
 use crate::player::Player;
@@ -138,8 +138,8 @@ pub struct SearchState {
 
 impl SearchState {
     /// Returns the run to search. Unless the search continues from the moment shown, faults injected by an
-    /// earlier search are removed. Otherwise they would be missing from the report, and permanent message
-    /// loss would excuse a lack of progress.
+    /// earlier search are removed. If they were kept, they would affect the run without appearing in the
+    /// report, and permanent message loss would excuse a lack of progress.
     pub fn scenario_to_search(&self, player: &Player) -> Scenario {
         if self.form.from_shown {
             return player.to_scenario();
@@ -196,7 +196,7 @@ impl SearchState {
         }
     }
 
-    /// Returns the number of schedules tried and their total number of events.
+    /// Returns the number of schedules tried and the total number of events in them.
     pub fn schedule_and_event_counts(&self) -> (u64, u64) {
         let sum = |of: fn(&SearchProgress) -> u64| self.parts.iter().map(of).sum();
         (sum(|part| part.runs), sum(|part| part.events))
@@ -215,8 +215,8 @@ impl SearchState {
         self.parts.iter().map(|part| &part.assumed[..]).max_by_key(|assumed| assumed.len()).unwrap_or(&[])
     }
 
-    /// Returns the progress towards the schedule limit or the time limit, whichever is further along, as a
-    /// percentage.
+    /// Returns the percentage of the schedule limit or of the time limit that has been used, whichever is
+    /// higher.
     pub fn progress_percent(&self) -> u64 {
         let wish = self.request();
         let share = |done: f64, all: u64| done / all.max(1) as f64 * 100.0;
@@ -248,7 +248,7 @@ impl SearchState {
         }
     }
 
-    /// Records the `seconds` elapsed since the search began, and enforces the time limit.
+    /// Records that `seconds` have elapsed since the search began, and enforces the time limit.
     pub fn on_time_passed(&mut self, seconds: f64) -> WorkerInstruction {
         self.seconds = seconds;
         let late = seconds >= self.request().seconds as f64;
@@ -328,8 +328,8 @@ mod tests {
         BEGIN.get().expect("what begins jobs is there")(job)
     }
 
-    /// Runs a search in which the shards take turns. Each shard does `haste` more steps per turn than the
-    /// shard before it. Returns when the search ends or a failure needs shrinking.
+    /// Runs a search in which the shards take turns. The number of steps per turn increases by `haste` from
+    /// one shard to the next. Returns when the search ends or a failure needs shrinking.
     fn searched(
         run: &Scenario,
         wish: SearchRequest,

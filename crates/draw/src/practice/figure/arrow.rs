@@ -1,4 +1,4 @@
-//! Arrows, straight or bent.
+//! Straight and curved arrows.
 
 use super::Point;
 use crate::numbers::px;

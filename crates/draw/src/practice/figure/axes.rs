@@ -25,7 +25,7 @@ impl Axes {
         (width - NAMES) / length
     }
 
-    /// Returns the point at `time`, offset by `aside` px from the middle of `lane`.
+    /// Returns the point for `time` on `lane`, offset by `aside` px from the middle of the lane.
     pub fn point(&self, time: f64, lane: usize, aside: f64) -> Point {
         self.turned((NAMES + time * self.step, self.margin + (lane as f64 + 0.5) * self.pitch + aside))
     }

@@ -1,4 +1,4 @@
-//! A history: a bar for each operation, in a lane for each client.
+//! Draws a history, with one lane per client and one bar per operation.
 
 use super::axes::Axes;
 use super::{Marks, Point, label, line};

@@ -117,8 +117,8 @@ fn disc(name: &str, (x, y): Point, radius: f64) -> Html {
     html! { <><circle class="shape" cx={px(x)} cy={px(y)} r={px(radius)} />{ label("name", (x, y), name) }</> }
 }
 
-/// Returns the point `radius` away from `centre`, at `turn` (a fraction of a full turn) clockwise from the
-/// top.
+/// Returns the point at distance `radius` from `centre`. `turn` is the angle clockwise from the top, as a
+/// fraction of a full turn.
 fn on_circle(centre: Point, radius: f64, turn: f64) -> Point {
     let angle = turn * std::f64::consts::TAU;
     (centre.0 + radius * libm::sin(angle), centre.1 - radius * libm::cos(angle))

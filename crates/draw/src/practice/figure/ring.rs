@@ -1,4 +1,4 @@
-//! A hash ring, with its nodes outside and its keys inside.
+//! A hash ring, with the nodes drawn outside the circle and the keys inside it.
 
 use super::{Marks, Point, label, line, on_circle};
 use crate::numbers::px;

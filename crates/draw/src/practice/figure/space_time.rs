@@ -31,9 +31,9 @@ fn place(event: &Event, axes: &Axes) -> Point {
     axes.point(f64::from(event.column) + 0.5, event.lane, 0.0)
 }
 
-/// Returns each message's arrow, along with the positions of the events that it doesn't connect. An arrow
-/// bends around those events so that it doesn't appear to start or end at any of them, and avoids their notes
-/// where possible.
+/// Returns each message's arrow, along with the positions of all events other than its endpoints. An arrow
+/// bends around those events so that it doesn't appear to start or end at any of them. Where possible, it
+/// also avoids their notes.
 fn arrows(diagram: &SpaceTime, axes: &Axes) -> Vec<(Arrow, Vec<Point>)> {
     let places: Vec<Point> = diagram.events.iter().map(|event| place(event, axes)).collect();
     let note = |(index, event): (usize, &Event)| {
@@ -75,8 +75,8 @@ pub fn drawing(diagram: &SpaceTime, marks: &Marks, width: f64) -> (Point, Html) 
     ((if axes.is_vertical { width + axes.margin } else { width }, height), elements)
 }
 
-/// Returns whether an event's note goes on the side of the earlier lanes. A note is placed on the side away
-/// from the event's message.
+/// Returns whether an event's note goes on the side that faces the earlier lanes. A note is placed on the
+/// side away from the event's message.
 fn has_room_before(diagram: &SpaceTime, index: usize) -> bool {
     let lane = diagram.events[index].lane;
     let mut ends = diagram.messages.iter().flat_map(|(from, to)| [(*from, *to), (*to, *from)]);
@@ -84,7 +84,8 @@ fn has_room_before(diagram: &SpaceTime, index: usize) -> bool {
         .map_or(lane + 1 < diagram.lanes.len(), |(_, other)| diagram.events[other].lane > lane)
 }
 
-/// Draws the reader's notes for an event or, if there are none, the event's own note with one word per line.
+/// Draws the reader's notes for an event. If there are none, draws the event's own note instead, one word per
+/// line.
 fn notes(event: &Event, is_before: bool, marks: &Marks, axes: &Axes) -> Html {
     let written: Vec<&str> = marks.notes_at(&event.name).collect();
     let (class, lines) = if written.is_empty() {

@@ -4,7 +4,7 @@ use super::Marks;
 use netsplit_practice::figure::{Cell, Table};
 use yew::prelude::*;
 
-/// The number of shade colours in the style sheet.
+/// The number of shading colours in the style sheet.
 const SHADES: u32 = 6;
 
 pub fn view(table: &Table, marks: &Marks) -> Html {

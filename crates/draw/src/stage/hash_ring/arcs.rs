@@ -1,5 +1,5 @@
-//! Draws the arcs of the ring that each node owns. A node, its arcs and the keys that it stores share a hue,
-//! so a key that has yet to move stands out against its arc.
+//! Draws the arcs of the ring that each node owns. A node has the same hue as its arcs and the keys that it
+//! stores, so a key that has yet to move to its new owner stands out against the arc that it lies on.
 
 use super::Member;
 use super::circle::{Circle, turn};
@@ -20,7 +20,7 @@ const ROWS: usize = 12;
 /// How far the coloured disc behind a node extends beyond the node's rim, in px.
 const DISC: f64 = 5.0;
 
-/// The arc that ends at one of a node's points. Both ends are fractions of the ring's length.
+/// The arc that ends at one of a node's points. `from` and `to` are fractions of the ring's length.
 struct OwnedArc {
     from: f64,
     to: f64,
@@ -59,8 +59,8 @@ pub fn arcs(members: &[Member], circle: &Circle, unit: f64) -> Html {
     }
 }
 
-/// Draws a node's arcs, labelled with its name where there is room, and a disc of the same hue behind the
-/// node.
+/// Draws a node's arcs and labels them with its name where there is room. Also draws a disc of the same hue
+/// behind the node.
 fn owner(member: &Member, arcs: &[OwnedArc], circle: &Circle, unit: f64) -> Html {
     let own = || arcs.iter().filter(|arc| arc.owner == member.node);
     if own().next().is_none() {
@@ -83,7 +83,7 @@ fn owner(member: &Member, arcs: &[OwnedArc], circle: &Circle, unit: f64) -> Html
     }
 }
 
-/// Draws a dot for each stored key. Replicas of a key line up towards the centre.
+/// Draws a dot for each stored key. The replicas of a key form a line that runs towards the centre.
 fn stored_keys(members: &[Member], circle: &Circle, band: f64) -> Html {
     let is_clear = |at: &Point| {
         members.iter().all(|member| at.distance(member.spot.at) > member.spot.rim() + DISC + KEY)

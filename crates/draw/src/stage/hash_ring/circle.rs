@@ -27,7 +27,7 @@ pub struct Circle {
     /// Evenly spaced points on the ring, relative to its centre.
     outline: Vec<Point>,
     scale: RingScale,
-    /// How far inside the ring an element must be to clear the nodes and arcs, in px.
+    /// The distance inwards from the ring that an element needs in order to clear the nodes and arcs, in px.
     pub clearance: f64,
 }
 
@@ -55,7 +55,7 @@ impl Circle {
         self.outline[0].distance(self.outline[1]) * PIECES as f64
     }
 
-    /// Returns the point at `share` of the ring's length, `inset` pixels inside the ring.
+    /// Returns the point that lies at `share` along the ring, moved inwards by `inset` pixels.
     pub fn point(&self, share: f64, inset: f64) -> Point {
         let along = (share - libm::floor(share)) * PIECES as f64;
         let piece = (along as usize).min(PIECES - 1);
@@ -64,7 +64,7 @@ impl Circle {
         self.frame.middle() + Point::new(on.x * shrunk(self.frame.width), on.y * shrunk(self.frame.height))
     }
 
-    /// Returns points along the ring between the shares `from` and `to`, where `to` is the greater.
+    /// Returns points along the ring between the shares `from` and `to`. `to` must be the larger of the two.
     pub fn arc(&self, from: f64, to: f64) -> Vec<Point> {
         let pieces = ((to - from) * PIECES as f64 / 2.0) as usize + 1;
         (0..=pieces).map(|piece| self.point(from + (to - from) * piece as f64 / pieces as f64, 0.0)).collect()

@@ -80,7 +80,7 @@ pub fn hash_ring(props: &HashRingProps) -> Html {
     }
 }
 
-/// Draws a pin on the ring for a key, with the key's name further inwards, where no node covers it.
+/// Draws a pin on the ring for a key. The key's name goes further inwards, so that no node covers it.
 fn wanted_key(turn: f64, name: &str, circle: &Circle, layout: &Layout) -> Html {
     let (width, height) = (text_width(name, layout.unit) + 10.0, TEXT_HEIGHT * layout.unit + 2.0);
     let share = circle.share(turn);

@@ -20,14 +20,14 @@ const LANE: f64 = 10.0;
 enum Course {
     /// The arrows lead back to the node, around the ring with this index.
     Ring(usize),
-    /// The arrows lead into the ring with this index, and never return to the node.
+    /// The arrows lead into the ring with this index and never return to the node.
     Appendage(usize),
     /// The arrows end at a node that has no successor.
     DeadEnd,
 }
 
-/// Returns each node's course, given the index of each node's successor. Rings are numbered in the order of
-/// their first nodes.
+/// Returns each node's course, given the index of each node's successor. Rings are numbered in order of the
+/// lowest node index that each contains.
 fn courses(next: &[Option<usize>]) -> Vec<Course> {
     let walk = |from: usize| std::iter::successors(next[from], |at| next[*at]).take(next.len());
     let is_on_ring = |node: usize| walk(node).any(|at| at == node);
@@ -95,7 +95,7 @@ fn clockwise(
     let passes = others.any(|other| other.turn.is_some_and(|turn| ahead(turn) < span));
     let depth = if passes { circle.clearance + LANE * (lane + 1) as f64 } else { 0.0 };
     let length = span * circle.length();
-    // A node that has been dragged aside takes its end of the arrow with it.
+    // If a node has been dragged aside, its end of the arrow moves with it.
     let dragged = (from.spot.at - circle.point(start, 0.0), to.spot.at - circle.point(start + span, 0.0));
     let steps = (length / STEP) as usize + 1;
     let point = |step: usize| {
@@ -109,7 +109,8 @@ fn clockwise(
     Some((0..=steps).map(point).filter(is_outside).collect())
 }
 
-/// Returns the arrow of a node that is its own successor: a loop on the side that faces `inside`.
+/// Returns the arrow for a node that is its own successor. The arrow is a loop on the side of the node that
+/// faces the point `inside`.
 fn own_loop(spot: &Spot, inside: Point) -> Vec<Point> {
     const STEPS: u32 = 32;
     let inwards = (inside - spot.at).unit();

@@ -1,5 +1,5 @@
-//! The border of a cut in a swarm, made of the edges between neighbouring grid cells whose nodes are on
-//! different sides.
+//! The border of a cut in a swarm. It consists of the edges between neighbouring grid cells whose nodes are
+//! on different sides.
 
 use super::grid::Grid;
 use crate::stage::geometry::{Point, Rect};
@@ -41,7 +41,7 @@ pub fn border(grid: &Grid, sides: &[Option<u8>]) -> Vec<(Point, Point)> {
     pairs.filter(apart).map(edge).collect()
 }
 
-/// Returns how far along its path a message leaves its sender's side, as a fraction of the path's length.
+/// Returns the fraction of its path that a message covers before it leaves its sender's side.
 pub fn crossing(grid: &Grid, cut: &Cut, (from, to): (Point, Point)) -> Option<f64> {
     let side = |at: Point| {
         let node = netsplit_sim::NodeId::from(grid.node_at(at)?);

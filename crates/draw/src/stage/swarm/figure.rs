@@ -27,7 +27,8 @@ pub fn figure(player: &Player, size: (f64, f64), insets: (f64, f64), big: bool) 
     }
 }
 
-/// Returns each node's appearance and index. Nodes are tinted by their side of the latest cut.
+/// Returns each node's appearance and index. Nodes are tinted according to which side of the latest cut they
+/// are on.
 pub fn faces(frame: &Frame) -> impl Iterator<Item = (SwarmNodeLook, usize)> {
     let sides = frame.cuts.last().map(|cut| sides(cut, frame.nodes.len()));
     let side = move |node: usize| sides.as_ref().and_then(|sides| sides[node]);

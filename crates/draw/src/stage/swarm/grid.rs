@@ -21,8 +21,8 @@ pub struct Grid {
 }
 
 impl Grid {
-    /// Lays out `count` nodes on a stage of the given size. `insets` are the heights covered at the top and
-    /// the bottom.
+    /// Lays out `count` nodes on a stage of the given size. `insets` are the heights of the covered areas at
+    /// the top and the bottom.
     pub fn new(count: usize, size: (f64, f64), insets: (f64, f64)) -> Self {
         let (width, height) = (size.0 - 2.0 * EDGE, size.1 - insets.0 - insets.1);
         let area = Rect::new(EDGE, insets.0, width.max(1.0), height.max(1.0));
@@ -93,7 +93,8 @@ impl Grid {
         beside.into_iter().chain(below.into_iter().flatten()).filter(move |node| *node < count)
     }
 
-    /// Returns the node reached by pressing `key` at `node`, or `None` if `key` isn't a navigation key.
+    /// Returns the node to move to when `key` is pressed on `node`, or `None` if `key` isn't a navigation
+    /// key.
     pub fn step(&self, node: usize, key: &str) -> Option<usize> {
         let last = self.count.checked_sub(1)?;
         let to = match key {

@@ -20,12 +20,12 @@ pub struct SwarmNodeLook {
     pub tone: Tone,
     /// Whether the node has a Byzantine fault.
     pub byzantine: bool,
-    /// The node's side of the latest cut, if any.
+    /// Which side of the latest cut the node is on, if any.
     pub side: Option<u8>,
 }
 
 impl SwarmNodeLook {
-    /// Derives a node's appearance, given its side of the latest cut.
+    /// Derives a node's appearance, given which side of the latest cut it is on.
     pub fn of(node: &NodeFrame, side: Option<u8>) -> Self {
         let (shape, tone) = (node.glyph.shape, node.glyph.tone);
         SwarmNodeLook { health: node.health, shape, tone, byzantine: node.fault.is_some(), side }

@@ -47,8 +47,8 @@ pub fn is_solid(face: SwarmNodeLook) -> bool {
     face.health == Health::Up && !matches!(face.shape, GlyphShape::Plain | GlyphShape::Square)
 }
 
-/// Draws a node's outline. Each health state and family of roles has its own shape, so that colour is not the
-/// only cue.
+/// Draws a node's outline. Each health state and each family of roles has its own shape, so that colour is
+/// not the only cue.
 pub fn outline(pen: &mut dyn Pen, face: SwarmNodeLook, at: Point, radius: f64) {
     let r = radius * 0.8;
     let mut lines = |all: &[&[(f64, f64)]], close| lines(pen, at, all, close);

@@ -80,9 +80,9 @@ pub struct LeaderState {
 /// The leader's record of one follower.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct FollowerState {
-    /// The last epoch that the follower had promised when it connected.
+    /// The last epoch that the follower had accepted when it connected.
     pub accepted_epoch: u64,
-    /// Whether the follower has promised the leader's epoch.
+    /// Whether the follower has accepted the leader's epoch.
     pub agreed: bool,
     /// The current epoch and history that the follower reported, if the follower counts towards the majority.
     /// Used only during discovery.

@@ -11,8 +11,8 @@ impl Participant {
         self.parts.iter().find(|part| part.locked).map(|part| part.tx)
     }
 
-    /// While the lock is free, grants it to the transaction that has waited longest and votes on that
-    /// transaction.
+    /// Grants the lock to the longest-waiting transaction, and then votes on that transaction. Repeats while the
+    /// lock is free.
     pub(super) fn grant(&mut self, cx: &mut Context) {
         while self.holder().is_none() {
             let Some(place) = self.parts.iter().position(|part| part.stage == Stage::Waiting) else { return };
