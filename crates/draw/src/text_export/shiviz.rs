@@ -1,5 +1,5 @@
-//! The trace as a log for [ShiViz](https://bestchai.bitbucket.io/shiviz/): for each event a line that says what
-//! happened, then its node and its vector clock. ShiViz reads it with its own default expression,
+//! Exports the trace as a log for [ShiViz](https://bestchai.bitbucket.io/shiviz/). Each event takes two lines: its
+//! description, and then its node and vector clock. This matches ShiViz's default regular expression,
 //! `(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`.
 
 use crate::describe;
