@@ -4,15 +4,14 @@ use super::lazy_view::load_error_view;
 use super::memo::memo_view_by_version;
 use super::stage::{StageProps, stage_view};
 use crate::platform::{self, FrameLoop, SizeObserver, VisibilityObserver};
-use netsplit_core::controls::{AdvanceOutcome, Msg, Playback, PlayerHandle, Selection, Tool};
+use netsplit_core::controls::{AdvanceOutcome, Msg, Playback, PlayerHandle, Tool};
 use netsplit_core::labs::{self, Card};
 use netsplit_core::lazy::LoadError;
 use netsplit_core::player::{Player, Side, StepSize, StopReason};
 use netsplit_core::scenario::route;
 use netsplit_draw::icons::{self, icon};
 use netsplit_draw::numbers::clock;
-use netsplit_draw::stage::look::{Highlights, Words};
-use netsplit_sim::{Health, Input, NodeId, format_decimal};
+use netsplit_sim::format_decimal;
 use netsplit_text::t;
 use std::rc::Rc;
 use yew::platform::spawn_local;
@@ -49,8 +48,6 @@ pub struct HomePageDemo {
     failed: Option<LoadError>,
     size: (f64, f64),
     reduced: bool,
-    /// Stage options that hide any labels that would make sense only to a reader who knows the lab.
-    light: Rc<Highlights>,
     seen: bool,
     dispatch: Callback<Msg>,
     stage: NodeRef,
@@ -92,7 +89,6 @@ impl Component for HomePageDemo {
             failed: None,
             size: (0.0, 0.0),
             reduced,
-            light: Rc::new(Highlights { words: Words::None, ..Highlights::default() }),
             seen: false,
             dispatch: ctx.link().callback(Event::Do),
             stage: NodeRef::default(),
@@ -207,7 +203,7 @@ impl HomePageDemo {
             big: false,
             reduced: self.reduced,
             insets: Some((8.0, 8.0)),
-            light: self.light.clone(),
+            light: Rc::default(),
             dispatch: self.dispatch.clone(),
         })
     }
@@ -252,20 +248,11 @@ impl Run {
                 return;
             }
             Event::Do(Msg::Act(input)) => input,
-            // In the demo, selecting a node from the keyboard is equivalent to clicking it with the kill
-            // tool.
-            Event::Do(Msg::Select(Some(Selection::Node(node)))) => self.kill_or_restart(node),
             _ => return,
         };
         self.touched = true;
         self.playback.handle_msg(Side::Left, Msg::Act(input));
         self.playback.refresh_after_change();
-    }
-
-    fn kill_or_restart(&self, node: NodeId) -> Input {
-        let frame = self.playback.player().frame();
-        let health = frame.nodes.get(node.index()).map(|node| node.health);
-        if health == Some(Health::Crashed) { Input::Restart(node) } else { Input::Crash(node) }
     }
 }
 

@@ -6,7 +6,6 @@ use netsplit_core::controls::{
 };
 use netsplit_core::player::Side;
 use netsplit_draw::icons::{self, icon};
-use netsplit_draw::stage::key::legend;
 use netsplit_sim::Input;
 use netsplit_text::{counted, marked, msg, t, tr};
 use yew::prelude::*;
@@ -36,7 +35,6 @@ pub fn stage_overlay_view(from: &StageOverlayProps) -> Html {
     html! {
         <>
             <div class="over">{ chips(player, dispatch) }{ toolbar_view(player, *tool, *selection, dispatch) }</div>
-            <div class="corner">{ legend(&player.get()) }</div>
         </>
     }
 }

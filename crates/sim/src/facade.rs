@@ -9,6 +9,7 @@ use super::ids::{FormattedMs, Micros, NodeId, When};
 use super::input::{Input, InputError, MessageId};
 use super::network::{Cut, NetworkConfig};
 use super::panel::Panel;
+use super::picture::Picture;
 use super::properties::Verdict;
 use super::shared_vec::SharedVec;
 use super::story::StoryLine;
@@ -144,6 +145,12 @@ pub trait Sim {
 
     /// Returns a snapshot of the world for the stage to draw.
     fn frame(&self) -> Frame;
+    /// Returns the protocol's own picture, if it has one.
+    fn picture(&self) -> Option<Picture>;
+    /// Returns the vector clock that the simulator keeps for a node. It is empty in a swarm.
+    fn vector_clock(&self, node: NodeId) -> &[u32];
+    /// Returns the nodes' readable names, indexed by id.
+    fn node_titles(&self) -> Vec<String>;
     /// Returns the number of messages sent so far, including duplicates.
     fn message_count(&self) -> u64;
     /// Returns the number of messages in flight.

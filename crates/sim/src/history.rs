@@ -35,6 +35,13 @@ pub struct Operation {
     pub events: (u64, u64),
 }
 
+impl Operation {
+    /// Returns the operation that `client` began most recently, if it is among the last few in `history`.
+    pub fn latest_of(history: &SharedVec<Operation>, client: NodeId) -> Option<&Operation> {
+        history.iter().rev().take(64).find(|operation| operation.client == client)
+    }
+}
+
 /// Counts and latencies of the operations that have ended.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct OperationStats {

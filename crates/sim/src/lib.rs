@@ -12,6 +12,7 @@ mod input;
 mod network;
 mod panel;
 mod param;
+mod picture;
 mod properties;
 mod protocol;
 mod queue;
@@ -43,6 +44,11 @@ pub use panel::{
     SpanWaterfall, TerminalScreen, WaterfallBar,
 };
 pub use param::{Config, Param, SettingError, SwitchOrChoice, Unit, choice_name_to_id, parse_fixed_point};
+pub use picture::{
+    Axis, Block, BlockNote, Bubble, Card, CardForm, CardId, Cell, CellState, Figure, Gauge, Group, Icon,
+    Link, Log, LogMark, Note, Part, Payload, PayloadContent, Picture, PictureContext, Queue, RingPlaces, Row,
+    STOPWATCH, Spacing, Vote, Votes,
+};
 pub use properties::{
     MonitorContext, Properties, PropertyDescription, PropertyKind, PropertyReport, PropertyStatus, Verdict,
     Violation,

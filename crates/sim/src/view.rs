@@ -7,6 +7,7 @@ use super::ids::NodeId;
 use super::input::CommandCall;
 use super::network::NetworkConfig;
 use super::panel::Panel;
+use super::picture::{Payload, Picture, PictureContext};
 use super::properties::Properties;
 use super::protocol::{NodeState, Protocol};
 use super::value::{Glyph, InspectorField, NodeView, Tone};
@@ -111,6 +112,25 @@ pub trait ProtocolView: Properties {
     fn glyph(node: &NodeContext<Self>) -> Glyph;
     /// Fills `out` with the node's state for the inspector, using the paper's names.
     fn fill_node_view(node: &NodeContext<Self>, out: &mut NodeView);
+    /// Returns the readable name of the node called `name`, such as `Bank A` for `p1`. The page shows this name,
+    /// while links and the command line keep the short one. It must not change during a run.
+    fn title(_node: &NodeContext<Self>, _name: &str) -> Option<String> {
+        None
+    }
+    /// Describes the picture on the stage. Without one, each node gets a plain card with the cells, badges and
+    /// caption of its [`NodeView`].
+    fn picture(_world: &PictureContext<Self>) -> Option<Picture> {
+        None
+    }
+    /// Says how a message is drawn in the protocol's picture, given its sender and receiver. By default, it is
+    /// a pill with the message's label.
+    fn payload(
+        _message: &Self::Message,
+        _ends: (NodeId, NodeId),
+        _world: &PictureContext<Self>,
+    ) -> Option<Payload> {
+        None
+    }
     /// Whether one node normally sends messages to another. The stage always draws a line between two such
     /// nodes. Any other pair is joined by a line only while a message is in flight between them.
     fn talks_to(_from: &NodeContext<Self>, _to: &NodeContext<Self>) -> bool {

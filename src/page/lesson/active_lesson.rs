@@ -11,7 +11,7 @@ use netsplit_core::lesson::progress::Progress;
 use netsplit_core::lesson::{self, Answer, Guide, State};
 use netsplit_core::player::Player;
 use netsplit_core::scenario::route::{self, LessonSource};
-use netsplit_draw::stage::look::{Highlights, Words};
+use netsplit_draw::stage::look::{Highlights, PlainCells};
 use netsplit_lesson_format::Answers;
 use netsplit_text::t;
 use std::rc::Rc;
@@ -92,13 +92,12 @@ fn open(which: &LessonSource, step: usize) -> Result<(Box<dyn ActiveLesson>, Pla
 /// Returns the stage highlights for the guide's current step. `cells` sets whether cells are drawn beside the
 /// nodes.
 pub(super) fn stage_highlights_for_guide(guide: &Guide, cells: bool) -> Highlights {
-    let words = if cells { Words::Told } else { Words::NoCells };
     Highlights {
         hidden: guide.hidden().to_vec(),
         pointed: guide.focus().to_vec(),
         rings: guide.rings().to_vec(),
-        spot: None,
-        words,
+        cells: if cells { PlainCells::Values } else { PlainCells::Hidden },
+        ..Highlights::default()
     }
 }
 

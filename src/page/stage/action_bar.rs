@@ -5,7 +5,6 @@ use netsplit_core::player::network_links::isolate_node_input;
 use netsplit_draw::numbers::fixed;
 use netsplit_draw::stage::beside::Anchor;
 use netsplit_draw::stage::geometry::Rect;
-use netsplit_draw::stage::messages::delay_words;
 use netsplit_sim::{CommandCall, CommandIssuer, CommandSpec, Health, Input, MessageId, Micros, NodeId};
 use netsplit_text::{msg, t, tr};
 use web_sys::HtmlElement;
@@ -51,7 +50,7 @@ pub fn NodeActionBar(props: &NodeActionBarProps) -> Html {
         let player = props.player.get();
         let frame = player.frame();
         let Some(shown) = frame.nodes.get(node.index()) else { return Html::default() };
-        let name = player.node_names().get(node.index()).cloned().unwrap_or_default();
+        let name = [player.node_names(), player.node_titles()].map(|names| names[node.index()].clone());
         let world = player.world();
         (
             shown.kind,
@@ -91,8 +90,8 @@ pub fn NodeActionBar(props: &NodeActionBarProps) -> Html {
     };
     let clock = Msg::Dialog(Some(Dialog::Skew(node)));
     html! {
-        <div class="bar" ref={bar} role="toolbar" aria-label={name.clone()}>
-            <b>{ name }</b>
+        <div class="bar" ref={bar} role="toolbar" aria-label={name[0].clone()}>
+            <b>{ &name[1] }</b>
             { act(kill.0, kill.1) }
             if !down { { act(pause.0, pause.1) } }
             { for (1_u8..).zip(lies).filter(|(_, way)| *lying && way.at.contains(&kind)).map(|(place, way)| html! {
@@ -173,7 +172,7 @@ pub fn MessageActionBar(props: &MessageActionBarProps) -> Html {
         props.placed.clone(),
     );
     let act = |label: &str, input: Input| button(label, tr(label), &props.dispatch, Msg::Act(input));
-    let by = t!("Arrives {time} later", time = delay_words(props.delay));
+    let by = t!("Arrives {time} later", time = netsplit_sim::FormattedMs(props.delay));
     html! {
         <div class="bar" ref={bar} role="toolbar" aria-label={props.label.clone()}>
             <b>{ props.label.clone() }</b>

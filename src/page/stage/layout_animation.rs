@@ -29,7 +29,7 @@ pub fn use_animated_layout(wanted: &Rc<Layout>, reduced: bool) -> Rc<Layout> {
     let update = use_force_update();
     let mut camera = camera.borrow_mut();
     let now = platform::now();
-    let same_size = camera.shown.as_ref().is_some_and(|shown| shown.size == wanted.size);
+    let same_size = camera.shown.as_ref().is_some_and(|shown| is_same_stage(shown, wanted));
     if camera.wanted.as_ref() != Some(wanted) {
         camera.wanted = Some(wanted.clone());
         camera.moving = camera.shown.clone().filter(|_| same_size && !reduced).map(|from| (from, now));
@@ -51,4 +51,10 @@ pub fn use_animated_layout(wanted: &Rc<Layout>, reduced: bool) -> Rc<Layout> {
     }
     camera.shown = Some(shown.clone());
     shown
+}
+
+/// Returns whether two layouts are for a stage of the same size in CSS pixels.
+fn is_same_stage(a: &Layout, b: &Layout) -> bool {
+    let [a, b] = [a, b].map(|layout| layout.bounds().scaled(layout.scale));
+    (a.width - b.width).abs() + (a.height - b.height).abs() < 0.5
 }

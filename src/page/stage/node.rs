@@ -1,78 +1,105 @@
-//! A node on the stage, re-rendered only when it changes.
+//! A card on the stage, re-rendered only when it changes.
 
 use super::rate_limited_text::use_rate_limited_text;
 use netsplit_draw::class::class;
-use netsplit_draw::numbers::translate;
-use netsplit_draw::stage::layout::Layout;
-use netsplit_draw::stage::look::{Caption, Emphasis, NodeLook, tone_class};
-use netsplit_draw::stage::seat::{beside, disc};
-use netsplit_sim::NodeId;
-use std::rc::Rc;
+use netsplit_draw::numbers::{px, translate};
+use netsplit_draw::stage::card::CardDrawing;
+use netsplit_draw::stage::geometry::Rect;
+use netsplit_draw::stage::look::spoken;
+use netsplit_draw::stage::shape::Shapes;
+use netsplit_sim::{Health, NodeFrame, NodeId};
 use yew::prelude::*;
 
-#[derive(Properties, PartialEq)]
-pub struct NodeProps {
-    /// The node's appearance.
-    pub look: NodeLook,
-    /// The positions of all nodes on the stage.
-    pub layout: Rc<Layout>,
-    pub selected: bool,
-    /// Whether this node is the stage's tab stop.
-    pub stop: bool,
-    /// While a cut is being drawn, the side of the cut that the node is on.
-    pub side: Option<u8>,
-    /// The caption shown above or below the node.
-    pub caption: Option<Caption>,
-    /// Called when the node is clicked.
+/// What a node's button tells screen readers and tests.
+#[derive(Clone, PartialEq)]
+pub struct NodeFacts {
+    id: NodeId,
+    name: String,
+    spoken: String,
+    role: &'static str,
+    epoch: Option<u64>,
+    health: Health,
+    fault: &'static str,
+}
+
+impl NodeFacts {
+    pub fn of(node: &NodeFrame, name: &str) -> Self {
+        NodeFacts {
+            id: node.id,
+            name: name.to_owned(),
+            spoken: spoken(node, name),
+            role: node.glyph.role.id(),
+            epoch: node.glyph.epoch.map(|epoch| epoch.number),
+            health: node.health,
+            fault: node.fault.map_or("false", |fault| fault.id),
+        }
+    }
+}
+
+/// The callbacks that all nodes share.
+#[derive(Clone, PartialEq)]
+pub struct NodeCallbacks {
     pub on_press: Callback<NodeId>,
-    /// Called when a key is pressed while the node has focus.
     pub on_key: Callback<(NodeId, KeyboardEvent)>,
-    /// Called when the node gains focus.
     pub on_focus: Callback<NodeId>,
 }
 
-/// Draws a node as a clickable disc, with its cells and caption beside it.
+#[derive(Properties, PartialEq)]
+pub struct NodeProps {
+    pub facts: NodeFacts,
+    pub card: CardDrawing,
+    pub selected: bool,
+    /// Whether this node is the stage's tab stop.
+    pub stop: bool,
+    /// A CSS class for a node that is dimmed, pointed at, or on one side of a cut that is being drawn.
+    pub emphasis: &'static str,
+    pub callbacks: NodeCallbacks,
+}
+
+/// Draws a node's card. Only its ground is the button, so that the button's name doesn't change with every
+/// word on the card. Those words are the button's description instead.
 #[component]
-pub fn NodeShape(props: &NodeProps) -> Html {
+pub fn NodeCard(props: &NodeProps) -> Html {
+    let NodeProps { facts, card, callbacks, .. } = props;
     let focused = use_state(|| false);
-    let look = &props.look;
-    let spoken = use_rate_limited_text(look.spoken.clone(), *focused);
-    let Some(spot) = props.layout.spots.get(look.node.index()).copied() else { return Html::default() };
-    if look.lit == Emphasis::Hidden {
-        return Html::default();
-    }
-    let node = look.node;
-    let on_click = {
-        let on_press = props.on_press.clone();
-        Callback::from(move |_: MouseEvent| on_press.emit(node))
-    };
-    let on_key = {
-        let on_key = props.on_key.clone();
-        Callback::from(move |event: KeyboardEvent| on_key.emit((node, event)))
-    };
+    let spoken = use_rate_limited_text(facts.spoken.clone(), *focused);
+    let words: Vec<&str> = card.contents.texts().into_iter().map(|text| text.text.as_str()).collect();
+    let description = use_rate_limited_text(words.join(", "), *focused);
+    let node = facts.id;
     let on_focus = {
-        let (focused, on_focus) = (focused.clone(), props.on_focus.clone());
+        let (focused, on_focus) = (focused.clone(), callbacks.on_focus.clone());
         Callback::from(move |_: FocusEvent| {
             focused.set(true);
             on_focus.emit(node);
         })
     };
-    let on_blur = Callback::from(move |_: FocusEvent| focused.set(false));
-    let side = props.side.map(|side| format!("side-{side}"));
-    let pointed = (look.lit == Emphasis::Pointed).then_some("pointed");
-    let seat = class!("seat", (look.lit == Emphasis::Dimmed).then_some("dimmed"));
-    let class = class!("node", tone_class(look.glyph.tone), look.health.as_str(), side, pointed);
+    let mut rings = Shapes::default();
+    rings.rect(
+        card.outline().inflated(3.5),
+        card.corner + 3.0,
+        ("focus", if props.selected { "selected" } else { "" }),
+    );
     html! {
-        <g class={seat}>
-            <g {class} role="button" tabindex={if props.stop { "0" } else { "-1" }} aria-label={spoken}
-                aria-pressed={props.selected.to_string()} transform={translate(spot.at.x, spot.at.y)}
-                data-node={look.name.clone()} data-seat={node.0.to_string()} data-role={look.glyph.role.id()}
-                data-epoch={look.glyph.epoch.map(|epoch| epoch.number.to_string())} data-status={look.health.as_str()}
-                data-byzantine={look.lie.map_or("false", |lie| lie.id)}
-                onclick={on_click} onkeydown={on_key} onfocus={on_focus} onblur={on_blur}>
-                { disc(look, &spot, props.selected, props.layout.unit) }
+        <g class={class!("seat", card.tone, facts.health.as_str(), props.emphasis)} transform={translate(card.body.at.x, card.body.at.y)}>
+            <g class="node" role="button" tabindex={if props.stop { "0" } else { "-1" }} aria-label={spoken}
+                aria-description={description} aria-pressed={props.selected.to_string()}
+                data-node={facts.name.clone()} data-seat={node.0.to_string()} data-role={facts.role}
+                data-epoch={facts.epoch.map(|epoch| epoch.to_string())} data-status={facts.health.as_str()} data-byzantine={facts.fault}
+                onclick={callbacks.on_press.reform(move |_| node)} onkeydown={callbacks.on_key.reform(move |event| (node, event))}
+                onfocus={on_focus} onblur={Callback::from(move |_| focused.set(false))}>
+                { card.ground.view() }
+                { rings.view() }
+                <g>{ for card.hints.iter().map(hint) }</g>
             </g>
-            { beside(look, &spot, &props.layout, props.selected, props.caption.as_ref()) }
+            <g class="contents" aria-hidden="true">{ card.contents.view() }</g>
         </g>
+    }
+}
+
+fn hint((rect, text): &(Rect, String)) -> Html {
+    html! {
+        <rect class="hit" x={px(rect.at.x)} y={px(rect.at.y)} width={px(rect.width)} height={px(rect.height)}>
+            <title>{ text }</title>
+        </rect>
     }
 }

@@ -5,12 +5,12 @@ use gloo_events::{EventListener, EventListenerOptions};
 use netsplit_core::controls::{Msg, PlayerHandle, Selection, Tool};
 use netsplit_core::player::network_links::command_for_drag;
 use netsplit_draw::stage::cut::{DrawnCut, Stroke};
-use netsplit_draw::stage::flight::nearest;
-use netsplit_draw::stage::geometry::Point;
+use netsplit_draw::stage::drawing::Drawing;
+use netsplit_draw::stage::geometry::{Point, Rect};
 use netsplit_draw::stage::in_flight::Flight;
-use netsplit_draw::stage::layout::Layout;
+use netsplit_draw::stage::layout::{Layout, Spot};
 use netsplit_draw::stage::links::nearest_link;
-use netsplit_sim::{Frame, Health, Input, NodeId};
+use netsplit_sim::{Frame, Health, Input, NodeId, SWARM_THRESHOLD};
 use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::wasm_bindgen::JsCast;
@@ -26,8 +26,8 @@ pub struct PointerContext {
     pub svg: NodeRef,
     /// The positions of all nodes on the stage.
     pub layout: Rc<Layout>,
-    /// The messages in flight.
-    pub flights: Rc<Vec<Flight>>,
+    /// The messages in flight, each with the area in which it can be clicked.
+    pub flights: Rc<RefCell<Vec<(Flight, Rect)>>>,
     /// The nodes and cuts.
     pub frame: Rc<Frame>,
     /// The active tool, which determines the effect of a click or drag.
@@ -84,6 +84,8 @@ enum PointerAction {
     Sending(MessageDrag),
     /// Dragging a node. Holds the node's index and the last pointer position.
     Dragging(usize, Point),
+    /// Pressing empty stage at this point. The press becomes a cut if the pointer moves.
+    PressingStage(Point),
     /// Drawing a cut.
     Drawing(Stroke),
 }
@@ -121,23 +123,30 @@ struct Gesture {
 
 /// How far the pointer must move before a press becomes a drag, in pixels.
 const SLACK: f64 = 5.0;
+/// How far the pointer must move across empty stage before it draws a cut, in pixels.
+const CUT_SLACK: f64 = 14.0;
 /// How long a finger must rest on a node to grab it, in ms.
 const REST: f64 = 250.0;
 /// The hit radii around a message for a mouse and for a finger, in pixels.
-const REACH: (f64, f64) = (12.0, 22.0);
+const REACH: (f64, f64) = (8.0, 18.0);
 
 impl PointerContext {
     fn point(&self, event: &MouseEvent) -> Point {
         let frame = self.svg.cast::<Element>().map(|svg| svg.get_bounding_client_rect());
         let (left, top) = frame.map_or((0.0, 0.0), |frame| (frame.left(), frame.top()));
         Point::new(f64::from(event.client_x()) - left, f64::from(event.client_y()) - top)
+            * (1.0 / self.layout.scale)
+    }
+
+    fn node_at(&self, at: Point, slack: f64) -> Option<usize> {
+        self.layout.node_at(at, slack, self.frame.nodes.len())
     }
 
     fn message_at(&self, at: Point, reach: f64) -> Option<u64> {
-        if self.layout.node_at(at, 2.0).is_some() {
-            return None;
-        }
-        nearest(self.flights.iter().map(|flight| (flight.number, flight.message_dot.at)), at, reach)
+        // On a card, only a direct hit counts, so that a message nearby doesn't take the card's click.
+        let reach = if self.node_at(at, 2.0).is_some() { 0.0 } else { reach };
+        let is_killing = self.tool == Tool::Kill && self.node_at(at, 0.0).is_some();
+        Drawing::message_at(&self.flights.borrow(), at, reach).filter(|_| !is_killing)
     }
 
     fn capture(&self, event: &PointerEvent) {
@@ -147,7 +156,8 @@ impl PointerContext {
     }
 
     fn divide(&self, stroke: &Stroke) -> Option<DrawnCut> {
-        let nodes: Vec<Point> = self.layout.spots.iter().map(|spot| spot.at).collect();
+        let nodes: Vec<Point> =
+            self.layout.spots.iter().take(self.frame.nodes.len()).map(Spot::middle).collect();
         stroke.divide(self.layout.size, &nodes)
     }
 
@@ -190,12 +200,15 @@ impl PointerContext {
                 gesture.spent = true;
                 self.pick(number);
             }
-        } else if let Some(node) =
-            self.layout.node_at(at, 2.0).filter(|_| self.tool == Tool::Select && (!touch || self.sends()))
-        {
+        } else if let Some(node) = self.node_at(at, 2.0) {
             // A moving finger scrolls the page, unless dragging sends messages in this lab.
-            let passing = (touch && on(event, ".embed").is_some()).then(|| event.time_stamp());
-            gesture.action = PointerAction::Pressing(Press { node, at, passing });
+            if self.tool == Tool::Select && (!touch || self.sends()) {
+                let passing = (touch && on(event, ".embed").is_some()).then(|| event.time_stamp());
+                gesture.action = PointerAction::Pressing(Press { node, at, passing });
+            }
+        } else {
+            // If a finger moves up or down from here, the browser scrolls and cancels the pointer.
+            gesture.action = PointerAction::PressingStage(at);
         }
     }
 
@@ -204,6 +217,11 @@ impl PointerContext {
         let at = self.point(event);
         match &mut gesture.action {
             PointerAction::Drawing(stroke) => stroke.to(at),
+            PointerAction::PressingStage(start) if start.distance(at) > CUT_SLACK => {
+                self.capture(event);
+                gesture.action = PointerAction::Drawing(Stroke::through(vec![*start, at]));
+                true
+            }
             PointerAction::Pressing(press) if press.at.distance(at) > SLACK => {
                 let press = *press;
                 if press.scrolls(at, event.time_stamp()) {
@@ -220,7 +238,7 @@ impl PointerContext {
                 self.moved(gesture, offsets, event)
             }
             PointerAction::Sending(sending) => {
-                let to = self.layout.node_at(at, REACH.0).filter(|to| *to != sending.from);
+                let to = self.node_at(at, REACH.0).filter(|to| *to != sending.from);
                 (sending.at, sending.to) = (at, to);
                 true
             }
@@ -242,8 +260,8 @@ impl PointerContext {
     }
 
     fn aim(&self, at: Point, reach: f64) -> Option<(NodeId, NodeId)> {
-        let free = self.tool == Tool::Links && self.layout.node_at(at, 0.0).is_none();
-        free.then(|| nearest_link(&self.layout, at, reach)).flatten()
+        let free = self.tool == Tool::Links && self.node_at(at, 0.0).is_none();
+        free.then(|| nearest_link(&self.layout, self.frame.nodes.len(), at, reach)).flatten()
     }
 
     /// Handles a release by sending the dragged message or applying the drawn cut. Shows an error if the cut
@@ -263,11 +281,14 @@ impl PointerContext {
         gesture.spent = true;
         let at = self.point(event);
         let Some(division) = self.divide(&stroke) else {
-            if let Some(node) = self.layout.node_at(at, 2.0) {
+            if let Some(node) = self.node_at(at, 2.0) {
                 self.dispatch.emit(Msg::Select(Some(Selection::Node(NodeId::from(node)))));
             }
             return;
         };
+        let (width, height) = self.layout.size;
+        let fractions = stroke.points().iter().map(|point| (point.x / width, point.y / height));
+        self.player.get_mut().remember_cut_stroke(fractions.collect());
         self.dispatch.emit(match division.cut() {
             Ok(cut) => Msg::Act(cut),
             Err(why) => Msg::ShowError(why.to_owned()),
@@ -391,46 +412,52 @@ pub fn use_node_click_handler(
     tool: Tool,
     dispatch: &Callback<Msg>,
 ) -> Callback<NodeId> {
-    use_callback((player.clone(), tool, dispatch.clone()), |node: NodeId, (player, tool, dispatch)| {
-        if *tool != Tool::Kill {
-            dispatch.emit(Msg::Select(Some(Selection::Node(node))));
-            return;
-        }
-        let health = player.get().frame().nodes.get(node.index()).map(|node| node.health);
-        let crashed = health == Some(Health::Crashed);
-        dispatch.emit(Msg::Act(if crashed { Input::Restart(node) } else { Input::Crash(node) }));
-    })
+    use_callback(
+        (player.ignoring_revision(), tool, dispatch.clone()),
+        |node: NodeId, (player, tool, dispatch)| {
+            if *tool != Tool::Kill {
+                dispatch.emit(Msg::Select(Some(Selection::Node(node))));
+                return;
+            }
+            let health = player.get().frame().nodes.get(node.index()).map(|node| node.health);
+            let crashed = health == Some(Health::Crashed);
+            dispatch.emit(Msg::Act(if crashed { Input::Restart(node) } else { Input::Crash(node) }));
+        },
+    )
 }
 
-/// Returns the key handler for nodes. The arrow keys move the focus between nodes, and Enter or Space selects
-/// the focused node.
+/// Returns the key handler for nodes. The arrow keys move the focus between nodes, and Enter or Space acts like
+/// a click.
 #[hook]
-pub fn use_node_key_handler(
-    svg: &NodeRef,
-    count: usize,
-    dispatch: &Callback<Msg>,
-) -> Callback<(NodeId, KeyboardEvent)> {
-    let deps = (svg.clone(), count, dispatch.clone());
-    use_callback(deps, |(node, event): (NodeId, KeyboardEvent), (svg, count, dispatch)| {
-        if event.alt_key() || event.shift_key() || event.ctrl_key() || event.meta_key() || *count == 0 {
-            return;
-        }
-        let here = node.index();
-        let to = match event.key().as_str() {
-            "ArrowRight" | "ArrowDown" => (here + 1) % count,
-            "ArrowLeft" | "ArrowUp" => (here + count - 1) % count,
-            "Enter" | " " => {
-                dispatch.emit(Msg::Select(Some(Selection::Node(node))));
-                here
+pub fn use_node_key_handler(svg: &NodeRef, on_press: &Callback<NodeId>) -> Callback<(NodeId, KeyboardEvent)> {
+    use_callback(
+        (svg.clone(), on_press.clone()),
+        |(node, event): (NodeId, KeyboardEvent), (svg, on_press)| {
+            if event.alt_key() || event.shift_key() || event.ctrl_key() || event.meta_key() {
+                return;
             }
-            _ => return,
-        };
-        event.prevent_default();
-        event.stop_propagation();
-        let element =
-            svg.cast::<Element>().and_then(|svg| svg.query_selector(&format!("[data-seat='{to}']")).ok()?);
-        if let Some(element) = element.and_then(|element| element.dyn_into::<SvgElement>().ok()) {
-            let _ = element.focus();
-        }
-    })
+            // A lesson might hide some nodes, so take the next one that is there.
+            let count = SWARM_THRESHOLD;
+            let step = match event.key().as_str() {
+                "ArrowRight" | "ArrowDown" => 1,
+                "ArrowLeft" | "ArrowUp" => count - 1,
+                "Enter" | " " => {
+                    on_press.emit(node);
+                    0
+                }
+                _ => return,
+            };
+            event.prevent_default();
+            event.stop_propagation();
+            let Some(svg) = svg.cast::<Element>() else { return };
+            let seat = |nth: usize| {
+                svg.query_selector(&format!("[data-seat='{}']", (node.index() + nth * step) % count)).ok()?
+            };
+            if let Some(element) =
+                (1..=count).find_map(seat).and_then(|element| element.dyn_into::<SvgElement>().ok())
+            {
+                let _ = element.focus();
+            }
+        },
+    )
 }

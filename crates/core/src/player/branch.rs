@@ -94,6 +94,8 @@ pub struct Branch {
     pub setup: Setup,
     /// The display name, usually the action that created the branch, e.g. `n1 killed at 3.14 s`.
     pub name: String,
+    /// The nodes' readable names, indexed by id.
+    pub(super) titles: Rc<[String]>,
     /// The index of the parent branch and the instant of the fork.
     pub parent: Option<(usize, When)>,
     /// All inputs, including those that a scene has yet to apply. An input that has not been reached yet is
@@ -142,6 +144,7 @@ impl Branch {
         Ok(Branch {
             setup,
             name,
+            titles: head.node_titles().into(),
             parent: None,
             inputs,
             violations: Vec::new(),
@@ -173,6 +176,7 @@ impl Branch {
         let mut branch = Branch {
             setup: self.setup.clone(),
             name,
+            titles: self.titles.clone(),
             parent: Some((number, when)),
             inputs: self.inputs[..inputs].to_vec(),
             violations: self.violations.clone(),

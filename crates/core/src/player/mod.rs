@@ -16,6 +16,7 @@ mod navigate;
 pub mod network_links;
 mod pace;
 mod pair;
+mod pictures;
 mod retention;
 mod share;
 mod slices;
@@ -30,6 +31,7 @@ pub use goal::GoalProgress;
 pub use navigate::{StepSize, StopReason};
 pub use pace::SpeedMode;
 pub use pair::{InputOutcome, PlayerPair, Side};
+pub use pictures::CutStroke;
 pub use slices::{Arrival, start_slice, stop_slicing};
 pub use stats::RunStats;
 pub use wait::WaitCondition;
@@ -96,6 +98,7 @@ pub struct Player {
     injected_faults: Vec<TimedInput>,
     undo: Vec<Undo>,
     frame: Rc<Frame>,
+    pictures: pictures::Pictures,
     /// Friendly names that a lesson has given to nodes.
     labels: Vec<(NodeId, String)>,
     revision: u64,
@@ -138,6 +141,7 @@ impl Player {
             protected: None,
             undo: Vec::new(),
             frame: Rc::default(),
+            pictures: pictures::Pictures::default(),
             labels: Vec::new(),
             revision: 0,
             digest: Cell::new(None),
@@ -200,6 +204,12 @@ impl Player {
     /// Returns the node names, indexed by id.
     pub fn node_names(&self) -> &[String] {
         self.world_at_playhead.node_names()
+    }
+
+    /// Returns the nodes' readable names, such as `Bank A`, indexed by id. Show these to the reader, and use
+    /// [`Player::node_names`] in anything that is parsed again.
+    pub fn node_titles(&self) -> &[String] {
+        &self.current_branch().titles
     }
 
     /// Returns the friendly name that a lesson has given a node, e.g. `your bank`.
@@ -469,12 +479,14 @@ impl Player {
             let (world, inputs) = (snapshot.world.fork(), snapshot.inputs);
             // Reset the frame too: it belongs to the old world, even if no events need to be run from here.
             (self.world_at_playhead, self.inputs_at_playhead, self.frame) = (world, inputs, Rc::default());
+            self.pictures.forget_past();
         }
     }
 
     /// Rebuilds the frame from the world at the playhead.
     fn rebuild_frame(&mut self) {
         self.frame = Rc::new(self.world_at_playhead.frame());
+        self.pictures.forget_present();
         self.revision += 1;
     }
 }

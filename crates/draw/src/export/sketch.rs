@@ -1,9 +1,11 @@
 //! A thumbnail of the stage for cards, reduced to a few dots and lines.
 
 use crate::numbers::px;
-use crate::stage::links::{LinkLook, links};
-use crate::stage::look::{Words, plan, tone_class};
-use crate::stage::{geometry, in_flight};
+use crate::stage::geometry;
+use crate::stage::layout::{LayoutRequest, Viewport};
+use crate::stage::look::Highlights;
+use crate::stage::picture::staged;
+use crate::stage::shape::tone_class;
 use netsplit_core::player::Player;
 
 /// The margins added to those that every stage has.
@@ -18,16 +20,23 @@ const MANY: usize = 20;
 /// and tone.
 pub fn sketch(player: &Player, size: (f64, f64)) -> String {
     let frame = player.frame();
-    let layout = plan(&frame, size, false, INSETS, Words::None).arrange();
+    let picture = staged(player, &Highlights::default());
+    let layout = LayoutRequest::new(&picture, Viewport { size, insets: INSETS, big: false }, &[]).arrange();
     let spots = &layout.spots;
-    let line = |link: &LinkLook| geometry::path(&[spots[link.a.index()].at, spots[link.b.index()].at], false);
-    let mut out: String =
-        links(player, &in_flight::LinkTraffic::default(), std::iter::empty()).iter().map(line).collect();
+    let line = |link: &netsplit_sim::Link| {
+        geometry::path(&[spots[link.ends.0.index()].middle(), spots[link.ends.1.index()].middle()], false)
+    };
+    let mut out: String = picture.links.iter().map(line).collect();
     let dot = if spots.len() < MANY { DOT } else { SMALL };
     for (node, spot) in frame.nodes.iter().zip(spots) {
-        let radius = spot.radius.min(dot);
-        out +=
-            &format!("|{} {} {} {}", px(spot.at.x), px(spot.at.y), px(radius), tone_class(node.glyph.tone));
+        let radius = dot;
+        out += &format!(
+            "|{} {} {} {}",
+            px(spot.middle().x),
+            px(spot.middle().y),
+            px(radius),
+            tone_class(node.glyph.tone)
+        );
     }
     out
 }

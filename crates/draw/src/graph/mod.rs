@@ -10,7 +10,7 @@ mod tests;
 
 use super::class::class;
 use super::numbers::{px, translate};
-use super::stage::look::tone_class;
+use super::stage::shape::tone_class;
 use curve::Curve;
 use labels::Label;
 use netsplit_sim::{DependencyGraph, GraphEdge};

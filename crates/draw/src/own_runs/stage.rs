@@ -1,15 +1,16 @@
 //! Draws the stage for a run loaded from a file, showing the nodes as they were just after a given event.
 
-use crate::numbers::translate;
-use crate::stage::figure::node;
-use crate::stage::flight::lane;
-use crate::stage::links::{LinkLook, LinksProps, lines};
-use crate::stage::look::{NodeLook, Words, captions, plan};
-use crate::stage::shapes;
+use crate::numbers::number;
+use crate::stage::drawing::cards;
+use crate::stage::figure::card;
+use crate::stage::layout::{LayoutRequest, Viewport};
+use crate::stage::look::{PlainCells, spoken};
+use crate::stage::plain;
+use crate::stage::route::Route;
+use crate::stage::shape::{Shapes, hatch};
 use netsplit_own_runs::{NodeState, Run, shortened};
-use netsplit_sim::{Frame, MessageRole, NodeFrame, NodeId, NodeView, StagePosition};
+use netsplit_sim::{CardId, Frame, NodeFrame, NodeId, NodeView, StagePosition};
 use netsplit_text::t;
-use std::rc::Rc;
 use yew::prelude::*;
 
 /// The maximum number of nodes that fit on the stage.
@@ -45,42 +46,47 @@ fn frame(run: &Run, event: u32) -> Frame {
 
 /// Describes the nodes for screen readers.
 pub fn about(run: &Run, event: u32) -> String {
-    let spoken = |node: &NodeFrame| {
-        let look = NodeLook::of(node, &run.lanes);
-        [Some(look.spoken), look.caption].into_iter().flatten().collect::<Vec<_>>().join(", ")
+    let words = |node: &NodeFrame| {
+        let all = [Some(spoken(node, &run.lanes[node.id.index()])), node.view.caption.clone()];
+        all.into_iter().flatten().collect::<Vec<_>>().join(", ")
     };
-    frame(run, event).nodes.iter().map(spoken).collect::<Vec<_>>().join("; ")
+    frame(run, event).nodes.iter().map(words).collect::<Vec<_>>().join("; ")
 }
 
 /// Renders the contents of an `<svg class="drawing">` of the given size.
 pub fn drawing(run: &Run, event: u32, size: (f64, f64)) -> Html {
     let frame = frame(run, event);
     let names: Vec<String> = run.nodes().iter().map(|name| shortened(name, 11).into_owned()).collect();
-    let layout = Rc::new(plan(&frame, size, false, (14.0, 14.0), Words::All).arrange());
-    let looks: Vec<NodeLook> = frame.nodes.iter().map(|node| NodeLook::of(node, &names)).collect();
-    let captions = captions(&layout, &looks, &[], None);
-    let count = names.len() as u16;
-    let link = |(a, b): (u16, u16)| {
-        let cut = [a, b].iter().any(|lane| run.state(*lane, event).is_disconnected);
-        LinkLook { a: NodeId(a), b: NodeId(b), cut, dim: false, faint: count > 7, busy: 0 }
-    };
-    let links = (0..count).flat_map(|a| (a + 1..count).map(move |b| (a, b))).map(link).collect();
-    let now = run.event(event).at;
+    let picture = plain::picture(&frame, &names, PlainCells::Hidden, &|_, _| true);
+    let layout =
+        LayoutRequest::new(&picture, Viewport { size, insets: (8.0, 8.0), big: false }, &[]).arrange();
+    let mut lines = Shapes::default();
+    for link in &picture.links {
+        let is_cut = [link.ends.0, link.ends.1].iter().any(|card| run.state(card.0, event).is_disconnected);
+        if let Some(route) = Route::between(&layout, link.ends.0, link.ends.1) {
+            lines.path(route.path(), (if is_cut { "link is-cut" } else { "link" }, ""));
+        }
+    }
+    let (now, mut messages) = (run.event(event).at, Shapes::default());
     let later =
         run.arrows[run.arrows.partition_point(|arrow| arrow.last_event() < event)..].iter().take(LOOK_AHEAD);
-    let messages = later.filter(|arrow| arrow.first_event() <= event).filter_map(|arrow| {
-        let (from, to) = lane(&layout, NodeId(arrow.from), NodeId(arrow.to), 0)?;
+    for arrow in later.filter(|arrow| arrow.first_event() <= event) {
+        let Some(route) = Route::between(&layout, CardId(arrow.from), CardId(arrow.to)) else { continue };
         let [sent, arrives] = [arrow.first_event(), arrow.last_event()].map(|event| run.event(event).at);
-        let share = if arrow.received == Some(event) { 1.0 } else { (now - sent) as f64 / (arrives - sent).max(1) as f64 };
-        let at = from.towards(to, 0.1 + 0.8 * share);
-        Some(html! { <g class="mote tone-follow" transform={translate(at.x, at.y)}>{ shapes::dot(MessageRole::Request, 5.0) }</g> })
-    });
+        let share = if arrow.received == Some(event) {
+            1.0
+        } else {
+            (now - sent) as f64 / (arrives - sent).max(1) as f64
+        };
+        messages.circle(route.aside(2.5).at(0.1 + 0.8 * share), 5.0, ("mote solid", "tone-follow"));
+    }
+    let cards = cards((&picture, &layout), (&frame, &names), None, 0.0);
     html! {
-        <>
-            { shapes::hatch() }
-            { lines(&LinksProps { links: Rc::new(links), layout: layout.clone(), aimed: None }) }
-            <g>{ for messages }</g>
-            <g>{ for looks.iter().zip(&captions).map(|(look, caption)| node(look, caption.as_ref(), &layout)) }</g>
-        </>
+        <g class="picture" transform={format!("scale({})", number(layout.scale, 3))}>
+            { hatch() }
+            { lines.view() }
+            { for cards.iter().zip(&frame.nodes).filter_map(|(drawn, node)| Some(card(drawn.as_ref()?, node.health))) }
+            { messages.view() }
+        </g>
     }
 }

@@ -1,6 +1,6 @@
 //! Hand-drawn cuts: works out which nodes lie on each side of a stroke.
 
-use super::geometry::{Point, inside_polygon, length};
+use super::geometry::{Point, Rect, clipped, inside_polygon, length};
 use netsplit_sim::{Input, NodeId, NodeSet};
 use netsplit_text::t;
 
@@ -15,8 +15,8 @@ pub struct Stroke {
 pub struct DrawnCut {
     /// The polygon on one side of the stroke.
     pub region: Vec<Point>,
-    /// The line to display. This is either a closed loop or the stroke with its ends extended beyond the
-    /// edges of the stage.
+    /// The line to display. This is either a closed loop or the stroke with its ends extended to the edges
+    /// of the stage.
     pub line: Vec<Point>,
     /// Whether the stroke encloses the region.
     pub closed: bool,
@@ -27,7 +27,7 @@ pub struct DrawnCut {
 /// A point closer than this to the previous point is ignored.
 const STEP: f64 = 4.0;
 /// A stroke shorter than this counts as a click.
-const SHORTEST: f64 = 24.0;
+pub const SHORTEST: f64 = 24.0;
 /// The lower and upper bounds on how far a stroke may end from its start and still count as a closed loop.
 /// Within these bounds, the tolerance is a tenth of the stroke's length.
 const CLOSING: (f64, f64) = (36.0, 90.0);
@@ -38,6 +38,14 @@ const TAIL: f64 = 24.0;
 impl Stroke {
     pub fn new(at: Point) -> Self {
         Stroke { points: vec![at] }
+    }
+
+    pub fn through(points: Vec<Point>) -> Self {
+        Stroke { points }
+    }
+
+    pub fn points(&self) -> &[Point] {
+        &self.points
     }
 
     /// Extends the stroke to `at`, and returns whether a point was added.
@@ -62,8 +70,11 @@ impl Stroke {
         let (line, region) = if closed {
             (self.points.clone(), self.points.clone())
         } else {
-            let line = self.extended(size);
-            let region = around_outside(&line, size);
+            let (mut line, stage) = (self.extended(size), Rect::new(0.0, 0.0, size.0, size.1));
+            let region = clipped(&around_outside(&line, size), &stage);
+            for (end, point) in [(0, first), (line.len() - 1, last)] {
+                line[end] = stage.exit(point, (line[end] - point).unit());
+            }
             (line, region)
         };
         let mut sides = [Vec::new(), Vec::new()];

@@ -1,21 +1,19 @@
 //! Draws the stage as a static figure, which looks the same as on the page but isn't interactive.
 
-use super::badges::{badges, plates, rects};
-use super::cut_line::{CutLine, beside_pills, cut_lines};
-use super::dials::dials;
+use super::card::CardDrawing;
+use super::cuts::{Cuts, CutsRequest, button_shapes, way_words};
+use super::drawing::{Attention, Stage};
 use super::hash_ring::{HashRingProps, hash_ring};
-use super::in_flight::{self, Flight};
-use super::layout::Layout;
-use super::links::{CutsProps, LinksProps, cuts, face, lines, links, way_words};
-use super::look::{Caption, Emphasis, Highlights, NodeLook, captions, obstacles, plan, tone_class};
-use super::rings::rings;
+use super::layout::{LayoutRequest, Viewport};
+use super::look::{Highlights, spoken};
+use super::picture::staged;
+use super::shape::hatch;
 use super::swarm;
-use super::{messages, seat, shapes};
 use crate::class::class;
 use crate::describe;
-use crate::numbers::translate;
+use crate::numbers::{number, translate};
 use netsplit_core::player::Player;
-use netsplit_sim::{Cut, NodeFrame, NodeSet};
+use netsplit_sim::{Cut, Health, NodeSet};
 use netsplit_text::{t, tn};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -30,7 +28,7 @@ pub fn about(player: &Player, light: &Highlights) -> String {
         return format!("{}.", swarm::marks::census(&frame));
     }
     let nodes = frame.nodes.iter().filter(|node| !light.hides(node.id));
-    let nodes = nodes.map(|node| NodeLook::of(node, names).spoken);
+    let nodes = nodes.map(|node| spoken(node, &names[node.id.index()]));
     let mut out = format!("{}.", nodes.collect::<Vec<_>>().join("; "));
     let mut flights = player.messages_in_flight(0);
     flights.retain(|(_, message)| !light.hides_link((message.name.from, message.name.to)));
@@ -69,60 +67,48 @@ pub fn drawing(player: &Player, size: (f64, f64), insets: (f64, f64), big: bool,
     if frame.is_swarm() {
         return swarm::figure::figure(player, size, insets, big);
     }
-    let layout = Rc::new(plan(&frame, size, big, insets, light.words).arrange_without(&light.hidden));
-    let look = |node: &NodeFrame| NodeLook::on_stage(node, player, light);
-    let looks: Vec<NodeLook> = frame.nodes.iter().map(look).collect();
-    let plates = plates(&layout, &looks);
-    let captions = captions(&layout, &looks, &rects(&plates), None);
-    let walls = obstacles(&layout, &looks, &rects(&plates), &captions);
-    let cut_lines = Rc::new(cut_lines(&frame.cuts, &layout, &walls));
-    let mut flights = in_flight::flights(player, &layout, &frame.cuts, &cut_lines, false);
-    flights.retain(|flight| !light.hides_link(flight.link()));
-    let labels = in_flight::labels(&flights, &layout, &beside_pills(&walls, &cut_lines), None, None);
-    html! {
-        <>
-            { shapes::hatch() }
-            { rings(&light.rings, &layout) }
-            { hash_ring(&HashRingProps::of(&frame, player.node_names(), &layout)) }
-            { cuts(&CutsProps { cut_lines: cut_lines.clone(), layout: layout.clone(), selected: None }) }
-            { wires(player, &layout, &flights, light) }
-            { messages::message_dots(&flights, player.node_names(), &layout, None) }
-            { messages::labels(&labels, layout.unit) }
-            { for looks.iter().zip(&captions).map(|(look, caption)| node(look, caption.as_ref(), &layout)) }
-            { messages::arcs(&frame, &looks, &layout, player.playhead_time_us()) }
-            { dials(&looks, &layout, player.playhead_time_us()) }
-            { badges(&plates, layout.unit, player.playhead_time_us()) }
-            { for cut_lines.iter().filter(|cut_line| !cut_line.single).map(|cut_line| sign(cut_line, layout.unit)) }
-        </>
-    }
-}
-
-fn wires(player: &Player, layout: &Rc<Layout>, flights: &[Flight], light: &Highlights) -> Html {
-    let mut links = links(player, &in_flight::LinkTraffic::default(), flights.iter().map(Flight::link));
-    links.retain(|link| !light.hides_link((link.a, link.b)));
-    lines(&LinksProps { links: Rc::new(links), layout: layout.clone(), aimed: None })
-}
-
-/// Draws a node at its position, together with its cells and caption.
-pub fn node(look: &NodeLook, caption: Option<&Caption>, layout: &Layout) -> Html {
-    let Some(spot) = layout.spots.get(look.node.index()).filter(|_| look.lit != Emphasis::Hidden) else {
-        return Html::default();
+    let picture = staged(player, light);
+    let layout =
+        Rc::new(LayoutRequest::new(&picture, Viewport { size, insets, big }, &light.hidden).arrange());
+    let cuts = Cuts::new(&CutsRequest::new(player, &picture), &layout, None);
+    let stage = Stage {
+        player,
+        picture: &picture,
+        layout: &layout,
+        cuts: &cuts,
+        light,
+        attention: Attention::default(),
     };
+    let drawing = stage.draw();
+    let health = |nth: usize| frame.nodes.get(nth).map_or(Health::Up, |node| node.health);
+    let cards =
+        drawing.cards.iter().enumerate().filter_map(|(nth, drawn)| Some(card(drawn.as_ref()?, health(nth))));
+    // On the page, the sign on a cut is the button that heals it.
+    let signs =
+        cuts.lines.iter().zip(&cuts.buttons).filter(|(line, _)| !line.single && !line.lines.is_empty());
+    let signs = signs.map(
+        |(_, rect)| html! { <g class="pill">{ button_shapes(*rect, Some(t!(noun: "cut"))).view() }</g> },
+    );
     html! {
-        <g>
-            <g class={class!("node", tone_class(look.glyph.tone), look.health.as_str())} transform={translate(spot.at.x, spot.at.y)}>
-                { seat::disc(look, spot, false, layout.unit) }
-            </g>
-            { seat::beside(look, spot, layout, false, caption) }
+        <g class="picture" transform={format!("scale({})", number(layout.scale, 3))}>
+            { hatch() }
+            { drawing.backdrop.view() }
+            { hash_ring(&HashRingProps::of(&frame, player.node_names(), &layout)) }
+            { cuts.shapes.view() }
+            { drawing.links.view() }
+            { for cards }
+            { drawing.timeouts.view() }
+            { drawing.messages.view() }
+            { for signs }
         </g>
     }
 }
 
-fn sign_words(one_way: bool) -> &'static str {
-    if one_way { t!("one-way cut") } else { t!("split") }
-}
-
-/// Draws the sign that labels a cut. On the interactive page, this is the cut's button.
-fn sign(cut_line: &CutLine, unit: f64) -> Html {
-    html! { <g class="pill">{ face(cut_line, unit, sign_words(cut_line.one_way)) }</g> }
+/// Draws a card in its place.
+pub fn card(card: &CardDrawing, health: Health) -> Html {
+    html! {
+        <g class={class!("seat", card.tone, health.as_str())} transform={translate(card.body.at.x, card.body.at.y)}>
+            { card.ground.view() }{ card.contents.view() }
+        </g>
+    }
 }

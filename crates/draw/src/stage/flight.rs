@@ -1,14 +1,9 @@
 //! Positions messages in flight, and finds the message under the pointer.
 
 use super::geometry::Point;
-use super::layout::Layout;
-use netsplit_sim::{DeliveryStatus, LossReason, MessageRecord, Micros, NodeId};
+use super::route::Route;
+use netsplit_sim::{DeliveryStatus, LossReason, MessageRecord, Micros};
 
-/// The distance by which messages keep to the right of their link, so that a request and its reply pass each
-/// other.
-const KEEP_RIGHT: f64 = 4.0;
-/// The sideways offset of a duplicate from the original message.
-const COPY: f64 = 9.0;
 /// How long a lost message stays visible, as a fraction of its flight time.
 pub const LINGER: f64 = 0.3;
 /// A flight that lasts less than this many seconds on screen is not animated.
@@ -18,18 +13,12 @@ pub const QUICK: f64 = 0.25;
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct MessageDot {
     pub at: Point,
+    /// The fraction of its route that the message has covered.
+    pub share: f64,
     /// Whether the message has been lost and is fading out.
     pub gone: bool,
     /// How visible the dot still is as it fades out, from 1 (fully visible) down to 0.
     pub left: f64,
-}
-
-/// Returns the segment that messages follow between two nodes, from rim to rim.
-pub fn lane(layout: &Layout, from: NodeId, to: NodeId, copy: u8) -> Option<(Point, Point)> {
-    let (one, other) = (layout.spots.get(from.index())?, layout.spots.get(to.index())?);
-    let way = (other.at - one.at).unit();
-    let aside = way.turned() * (KEEP_RIGHT + COPY * f64::from(copy));
-    Some((one.at + way * (one.radius + 3.0) + aside, other.at - way * (other.radius + 3.0) + aside))
 }
 
 /// Returns whether a message is visible at `time`, after `events` events have been processed.
@@ -84,7 +73,7 @@ fn share(message: &MessageRecord, time: f64, crossing: Option<f64>) -> f64 {
 pub fn message_dot(
     message: &MessageRecord,
     time: f64,
-    (from, to): (Point, Point),
+    route: &Route,
     crossing: Option<f64>,
     steps: bool,
 ) -> MessageDot {
@@ -92,7 +81,7 @@ pub fn message_dot(
     let exact = share(message, time, crossing);
     let shown = if steps && !gone { ((exact * 3.0).floor().min(2.0) + 0.5) / 3.0 } else { exact };
     let left = if gone { 1.0 - (time - message.ends as f64) / linger(message).max(1.0) } else { 1.0 };
-    MessageDot { at: from.towards(to, shown), gone, left: left.clamp(0.0, 1.0) }
+    MessageDot { at: route.at(shown), share: shown, gone, left: left.clamp(0.0, 1.0) }
 }
 
 /// Returns the number of the message nearest to `at`, if any is within `radius`.
@@ -106,8 +95,7 @@ pub fn nearest(message_dots: impl Iterator<Item = (u64, Point)>, at: Point, radi
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::stage::plan::{LayoutRequest, NodeRequest};
-    use netsplit_sim::{MessageId, MessageRole, MessageStyle, Tone};
+    use netsplit_sim::{MessageId, MessageRole, MessageStyle, NodeId, Tone};
 
     fn message(fate: DeliveryStatus, ends: Micros) -> MessageRecord {
         let name = MessageId { from: NodeId(0), to: NodeId(1), nth: 1, copy: 0 };
@@ -130,7 +118,7 @@ mod tests {
         }
     }
 
-    const WAY: (Point, Point) = (Point::new(0.0, 0.0), Point::new(100.0, 0.0));
+    const WAY: &Route = &Route::Straight(Point::new(0.0, 0.0), Point::new(100.0, 0.0));
 
     #[test]
     fn a_message_moves_in_proportion_to_time_and_shows_only_in_flight() {
@@ -172,14 +160,8 @@ mod tests {
     }
 
     #[test]
-    fn opposite_directions_of_a_link_use_separate_lanes() {
-        let seat = NodeRequest { place: netsplit_sim::StagePosition::Ring, cells: false, badges: false };
-        let layout =
-            LayoutRequest { size: (800.0, 600.0), big: false, insets: (46.0, 8.0), seats: vec![seat; 5] }
-                .arrange();
-        let (there, back) = (lane(&layout, NodeId(0), NodeId(2), 0), lane(&layout, NodeId(2), NodeId(0), 0));
-        let ((a, b), (c, d)) = (there.unwrap(), back.unwrap());
-        assert!(a.towards(b, 0.5).distance(c.towards(d, 0.5)) > 7.0);
+    fn the_nearest_message_within_reach_is_found() {
+        let (a, b) = (Point::new(10.0, 10.0), Point::new(90.0, 10.0));
         assert_eq!(nearest([(4, a), (5, b)].into_iter(), a + Point::new(5.0, 5.0), 12.0), Some(4));
         assert_eq!(nearest([(4, a)].into_iter(), a + Point::new(15.0, 5.0), 12.0), None);
     }

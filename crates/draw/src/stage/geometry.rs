@@ -1,7 +1,6 @@
-//! Points, rectangles and lines on the stage, in CSS pixels.
+//! Points, rectangles and lines on the stage.
 
 use crate::numbers::{px, within};
-use netsplit_sim::{float_sort_key, sorted_indices};
 use std::ops::{Add, Mul, Sub};
 
 /// A point or a vector.
@@ -20,7 +19,7 @@ impl Point {
 
     /// The distance from the origin.
     pub fn length(self) -> f64 {
-        libm::hypot(self.x, self.y)
+        libm::sqrt(self.dot(self))
     }
 
     pub fn distance(self, other: Point) -> f64 {
@@ -44,6 +43,22 @@ impl Point {
     #[must_use]
     pub fn towards(self, other: Point, share: f64) -> Point {
         self + (other - self) * share
+    }
+
+    /// Returns the smaller of each coordinate.
+    #[must_use]
+    pub fn min(self, other: Point) -> Point {
+        Point::new(self.x.min(other.x), self.y.min(other.y))
+    }
+
+    /// Returns the larger of each coordinate.
+    #[must_use]
+    pub fn max(self, other: Point) -> Point {
+        Point::new(self.x.max(other.x), self.y.max(other.y))
+    }
+
+    pub fn dot(self, other: Point) -> f64 {
+        self.x * other.x + self.y * other.y
     }
 
     /// Returns the z component of the cross product, which is positive when `other` is clockwise from `self`
@@ -113,11 +128,75 @@ impl Rect {
             * overlap(self.at.y, self.at.y + self.height, other.at.y, other.at.y + other.height)
     }
 
-    /// Returns whether the rectangle intersects a disc.
-    pub fn meets_disc(&self, middle: Point, radius: f64) -> bool {
-        let x = within(middle.x, self.at.x, self.at.x + self.width);
-        let y = within(middle.y, self.at.y, self.at.y + self.height);
-        middle.distance(Point::new(x, y)) < radius
+    pub fn right(&self) -> f64 {
+        self.at.x + self.width
+    }
+
+    pub fn bottom(&self) -> f64 {
+        self.at.y + self.height
+    }
+
+    #[must_use]
+    pub fn moved(&self, by: Point) -> Rect {
+        Rect { at: self.at + by, ..*self }
+    }
+
+    /// Multiplies the position and the size by `factor`.
+    #[must_use]
+    pub fn scaled(&self, factor: f64) -> Rect {
+        Rect { at: self.at * factor, width: self.width * factor, height: self.height * factor }
+    }
+
+    /// Moves every side outwards by `by`.
+    #[must_use]
+    pub fn inflated(&self, by: f64) -> Rect {
+        Rect::around(self.middle(), self.width + 2.0 * by, self.height + 2.0 * by)
+    }
+
+    /// Moves the left and the right side outwards by `by`.
+    #[must_use]
+    pub fn widened(&self, by: f64) -> Rect {
+        Rect::around(self.middle(), self.width + 2.0 * by, self.height)
+    }
+
+    /// Returns the smallest rectangle that contains both.
+    #[must_use]
+    pub fn union(self, other: Rect) -> Rect {
+        let at = self.at.min(other.at);
+        Rect {
+            at,
+            width: self.right().max(other.right()) - at.x,
+            height: self.bottom().max(other.bottom()) - at.y,
+        }
+    }
+
+    /// Interpolates linearly towards `other`, by the fraction `share`.
+    #[must_use]
+    pub fn towards(&self, other: &Rect, share: f64) -> Rect {
+        let size = Point::new(self.width, self.height).towards(Point::new(other.width, other.height), share);
+        Rect { at: self.at.towards(other.at, share), width: size.x, height: size.y }
+    }
+
+    /// Returns the corners, clockwise from the top left.
+    pub fn corners(&self) -> [Point; 4] {
+        let (right, bottom) = (self.right(), self.bottom());
+        [self.at, Point::new(right, self.at.y), Point::new(right, bottom), Point::new(self.at.x, bottom)]
+    }
+
+    /// Returns the distance to a point, which is 0 if the point is inside.
+    pub fn distance_to(&self, point: Point) -> f64 {
+        let nearest =
+            Point::new(within(point.x, self.at.x, self.right()), within(point.y, self.at.y, self.bottom()));
+        point.distance(nearest)
+    }
+
+    /// Returns where a ray from a point inside the rectangle leaves it.
+    pub fn exit(&self, from: Point, way: Point) -> Point {
+        let reach = |at: f64, way: f64, low: f64, high: f64| {
+            if way.abs() < 1e-9 { f64::MAX } else { (if way > 0.0 { high } else { low } - at) / way }
+        };
+        let across = reach(from.x, way.x, self.at.x, self.right());
+        from + way * across.min(reach(from.y, way.y, self.at.y, self.bottom())).clamp(0.0, 1e6)
     }
 
     /// Returns whether the rectangle lies entirely within a stage of the given size.
@@ -194,31 +273,45 @@ pub fn point_at(points: &[Point], at: f64) -> Point {
     points.last().copied().unwrap_or_default()
 }
 
-/// Returns the convex hull of `points`, in clockwise order on the screen.
-pub fn hull(points: &[Point]) -> Vec<Point> {
-    let by_height = sorted_indices(points.iter().map(|point| float_sort_key(point.y)));
-    let across = sorted_indices(by_height.iter().map(|i| float_sort_key(points[*i].x)));
-    let sorted: Vec<Point> = across.into_iter().map(|i| points[by_height[i]]).collect();
-    if sorted.len() < 3 {
-        return sorted;
-    }
-    let chain = |points: &mut dyn Iterator<Item = Point>| {
-        let mut chain: Vec<Point> = Vec::new();
-        for point in points {
-            while let [.., a, b] = chain[..] {
-                if (b - a).cross(point - b) > 0.0 {
-                    break;
-                }
-                chain.pop();
+/// Returns the part of a polygon that lies within `bounds`, by Sutherland and Hodgman's algorithm.
+pub fn clipped(polygon: &[Point], bounds: &Rect) -> Vec<Point> {
+    let corners = bounds.corners();
+    let clip = |polygon: Vec<Point>, side: usize| {
+        let (start, way) = (corners[side], corners[(side + 1) % 4] - corners[side]);
+        let depth = |point: Point| way.cross(point - start);
+        let mut kept = Vec::new();
+        for (a, b) in polygon.iter().zip(polygon.iter().cycle().skip(1)) {
+            kept.extend((depth(*a) >= 0.0).then_some(*a));
+            if (depth(*a) >= 0.0) != (depth(*b) >= 0.0) {
+                kept.push(a.towards(*b, depth(*a) / (depth(*a) - depth(*b))));
             }
-            chain.push(point);
         }
-        chain.pop();
-        chain
+        kept
     };
-    let mut whole = chain(&mut sorted.iter().copied());
-    whole.extend(chain(&mut sorted.iter().rev().copied()));
-    whole
+    (0..4).fold(polygon.to_vec(), clip)
+}
+
+/// Returns the allowed place for a rectangle of this size that is nearest to `near`. The places that are
+/// tried lie on a grid over `bounds`.
+pub fn nearest_place(
+    size: (f64, f64),
+    near: Point,
+    bounds: &Rect,
+    is_allowed: impl Fn(&Rect) -> bool,
+) -> Option<Rect> {
+    const STEP: f64 = 10.0;
+    let steps = |room: f64, own: f64| {
+        (0..libm::ceil((room - own) / STEP).max(0.0) as u32).map(|nth| f64::from(nth) * STEP)
+    };
+    let row = |y| steps(bounds.width, size.0).map(move |x| Rect::new(x, y, size.0, size.1).moved(bounds.at));
+    let mut best: Option<(f64, Rect)> = None;
+    for place in steps(bounds.height, size.1).flat_map(row) {
+        let distance = place.middle().distance(near);
+        if best.is_none_or(|(least, _)| distance < least) && is_allowed(&place) {
+            best = Some((distance, place));
+        }
+    }
+    best.map(|(_, place)| place)
 }
 
 /// Formats a polyline as SVG path data.
@@ -256,12 +349,14 @@ mod tests {
     }
 
     #[test]
-    fn a_convex_hull_leaves_out_interior_points() {
-        let points =
-            [(0.0, 0.0), (4.0, 1.0), (10.0, 0.0), (5.0, 9.0), (5.0, 4.0)].map(|(x, y)| Point::new(x, y));
-        let hull = hull(&points);
-        assert_eq!(hull.len(), 3);
-        assert!(!hull.contains(&points[1]) && !hull.contains(&points[4]));
+    fn a_clipped_polygon_keeps_what_lies_within_the_bounds() {
+        let triangle = [(-10.0, 5.0), (5.0, 5.0), (5.0, 50.0)].map(|(x, y)| Point::new(x, y));
+        let kept = clipped(&triangle, &Rect::new(0.0, 0.0, 10.0, 10.0));
+        assert!(
+            kept.iter().all(|point| Rect::new(0.0, 5.0, 5.0, 5.0).distance_to(*point) < 1e-9),
+            "{kept:?}"
+        );
+        assert!(inside_polygon(Point::new(1.0, 9.0), &kept));
     }
 
     #[test]

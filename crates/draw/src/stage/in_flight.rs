@@ -1,16 +1,13 @@
 //! The messages in flight at a given instant, and the traffic on links whose messages are too fast to follow.
 
 use super::cut_line::CutLine;
-use super::flight::{MessageDot, is_quick, is_shown, lane, message_dot};
-use super::geometry::{Point, Rect};
-use super::labels::{Label, WantedLabel, place};
-use super::layout::Layout;
+use super::flight::{MessageDot, is_quick, is_shown, message_dot};
+use super::route::Route;
 use netsplit_core::player::Player;
 use netsplit_sim::{
-    Cut, DeliveryStatus, LossReason, MessageId, MessageRole, MessageStyle, Micros, NodeId, SortedMap,
+    DeliveryStatus, LossReason, MessageId, MessageRecord, MessageStyle, Micros, NodeId, SortedMap,
     first_index_where,
 };
-use netsplit_text::t;
 
 /// A message in flight on the stage.
 #[derive(Clone, Debug, PartialEq)]
@@ -28,6 +25,7 @@ pub struct Flight {
     pub held: bool,
     /// Whether the message is dimmed because a spotlight is on something else.
     pub dim: bool,
+    pub route: Route,
     pub message_dot: MessageDot,
 }
 
@@ -55,51 +53,39 @@ const DRAWN: usize = 1_500;
 /// The window over which traffic is measured, in seconds of real time. It is long enough to prevent flicker.
 const WINDOW: f64 = 0.8;
 
-/// Returns the messages to draw individually.
+/// Returns the messages to draw individually. `route` gives the route of the message with a number, or `None`
+/// if it isn't shown. If `steps` is true, messages jump instead of gliding.
 pub fn flights(
     player: &Player,
-    layout: &Layout,
-    cuts: &[Cut],
     cut_lines: &[CutLine],
     steps: bool,
+    route: &dyn Fn(u64, &MessageRecord) -> Option<Route>,
 ) -> Vec<Flight> {
     let (time, events) = (player.playhead_time_us(), player.current_instant().events);
     let factor = if player.is_playing() { player.speed() } else { 0.0 };
     let linger = player.world().network_config().delay_max / 2 + 5_000;
-    let mut shown = Vec::new();
-    for (number, message) in player.messages_in_flight(linger) {
+    let flight = |(number, message): (u64, &MessageRecord)| {
         if !is_shown(message, time, events) || is_quick(message, factor) {
-            continue;
+            return None;
         }
-        let name = message.name;
-        let Some(way) = lane(layout, name.from, name.to, name.copy) else { continue };
-        let crossing = (message.fate == DeliveryStatus::Lost(LossReason::Cut))
-            .then(|| met(cuts, cut_lines, name, way))
-            .flatten();
-        let message_dot = message_dot(message, time, way, crossing, steps);
-        let held = message.due == Micros::MAX || player.world().holds_messages();
-        shown.push(Flight {
+        let (name, route) = (message.name, route(number, message)?);
+        let blocking = cut_lines.iter().filter(|line| line.cut.blocks(name.from, name.to));
+        let is_blocked = message.fate == DeliveryStatus::Lost(LossReason::Cut);
+        let crossing = blocking.filter(|_| is_blocked).filter_map(|line| line.crossing(&route));
+        Some(Flight {
             number,
             name,
             face: message.style,
             label: message.label.clone(),
             sent_by: message.sent_by,
             fate: message.fate,
-            held,
+            held: message.due == Micros::MAX || player.world().holds_messages(),
             dim: false,
-            message_dot,
-        });
-        if shown.len() == DRAWN {
-            break;
-        }
-    }
-    shown
-}
-
-/// Returns the fraction of its path that a message covers before it meets the first cut that blocks it.
-fn met(cuts: &[Cut], cut_lines: &[CutLine], name: MessageId, (from, to): (Point, Point)) -> Option<f64> {
-    let stops = cuts.iter().zip(cut_lines).filter(|(cut, _)| cut.blocks(name.from, name.to));
-    stops.filter_map(|(_, cut_line)| cut_line.crossing(from, to)).min_by(f64::total_cmp)
+            message_dot: message_dot(message, time, &route, crossing.min_by(f64::total_cmp), steps),
+            route,
+        })
+    };
+    player.messages_in_flight(linger).into_iter().filter_map(flight).take(DRAWN).collect()
 }
 
 /// Measures each link's traffic, counting only messages that are too fast to draw.
@@ -125,80 +111,4 @@ pub fn link_traffic(player: &Player) -> LinkTraffic {
     }
     let level = |count: u32| count.ilog2().min(3) as u8 + 1;
     counts.into_iter().map(|(link, count)| (link, level(count))).collect()
-}
-
-/// Places message labels, giving priority to selected, hovered, lost and rejected messages. Routine traffic
-/// is unlabelled, and a broadcast gets a single label at its sender.
-pub fn labels(
-    flights: &[Flight],
-    layout: &Layout,
-    obstacles: &[Rect],
-    selected: Option<u64>,
-    hovered: Option<u64>,
-) -> Vec<Label> {
-    let mut wanted = Vec::new();
-    let mut casts: SortedMap<(u64, &str), Vec<&Flight>> = SortedMap::default();
-    for flight in flights.iter().filter(|flight| !flight.dim) {
-        let bad = (flight.is_lost() && flight.message_dot.gone) || flight.face.form == MessageRole::Rejection;
-        let rank = if Some(flight.number) == selected {
-            0
-        } else if Some(flight.number) == hovered {
-            1
-        } else if flight.face.routine {
-            continue;
-        } else if bad {
-            2
-        } else {
-            casts.get_or_insert_default((flight.sent_by, &*flight.label)).push(flight);
-            continue;
-        };
-        let text = loss_words(flight);
-        let gap = 11.0 * layout.unit;
-        wanted.push(WantedLabel {
-            text,
-            at: flight.message_dot.at,
-            gap,
-            rank,
-            bad: flight.is_lost() && flight.message_dot.gone,
-        });
-    }
-    wanted.extend(casts.iter().map(|(_, cast)| broadcast(cast, layout)));
-    let size = 16.0 * layout.unit.min(1.4);
-    let message_dots = flights.iter().filter(|flight| !flight.face.routine);
-    let message_dots: Vec<Rect> =
-        message_dots.map(|flight| Rect::around(flight.message_dot.at, size, size)).collect();
-    place(&wanted, obstacles, &message_dots, layout.size, layout.unit)
-}
-
-/// Returns a message's label. Once the message has been lost, the cause is appended.
-fn loss_words(flight: &Flight) -> String {
-    let label = &flight.label;
-    match flight.fate {
-        DeliveryStatus::Lost(loss) if flight.message_dot.gone => match loss {
-            LossReason::Network => t!("{label} · lost", label),
-            LossReason::Cut => t!("{label} · blocked", label),
-            LossReason::Dead => t!("{label} · receiver down", label),
-            LossReason::Dropped => t!("{label} · dropped", label),
-        },
-        _ => label.to_string(),
-    }
-}
-
-/// Returns the label for a single message, or a shared label for similar messages sent by the same event.
-fn broadcast(cast: &[&Flight], layout: &Layout) -> WantedLabel {
-    let first = cast[0];
-    let gap = 11.0 * layout.unit;
-    let Some(sender) = layout.spots.get(first.name.from.index()).filter(|_| cast.len() > 1) else {
-        return WantedLabel {
-            text: first.label.to_string(),
-            at: first.message_dot.at,
-            gap,
-            rank: 3,
-            bad: false,
-        };
-    };
-    let mean = cast.iter().fold(Point::default(), |sum, flight| sum + flight.message_dot.at)
-        * (1.0 / cast.len() as f64);
-    let at = sender.at + (mean - sender.at).unit() * (sender.rim() + 6.0);
-    WantedLabel { text: format!("{} ×{}", first.label, cast.len()), at, gap, rank: 3, bad: false }
 }

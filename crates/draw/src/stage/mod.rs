@@ -1,24 +1,28 @@
-//! The stage: nodes on an ellipse, messages in flight and cuts. Geometry is kept separate from drawing.
+//! The stage. A [`Picture`](netsplit_sim::Picture) says what there is, [`layout`] decides where it goes, and
+//! [`drawing`] turns both into [`shape`]s. The page, the exports and the command line all draw those shapes.
 
-pub mod badges;
 pub mod beside;
+pub mod card;
+mod contour;
 pub mod cut;
 pub mod cut_line;
-pub mod dials;
+pub mod cuts;
+pub mod drawing;
 pub mod figure;
+mod figures;
 pub mod flight;
 pub mod geometry;
+mod groups;
 pub mod hash_ring;
+mod icons;
 pub mod in_flight;
-pub mod key;
-pub mod labels;
 pub mod layout;
 pub mod links;
 pub mod look;
-pub mod messages;
-mod places;
-pub mod plan;
-pub mod rings;
-pub mod seat;
-pub mod shapes;
+pub mod picture;
+pub mod plain;
+pub mod route;
+pub mod shape;
 pub mod swarm;
+pub mod text;
+pub mod tokens;

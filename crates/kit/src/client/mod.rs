@@ -10,7 +10,7 @@ mod view;
 pub use leader::{Answer, KnownLeader, not_leader};
 pub use pace::{set_wake_timer, wake_schedule};
 pub use requests::{Outstanding, Requests};
-pub use view::request_fields;
+pub use view::{bubble, request_fields};
 
 use super::kv::{Op, RequestId, Response};
 use netsplit_sim::{CommandCall, CommandError, Context, Micros, NodeId, Outcome, Protocol, Value, narrate};

@@ -2,8 +2,8 @@
 
 use super::{Answer, Client, ClientBehaviour, KnownLeader};
 use crate::kv::{Op, RequestId};
-use netsplit_sim::{NodeId, NodeView, Value};
-use netsplit_text::{msg, t};
+use netsplit_sim::{Bubble, NodeId, NodeView, Operation, Outcome, Value};
+use netsplit_text::{msg, t, tr};
 
 impl Answer {
     /// Returns the label shown on the message.
@@ -28,6 +28,20 @@ impl Answer {
             ("response", response.into()),
             ("leaderHint", leader.into()),
         ]
+    }
+}
+
+/// Returns what a client says about its latest read or write.
+pub fn bubble(operation: &Operation) -> Bubble {
+    let Operation { key, value, .. } = operation;
+    match (operation.ended.as_ref().map(|(_, outcome)| outcome), value) {
+        (None, Some(value)) => Bubble::new(t!("Writing {key}←{value}…", key, value)),
+        (None, None) => Bubble::new(t!("Reading {key}…", key)),
+        (Some(Outcome::Ok(_)), Some(value)) => Bubble::new(t!("Saved: {key}←{value}", key, value)),
+        (Some(Outcome::Ok(Some(value))), None) => Bubble::new(t!("Read: {key} = {value}", key, value)),
+        (Some(Outcome::Ok(None)), None) => Bubble::new(t!("Read: {key} is empty", key)),
+        (Some(Outcome::Fail(why)), _) => Bubble::bad(t!("Failed: {why}", why = tr(why))),
+        (Some(Outcome::Unknown), _) => Bubble::bad(t!("No reply")),
     }
 }
 

@@ -6,6 +6,7 @@ mod engine;
 mod erased;
 mod inputs;
 mod nodes;
+mod picture;
 mod runtime;
 mod view;
 

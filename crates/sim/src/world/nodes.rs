@@ -28,7 +28,7 @@ pub struct ProtocolState<P: ProtocolView> {
     pub slots: Vec<NodeState<P>>,
     pub kinds: Rc<[P::Kind]>,
     /// Each node's timers, indexed by slot.
-    timers: Vec<Vec<P::Timer>>,
+    pub timers: Vec<Vec<P::Timer>>,
     /// Messages in flight, by slot.
     messages: Vec<Option<P::Message>>,
     pub monitors: P::Monitors,
@@ -77,7 +77,7 @@ impl<P: ProtocolView> ProtocolState<P> {
         }
     }
 
-    fn message(&self, source: MessageLocation) -> Option<&P::Message> {
+    pub(super) fn message(&self, source: MessageLocation) -> Option<&P::Message> {
         match source {
             MessageLocation::Sent { nth, .. } => self.effects.0.sends.get(nth)?.as_ref(),
             MessageLocation::Flying(slot) => self.messages.get(slot as usize)?.as_ref(),

@@ -12,6 +12,7 @@ use crate::input::{Input, InputError, MessageId};
 use crate::network::NetworkConfig;
 use crate::panel::Panel;
 use crate::param::Config;
+use crate::picture::Picture;
 use crate::properties::{PropertyKind, PropertyStatus, Verdict};
 use crate::shared_vec::SharedVec;
 use crate::story::StoryLine;
@@ -190,6 +191,18 @@ impl<P: ProtocolView> Sim for World<P> {
 
     fn frame(&self) -> Frame {
         self.engine().frame()
+    }
+
+    fn picture(&self) -> Option<Picture> {
+        World::picture(self)
+    }
+
+    fn vector_clock(&self, node: NodeId) -> &[u32] {
+        &self.0.nodes[node.index()].clock.vector
+    }
+
+    fn node_titles(&self) -> Vec<String> {
+        World::node_titles(self)
     }
 
     fn message_count(&self) -> u64 {

@@ -5,9 +5,9 @@ use super::paint::{NodeCanvasPainter, PaintContext, paint_messages};
 use super::palette::Palette;
 use super::pointer::{PointerHandlers, SwarmPointerContext, on_node_key_down, use_pointer_handlers};
 use crate::page::stage::action_bar::NodeActionBar;
+use crate::page::stage::cuts::{HealButton, shading_view, stroke_view};
 use crate::page::stage::view::{
-    StageProps, action_bar_bounds, cut_side_shading_view, drawn_cut_view, heal_cut_callback,
-    message_action_bar_view, selected_cut, selected_message, tool_css_class, toolbar_insets_px,
+    StageProps, message_action_bar_view, selected_cut, selected_message, tool_css_class,
 };
 use crate::platform::{self, AttributeObserver};
 use netsplit_core::controls::{Msg, PlayerHandle, Selection};
@@ -16,9 +16,7 @@ use netsplit_draw::numbers::px;
 use netsplit_draw::stage::beside::Anchor;
 use netsplit_draw::stage::geometry::{Point, Rect};
 use netsplit_draw::stage::in_flight::Flight;
-use netsplit_draw::stage::layout::{CellDisplay, Layout};
-use netsplit_draw::stage::links::{face_words, pill_words};
-use netsplit_draw::stage::look::NodeLook;
+use netsplit_draw::stage::route::Route;
 use netsplit_draw::stage::swarm::border::{border, pill, sides};
 use netsplit_draw::stage::swarm::figure::faces;
 use netsplit_draw::stage::swarm::grid::Grid;
@@ -29,17 +27,12 @@ use std::rc::Rc;
 use web_sys::{Element, HtmlCanvasElement};
 use yew::prelude::*;
 
-/// The height of the collapsed legend, in pixels.
-const KEY: f64 = 42.0;
-
-/// The geometry and accessible label needed to draw a cut.
+/// A cut's line, as SVG path data, and its button.
 #[derive(PartialEq)]
 struct SwarmCut {
     id: CutId,
-    one_way: bool,
-    spoken: String,
     line: String,
-    pill: Rect,
+    button: HealButton,
 }
 
 /// Draws a swarm's nodes and messages on canvases.
@@ -51,14 +44,12 @@ pub fn SwarmCanvasStage(props: &StageProps) -> Html {
     let focused = use_state_eq(|| false);
     let ink = use_ink(&svg);
     let frame = props.player.get().frame();
-    let insets = *use_memo((props.size, props.insets), |(_, given)| given.unwrap_or_else(insets));
-    let grid = use_memo((frame.nodes.len(), props.size, insets), |(count, size, insets)| {
+    let grid = use_memo((frame.nodes.len(), props.size, props.viewport().insets), |(count, size, insets)| {
         Grid::new(*count, *size, *insets)
     });
-    let layout = bare(props, insets);
+    let stage = Rect::new(0.0, 0.0, props.size.0, props.size.1);
     let cut_lines = use_memo((frame.cuts.clone(), grid.clone()), |(cuts, grid)| {
-        let names = props.player.get();
-        cuts.iter().map(|cut| cut_line(cut, grid, names.node_names(), &layout)).collect::<Vec<_>>()
+        cuts.iter().map(|cut| cut_line(cut, grid, stage, props)).collect::<Vec<_>>()
     });
     let faces = use_memo(props.player.clone(), |_| faces(&frame).map(|(face, _)| face).collect::<Vec<_>>());
     let words = use_memo(props.player.clone(), |_| census(&frame));
@@ -79,7 +70,7 @@ pub fn SwarmCanvasStage(props: &StageProps) -> Html {
         let set = cursor.setter();
         move |selected| selected.iter().for_each(|node| set.set(*node))
     });
-    let bar = bar(props, &frame, &grid, &layout, &air, hands.division.is_some());
+    let bar = bar(props, &frame, &grid, stage, &air, hands.division.is_some());
     let ground = ink.map(|ink| PaintContext {
         grid: grid.clone(),
         size: props.size,
@@ -110,11 +101,11 @@ pub fn SwarmCanvasStage(props: &StageProps) -> Html {
             <svg ref={svg} class="drawing" role="group" aria-label={t!("Stage")} width={px(width)} height={px(height)}
                 viewBox={format!("0 0 {} {}", px(width), px(height))} onpointerdown={down} onpointermove={moved}
                 onpointerup={up.clone()} onpointercancel={up} onpointerleave={leave} onclick={click}>
-                <g>{ for division.iter().map(|division| cut_side_shading_view(division, props.size)) }</g>
+                { shading_view(division.as_deref(), stage) }
                 <g>{ for cut_lines.iter().map(|cut_line| line(cut_line, selected_cut(props.selection))) }</g>
-                <g class="nodes">{ for here.picks(&frame, player.node_names(), &grid, (&layout, &listeners)) }</g>
-                <g>{ for cut_lines.iter().map(|cut_line| button(cut_line, layout.unit, heal_cut_callback(&props.dispatch))) }</g>
-                <g>{ for division.iter().map(|division| drawn_cut_view(division, player.node_names(), &layout)) }</g>
+                <g class="nodes">{ for here.picks(&frame, player.node_names(), &grid, (props.size, &listeners)) }</g>
+                <g>{ for cut_lines.iter().map(|cut_line| cut_line.button.view()) }</g>
+                { stroke_view(division.as_deref(), player.node_names(), stage) }
             </svg>
             { bar }
         </div>
@@ -139,55 +130,22 @@ fn use_ink(place: &NodeRef) -> Option<Rc<Palette>> {
     (*ink).clone()
 }
 
-/// Returns the heights that the page's controls cover at the top and bottom of the stage. Unlike an ellipse,
-/// a grid extends into the corner that holds the legend.
-fn insets() -> (f64, f64) {
-    let (ceiling, floor) = toolbar_insets_px();
-    (ceiling, floor.max(KEY))
-}
-
-/// Builds a layout that has no node positions, for use by the drawing code that is shared with the SVG stage.
-fn bare(props: &StageProps, (ceiling, floor): (f64, f64)) -> Layout {
-    let unit = if props.big { 20.0 / 12.0 } else { 1.0 };
-    let ellipse = Rect::default();
-    Layout { size: props.size, spots: Vec::new(), ellipse, strips: CellDisplay::Hidden, unit, floor, ceiling }
-}
-
-fn cut_line(cut: &Cut, grid: &Grid, names: &[String], layout: &Layout) -> SwarmCut {
+fn cut_line(cut: &Cut, grid: &Grid, stage: Rect, props: &StageProps) -> SwarmCut {
     let edges = border(grid, &sides(cut, grid.count()));
     let edge = |(a, b): &(Point, Point)| format!("M{} {}L{} {}", px(a.x), px(a.y), px(b.x), px(b.y));
-    SwarmCut {
-        id: cut.id,
-        one_way: cut.one_way,
-        spoken: pill_words(cut, names),
-        line: edges.iter().map(edge).collect(),
-        pill: pill(&edges, &action_bar_bounds(layout), layout.unit),
-    }
+    let button = HealButton::new(
+        cut,
+        pill(&edges, &stage, 1.0),
+        true,
+        props.player.get().node_names(),
+        &props.dispatch,
+    );
+    SwarmCut { id: cut.id, line: edges.iter().map(edge).collect(), button }
 }
 
 fn line(cut_line: &SwarmCut, selected: Option<CutId>) -> Html {
     let class = class!("seam", (selected == Some(cut_line.id)).then_some("chosen"));
     html! { <g key={format!("line {}", cut_line.id)} {class} data-cut={cut_line.id.to_string()}><path d={cut_line.line.clone()} /></g> }
-}
-
-/// Renders the button that heals a cut.
-fn button(cut_line: &SwarmCut, unit: f64, heal: Callback<CutId>) -> Html {
-    let (id, rect, middle) = (cut_line.id, cut_line.pill, cut_line.pill.middle());
-    let words = face_words(cut_line.one_way);
-    let onclick = heal.reform(move |_: MouseEvent| id);
-    let onkeydown = Callback::from(move |event: KeyboardEvent| {
-        if matches!(event.key().as_str(), "Enter" | " ") {
-            event.prevent_default();
-            event.stop_propagation();
-            heal.emit(id);
-        }
-    });
-    html! {
-        <g key={format!("heal {id}")} class="pill" role="button" tabindex="0" aria-label={cut_line.spoken.clone()} {onclick} {onkeydown}>
-            <rect x={px(rect.at.x)} y={px(rect.at.y)} width={px(rect.width)} height={px(rect.height)} rx={px(rect.height / 2.0)} />
-            <text x={px(middle.x)} y={px(middle.y + 4.5 * unit)}>{ words }</text>
-        </g>
-    }
 }
 
 fn listeners(
@@ -222,7 +180,7 @@ impl PointedNodes {
         frame: &Frame,
         names: &[String],
         grid: &Grid,
-        (layout, listeners): (&Layout, &NodeListeners),
+        (size, listeners): ((f64, f64), &NodeListeners),
     ) -> Vec<Html> {
         let draw = |node: usize, listeners: Option<&NodeListeners>| {
             let here = self.cursor == node;
@@ -231,9 +189,10 @@ impl PointedNodes {
                 selected: self.selected == Some(node),
                 focused: here && self.focused,
             };
-            let look = NodeLook::of(frame.nodes.get(node)?, names);
-            let drawn = HighlightedNode { look, at: grid.at(node), radius: grid.radius(), why };
-            Some(highlighted_node_view(&drawn, listeners, layout.size, layout.unit))
+            let (at, radius) = (grid.at(node), grid.radius());
+            let drawn =
+                HighlightedNode { node: frame.nodes.get(node)?, name: names.get(node)?, at, radius, why };
+            Some(highlighted_node_view(&drawn, listeners, size))
         };
         let cursor = self.cursor.min(frame.nodes.len().saturating_sub(1));
         let hovered = self.hovered.filter(|node| Some(*node) != self.selected);
@@ -243,18 +202,10 @@ impl PointedNodes {
 }
 
 /// Renders the action bar beside the selected node or message, unless a cut is being drawn.
-fn bar(
-    props: &StageProps,
-    frame: &Frame,
-    grid: &Grid,
-    layout: &Layout,
-    air: &SwarmMessages,
-    busy: bool,
-) -> Html {
+fn bar(props: &StageProps, frame: &Frame, grid: &Grid, room: Rect, air: &SwarmMessages, busy: bool) -> Html {
     let anchor = |at: Point| Anchor {
-        at,
-        gap: grid.radius() + 14.0,
-        room: action_bar_bounds(layout),
+        around: Rect::around(at, 0.0, 0.0).inflated(grid.radius() + 8.0),
+        room,
         walls: Rc::default(),
     };
     match props.selection.filter(|_| !busy) {
@@ -264,14 +215,7 @@ fn bar(
         }
         Some(Selection::Message(number)) => {
             let Some(flight) = flight(&props.player, number, air) else { return Html::default() };
-            let delay = props.player.get().world().network_config().delay_max.max(1_000);
-            message_action_bar_view(
-                flight.name,
-                &flight,
-                anchor(flight.message_dot.at),
-                delay,
-                &props.dispatch,
-            )
+            message_action_bar_view(&flight, anchor(flight.message_dot.at), props)
         }
         _ => Html::default(),
     }
@@ -290,6 +234,7 @@ fn flight(player: &PlayerHandle, number: u64, air: &SwarmMessages) -> Option<Fli
         fate: message.fate,
         held: message.due == netsplit_sim::Micros::MAX,
         dim: false,
+        route: Route::Straight(air.wanted?.at, air.wanted?.at),
         message_dot: air.wanted?,
     })
 }

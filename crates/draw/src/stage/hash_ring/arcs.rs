@@ -6,8 +6,8 @@ use super::circle::{Circle, turn};
 use crate::class::class;
 use crate::numbers::px;
 use crate::stage::geometry::{Point, path};
-use crate::stage::labels::text_width;
-use crate::stage::look::hue;
+use crate::stage::shape::hue;
+use crate::stage::text::Font;
 use netsplit_sim::NodeId;
 use yew::prelude::*;
 
@@ -39,12 +39,12 @@ fn owned_arcs(points: &[(u32, NodeId)], share: impl Fn(u32) -> f64) -> Vec<Owned
 }
 
 /// Draws the arcs, the points that bound them and the stored keys.
-pub fn arcs(members: &[Member], circle: &Circle, unit: f64) -> Html {
+pub fn arcs(members: &[Member], circle: &Circle) -> Html {
     let Some(lister) = members.iter().find(|member| !member.view.points.is_empty()) else {
         return Html::default();
     };
     let arcs = owned_arcs(&lister.view.points, |at| circle.share(turn(at)));
-    let band = BAND * unit;
+    let band = BAND;
     let tick = |arc: &OwnedArc| {
         // When the arcs are short, ticks across the band would hide its hues.
         let inner = if arcs.len() as f64 * 6.0 < circle.length() { band / 2.0 } else { -band / 2.0 };
@@ -52,7 +52,7 @@ pub fn arcs(members: &[Member], circle: &Circle, unit: f64) -> Html {
     };
     html! {
         <g>
-            { for members.iter().map(|member| owner(member, &arcs, circle, unit)) }
+            { for members.iter().map(|member| owner(member, &arcs, circle)) }
             <path class="points" d={arcs.iter().map(tick).collect::<String>()} />
             { stored_keys(members, circle, band) }
         </g>
@@ -61,23 +61,23 @@ pub fn arcs(members: &[Member], circle: &Circle, unit: f64) -> Html {
 
 /// Draws a node's arcs and labels them with its name where there is room. Also draws a disc of the same hue
 /// behind the node.
-fn owner(member: &Member, arcs: &[OwnedArc], circle: &Circle, unit: f64) -> Html {
+fn owner(member: &Member, arcs: &[OwnedArc], circle: &Circle) -> Html {
     let own = || arcs.iter().filter(|arc| arc.owner == member.node);
     if own().next().is_none() {
         return Html::default();
     }
     let band: String = own().map(|arc| path(&circle.arc(arc.from, arc.to), false)).collect();
     let has_room =
-        |arc: &&OwnedArc| (arc.to - arc.from) * circle.length() > text_width(&member.name, unit) + 4.0;
+        |arc: &&OwnedArc| (arc.to - arc.from) * circle.length() > Font::SmallBold.width(&member.name) + 4.0;
     let name = |arc: &OwnedArc| {
         let at = circle.point(f64::midpoint(arc.from, arc.to), 0.0);
-        html! { <text x={px(at.x)} y={px(at.y + 3.7 * unit)}>{ &member.name }</text> }
+        html! { <text x={px(at.x)} y={px(at.y + 4.3)}>{ &member.name }</text> }
     };
-    let spot = &member.spot;
+    let plate = member.spot.body.inflated(DISC);
     html! {
         <g class={class!("owner", hue(member.node.0.into()))}>
-            <path d={band} stroke-width={px(BAND * unit)} />
-            if member.is_shown() { <circle cx={px(spot.at.x)} cy={px(spot.at.y)} r={px(spot.rim() + DISC)} /> }
+            <path d={band} stroke-width={px(BAND)} />
+            if member.is_shown() { <rect x={px(plate.at.x)} y={px(plate.at.y)} width={px(plate.width)} height={px(plate.height)} rx="12" /> }
             { for own().filter(has_room).map(name) }
         </g>
     }
@@ -85,9 +85,7 @@ fn owner(member: &Member, arcs: &[OwnedArc], circle: &Circle, unit: f64) -> Html
 
 /// Draws a dot for each stored key. The replicas of a key form a line that runs towards the centre.
 fn stored_keys(members: &[Member], circle: &Circle, band: f64) -> Html {
-    let is_clear = |at: &Point| {
-        members.iter().all(|member| at.distance(member.spot.at) > member.spot.rim() + DISC + KEY)
-    };
+    let is_clear = |at: &Point| members.iter().all(|member| member.spot.body.distance_to(*at) > DISC + KEY);
     let mut dots = Vec::new();
     for (nth, member) in members.iter().enumerate() {
         for key in &member.view.stored_keys {

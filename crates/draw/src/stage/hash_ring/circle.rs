@@ -2,8 +2,7 @@
 
 use super::Member;
 use crate::stage::geometry::{Point, Rect};
-use crate::stage::layout::Layout;
-use crate::stage::places::{RingScale, round};
+use crate::stage::layout::{Layout, RingScale, on_ellipse};
 
 /// The number of straight segments that approximate the ellipse.
 const PIECES: usize = 180;
@@ -40,7 +39,7 @@ impl Circle {
         let side = |length: f64| (length - 2.0 * inset).max(2.0 * RADIUS_MIN);
         let frame =
             Rect::around(layout.ellipse.middle(), side(layout.ellipse.width), side(layout.ellipse.height));
-        let outline = round(&frame, -0.5, (0..=PIECES).map(|piece| piece as f64 / PIECES as f64));
+        let outline = on_ellipse(&frame, (0..=PIECES).map(|piece| piece as f64 / PIECES as f64));
         let outline = outline.into_iter().map(|point| point - frame.middle()).collect();
         Circle { frame, outline, scale: RingScale::new(&turns), clearance }
     }

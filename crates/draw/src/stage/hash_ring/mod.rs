@@ -5,8 +5,8 @@ mod circle;
 mod successors;
 
 use super::geometry::{Rect, path};
-use super::labels::{TEXT_HEIGHT, text_width};
 use super::layout::{Layout, Spot};
+use super::text::Font;
 use crate::numbers::px;
 use circle::{Circle, turn};
 use netsplit_sim::{Frame, HashRingView, Health, NodeFrame, NodeId, StagePosition};
@@ -35,7 +35,7 @@ struct Member {
 impl Member {
     /// Returns `false` if a lesson has hidden the node.
     fn is_shown(&self) -> bool {
-        self.spot.radius > 0.0
+        self.spot.is_shown
     }
 }
 
@@ -73,16 +73,16 @@ pub fn hash_ring(props: &HashRingProps) -> Html {
     html! {
         <g class="hash-ring">
             <path class="outline" d={path(&circle.arc(0.0, 1.0), true)} />
-            { arcs::arcs(members, &circle, layout.unit) }
+            { arcs::arcs(members, &circle) }
             { successors::arrows(members, &circle) }
-            { for wanted.map(|(at, name)| wanted_key(turn(*at), name, &circle, layout)) }
+            { for wanted.map(|(at, name)| wanted_key(turn(*at), name, &circle)) }
         </g>
     }
 }
 
 /// Draws a pin on the ring for a key. The key's name goes further inwards, so that no node covers it.
-fn wanted_key(turn: f64, name: &str, circle: &Circle, layout: &Layout) -> Html {
-    let (width, height) = (text_width(name, layout.unit) + 10.0, TEXT_HEIGHT * layout.unit + 2.0);
+fn wanted_key(turn: f64, name: &str, circle: &Circle) -> Html {
+    let (width, height) = (Font::SmallBold.width(name) + 10.0, Font::SmallBold.height() + 2.0);
     let share = circle.share(turn);
     let (pin, end) = (circle.point(share, 0.0), circle.point(share, circle.clearance + 14.0));
     let inwards = (end - pin).unit();
@@ -94,7 +94,7 @@ fn wanted_key(turn: f64, name: &str, circle: &Circle, layout: &Layout) -> Html {
             <path d={path(&[pin, middle], false)} />
             <circle cx={px(pin.x)} cy={px(pin.y)} r="5" />
             <rect x={px(plate.at.x)} y={px(plate.at.y)} width={px(width)} height={px(height)} rx="4" />
-            <text x={px(middle.x)} y={px(middle.y + 4.0 * layout.unit)}>{ name }</text>
+            <text x={px(middle.x)} y={px(middle.y + 4.0)}>{ name }</text>
         </g>
     }
 }

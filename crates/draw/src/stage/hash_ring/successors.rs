@@ -6,7 +6,6 @@ use super::circle::Circle;
 use crate::class::class;
 use crate::stage::geometry::{Point, path};
 use crate::stage::layout::Spot;
-use crate::stage::shapes::arrow;
 use std::f64::consts::{FRAC_PI_2, TAU};
 use yew::prelude::*;
 
@@ -71,9 +70,24 @@ pub fn arrows(members: &[Member], circle: &Circle) -> Html {
     }
 }
 
+/// Draws an arrow along a polyline.
+fn arrow(points: &[Point], class: AttrValue) -> Html {
+    const HEAD: f64 = 11.0;
+    let [first, .., tip] = *points else { return Html::default() };
+    let shaft =
+        &points[..points.iter().rposition(|point| point.distance(tip) >= HEAD).map_or(1, |last| last + 1)];
+    let back = (shaft.last().copied().unwrap_or(first) - tip).unit() * HEAD;
+    let (base, wing) = (tip + back, back.turned() * 0.5);
+    html! {
+        <g {class}>
+            <path class="shaft" d={path(&[shaft, &[base]].concat(), false)} />
+            <path class="head" d={path(&[tip, base + wing, base - wing], true)} />
+        </g>
+    }
+}
+
 fn shortcut(from: &Spot, to: &Spot) -> String {
-    let way = (to.at - from.at).unit();
-    path(&[from.at + way * from.rim(), to.at - way * to.rim()], false)
+    path(&[from.middle(), to.middle()], false)
 }
 
 /// Returns the clockwise path along the ring from one node to another. The path swerves inwards if it passes
@@ -96,7 +110,8 @@ fn clockwise(
     let depth = if passes { circle.clearance + LANE * (lane + 1) as f64 } else { 0.0 };
     let length = span * circle.length();
     // If a node has been dragged aside, its end of the arrow moves with it.
-    let dragged = (from.spot.at - circle.point(start, 0.0), to.spot.at - circle.point(start + span, 0.0));
+    let dragged =
+        (from.spot.middle() - circle.point(start, 0.0), to.spot.middle() - circle.point(start + span, 0.0));
     let steps = (length / STEP) as usize + 1;
     let point = |step: usize| {
         let part = step as f64 / steps as f64;
@@ -104,8 +119,7 @@ fn clockwise(
         circle.point(start + span * part, depth * libm::sin(swerved * FRAC_PI_2))
             + dragged.0.towards(dragged.1, part)
     };
-    let is_outside =
-        |point: &Point| [from, to].iter().all(|end| point.distance(end.spot.at) > end.spot.rim());
+    let is_outside = |point: &Point| [from, to].iter().all(|end| end.spot.body.distance_to(*point) > 3.0);
     Some((0..=steps).map(point).filter(is_outside).collect())
 }
 
@@ -113,13 +127,13 @@ fn clockwise(
 /// faces the point `inside`.
 fn own_loop(spot: &Spot, inside: Point) -> Vec<Point> {
     const STEPS: u32 = 32;
-    let inwards = (inside - spot.at).unit();
-    let (middle, radius) = (spot.at + inwards * (spot.rim() * 1.3), spot.rim() * 0.6);
+    let inwards = (inside - spot.middle()).unit();
+    let (middle, radius) = (spot.middle() + inwards * (spot.rim() * 1.3), spot.rim() * 0.6);
     let point = |step: u32| {
         let (sin, cos) = libm::sincos(TAU * f64::from(step) / f64::from(STEPS));
         middle - inwards * (radius * cos) + inwards.turned() * (radius * sin)
     };
-    (0..STEPS).map(point).filter(|point| point.distance(spot.at) > spot.rim()).collect()
+    (0..STEPS).map(point).filter(|point| spot.body.distance_to(*point) > 3.0).collect()
 }
 
 #[cfg(test)]

@@ -11,7 +11,7 @@ const HALF: f64 = 0.3;
 /// the message's path.
 const HALVINGS: u32 = 7;
 /// The size of the button that heals a cut.
-const PILL: (f64, f64) = (104.0, 26.0);
+const PILL: (f64, f64) = (60.0, 26.0);
 
 /// Returns the side of the cut that each node is on, or `None` for nodes that the cut doesn't involve.
 pub fn sides(cut: &Cut, nodes: usize) -> Vec<Option<u8>> {

@@ -4,6 +4,7 @@ use super::border::crossing;
 use super::grid::Grid;
 use crate::stage::flight::{MessageDot, is_quick, is_shown, message_dot};
 use crate::stage::geometry::Point;
+use crate::stage::route::Route;
 use netsplit_core::player::Player;
 use netsplit_sim::{
     DeliveryStatus, Frame, GlyphShape, Health, LossReason, MessageRole, Micros, NodeFrame, SortedMap, Tone,
@@ -77,8 +78,13 @@ pub fn swarm_messages(player: &Player, grid: &Grid, wanted: Option<u64>, steps: 
         let stopped = (message.fate == DeliveryStatus::Lost(LossReason::Cut))
             .then(|| frame.cuts.iter().find(|cut| cut.blocks(name.from, name.to)))
             .flatten();
-        let message_dot =
-            message_dot(message, time, way, stopped.and_then(|cut| crossing(grid, cut, way)), steps);
+        let message_dot = message_dot(
+            message,
+            time,
+            &Route::Straight(way.0, way.1),
+            stopped.and_then(|cut| crossing(grid, cut, way)),
+            steps,
+        );
         let face = message.style;
         let dot = Dot { tone: face.tone, form: face.form, routine: face.routine, gone: message_dot.gone };
         air.dots.push((dot, message_dot.at));

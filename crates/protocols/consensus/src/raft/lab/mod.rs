@@ -6,6 +6,7 @@ pub mod experiments;
 mod fault_model;
 mod glossary;
 mod messages;
+mod picture;
 mod scenes;
 mod view;
 mod warnings;

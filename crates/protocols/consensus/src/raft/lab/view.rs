@@ -2,17 +2,19 @@
 
 use super::commands::COMMANDS;
 use super::messages::term_epoch;
+use super::picture::{payload, picture};
 use super::warnings::setting_warnings;
 use crate::raft::configuration::Configuration;
 use crate::raft::disk::{Disk, Entry};
 use crate::raft::leases::uses_leases;
+use crate::raft::message::Message;
 use crate::raft::reads::LeaderReadState;
 use crate::raft::server::{FollowerProgress, LeaderState, Role, Server};
 use crate::raft::{Config, NodeKind, PropertyMonitors, Raft, Timer};
-use netsplit_kit::quorum::{Tally, vote_dots};
 use netsplit_sim::{
     CommandParser, CommandSpec, Glyph, GlyphShape, LogCell, LogGridRow, LogIndexMarker, NetworkConfig,
-    NodeContext, NodeId, NodeState, NodeView, Panel, ProtocolView, Tone, Value, label,
+    NodeContext, NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone,
+    Value, label,
 };
 use netsplit_text::{msg, t};
 
@@ -66,13 +68,20 @@ impl ProtocolView for Raft {
             Some(Raft::Server(server)) => {
                 view_disk(disk, server.commit_index, out);
                 view_server(server, node.config, out);
-                out.caption = caption(server, disk.configurations.latest());
             }
             // A crashed client has nothing on disk to show, and neither does a server that crashed before
             // anything happened.
             None if disk.current_term == 0 && disk.log.last_index() == 0 => {}
             None => view_disk(disk, 0, out),
         }
+    }
+
+    fn picture(world: &PictureContext<Self>) -> Option<Picture> {
+        Some(picture(world))
+    }
+
+    fn payload(message: &Message, _: (NodeId, NodeId), _: &PictureContext<Self>) -> Option<Payload> {
+        payload(message)
     }
 
     fn panels(slots: &[NodeState<Self>], _: &PropertyMonitors, config: &Config) -> Vec<Panel> {
@@ -175,37 +184,6 @@ fn view_server(server: &Server, config: &Config, out: &mut NodeView) {
     out.add_memory_field(msg!("state machine"), Value::Map(pairs.collect()));
 }
 
-fn caption(server: &Server, configuration: Configuration) -> Option<String> {
-    let all = configuration.all_members();
-    let of = |votes: Tally| (votes.among(all).count(), all.count());
-    match &server.role {
-        Role::Leader(LeaderState { cut_off: true, .. }) => Some(t!("no contact with a majority").to_owned()),
-        Role::Leader(LeaderState { transfer: Some(_), .. }) => Some(t!("handing over").to_owned()),
-        Role::Leader(LeaderState { change: Some(_), .. }) => Some(t!("membership change pending").to_owned()),
-        Role::Candidate { votes, .. } => {
-            let (votes, members) = of(*votes);
-            Some(t!(
-                "{places} {votes} of {members} votes",
-                places = vote_dots(votes, members),
-                votes,
-                members
-            ))
-        }
-        Role::PreCandidate { votes } => {
-            let (votes, members) = of(*votes);
-            Some(t!(
-                "{places} {votes} of {members} pre-votes",
-                places = vote_dots(votes, members),
-                votes,
-                members
-            ))
-        }
-        _ if !configuration.contains(server.me) => Some(t!("not a member").to_owned()),
-        Role::Leader(_) if configuration.next.is_some() => Some(t!("joint consensus").to_owned()),
-        Role::Leader(_) | Role::Follower => None,
-    }
-}
-
 /// Adds a leader's read state to the inspector: each pending read's `readIndex`, the heartbeat rounds and the
 /// lease expiry.
 fn view_reads(reads: &LeaderReadState, config: &Config, out: &mut NodeView) {
@@ -260,7 +238,7 @@ fn logs(slots: &[NodeState<Raft>], config: &Config) -> Panel {
     Panel::Grid { title: "Logs", first, rows: servers.iter().enumerate().map(row).collect() }
 }
 
-fn server_of(slot: &NodeState<Raft>) -> Option<&Server> {
+pub(super) fn server_of(slot: &NodeState<Raft>) -> Option<&Server> {
     match &slot.state {
         Some(Raft::Server(server)) => Some(server),
         _ => None,

@@ -1,0 +1,108 @@
+//! Cells, alone or in rows, and vector clocks. Cards and messages share them, so that the cell that travels
+//! looks like the cell that lands.
+
+use crate::stage::geometry::{Point, Rect};
+use crate::stage::shape::{Align, Shapes, hue, ink};
+use crate::stage::text::Font;
+use netsplit_sim::{Cell, CellState};
+
+/// The height of a cell outside a log, in px.
+pub const CELL_HEIGHT: f64 = 26.0;
+const GAP: f64 = 3.0;
+/// The room that an entry of a vector clock needs in a card: enough for four digits.
+const CLOCK_ENTRY: f64 = 29.0;
+
+/// Returns the width that a cell needs for its text.
+pub fn cell_width(cell: &Cell) -> f64 {
+    (Font::SmallBold.width(&cell.text).max(Font::Small.width(&cell.above)) + 7.0).max(CELL_HEIGHT)
+}
+
+/// Draws a cell. Its text is left out if `has_text` is false.
+pub fn cell(out: &mut Shapes, cell: &Cell, rect: Rect, has_text: bool) {
+    let (kind, text_style) = match cell.state {
+        CellState::Solid => ("cell", ""),
+        CellState::Pending => ("cell open", ""),
+        CellState::Lost => ("cell lost", "muted"),
+    };
+    if cell.state == CellState::Pending {
+        // The pale fill is translucent, and a line mustn't show through it.
+        out.rect(rect, 4.0, ("blank", ""));
+    }
+    out.rect(rect, 4.0, (kind, cell.hue.map_or("", hue)));
+    if !has_text {
+        return;
+    }
+    let (mut middle, room) = (rect.middle(), rect.width - 3.0);
+    if !cell.above.is_empty() && rect.height > 30.0 {
+        let above = Font::Small.fitted(&cell.above, room);
+        out.text(&above, (middle - Point::new(0.0, 7.6), Align::Middle), Font::Small, ("faint", ""));
+        middle.y += 7.6;
+    }
+    let text = Font::SmallBold.fitted(&cell.text, room);
+    let width = out.text(&text, (middle, Align::Middle), Font::SmallBold, (text_style, ""));
+    if cell.state == CellState::Lost {
+        let half = Point::new(width / 2.0 + 2.0, 0.0);
+        out.line(middle - half, middle + half, ("strike", ""));
+    }
+}
+
+/// Draws cells with their notes from left to right, wrapping within `rect`. Those that don't fit are counted.
+pub fn flow(out: &mut Shapes, cells: &[Cell], rect: Rect) {
+    let height = CELL_HEIGHT.min(rect.height);
+    let mut at = rect.at + Point::new(0.0, ((rect.height - height) / 2.0).min(1.0));
+    for (nth, one) in cells.iter().enumerate() {
+        let width = cell_width(one).min(rect.width);
+        let note = one.note.as_ref().map_or(0.0, |note| Font::SmallBold.width(&note.text) + 12.0);
+        let has_next_line = at.y + 2.0 * height + 4.0 <= rect.bottom() + 0.5;
+        let is_followed = nth + 1 < cells.len() && !has_next_line;
+        if at.x + width + note + if is_followed { 20.0 } else { 0.0 } > rect.right() + 0.5 && at.x > rect.at.x
+        {
+            if !has_next_line {
+                let (rest, at) = (format!("+{}", cells.len() - nth), at + Point::new(0.0, height / 2.0));
+                if at.x + Font::Small.width(&rest) <= rect.right() + 6.0 {
+                    out.text(&rest, (at, Align::Start), Font::Small, ("muted", ""));
+                }
+                return;
+            }
+            at = Point::new(rect.at.x, at.y + height + 4.0);
+        }
+        cell(out, one, Rect::new(at.x, at.y, width, height), true);
+        if let Some(words) = &one.note {
+            let start = at + Point::new(width + 4.0, height / 2.0);
+            let text = Font::SmallBold.fitted(&words.text, rect.right() - start.x);
+            out.text(&text, (start, Align::Start), Font::SmallBold, ink(words.tone, "muted"));
+        }
+        at.x += width + note + GAP;
+    }
+}
+
+/// Returns how many lines a vector clock takes in a card whose preferred width is `width`.
+pub fn clock_lines(entries: usize, width: f64) -> usize {
+    entries.div_ceil(((width - 16.0) / CLOCK_ENTRY).max(1.0) as usize).max(1)
+}
+
+/// Returns the width that a vector clock needs on one line.
+pub fn clock_width(entries: &[u32]) -> f64 {
+    let widest = entries.iter().max().map_or(0.0, |most| Font::SmallBold.width(&most.to_string()));
+    entries.len() as f64 * (widest + 7.0).max(21.0)
+}
+
+/// Draws a vector clock in the middle of `rect`, with one colour per node and the changed entries outlined.
+pub fn clock_cells(out: &mut Shapes, entries: &[u32], changed: &[bool], rect: Rect) {
+    let lines = ((rect.height / 22.0) as usize).max(1);
+    let columns = entries.len().div_ceil(lines).max(1);
+    let step = Point::new((rect.width / columns as f64).min(36.0), rect.height / lines as f64);
+    let corner = Point::new(rect.middle().x - step.x * columns as f64 / 2.0, rect.at.y);
+    for (nth, entry) in entries.iter().enumerate() {
+        let at = corner + Point::new(step.x * (nth % columns) as f64, step.y * (nth / columns) as f64);
+        let rect = Rect::new(at.x, at.y, step.x, step.y).inflated(-1.0);
+        let kind = if changed.get(nth) == Some(&true) { "entry changed" } else { "entry" };
+        out.rect(rect, 4.0, (kind, hue(nth as u64 + 1)));
+        let mut text = entry.to_string();
+        if Font::SmallBold.width(&text) > step.x {
+            // The last digits are the ones that change.
+            text = format!("’{:02}", entry % 100);
+        }
+        out.text(&text, (rect.middle(), Align::Middle), Font::SmallBold, ("", ""));
+    }
+}

@@ -1,0 +1,143 @@
+//! Logs. All logs in a picture show the same range of indices in cells of the same width, so that equal
+//! entries line up.
+
+use super::CardDrawing;
+use super::cells::{cell, cell_width};
+use crate::stage::geometry::{Point, Rect};
+use crate::stage::shape::{Align, Shapes};
+use crate::stage::text::Font;
+use netsplit_sim::{Cell, CellState, Log, LogMark, Part, Picture};
+
+/// The gap between two cells, in px.
+const GAP: f64 = 3.0;
+/// The width of the count of earlier cells, in px.
+const COUNT: f64 = 22.0;
+
+/// What the logs of a picture have in common.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct LogGrid {
+    /// The highest index in any log.
+    last: u64,
+    /// The width that the widest of the newest cells needs.
+    cell_width: f64,
+}
+
+impl LogGrid {
+    pub fn of(picture: &Picture) -> Self {
+        let logs = || {
+            let parts = picture.cards.iter().flat_map(|card| &card.parts);
+            parts.filter_map(|part| if let Part::Log(log) = part { Some(log) } else { None })
+        };
+        let newest = logs().flat_map(|log| log.cells.iter().rev().take(5));
+        LogGrid {
+            last: logs().map(last_index).max().unwrap_or(0),
+            cell_width: newest.map(cell_width).fold(28.0, f64::max),
+        }
+    }
+
+    /// Chooses the indices that a log shows in `rect`.
+    fn window(&self, log: &Log, rect: Rect) -> LogWindow {
+        let step = (self.cell_width + GAP).min((rect.width - COUNT + GAP) / 2.0).max(GAP + 1.0);
+        let fitting = |width: f64| (((width + GAP) / step) as u64).clamp(1, Log::TAIL);
+        let window = |first: u64, inset: f64, slots: u64| {
+            // Spare room goes to the cells, up to a point.
+            let step = ((rect.width - inset + GAP) / slots as f64).min(step + 12.0);
+            LogWindow {
+                first,
+                slots,
+                step,
+                rect: Rect::new(rect.at.x + inset, rect.at.y, rect.width - inset, rect.height),
+            }
+        };
+        if self.last <= fitting(rect.width) {
+            return window(1, 0.0, fitting(rect.width));
+        }
+        let slots = fitting(rect.width - COUNT);
+        // A long log keeps its last slot free for the next entry to land in.
+        let common = self.last + 1 + u64::from(slots > 5) - slots;
+        // A log that ends before the common range would look empty, so it shows its own last cell.
+        window(common.min(last_index(log).max(1)), COUNT, slots)
+    }
+}
+
+fn last_index(log: &Log) -> u64 {
+    log.cells.last().and_then(|cell| cell.index).unwrap_or(0)
+}
+
+/// The range of indices that one card shows, and where.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct LogWindow {
+    pub first: u64,
+    pub slots: u64,
+    /// The distance from one cell to the next, in px.
+    step: f64,
+    /// The area of the cells, relative to the card.
+    rect: Rect,
+}
+
+impl LogWindow {
+    /// Returns the place of the cell with this index, relative to the card, if it is in view.
+    pub fn slot(&self, index: u64) -> Option<Rect> {
+        let nth = index.checked_sub(self.first).filter(|nth| *nth < self.slots)?;
+        Some(Rect { width: self.step - GAP, ..self.rect.moved(Point::new(nth as f64 * self.step, 0.0)) })
+    }
+}
+
+pub fn draw(out: &mut CardDrawing, log: &Log, rect: Rect, grid: &LogGrid, name: &str) {
+    let window = grid.window(log, rect);
+    let shown = log.cells.iter().filter_map(|one| Some((one, one.index?, window.slot(one.index?)?)));
+    let mut filled = Vec::new();
+    for (one, index, slot) in shown {
+        out.contents.group(attributes(one, index, name), drawn(one, slot));
+        if !one.details.is_empty() {
+            out.hints.push((slot, one.details.clone()));
+        }
+        filled.push(index);
+    }
+    let mut empty = Shapes::default();
+    for index in (window.first..window.first + window.slots).filter(|index| !filled.contains(index)) {
+        empty.rect(window.slot(index).unwrap_or_default(), 4.0, ("slot", ""));
+    }
+    out.contents.group(Vec::new(), empty);
+    if window.first > 1 {
+        let count = window.first - 1;
+        let text = if count < 100 { format!("+{count}") } else { "…".to_owned() };
+        let at = Point::new(rect.at.x + COUNT / 2.0 - 3.0, rect.middle().y);
+        out.contents.text(&text, (at, Align::Middle), Font::Small, ("muted", ""));
+    }
+    for one in &log.marks {
+        mark(out, one, &window);
+    }
+    out.log = Some(window);
+}
+
+fn drawn(one: &Cell, slot: Rect) -> Shapes {
+    let mut shapes = Shapes::default();
+    cell(&mut shapes, one, slot, true);
+    shapes
+}
+
+fn attributes(cell: &Cell, index: u64, name: &str) -> Vec<(&'static str, String)> {
+    let committed = (cell.state == CellState::Solid).to_string();
+    vec![("data-cell", name.to_owned()), ("data-index", index.to_string()), ("data-committed", committed)]
+}
+
+/// Draws a line between two cells, with its name on a pill below the card.
+fn mark(out: &mut CardDrawing, mark: &LogMark, window: &LogWindow) {
+    let Some(before) = (mark.after + 1).checked_sub(window.first).filter(|nth| *nth <= window.slots) else {
+        return;
+    };
+    let x = window.rect.at.x + before as f64 * window.step - GAP / 2.0;
+    let (top, bottom) = (window.rect.at.y - 3.0, window.rect.bottom() + 3.0);
+    if mark.label.is_empty() {
+        out.contents.line(Point::new(x, top), Point::new(x, bottom), ("mark", ""));
+        return;
+    }
+    let width = Font::SmallBold.width(&mark.label) + 16.0;
+    // The pill points backwards if it can, because new cells travel just ahead of the line.
+    let pill = Rect::new((x + 1.0 - width).max(0.0), out.body.height + 3.0, width, 20.0);
+    out.contents.line(Point::new(x, top), Point::new(x, pill.middle().y), ("mark", ""));
+    out.contents.rect(pill, 10.0, ("solid", "tone-good"));
+    out.contents.text(&mark.label, (pill.middle(), Align::Middle), Font::SmallBold, ("reversed", ""));
+    out.attachments.push(pill.moved(out.body.at));
+}

@@ -1,0 +1,96 @@
+//! The parts that show a quantity: tallies, gauges, dials and pieces.
+
+use crate::numbers::{number, px};
+use crate::stage::geometry::{Point, Rect};
+use crate::stage::icons;
+use crate::stage::shape::{Align, Shapes, hue};
+use crate::stage::text::Font;
+use netsplit_sim::{ClockDial, FormattedClockOffset, Gauge, Vote, Votes};
+use netsplit_text::t;
+
+/// The distance between the dots of a tally, in px, and the least that is still legible.
+const DOT_STEP: (f64, f64) = (18.0, 9.0);
+/// The duration of one turn of a dial's hand, in µs.
+const TURN: f64 = 1_000_000.0;
+
+/// Draws a tally on the left of `rect`, or in its middle. Returns the area that it covers.
+pub fn tally(out: &mut Shapes, votes: &Votes, rect: Rect, is_centred: bool) -> Rect {
+    let (y, label) = (rect.middle().y, Font::Small.width(&votes.label));
+    let step = ((rect.width - label - 10.0) / votes.voters.max(1) as f64).min(DOT_STEP.0);
+    if step < DOT_STEP.1 {
+        let text =
+            t!("{yes} of {voters} {label}", yes = votes.yes, voters = votes.voters, label = votes.label);
+        let text = Font::Small.fitted(text.trim_end(), rect.width);
+        let width = out.text(&text, (rect.middle(), Align::Middle), Font::Small, ("muted halo", ""));
+        return Rect::around(rect.middle(), width, rect.height);
+    }
+    let width = step * votes.voters as f64 + 10.0 + label;
+    let used =
+        if is_centred { Rect::around(rect.middle(), width, rect.height) } else { Rect { width, ..rect } };
+    let radius = step / 2.0 - 1.2;
+    for (nth, vote) in (0..).zip(votes.dots()) {
+        let past_line = if nth >= votes.needed { 5.0 } else { 0.0 };
+        let at = Point::new(used.at.x + step * (nth as f64 + 0.5) + past_line, y);
+        let (style, sign) = match vote {
+            Vote::Yes => (("solid", "tone-good"), Some(icons::TICK)),
+            Vote::No => (("solid", "tone-bad"), Some(icons::CROSS)),
+            Vote::Missing => (("hollow", ""), None),
+        };
+        out.circle(at, radius, style);
+        if let Some(sign) = sign.filter(|_| radius > 5.0) {
+            out.icon(sign, at, radius / 13.0, ("sign reversed", ""));
+        }
+    }
+    let x = used.at.x + step * votes.needed.min(votes.voters) as f64 + 2.5;
+    out.line(Point::new(x, y - 10.0), Point::new(x, y + 10.0), ("threshold", ""));
+    let style = if is_centred { "muted halo" } else { "muted" };
+    out.text(&votes.label, (Point::new(used.right(), y), Align::End), Font::Small, (style, ""));
+    used
+}
+
+pub fn gauge(out: &mut Shapes, gauge: &Gauge, rect: Rect, time: f64) {
+    let label = Font::Small.fitted(&gauge.label, rect.width * 0.7);
+    let used =
+        out.text(&label, (Point::new(rect.right(), rect.middle().y), Align::End), Font::Small, ("muted", ""));
+    let width = rect.width - if used > 0.0 { used + 6.0 } else { 0.0 };
+    let share = gauge.running.map_or(f64::from(gauge.filled) / 1000.0, |(from, to)| {
+        (time - from as f64) / to.saturating_sub(from).max(1) as f64
+    });
+    let bar = Rect::new(rect.at.x, rect.middle().y - 7.0, width, 14.0);
+    out.rect(bar, 5.0, ("slot", ""));
+    let style = gauge.hue.map_or(("solid", ""), |number| ("cell", hue(number)));
+    out.rect(Rect { width: width * share.clamp(0.0, 1.0), ..bar }, 5.0, style);
+}
+
+/// Draws a clock face whose hand turns once a second, with an arc from the true time to the hand.
+pub fn dial(out: &mut Shapes, dial: &ClockDial, rect: Rect, time: f64) {
+    let radius = rect.height / 2.0 - 1.0;
+    let middle = Point::new(rect.at.x + radius + 2.0, rect.middle().y);
+    let error = dial.reading_at(time.max(0.0) as u64) - time.max(0.0) as i64;
+    // An error of more than half a turn would look like one in the other direction.
+    let (truth, off) = (time / TURN, (error as f64 / TURN).clamp(-0.49, 0.49));
+    let at = |turns: f64, radius: f64| {
+        let (sin, cos) = libm::sincos(turns * std::f64::consts::TAU);
+        middle + Point::new(sin, -cos) * radius
+    };
+    let pair = |point: Point| format!("{} {}", number(point.x, 2), number(point.y, 2));
+    let (from, to, size) = (pair(at(truth, radius)), pair(at(truth + off, radius)), px(radius));
+    out.circle(middle, radius, ("hollow", ""));
+    out.path(
+        format!("M{}L{from}A{size} {size} 0 0 {} {to}Z", pair(middle), u8::from(off > 0.0)),
+        ("error", ""),
+    );
+    out.line(middle, at(truth + off, radius - 2.0), ("threshold", ""));
+    let start = Point::new(middle.x + radius + 8.0, middle.y);
+    let text = Font::Bold.fitted(&FormattedClockOffset(error).to_string(), rect.right() - start.x);
+    out.text(&text, (start, Align::Start), Font::Bold, ("", ""));
+}
+
+pub fn pieces(out: &mut Shapes, pieces: &[bool], rect: Rect) {
+    let step = rect.width / pieces.len().max(1) as f64;
+    for (nth, is_there) in pieces.iter().enumerate() {
+        let piece =
+            Rect::new(rect.at.x + step * nth as f64, rect.at.y, step - (step / 5.0).min(2.0), rect.height);
+        out.rect(piece, 2.0, (if *is_there { "solid" } else { "slot" }, ""));
+    }
+}

@@ -1,0 +1,225 @@
+//! Draws a card. Its shapes are relative to the top-left corner of its body, so they stay the same while the
+//! card moves.
+
+mod cells;
+mod log;
+mod meters;
+mod parts;
+mod person;
+mod queue;
+mod size;
+
+pub use cells::{CELL_HEIGHT, cell, cell_width, clock_cells, clock_width};
+pub use log::{LogGrid, LogWindow};
+pub use parts::note;
+pub use size::CardSize;
+
+use super::geometry::{Point, Rect};
+use super::icons;
+use super::layout::{Detail, Spot};
+use super::shape::{Align, Shapes, hue, tone_or_grey};
+use super::text::Font;
+use crate::numbers::px;
+use netsplit_sim::{ByzantineFault, Card, CardForm, Health, Part, Tone};
+use netsplit_text::tr;
+use size::{FOOTER, HEADER, PADDING};
+
+/// The radius of a card's corners, in px.
+pub const CORNER: f64 = 8.0;
+
+/// What a card's drawing depends on, besides the card itself.
+#[derive(Clone, Copy)]
+pub struct CardContext<'a> {
+    /// The node's short name, such as `n1`. Empty for a card that isn't a node.
+    pub name: &'a str,
+    pub health: Health,
+    pub fault: Option<&'static ByzantineFault>,
+    /// The same card a moment earlier, so that changes can be highlighted.
+    pub earlier: Option<&'a Card>,
+    /// The time shown, in µs.
+    pub time: f64,
+    pub grid: &'a LogGrid,
+}
+
+/// A card as it appears at one instant.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct CardDrawing {
+    /// Where the card is on the stage.
+    pub body: Rect,
+    /// The radius of the body's corners.
+    pub corner: f64,
+    /// The CSS class of the card's colour.
+    pub tone: &'static str,
+    /// The outline and fill, which the reader clicks.
+    pub ground: Shapes,
+    pub contents: Shapes,
+    /// Tooltips and the areas that they belong to.
+    pub hints: Vec<(Rect, String)>,
+    /// Where the card's log is, if it shows one.
+    pub log: Option<LogWindow>,
+    /// Opaque areas outside the body, such as a speech bubble.
+    pub attachments: Vec<Rect>,
+}
+
+impl CardDrawing {
+    pub fn new(card: &Card, spot: &Spot, detail: Detail, cx: CardContext) -> Self {
+        let tone =
+            if cx.health == Health::Crashed { None } else { cx.fault.map(|_| Tone::Lie).or(card.tone) };
+        let mut out =
+            CardDrawing { body: spot.body, corner: CORNER, tone: tone_or_grey(tone), ..Self::default() };
+        let room = spot.room.moved(spot.body.at * -1.0);
+        match card.form {
+            _ if detail >= Detail::Dot => out.dot(card, detail, cx),
+            CardForm::Person | CardForm::Crowd => person::draw(&mut out, card, room, detail, cx),
+            CardForm::Box | CardForm::Sheet => out.boxed(card, room, detail, cx),
+        }
+        out
+    }
+
+    /// Returns the body relative to its own corner.
+    pub fn outline(&self) -> Rect {
+        Rect::new(0.0, 0.0, self.body.width, self.body.height)
+    }
+
+    /// Returns the bounds of the card's text on the stage.
+    pub fn text_bounds(&self) -> impl Iterator<Item = Rect> {
+        self.contents.texts().into_iter().map(|text| text.bounds().moved(self.body.at))
+    }
+
+    fn fill(&mut self, health: Health) {
+        let outline = self.outline();
+        self.ground.rect(outline, self.corner, ("body", ""));
+        if health == Health::Crashed {
+            let mut hatching = Shapes::default();
+            hatching.rect(outline, self.corner, ("", ""));
+            self.ground.group(vec![("fill", "url(#stage-hatch)".to_owned())], hatching);
+        }
+    }
+
+    fn dot(&mut self, card: &Card, detail: Detail, cx: CardContext) {
+        let (outline, is_round) = (self.outline(), card.form == CardForm::Box);
+        self.corner = if is_round { outline.height / 2.0 } else { outline.height / 5.0 };
+        self.fill(cx.health);
+        if cx.health != Health::Crashed {
+            self.ground.rect(outline, self.corner, ("header", ""));
+        }
+        self.ground.rect(outline, self.corner, ("edge", ""));
+        let corner = Point::new(outline.width - 2.0, 1.0);
+        if detail == Detail::Dot {
+            let name =
+                if Font::SmallBold.width(cx.name) <= outline.width { cx.name } else { initial(&card.title) };
+            self.contents.text(name, (outline.middle(), Align::Middle), Font::SmallBold, ("", ""));
+        }
+        let is_notable = matches!(card.icon, netsplit_sim::Icon::Crown | netsplit_sim::Icon::Hand);
+        if is_notable || cx.health != Health::Up || cx.fault.is_some() {
+            self.icon(card, if detail == Detail::Dot { corner } else { outline.middle() }, 0.75, cx);
+        }
+    }
+
+    /// Draws the symbol of the node's state, or else of its kind. Returns whether there is one.
+    fn icon(&mut self, card: &Card, at: Point, scale: f64, cx: CardContext) -> bool {
+        let icon = match cx.health {
+            Health::Crashed => Some((icons::CROSS, false)),
+            Health::Paused => Some((icons::PAUSE, false)),
+            Health::Up if cx.fault.is_some() => Some((icons::MASK, false)),
+            Health::Up => icons::outline(card.icon),
+        };
+        if let Some((data, is_filled)) = icon {
+            self.contents.icon(data, at, scale, (if is_filled { "sign" } else { "sign stroked" }, ""));
+        }
+        icon.is_some()
+    }
+
+    fn boxed(&mut self, card: &Card, room: Rect, detail: Detail, cx: CardContext) {
+        let outline = self.outline();
+        self.fill(cx.health);
+        let has_header = card.form == CardForm::Box;
+        if has_header {
+            self.header(card, cx);
+        }
+        self.ground.rect(outline, CORNER, ("edge", ""));
+        let top = if has_header { HEADER } else { 0.0 } + PADDING.1;
+        let inside = Rect::new(PADDING.0, top, outline.width - 2.0 * PADDING.0, 0.0);
+        self.parts(card, size::shown_parts(card, detail), inside, cx);
+        if let Some(waiting) = card.queue.as_ref().filter(|_| detail < Detail::Header) {
+            queue::draw(
+                &mut self.contents,
+                waiting,
+                Rect::new(room.at.x, 0.0, -room.at.x, outline.height),
+                cx.time,
+            );
+        }
+        self.footer(card, room, detail, cx);
+    }
+
+    /// Draws the first `count` parts from the top of `inside` downwards.
+    fn parts(&mut self, card: &Card, count: usize, inside: Rect, cx: CardContext) {
+        let mut rect = inside;
+        for (nth, part) in card.parts.iter().take(count).enumerate() {
+            rect.height = size::part_height(part, card);
+            // Count from the end, because the reader can put a vector clock in front.
+            let earlier =
+                cx.earlier.and_then(|earlier| earlier.parts.iter().nth_back(card.parts.len() - 1 - nth));
+            parts::draw(self, part, earlier, rect, cx);
+            rect.at.y += rect.height + size::PART_GAP;
+        }
+    }
+
+    fn footer(&mut self, card: &Card, room: Rect, detail: Detail, cx: CardContext) {
+        let Some(footer) = card.footer.as_ref().filter(|_| detail == Detail::Full) else { return };
+        let width = if card.queue.is_some() { self.body.width } else { room.width };
+        let rect =
+            Rect::around(Point::new(self.body.width / 2.0, room.bottom() - FOOTER / 2.0), width, FOOTER);
+        match footer {
+            Part::Note(note) => parts::note(&mut self.contents, note, rect, true, cx.time),
+            Part::Tally(votes) => {
+                let used = meters::tally(&mut self.contents, votes, rect, true);
+                self.attachments.push(used.moved(self.body.at));
+            }
+            other => parts::draw(self, other, None, rect, cx),
+        }
+    }
+
+    fn header(&mut self, card: &Card, cx: CardContext) {
+        let (width, height) = (self.body.width, self.body.height);
+        if height <= HEADER {
+            self.ground.rect(self.outline(), CORNER, ("header", ""));
+        } else {
+            let (radius, straight) = (px(CORNER), px(width - 2.0 * CORNER));
+            let arc = format!("a{radius} {radius} 0 0 1 {radius}");
+            let data = format!("M0 {0}V{radius}{arc} -{radius}h{straight}{arc} {radius}V{0}Z", px(HEADER));
+            self.ground.path(data, ("header", ""));
+        }
+        let y = HEADER / 2.0 + 0.5;
+        if let Some(number) = card.hue {
+            self.contents.rect(Rect::around(Point::new(15.0, y), 19.0, 19.0), 4.0, ("cell", hue(number)));
+        }
+        let left = if self.icon(card, Point::new(15.0, y), 0.9, cx) { 28.0 } else { PADDING.0 };
+        let right = width - PADDING.0;
+        let title = Font::Bold.fitted(&card.title, right - left);
+        let used = self.contents.text(&title, (Point::new(left, y), Align::Start), Font::Bold, ("", ""));
+        let status = match (cx.health, cx.fault) {
+            (Health::Up, None) => card.status.clone(),
+            (Health::Up, Some(fault)) => format!("{} · {}", card.status, tr(fault.label)),
+            (health, _) => format!(
+                "{} · {}",
+                card.status.rsplit_once(" · ").map_or("", |(_, last)| last),
+                tr(health.as_str())
+            ),
+        };
+        let status = Font::SmallBold.last_pieces(status.trim_start_matches(" · "), right - left - used - 6.0);
+        self.contents.text(status, (Point::new(right, y), Align::End), Font::SmallBold, ("toned", ""));
+    }
+}
+
+/// Returns the bar that shows how much of a card's timeout is left at `time`.
+pub fn timeout_bar(card: &Card, body: &Rect, detail: Detail, time: f64) -> Option<Rect> {
+    let timeout = card.timeout.filter(|_| detail < Detail::Dot && card.form == CardForm::Box)?;
+    let left = ((timeout.due as f64 - time) / timeout.whole.max(1) as f64).clamp(0.0, 1.0);
+    let inset = if body.height <= HEADER { CORNER } else { 1.0 };
+    Some(Rect::new(body.at.x + inset, body.at.y + HEADER - 2.0, (body.width - 2.0 * inset) * left, 3.0))
+}
+
+fn initial(title: &str) -> &str {
+    &title[..title.char_indices().nth(2).map_or(title.len(), |(at, _)| at)]
+}

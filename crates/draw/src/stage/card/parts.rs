@@ -1,0 +1,141 @@
+//! Draws the parts of a card's body. The textual ones are here.
+
+use super::{CardContext, CardDrawing, cells, log, meters};
+use crate::stage::geometry::{Point, Rect};
+use crate::stage::icons;
+use crate::stage::shape::{Align, Shapes, ink, tone_or_grey};
+use crate::stage::text::Font;
+use netsplit_sim::{Note, Part, Row, STOPWATCH};
+use netsplit_text::{marked, t};
+
+/// Draws a part in `rect`. `earlier` is the same part a moment ago.
+pub fn draw(card: &mut CardDrawing, part: &Part, earlier: Option<&Part>, rect: Rect, cx: CardContext) {
+    if let Part::Log(entries) = part {
+        return log::draw(card, entries, rect, cx.grid, cx.name);
+    }
+    // Each part has its own group, so that a change in one doesn't disturb the elements of the next.
+    let mut shapes = Shapes::default();
+    let out = &mut shapes;
+    match part {
+        Part::Log(_) => {}
+        Part::Cells { cells, .. } => cells::flow(out, cells, rect),
+        Part::Row(now) => {
+            let has_changed =
+                matches!(earlier, Some(Part::Row(then)) if then.value != now.value && then.name == now.name);
+            flash(out, rect, has_changed);
+            row(out, now, rect);
+        }
+        Part::Value(value, tone) => {
+            flash(out, rect, matches!(earlier, Some(Part::Value(then, _)) if then != value));
+            let font = if Font::Large.width(value) <= rect.width * 0.6 { Font::Large } else { Font::Bold };
+            out.text(
+                &font.fitted(value, rect.width + 8.0),
+                (rect.middle(), Align::Middle),
+                font,
+                ink(*tone, ""),
+            );
+        }
+        Part::Note(words) => note(out, words, rect.widened(4.0), false, cx.time),
+        Part::Tags { tags, .. } => flow_tags(out, tags, rect, cx.time),
+        Part::Tally(votes) => drop(meters::tally(out, votes, rect, false)),
+        Part::Gauge(gauge) => meters::gauge(out, gauge, rect, cx.time),
+        Part::Dial(dial) => dial.iter().for_each(|dial| meters::dial(out, dial, rect, cx.time)),
+        Part::Pieces(pieces) => meters::pieces(out, pieces, rect),
+        Part::VectorClock { entries, changed } => {
+            cells::clock_cells(out, entries, changed, rect.widened(3.0))
+        }
+    }
+    card.contents.group(Vec::new(), shapes);
+}
+
+/// Draws the highlight behind a value. It is always there, so that it can fade.
+fn flash(out: &mut Shapes, rect: Rect, is_on: bool) {
+    out.rect(rect.widened(4.0), 5.0, ("flash", if is_on { "on" } else { "" }));
+}
+
+fn row(out: &mut Shapes, row: &Row, rect: Rect) {
+    let y = rect.middle().y;
+    let (mut left, mut right) = (rect.at.x, rect.right());
+    if row.is_large || row.is_locked {
+        out.rect(rect.widened(2.0), 6.0, (if row.is_locked { "locked" } else { "slot" }, ""));
+        (left, right) = (left + 5.0, right - 5.0);
+    }
+    if row.is_locked {
+        out.icon(icons::LOCK, Point::new(left + 6.0, y), 0.85, ("sign stroked", "tone-bad"));
+        left += 17.0;
+    }
+    if !row.suffix.is_empty() {
+        let suffix = Font::Small.fitted(&row.suffix, rect.width / 2.0);
+        right -= out.text(&suffix, (Point::new(right, y), Align::End), Font::Small, ("muted", "")) + 6.0;
+    }
+    let (name_font, value_font) =
+        if row.is_large { (Font::Body, Font::Large) } else { (Font::Small, Font::Bold) };
+    // The value matters more than its name, but the name keeps at least a third of the row.
+    let kept = name_font.width(&row.name).min((right - left) / 3.0);
+    let value = value_font.fitted(&row.value, right - left - kept - 5.0);
+    right -= out.text(&value, (Point::new(right, y), Align::End), value_font, ink(row.tone, "")) + 5.0;
+    let name = name_font.fitted(&row.name, right - left);
+    let style = if row.is_large || !row.cells.is_empty() { "" } else { "muted" };
+    left += out.text(&name, (Point::new(left, y), Align::Start), name_font, (style, "")).max(26.0) + 6.0;
+    if right - left >= 26.0 {
+        cells::flow(out, &row.cells, Rect::new(left, rect.at.y, right - left, rect.height));
+    }
+}
+
+/// Returns a note's text at `time`, with its stopwatch filled in.
+fn note_text(note: &Note, time: f64) -> String {
+    match note.since {
+        None => note.text.clone(),
+        Some(_) if note.until.is_some_and(|until| time >= until as f64) => {
+            note.text.replace(STOPWATCH, t!("ended"))
+        }
+        Some(since) => note.text.replace(STOPWATCH, &duration(time - since as f64)),
+    }
+}
+
+/// Formats a duration in µs with about three digits.
+pub fn duration(micros: f64) -> String {
+    match micros.max(0.0) as u64 / 1_000 {
+        ms @ 0..1_000 => format!("{ms} ms"),
+        ms @ 1_000..100_000 => format!("{} s", marked(format!("{}.{}", ms / 1_000, ms % 1_000 / 100))),
+        ms => format!("{} s", ms / 1_000),
+    }
+}
+
+/// Returns a note's lines and font, for a space that is `width` px wide.
+fn note_lines(note: &Note, width: f64, time: f64) -> (Vec<String>, Font) {
+    let font = if note.tone.is_some() { Font::SmallBold } else { Font::Small };
+    let text = note_text(note, time);
+    (if note.has_two_lines { font.two_lines(&text, width) } else { vec![font.fitted(&text, width)] }, font)
+}
+
+/// Draws a note in the middle of `rect`. Outside a card, it needs a halo against the lines behind it.
+pub fn note(out: &mut Shapes, note: &Note, rect: Rect, has_halo: bool, time: f64) {
+    let (lines, font) = note_lines(note, rect.width, time);
+    let kind = match (note.tone, has_halo) {
+        (Some(_), false) => "toned",
+        (None, false) => "muted",
+        (Some(_), true) => "toned halo",
+        (None, true) => "muted halo",
+    };
+    out.lines(&lines, rect.middle(), font, (kind, ink(note.tone, "").1));
+}
+
+fn flow_tags(out: &mut Shapes, tags: &[Note], rect: Rect, time: f64) {
+    const HEIGHT: f64 = 19.0;
+    let mut at = rect.at;
+    for tag in tags {
+        let text = Font::Small.fitted(&note_text(tag, time), rect.width - 6.0);
+        let width = (Font::Small.width(&text) + 10.0).min(rect.width);
+        if at.x + width > rect.right() + 0.5 {
+            at = Point::new(rect.at.x, at.y + HEIGHT + 2.0);
+        }
+        if at.y + HEIGHT > rect.bottom() + 0.5 {
+            return;
+        }
+        let plate = Rect::new(at.x, at.y, width, HEIGHT);
+        out.rect(plate, 5.0, ("soft", tone_or_grey(tag.tone)));
+        out.text(&text, (plate.middle(), Align::Middle), Font::Small, ("", ""));
+        at.x += width + 3.0;
+    }
+}

@@ -1,0 +1,42 @@
+//! The lane in which requests wait in front of a card.
+
+use super::parts::duration;
+use crate::stage::geometry::{Point, Rect};
+use crate::stage::shape::{Align, Shapes};
+use crate::stage::text::Font;
+use netsplit_sim::Queue;
+use netsplit_text::t;
+
+/// The distance between two requests, in px.
+const STEP: f64 = 14.0;
+/// The length from which a queue says how long it is.
+const LONG: usize = 3;
+
+/// Draws the queue in `room`, with the oldest request next to the card.
+pub fn draw(out: &mut Shapes, queue: &Queue, room: Rect, time: f64) {
+    let mut lane = Shapes::default();
+    let (y, count) = (room.middle().y, queue.arrivals.len());
+    for side in [-11.0, 11.0] {
+        lane.line(Point::new(room.at.x, y + side), Point::new(room.right(), y + side), ("rule", ""));
+    }
+    let tone = |arrival: u64| match (time - arrival as f64) / queue.too_long.max(1) as f64 {
+        1.0.. => "tone-bad",
+        0.5.. => "tone-wait",
+        _ => "tone-follow",
+    };
+    // A long queue closes up, so that it still shows its whole range of waiting times.
+    let shown = count.min((room.width / 4.0) as usize);
+    let step = ((room.width - STEP - 2.0) / shown.saturating_sub(1).max(1) as f64).min(STEP);
+    for nth in (0..shown).rev() {
+        let at = Point::new(room.right() - STEP / 2.0 - 2.0 - step * nth as f64, y);
+        lane.circle(at, 6.5, ("solid request", tone(queue.arrivals[nth * count / shown])));
+    }
+    if let Some(oldest) = queue.arrivals.first().filter(|_| count >= LONG) {
+        let (waiting, time) = (t!("{count} waiting", count), duration(time - *oldest as f64));
+        let long = t!("{waiting}, oldest {time}", waiting, time);
+        let text = if Font::SmallBold.width(&long) <= room.width - 4.0 { long } else { waiting };
+        let style = if tone(*oldest) == "tone-bad" { ("toned", "tone-bad") } else { ("muted", "") };
+        lane.text(&text, (Point::new(room.right() - 4.0, y - 20.0), Align::End), Font::SmallBold, style);
+    }
+    out.group(Vec::new(), lane);
+}

@@ -1,0 +1,116 @@
+//! How much room a card takes at each level of detail.
+
+use super::cells::{CELL_HEIGHT, clock_lines};
+use crate::stage::geometry::{Point, Rect};
+use crate::stage::layout::{Detail, Spot};
+use crate::stage::text::Font;
+use netsplit_sim::{Card, CardForm, Part};
+
+pub const HEADER: f64 = 26.0;
+/// The padding of a card's body at the sides, and at the top and bottom.
+pub const PADDING: (f64, f64) = (8.0, 6.0);
+pub const PART_GAP: f64 = 3.0;
+pub const FOOTER: f64 = 22.0;
+/// The height of a person's speech bubble, with its tail.
+pub const BUBBLE: f64 = 45.0;
+/// The size of a person, with the name underneath.
+pub const PERSON: (f64, f64) = (56.0, 54.0);
+/// The length of the lane in which requests queue.
+const LANE: f64 = 156.0;
+
+/// Returns the height of a part, in px.
+pub fn part_height(part: &Part, card: &Card) -> f64 {
+    match part {
+        Part::Log(_) => 34.0,
+        Part::Cells { lines, .. } => f64::from(*lines) * (CELL_HEIGHT + 4.0) - 2.0,
+        Part::Tags { lines, .. } => f64::from(*lines) * 21.0 - 2.0,
+        Part::Row(row) if row.is_large => 34.0,
+        Part::Row(_) | Part::Tally(_) => 22.0,
+        Part::Value(..) => 26.0,
+        Part::Note(note) if note.has_two_lines => 32.0,
+        Part::Note(_) | Part::Gauge(_) => 18.0,
+        Part::Dial(_) => 44.0,
+        Part::Pieces(_) => 16.0,
+        Part::VectorClock { entries, .. } => clock_lines(entries.len(), f64::from(card.width)) as f64 * 23.0,
+    }
+}
+
+/// Returns how many of a card's parts are shown at a level of detail.
+pub fn shown_parts(card: &Card, detail: Detail) -> usize {
+    match detail {
+        Detail::Full => card.parts.len(),
+        Detail::Header if card.form != CardForm::Sheet => 0,
+        _ => card.parts.len().min(1),
+    }
+}
+
+/// The measurements of a card that its layout depends on.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct CardSize {
+    form: CardForm,
+    width: f64,
+    /// The width of a card that shows only its name.
+    name_width: f64,
+    /// The height of the parts that are shown in full, compactly and with only a header.
+    parts: [f64; 3],
+    has_queue: bool,
+    has_footer: bool,
+}
+
+impl CardSize {
+    pub fn of(card: &Card) -> Self {
+        let height = |detail| {
+            let parts = card.parts.iter().take(shown_parts(card, detail));
+            parts.map(|part| part_height(part, card) + PART_GAP).sum::<f64>()
+        };
+        let is_person = matches!(card.form, CardForm::Person | CardForm::Crowd);
+        let name_width = Font::Bold.width(&card.title) + if is_person { 4.0 } else { 36.0 };
+        let width = f64::from(card.width);
+        CardSize {
+            form: card.form,
+            width,
+            name_width: if card.form == CardForm::Sheet { width } else { name_width.max(PERSON.0) },
+            parts: [Detail::Full, Detail::Compact, Detail::Header].map(height),
+            has_queue: card.queue.is_some(),
+            has_footer: card.footer.is_some(),
+        }
+    }
+
+    /// Returns the size of all the room that the card takes.
+    pub fn room(&self, detail: Detail, widen: f64) -> Point {
+        let room = self.spot(Point::default(), detail, widen).room;
+        Point::new(room.width, room.height)
+    }
+
+    /// Returns the card's spot, with its room centred on `middle`.
+    pub fn spot(&self, middle: Point, detail: Detail, widen: f64) -> Spot {
+        let (width, parts) = match detail {
+            Detail::Full => (self.width * widen, self.parts[0]),
+            Detail::Compact => (self.width * widen, self.parts[1]),
+            Detail::Header => (self.name_width * widen.max(1.0), self.parts[2]),
+            Detail::Dot | Detail::Speck => {
+                let side = if detail == Detail::Dot { 29.0 } else { 11.0 };
+                let room = Rect::around(middle, side, side);
+                return Spot { room, body: room, port: room, is_shown: true };
+            }
+        };
+        let width = libm::round(width.max(self.name_width));
+        let footer = if self.has_footer && detail == Detail::Full { FOOTER } else { 0.0 };
+        if matches!(self.form, CardForm::Person | CardForm::Crowd) {
+            let bubble = if detail < Detail::Header { BUBBLE } else { 0.0 };
+            let room = Rect::around(middle, width, bubble + PERSON.1 + parts + footer);
+            let body = Rect::around(
+                Point::new(middle.x, room.at.y + bubble + PERSON.1 / 2.0),
+                self.name_width,
+                PERSON.1,
+            );
+            return Spot { room, body, port: body, is_shown: true };
+        }
+        let header = if self.form == CardForm::Box { HEADER } else { 0.0 };
+        let height = header + if parts > 0.0 { parts - PART_GAP + 2.0 * PADDING.1 } else { 0.0 };
+        let lane = if self.has_queue && detail < Detail::Header { libm::round(LANE * widen) } else { 0.0 };
+        let room = Rect::around(middle, lane + width, height + footer);
+        let body = Rect::new(room.at.x + lane, room.at.y, width, height);
+        Spot { room, body, port: Rect { height, ..room }, is_shown: true }
+    }
+}

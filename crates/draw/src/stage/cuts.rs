@@ -1,0 +1,210 @@
+//! Draws cuts: their lines, the tint of each side, whether each side has a majority, and the button that heals.
+
+use super::cut_line::CutLine;
+use super::geometry::{Point, Rect, crossing, length, nearest_place, path, point_at};
+use super::layout::Layout;
+use super::shape::{Align, Shapes, side_class};
+use super::text::Font;
+use crate::numbers::{px, translate};
+use netsplit_core::player::CutStroke;
+use netsplit_sim::{Cut, CutId, NodeSet};
+use netsplit_text::t;
+
+const BUTTON_HEIGHT: f64 = 26.0;
+
+/// Everything that the drawing of the cuts depends on, apart from the layout.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct CutsRequest {
+    pub cuts: Vec<Cut>,
+    pub nodes: usize,
+    pub strokes: Vec<CutStroke>,
+    /// The voters and those of them that are up, if majorities matter.
+    pub voters: Option<(NodeSet, NodeSet)>,
+}
+
+/// The cuts as they are drawn.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Cuts {
+    pub lines: Vec<CutLine>,
+    /// The tints, the lines and the words about majorities. They lie beneath the cards.
+    pub shapes: Shapes,
+    /// The place of each cut's button, in the order of `lines`.
+    pub buttons: Vec<Rect>,
+}
+
+impl Cuts {
+    pub fn new(request: &CutsRequest, layout: &Layout, selected: Option<CutId>) -> Self {
+        let line = |cut| CutLine::new(cut, layout, request.nodes, &request.strokes);
+        let mut out = Cuts { lines: request.cuts.iter().map(line).collect(), ..Cuts::default() };
+        let labels = layout.groups.iter().flatten().map(|group| Rect {
+            height: 24.0,
+            width: group.width.min(140.0),
+            ..*group
+        });
+        let figures = layout.figures.iter().flatten().copied().filter(|figure| *figure != layout.ellipse);
+        let middle = Some(Rect::around(layout.ellipse.middle(), 150.0, 70.0))
+            .filter(|_| layout.figures.contains(&Some(layout.ellipse)));
+        let mut taken: Vec<Rect> =
+            layout.shown().map(|(_, spot)| spot.room).chain(labels).chain(figures).chain(middle).collect();
+        // Only the latest partition is tinted, because overlapping tints would be unreadable.
+        let latest = out.lines.iter().rev().find(|line| !line.single);
+        let mut tints = Shapes::default();
+        latest.iter().for_each(|line| tint(&mut tints, line, layout));
+        out.shapes.group(Vec::new(), tints);
+        for line in &out.lines {
+            seam(&mut out.shapes, line, selected == Some(line.cut.id));
+            let button = button(line, layout, &taken);
+            taken.push(button);
+            out.buttons.push(button);
+        }
+        if let (Some((voters, up)), [line]) = (&request.voters, &out.lines[..]) {
+            for side in (0..line.sides.len()).filter(|_| !line.single && !line.cut.one_way) {
+                majority(&mut out.shapes, (line, side), (voters, up), layout, &mut taken);
+            }
+        }
+        out
+    }
+}
+
+fn tint(out: &mut Shapes, line: &CutLine, layout: &Layout) {
+    let Some((region, side)) = &line.region else {
+        for (side, cards) in line.sides.iter().enumerate() {
+            let mut patches = Shapes::default();
+            cards.iter().for_each(|card| patches.rect(card.inflated(9.0), 15.0, ("", "")));
+            out.group(vec![("class", format!("patches {}", side_class(side)))], patches);
+        }
+        return;
+    };
+    tint_sides(out, region, *side, layout.bounds());
+}
+
+/// Tints a region in the colour of one side, and the rest of the stage in that of the other.
+pub fn tint_sides(out: &mut Shapes, region: &[Point], side: usize, stage: Rect) {
+    let (region, mut both) = (path(region, true), Shapes::default());
+    both.path(path(&stage.corners(), true) + &region, ("tint", side_class(1 - side)));
+    both.path(region, ("tint", side_class(side)));
+    out.group(vec![("fill-rule", "evenodd".to_owned())], both);
+}
+
+fn seam(out: &mut Shapes, line: &CutLine, is_selected: bool) {
+    let mut shapes = Shapes::default();
+    line.lines.iter().for_each(|points| shapes.path(path(points, false), ("", "")));
+    if let Some((at, way)) = one_way_arrow(line) {
+        let mut sign = Shapes::default();
+        sign.circle(Point::default(), 13.0, ("", ""));
+        sign.path("M-8 0H5M1 -4L5 0L1 4M8 -5V5".to_owned(), ("", ""));
+        let turn =
+            format!("{} rotate({})", translate(at.x, at.y), px(libm::atan2(way.y, way.x).to_degrees()));
+        shapes.group(vec![("class", "one-way".to_owned()), ("transform", turn)], sign);
+    }
+    let class = if is_selected { "seam chosen" } else { "seam" };
+    out.group(vec![("class", class.to_owned()), ("data-cut", line.cut.id.to_string())], shapes);
+}
+
+/// Returns the position of a one-way cut's arrow, and the direction that is blocked.
+fn one_way_arrow(line: &CutLine) -> Option<(Point, Point)> {
+    let points = line.lines.first().filter(|_| line.cut.one_way)?;
+    let (at, first) = (point_at(points, length(points) / 2.0), line.sides.first()?.first()?.middle());
+    let across = (*points.last()? - points[0]).unit().turned();
+    Some((at, if (at - first).dot(across) >= 0.0 { across } else { across * -1.0 }))
+}
+
+/// Places a cut's button on its line, as near to the bottom right as it can be without covering anything.
+fn button(line: &CutLine, layout: &Layout, taken: &[Rect]) -> Rect {
+    let along = |points: &Vec<Point>| {
+        let steps = 0..=(length(points) / 8.0) as u32;
+        steps.map(|nth| point_at(points, f64::from(nth) * 8.0)).collect::<Vec<_>>()
+    };
+    if line.single {
+        let middle = line.lines.first().map(|tick| point_at(tick, length(tick) / 2.0));
+        return Rect::around(middle.unwrap_or_default(), BUTTON_HEIGHT, BUTTON_HEIGHT);
+    }
+    let width = Font::SmallBold.width(button_text()) + 26.0;
+    let place = |at: Point| Rect::around(at, width, BUTTON_HEIGHT).pushed_inside(layout.size, 6.0);
+    let is_free = |place: &Rect| !taken.iter().any(|other| place.overlaps(other));
+    let places: Vec<Rect> = line.lines.iter().flat_map(along).map(place).collect();
+    let lowest = |a: &Rect, b: &Rect| (a.at.x * 0.3 + a.at.y).total_cmp(&(b.at.x * 0.3 + b.at.y));
+    let end = places.iter().copied().max_by(lowest).unwrap_or_default();
+    let on_line = places.into_iter().filter(is_free).max_by(lowest);
+    on_line
+        .or_else(|| nearest_place((width, BUTTON_HEIGHT), end.middle(), &layout.bounds(), is_free))
+        .unwrap_or(end)
+}
+
+/// Says, in a free place on one side, whether that side has a majority.
+fn majority(
+    out: &mut Shapes,
+    (line, side): (&CutLine, usize),
+    (voters, up): (&NodeSet, &NodeSet),
+    layout: &Layout,
+    taken: &mut Vec<Rect>,
+) {
+    let members = || line.cut.sides[side].iter().filter(|node| voters.contains(*node));
+    let Some(bounds) =
+        members().filter_map(|node| layout.spot(node)).map(|spot| spot.body).reduce(Rect::union)
+    else {
+        return;
+    };
+    let (count, all) = (members().filter(|node| up.contains(*node)).count(), voters.len());
+    let (text, tone) = if 2 * count > all {
+        (t!("{count} of {all}: a majority", count, all), "tone-good")
+    } else {
+        (t!("{count} of {all}: no majority", count, all), "tone-bad")
+    };
+    let distance =
+        |side: &Vec<Rect>, at: Point| side.iter().map(|card| card.distance_to(at)).fold(f64::MAX, f64::min);
+    let is_allowed = |place: &Rect| {
+        let (at, corners) = (place.middle(), place.inflated(5.0).corners());
+        let pieces = || line.lines.iter().flat_map(|line| line.windows(2));
+        let crosses = |a, b| pieces().any(|piece| crossing(a, b, piece[0], piece[1]).is_some());
+        let nearest = line.sides[side].iter().min_by(|a, b| a.distance_to(at).total_cmp(&b.distance_to(at)));
+        !taken.iter().any(|other| place.inflated(3.0).overlaps(other))
+            && line.sides.iter().all(|other| distance(other, at) >= distance(&line.sides[side], at))
+            && nearest.is_some_and(|card| !crosses(at, card.middle()))
+            && !crosses(corners[0], corners[2])
+            && !crosses(corners[1], corners[3])
+    };
+    // Messages travel through the middle of the stage, so prefer the far edge of the side.
+    let near = bounds.exit(bounds.middle(), (bounds.middle() - layout.bounds().middle()).unit());
+    for lines in [vec![text.clone()], text.splitn(2, ": ").map(str::to_owned).collect()] {
+        let width = lines.iter().map(|line| Font::Bold.width(line)).fold(0.0, f64::max);
+        let size = (width, Font::Bold.height() * lines.len() as f64);
+        if let Some(place) = nearest_place(size, near, &layout.bounds().inflated(-4.0), is_allowed) {
+            out.lines(&lines, place.middle(), Font::Bold, ("toned halo", tone));
+            return taken.push(place);
+        }
+    }
+}
+
+/// Returns the visible text of a cut's button.
+pub fn button_text() -> &'static str {
+    t!("Heal")
+}
+
+/// Draws a cut's button with this text. A cut of a single link gets only a target to click.
+pub fn button_shapes(rect: Rect, text: Option<&str>) -> Shapes {
+    let mut out = Shapes::default();
+    out.rect(rect, rect.height / 2.0, (if text.is_some() { "face" } else { "hit" }, ""));
+    out.text(
+        text.unwrap_or_default(),
+        (rect.middle(), Align::Middle),
+        Font::SmallBold,
+        ("toned", "tone-bad"),
+    );
+    out
+}
+
+/// Returns the accessible name of a cut's button.
+pub fn button_name(cut: &Cut, names: &[String]) -> String {
+    let sides = cut.sides.iter().map(|side| side.names_or_count(names));
+    if cut.one_way {
+        return t!("{face} from {way}", face = t!("Heal cut"), way = way_words(sides));
+    }
+    let sides = sides.reduce(|one, other| t!("{one} and {other}", one, other)).unwrap_or_default();
+    t!("{face} between {sides}", face = t!("Heal partition"), sides)
+}
+
+/// Describes the direction that a one-way cut blocks, as in `n1 to n2 n3`.
+pub fn way_words(sides: impl Iterator<Item = String>) -> String {
+    sides.reduce(|from, to| t!("{from} to {to}", from, to)).unwrap_or_default()
+}

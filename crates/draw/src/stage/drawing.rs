@@ -1,0 +1,258 @@
+//! Turns a picture and its layout into shapes, for one instant. The page and the exports draw the same
+//! [`Drawing`], and differ only in that the page's is interactive.
+
+use super::card::{CardContext, CardDrawing, CardSize, LogGrid, timeout_bar};
+use super::cuts::{Cuts, CutsRequest};
+use super::figures::{self, FigureContext};
+use super::geometry::{Point, Rect};
+use super::in_flight::{self, Flight};
+use super::layout::{Detail, Layout};
+use super::look::Highlights;
+use super::route::Route;
+use super::shape::{Shapes, Text};
+use super::tokens::{self, Placer, Token, Wanted};
+use super::{groups, links};
+use netsplit_core::player::Player;
+use netsplit_sim::{
+    CardId, Frame, Health, MessageRecord, NodeId, NodeSet, Part, Payload, PayloadContent, Picture,
+};
+
+/// How far messages keep to the right of their line, so that a request and its reply pass each other, and how
+/// much further a duplicate does, in px.
+const KEEP_RIGHT: (f64, f64) = (2.5, 9.0);
+
+/// What the reader is doing on the stage.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Attention {
+    pub node: Option<NodeId>,
+    pub message: Option<u64>,
+    pub hovered: Option<u64>,
+    /// The area that the selection's action bar covers.
+    pub bar: Option<Rect>,
+    /// Whether the reader prefers reduced motion.
+    pub steps: bool,
+}
+
+/// Everything that a drawing depends on.
+#[derive(Clone, Copy)]
+pub struct Stage<'a> {
+    pub player: &'a Player,
+    pub picture: &'a Picture,
+    pub layout: &'a Layout,
+    pub cuts: &'a Cuts,
+    pub light: &'a Highlights,
+    pub attention: Attention,
+}
+
+/// The stage at one instant. The cuts lie between `backdrop` and `links`, and the cards between `links` and
+/// `timeouts`.
+#[derive(Default)]
+pub struct Drawing {
+    /// Groups and figures.
+    pub backdrop: Shapes,
+    pub links: Shapes,
+    /// Indexed like the picture's cards. `None` for those that aren't on the stage.
+    pub cards: Vec<Option<CardDrawing>>,
+    pub timeouts: Shapes,
+    pub messages: Shapes,
+    /// The selected node's full card, if the layout shows less than that.
+    pub close_up: Option<CardDrawing>,
+    /// The messages in flight, each with the area in which it can be clicked.
+    pub flights: Vec<(Flight, Rect)>,
+    /// Cards and whatever else mustn't be covered.
+    pub solids: Vec<Rect>,
+}
+
+impl CutsRequest {
+    pub fn new(player: &Player, picture: &Picture) -> Self {
+        let frame = player.frame();
+        if frame.cuts.is_empty() {
+            return CutsRequest::default();
+        }
+        let up = |voters: &NodeSet| {
+            voters.iter().filter(|node| frame.nodes[node.index()].health == Health::Up).collect()
+        };
+        CutsRequest {
+            cuts: frame.cuts.clone(),
+            nodes: frame.nodes.len(),
+            strokes: player.cut_strokes().to_vec(),
+            voters: picture.voters.as_ref().map(|voters| (voters.clone(), up(voters))),
+        }
+    }
+}
+
+/// Draws the cards of a picture. `earlier` is the same picture a moment ago, and `time` is in µs.
+pub fn cards(
+    (picture, layout): (&Picture, &Layout),
+    (frame, names): (&Frame, &[String]),
+    earlier: Option<&Picture>,
+    time: f64,
+) -> Vec<Option<CardDrawing>> {
+    let grid = LogGrid::of(picture);
+    let card = |(nth, card)| {
+        let cx = CardContext {
+            earlier: earlier.and_then(|earlier| earlier.cards.get(nth)),
+            ..context(nth, frame, names, &grid, time)
+        };
+        Some(CardDrawing::new(card, layout.spot(CardId(nth as u16))?, layout.detail, cx))
+    };
+    picture.cards.iter().enumerate().map(card).collect()
+}
+
+fn context<'a>(
+    card: usize,
+    frame: &Frame,
+    names: &'a [String],
+    grid: &'a LogGrid,
+    time: f64,
+) -> CardContext<'a> {
+    let node = frame.nodes.get(card);
+    CardContext {
+        name: names.get(card).map_or("", String::as_str),
+        health: node.map_or(Health::Up, |node| node.health),
+        fault: node.and_then(|node| node.fault),
+        earlier: None,
+        time,
+        grid,
+    }
+}
+
+impl Stage<'_> {
+    pub fn draw(&self) -> Drawing {
+        let Stage { player, picture, layout, light, .. } = *self;
+        let (frame, time) = (player.frame(), player.playhead_time_us());
+        let can_flash = |part: &Part| matches!(part, Part::Row(_) | Part::Value(..));
+        let flashes = layout.detail < Detail::Header
+            && picture.cards.iter().flat_map(|card| &card.parts).any(can_flash);
+        let earlier = flashes.then(|| player.earlier_picture()).flatten();
+        let cards = cards((picture, layout), (&frame, player.node_names()), earlier.as_deref(), time);
+        let mut out = Drawing { cards, close_up: self.close_up(&frame), ..Drawing::default() };
+        groups::draw(&mut out.backdrop, picture, layout);
+        figures::draw(&mut out.backdrop, FigureContext { player, picture, layout, cards: &out.cards });
+        groups::rings(&mut out.backdrop, &light.rings, layout);
+        for (nth, (card, drawn)) in picture.cards.iter().zip(&out.cards).enumerate() {
+            let Some(drawn) = drawn.as_ref().filter(|_| !light.dims(nth.into())) else { continue };
+            if let Some(bar) = timeout_bar(card, &drawn.body, layout.detail, time) {
+                out.timeouts.rect(bar, 1.5, ("solid", drawn.tone));
+            }
+        }
+        let cards = out.cards.iter().flatten().chain(&out.close_up);
+        out.solids = cards.flat_map(|card| card.attachments.iter().copied().chain([card.body])).collect();
+        let buttons = self.cuts.lines.iter().zip(&self.cuts.buttons).filter(|(line, _)| !line.single);
+        out.solids.extend(buttons.map(|(_, button)| *button));
+        self.messages(&mut out, &frame);
+        out
+    }
+
+    /// Draws the selected node's full card over its smaller form.
+    fn close_up(&self, frame: &Frame) -> Option<CardDrawing> {
+        let node = self.attention.node.filter(|_| self.layout.detail > Detail::Full)?;
+        let card = netsplit_sim::Card { queue: None, ..self.picture.cards.get(node.index())?.clone() };
+        let (size, grid) = (CardSize::of(&card), LogGrid::of(self.picture));
+        let room = size.spot(self.layout.spot(node)?.middle(), Detail::Full, 1.0).room;
+        let spot = size.spot(room.pushed_inside(self.layout.size, 4.0).middle(), Detail::Full, 1.0);
+        let cx =
+            context(node.index(), frame, self.player.node_names(), &grid, self.player.playhead_time_us());
+        Some(CardDrawing::new(&card, &spot, Detail::Full, cx))
+    }
+
+    fn payload(&self, number: u64) -> Option<&Payload> {
+        self.picture.payloads.iter().find(|(known, _)| *known == number).map(|(_, payload)| payload)
+    }
+
+    /// Returns the place, on the stage, of the first cell of a payload in the log of one of the two nodes.
+    fn slot(&self, number: u64, node: NodeId, cards: &[Option<CardDrawing>]) -> Option<Rect> {
+        let PayloadContent::Cells(cells) =
+            &self.payload(number).filter(|_| !self.light.vector_clocks)?.content
+        else {
+            return None;
+        };
+        let card = cards.get(node.index())?.as_ref()?;
+        Some(card.log?.slot(cells.first()?.index?)?.moved(card.body.at))
+    }
+
+    fn route(&self, number: u64, message: &MessageRecord, cards: &[Option<CardDrawing>]) -> Option<Route> {
+        let (from, to, payload) = (message.name.from, message.name.to, self.payload(number));
+        if self.light.hides_link((from, to))
+            || payload.is_some_and(|payload| payload.content == PayloadContent::Hidden)
+        {
+            return None;
+        }
+        let ends = payload.and_then(|payload| payload.route).unwrap_or((from.into(), to.into()));
+        let route = Route::between(self.layout, ends.0, ends.1)?;
+        let route = route.aside(KEEP_RIGHT.0 + KEEP_RIGHT.1 * f64::from(message.name.copy));
+        let slot = |node, share| self.slot(number, node, cards).map_or(route.at(share), |slot| slot.middle());
+        let (start, end) = (slot(from, 0.0), slot(to, 1.0));
+        Some(match route {
+            Route::Straight(..) => Route::Straight(start, end),
+            Route::Curve([_, b, c, _]) => Route::Curve([start, b, c, end]),
+        })
+    }
+
+    fn content(&self, flight: &Flight) -> PayloadContent {
+        let sent = self.player.trace().event(flight.sent_by).filter(|_| self.light.vector_clocks);
+        match sent.filter(|_| self.player.world().clock_display().is_none()) {
+            Some(event) => PayloadContent::VectorClock(event.clock.vector.to_vec()),
+            None => self.payload(flight.number).map(|payload| payload.content.clone()).unwrap_or_default(),
+        }
+    }
+
+    fn wanted<'a>(&self, flight: &'a Flight, cards: &[Option<CardDrawing>]) -> Wanted<'a> {
+        let Flight { number, name, .. } = *flight;
+        let slot = self.slot(number, name.to, cards).or_else(|| self.slot(number, name.from, cards));
+        let is_chosen = [self.attention.message, self.attention.hovered].contains(&Some(number));
+        Wanted {
+            flight,
+            content: self.content(flight),
+            slot: slot.map(|slot| (slot.width, slot.height)),
+            is_chosen,
+        }
+    }
+
+    fn messages(&self, out: &mut Drawing, frame: &Frame) {
+        let Stage { player, picture, layout, light, attention, .. } = *self;
+        let route = |number, message: &MessageRecord| self.route(number, message, &out.cards);
+        let mut flights = in_flight::flights(player, &self.cuts.lines, attention.steps, &route);
+        for flight in &mut flights {
+            flight.dim = light.dims_link(flight.link());
+            flight.label = player.with_node_titles(&flight.label).into();
+        }
+        out.links =
+            links::draw((picture, layout), frame, (&flights, &in_flight::link_traffic(player)), light);
+        let wanted: Vec<Wanted> = flights.iter().map(|flight| self.wanted(flight, &out.cards)).collect();
+        let tokens: Vec<Token> =
+            if wanted.is_empty() { Vec::new() } else { self.placer(out).tokens(&wanted) };
+        for (flight, token) in flights.iter().zip(&tokens) {
+            tokens::draw(
+                &mut out.messages,
+                flight,
+                token,
+                player.node_names(),
+                attention.message == Some(flight.number),
+            );
+        }
+        out.flights = flights.into_iter().zip(tokens.iter().map(|token| token.bounds)).collect();
+    }
+
+    fn placer<'a>(&self, out: &'a Drawing) -> Placer<'a> {
+        let loose = out.backdrop.texts().into_iter().chain(self.cuts.shapes.texts()).map(Text::bounds);
+        let in_cards = out.cards.iter().flatten().flat_map(CardDrawing::text_bounds);
+        let texts = loose
+            .chain(in_cards)
+            .chain(self.attention.bar)
+            .chain(self.cuts.buttons.iter().copied())
+            .collect();
+        Placer { stage: self.layout.bounds(), solids: &out.solids, texts }
+    }
+}
+
+impl Drawing {
+    /// Returns the number of the message that is nearest to `at`, if any is within `reach`.
+    pub fn message_at(flights: &[(Flight, Rect)], at: Point, reach: f64) -> Option<u64> {
+        let distance = |(flight, bounds): &(Flight, Rect)| {
+            (bounds.distance_to(at).min(flight.message_dot.at.distance(at)), flight.number)
+        };
+        let near = flights.iter().map(distance).filter(|(distance, _)| *distance <= reach);
+        near.min_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, number)| number)
+    }
+}

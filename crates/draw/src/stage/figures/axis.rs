@@ -1,0 +1,24 @@
+//! The indices under a column of logs.
+
+use crate::stage::card::CardDrawing;
+use crate::stage::geometry::{Point, Rect};
+use crate::stage::shape::{Align, Shapes};
+use crate::stage::text::Font;
+
+/// Numbers the cells of the log that is furthest ahead. `first` is the number of the cell with index 1.
+pub fn draw(out: &mut Shapes, name: &str, first: u64, rect: Rect, cards: &[Option<CardDrawing>]) {
+    let logs = cards.iter().flatten().filter_map(|card| Some((card.body, card.log?)));
+    let Some((body, window)) = logs.max_by_key(|(_, window)| window.first) else { return };
+    let mut left = f64::MIN;
+    for index in window.first..window.first + window.slots {
+        let x = body.at.x + window.slot(index).unwrap_or_default().middle().x;
+        let number = (index - 1 + first).to_string();
+        // The name stands with the first number, because there might be no room to the left of the cards.
+        let text = if index == window.first { format!("{name} {number}") } else { number.clone() };
+        let right = (x + Font::Small.width(&number) / 2.0).max(Font::Small.width(&text) + 2.0);
+        if right - Font::Small.width(&text) > left + 4.0 {
+            out.text(&text, (Point::new(right, rect.middle().y), Align::End), Font::Small, ("muted", ""));
+            left = right;
+        }
+    }
+}

@@ -1,0 +1,47 @@
+//! The band that joins the cards of a ring, and the title inside it.
+
+use crate::stage::geometry::{Point, path};
+use crate::stage::layout::Layout;
+use crate::stage::shape::{Align, Shapes};
+use crate::stage::text::Font;
+use netsplit_sim::{NodeId, NodeSet};
+use std::f64::consts::TAU;
+
+pub fn draw(out: &mut Shapes, [title, subtitle]: [&String; 2], highlighted: &NodeSet, layout: &Layout) {
+    let (middle, radii) =
+        (layout.ellipse.middle(), Point::new(layout.ellipse.width, layout.ellipse.height) * 0.5);
+    let angle = |card| {
+        let way = layout.spot(card).map_or(middle, |spot| spot.room.middle()) - middle;
+        libm::atan2(way.x / radii.x.max(1.0), -way.y / radii.y.max(1.0))
+    };
+    for (from, to) in layout.ring.iter().zip(layout.ring.iter().cycle().skip(1)) {
+        let (start, end) = (angle(*from), angle(*to));
+        let span = if end > start { end - start } else { end - start + TAU };
+        let point = |step: u32| {
+            let (sin, cos) = libm::sincos(start + span * f64::from(step) / 24.0);
+            middle + Point::new(radii.x * sin, -radii.y * cos)
+        };
+        let is_on = [from, to].iter().all(|card| highlighted.contains(NodeId(card.0)));
+        out.path(
+            path(&(0..=24).map(point).collect::<Vec<_>>(), false),
+            ("band", if is_on { "on" } else { "" }),
+        );
+    }
+    // The middle of a small ring might be hidden by its cards, so try just above and below it too.
+    for y in [0.0, 14.0, -14.0, 28.0, -28.0, 42.0] {
+        let mut words = Shapes::default();
+        words.text(title, (middle + Point::new(0.0, y - 9.0), Align::Middle), Font::Bold, ("halo", ""));
+        words.text(
+            subtitle,
+            (middle + Point::new(0.0, y + 9.0), Align::Middle),
+            Font::Small,
+            ("muted halo", ""),
+        );
+        let is_covered = |text: &&crate::stage::shape::Text| {
+            layout.shown().any(|(_, spot)| spot.room.overlaps(&text.bounds()))
+        };
+        if !words.texts().iter().any(is_covered) {
+            return out.group(Vec::new(), words);
+        }
+    }
+}

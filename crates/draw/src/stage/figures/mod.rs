@@ -1,0 +1,56 @@
+//! Draws the figures of a picture, each in the room that the layout has given it.
+
+mod axis;
+mod band;
+mod chart;
+mod waterfall;
+
+use super::card::{CardDrawing, note};
+use super::layout::{Extent, Layout};
+use super::shape::Shapes;
+use netsplit_core::player::Player;
+use netsplit_sim::{Figure, Picture};
+
+/// Returns the least room that a figure needs, and the most that it can use. It must depend only on the
+/// figure's kind, so that nothing moves while a run plays.
+pub fn extent(figure: &Figure) -> Extent {
+    match figure {
+        Figure::Note(note) => {
+            let height = if note.has_two_lines { 32.0 } else { 16.0 };
+            Extent::new((60.0, height), (60.0, height))
+        }
+        Figure::LogAxis { .. } => Extent::new((0.0, 10.0), (0.0, 10.0)),
+        Figure::Band { .. } => Extent::default(),
+        Figure::BlockTree { .. } => Extent::new((350.0, 150.0), (900.0, 230.0)),
+        Figure::SpaceTime => Extent::new((240.0, 200.0), (1_000.0, 520.0)),
+        Figure::Chart(_) => Extent::new((240.0, 90.0), (520.0, 150.0)),
+        Figure::Waterfall(_) => Extent::new((300.0, 130.0), (620.0, 260.0)),
+    }
+}
+
+/// What a figure can look at.
+#[derive(Clone, Copy)]
+pub struct FigureContext<'a> {
+    pub player: &'a Player,
+    pub picture: &'a Picture,
+    pub layout: &'a Layout,
+    pub cards: &'a [Option<CardDrawing>],
+}
+
+pub fn draw(out: &mut Shapes, cx: FigureContext) {
+    for (figure, rect) in cx.picture.figures.iter().zip(&cx.layout.figures) {
+        let Some(rect) = *rect else { continue };
+        let mut shapes = Shapes::default();
+        match figure {
+            Figure::Note(words) => note(&mut shapes, words, rect, true, cx.player.playhead_time_us()),
+            Figure::LogAxis { name, first } => axis::draw(&mut shapes, name, *first, rect, cx.cards),
+            Figure::Band { title, subtitle, highlighted } => {
+                band::draw(&mut shapes, [title, subtitle], highlighted, cx.layout);
+            }
+            Figure::BlockTree { .. } | Figure::SpaceTime => {}
+            Figure::Chart(chart) => chart::draw(&mut shapes, chart, rect),
+            Figure::Waterfall(spans) => waterfall::draw(&mut shapes, spans, rect, cx.player.node_titles()),
+        }
+        out.group(Vec::new(), shapes);
+    }
+}

@@ -1,0 +1,95 @@
+//! Draws labelled regions: a picture's groups, and the sets of nodes that a lesson points out.
+
+use super::geometry::{Point, Rect, nearest_place, path};
+use super::layout::Layout;
+use super::layout::flow::GROUP_PADDING;
+use super::look::NodeRing;
+use super::shape::{Align, Shapes, ink, side_class, tone_class};
+use super::text::Font;
+use netsplit_sim::{Group, NodeId, NodeSet, Picture};
+
+pub fn draw(out: &mut Shapes, picture: &Picture, layout: &Layout) {
+    for (group, rect) in picture.groups.iter().zip(&layout.groups) {
+        let Some(rect) = *rect else { continue };
+        let patches =
+            group.members.as_ref().map_or_else(|| vec![rect], |members| patches(members, rect, layout));
+        let mut shapes = Shapes::default();
+        if let Some(first) = patches.first() {
+            for patch in patches.iter().filter(|_| !group.is_heading) {
+                shapes.rect(
+                    *patch,
+                    12.0,
+                    group.tone.map_or(("region", ""), |tone| ("region toned", tone_class(tone))),
+                );
+            }
+            label(&mut shapes, group, *first);
+        }
+        out.group(Vec::new(), shapes);
+    }
+}
+
+fn label(out: &mut Shapes, group: &Group, rect: Rect) {
+    let inset = if group.is_heading { GROUP_PADDING.0 } else { 11.0 };
+    let text = Font::SmallBold.fitted(&group.label, rect.width - inset - 4.0);
+    let at = rect.at + Point::new(inset, GROUP_PADDING.1 / 2.0 + 0.5);
+    out.text(&text, (at, Align::Start), Font::SmallBold, ink(group.tone, "muted"));
+}
+
+/// Returns rectangles that cover the members among the cards in `rect`, and no other card.
+fn patches(members: &NodeSet, rect: Rect, layout: &Layout) -> Vec<Rect> {
+    let inside = layout.shown().filter(|(_, spot)| rect.overlaps(&spot.body));
+    let others: Vec<Rect> = inside
+        .clone()
+        .filter(|(card, _)| !members.contains(NodeId(card.0)))
+        .map(|(_, spot)| spot.body)
+        .collect();
+    let mut patches: Vec<Rect> = Vec::new();
+    for (_, spot) in inside.filter(|(card, _)| members.contains(NodeId(card.0))) {
+        let can_grow = |patch: &&mut Rect| !others.iter().any(|other| patch.union(spot.room).overlaps(other));
+        match patches.last_mut().filter(can_grow) {
+            Some(patch) => *patch = patch.union(spot.room),
+            None => patches.push(spot.room),
+        }
+    }
+    let (side, top) = GROUP_PADDING;
+    let padded = |(nth, patch): (usize, Rect)| {
+        let above = if nth == 0 { top } else { side };
+        Rect::new(
+            patch.at.x - side,
+            patch.at.y - above,
+            patch.width + 2.0 * side,
+            patch.height + above + side,
+        )
+    };
+    patches.into_iter().enumerate().map(padded).collect()
+}
+
+/// Draws a band around and between the nodes of each ring. The colours mix where two rings share a node.
+pub fn rings(out: &mut Shapes, rings: &[NodeRing], layout: &Layout) {
+    for (nth, (nodes, label)) in rings.iter().enumerate() {
+        let bodies: Vec<Rect> =
+            nodes.iter().filter_map(|node| layout.spot(*node)).map(|spot| spot.body).collect();
+        let Some(last) = bodies.last() else { continue };
+        let mut band = Shapes::default();
+        let middles: Vec<Point> = bodies.iter().map(Rect::middle).collect();
+        band.path(path(&middles, middles.len() > 2), ("", ""));
+        for body in &bodies {
+            band.rect(body.inflated(7.0 + 5.0 * nth as f64), 14.0, ("", ""));
+        }
+        out.group(vec![("class", format!("ring {}", side_class(nth)))], band);
+        let taken = out.texts().into_iter().map(super::shape::Text::bounds);
+        let taken: Vec<Rect> = taken.chain(layout.shown().map(|(_, spot)| spot.room.inflated(4.0))).collect();
+        let is_free = |place: &Rect| !taken.iter().any(|other| place.overlaps(other));
+        let near = if let [a, b, ..] = middles[..] { a.towards(b, 0.5) } else { last.middle() };
+        if let Some(place) =
+            nearest_place((Font::SmallBold.width(label), 16.0), near, &layout.bounds(), is_free)
+        {
+            out.text(
+                label,
+                (place.middle(), Align::Middle),
+                Font::SmallBold,
+                ("sided halo", side_class(nth)),
+            );
+        }
+    }
+}

@@ -1,0 +1,194 @@
+//! The layout engine: finds the arrangement, level of detail and scale at which a picture best fills a stage.
+//!
+//! Positions are in *picture pixels*, in which the smallest text is 12 high. The finished drawing is enlarged
+//! by [`Layout::scale`], which is never below 1.
+//!
+//! A flexbox library such as `taffy` would replace only the thirty lines in `flow.rs` that share out the room
+//! along a line. Rings, wrapping by choice and the search for the level of detail would remain.
+
+pub(super) mod flow;
+mod ring;
+mod search;
+
+pub use ring::{RingScale, on_ellipse};
+
+use super::card::CardSize;
+use super::figures;
+use super::geometry::{Point, Rect};
+use netsplit_sim::{Axis, Block, CardId, NodeId, Picture, SortedMap};
+
+/// How much of each card is shown.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Detail {
+    #[default]
+    Full,
+    /// The header and the first part.
+    Compact,
+    Header,
+    /// A circle with the node's short name.
+    Dot,
+    /// A circle that is too small for a name.
+    Speck,
+}
+
+/// The least room that something needs and the most that it can use, in px.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Extent {
+    pub min: Point,
+    pub max: Point,
+}
+
+impl Extent {
+    pub fn new(min: (f64, f64), max: (f64, f64)) -> Self {
+        Extent { min: Point::new(min.0, min.1), max: Point::new(max.0, max.1) }
+    }
+}
+
+/// The space in which a picture is drawn.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Viewport {
+    /// The size of the stage, in CSS pixels.
+    pub size: (f64, f64),
+    /// The margins at the top and the bottom, in CSS pixels.
+    pub insets: (f64, f64),
+    /// Whether the picture is for a projector, and should be as large as possible.
+    pub big: bool,
+}
+
+/// Everything that a layout depends on. It doesn't change while a run plays, so it makes a good cache key.
+#[derive(Clone, Debug, PartialEq)]
+pub struct LayoutRequest {
+    viewport: Viewport,
+    arrangements: Vec<Block>,
+    cards: Vec<CardSize>,
+    figures: Vec<Extent>,
+    groups: usize,
+    has_curved_links: bool,
+    /// The nodes that a lesson hides. They take no room.
+    hidden: Vec<NodeId>,
+}
+
+impl LayoutRequest {
+    pub fn new(picture: &Picture, viewport: Viewport, hidden: &[NodeId]) -> Self {
+        LayoutRequest {
+            viewport,
+            arrangements: picture.arrangements.clone(),
+            cards: picture.cards.iter().map(CardSize::of).collect(),
+            figures: picture.figures.iter().map(figures::extent).collect(),
+            groups: picture.groups.len(),
+            has_curved_links: picture.has_curved_links,
+            hidden: hidden.to_vec(),
+        }
+    }
+}
+
+/// Where one card is.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Spot {
+    /// All the room that the card has, including its bubble, queue and footer.
+    pub room: Rect,
+    /// The box or the person itself.
+    pub body: Rect,
+    /// The outline at which lines end: the body, together with its queue.
+    pub port: Rect,
+    /// Whether the card is on the stage at all.
+    pub is_shown: bool,
+}
+
+impl Spot {
+    pub fn middle(&self) -> Point {
+        self.body.middle()
+    }
+
+    /// Returns the distance from the middle to just beyond the furthest side.
+    pub fn rim(&self) -> f64 {
+        self.body.width.max(self.body.height) / 2.0 + 3.0
+    }
+
+    fn moved(self, by: Point) -> Spot {
+        Spot { room: self.room.moved(by), body: self.body.moved(by), port: self.port.moved(by), ..self }
+    }
+}
+
+/// The positions of everything in a picture.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Layout {
+    /// The size of the stage, in picture pixels.
+    pub size: (f64, f64),
+    /// The number of CSS pixels per picture pixel.
+    pub scale: f64,
+    pub detail: Detail,
+    /// Indexed like the picture's cards.
+    pub spots: Vec<Spot>,
+    /// Indexed like the picture's groups. `None` for those that the arrangement leaves out.
+    pub groups: Vec<Option<Rect>>,
+    /// Indexed like the picture's figures. `None` for those that the arrangement leaves out.
+    pub figures: Vec<Option<Rect>>,
+    /// The bounds of the ellipse through the middles of a ring's cards, if there is a ring.
+    pub ellipse: Rect,
+    /// The cards on that ring, clockwise from the top.
+    pub ring: Vec<CardId>,
+    /// The direction in which lines curve, if they do.
+    pub flow: Option<Axis>,
+}
+
+impl Layout {
+    /// Returns a card's spot, if the card is on the stage.
+    pub fn spot(&self, card: impl Into<CardId>) -> Option<&Spot> {
+        self.spots.get(card.into().index()).filter(|spot| spot.is_shown)
+    }
+
+    pub fn shown(&self) -> impl Iterator<Item = (CardId, &Spot)> + Clone {
+        (0..).map(CardId).zip(&self.spots).filter(|(_, spot)| spot.is_shown)
+    }
+
+    pub fn bounds(&self) -> Rect {
+        Rect::new(0.0, 0.0, self.size.0, self.size.1)
+    }
+
+    /// Returns the nearest of the first `nodes` cards that is within `slack` px of `point`.
+    pub fn node_at(&self, point: Point, slack: f64, nodes: usize) -> Option<usize> {
+        let near = self.shown().map(|(card, spot)| (card.index(), spot.body.distance_to(point)));
+        let near = near.filter(|(card, distance)| *card < nodes && *distance <= slack);
+        near.min_by(|a, b| a.1.total_cmp(&b.1)).map(|(card, _)| card)
+    }
+
+    /// Returns a copy in which the cards that the reader has dragged are moved by `offsets`.
+    #[must_use]
+    pub fn moved(&self, offsets: &SortedMap<usize, Point>) -> Layout {
+        let mut moved = self.clone();
+        for (card, offset) in offsets {
+            let Some(spot) = moved.spots.get_mut(*card) else { continue };
+            let room = spot.room.moved(*offset).pushed_inside(self.size, 2.0);
+            *spot = spot.moved(room.at - spot.room.at);
+        }
+        moved
+    }
+
+    /// Interpolates between two layouts of one stage, as `share` goes from 0 to 1.
+    #[must_use]
+    pub fn between(from: &Layout, to: &Layout, share: f64) -> Layout {
+        let scale = from.scale + (to.scale - from.scale) * share;
+        let spot = |(card, spot): (usize, &Spot)| {
+            let end = spot.middle() * to.scale;
+            let start = from.spot(CardId(card as u16)).map_or(end, |old| old.middle() * from.scale);
+            spot.moved(start.towards(end, share) * (1.0 / scale) - spot.middle())
+        };
+        let rect = |old: Option<&Option<Rect>>, new: Rect| {
+            let start = old.copied().flatten().map_or(new.scaled(to.scale), |old| old.scaled(from.scale));
+            start.towards(&new.scaled(to.scale), share).scaled(1.0 / scale)
+        };
+        let rects = |old: &[Option<Rect>], new: &[Option<Rect>]| {
+            new.iter().enumerate().map(|(nth, new)| new.map(|new| rect(old.get(nth), new))).collect()
+        };
+        Layout {
+            size: (to.size.0 * to.scale / scale, to.size.1 * to.scale / scale),
+            scale,
+            spots: to.spots.iter().enumerate().map(spot).collect(),
+            groups: rects(&from.groups, &to.groups),
+            figures: rects(&from.figures, &to.figures),
+            ellipse: rect(Some(&Some(from.ellipse)), to.ellipse),
+            ..to.clone()
+        }
+    }
+}

@@ -1,0 +1,219 @@
+//! Rings of cards: the smallest ellipse on which they don't touch, and their places on it.
+
+use super::flow::Options;
+use super::{Detail, Extent};
+use crate::stage::geometry::{Point, Rect, length, point_at};
+use netsplit_sim::{RingPlaces, float_sort_key, sorted_indices};
+
+/// The number of straight segments that approximate an ellipse.
+const STEPS: usize = 120;
+/// The smallest gap between two nodes on a hash ring, as a fraction of the ring. It leaves room for an arrow.
+const GAP_MIN: f64 = 0.085;
+
+/// The outline along which a ring's cards are spread.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum RingShape {
+    /// An ellipse with this ratio of width to height.
+    Ellipse(f64),
+    /// Down the right side and up the left, for a phone.
+    TwoColumns,
+    /// Along the top and back along the bottom, for a low stage.
+    TwoRows,
+}
+
+impl RingShape {
+    /// The shapes to try, and how much each is liked.
+    pub const ALL: [(RingShape, f64); 6] = [
+        (RingShape::Ellipse(1.5), 1.0),
+        (RingShape::Ellipse(2.2), 0.99),
+        (RingShape::Ellipse(1.0), 0.99),
+        (RingShape::Ellipse(0.6), 0.98),
+        (RingShape::TwoColumns, 0.75),
+        (RingShape::TwoRows, 0.6),
+    ];
+
+    /// Returns the places of `count` cards, each within -1 to 1 on both axes.
+    fn places(self, count: usize) -> Vec<Point> {
+        let spread =
+            |nth: usize, of: usize| if of < 2 { 0.0 } else { 2.0 * nth as f64 / (of - 1) as f64 - 1.0 };
+        match self {
+            _ if count == 1 => vec![Point::default()],
+            RingShape::Ellipse(aspect) if count == 2 && aspect >= 1.0 => RingShape::TwoColumns.places(2),
+            RingShape::Ellipse(aspect) => {
+                // A few cards look most regular at equal angles, but many need equal distances.
+                let aspect = if count < 9 { 1.0 } else { aspect };
+                let shares = (0..count).map(|nth| nth as f64 / count as f64);
+                let points = on_ellipse(&Rect::around(Point::default(), 2.0 * aspect, 2.0), shares);
+                points.into_iter().map(|point| Point::new(point.x / aspect, point.y)).collect()
+            }
+            RingShape::TwoColumns => {
+                let (rows, odd) = (count.div_ceil(2), count % 2);
+                let place = |nth: usize| match nth {
+                    0 => Point::new(odd as f64 - 1.0, spread(0, rows)),
+                    _ if nth <= count / 2 => Point::new(1.0, spread(nth - 1 + odd, rows)),
+                    _ => Point::new(-1.0, spread(count - nth, rows)),
+                };
+                (0..count).map(place).collect()
+            }
+            RingShape::TwoRows => {
+                let top = count.div_ceil(2);
+                let inset = if count % 2 == 1 && count > 3 { 1.0 - 1.0 / (top - 1) as f64 } else { 1.0 };
+                let place = |nth: usize| match nth.checked_sub(top) {
+                    None => Point::new(spread(nth, top), -1.0),
+                    Some(nth) => Point::new(-spread(nth, count - top) * inset, 1.0),
+                };
+                (0..count).map(place).collect()
+            }
+        }
+    }
+}
+
+/// A ring whose cards and shape are known, but not yet its room.
+pub struct Ring {
+    /// Each card's place on an ellipse with radii of 1.
+    places: Vec<Point>,
+    /// The size of the largest card.
+    card: Point,
+    /// The smallest radii at which no two cards touch.
+    radii: Point,
+    is_circle: bool,
+}
+
+impl Ring {
+    pub fn new(card: Point, count: usize, places: &RingPlaces, options: Options) -> Self {
+        let unit = Rect::around(Point::default(), 2.0, 2.0);
+        let (points, is_circle) = match places {
+            RingPlaces::Free => (options.ring.places(count), false),
+            RingPlaces::Circle => (on_ellipse(&unit, (0..count).map(|nth| nth as f64 / count as f64)), true),
+            RingPlaces::At(turns) => {
+                let turns: Vec<f64> = turns.iter().map(|turn| f64::from(*turn) / 1000.0).collect();
+                let scale = RingScale::new(&turns);
+                (on_ellipse(&unit, turns.iter().map(|turn| scale.share(*turn))), true)
+            }
+        };
+        let gap = match options.detail {
+            Detail::Full | Detail::Compact if !is_circle => Point::new(26.0, 18.0),
+            Detail::Speck => Point::new(1.0, 1.0),
+            _ => Point::new(5.0, 4.0),
+        };
+        let need = card + gap;
+        let aspect = match options.ring {
+            _ if is_circle => 1.0,
+            RingShape::Ellipse(aspect) => aspect,
+            RingShape::TwoColumns => need.x / need.y / (count.div_ceil(2).max(2) - 1) as f64,
+            RingShape::TwoRows => need.x / need.y * (count.div_ceil(2).max(2) - 1) as f64,
+        };
+        // Two cards are apart as soon as they are apart on either axis.
+        let apart =
+            |a: Point, b: Point| (need.x / aspect / (a.x - b.x).abs()).min(need.y / (a.y - b.y).abs());
+        let pairs =
+            points.iter().enumerate().flat_map(|(nth, a)| points[..nth].iter().map(|b| apart(*a, *b)));
+        let radius = pairs.fold(if is_circle { 70.0 } else { 0.0 }, f64::max);
+        Ring { places: points, card, radii: Point::new(radius * aspect, radius), is_circle }
+    }
+
+    /// Returns the bounds of the places. A circle is always shown whole.
+    fn span(&self) -> Rect {
+        let corner =
+            |pick: fn(Point, Point) -> Point| self.places.iter().copied().reduce(pick).unwrap_or_default();
+        let (low, high) = if self.is_circle {
+            (Point::new(-1.0, -1.0), Point::new(1.0, 1.0))
+        } else {
+            (corner(Point::min), corner(Point::max))
+        };
+        Rect::new(low.x, low.y, high.x - low.x, high.y - low.y)
+    }
+
+    pub fn extent(&self) -> Extent {
+        let span = self.span();
+        let size = |radii: Point| Point::new(span.width * radii.x, span.height * radii.y) + self.card;
+        let most = if self.is_circle { Point::new(320.0, 320.0) } else { Point::new(250.0, 190.0) };
+        Extent { min: size(self.radii), max: size(most.max(self.radii * 1.5)) }
+    }
+
+    /// Returns the ellipse that fills `rect`, and the middle of each card on it.
+    pub fn place(&self, rect: Rect) -> (Rect, Vec<Point>) {
+        let span = self.span();
+        let radius = |room: f64, span: f64| if span < 1e-6 { 0.0 } else { room / span };
+        let x = radius(rect.width - self.card.x, span.width);
+        let y = radius(rect.height - self.card.y, span.height);
+        let (x, y) = if self.is_circle { (x.min(y), x.min(y)) } else { (x, y) };
+        let stretched = |point: Point| Point::new(point.x * x, point.y * y);
+        let middle = rect.middle() - stretched(span.middle());
+        (
+            Rect::around(middle, 2.0 * x, 2.0 * y),
+            self.places.iter().map(|at| middle + stretched(*at)).collect(),
+        )
+    }
+}
+
+/// Keeps the places of only those cards that are shown.
+pub fn places_of_shown(places: &RingPlaces, shown: impl Iterator<Item = bool>) -> RingPlaces {
+    match places {
+        RingPlaces::At(turns) => RingPlaces::At(
+            turns.iter().zip(shown).filter(|(_, is_shown)| *is_shown).map(|(turn, _)| *turn).collect(),
+        ),
+        other => other.clone(),
+    }
+}
+
+/// Returns points on the ellipse inscribed in `frame`, one for each fraction of its length, clockwise from the
+/// top.
+pub fn on_ellipse(frame: &Rect, shares: impl Iterator<Item = f64>) -> Vec<Point> {
+    let on = |step: usize| {
+        let (sin, cos) = libm::sincos(step as f64 / STEPS as f64 * std::f64::consts::TAU);
+        Point::new(frame.width / 2.0 * sin, -frame.height / 2.0 * cos)
+    };
+    let outline: Vec<Point> = (0..=STEPS).map(on).collect();
+    let whole = length(&outline);
+    shares.map(|share| frame.middle() + point_at(&outline, whole * (share - libm::floor(share)))).collect()
+}
+
+/// Maps positions on a hash ring to fractions of the ellipse's length. The mapping is the identity unless
+/// hashing has put two nodes too close together to draw. In that case, the gaps are evened out just enough to
+/// separate them, preserving the order of nodes and keys.
+pub struct RingScale {
+    /// The position of each node on the ring and the corresponding fraction of the ellipse, sorted by
+    /// position.
+    nodes: Vec<(f64, f64)>,
+}
+
+impl RingScale {
+    /// Creates the scale for nodes at the given positions, which are fractions of a turn.
+    pub fn new(turns: &[f64]) -> Self {
+        let order = sorted_indices(turns.iter().map(|turn| float_sort_key(*turn)));
+        let turns: Vec<f64> = order.into_iter().map(|i| turns[i]).collect();
+        let (Some(first), Some(last)) = (turns.first(), turns.last()) else {
+            return RingScale { nodes: Vec::new() };
+        };
+        let even = 1.0 / turns.len() as f64;
+        let narrowest = turns.windows(2).map(|pair| pair[1] - pair[0]).fold(first + 1.0 - last, f64::min);
+        let wanted = (even * 0.7).min(GAP_MIN);
+        let evened = if narrowest < wanted { (wanted - narrowest) / (even - narrowest) } else { 0.0 };
+        let node = |(i, turn): (usize, &f64)| (*turn, turn + (first + i as f64 * even - turn) * evened);
+        RingScale { nodes: turns.iter().enumerate().map(node).collect() }
+    }
+
+    /// Returns the fraction of the ellipse at which a position is drawn. Near the top, the result can fall
+    /// slightly below 0 or above 1.
+    pub fn share(&self, turn: f64) -> f64 {
+        let (Some(first), Some(last)) = (self.nodes.first(), self.nodes.last()) else { return turn };
+        let next = self.nodes.partition_point(|(at, _)| *at <= turn);
+        let before = next.checked_sub(1).map_or((last.0 - 1.0, last.1 - 1.0), |i| self.nodes[i]);
+        let after = self.nodes.get(next).copied().unwrap_or((first.0 + 1.0, first.1 + 1.0));
+        before.1 + (after.1 - before.1) * (turn - before.0) / (after.0 - before.0)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn close_nodes_move_apart_and_keys_stay_between_them() {
+        let scale = RingScale::new(&[0.5, 0.1, 0.102, 0.9]);
+        let shares = [0.05, 0.1, 0.101, 0.102, 0.5, 0.9, 0.95].map(|turn| scale.share(turn));
+        assert!(shares.is_sorted() && shares[3] - shares[1] > 0.07, "{shares:?}");
+        assert!((RingScale::new(&[0.1, 0.4, 0.9]).share(0.3) - 0.3).abs() < 1e-9);
+    }
+}

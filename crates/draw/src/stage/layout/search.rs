@@ -1,0 +1,168 @@
+//! Tries the ways to lay out a picture, from the most detailed down, and keeps the best one that fits.
+
+use super::flow::{Flow, Options};
+use super::ring::RingShape;
+use super::{Detail, Layout, LayoutRequest, Spot};
+use crate::numbers::within;
+use crate::stage::geometry::{Point, Rect};
+use netsplit_sim::{Axis, Block, Spacing};
+
+/// The margin on the left and the right, in CSS pixels.
+const MARGIN: f64 = 8.0;
+/// The largest scale on a screen and on a projector.
+const SCALE_MAX: (f64, f64) = (1.4, 2.2);
+/// The scale at which the smallest text is 20 px high, as a projector needs.
+const PROJECTOR_SCALE: f64 = 20.0 / 12.0;
+/// How much larger than its minimum a picture should be, so that messages have room between the cards.
+const AIR: f64 = 1.16;
+/// The longest that a line of cards can be before it wraps, and how much each limit is liked.
+const WRAPS: [(usize, f64); 7] =
+    [(usize::MAX, 1.0), (10, 0.8), (6, 0.79), (4, 0.78), (3, 0.77), (2, 0.76), (1, 0.6)];
+/// The factors by which cards can be narrowed or widened.
+const NARROW: f64 = 0.85;
+const WIDE: [f64; 3] = [1.3, 1.2, 1.1];
+const DETAILS: [Detail; 5] = [Detail::Full, Detail::Compact, Detail::Header, Detail::Dot, Detail::Speck];
+
+/// One way to lay out the picture.
+struct Candidate {
+    block: Block,
+    options: Options,
+    /// The largest scale at which it fits.
+    fit: f64,
+    /// How much it is liked, apart from its scale.
+    liking: f64,
+}
+
+impl LayoutRequest {
+    pub fn arrange(&self) -> Layout {
+        let Some(best) = self.best() else {
+            let spots = vec![Spot::default(); self.cards.len()];
+            return Layout { size: self.viewport.size, scale: 1.0, spots, ..Layout::default() };
+        };
+        let least = if self.viewport.big { PROJECTOR_SCALE.min(best.fit).max(1.0) } else { 1.0 };
+        let scale = within(libm::floor(best.fit / AIR * 20.0) / 20.0, least, self.scale_max());
+        let widened = WIDE.map(|widen| Options { widen, ..best.options });
+        let has_room = |options: &Options| self.fit(&best.block, *options) >= scale * 1.12;
+        let options = widened.into_iter().find(has_room).unwrap_or(best.options);
+        let flow = match best.block {
+            Block::Line(axis, ..) => Some(axis).filter(|_| self.has_curved_links),
+            _ => None,
+        };
+        let mut layout = Layout {
+            size: (self.viewport.size.0 / scale, self.viewport.size.1 / scale),
+            scale,
+            detail: options.detail,
+            spots: vec![Spot::default(); self.cards.len()],
+            groups: vec![None; self.groups],
+            figures: vec![None; self.figures.len()],
+            flow,
+            ..Layout::default()
+        };
+        Flow { request: self, options }.place(&best.block, self.room().scaled(1.0 / scale), &mut layout);
+        layout
+    }
+
+    fn scale_max(&self) -> f64 {
+        if self.viewport.big { SCALE_MAX.1 } else { SCALE_MAX.0 }
+    }
+
+    /// Returns the part of the stage that the picture can use, in CSS pixels.
+    fn room(&self) -> Rect {
+        let ((width, height), (top, bottom)) = (self.viewport.size, self.viewport.insets);
+        Rect::new(MARGIN, top, width - 2.0 * MARGIN, height - top - bottom)
+    }
+
+    fn fit(&self, block: &Block, options: Options) -> f64 {
+        let (Point { x, y }, room) = (Flow { request: self, options }.extent(block).min, self.room());
+        (room.width / x.max(1.0)).min(room.height / y.max(1.0))
+    }
+
+    /// Returns the best candidate at the first level of detail that fits, or else the one that comes closest.
+    fn best(&self) -> Option<Candidate> {
+        let score = |candidate: &Candidate| candidate.fit.min(self.scale_max() * AIR) * candidate.liking;
+        let mut closest = None;
+        for detail in DETAILS {
+            let (fitting, others): (Vec<_>, Vec<_>) =
+                self.candidates(detail).into_iter().partition(|candidate| candidate.fit >= 1.0);
+            if !fitting.is_empty() {
+                return fitting.into_iter().rev().max_by(|a, b| score(a).total_cmp(&score(b)));
+            }
+            closest = others.into_iter().rev().max_by(|a, b| a.fit.total_cmp(&b.fit));
+        }
+        closest
+    }
+
+    fn candidates(&self, detail: Detail) -> Vec<Candidate> {
+        let mut all = Vec::new();
+        for (nth, arrangement) in self.arrangements.iter().enumerate() {
+            let mut previous = None;
+            for (wrap, liking) in WRAPS {
+                let Some(block) = self.shaped(arrangement, wrap, detail) else { continue };
+                if previous.replace(block.clone()).as_ref() == Some(&block) {
+                    continue;
+                }
+                let shapes = if has_ring(&block) { &RingShape::ALL[..] } else { &RingShape::ALL[..1] };
+                for (ring, ring_liking) in shapes.iter().copied() {
+                    for widen in [1.0, NARROW] {
+                        let options = Options { detail, ring, widen };
+                        let order = 1.0 - 0.06 * nth as f64;
+                        let liking = liking * ring_liking * order * widen * widen;
+                        all.push(Candidate {
+                            fit: self.fit(&block, options),
+                            block: block.clone(),
+                            options,
+                            liking,
+                        });
+                    }
+                }
+            }
+        }
+        all
+    }
+
+    /// Removes what is hidden or empty, and wraps lines of more than `wrap` cards. Returns `None` if nothing is
+    /// left.
+    fn shaped(&self, block: &Block, wrap: usize, detail: Detail) -> Option<Block> {
+        let is_shown = |card: &netsplit_sim::CardId| {
+            card.index() < self.cards.len() && !self.hidden.iter().any(|node| node.0 == card.0)
+        };
+        match block {
+            Block::Card(card) => is_shown(card).then_some(Block::Card(*card)),
+            Block::Figure(figure) => {
+                (usize::from(*figure) < self.figures.len() && detail < Detail::Dot).then(|| block.clone())
+            }
+            Block::Group(group, inner) => Some(self.shaped(inner, wrap, detail)?.in_group(*group)),
+            Block::Ring { cards, places, figure } => {
+                let places = super::ring::places_of_shown(places, cards.iter().map(is_shown));
+                let cards: Vec<_> = cards.iter().copied().filter(is_shown).collect();
+                (!cards.is_empty()).then_some(Block::Ring { cards, places, figure: *figure })
+            }
+            Block::Line(axis, spacing, blocks) => {
+                let blocks: Vec<_> =
+                    blocks.iter().filter_map(|block| self.shaped(block, wrap, detail)).collect();
+                (!blocks.is_empty()).then(|| wrapped(*axis, *spacing, blocks, wrap))
+            }
+        }
+    }
+}
+
+/// Breaks a line of more than `wrap` cards, or of that many groups, into lines of equal length.
+fn wrapped(axis: Axis, spacing: Spacing, blocks: Vec<Block>, wrap: usize) -> Block {
+    let are_cards = blocks.iter().all(|block| matches!(block, Block::Card(_)));
+    let are_alike = spacing == Spacing::Tight && blocks.iter().all(|block| matches!(block, Block::Group(..)));
+    if blocks.len() <= wrap || !(are_cards || are_alike) {
+        return Block::Line(axis, spacing, blocks);
+    }
+    let length = blocks.len().div_ceil(blocks.len().div_ceil(wrap));
+    let lines = blocks.chunks(length).map(|line| Block::Line(axis, spacing, line.to_vec()));
+    Block::Line(if axis == Axis::Row { Axis::Column } else { Axis::Row }, spacing, lines.collect())
+}
+
+fn has_ring(block: &Block) -> bool {
+    match block {
+        Block::Ring { places, .. } => *places == netsplit_sim::RingPlaces::Free,
+        Block::Line(_, _, blocks) => blocks.iter().any(has_ring),
+        Block::Group(_, inner) => has_ring(inner),
+        Block::Card(_) | Block::Figure(_) => false,
+    }
+}

@@ -1,0 +1,132 @@
+//! The routes that lines and messages take from one card to another, around any cards in between.
+
+use super::geometry::{Point, Rect, path};
+use super::layout::Layout;
+use crate::numbers::px;
+use netsplit_sim::{Axis, CardId};
+
+/// The number of pieces in which a curve is checked and measured.
+const PIECES: u32 = 16;
+/// With more cards than this, routes are straight. Detours would only add to the tangle.
+const DETOURS_MAX: usize = 16;
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Route {
+    Straight(Point, Point),
+    /// The control points of a cubic Bézier curve.
+    Curve([Point; 4]),
+}
+
+impl Route {
+    /// Returns the route between two cards, if both are on the stage. Both directions share one route.
+    pub fn between(layout: &Layout, from: CardId, to: CardId) -> Option<Route> {
+        if from > to {
+            return Route::between(layout, to, from).map(Route::reversed);
+        }
+        let (a, b) = (layout.spot(from)?.port, layout.spot(to)?.port);
+        if from == to {
+            return Some(around(a, a, Point::new(1.0, 0.0), 44.0, 9.0));
+        }
+        let direct = layout.flow.and_then(|axis| flowing(a, b, axis)).unwrap_or_else(|| straight(a, b));
+        if layout.spots.len() > DETOURS_MAX {
+            return Some(direct);
+        }
+        let is_clear = |route: &Route| route.is_clear(layout, (from, to));
+        Some([direct].into_iter().chain(detours(a, b)).find(is_clear).unwrap_or(direct))
+    }
+
+    /// Returns whether the route stays on the stage and passes no card but those at its ends.
+    pub fn is_clear(&self, layout: &Layout, ends: (CardId, CardId)) -> bool {
+        let others = layout.shown().filter(|(card, _)| *card != ends.0 && *card != ends.1);
+        let is_free = |point: Point| {
+            layout.bounds().inflated(-3.0).distance_to(point) == 0.0
+                && others.clone().all(|(_, spot)| spot.port.distance_to(point) > 3.0)
+        };
+        (1..2 * PIECES).all(|nth| is_free(self.at(f64::from(nth) / f64::from(2 * PIECES))))
+    }
+
+    #[must_use]
+    pub fn reversed(self) -> Route {
+        match self {
+            Route::Straight(a, b) => Route::Straight(b, a),
+            Route::Curve([a, b, c, d]) => Route::Curve([d, c, b, a]),
+        }
+    }
+
+    /// Moves the route to its right by `by` px.
+    #[must_use]
+    pub fn aside(self, by: f64) -> Route {
+        let by = (self.at(1.0) - self.at(0.0)).unit().turned() * by;
+        match self {
+            Route::Straight(a, b) => Route::Straight(a + by, b + by),
+            Route::Curve(points) => Route::Curve(points.map(|point| point + by)),
+        }
+    }
+
+    /// Returns the point at a fraction of the way.
+    pub fn at(&self, share: f64) -> Point {
+        match *self {
+            Route::Straight(a, b) => a.towards(b, share),
+            Route::Curve([a, b, c, d]) => {
+                let (ab, bc, cd) = (a.towards(b, share), b.towards(c, share), c.towards(d, share));
+                ab.towards(bc, share).towards(bc.towards(cd, share), share)
+            }
+        }
+    }
+
+    /// Returns evenly spaced fractions of the way, from 0 to 1.
+    pub fn shares() -> impl DoubleEndedIterator<Item = f64> + Clone {
+        (0..=PIECES).map(|nth| f64::from(nth) / f64::from(PIECES))
+    }
+
+    /// Formats the route as SVG path data.
+    pub fn path(&self) -> String {
+        match self {
+            Route::Straight(a, b) => path(&[*a, *b], false),
+            Route::Curve(points) => {
+                let [a, b, c, d] = points.map(|point| format!("{} {}", px(point.x), px(point.y)));
+                format!("M{a}C{b} {c} {d}")
+            }
+        }
+    }
+}
+
+fn straight(a: Rect, b: Rect) -> Route {
+    let way = (b.middle() - a.middle()).unit();
+    Route::Straight(a.exit(a.middle(), way), b.exit(b.middle(), way * -1.0))
+}
+
+/// Returns an S-shaped curve between the facing sides of two cards, if they are apart along `axis`.
+fn flowing(a: Rect, b: Rect, axis: Axis) -> Option<Route> {
+    let unit = if axis == Axis::Row { Point::new(1.0, 0.0) } else { Point::new(0.0, 1.0) };
+    let way = unit * (b.middle() - a.middle()).dot(unit).signum();
+    let (from, to) = (a.exit(a.middle(), way), b.exit(b.middle(), way * -1.0));
+    let gap = (to - from).dot(way);
+    (gap > 12.0).then(|| Route::Curve([from, from + way * (gap * 0.55), to - way * (gap * 0.55), to]))
+}
+
+/// Returns a curve that leaves both cards in the direction `way` and bulges out by about `reach` px. `spread`
+/// moves its ends apart.
+fn around(a: Rect, b: Rect, way: Point, reach: f64, spread: f64) -> Route {
+    let aside = way.turned() * spread;
+    let (from, to) = (a.exit(a.middle(), way) - aside, b.exit(b.middle(), way) + aside);
+    let out = |point: Point| point + way * (from.dot(way).max(to.dot(way)) - point.dot(way) + reach);
+    Route::Curve([from, out(from), out(to), to])
+}
+
+/// Returns routes that might avoid what the direct one runs into, from the smallest detour up.
+fn detours(a: Rect, b: Rect) -> impl Iterator<Item = Route> {
+    let way = b.middle() - a.middle();
+    let bow = move |by: f64| {
+        let corner = a.middle() + way * 0.5 + way.unit().turned() * by;
+        let [from, to] = [a, b].map(|card| card.exit(card.middle(), (corner - card.middle()).unit()));
+        Route::Curve([from, from.towards(corner, 0.67), to.towards(corner, 0.67), to])
+    };
+    let side = if way.y.abs() > way.x.abs() { Point::new(-1.0, 0.0) } else { Point::new(0.0, -1.0) };
+    let beside = move |(sign, reach): (f64, f64)| around(a, b, side * sign, reach, 0.0);
+    let bows = [40.0, -40.0, 80.0, -80.0].into_iter().map(bow);
+    let wide_bows = [130.0, -130.0, 190.0, -190.0].into_iter().map(bow);
+    let is_in_line = way.x.abs().min(way.y.abs()) < 12.0;
+    let sides = [(1.0, 52.0), (-1.0, 52.0), (1.0, 24.0), (-1.0, 24.0)].into_iter().map(beside);
+    bows.chain(sides.filter(move |_| is_in_line)).chain(wide_bows)
+}

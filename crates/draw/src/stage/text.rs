@@ -1,0 +1,125 @@
+//! Measures and shortens text without a browser, so that every program lays out a picture in the same way.
+
+/// The advance widths of the printable ASCII characters in Inter, in hundredths of the font size.
+#[rustfmt::skip]
+const MEDIUM: [u8; 95] = [
+    27, 30, 40, 64, 65, 83, 66, 22, 38, 38, 53, 67, 29, 47, 29, 37, 65, 65, 65, 65, 65, 65, 65, 65, 65, 65, 29, 29,
+    67, 67, 67, 53, 97, 70, 66, 74, 73, 61, 59, 75, 75, 27, 56, 67, 57, 90, 75, 77, 64, 77, 65, 65, 66, 74, 70, 98,
+    67, 69, 64, 38, 37, 38, 48, 46, 50, 57, 63, 57, 63, 59, 37, 62, 61, 25, 25, 56, 25, 89, 60, 61, 62, 62, 39, 54,
+    38, 60, 57, 83, 56, 57, 56, 38, 35, 38, 67,
+];
+/// How much wider bold text is than medium text.
+const BOLD: f64 = 1.045;
+
+/// The type styles of the stage. `static/stage.css` gives each the same size.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Font {
+    Small,
+    SmallBold,
+    Body,
+    Bold,
+    Large,
+}
+
+impl Font {
+    /// Returns the font size, in px.
+    pub fn size(self) -> f64 {
+        match self {
+            Font::Small | Font::SmallBold => 12.0,
+            Font::Body | Font::Bold => 13.0,
+            Font::Large => 17.0,
+        }
+    }
+
+    /// Returns the height of a line, in px.
+    pub fn height(self) -> f64 {
+        self.size() * 1.25
+    }
+
+    pub(super) fn class(self) -> &'static str {
+        match self {
+            Font::Small => "small",
+            Font::SmallBold => "small-bold",
+            Font::Body => "plain",
+            Font::Bold => "bold",
+            Font::Large => "large",
+        }
+    }
+
+    /// Returns the width of `text`, in px. All digits count the same, so that a counter doesn't jitter.
+    pub fn width(self, text: &str) -> f64 {
+        let advance = |letter: char| match letter {
+            ' '..='~' => MEDIUM[letter as usize - 32],
+            '·' | '’' => 29,
+            '\u{a0}'..='\u{24f}' | '€' | '–' | '−' | '“' | '”' | '„' => 66,
+            _ => 96,
+        };
+        let weight = if matches!(self, Font::Small | Font::Body) { 1.0 } else { BOLD };
+        text.chars().map(|letter| f64::from(advance(letter))).sum::<f64>() * self.size() * weight / 100.0
+    }
+
+    /// Shortens `text` with an ellipsis until it is at most `room` px wide.
+    pub fn fitted(self, text: &str, room: f64) -> String {
+        if self.width(text) <= room {
+            return text.to_owned();
+        }
+        let mut left = room - self.width("…");
+        let fits = |letter: &char| {
+            left -= self.width(letter.encode_utf8(&mut [0; 4]));
+            left >= 0.0
+        };
+        let start: String = text.chars().take_while(fits).collect();
+        if start.is_empty() { start } else { format!("{}…", start.trim_end()) }
+    }
+
+    /// Drops the leading pieces of a text such as `leader · term 2` until it fits. Returns an empty string if
+    /// not even the last piece does.
+    pub fn last_pieces(self, text: &str, room: f64) -> &str {
+        let mut rest = text;
+        while self.width(rest) > room {
+            rest = rest.split_once(" · ").map_or("", |(_, rest)| rest);
+            if rest.is_empty() {
+                break;
+            }
+        }
+        rest
+    }
+
+    /// Breaks `text` into at most two lines of similar length, each at most `room` px wide.
+    pub fn two_lines(self, text: &str, room: f64) -> Vec<String> {
+        let wider_half = |at: &usize| self.width(&text[..*at]).max(self.width(&text[at + 1..]));
+        let spaces = text.match_indices(' ').map(|(at, _)| at).filter(|at| self.width(&text[..*at]) <= room);
+        match spaces.min_by(|a, b| wider_half(a).total_cmp(&wider_half(b))) {
+            Some(at) if self.width(text) > room => {
+                let second = text[at + 1..].trim_start_matches("· ");
+                vec![text[..at].trim_end_matches(" ·").to_owned(), self.fitted(second, room)]
+            }
+            _ => vec![self.fitted(text, room)],
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn shortened_text_fits_and_says_that_it_is_shortened() {
+        let short = Font::Small.fitted("no contact with a majority", 80.0);
+        assert!(short.ends_with('…') && Font::Small.width(&short) <= 80.0, "{short}");
+        assert_eq!(Font::Small.fitted("done", 80.0), "done");
+        assert_eq!(Font::Small.fitted("done", -5.0), "");
+    }
+
+    #[test]
+    fn a_status_loses_its_first_pieces_first() {
+        let shown = |room| Font::SmallBold.last_pieces("follower · term 12", room);
+        assert_eq!([shown(200.0), shown(60.0), shown(10.0)], ["follower · term 12", "term 12", ""]);
+    }
+
+    #[test]
+    fn two_lines_are_balanced() {
+        assert_eq!(Font::Small.two_lines("Is g stored? Waiting", 90.0), ["Is g stored?", "Waiting"]);
+        assert_eq!(Font::Small.two_lines("Saved", 90.0), ["Saved"]);
+    }
+}

@@ -1,0 +1,254 @@
+//! Draws messages in flight: as the cells that they deliver, as pills with their names, or as dots.
+//!
+//! A dot always marks the true position. A pill covers the dot only on the part of the route where it hides
+//! nothing, so a message leaves its sender as a dot, shows its name on the way, and arrives as a dot.
+
+use super::card::{CELL_HEIGHT, cell, cell_width, clock_cells, clock_width};
+use super::geometry::{Point, Rect};
+use super::icons;
+use super::in_flight::Flight;
+use super::route::Route;
+use super::shape::{Align, Shapes, tone_class};
+use super::text::Font;
+use crate::class::class;
+use crate::numbers::{number, within};
+use netsplit_sim::{Cell, DeliveryStatus, LossReason, MessageRole, PayloadContent, sorted_indices};
+use netsplit_text::t;
+
+/// The most messages that show words at the same time.
+const LABELS_MAX: usize = 5;
+/// The most cells that one message shows, and that all messages show together.
+const CELLS_MAX: (usize, usize) = (3, 24);
+const PILL_HEIGHT: f64 = 20.0;
+
+/// A message as it is drawn.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Token {
+    /// What the reader can click.
+    pub bounds: Rect,
+    pub shapes: Shapes,
+}
+
+/// A message to draw.
+pub struct Wanted<'a> {
+    pub flight: &'a Flight,
+    pub content: PayloadContent,
+    /// The size of the log's cell in which the message's first cell will land, if it travels from log to log.
+    pub slot: Option<(f64, f64)>,
+    /// Whether the reader has selected the message or points at it.
+    pub is_chosen: bool,
+}
+
+/// Keeps track of the room that messages and their words take.
+pub struct Placer<'a> {
+    pub stage: Rect,
+    /// Cards and other solid things, which no words cover.
+    pub solids: &'a [Rect],
+    /// All text on the stage. The words of each message are added as it is placed.
+    pub texts: Vec<Rect>,
+}
+
+impl Placer<'_> {
+    /// Returns one token per message, in the same order.
+    pub fn tokens(mut self, wanted: &[Wanted]) -> Vec<Token> {
+        let mut tokens = vec![Token::default(); wanted.len()];
+        let (mut labelled, mut cells): (Vec<&Flight>, usize) = (Vec::new(), 0);
+        for nth in sorted_indices(wanted.iter().map(rank)) {
+            let (Wanted { flight, content, is_chosen, .. }, token) = (&wanted[nth], &mut tokens[nth]);
+            let is_repeat = |other: &&Flight| {
+                other.label == flight.label && other.message_dot.gone == flight.message_dot.gone
+            };
+            let is_notable = !flight.face.routine && !flight.dim && *content != PayloadContent::Dot;
+            let can_speak =
+                *is_chosen || is_notable && labelled.len() < LABELS_MAX && !labelled.iter().any(is_repeat);
+            let has_spoken = match content {
+                _ if flight.message_dot.gone => {
+                    lost(token, flight);
+                    can_speak && self.beside(token, &loss_words(flight), ("toned halo", "tone-bad"))
+                }
+                PayloadContent::Cells(carried) if !carried.is_empty() && cells < CELLS_MAX.1 => {
+                    cells += 1;
+                    self.cells(token, &wanted[nth], carried);
+                    can_speak && self.beside(token, flight.face.kind.text(), ("muted halo", ""))
+                }
+                PayloadContent::VectorClock(entries) => {
+                    dot(token, flight);
+                    (*is_chosen || labelled.len() < LABELS_MAX) && self.clock(token, flight, entries)
+                }
+                _ => {
+                    dot(token, flight);
+                    let text = if let PayloadContent::Text(text) = content { text } else { &*flight.label };
+                    can_speak && self.name(token, flight, text)
+                }
+            };
+            labelled.extend(has_spoken.then_some(*flight));
+        }
+        tokens
+    }
+
+    fn is_clear_of_cards(&self, rect: &Rect) -> bool {
+        rect.shared(&self.stage) >= rect.width * rect.height - 1e-6
+            && !self.solids.iter().any(|solid| rect.overlaps(solid))
+    }
+
+    fn is_clear_of_text(&self, rect: &Rect) -> bool {
+        !self.texts.iter().any(|text| rect.overlaps(text))
+    }
+
+    /// Returns the free place on a message's route that is nearest to the message, and takes it.
+    fn take_on_route(&mut self, flight: &Flight, width: f64, height: f64) -> Option<Rect> {
+        let (now, route) = (flight.message_dot.share, &flight.route);
+        let place = |share: f64| Rect::around(route.at(share), width, height);
+        let is_free =
+            |share: &f64| self.is_clear_of_cards(&place(*share)) && self.is_clear_of_text(&place(*share));
+        let nearest = |a: &f64, b: &f64| (a - now).abs().total_cmp(&(b - now).abs());
+        let share = Some(now).filter(is_free).or_else(|| Route::shares().filter(is_free).min_by(nearest))?;
+        // Far from its dot, a pill would seem to be another message.
+        let rect = Some(place(share)).filter(|rect| rect.distance_to(flight.message_dot.at) < 26.0)?;
+        self.texts.push(rect);
+        Some(rect)
+    }
+
+    /// Shows a message's name on a pill, or else beside its dot. Returns whether there was room.
+    fn name(&mut self, token: &mut Token, flight: &Flight, text: &str) -> bool {
+        let Some(pill) = self.take_on_route(flight, Font::SmallBold.width(text) + 16.0, PILL_HEIGHT) else {
+            return self.beside(token, text, ("toned halo", ""));
+        };
+        let (ground, ink) = if flight.face.form == MessageRole::Request {
+            ("solid", "reversed")
+        } else {
+            ("outlined", "toned")
+        };
+        token.shapes.rect(pill, PILL_HEIGHT / 2.0, (ground, ""));
+        token.shapes.text(text, (pill.middle(), Align::Middle), Font::SmallBold, (ink, ""));
+        token.bounds = pill;
+        true
+    }
+
+    fn clock(&mut self, token: &mut Token, flight: &Flight, entries: &[u32]) -> bool {
+        let Some(rect) = self.take_on_route(flight, clock_width(entries) + 4.0, 25.0) else { return false };
+        token.shapes.rect(rect, 6.0, ("outlined", ""));
+        clock_cells(&mut token.shapes, entries, &[], Rect::around(rect.middle(), rect.width - 4.0, 22.0));
+        token.bounds = rect;
+        true
+    }
+
+    /// Puts words next to a token. Returns whether there was room.
+    fn beside(&mut self, token: &mut Token, text: &str, style: super::shape::Style) -> bool {
+        let font = if style.0.starts_with("muted") { Font::Small } else { Font::SmallBold };
+        let (width, height, around) = (font.width(text), font.height(), token.bounds.inflated(3.0));
+        let (x, y) = (f64::midpoint(around.width, width), f64::midpoint(around.height, height));
+        let ways = [
+            (x, 0.0),
+            (-x, 0.0),
+            (0.0, -y),
+            (0.0, y),
+            (x * 0.8, -y),
+            (-x * 0.8, -y),
+            (x * 0.8, y),
+            (-x * 0.8, y),
+        ];
+        let mut places =
+            ways.into_iter().map(|(x, y)| Rect::around(around.middle() + Point::new(x, y), width, height));
+        let Some(place) = places.find(|place| self.is_clear_of_cards(place) && self.is_clear_of_text(place))
+        else {
+            return false;
+        };
+        token.shapes.text(text, (place.middle(), Align::Middle), font, style);
+        self.texts.push(place);
+        true
+    }
+
+    /// Draws the cells that a message carries. While they pass over other text, they are blank and translucent.
+    fn cells(&mut self, token: &mut Token, wanted: &Wanted, carried: &[Cell]) {
+        let shown = &carried[..carried.len().min(CELLS_MAX.0)];
+        let size = |one: &Cell| wanted.slot.unwrap_or((cell_width(one), CELL_HEIGHT));
+        let width = shown.iter().map(|one| size(one).0 + 3.0).sum::<f64>() - 3.0;
+        let (at, (first, height)) = (wanted.flight.message_dot.at, size(&shown[0]));
+        let left = at.x - if wanted.slot.is_some() { first } else { width } / 2.0;
+        let left = within(left, self.stage.at.x, self.stage.right() - width);
+        token.bounds = Rect::new(left, at.y - height / 2.0, width, height);
+        let mut x = left;
+        for one in shown {
+            let rect = Rect::new(x, token.bounds.at.y, size(one).0, height);
+            let is_clear = self.is_clear_of_text(&rect.inflated(-1.0));
+            let mut tile = Shapes::default();
+            cell(&mut tile, one, rect, is_clear);
+            token
+                .shapes
+                .group(vec![("class", if is_clear { "carried" } else { "passing" }.to_owned())], tile);
+            self.texts.extend(is_clear.then_some(rect));
+            x += rect.width + 3.0;
+        }
+    }
+}
+
+/// Returns a message's priority for the room on the stage. Lower ranks go first.
+fn rank(wanted: &Wanted) -> u64 {
+    let flight = wanted.flight;
+    match &wanted.content {
+        _ if wanted.is_chosen => 0,
+        PayloadContent::Cells(_) if !flight.message_dot.gone => 1,
+        _ if flight.face.routine => 4,
+        _ if flight.message_dot.gone || flight.face.form == MessageRole::Rejection => 2,
+        _ => 3,
+    }
+}
+
+/// Draws a request as a disc, a reply as a diamond and a rejection as a hollow diamond.
+fn dot(token: &mut Token, flight: &Flight) {
+    let (at, radius) = (flight.message_dot.at, if flight.face.routine { 3.2 } else { 6.0 });
+    match flight.face.form {
+        MessageRole::Request => token.shapes.circle(at, radius, ("dot", "")),
+        form => {
+            let kind = if form == MessageRole::Reply { "dot" } else { "dot hollow" };
+            token.shapes.icon("M-6.5 0L0 -6.5L6.5 0L0 6.5Z", at, radius / 6.0, (kind, ""));
+        }
+    }
+    token.bounds = Rect::around(at, 2.0 * radius, 2.0 * radius);
+}
+
+fn lost(token: &mut Token, flight: &Flight) {
+    let (at, scale) = (flight.message_dot.at, if flight.face.routine { 0.6 } else { 1.0 });
+    token.shapes.icon(icons::CROSS, at, scale, ("lost-mark", ""));
+    token.bounds = Rect::around(at, 12.0, 12.0);
+}
+
+/// Returns a lost message's label, followed by the cause.
+fn loss_words(flight: &Flight) -> String {
+    let label = &flight.label;
+    match flight.fate {
+        DeliveryStatus::Lost(LossReason::Cut) => t!("{label} · blocked", label),
+        DeliveryStatus::Lost(LossReason::Dead) => t!("{label} · receiver down", label),
+        DeliveryStatus::Lost(LossReason::Dropped) => t!("{label} · dropped", label),
+        _ => t!("{label} · lost", label),
+    }
+}
+
+/// Adds a token to `out`, with the attributes that say which message it is.
+pub fn draw(out: &mut Shapes, flight: &Flight, token: &Token, names: &[String], is_selected: bool) {
+    let name = |node: netsplit_sim::NodeId| names.get(node.index()).cloned().unwrap_or_default();
+    let dot = flight.message_dot;
+    let class = class!(
+        "mote",
+        tone_class(flight.face.tone),
+        (flight.face.routine && token.shapes.0.len() == 1).then_some("routine"),
+        dot.gone.then_some("gone"),
+        is_selected.then_some("chosen"),
+        flight.dim.then_some("dimmed"),
+    );
+    let mut attributes = vec![
+        ("class", class.to_string()),
+        ("data-message", flight.number.to_string()),
+        ("data-kind", flight.face.kind.id().to_owned()),
+        ("data-from", name(flight.name.from)),
+        ("data-to", name(flight.name.to)),
+        ("data-fate", if flight.is_lost() { "lost" } else { "arrives" }.to_owned()),
+    ];
+    attributes.extend(dot.gone.then(|| ("opacity", number(0.25 + 0.75 * dot.left, 2))));
+    let mut shapes = token.shapes.clone();
+    if is_selected {
+        shapes.rect(token.bounds.inflated(4.0), 10.0, ("selected", ""));
+    }
+    out.group(attributes, shapes);
+}

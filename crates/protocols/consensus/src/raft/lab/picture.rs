@@ -1,0 +1,125 @@
+//! Raft's picture: a ring of servers, each with its log. As in the paper's Figure 6, an entry shows its term
+//! above its command, in a colour for that term.
+
+use super::view::server_of;
+use crate::raft::configuration::Configuration;
+use crate::raft::disk::{Entry, LogCommand};
+use crate::raft::message::Message;
+use crate::raft::server::{LeaderState, Role, Server};
+use crate::raft::{NodeKind, Raft, Timer};
+use netsplit_kit::client::bubble;
+use netsplit_kit::quorum::{Tally, majority};
+use netsplit_sim::{
+    Block, Card, CardId, Cell, CellState, Log, NodeId, Note, Part, Payload, PayloadContent, Picture,
+    PictureContext, Tone, Votes,
+};
+use netsplit_text::t;
+
+type World<'a> = PictureContext<'a, Raft>;
+
+pub fn picture(world: &World) -> Picture {
+    let is_server = |node: &NodeId| world.node(*node).kind != NodeKind::Client;
+    let card = |node| if is_server(&node) { server_card(world, node) } else { client_card(world, node) };
+    let mut picture = Picture::new(world.ids().map(card).collect());
+    let (servers, clients): (Vec<NodeId>, Vec<NodeId>) = world.ids().partition(is_server);
+    let clients: Vec<CardId> = clients.into_iter().map(CardId::from).collect();
+    picture.arrangements = Block::ring(servers.iter().copied()).with_clients(&clients);
+    for node in servers.iter().copied() {
+        let leader = server_of(&world.nodes[node.index()]).and_then(|server| server.leader_id);
+        if let Some(leader) = leader.filter(|leader| *leader != node) {
+            picture.add_link(leader, node);
+        }
+    }
+    // During a membership change, one count can't say whether a side has a majority.
+    let newest = servers
+        .iter()
+        .map(|node| &world.node(*node).disk.configurations)
+        .max_by_key(|all| all.latest_log_index());
+    let members = newest.map(|all| all.latest()).filter(|latest| latest.next.is_none());
+    picture.voters =
+        members.map(|members| servers.into_iter().filter(|node| members.contains(*node)).collect());
+    picture
+}
+
+fn client_card(world: &World, node: NodeId) -> Card {
+    Card { width: 104, bubble: world.latest_operation(node).map(bubble), ..world.card(node) }
+}
+
+fn server_card(world: &World, node: NodeId) -> Card {
+    let (disk, server) = (world.node(node).disk, server_of(&world.nodes[node.index()]));
+    let commit_index = server.map_or(0, |server| server.commit_index);
+    let first = disk.log.last_index().saturating_sub(Log::TAIL).max(disk.log.last_discarded()) + 1;
+    let snapshot =
+        disk.snapshot.as_ref().filter(|_| first == disk.log.last_discarded() + 1).map(|snapshot| Cell {
+            text: t!("snap").to_owned(),
+            above: format!("T{}", snapshot.last_included_term),
+            index: Some(disk.log.last_discarded()),
+            details: t!("snapshot up to {index}", index = disk.log.last_discarded()),
+            ..Cell::default()
+        });
+    let entries = disk.log.from(first).zip(first..).map(|(entry, index)| cell(entry, index, commit_index));
+    let configuration = disk.configurations.latest();
+    let card = world.card(node);
+    Card {
+        tone: card.tone.filter(|tone| *tone == Tone::Lead || configuration.contains(node)),
+        width: 200,
+        timeout: world.countdown(node, Timer::Election).filter(|_| card.tone != Some(Tone::Lead)),
+        parts: vec![Part::Log(Log {
+            cells: snapshot.into_iter().chain(entries).collect(),
+            marks: Vec::new(),
+        })],
+        footer: Some(server.map_or(Part::Note(Note::default()), |server| footer(server, configuration))),
+        ..card
+    }
+}
+
+fn cell(entry: &Entry, index: u64, commit_index: u64) -> Cell {
+    let (epoch, value) = (format!("T{}", entry.term), &entry.command);
+    let (state, details) = if index <= commit_index {
+        (CellState::Solid, t!("#{index} ({epoch}): {value}, committed", index, epoch, value))
+    } else {
+        (CellState::Pending, t!("#{index} ({epoch}): {value}, not committed yet", index, epoch, value))
+    };
+    let text = match value {
+        LogCommand::Configuration(configuration) if configuration.next.is_some() => t!("joint").to_owned(),
+        LogCommand::Configuration(_) => t!("config").to_owned(),
+        LogCommand::Noop => t!("noop").to_owned(),
+        command @ LogCommand::Op { .. } => command.to_string(),
+    };
+    Cell { above: epoch, state, index: Some(index), details, ..Cell::new(text, entry.term) }
+}
+
+/// Returns a candidate's votes, or a remark about anything unusual.
+fn footer(server: &Server, configuration: Configuration) -> Part {
+    let all = configuration.all_members();
+    let tally = |votes: Tally, answers: Tally, label: &str| {
+        let (yes, no) = (votes.among(all).count(), answers.except(votes).among(all).count());
+        Part::Tally(Votes {
+            yes,
+            no,
+            voters: all.count(),
+            needed: majority(all.count()),
+            label: label.to_owned(),
+        })
+    };
+    Part::Note(match &server.role {
+        Role::Candidate { votes, answers } => return tally(*votes, *answers, t!("votes")),
+        Role::PreCandidate { votes } => return tally(*votes, *votes, t!("pre-votes")),
+        Role::Leader(LeaderState { cut_off: true, .. }) => {
+            Note::toned(t!("can't reach a majority"), Tone::Bad)
+        }
+        Role::Leader(LeaderState { transfer: Some(_), .. }) => Note::new(t!("handing over")),
+        Role::Leader(LeaderState { change: Some(_), .. }) => Note::new(t!("changing members")),
+        _ if !configuration.contains(server.me) => Note::new(t!("not a member")),
+        Role::Leader(_) if configuration.next.is_some() => Note::new(t!("joint consensus")),
+        Role::Leader(_) | Role::Follower => Note::default(),
+    })
+}
+
+pub fn payload(message: &Message) -> Option<Payload> {
+    let Message::AppendEntries(append) = message else { return None };
+    let carried = |(entry, index)| Cell { state: CellState::Solid, ..cell(entry, index, 0) };
+    let cells: Vec<Cell> =
+        append.entries.iter().zip(append.prev_log_index + 1..).take(3).map(carried).collect();
+    (!cells.is_empty()).then(|| PayloadContent::Cells(cells).into())
+}

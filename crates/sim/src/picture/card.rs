@@ -1,0 +1,138 @@
+//! Cards: a header that says what a node is, and a body that shows what it holds.
+
+use super::Part;
+use crate::{Countdown, Glyph, GlyphShape, Micros, NodeId, Tone};
+use netsplit_text::{t, tr};
+
+/// The index of a card in [`Picture::cards`](super::Picture::cards). A node's card has the node's index.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct CardId(pub u16);
+
+impl CardId {
+    pub fn index(self) -> usize {
+        usize::from(self.0)
+    }
+}
+
+impl From<NodeId> for CardId {
+    fn from(node: NodeId) -> Self {
+        CardId(node.0)
+    }
+}
+
+/// A node, or a thing that looks like one. The stage itself shows that a node is crashed, paused or Byzantine.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Card {
+    pub form: CardForm,
+    pub icon: Icon,
+    /// The readable name, such as `Bank A`.
+    pub title: String,
+    /// The text on the right of the header, such as `leader · term 2`. If it is too long, the pieces before
+    /// each ` · ` are dropped.
+    pub status: String,
+    /// The card's colour. `None` is grey, for a node that takes no part at the moment.
+    pub tone: Option<Tone>,
+    /// The colour that stands for this node elsewhere in the picture, as in [`Cell::hue`](super::Cell::hue). It
+    /// is shown behind the icon.
+    pub hue: Option<u64>,
+    /// The preferred width in px, with text at its smallest. The stage can take off 15% or add 30%. A phone's
+    /// stage is 374 px wide.
+    pub width: u16,
+    /// A timeout that matters, shown as a bar under the header.
+    pub timeout: Option<Countdown>,
+    /// The requests that wait in front of the card.
+    pub queue: Option<Queue>,
+    /// What a person is waiting for, or was last told.
+    pub bubble: Option<Bubble>,
+    /// The body, from top to bottom. If room is short, only the first part is shown.
+    pub parts: Vec<Part>,
+    /// A note or a tally that hangs below the card. An empty note keeps the room without showing it.
+    pub footer: Option<Part>,
+}
+
+impl Card {
+    /// The default width, in px.
+    pub const WIDTH: u16 = 160;
+
+    /// Creates an empty card, with the role, epoch and colour of a node's glyph.
+    pub fn from_glyph(title: String, glyph: Glyph) -> Self {
+        let epoch =
+            glyph.epoch.map(|epoch| t!("{word} {number}", word = tr(epoch.word), number = epoch.number));
+        let role = glyph.role.text();
+        let status = epoch.map_or_else(|| role.to_owned(), |epoch| format!("{role} · {epoch}"));
+        let (form, icon, width) = match glyph.shape {
+            GlyphShape::Square => (CardForm::Person, Icon::None, 124),
+            GlyphShape::Crown => (CardForm::Box, Icon::Crown, Card::WIDTH),
+            GlyphShape::Hand => (CardForm::Box, Icon::Hand, Card::WIDTH),
+            GlyphShape::Star => (CardForm::Box, Icon::Star, Card::WIDTH),
+            GlyphShape::Tick => (CardForm::Box, Icon::Tick, Card::WIDTH),
+            GlyphShape::Plain => (CardForm::Box, Icon::Server, Card::WIDTH),
+        };
+        Card { form, icon, title, status, tone: Some(glyph.tone), width, ..Card::default() }
+    }
+}
+
+/// The outline of a card.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum CardForm {
+    /// A header above a body.
+    #[default]
+    Box,
+    /// A body without a header, for a piece of data.
+    Sheet,
+    /// A client, with a speech bubble above and any parts below.
+    Person,
+    /// Like `Person`, for a node that stands for many clients.
+    Crowd,
+}
+
+/// The symbol for a kind of node.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Icon {
+    #[default]
+    None,
+    Server,
+    Database,
+    /// Only for a leader.
+    Crown,
+    /// A raised hand, for a candidate or a proposer.
+    Hand,
+    Star,
+    Tick,
+    Bank,
+    Gear,
+    Pickaxe,
+    /// One line that forks into three.
+    Fork,
+    Document,
+    Clock,
+    Eye,
+    Flag,
+}
+
+/// A person's speech bubble, of at most two short lines.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Bubble {
+    pub text: String,
+    /// Whether the person got a wrong or stale answer, or none.
+    pub is_bad: bool,
+}
+
+impl Bubble {
+    pub fn new(text: impl Into<String>) -> Self {
+        Bubble { text: text.into(), is_bad: false }
+    }
+
+    pub fn bad(text: impl Into<String>) -> Self {
+        Bubble { text: text.into(), is_bad: true }
+    }
+}
+
+/// Waiting requests, drawn as one dot each.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Queue {
+    /// When each request arrived, in simulated µs, oldest first.
+    pub arrivals: Vec<Micros>,
+    /// The wait after which a request is red, in µs. It is amber after half of this time.
+    pub too_long: Micros,
+}

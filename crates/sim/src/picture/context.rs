@@ -1,0 +1,70 @@
+//! What a protocol can look at while it describes its picture.
+
+use super::Card;
+use crate::{Countdown, Micros, NodeContext, NodeId, NodeState, Operation, ProtocolView};
+
+/// The facts that the simulator keeps about the nodes, apart from the protocol's own state.
+pub(crate) trait EngineFacts {
+    fn name(&self, node: NodeId) -> &str;
+    fn true_time(&self, node: NodeId, local: Micros) -> Micros;
+    /// Returns the countdown of the timer in this slot, if it is running.
+    fn countdown(&self, node: NodeId, slot: usize) -> Option<Countdown>;
+    fn latest_operation(&self, client: NodeId) -> Option<&Operation>;
+}
+
+/// The whole world, read-only. It has no current time, because a picture lasts until the next event: parts
+/// that change in between take timestamps instead.
+pub struct PictureContext<'a, P: ProtocolView> {
+    pub nodes: &'a [NodeState<P>],
+    pub monitors: &'a P::Monitors,
+    pub config: &'a P::Config,
+    pub(crate) kinds: &'a [P::Kind],
+    pub(crate) timers: &'a [Vec<P::Timer>],
+    pub(crate) engine: &'a dyn EngineFacts,
+}
+
+impl<'a, P: ProtocolView> PictureContext<'a, P> {
+    /// Returns the ids of all nodes, in order.
+    pub fn ids(&self) -> impl Iterator<Item = NodeId> + use<P> {
+        (0..self.nodes.len()).map(NodeId::from)
+    }
+
+    pub fn node(&self, me: NodeId) -> NodeContext<'a, P> {
+        let slot = &self.nodes[me.index()];
+        NodeContext {
+            me,
+            kind: self.kinds[me.index()],
+            state: slot.state.as_ref(),
+            disk: &slot.disk,
+            config: self.config,
+            fault: slot.byzantine_fault(),
+        }
+    }
+
+    /// Returns a node's readable name; see [`ProtocolView::title`].
+    pub fn title(&self, node: NodeId) -> String {
+        let name = self.engine.name(node);
+        P::title(&self.node(node), name).unwrap_or_else(|| name.to_owned())
+    }
+
+    /// Returns a card with a node's name, role, epoch and colour, and an empty body.
+    pub fn card(&self, node: NodeId) -> Card {
+        Card::from_glyph(self.title(node), P::glyph(&self.node(node)))
+    }
+
+    /// Returns the countdown of one of a node's timers, if it is running.
+    pub fn countdown(&self, node: NodeId, timer: P::Timer) -> Option<Countdown> {
+        let slot = self.timers[node.index()].iter().position(|known| *known == timer)?;
+        self.engine.countdown(node, slot)
+    }
+
+    /// Converts a reading of a node's own clock to simulated time. Both are in µs.
+    pub fn true_time(&self, node: NodeId, local: Micros) -> Micros {
+        self.engine.true_time(node, local)
+    }
+
+    /// Returns the operation that a client began most recently.
+    pub fn latest_operation(&self, client: NodeId) -> Option<&'a Operation> {
+        self.engine.latest_operation(client)
+    }
+}

@@ -1,0 +1,186 @@
+//! The parts that make up the body of a card.
+
+use crate::{ClockDial, Micros, Tone};
+
+/// One line or block in a card. Its height depends only on its kind and on any `lines` that it asks for.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Part {
+    Log(Log),
+    /// Loose cells, such as chunks or key-value pairs. Those that don't fit in `lines` are counted.
+    Cells {
+        cells: Vec<Cell>,
+        lines: u8,
+    },
+    Row(Row),
+    /// One value in large type. It flashes when it changes.
+    Value(String, Option<Tone>),
+    Note(Note),
+    /// Short facts, each in its own outline. Those that don't fit in `lines` are left out.
+    Tags {
+        tags: Vec<Note>,
+        lines: u8,
+    },
+    Tally(Votes),
+    Gauge(Gauge),
+    /// A clock face, with the clock's error. The dial's reference time is simulated time. `None` is a stopped
+    /// clock.
+    Dial(Option<ClockDial>),
+    /// For each piece of a whole, whether the node has it.
+    Pieces(Vec<bool>),
+    VectorClock {
+        entries: Vec<u32>,
+        /// The entries that the node's latest event changed.
+        changed: Vec<bool>,
+    },
+}
+
+/// The end of a log. The cells of all logs in a picture line up by index.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Log {
+    /// The latest cells, oldest first, each with its index. [`Log::TAIL`] of them are enough.
+    pub cells: Vec<Cell>,
+    pub marks: Vec<LogMark>,
+}
+
+impl Log {
+    /// The most cells that a card ever shows.
+    pub const TAIL: u64 = 14;
+}
+
+/// A line between two cells, such as the commit index.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct LogMark {
+    /// The index of the last cell before the line, or 0 if the line is at the start.
+    pub after: u64,
+    /// The line's name, shown below the card. Empty for an unnamed line.
+    pub label: String,
+}
+
+/// A piece of data, such as a log entry, a chunk or a key-value pair.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Cell {
+    pub text: String,
+    /// A smaller line above the text, such as the entry's term. Only logs show it.
+    pub above: String,
+    /// Selects one of six colours, counting from 1. `None` is white.
+    pub hue: Option<u64>,
+    pub state: CellState,
+    /// The position in a log, counting from 1.
+    pub index: Option<u64>,
+    /// A few words after a loose cell, such as `2 of 3`.
+    pub note: Option<Note>,
+    /// The text to show on hover, if the cell's own text is an abbreviation.
+    pub details: String,
+}
+
+impl Cell {
+    pub fn new(text: impl Into<String>, hue: u64) -> Self {
+        Cell { text: text.into(), hue: Some(hue), ..Cell::default() }
+    }
+}
+
+/// How certain a cell is.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum CellState {
+    /// Committed or stored.
+    #[default]
+    Solid,
+    /// Not committed yet, or still on its way. Drawn pale, with a dashed outline.
+    Pending,
+    /// Lost or deleted. Drawn struck through.
+    Lost,
+}
+
+/// A name and its value. The row flashes when the value changes.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Row {
+    pub name: String,
+    /// Cells that follow the name.
+    pub cells: Vec<Cell>,
+    pub value: String,
+    /// The colour of the value. `None` is the colour of ordinary text.
+    pub tone: Option<Tone>,
+    /// Smaller text after the value, such as a pending change.
+    pub suffix: String,
+    /// Whether the row shows a padlock.
+    pub is_locked: bool,
+    /// Whether this is the card's main fact, in large type.
+    pub is_large: bool,
+}
+
+impl Row {
+    pub fn new(name: impl Into<String>, value: impl Into<String>) -> Self {
+        Row { name: name.into(), value: value.into(), ..Row::default() }
+    }
+}
+
+/// In a note's text, this stands for the time that has passed since [`Note::since`].
+pub const STOPWATCH: &str = "⏱";
+
+/// A remark in small type.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Note {
+    pub text: String,
+    /// The colour of the text. `None` is grey.
+    pub tone: Option<Tone>,
+    /// When the [`STOPWATCH`] in the text started, in simulated µs.
+    pub since: Option<Micros>,
+    /// When the stopwatch stops, in simulated µs. From then on, it reads `ended`.
+    pub until: Option<Micros>,
+    /// Whether the note has room for a second line.
+    pub has_two_lines: bool,
+}
+
+impl Note {
+    pub fn new(text: impl Into<String>) -> Self {
+        Note { text: text.into(), ..Note::default() }
+    }
+
+    pub fn toned(text: impl Into<String>, tone: Tone) -> Self {
+        Note { tone: Some(tone), ..Note::new(text) }
+    }
+}
+
+/// One dot per voter, with a line after the number of votes that make a quorum.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Votes {
+    pub yes: u64,
+    pub no: u64,
+    pub voters: u64,
+    pub needed: u64,
+    /// What is being counted, such as `promised`.
+    pub label: String,
+}
+
+/// A voter's answer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Vote {
+    Yes,
+    No,
+    Missing,
+}
+
+impl Votes {
+    /// Returns the dots from left to right. Votes in favour come first, so that they reach the quorum's line
+    /// exactly when there are enough of them.
+    pub fn dots(&self) -> impl Iterator<Item = Vote> {
+        (0..self.voters).map(|nth| match nth {
+            _ if nth < self.yes => Vote::Yes,
+            _ if nth + self.no >= self.voters => Vote::No,
+            _ => Vote::Missing,
+        })
+    }
+}
+
+/// A bar that shows a share or progress.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Gauge {
+    /// How full the bar is, in thousandths.
+    pub filled: u32,
+    /// If set, the bar instead fills steadily between these two simulated times, in µs.
+    pub running: Option<(Micros, Micros)>,
+    /// The bar's colour, as in [`Cell::hue`]. `None` is the card's colour.
+    pub hue: Option<u64>,
+    /// A few words after the bar.
+    pub label: String,
+}

@@ -1,0 +1,65 @@
+//! Asks the protocol for its picture, and for what its messages carry.
+
+use super::erased::{ErasedProtocol, MessageLocation};
+use super::{Engine, World};
+use crate::picture::EngineFacts;
+use crate::{Countdown, Health, Micros, NodeId, Operation, Picture, PictureContext, ProtocolView};
+
+/// The most messages whose payloads are described. A stage can't show more.
+const PAYLOADS_MAX: usize = 256;
+
+impl<T: ErasedProtocol> EngineFacts for Engine<T> {
+    fn name(&self, node: NodeId) -> &str {
+        &self.names[node.index()]
+    }
+
+    fn true_time(&self, node: NodeId, local: Micros) -> Micros {
+        self.nodes[node.index()].skew.true_time(local, self.now)
+    }
+
+    fn countdown(&self, node: NodeId, slot: usize) -> Option<Countdown> {
+        let timer = self.nodes[node.index()].timers.get(slot)?.set?;
+        (self.protocol.health(node) == Health::Up).then_some(Countdown { due: timer.due, whole: timer.whole })
+    }
+
+    fn latest_operation(&self, client: NodeId) -> Option<&Operation> {
+        Operation::latest_of(&self.history, client)
+    }
+}
+
+impl<P: ProtocolView> World<P> {
+    fn picture_context(&self) -> PictureContext<'_, P> {
+        let protocol = &self.0.protocol;
+        PictureContext {
+            nodes: &protocol.slots,
+            monitors: &protocol.monitors,
+            config: &protocol.config,
+            kinds: &protocol.kinds,
+            timers: &protocol.timers,
+            engine: &self.0,
+        }
+    }
+
+    /// See [`Sim::picture`](crate::Sim::picture).
+    pub(super) fn picture(&self) -> Option<Picture> {
+        let world = self.picture_context();
+        let mut picture = P::picture(&world)?;
+        let flights = (0..).zip(&self.0.flights).filter_map(|(slot, flight)| Some((slot, flight.as_ref()?)));
+        for (slot, flight) in flights.take(PAYLOADS_MAX) {
+            let message = self.0.protocol.message(MessageLocation::Flying(slot));
+            let ends = (flight.name.from, flight.name.to);
+            if let Some(payload) = message.and_then(|message| P::payload(message, ends, &world)) {
+                picture.payloads.push((flight.number, payload));
+            }
+        }
+        Some(picture)
+    }
+
+    /// See [`Sim::node_titles`](crate::Sim::node_titles).
+    pub(super) fn node_titles(&self) -> Vec<String> {
+        let title = |(node, name): (usize, &String)| {
+            P::title(&self.0.protocol.node_context(node.into()), name).unwrap_or_else(|| name.clone())
+        };
+        self.0.names.iter().enumerate().map(title).collect()
+    }
+}

@@ -1,0 +1,67 @@
+//! The interactive parts of cuts: the line that is being drawn, and the buttons that heal.
+
+use netsplit_core::controls::Msg;
+use netsplit_draw::stage::cut::DrawnCut;
+use netsplit_draw::stage::cuts::{button_name, button_shapes, button_text, tint_sides};
+use netsplit_draw::stage::geometry::{Point, Rect, path};
+use netsplit_draw::stage::shape::{Align, Shapes};
+use netsplit_draw::stage::text::Font;
+use netsplit_sim::{Cut, CutId, Input};
+use yew::prelude::*;
+
+/// A button that heals a cut.
+#[derive(Clone, PartialEq)]
+pub struct HealButton {
+    id: CutId,
+    name: String,
+    shapes: Shapes,
+    dispatch: Callback<Msg>,
+}
+
+impl HealButton {
+    /// The cut of a single link has a button without text.
+    pub fn new(cut: &Cut, rect: Rect, has_text: bool, names: &[String], dispatch: &Callback<Msg>) -> Self {
+        let shapes = button_shapes(rect, has_text.then(button_text));
+        HealButton { id: cut.id, name: button_name(cut, names), shapes, dispatch: dispatch.clone() }
+    }
+
+    pub fn view(&self) -> Html {
+        let id = self.id;
+        let heal = self.dispatch.reform(move |()| Msg::Act(Input::Heal(id)));
+        let onclick = heal.reform(|_: MouseEvent| ());
+        let onkeydown = Callback::from(move |event: KeyboardEvent| {
+            if matches!(event.key().as_str(), "Enter" | " ") {
+                event.prevent_default();
+                event.stop_propagation();
+                heal.emit(());
+            }
+        });
+        html! {
+            <g class="pill" role="button" tabindex="0" aria-label={self.name.clone()} {onclick} {onkeydown}>{ self.shapes.view() }</g>
+        }
+    }
+}
+
+/// Shades the two sides of the cut that is being drawn.
+pub fn shading_view(division: Option<&DrawnCut>, stage: Rect) -> Html {
+    let mut shapes = Shapes::default();
+    division.iter().for_each(|division| tint_sides(&mut shapes, &division.region, 0, stage));
+    shapes.view()
+}
+
+/// Draws the line of a cut in progress, with a label that names the nodes on each side.
+pub fn stroke_view(division: Option<&DrawnCut>, names: &[String], stage: Rect) -> Html {
+    let mut shapes = Shapes::default();
+    if let Some(division) = division {
+        let words = Font::Bold.fitted(&division.words(names), stage.width - 40.0);
+        let plate = Rect::around(
+            Point::new(stage.middle().x, stage.bottom() - 22.0),
+            Font::Bold.width(&words) + 24.0,
+            28.0,
+        );
+        shapes.path(path(&division.line, division.closed), ("", ""));
+        shapes.rect(plate, 14.0, ("", ""));
+        shapes.text(&words, (plate.middle(), Align::Middle), Font::Bold, ("", ""));
+    }
+    html! { <g class="stroke">{ shapes.view() }</g> }
+}
