@@ -1,6 +1,7 @@
 //! The benchmark page, which measures the simulator's performance in this browser and lets the reader copy
 //! the results.
 
+use super::header::page_header;
 use super::lab::LabPage;
 use super::lab::host_mode::HostMode;
 use super::search::{SearchWorkers, WorkerUpdate};
@@ -12,7 +13,6 @@ use netsplit_core::player::{Player, Setup};
 use netsplit_core::scenario::route::Route;
 use netsplit_core::scenario::{Scenario, link};
 use netsplit_core::search::{Job, JobProgress, SearchProgress, SearchQuestion};
-use netsplit_draw::icons::logo;
 use netsplit_draw::numbers::{shown, thousands};
 use netsplit_sim::{When, float_sort_key, sorted_indices};
 use netsplit_text::{t, tr};
@@ -141,7 +141,7 @@ impl Component for BenchmarkPage {
         };
         html! {
             <div class="catalogue">
-                <header class="top"><a class="brand" href="#/">{ logo() }{ "Netsplit" }</a></header>
+                { page_header() }
                 <main>
                     <h1>{ t!("Netsplit benchmark") }</h1>
                     <p class="lede">{ t!("Measure how fast Netsplit simulates, rewinds, searches and draws in this browser. Keep this tab visible until the benchmark has finished.") }</p>

@@ -1,13 +1,12 @@
 //! The glossary: an alphabetical list of the technical terms used in the labs.
 
-use super::language::language_picker_view;
-use super::theme;
+use super::find::term_anchor_id;
+use super::header::page_header;
 use crate::platform;
 use netsplit_core::labs::find::plain;
 use netsplit_core::labs::{self, Card};
 use netsplit_core::lazy::{Lazy, lazy};
 use netsplit_core::scenario::route::Route;
-use netsplit_draw::icons::{self, icon, logo};
 use netsplit_draw::words::head;
 use netsplit_sim::SortedMap;
 use netsplit_text::{t, tr};
@@ -43,11 +42,6 @@ fn entries() -> Vec<Entry> {
     entries.into_iter().map(|(_, entry)| entry).collect()
 }
 
-/// Returns a term's anchor id, as used in links such as `#/glossary?word=split-vote`.
-pub fn term_anchor_id(word: &str) -> String {
-    plain(word).split_whitespace().collect::<Vec<_>>().join("-")
-}
-
 #[component]
 fn Glossary() -> Html {
     use_effect_with((), |()| {
@@ -56,15 +50,9 @@ fn Glossary() -> Html {
             platform::show_element(&format!("word-{word}"));
         }
     });
-    let toggle = Callback::from(|_: MouseEvent| theme::toggle_and_save());
     html! {
         <div class="catalogue glossary">
-            <header class="top">
-                <a class="brand" href="#/">{ logo() }{ "Netsplit" }</a>
-                <span class="grow"></span>
-                { language_picker_view() }
-                <button class="btn ghost" onclick={toggle} aria-label={t!("Switch theme")}>{ icon(icons::THEME) }</button>
-            </header>
+            { page_header() }
             <main>
                 <h1>{ t!("Glossary") }</h1>
                 <p class="lede">{ t!("The terms that the labs use, with links to the labs where you can see them in action.") }</p>

@@ -1,26 +1,85 @@
-//! The header shared by the pages outside a lab, such as the home page, the list of lessons and the board.
+//! The header of every page.
 
+use super::find::SearchBox;
 use super::language::language_picker_view;
+use super::menu::Menu;
 use super::theme;
+use crate::platform;
 use netsplit_core::scenario::ExerciseVisit;
 use netsplit_draw::icons::{self, icon, logo};
 use netsplit_text::t;
 use yew::prelude::*;
 
-/// Renders the page header with `middle` at its centre.
-pub fn page_header(middle: Html) -> Html {
+/// What a page adds to the common header.
+#[derive(Default)]
+pub struct HeaderExtras {
+    /// The link that skips to the page's content.
+    pub skip_link: Html,
+    /// Replaces the site's name on small screens and in presenter mode.
+    pub title: Option<String>,
+    pub buttons: Html,
+    /// Entries at the top of the menu.
+    pub menu: Html,
+}
+
+/// Renders the header of a page that adds nothing to it.
+pub fn page_header() -> Html {
+    header_view(HeaderExtras::default())
+}
+
+pub fn header_view(extras: HeaderExtras) -> Html {
+    let HeaderExtras { skip_link, title, buttons, menu } = extras;
     let toggle = Callback::from(|_: MouseEvent| theme::toggle_and_save());
+    // The name isn't a link of its own, because *Labs* beside it leads to the same page.
+    let home = Callback::from(|_: MouseEvent| platform::go("#/"));
+    let label = html! {
+        <>
+            <span class="wide-only">{ icon(icons::MORE) }</span><span class="narrow-only">{ icon(icons::MENU) }</span>
+            <span class="unseen">{ t!("Menu") }</span>
+        </>
+    };
     html! {
-        <header class="top">
-            <a class="brand" href="#/">{ logo() }{ "Netsplit" }</a>
-            <span class="grow"></span>
-            { middle }
-            <span class="grow"></span>
-            <a class="btn ghost" href="#/glossary">{ t!("Glossary") }</a>
-            { language_picker_view() }
-            <button class="btn ghost" onclick={toggle} aria-label={t!("Switch theme")}>{ icon(icons::THEME) }</button>
+        <header class={if title.is_some() { "top site titled" } else { "top site" }}>
+            { skip_link }
+            <span class="brand" onclick={home}>{ logo() }{ "Netsplit" }</span>
+            <nav class="sections wide-only" aria-label={t!("Sections")}>{ section_links() }</nav>
+            <span class="top-title" aria-hidden="true">{ title.clone() }</span>
+            <SearchBox />
+            { buttons }
+            <Menu class="more" name={t!("Menu")} {label}>
+                <div class="menu-group narrow-only">{ section_links() }</div>
+                { menu }
+                <div class="menu-group">
+                    <a href="#/glossary">{ icon(icons::BOOK) }{ t!("Glossary") }</a>
+                    <button type="button" onclick={toggle}>{ icon(icons::THEME) }{ t!("Switch theme") }</button>
+                    { language_picker_view() }
+                </div>
+            </Menu>
         </header>
     }
+}
+
+fn section_links() -> Html {
+    let hash = platform::hash();
+    let current = match hash.trim_start_matches("#/").split(['/', '?']).next() {
+        Some("lesson" | "lessons") => "#/lessons",
+        Some("practice" | "exam") => "#/practice",
+        Some("playground") => "#/playground",
+        Some("open") => "#/open",
+        Some("glossary" | "systems" | "board" | "bench") => "",
+        _ => "#/",
+    };
+    let sections = [
+        ("#/", t!("Labs")),
+        ("#/lessons", t!("Courses")),
+        ("#/practice", t!("Practice")),
+        ("#/playground", t!("Playground")),
+        ("#/open", t!("Your logs")),
+    ];
+    let link = |(href, name): (&'static str, &'static str)| {
+        html! { <a {href} aria-current={(href == current).then_some("true")}>{ name }</a> }
+    };
+    sections.into_iter().map(link).collect()
 }
 
 /// Renders a link back to the exercise that the reader came from.

@@ -1,6 +1,7 @@
 //! The browser front end for a playback: events, dialogs, storage and fetches. The drawing code is in
 //! [`netsplit_draw`]. Nothing here names a protocol, and the submodules have no cyclic dependencies.
 
+mod actions;
 mod app;
 mod bench;
 mod catalogue;
@@ -11,6 +12,7 @@ mod dialogs;
 mod embed;
 mod exam;
 mod experiments;
+mod find;
 mod glossary;
 mod header;
 mod home_demo;
@@ -21,6 +23,7 @@ mod language;
 mod lazy_view;
 mod lesson;
 mod memo;
+mod menu;
 mod own_runs;
 mod panels;
 mod partition_comparison;
@@ -31,11 +34,11 @@ mod presentation;
 mod prose;
 mod real_systems;
 mod route_loader;
+mod run_header;
 mod search;
 mod setting_controls;
 mod solved_challenges;
 mod stage;
-mod stage_overlay;
 mod theme;
 mod warnings;
 

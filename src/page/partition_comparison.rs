@@ -6,7 +6,7 @@ use crate::platform;
 use netsplit_core::labs;
 use netsplit_core::lazy::{Lazy, lazy};
 use netsplit_core::partition_comparison::{
-    Answer, ONE, PartitionResult, STRATEGIES, Strategy, TWO, WritesOutcome,
+    Answer, BEFORE, ONE, PartitionResult, STRATEGIES, Strategy, TWO, WritesOutcome,
 };
 use netsplit_core::scenario::route::{self, Route};
 use netsplit_text::{t, tr};
@@ -80,13 +80,14 @@ impl Component for PartitionComparisonPage {
         let busy = self.missing.is_none() && self.rows.iter().any(Option::is_none);
         html! {
             <div class="catalogue bearing">
-                { page_header(Html::default()) }
+                { page_header() }
                 <main>
                     <h1>{ t!("One network partition, eleven ways to handle it") }</h1>
                     <p class="lede">
                         { t!("A network partition cuts off one of three servers, together with a client. \
                             Clients on both sides write to the same key. Do they get a reply, and what is \
                             left once the partition has healed? Each row is a run that you can open.") }
+                        { " " }{ t!("Before the partition, the key holds “{value}”.", value = BEFORE) }
                     </p>
                     <table class="figures" aria-busy={busy.to_string()}>
                         <thead><tr>{ for heads().iter().map(|head| html! { <th scope="col">{ head }</th> }) }</tr></thead>

@@ -2,7 +2,7 @@
 //! selector.
 
 use super::memo::memo_view_by_version;
-use netsplit_core::controls::{Msg, PlayerHandle, describe_pruned_history};
+use netsplit_core::controls::{Msg, Playback, PlayerHandle, describe_pruned_history};
 use netsplit_core::player::{Player, SpeedMode, StepSize};
 use netsplit_draw::class::class;
 use netsplit_draw::icons::{self, icon};
@@ -13,8 +13,9 @@ use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 /// Renders the playback controls for one or more synchronised runs. The controls reflect the state of the
-/// first run. `time` is the time shown, in µs.
-pub fn playback_controls_view(runs: &[PlayerHandle], time: f64, dispatch: &Callback<Msg>) -> Html {
+/// first run.
+pub fn playback_controls_view(playback: &Playback, dispatch: &Callback<Msg>) -> Html {
+    let (runs, time) = (playback.players_for_controls(), playback.playhead_time_us());
     let player = runs[0].get();
     let running = player.is_playing();
     let button = |name: &'static str, class: &'static str, path: &'static str, msg: Msg| {
@@ -34,21 +35,33 @@ pub fn playback_controls_view(runs: &[PlayerHandle], time: f64, dispatch: &Callb
     html! {
         <div class="transport" role="group" aria-label={t!("Playback")}>
             { button(t!("Previous milestone"), "wide", icons::PREVIOUS, Msg::Back(StepSize::Milestone)) }
-            <button class="round" aria-label={t!("Step back")} title={t!("Step back (Alt: one event)")} onclick={back}>{ icon(icons::BACK) }</button>
+            <button class="round step" aria-label={t!("Step back")} title={t!("Step back (Alt: one event)")} onclick={back}>{ icon(icons::BACK) }</button>
             { play }
-            <button class="round" aria-label={t!("Step forward")} title={t!("Step forward (Alt: one event)")} onclick={forward}>{ icon(icons::FORWARD) }</button>
+            <button class="round step" aria-label={t!("Step forward")} title={t!("Step forward (Alt: one event)")} onclick={forward}>{ icon(icons::FORWARD) }</button>
             { button(t!("Next milestone"), "wide", icons::NEXT, Msg::Forward(StepSize::Milestone)) }
             <output class="clock mono" aria-label={t!("Simulated time")}>{ clock(time) }</output>
             { scrubber(runs, time, dispatch) }
-            { pace_control(player.pace(), &pace_words(&player), dispatch) }
             { branches(&player, dispatch) }
+            { speed_control_view(&player, dispatch) }
+            <button class="btn clocks" aria-pressed={playback.shows_vector_clocks.to_string()} onclick={dispatch.reform(|_| Msg::ToggleVectorClocks)}>{ t!("Vector clocks") }</button>
         </div>
     }
 }
 
-/// Returns the time span that the scrubber covers, in µs. The span doubles whenever the recording fills it.
-fn scale(edge: u64) -> u64 {
-    let mut scale = 2_000_000;
+/// The time span that the scrubber covers at first in a run without a scenario, in µs.
+const SPAN_MIN: u64 = 250_000;
+
+/// Returns the time span that the scrubber covers, in µs. It starts at the length of the scenario, and
+/// doubles whenever the recording fills it.
+fn scale(player: &Player, edge: u64) -> u64 {
+    let scene = player.current_branch().setup.scene.and_then(|id| player.lab().scene(id));
+    // The margin keeps the span from doubling at the very moment at which the scenario ends.
+    let mut scale =
+        scene.map_or(SPAN_MIN, |scene| (scene.until + scene.until / 25 + 1).next_multiple_of(1_000));
+    // A scenario can tell its story long before it ends.
+    while scale >= 2 * SPAN_MIN && scale / 4 > edge {
+        scale = (scale / 2).next_multiple_of(1_000);
+    }
     while scale <= edge {
         scale *= 2;
     }
@@ -58,7 +71,7 @@ fn scale(edge: u64) -> u64 {
 /// Renders the scrubber with its milestone marks.
 fn scrubber(runs: &[PlayerHandle], time: f64, dispatch: &Callback<Msg>) -> Html {
     let edge = runs.iter().map(|run| run.get().recording_end().at).max().unwrap_or_default();
-    let scale = scale(edge);
+    let scale = scale(&runs[0].get(), edge);
     let seek = dispatch.reform(|ms: f64| Msg::SeekTime((ms * 1_000.0).max(0.0) as u64));
     let ms = time / 1_000.0;
     let version = runs.iter().fold(0, |sum: u64, run| sum.wrapping_add(run.revision()));
@@ -192,8 +205,9 @@ fn marks(player: &Player, scale: u64) -> Html {
     }
 }
 
-/// Renders the speed slider and the button that switches back to automatic speed.
-fn pace_control(pace: SpeedMode, shown: &str, dispatch: &Callback<Msg>) -> Html {
+/// Renders the speed slider and, once the reader has moved it, the button that returns to automatic speed.
+pub fn speed_control_view(player: &Player, dispatch: &Callback<Msg>) -> Html {
+    let (pace, shown) = (player.pace(), pace_words(player));
     let exponent = match pace {
         SpeedMode::Automatic => -1.9,
         SpeedMode::Fixed(exponent) => exponent,
@@ -203,14 +217,17 @@ fn pace_control(pace: SpeedMode, shown: &str, dispatch: &Callback<Msg>) -> Html 
         Msg::Pace(SpeedMode::Fixed(if value.is_finite() { value.clamp(-3.0, 2.0) } else { 0.0 }))
     });
     let follow = dispatch.reform(|_: MouseEvent| Msg::Pace(SpeedMode::Automatic));
-    let following = pace == SpeedMode::Automatic;
+    let is_automatic = pace == SpeedMode::Automatic;
+    let label = if is_automatic && !player.is_throttled() { t!("Speed: auto") } else { &shown };
     html! {
         <div class="pace">
-            <button class={class!("btn", "small", following.then_some("on"))} aria-pressed={following.to_string()} onclick={follow}
-                title={t!("Slows down when something is happening and speeds up in between")}>{ t!("Auto") }</button>
-            <span class="factor mono">{ shown }</span>
+            <span class="factor num" title={shown.clone()}>{ label }</span>
+            if !is_automatic {
+                <button class="btn small" onclick={follow}
+                    title={t!("Slows down when something is happening and speeds up in between")}>{ t!("Auto") }</button>
+            }
             <input type="range" aria-label={t!("Speed")} min="-3" max="2" step="0.1" value={number(exponent, 3)}
-                aria-valuetext={shown.to_owned()} oninput={change} onclick={leave()} />
+                aria-valuetext={shown.clone()} oninput={change} onclick={leave()} />
         </div>
     }
 }

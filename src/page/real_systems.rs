@@ -52,7 +52,7 @@ fn Systems(props: &Props) -> Html {
     };
     html! {
         <div class="catalogue course inside">
-            { page_header(Html::default()) }
+            { page_header() }
             <main>
                 <h1>{ title }</h1>
                 if props.id.is_none() {

@@ -252,6 +252,14 @@ pub fn focus(id: &str) -> bool {
     element.is_some_and(|element| element.focus().is_ok())
 }
 
+/// Focuses the element that matches the first of `selectors` to have a match.
+pub fn focus_first(selectors: &[&str]) {
+    let find = |selector: &&str| window().document()?.query_selector(selector).ok()?;
+    let Some(element) = selectors.iter().find_map(find) else { return };
+    // This binding calls `focus` by name, so it also works for SVG elements.
+    let _ = element.unchecked_ref::<web_sys::HtmlElement>().focus();
+}
+
 /// Returns the focused element in the document or shadow tree that contains `node`.
 pub fn focused(node: &web_sys::Node) -> Option<web_sys::Element> {
     match node.get_root_node().dyn_into::<web_sys::ShadowRoot>() {

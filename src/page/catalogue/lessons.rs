@@ -32,7 +32,7 @@ fn Lessons() -> Html {
     };
     html! {
         <div class="catalogue course">
-            { page_header(Html::default()) }
+            { page_header() }
             <main>
                 <h1>{ t!("Lessons") }</h1>
                 <p class="lede">{ t!("Take them in order, or start anywhere: each lesson says which one it builds on.") }</p>

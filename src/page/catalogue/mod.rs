@@ -2,8 +2,6 @@
 
 mod card;
 mod lessons;
-mod search_box;
-mod search_index;
 mod thumbnail;
 
 pub use lessons::LESSONS;
@@ -17,7 +15,6 @@ use netsplit_core::lazy::{Lazy, lazy};
 use netsplit_core::lesson;
 use netsplit_core::scenario::route::{self, Route};
 use netsplit_text::{msg, t, tn, tr};
-use search_box::CatalogueSearchBox;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -48,7 +45,7 @@ fn Map() -> Html {
     let groups: Vec<_> = groups.filter(|(.., topics)| !topics.is_empty()).collect();
     html! {
         <div class="catalogue map">
-            { page_header(html! { <CatalogueSearchBox /> }) }
+            { page_header() }
             <main>
                 <div class="first">
                     <div class="first-words">

@@ -211,7 +211,7 @@ impl ComparePage {
             None => {}
             Some(Msg::Dialog(dialog)) => self.open(dialog),
             Some(msg) => {
-                if matches!(msg, Msg::Act(_) | Msg::ActAll(_)) {
+                if matches!(msg, Msg::Act(_) | Msg::ActAll(_) | Msg::Tool(_)) {
                     self.dialog = None;
                 }
                 self.playback.handle_msg(side, msg);

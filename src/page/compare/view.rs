@@ -1,16 +1,14 @@
 //! Layout of the comparison page: a header, a toolbar, the two runs and their shared playback controls.
 
 use super::{ComparePage, Event};
+use crate::page::actions::{ActionsProps, actions_view, tool_hint_view};
 use crate::page::dialogs::{Props as Asked, active_dialog_view};
 use crate::page::memo::{memo_view, memo_view_by_version};
 use crate::page::playback_bar::playback_controls_view;
-use crate::page::presentation::presenter_buttons_view;
-use crate::page::stage_overlay::toolbar_view;
-use crate::page::theme;
-use netsplit_core::controls::{Dialog, Msg, Notice, Playback, PlayerHandle, Selection, caption_of_run};
+use crate::page::run_header::{RunHeader, RunPage, run_header_view};
+use netsplit_core::controls::{Dialog, Msg, Notice, caption_of_run};
 use netsplit_core::player::Side;
 use netsplit_draw::class::class;
-use netsplit_draw::icons::{self, icon, logo};
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 
@@ -39,9 +37,9 @@ impl ComparePage {
             <div ref={self.root.clone()} class={class!("compare", self.shown.is_presenting().then_some("presenting"))} tabindex="-1" id="lab">
                 { self.header() }
                 <main>
-                    <div class="compare-tools">{ self.tools() }{ self.words(ctx) }</div>
+                    <div class="compare-tools">{ self.heading() }{ self.words(ctx) }{ self.tools() }</div>
                     <div class="sides">{ for Side::BOTH.into_iter().map(|side| self.side_view(ctx, side)) }</div>
-                    { playback_controls_view(playback.players_for_controls(), playback.playhead_time_us(), &self.dispatch[0]) }
+                    { playback_controls_view(playback, &self.dispatch[0]) }
                 </main>
                 { memo_view(asked, active_dialog_view) }
                 { self.shown.blackout_view() }
@@ -50,23 +48,34 @@ impl ComparePage {
         }
     }
 
+    fn title(&self) -> String {
+        comparison_title(Side::BOTH.map(|side| self.playback.current_player(side).get().lab().about.title))
+    }
+
     fn header(&self) -> Html {
-        let slow = Side::BOTH.map(|side| self.playback.player_at_last_panel_refresh(side).clone());
-        let dispatch = self.dispatch[0].clone();
+        let player = self.playback.player_at_last_panel_refresh(Side::Left).clone();
+        let (title, dispatch) = (self.title(), self.dispatch[0].clone());
         let (notes, version) = (self.shown.notes_button_text(), self.shown.memo_key());
         memo_view_by_version((self.playback.revision_at_last_panel_refresh(), version), move || {
-            header(&slow, notes, &dispatch)
+            let (page, title, buttons) = (RunPage::Comparison, title.clone(), Html::default());
+            run_header_view(RunHeader { page, title, notes, buttons }, &player.get(), &dispatch)
         })
     }
 
+    fn heading(&self) -> Html {
+        let player = self.playback.player();
+        let scene = player.current_branch().setup.scene.and_then(|id| player.lab().titled(id));
+        html! {
+            <div class="compare-title">
+                <h1>{ self.title() }</h1>
+                if let Some((_, title)) = scene { <p class="hint">{ tr(title) }</p> }
+            </div>
+        }
+    }
+
     fn tools(&self) -> Html {
-        let Playback { side, selection, tool, .. } = self.playback;
-        let player = self.playback.player_at_last_panel_refresh(side).clone();
-        let dispatch = self.dispatch[side as usize].clone();
-        let version = Selection::to_memo_key(selection) << 3 | (tool as u64) << 1 | side as u64;
-        memo_view_by_version((self.playback.revision_at_last_panel_refresh(), version), move || {
-            toolbar_view(&player, tool, selection, &dispatch)
-        })
+        let side = self.playback.side;
+        memo_view(ActionsProps::new(&self.playback, side, &self.dispatch[side as usize]), actions_view)
     }
 
     /// Returns the error to show inside the open dialog. Errors go there because the dialog covers the rest
@@ -79,6 +88,9 @@ impl ComparePage {
 
     /// Renders the current notice or, if there is none, the caption of the comparison.
     fn words(&self, ctx: &Context<Self>) -> Html {
+        if let Some(hint) = tool_hint_view(&self.playback, &self.dispatch[0]) {
+            return html! { <div class="said-place">{ hint }</div> };
+        }
         let Some(notice) = self.playback.notice.as_ref().filter(|_| self.problem().is_none()) else {
             // In presenter mode the caption would give away the outcome, so it appears only in the speaker
             // notes.
@@ -101,35 +113,5 @@ impl ComparePage {
                 </div>
             </div>
         }
-    }
-}
-
-/// Renders the header: the title, the buttons that act on both runs and, in presenter mode, the speaker notes
-/// button.
-fn header([left, right]: &[PlayerHandle; 2], notes: Option<&'static str>, dispatch: &Callback<Msg>) -> Html {
-    let (left, right) = (left.get(), right.get());
-    let about = left.lab().about;
-    let scene = left.current_branch().setup.scene.and_then(|id| left.lab().titled(id));
-    let ask = |msg: Msg| dispatch.reform(move |_: MouseEvent| msg.clone());
-    let undoable = left.undo_description().map(|action| t!("Undo: {action}", action));
-    let button = |label: &'static str, path: &'static str, msg: Msg, class: &'static str| {
-        html! { <button class={class!("btn", class)} aria-label={label} onclick={ask(msg)}>{ icon(path) }<span class="label">{ label }</span></button> }
-    };
-    html! {
-        <header class="top">
-            <a class="brand" href="#/" aria-label={t!("Netsplit home page")}>{ logo() }<span class="brand-name">{ "Netsplit" }</span></a>
-            <nav class="crumb" aria-label={t!("You are here")}>
-                <span class="wide-only">{ tr(about.group) }{ " / " }</span><h1>{ comparison_title([about.title, right.lab().about.title]) }</h1>
-                if let Some((_, title)) = scene { <span class="scene-name">{ " / " }{ tr(title) }</span> }
-            </nav>
-            <span class="grow"></span>
-            <button class="btn ghost" aria-label={t!("Undo")} onclick={ask(Msg::Undo)} disabled={undoable.is_none()} title={undoable.clone().unwrap_or_default()}>{ icon(icons::UNDO) }<span class="label">{ t!("Undo") }</span></button>
-            { button(t!("Start over"), icons::RESTART, Msg::StartOver, "ghost") }
-            { button(t!("New run"), icons::DICE, Msg::NewRun, "ghost") }
-            { button(t!("Compare…"), icons::COMPARE, Msg::Dialog(Some(Dialog::Compare)), "ghost") }
-            { presenter_buttons_view(notes, dispatch) }
-            <button class="btn ghost square" onclick={Callback::from(|_: MouseEvent| theme::toggle_and_save())} aria-label={t!("Switch theme")} title={t!("Light or dark")}>{ icon(icons::THEME) }</button>
-            { button(t!("Share this moment"), icons::SHARE, Msg::Dialog(Some(Dialog::Share)), "primary") }
-        </header>
     }
 }

@@ -199,7 +199,7 @@ impl Component for BoardPage {
         let link = ctx.link();
         html! {
             <div class="catalogue board-page" data-board={consistency_board::write(&self.board)}>
-                { page_header(Html::default()) }
+                { page_header() }
                 <main>
                     <div class="board-words">
                         { for self.visit.as_ref().map(|visit| html! { <p class="buttons way-back">{ back_to_exercise(visit) }</p> }) }

@@ -24,6 +24,7 @@ pub struct ChunksProps {
     pub last: i64,
     /// Determines which events are highlighted.
     pub focus: Focus,
+    pub shows_vector_clocks: bool,
     /// The text in the search field.
     pub query: AttrValue,
 }
@@ -57,7 +58,13 @@ pub fn VisibleDiagramChunks(props: &ChunksProps) -> Html {
             ((end - first) as f64 * props.lanes.share()) as u64,
             room(trace, first, end) * props.scale,
         ),
-        face: player.world().clock_display().filter(|face| *face != LogicalClockDisplay::Hidden),
+        face: match player.world().clock_display().filter(|face| *face != LogicalClockDisplay::Hidden) {
+            None if props.shows_vector_clocks => Some(LogicalClockDisplay::Vector),
+            Some(LogicalClockDisplay::Lamport) if props.shows_vector_clocks => {
+                Some(LogicalClockDisplay::Both)
+            }
+            face => face,
+        },
     };
     let of = (
         player.current_branch_index(),

@@ -66,7 +66,7 @@ fn lanes_menu(props: &ControlsProps) -> Html {
         let toggle = props.toggle.reform(move |_: Event| i as u16);
         let checked = !props.hidden.contains(&(i as u16));
         html! {
-            <label key={i}><input type="checkbox" {checked} onchange={toggle} />{ name }</label>
+            <label key={i}><input type="checkbox" {checked} disabled={checked && shown == 1} onchange={toggle} />{ name }</label>
         }
     };
     let summary = if props.hidden.is_empty() {

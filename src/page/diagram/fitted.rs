@@ -1,4 +1,4 @@
-//! A diagram that measures its own container, for use in embeds.
+//! A diagram that measures its own container.
 
 use super::view::{DiagramProps, SpaceTimeDiagram};
 use crate::platform::SizeObserver;

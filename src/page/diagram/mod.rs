@@ -5,7 +5,9 @@ mod controls;
 mod fitted;
 mod overlay;
 mod pointer;
+mod strip;
 mod view;
 
 pub use fitted::AutoSizedDiagram;
-pub use view::{DiagramProps, SpaceTimeDiagram};
+pub use strip::DiagramStrip;
+pub use view::DiagramProps;

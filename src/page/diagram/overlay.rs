@@ -5,7 +5,7 @@ use netsplit_core::player::Player;
 use netsplit_draw::class::class;
 use netsplit_draw::describe;
 use netsplit_draw::diagram::hit::Pick;
-use netsplit_draw::diagram::scale::{Lanes, TOP, Window};
+use netsplit_draw::diagram::scale::{Lanes, Window};
 use netsplit_draw::diagram::scene::message_endpoints;
 use netsplit_draw::numbers::px;
 use yew::prelude::*;
@@ -88,13 +88,14 @@ pub fn compared_event_label_view(
     }
 }
 
-/// Draws a tooltip next to the picked event or message.
+/// Draws a tooltip next to the picked event or message, clear of the `cropped` top and bottom margins.
 pub fn selection_tooltip_view(
     player: &Player,
     window: Window,
     lanes: &Lanes,
     pick: Option<Pick>,
     selected: bool,
+    cropped: (f64, f64),
 ) -> Html {
     let Some((text, x, y)) = pick.and_then(|pick| words(player, window, lanes, pick, selected)) else {
         return Html::default();
@@ -109,8 +110,8 @@ pub fn selection_tooltip_view(
     let width = letters as f64 * LETTER.0 + 18.0;
     let height = text.len() as f64 * LETTER.1 + 9.0;
     let left = (x + 10.0).min(window.width - width - 4.0).max(4.0);
-    let below = y + 12.0 + height < lanes.height();
-    let top = if below { y + 11.0 } else { (y - 11.0 - height).max(TOP - 18.0) };
+    let below = y + 12.0 + height < lanes.height() - cropped.1;
+    let top = if below { y + 11.0 } else { (y - 11.0 - height).max(cropped.0 + 2.0) };
     html! {
         <g class={class!("st-caption", selected.then_some("selected"))} transform={format!("translate({} {})", px(left), px(top))}>
             <rect width={px(width)} height={px(height)} rx="6" />

@@ -49,6 +49,8 @@ pub struct DiagramPointerHandler {
     pub lanes: Rc<Lanes>,
     /// The width of the margin to the left of the plot, in pixels.
     pub gutter: f64,
+    /// How much of the top of the drawing is left out, in pixels.
+    pub cropped_top: f64,
     pub state: Rc<RefCell<PointerState>>,
     /// The `<svg>` element. Yew listens at the root of the page, so an event's current target can't be used
     /// instead.
@@ -76,7 +78,10 @@ impl DiagramPointerHandler {
         // In presenter mode, the style sheet scales the drawing up.
         let large = svg.width() / (self.window.width + self.gutter);
         let at = |client: i32, edge: f64| (f64::from(client) - edge) / large;
-        Some((at(event.client_x(), svg.left()) - self.gutter, at(event.client_y(), svg.top())))
+        Some((
+            at(event.client_x(), svg.left()) - self.gutter,
+            at(event.client_y(), svg.top()) + self.cropped_top,
+        ))
     }
 
     fn pick(&self, event: &PointerEvent) -> Option<Pick> {

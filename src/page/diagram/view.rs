@@ -6,8 +6,8 @@ use super::overlay;
 use super::pointer::{DiagramPointerHandler, MessageDrag, PointerState};
 use crate::page::memo::memo_view;
 use gloo_events::{EventListener, EventListenerOptions};
-use netsplit_core::controls::{Msg, PlayerHandle, Selection};
-use netsplit_core::player::Player;
+use netsplit_core::controls::{Msg, Playback, PlayerHandle, Selection};
+use netsplit_core::player::{Player, Side};
 use netsplit_draw::class::class;
 use netsplit_draw::diagram::backdrop::{self, Area, patterns};
 use netsplit_draw::diagram::causal::Focus;
@@ -15,19 +15,25 @@ use netsplit_draw::diagram::hit::Pick;
 use netsplit_draw::diagram::piece;
 use netsplit_draw::diagram::scale::{BOTTOM, LABEL, Lanes, TOP, View, Window, first_scale, gutter};
 use netsplit_draw::numbers::{px, within};
-use netsplit_sim::{SWARM_THRESHOLD, SortedSet};
-use netsplit_text::{t, tn};
+use netsplit_sim::{EventKind, SWARM_THRESHOLD, SortedSet};
+use netsplit_text::{counted, t, tn};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, WheelEvent};
 use yew::prelude::*;
 
-/// Below this width in pixels, the toolbar gets its own row.
-const NARROW: f64 = 620.0;
+/// Up to this height in pixels, the diagram is a strip without a toolbar and an axis.
+pub(super) const SLIM: f64 = 200.0;
+/// The share of the width by which the view scrolls on after the latest message, before it waits for the next.
+const RUN_OUT: f64 = 0.25;
+/// How many events are searched for the latest message.
+const RECENT: usize = 50;
+/// The room for the names of the lanes in a lab, in pixels.
+const GUTTER_MIN: f64 = 92.0;
 /// The maximum number of lanes shown for a swarm.
 const PINNED_MAX: usize = 8;
-/// The height of the toolbar's row in the narrow layout, in pixels.
+/// The height of the toolbar's row, in pixels.
 const ROW: f64 = 44.0;
 
 /// Properties of `SpaceTimeDiagram`.
@@ -43,8 +49,52 @@ pub struct DiagramProps {
     pub size: (f64, f64),
     /// Whether to show the full toolbar. Lessons need only the button that returns to the playhead.
     pub tools: bool,
+    pub shows_vector_clocks: bool,
     /// Sends a message to the page.
     pub dispatch: Callback<Msg>,
+}
+
+impl DiagramProps {
+    /// Returns the properties for the diagram of a single run. The size is still to be measured.
+    pub fn new(playback: &Playback, tools: bool, dispatch: &Callback<Msg>) -> Self {
+        DiagramProps {
+            player: playback.current_player(Side::Left).clone(),
+            time: playback.playhead_time_us(),
+            selection: playback.selection,
+            highlight: playback.highlighted_events().clone(),
+            size: (0.0, 0.0),
+            tools,
+            shows_vector_clocks: playback.shows_vector_clocks,
+            dispatch: dispatch.clone(),
+        }
+    }
+
+    fn is_slim(&self) -> bool {
+        self.tools && self.size.1 <= SLIM
+    }
+
+    /// Returns how much of the drawing's top and bottom margins a strip leaves out, in pixels. The first
+    /// lane's vector clocks need some of the top margin.
+    fn cropped(&self) -> (f64, f64) {
+        match (self.is_slim(), self.shows_vector_clocks) {
+            (false, _) => (0.0, 0.0),
+            (true, false) => (TOP - 2.0, BOTTOM - 2.0),
+            (true, true) => (TOP - 12.0, BOTTOM - 2.0),
+        }
+    }
+
+    /// Returns the time that the view follows. During a long silence it stays behind the playhead, so that
+    /// the latest messages remain in view. `span` is the time that fits into the view.
+    fn followed_time(&self, span: f64) -> f64 {
+        let player = self.player.get();
+        let recent = (1..=player.current_instant().events).rev().take(RECENT);
+        let mut recent = recent.filter_map(|n| player.trace().event(n)).peekable();
+        let newest = recent.peek().copied();
+        let latest = recent.find(|event| matches!(event.kind, EventKind::Deliver(_))).or(newest);
+        // Messages are dragged from the playhead, so it must stay in view in labs with that gesture.
+        let latest = latest.filter(|_| player.world().command_gestures().drag.is_none());
+        latest.map_or(self.time, |event| self.time.min(event.at as f64 + RUN_OUT * span))
+    }
 }
 
 /// Returns a number that is unique within the page, for use in the ids of a diagram's SVG patterns.
@@ -75,22 +125,25 @@ pub fn SpaceTimeDiagram(props: &DiagramProps) -> Html {
     let base = use_memo((branch, props.player.ignoring_revision()), |_| {
         first_scale(props.player.get().world().network_config())
     });
-    let narrow = props.tools && props.size.0 < NARROW;
-    let height = props.size.1 - if narrow { ROW } else { 0.0 };
+    let has_toolbar = props.tools && !props.is_slim();
+    let height = props.size.1 + props.cropped().0 + props.cropped().1 - if has_toolbar { ROW } else { 0.0 };
     let swarm = nodes > SWARM_THRESHOLD;
     let pinned = use_pinned(props.selection, &props.player);
     let chosen = if swarm { (*pinned).clone() } else { (*hidden).clone() };
     let lanes = use_memo((nodes, chosen, height.to_bits()), |(nodes, chosen, _)| {
-        if swarm { Lanes::only(*nodes, chosen, height) } else { Lanes::new(*nodes, chosen, height) }
+        let lanes =
+            if swarm { Lanes::only(*nodes, chosen, height) } else { Lanes::new(*nodes, chosen, height) };
+        lanes.squeezed_into(height)
     });
     let labels = props.player.get().node_labels();
     let labels = use_memo(labels, Clone::clone);
     let gutter = use_memo((labels.clone(), props.player.ignoring_revision()), |(labels, player)| {
-        gutter(player.get().node_names(), labels)
+        gutter(player.get().node_names(), labels).max(if props.tools { GUTTER_MIN } else { 0.0 })
     });
     let width = (props.size.0 - *gutter).max(50.0);
     let running = props.player.get().is_playing();
-    let window = Window::new(*view, props.time, *base * *zoom, width, running);
+    let scale = *base * *zoom;
+    let window = Window::new(*view, props.followed_time(width / scale), scale, width, running);
 
     let rescale = {
         let (zoom, base) = (zoom.clone(), *base);
@@ -101,6 +154,7 @@ pub fn SpaceTimeDiagram(props: &DiagramProps) -> Html {
         window,
         lanes: lanes.clone(),
         gutter: *gutter,
+        cropped_top: props.cropped().0,
         state: state.clone(),
         svg,
         view: view.clone(),
@@ -113,12 +167,18 @@ pub fn SpaceTimeDiagram(props: &DiagramProps) -> Html {
     };
     let latest = use_mut_ref(|| None::<DiagramPointerHandler>);
     *latest.borrow_mut() = Some(pointer.clone());
-    let shown = props.size.0 >= 1.0 && height >= 1.0;
+    let shown = props.size.0 >= 1.0 && props.size.1 >= 1.0;
     use_wheel(canvas.clone(), shown, latest.clone());
 
     let toggle = {
         let lanes = if swarm { pinned.clone() } else { hidden.clone() };
-        use_callback((*lanes).clone(), move |node: u16, old| lanes.set(toggled(old, node)))
+        use_callback(((*lanes).clone(), nodes), move |node: u16, (old, nodes)| {
+            // The last lane can't be hidden.
+            let new = toggled(old, node);
+            if new.len() < *nodes {
+                lanes.set(new);
+            }
+        })
     };
     let follow = {
         let view = view.clone();
@@ -165,7 +225,7 @@ pub fn SpaceTimeDiagram(props: &DiagramProps) -> Html {
     }
     let bar = ControlsProps {
         player: props.player.ignoring_revision(),
-        tools: props.tools,
+        tools: has_toolbar,
         swarm,
         panned: matches!(*view, View::Panned(_)),
         hidden: (*hidden).clone(),
@@ -178,7 +238,7 @@ pub fn SpaceTimeDiagram(props: &DiagramProps) -> Html {
         dispatch: props.dispatch.clone(),
     };
     html! {
-        <div class={class!("st", narrow.then_some("narrow"))}>
+        <div class={class!("st", has_toolbar.then_some("with-toolbar"), props.is_slim().then_some("slim"))}>
             { memo_view(bar, diagram_toolbar_view) }
             <div class="st-scroll" ref={canvas} tabindex="0" role="group" {onkeydown}
                 aria-label={t!("Space-time diagram. The Story tab describes the main events in words.")}>
@@ -297,7 +357,10 @@ fn picture(picture: &Picture) -> Html {
     let (first, last) = window.chunks(flight_max(&props.player));
     let shift = format!("translate({} 0)", px(window.offset(first)));
     let player = props.player.get();
-    let now = window.x(props.time);
+    // While the view waits at the latest messages, the playhead waits at the edge.
+    let is_following = *pointer.view == View::Follow;
+    let now = window.x(props.time).min(if is_following { window.width - 2.0 } else { f64::INFINITY });
+    let (top, bottom) = props.cropped();
     let edge = window.x((player.recording_end().at as f64).max(props.time));
     let (clip_id, plot_id) = (format!("{id}-clip"), format!("{id}-plot"));
     let total = (window.width + pointer.gutter, lanes.height());
@@ -321,7 +384,8 @@ fn picture(picture: &Picture) -> Html {
         toggle: picture.toggle.clone(),
     };
     html! {
-        <svg class={class!("st-svg", lit.then_some("lit"), (lanes.gap < 12.0).then_some("close"))} width={px(total.0)} height={px(total.1)} aria-hidden="true"
+        <svg class={class!("st-svg", lit.then_some("lit"), (lanes.gap < 12.0).then_some("close"), (lanes.gap < 4.0).then_some("dense"))} width={px(total.0)} height={px(total.1 - top - bottom)}
+            viewBox={format!("0 {} {} {}", px(top), px(total.0), px(total.1 - top - bottom))} aria-hidden="true"
             ref={pointer.svg.clone()} onpointerdown={on(DiagramPointerHandler::on_pointer_down)} onpointermove={on(DiagramPointerHandler::on_pointer_move)} onpointerup={on(DiagramPointerHandler::on_pointer_up)}
             onpointercancel={on(|pointer, _| pointer.on_pointer_cancel())} onpointerleave={leave}>
             <defs>
@@ -339,7 +403,7 @@ fn picture(picture: &Picture) -> Html {
                         <g transform={shift.clone()}>
                             { memo_view(backdrop.clone(), tints) }
                             <VisibleDiagramChunks player={props.player.clone()} scale={window.scale} {first} {last} lanes={lanes.clone()}
-                                focus={picture.focus.clone()} query={picture.query.trim().to_owned()} />
+                                shows_vector_clocks={props.shows_vector_clocks} focus={picture.focus.clone()} query={picture.query.trim().to_owned()} />
                         </g>
                     </g>
                     <g transform={shift}>
@@ -391,7 +455,8 @@ fn over(picture: &Picture, player: &Player, now: f64) -> Html {
             { picked(picture.selected, "chosen") }
             { picked(picture.other(), "chosen other") }
             <g class="st-newest">{ piece::newest(player, window, lanes) }</g>
-            { backdrop::playhead(now, lanes) }
+            // The playhead starts below the labels of the faults.
+            <g class="st-playhead"><path d={format!("M{} {}V{}", px(now), px(TOP - 2.0), px(lanes.height() - BOTTOM + 4.0))} /></g>
             { overlay::message_drag_overlay(player, now, lanes, *picture.pointer.sending) }
         </>
     }
@@ -400,7 +465,9 @@ fn over(picture: &Picture, player: &Player, now: f64) -> Html {
 /// Draws the tooltips and labels of the selected and hovered items.
 fn captions(picture: &Picture, player: &Player) -> Html {
     let (window, lanes) = (picture.pointer.window, &picture.pointer.lanes);
-    let caption = |pick, selected| overlay::selection_tooltip_view(player, window, lanes, pick, selected);
+    let caption = |pick, selected| {
+        overlay::selection_tooltip_view(player, window, lanes, pick, selected, picture.props.cropped())
+    };
     let letter = |pick, letter| overlay::compared_event_label_view(player, window, lanes, pick, letter);
     let pair = picture.other().is_some();
     html! {
@@ -427,8 +494,8 @@ struct LaneNames {
 fn lane_names(props: &LaneNames) -> Html {
     let player = props.player.get();
     let names = player.node_names();
-    let every = props.lanes.named_every();
-    let lane = |(row, (node, y)): (usize, (netsplit_sim::NodeId, f64))| {
+    let has_room = props.lanes.named_every() == 1;
+    let lane = |(node, y): (netsplit_sim::NodeId, f64)| {
         let hide = props.toggle.reform(move |event: MouseEvent| {
             event.stop_propagation();
             node.0
@@ -437,7 +504,7 @@ fn lane_names(props: &LaneNames) -> Html {
         html! {
             <g key={node.0.to_string()}>
                 <path class="st-lane" d={format!("M{} {}H{}", px(props.gutter), px(y), px(props.width))} />
-                if row % every == 0 {
+                if has_room {
                     <text class="st-name" x="14" y={px(y + 4.0)} onclick={hide}>
                         { name }<title>{ t!("Hide this lane") }</title>
                     </text>
@@ -446,5 +513,22 @@ fn lane_names(props: &LaneNames) -> Html {
             </g>
         }
     };
-    html! { <g>{ for props.lanes.iter().enumerate().map(lane) }</g> }
+    html! { <g>{ for props.lanes.iter().map(lane) }if !has_room { { kind_names(&player, &props.lanes) } }</g> }
+}
+
+/// Names lanes that are too close for a name each by their kind, such as `5 servers`.
+fn kind_names(player: &Player, lanes: &Lanes) -> Html {
+    let frame = player.frame();
+    let lanes: Vec<_> =
+        lanes.iter().filter_map(|(node, y)| Some((frame.nodes.get(node.index())?.kind, y))).collect();
+    let mut free = f64::NEG_INFINITY;
+    let name = |group: &[(&'static str, f64)]| {
+        let y = f64::midpoint(group[0].1, group[group.len() - 1].1)
+            .clamp(TOP + 6.0, lanes[lanes.len() - 1].1.max(TOP + 8.0) - 2.0);
+        (y >= free).then(|| {
+            free = y + 15.0;
+            html! { <text class="st-label" x="14" y={px(y + 4.0)}>{ counted(group.len() as u64, group[0].0) }</text> }
+        })
+    };
+    lanes.chunk_by(|a, b| a.0 == b.0).filter_map(name).collect()
 }

@@ -31,7 +31,7 @@ const KEYS: &[(&str, &str)] = &[
     ("B .", msg!("black screen in presenter mode")),
     ("O", msg!("in presenter mode: put the selected node in the spotlight, or turn the spotlight off")),
     (msg!("Ctrl Z"), msg!("undo")),
-    ("Esc", msg!("clear the selection")),
+    ("Esc", msg!("clear the selection, or put the tool away")),
     ("?", msg!("this list")),
 ];
 

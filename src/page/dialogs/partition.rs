@@ -1,6 +1,7 @@
 //! The dialog for partitioning the network by assigning each node to a group, as an alternative to dragging.
 
-use netsplit_core::controls::{Msg, PlayerHandle};
+use netsplit_core::controls::{Msg, PlayerHandle, Tool};
+use netsplit_draw::icons::{self, icon};
 use netsplit_sim::{Frame, Input, NodeId, NodeSet, SWARM_THRESHOLD, StagePosition};
 use netsplit_text::t;
 use web_sys::HtmlInputElement;
@@ -58,6 +59,22 @@ fn share(groups: &UseStateHandle<Vec<usize>>) -> Html {
     }
 }
 
+/// Renders the buttons that close the dialog and arm a tool for cutting on the stage.
+fn by_hand_view(is_swarm: bool, dispatch: &Callback<Msg>) -> Html {
+    let arm = |tool: Tool| dispatch.reform(move |_: MouseEvent| Msg::Tool(tool));
+    html! {
+        <div class="by-hand">
+            <p>{ t!("Drag a line across the stage to split the network.") }{ " " }
+                <span class="with-mouse">{ t!("With a mouse, you can do that at any time.") }</span></p>
+            <p class="buttons">
+                <button class="btn danger" onclick={arm(Tool::Cut)}>{ icon(icons::CUT) }{ t!("Draw a cut") }</button>
+                // A swarm has too many links to pick one with the pointer.
+                if !is_swarm { <button class="btn" onclick={arm(Tool::Links)}>{ icon(icons::LINKS) }{ t!("Cut links") }</button> }
+            </p>
+        </div>
+    }
+}
+
 /// The form for assigning each node to a group.
 #[component]
 pub fn PartitionForm(props: &Props) -> Html {
@@ -99,6 +116,8 @@ pub fn PartitionForm(props: &Props) -> Html {
     };
     html! {
         <div class="split-form">
+            { by_hand_view(player.frame().is_swarm(), &props.dispatch) }
+            <h3>{ t!("Or choose the groups") }</h3>
             <p class="hint">{ t!("Nodes can only reach others in their own group.") }</p>
             if names.len() > SWARM_THRESHOLD {
                 { share(&groups) }

@@ -1,6 +1,6 @@
 //! A text field that preserves uncommitted input when the surrounding page re-renders.
 
-use web_sys::HtmlInputElement;
+use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -14,24 +14,36 @@ pub struct Props {
     pub limit: Option<usize>,
     #[prop_or_default]
     pub placeholder: Option<AttrValue>,
+    /// Whether the text is too long for one line.
+    #[prop_or_default]
+    pub wraps: bool,
 }
 
 #[component]
 pub fn Field(props: &Props) -> Html {
     let typed = use_state(|| None::<String>);
-    let text = |event: &Event| event.target_unchecked_into::<HtmlInputElement>().value();
+    let text = |event: &Event| match event.target_dyn_into::<HtmlTextAreaElement>() {
+        Some(area) => area.value().replace('\n', " "),
+        None => event.target_unchecked_into::<HtmlInputElement>().value(),
+    };
     let (typing, committed) = (typed.setter(), typed.setter());
     let onchange = props.on_commit.reform(move |event: Event| {
         let text = text(&event);
         committed.set(None);
         text
     });
+    let oninput = Callback::from(move |event: InputEvent| typing.set(Some(text(&event))));
+    let value = typed.as_ref().unwrap_or(&props.value).clone();
+    let maxlength = props.limit.map(|limit| limit.to_string());
     html! {
         <label>
             <span>{ &props.label }</span>
-            <input class="field" value={typed.as_ref().unwrap_or(&props.value).clone()} placeholder={props.placeholder.clone()}
-                inputmode={props.limit.is_none().then_some("numeric")} maxlength={props.limit.map(|limit| limit.to_string())}
-                oninput={move |event: InputEvent| typing.set(Some(text(&event)))} {onchange} />
+            if props.wraps {
+                <textarea class="field" rows="4" {value} {maxlength} {oninput} {onchange} />
+            } else {
+                <input class="field" {value} placeholder={props.placeholder.clone()}
+                    inputmode={props.limit.is_none().then_some("numeric")} {maxlength} {oninput} {onchange} />
+            }
         </label>
     }
 }

@@ -98,7 +98,7 @@ impl Component for ExamPage {
         let shown = if self.is_complete() { self.exam.variants.len() } else { 1 };
         html! {
             <div class="catalogue practice exam" data-exam={self.is_complete().to_string()}>
-                { page_header(Html::default()) }
+                { page_header() }
                 <main>
                     <div class="exam-settings">
                         <a href="#/practice">{ t!("Practice") }</a>

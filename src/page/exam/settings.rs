@@ -62,7 +62,7 @@ pub fn view(plan: &Plan, error: Option<&PlanError>, change: &Callback<Change>) -
                 <Field label={t!("Title")} value={plan.title.clone()} placeholder={t!("Distributed systems")} limit={TITLE_MAX}
                     on_commit={change.reform(Change::Title)} />
                 <Field label={t!("Instructions")} value={Exam::without_variants(plan).instructions}
-                    limit={INSTRUCTIONS_MAX} on_commit={change.reform(Change::Instructions)} />
+                    limit={INSTRUCTIONS_MAX} wraps=true on_commit={change.reform(Change::Instructions)} />
                 <Field label={t!("Variants")} value={plan.variants.to_string()} on_commit={change.reform(Change::Variants)} />
                 <Field label={t!("Seed")} value={plan.seed.to_string()} on_commit={change.reform(Change::Seed)} />
                 <button type="button" class="btn" onclick={new_seed}>{ t!("New numbers") }</button>

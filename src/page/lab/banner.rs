@@ -63,9 +63,10 @@ pub fn notice_banner_view(notice: Option<&Notice>, dispatch: &Callback<Msg>, clo
         (_, Some(_)) => "group",
         _ => "status",
     };
-    let cue = matches!(notice, Some(Notice::SceneEnd | Notice::ReadersTurn));
+    // A violation stays open while the reader looks at the nodes, so it must not cover them.
+    let stays = matches!(notice, Some(Notice::Violation { .. }));
     html! {
-        <div class={class!("banner-place", cue.then_some("cue"))}>
+        <div class={class!("banner-place", stays.then_some("stays"))}>
             // The key gives each notice a new element, because transient banners fade out in presenter mode.
             <div key={notice.map_or("", Notice::text)} class={class!("banner", bad.then_some("bad"), done.then_some("good"), notice.is_some_and(Notice::is_transient).then_some("passing"))} {role} aria-label={goal}>
                 { body }

@@ -1,34 +1,33 @@
-//! The lab page, which shows a run on the stage with its playback controls. The surrounding panels load
-//! later, and embeds omit most of them.
+//! The lab page, which shows a run on the stage. Everything around the stage loads after the first frame,
+//! and embeds omit most of it.
 
 mod banner;
+mod controls;
 mod embedded;
 mod goal;
 pub mod host_commands;
 pub mod host_mode;
 mod lesson;
 mod pending_commands;
+mod sentence;
+mod status;
 mod update;
 
-use super::dialogs::{Props as Asked, active_dialog_view};
 use super::lab_panels::{self, LAB_PANELS, LabPanels, LayoutSlots};
 use super::lazy_view::{lazy_view, load_error_view};
 use super::lesson::{ActiveLesson, OPEN_LESSON};
-use super::memo::{memo_view, memo_view_by_version};
-use super::playback_bar::playback_controls_view;
 use super::playground::{WORKBENCH, WorkbenchProps};
 use super::stage::{StageProps, stage_view};
 use crate::platform::{self, FrameLoop, Listener, SizeObserver};
-use banner::notice_banner_view;
+use controls::{CONTROLS, ControlSlots};
 use host_commands::{HostCommand, HostQueue};
-use host_mode::{EmbedControls, HostMode};
+use host_mode::HostMode;
 use netsplit_core::controls::host_events::EmbedHostReporter;
-use netsplit_core::controls::{Dialog, Msg, Notice, Playback};
+use netsplit_core::controls::{Dialog, Msg, Playback};
 use netsplit_core::lazy::LoadError;
 use netsplit_core::player::{Player, Side, start_slice};
 use netsplit_core::scenario::route::Route;
 use netsplit_draw::class::class;
-use netsplit_draw::numbers::clock;
 use netsplit_draw::stage::look::Highlights;
 use netsplit_sim::format_decimal;
 use netsplit_text::{t, tr};
@@ -67,7 +66,9 @@ pub enum Event {
     CloseCaption,
     /// The panels finished loading, or failed to load.
     Loaded(Result<lab_panels::CreateLabPanels, LoadError>),
-    /// Tries to load the panels again.
+    /// The controls of an embed finished loading, or failed to load.
+    ControlsLoaded(Result<(), LoadError>),
+    /// Tries to load the panels or controls again.
     Again,
     /// An event for the panels around the stage.
     Panels(lab_panels::Event),
@@ -118,7 +119,7 @@ impl Component for LabPage {
         start_slice(platform::now);
         let (mut playback, active_lesson) = open_run(&ctx.props().route);
         let tool = place.initial_tool(&playback.player(), active_lesson.is_some());
-        playback.tool = tool;
+        (playback.tool, playback.default_tool) = (tool, tool);
         if let HostMode::Embedded(embedding) = &place {
             embedding.apply_to(&mut playback);
         } else {
@@ -150,7 +151,9 @@ impl Component for LabPage {
         // Yew can call `rendered` a moment after the page is shown, so listen now to avoid losing a key
         // pressed in between.
         page.keys = (!page.place.is_embedded()).then(|| page.listen(ctx));
-        if let Some(set_up) = LAB_PANELS.get().filter(|_| !page.place.is_embedded()) {
+        if let Some(set_up) =
+            LAB_PANELS.get().filter(|_| !page.place.is_embedded() && CONTROLS.get().is_some())
+        {
             page.install_panels(ctx, set_up);
         }
         page
@@ -163,10 +166,10 @@ impl Component for LabPage {
         if !first {
             return;
         }
-        match &self.place {
-            HostMode::Embedded(embedding) => (embedding.on_mounted)(),
-            HostMode::Page | HostMode::Measured => self.load_panels(ctx),
+        if let HostMode::Embedded(embedding) = &self.place {
+            (embedding.on_mounted)();
         }
+        self.load_surroundings(ctx);
         self.keys = self.keys.take().or_else(|| Some(self.listen(ctx)));
         let link = ctx.link().clone();
         self.observer = self.stage.cast().and_then(|element: web_sys::Element| {
@@ -189,6 +192,8 @@ impl Component for LabPage {
         let is_busy = self.is_loading() || player.is_catching_up();
         let digest =
             (!player.is_playing() && !player.is_catching_up()).then(|| format!("{:016x}", player.digest()));
+        let mut controls = CONTROLS.get().map(|render| render(self, ctx)).unwrap_or_default();
+        let dialog = std::mem::take(&mut controls.dialog);
         html! {
             <div ref={self.root.clone()} class={self.classes()} tabindex="-1" id="lab" aria-busy={is_busy.then_some("true")}
                 data-lab={player.lab().card().id}
@@ -199,10 +204,10 @@ impl Component for LabPage {
                 data-running={player.is_playing().to_string()}
                 data-digest={digest}>
                 { match &self.place {
-                    HostMode::Embedded(embedding) => self.embedded_view(ctx, embedding),
-                    HostMode::Page | HostMode::Measured => self.full_page(ctx),
+                    HostMode::Embedded(embedding) => self.embedded_view(ctx, embedding, controls),
+                    HostMode::Page | HostMode::Measured => self.full_page(ctx, controls),
                 } }
-                { memo_view(self.asked_dialog(), active_dialog_view) }
+                { dialog }
                 <div class="unseen" role="status" aria-live="polite">{ self.voice.then_some(self.playback.screen_reader_text()) }</div>
             </div>
         }
@@ -215,13 +220,9 @@ fn frames(ctx: &Context<LabPage>) -> FrameLoop {
     FrameLoop::new(move |passed| link.send_message(Event::Frame(passed)))
 }
 
-/// The top and bottom insets of a lesson's stage when no tools overlay it, in CSS pixels.
-const BARE: (f64, f64) = (16.0, 16.0);
-/// The top and bottom insets of an embed's stage. The top inset leaves room for the tools and the *Back to
-/// now* button.
-const EMBED: (f64, f64) = (50.0, 8.0);
-/// The top and bottom insets of an embed so narrow that its tools move to the bottom.
-const TOOLS_BELOW: (f64, f64) = (50.0, 54.0);
+/// The top and bottom insets of the stage, in CSS pixels.
+const INSETS: (f64, f64) = (8.0, 8.0);
+const LESSON_INSETS: (f64, f64) = (16.0, 16.0);
 /// The minimum size at which a lesson's stage is drawn enlarged, in CSS pixels.
 const ROOMY: (f64, f64) = (620.0, 320.0);
 
@@ -266,31 +267,42 @@ impl LabPage {
         self.panels.is_none() && self.unloaded.is_none() && !self.place.is_embedded()
     }
 
-    /// Renders the standalone layout, with the header and all panels.
-    fn full_page(&self, ctx: &Context<Self>) -> Html {
-        let parts = match (&self.panels, &self.unloaded) {
-            (Some(panels), _) => panels.render_slots(&self.playback, self.active_lesson.as_deref()),
-            (None, Some(why)) => {
-                LayoutSlots::with_header(load_error_view(why, ctx.link().callback(|_| Event::Again)))
-            }
-            (None, None) => LayoutSlots::with_header(Html::default()),
+    /// Renders the standalone layout. The style sheet sizes every region while it is still empty, so the
+    /// stage keeps its size when the rest arrives.
+    fn full_page(&self, ctx: &Context<Self>, controls: ControlSlots) -> Html {
+        let parts = match &self.panels {
+            Some(panels) => panels.render_slots(&self.playback, self.active_lesson.as_deref()),
+            None => LayoutSlots {
+                header: html! { <header class="top">{ self.load_error(ctx) }</header> },
+                ..LayoutSlots::default()
+            },
         };
+        let features_panel = self.active_lesson.is_none() && self.player().lab().about.opening.features_panel;
         html! {
             <>
                 { parts.header }
                 { self.workbench() }
-                <div class="left">{ parts.left }</div>
                 <main>
-                    { self.stage_place(ctx, [parts.above, parts.over, parts.below]) }
-                    { playback_controls_view(self.playback.players_for_controls(), self.playback.playhead_time_us(), &self.dispatch) }
+                    <div class="title-row">{ parts.title }</div>
+                    <div class="actions">{ controls.actions }</div>
+                    { self.stage_place([parts.above, controls.goal, controls.warnings]) }
+                    <div class="narration">{ controls.sentence }{ controls.notices }</div>
+                    <div class="run-status">{ controls.status }</div>
+                    <div class="transport-place">{ controls.transport }</div>
                     { self.lesson_card_view() }
-                    <div class="latest">{ self.latest() }</div>
                     <div class="timeline">{ parts.diagram }</div>
                 </main>
-                <aside class="right" aria-label={t!("Panels")}><h2 class="unseen">{ t!("Panels") }</h2>{ parts.right }</aside>
-                { parts.bottom }
+                <aside class="right" aria-label={t!("Panels")}>
+                    { parts.panels }
+                    if features_panel { <div class="featured">{ parts.featured }</div> }
+                </aside>
+                { parts.blackout }
             </>
         }
+    }
+
+    fn load_error(&self, ctx: &Context<Self>) -> Option<Html> {
+        self.unloaded.as_ref().map(|why| load_error_view(why, ctx.link().callback(|_| Event::Again)))
     }
 
     fn has_workbench(&self) -> bool {
@@ -308,58 +320,19 @@ impl LabPage {
         html! { <>{ lazy_view("workbench", props, &WORKBENCH) }</> }
     }
 
-    /// Returns the properties for rendering the open dialog, if any.
-    fn asked_dialog(&self) -> Asked {
-        let lesson = self.active_lesson.as_ref().filter(|_| self.dialog.is_some());
-        Asked {
-            open: self.dialog.clone(),
-            problem: self.problem(),
-            player: self.playback.current_player(Side::Left).clone(),
-            beside: None,
-            lesson: lesson.map(|active_lesson| active_lesson.current_step_url()),
-            dispatch: self.dispatch.clone(),
-        }
-    }
-
-    /// Returns the error to show inside the open dialog. Errors go there because the dialog covers the
-    /// banner.
-    fn problem(&self) -> Option<String> {
-        match (&self.dialog, &self.playback.notice) {
-            (Some(_), Some(Notice::Error(why))) => Some(why.clone()),
-            _ => None,
-        }
-    }
-
     /// Returns whether a lesson is active with its tools hidden. Such a lesson narrates the run itself, so
     /// nothing should cover the stage.
     fn is_lesson_without_tools(&self) -> bool {
         self.active_lesson.as_ref().is_some_and(|active_lesson| !active_lesson.has_tools())
     }
 
-    /// Renders the stage with its overlays and banners, and the content above and below the stage.
-    fn stage_place(&self, ctx: &Context<Self>, [above, over, below]: [Html; 3]) -> Html {
-        let news = |notice: &&Notice| {
-            !(self.is_lesson_without_tools() && matches!(notice, Notice::Violation { .. }))
-        };
-        let notice = self.playback.notice.as_ref().filter(|_| self.problem().is_none()).filter(news);
-        let close = ctx.link().callback(|()| Event::CloseNotice);
-        // A result banner covers the goal and caption rather than the stage, so the nodes that caused the
-        // result stay visible.
-        let (result, other) =
-            (notice.filter(|said| said.is_result()), notice.filter(|said| !said.is_result()));
-        // A violation banner stays open while the reader looks at the nodes, so it must not cover them.
-        let stands_below = |said: &&Notice| matches!(said, Notice::Violation { .. });
-        let (violation, other) = (other.filter(stands_below), other.filter(|said| !stands_below(said)));
+    /// Renders the stage between the lines above it and the content below it.
+    fn stage_place(&self, [above, goal, below]: [Html; 3]) -> Html {
         html! {
             <div class="stage-place">
-                { above }
-                <div class="stage-head">{ self.goal_line(ctx) }{ notice_banner_view(result, &self.dispatch, &close) }</div>
-                <div class="stage" ref={self.stage.clone()}>
-                    { self.drawing() }
-                    { over }
-                    { notice_banner_view(other, &self.dispatch, &close) }
-                </div>
-                <div class="stage-foot">{ notice_banner_view(violation, &self.dispatch, &close) }</div>
+                <div class="stage-top">{ above }</div>
+                <div class="stage-head">{ goal }</div>
+                <div class="stage" ref={self.stage.clone()}>{ self.drawing() }</div>
                 { below }
             </div>
         }
@@ -390,15 +363,6 @@ impl LabPage {
         )
     }
 
-    fn goal_line(&self, ctx: &Context<Self>) -> Html {
-        let (player, away) =
-            (self.playback.player_at_last_panel_refresh(Side::Left).clone(), self.playback.is_caption_hidden);
-        let close = ctx.link().callback(|()| Event::CloseCaption);
-        memo_view_by_version((player.revision(), away.into()), move || {
-            goal::goal_and_caption_view(&player, away, &close)
-        })
-    }
-
     fn drawing(&self) -> Html {
         stage_view(StageProps {
             player: self.playback.current_player(Side::Left).clone(),
@@ -409,24 +373,10 @@ impl LabPage {
             big: self.panels.as_ref().is_some_and(|panels| panels.is_presenting())
                 || self.should_enlarge_lesson_stage(),
             reduced: self.reduced,
-            insets: self.stage_insets(),
+            insets: Some(if self.is_lesson_without_tools() { LESSON_INSETS } else { INSETS }),
             light: self.highlights(),
             dispatch: self.dispatch.clone(),
         })
-    }
-
-    /// Returns the top and bottom insets of the stage, or `None` to use the defaults.
-    fn stage_insets(&self) -> Option<(f64, f64)> {
-        match &self.place {
-            _ if self.is_lesson_without_tools() => Some(BARE),
-            HostMode::Embedded(options)
-                if options.controls == EmbedControls::Full && self.size.0 < embedded::NARROW[1] =>
-            {
-                Some(TOOLS_BELOW)
-            }
-            HostMode::Embedded(_) => Some(EMBED),
-            HostMode::Page | HostMode::Measured => None,
-        }
     }
 
     /// Returns whether to enlarge the stage to match the large type of the lesson text next to it.
@@ -445,21 +395,6 @@ impl LabPage {
         match self.panels.as_ref().and_then(|panels| panels.spotlight_node()) {
             None => light,
             spot => Rc::new(Highlights { spot, ..(*light).clone() }),
-        }
-    }
-
-    /// Renders the first pending command or, if there is none, the latest line of the story. Used in layouts
-    /// where the panels are drawers.
-    fn latest(&self) -> Html {
-        if let Some(first) = self.pending_commands.first() {
-            return html! { <p class="waits">{ first.waiting_text() }</p> };
-        }
-        let player = self.playback.player();
-        let line = player.latest_story_line();
-        html! {
-            if let Some(line) = line {
-                <p><span class="mono t">{ clock(line.when.at as f64) }</span>{ line.line.plain_text(player.node_names()) }</p>
-            }
         }
     }
 }

@@ -1,5 +1,6 @@
 //! Event handling for the lab page.
 
+use super::controls::CONTROLS;
 use super::host_mode::HostMode;
 use super::{Event, LabPage};
 use crate::page::lab_panels::{self, LAB_PANELS};
@@ -23,9 +24,10 @@ impl LabPage {
             Event::Key(key) => return self.key(&key),
             Event::Loaded(Ok(set_up)) => self.install_panels(ctx, set_up),
             Event::Loaded(Err(why)) => self.unloaded = Some(why),
+            Event::ControlsLoaded(loaded) => self.unloaded = loaded.err(),
             Event::Again => {
                 self.unloaded = None;
-                self.load_panels(ctx);
+                self.load_surroundings(ctx);
             }
             Event::Panels(event) => return self.handle_panels_event(event),
             Event::Do(Msg::Compare(with)) => self.compare(&with),
@@ -41,10 +43,14 @@ impl LabPage {
         true
     }
 
-    /// Starts loading the panels unless they are already installed.
-    pub(super) fn load_panels(&self, ctx: &Context<Self>) {
-        if self.panels.is_none() {
-            let link = ctx.link().clone();
+    /// Starts loading whatever is still missing around the stage.
+    pub(super) fn load_surroundings(&self, ctx: &Context<Self>) {
+        let link = ctx.link().clone();
+        if self.place.is_embedded() {
+            spawn_local(
+                async move { link.send_message(Event::ControlsLoaded(CONTROLS.load().await.map(drop))) },
+            );
+        } else if self.panels.is_none() {
             spawn_local(async move { link.send_message(Event::Loaded(panels().await)) });
         }
     }
@@ -129,7 +135,7 @@ impl LabPage {
             Some(panels) => panels.handle_msg(msg, &mut self.playback),
             None => Some(msg),
         };
-        if matches!(msg, Some(Msg::StartOver | Msg::NewRun | Msg::Scene(_))) {
+        if matches!(msg, Some(Msg::StartOver | Msg::NewRun | Msg::Opening | Msg::Scene(_))) {
             self.cancel_pending_commands();
         }
         match msg {
@@ -141,7 +147,7 @@ impl LabPage {
             Some(Msg::Select(Some(selection))) if self.try_answer_question_with_node(selection) => {}
             Some(Msg::Dialog(dialog)) => self.open(dialog),
             Some(msg) => {
-                if matches!(msg, Msg::Act(_) | Msg::ActAll(_)) {
+                if matches!(msg, Msg::Act(_) | Msg::ActAll(_) | Msg::Tool(_)) {
                     self.dialog = None;
                 }
                 self.playback.handle_msg(Side::Left, msg);
@@ -175,10 +181,12 @@ impl LabPage {
     }
 }
 
-/// Loads the code for the panels and the glossary terms used in them. The panels still work if the terms fail
+/// Loads the code for the controls, the panels and the glossary terms used in them. The panels still work if the terms fail
 /// to load.
 async fn panels() -> Result<lab_panels::CreateLabPanels, LoadError> {
     spawn_local(async { drop(LAB_PANELS.load().await) });
+    spawn_local(async { drop(CONTROLS.load().await) });
     let _ = labs::load_words().await;
+    CONTROLS.load().await?;
     LAB_PANELS.load().await
 }

@@ -1,12 +1,16 @@
-//! The list of challenges in the left panel.
+//! The list of challenges in the *Break it* tab.
 
+use crate::page::panels::fold_view;
 use crate::page::solved_challenges::{is_solved, load_solved_challenges};
 use netsplit_core::controls::{Msg, current_challenge};
 use netsplit_core::player::Player;
 use netsplit_draw::class::class;
 use netsplit_kit::lab::Challenge;
-use netsplit_text::{t, tr};
+use netsplit_text::{t, tn, tr};
 use yew::prelude::*;
+
+/// The number of rows for challenges. If there are more challenges, the last row unfolds the rest.
+const ROWS: usize = 2;
 
 /// Renders the list of challenges, if the lab has any.
 pub fn challenge_list_view(player: &Player, dispatch: &Callback<Msg>) -> Html {
@@ -19,10 +23,21 @@ pub fn challenge_list_view(player: &Player, dispatch: &Callback<Msg>) -> Html {
     if about.challenges.is_empty() {
         return html! {};
     }
+    let all = about.challenges;
+    let (shown, folded) = all.split_at(if all.len() > ROWS { ROWS - 1 } else { all.len() });
+    let list = |challenges: &'static [Challenge]| {
+        html! { <ul>{ for challenges.iter().map(|challenge| item(challenge, running)) }</ul> }
+    };
+    // A reader who has begun with the challenges wants to see the next one.
+    let has_begun =
+        running.is_some() || all.iter().any(|challenge| is_solved(&solved, about.id, challenge.id));
     html! {
-        <section aria-labelledby="challenges-head">
-            <h2 id="challenges-head">{ t!("Challenges") }</h2>
-            <ul class="scenes">{ for about.challenges.iter().map(|challenge| item(challenge, running)) }</ul>
+        <section class="sect challenges" aria-label={t!("Challenges")}>
+            <h3>{ t!("Challenges") }</h3>
+            { list(shown) }
+            if !folded.is_empty() {
+                { fold_view(tn!(folded.len() as u64, "and {n} more challenge", "and {n} more challenges"), has_begun, list(folded)) }
+            }
         </section>
     }
 }

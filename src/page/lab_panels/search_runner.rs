@@ -1,7 +1,7 @@
 //! Runs the violation search for the page: starts the search, handles worker updates and shows the result.
 
-use super::{Drawer, LoadedLabPanels, scroll_to_stage};
-use crate::page::panels::CHECKS;
+use super::{LoadedLabPanels, scroll_to_stage};
+use crate::page::panels::BREAK_IT;
 use crate::page::search::{SearchWorkers, WorkerUpdate};
 use crate::page::solved_challenges::mark_solved;
 use crate::platform;
@@ -34,8 +34,8 @@ pub struct SearchRunner {
     said: String,
     /// Whether to focus the search card once it is rendered.
     wants_focus: bool,
-    /// Whether to scroll the top of the card into view. The playground's panel is so short that the result
-    /// could otherwise be hidden.
+    /// Whether to scroll the top of the card into view. The result could otherwise be below the end of
+    /// the panel.
     wants_scroll: bool,
 }
 
@@ -135,7 +135,7 @@ impl LoadedLabPanels {
             SearchCardAction::PlayBesideCard => self.play_found(playback),
             SearchCardAction::PlayAndCloseDrawer => {
                 self.play_found(playback);
-                self.close(Drawer::Panels);
+                self.are_panels_open = false;
             }
             SearchCardAction::CopyLink => self.copy_found(),
             SearchCardAction::SaveScenario => self.save_found(playback),
@@ -145,13 +145,13 @@ impl LoadedLabPanels {
 
     /// Opens the search card and starts a search, unless one is already running.
     fn try_to_break_it(&mut self, playback: &Playback) {
-        if self.tab != Some(CHECKS) {
-            self.tab = Some(CHECKS);
+        if self.tab != Some(BREAK_IT) {
+            self.tab = Some(BREAK_IT);
             // Switching tabs can remove the focused element, except in the playground, where the search
             // button stays in place.
             self.search.wants_focus = !is_program(playback);
         }
-        self.drawer = Some(Drawer::Panels);
+        self.are_panels_open = true;
         if is_program(playback) && self.search.state.form == SearchRequest::default() {
             self.search.state().form.runs = PROGRAM_RUNS;
         }
@@ -165,7 +165,7 @@ impl LoadedLabPanels {
         let scenario = self.search.state.scenario_to_search(&playback.player());
         let search = &mut self.search;
         search.began = platform::now();
-        search.wants_scroll = is_program(playback);
+        search.wants_scroll = true;
         let workers = platform::cores_to_spare();
         let jobs = search.state().start_and_create_jobs(&scenario, workers);
         search.state().workers = workers;
@@ -245,7 +245,7 @@ impl LoadedLabPanels {
         {
             mark_solved(lab.card().id, exercise.id);
         }
-        self.search.wants_scroll = is_program(playback);
+        self.search.wants_scroll = true;
         self.announce_search(playback);
     }
 
@@ -272,7 +272,7 @@ impl LoadedLabPanels {
             playback.notice = Some(Notice::Error(format!("{why}.")));
         }
         // If the panels are closed, the reader has gone back to the code, so don't scroll.
-        if self.drawer.is_some() {
+        if self.are_panels_open {
             scroll_to_stage();
         }
     }

@@ -158,7 +158,7 @@ impl Component for OwnRunsPage {
         };
         html! {
             <div class={class!("catalogue own-page", opened.map(|_| "opened"))}>
-                { page_header(Html::default()) }
+                { page_header() }
                 if let Some(opened) = opened {
                     { status }
                     <Viewer key={self.version} opened={opened.clone()} send={link.callback(|event| event)} form={self.shows_pattern_form.then_some(form)} />

@@ -1,8 +1,7 @@
-//! The checks panel, which lists each property with its statement and status.
+//! The guarantees in the *Break it* tab: each property in plain words, with its published name and status.
 
+use super::fold_view;
 use crate::page::prose::{sentence_view, text_with_glossary_tooltips_view};
-use crate::page::search::search_card_view;
-use netsplit_core::controls::search::SearchState;
 use netsplit_core::controls::{Msg, PlayerHandle};
 use netsplit_core::player::Player;
 use netsplit_draw::class::class;
@@ -10,8 +9,7 @@ use netsplit_draw::describe::name;
 use netsplit_draw::numbers::{seconds, thousands};
 use netsplit_draw::words::Glossary;
 use netsplit_sim::{PropertyKind, PropertyStatus, Verdict};
-use netsplit_text::{t, tr};
-use std::rc::Rc;
+use netsplit_text::{t, tn, tr};
 use yew::prelude::*;
 
 pub fn status_symbol_and_css_class(standing: PropertyStatus) -> (&'static str, &'static str) {
@@ -23,36 +21,44 @@ pub fn status_symbol_and_css_class(standing: PropertyStatus) -> (&'static str, &
     }
 }
 
-/// Properties of the checks panel.
-#[derive(PartialEq)]
-pub struct ChecksProps {
-    pub player: PlayerHandle,
-    /// The state of the violation search.
-    pub search: Rc<SearchState>,
-    /// Sends a message to the page.
-    pub dispatch: Callback<Msg>,
-}
+/// The number of guarantees that are shown before the fold, unless more are violated.
+const SHOWN: usize = 3;
 
-/// Renders the search card and the list of properties.
-pub fn property_checks_view(props: &ChecksProps) -> Html {
-    let player = props.player.get();
+/// Renders the properties, with the violated ones first.
+pub fn guarantees_view((player, dispatch): &(PlayerHandle, Callback<Msg>)) -> Html {
+    let player = player.get();
     let verdicts = player.world().verdicts();
-    let events = player.current_instant().events;
+    let (mut sorted, rest): (Vec<&Verdict>, Vec<&Verdict>) =
+        verdicts.iter().partition(|verdict| verdict.standing == PropertyStatus::Violated);
+    let count = sorted.len().max(SHOWN).min(verdicts.len());
+    sorted.extend(rest);
+    let (shown, folded) = sorted.split_at(count);
+    let list = |verdicts: &[&Verdict], detailed: bool| {
+        html! { <ul class="checks">{ for verdicts.iter().map(|verdict| check(verdict, detailed, &player, dispatch)) }</ul> }
+    };
+    let more = tn!(
+        folded.len() as u64,
+        "and {n} more, checked after every event",
+        "and {n} more, checked after every event"
+    );
     html! {
-        <>
-        if !verdicts.is_empty() || props.search.open { { search_card_view(&props.search, &player, &props.dispatch) } }
-        <section class="sect" aria-label={t!("Checks")}>
-            <h3>{ t!("Checked after every event ({events} so far)", events = thousands(events)) }</h3>
+        <section class="sect guarantees" aria-label={t!("Checks")}>
+            <h3 title={t!("Checked after every event ({events} so far)", events = thousands(player.current_instant().events))}>{ t!("What it guarantees") }</h3>
             if verdicts.is_empty() { <p class="hint">{ t!("With these settings, the lab checks no properties.") }</p> }
-            <ul class="checks">
-                { for verdicts.iter().map(|verdict| check(verdict, &player, &props.dispatch)) }
-            </ul>
+            { list(shown, false) }
+            if !folded.is_empty() { { fold_view(more, false, list(folded, true)) } }
         </section>
-        </>
     }
 }
 
-fn check(verdict: &Verdict, player: &Player, dispatch: &Callback<Msg>) -> Html {
+/// Splits a property's description into the statement and the reference in brackets at its end.
+fn statement_and_source(about: &str) -> (&str, Option<&str>) {
+    let parts = about.strip_suffix(')').and_then(|rest| rest.rsplit_once(". ("));
+    parts.map_or((about, None), |(statement, source)| (&about[..=statement.len()], Some(source)))
+}
+
+/// Renders a property. The first few are meant to be taken in at a glance, so they aren't `detailed`.
+fn check(verdict: &Verdict, detailed: bool, player: &Player, dispatch: &Callback<Msg>) -> Html {
     let (names, glossary) = (player.node_names(), player.lab().words());
     // A running playground program is the only kind of protocol that always reports what it is waiting for,
     // so only then does `None` mean that the property currently holds.
@@ -60,17 +66,22 @@ fn check(verdict: &Verdict, player: &Player, dispatch: &Callback<Msg>) -> Html {
         player.lab().program().is_some() && !player.world().is_stuck() && verdict.awaited.is_none();
     let (mark, class) = status_symbol_and_css_class(verdict.standing);
     let property = verdict.property;
+    let (statement, source) = statement_and_source(tr(property.about));
     html! {
         <li key={property.label.id()} class="law" data-check={property.label.id()} data-verdict={verdict.standing.as_str()}>
-            <div class="inv"><span class={class} aria-hidden="true">{ mark }</span>
-                <b>{ property.label.text() }</b><span class={class!("verdict", class)}>{ tr(verdict.standing.as_str()) }</span></div>
-            <p class="statement">{ text_with_glossary_tooltips_view(tr(property.about), glossary) }</p>
+            <span class={class!("sign", class)} aria-hidden="true">{ mark }</span>
+            <p>if detailed { { text_with_glossary_tooltips_view(statement, glossary) } } else { { statement } }</p>
+            <p class="hint">
+                <span>{ property.label.text() }</span>
+                if let Some(source) = source { { " · " }{ source } }
+                <span class={if verdict.standing == PropertyStatus::Holds { "unseen" } else { class }}>{ " · " }{ tr(verdict.standing.as_str()) }</span>
+            </p>
             { deadline(property.kind) }
             if let (Some(awaited), None) = (&verdict.awaited, &verdict.violation) {
-                <p class="statement">{ awaited.plain_text(names) }</p>
+                <p class="hint">{ awaited.plain_text(names) }</p>
             }
             if is_true_now && verdict.standing == PropertyStatus::Pending {
-                <p class="statement">{ t!("The property holds for now, but the result isn't final until the deadline.") }</p>
+                <p class="hint">{ t!("The property holds for now, but the result isn't final until the deadline.") }</p>
             }
             { violation(verdict, names, glossary, dispatch) }
         </li>
@@ -82,7 +93,7 @@ fn deadline(kind: PropertyKind) -> Html {
         PropertyKind::Safety => Html::default(),
         PropertyKind::Eventually(after) => {
             let time = netsplit_sim::FormattedMs(after);
-            html! { <p class="statement">{ t!("Must hold no later than {time} after the last fault has \
+            html! { <p class="hint">{ t!("Must hold no later than {time} after the last fault has \
             ended.", time) }</p> }
         }
     }

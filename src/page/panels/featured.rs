@@ -1,4 +1,4 @@
-//! A lab's featured panel. It appears below the nodes, so that the reader can see it without opening a tab.
+//! A lab's featured panel. It has a place of its own, so that the reader can see it without opening a tab.
 
 use super::line_chart::{chart_view, legend_view, measures_view};
 use super::waterfall::{select_node, waterfall_view};

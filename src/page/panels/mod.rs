@@ -1,4 +1,4 @@
-//! The tabbed panels beside the stage: the inspector, the story, the checks, the clients, and any
+//! The tabbed panels beside the stage: the guarantees, the story, the inspector, the clients, and any
 //! lab-specific panels.
 
 mod causes;
@@ -6,6 +6,7 @@ mod checks;
 mod clients;
 mod document_editor;
 mod featured;
+mod fold;
 mod inspect;
 mod line_chart;
 mod protocol_panels;
@@ -15,10 +16,11 @@ mod terminal;
 mod tree;
 pub mod waterfall;
 
-pub use checks::status_symbol_and_css_class;
+pub use checks::{guarantees_view, status_symbol_and_css_class};
 pub use clients::ClientOperationsPanel;
+pub use fold::fold_view;
 pub use story::StoryPanel;
-pub use tabs::{CHECKS, TabbedPanels, featured_panel_view, prefetch_panels};
+pub use tabs::{BREAK_IT, SETTINGS, TabbedPanels, featured_panel_view, prefetch_panels};
 
 use netsplit_core::controls::{Msg, PlayerHandle, Selection};
 

@@ -140,12 +140,15 @@ fn Grid(props: &GridProps) -> Html {
     let columns = (last - first + 1) as f64 * COLUMN;
     {
         let scroll = scroll.clone();
-        // Scroll the newest column into view. Mark labels that extend past it may stay hidden.
-        use_effect_with(last, move |_| {
-            if let Some(scroll) = scroll.cast::<Element>() {
-                scroll.set_scroll_left((columns as i32 + COLUMN as i32 - scroll.client_width()).max(0));
-            }
-        });
+        // Scroll the newest column and the labels of its marks into view.
+        use_effect_with(
+            (last, rows.iter().flat_map(|row| &row.marks).map(|mark| mark.index).max()),
+            move |_| {
+                if let Some(scroll) = scroll.cast::<Element>() {
+                    scroll.set_scroll_left(scroll.scroll_width());
+                }
+            },
+        );
     }
     let lined: Vec<_> = rows.iter().map(|row| mark_lines(row, first)).collect();
     let mut top = HEAD;

@@ -1,7 +1,6 @@
 //! The tab bar and the active panel.
 
 use super::causes::causes;
-use super::checks::{ChecksProps, property_checks_view};
 use super::featured::{FeaturedPanel, FeaturedPanelProps};
 use super::inspect::inspector_view;
 use super::protocol_panels::{ProtocolPanelProps, protocol_panel_view};
@@ -9,9 +8,9 @@ use super::{ClientOperationsPanel, PanelProps, StoryPanel};
 use crate::page::lazy_view::lazy_view;
 use crate::page::memo::keyed_memo_view;
 use gloo_timers::future::TimeoutFuture;
-use netsplit_core::controls::search::SearchState;
 use netsplit_core::controls::{Msg, PlayerHandle, Selection};
 use netsplit_core::lazy::{Lazy, lazy};
+use netsplit_draw::class::class;
 use netsplit_sim::{CommandIssuer, Panel, PropertyStatus, SortedSet};
 use netsplit_text::{msg, t, tr};
 use std::cell::Cell;
@@ -32,18 +31,25 @@ pub struct PanelsProps {
     pub tab: Option<usize>,
     /// The index of the lab-specific panel to open initially, if the link specifies one.
     pub own_panel: Option<usize>,
-    /// The state of the search for a violation.
-    pub search: Rc<SearchState>,
+    /// A lesson opens on *Inspect*, because its text is about the state of the nodes.
+    pub is_lesson: bool,
+    /// Whether the panel is open, in layouts where it is a sheet.
+    pub is_open: bool,
+    /// Closes the sheet.
+    pub close: Callback<()>,
+    /// The contents of the *Break it* and *Settings* tabs.
+    pub break_it: Html,
+    pub settings: Html,
 }
 
-/// The standard tabs. *Clients* appears only in labs with clients, and lab-specific tabs come after these.
-const TABS: [&str; 4] = [msg!("Inspector"), msg!("Story"), msg!("Checks"), msg!("Clients")];
-/// The index of the *Checks* tab.
-pub const CHECKS: usize = 2;
+/// The main tabs. The lab's further panels are numbered after these, and are listed inside *Inspect*.
+const TABS: [&str; 4] = [msg!("Break it"), msg!("Story"), msg!("Inspect"), msg!("Settings")];
+pub const BREAK_IT: usize = 0;
+const STORY: usize = 1;
+const INSPECT: usize = 2;
+pub const SETTINGS: usize = 3;
 
 // These panels are loaded lazily, because they are usually hidden at first.
-static CHECKS_PANEL: Lazy<fn(&ChecksProps) -> Html> =
-    lazy!(panels: fn(&ChecksProps) -> Html = property_checks_view);
 static CLIENTS_PANEL: Lazy<fn(&PanelProps) -> Html> =
     lazy!(panels: fn(&PanelProps) -> Html = |props| html! { <ClientOperationsPanel ..props.clone() /> });
 static EXTRA_PANEL: Lazy<fn(&ProtocolPanelProps) -> Html> =
@@ -51,13 +57,13 @@ static EXTRA_PANEL: Lazy<fn(&ProtocolPanelProps) -> Html> =
 static FEATURED_PANEL: Lazy<fn(&FeaturedPanelProps) -> Html> =
     lazy!(panels: fn(&FeaturedPanelProps) -> Html = |props| html! { <FeaturedPanel ..props.clone() /> });
 
-/// Renders the featured panel below the nodes, if the lab has one.
+/// Renders the featured panel, if the lab has one.
 pub fn featured_panel_view(player: &PlayerHandle, dispatch: &Callback<Msg>) -> Html {
     if !player.get().lab().about.opening.features_panel || player.get().world().panels().is_empty() {
         return Html::default();
     }
     let props = FeaturedPanelProps { player: player.clone(), dispatch: dispatch.clone() };
-    html! { <div class="featured">{ lazy_view("featured", props, &FEATURED_PANEL) }</div> }
+    html! { <>{ lazy_view("featured", props, &FEATURED_PANEL) }</> }
 }
 
 /// The delay before hidden panels are prefetched, in ms. This gives the page time to finish rendering.
@@ -69,7 +75,7 @@ pub fn prefetch_panels() {
     spawn_local(async {
         TimeoutFuture::new(FETCHED_AFTER).await;
         // A panel that fails to load is fetched again when its tab is opened.
-        let _ = (CHECKS_PANEL.load().await, CLIENTS_PANEL.load().await, EXTRA_PANEL.load().await);
+        let _ = (CLIENTS_PANEL.load().await, EXTRA_PANEL.load().await);
     });
 }
 
@@ -78,67 +84,113 @@ fn own_id() -> AttrValue {
     format!("panels{}", NEXT.with(|next| next.replace(next.get() + 1))).into()
 }
 
-/// Shows a tab for each panel, and the contents of the active panel.
+/// A row of tabs.
+struct TabList<'a> {
+    /// The number and title of each tab.
+    tabs: Vec<(usize, &'static str)>,
+    selected: usize,
+    /// The tab that gets a red dot.
+    alarm: Option<usize>,
+    /// The id of the panel that the tabs control.
+    panel: &'a AttrValue,
+    list: NodeRef,
+}
+
+impl TabList<'_> {
+    fn view(self, class: &'static str, label: &'static str, open: &Callback<usize>) -> Html {
+        let TabList { tabs, selected, alarm, panel, list } = self;
+        let place = tabs.iter().position(|(number, _)| *number == selected).unwrap_or(0);
+        let onkeydown = {
+            let (open, list, tabs) = (open.clone(), list.clone(), tabs.clone());
+            Callback::from(move |event: KeyboardEvent| {
+                let Some(to) = moved(place, tabs.len(), &event.key()) else { return };
+                event.prevent_default();
+                event.stop_propagation();
+                open.emit(tabs[to].0);
+                focus_tab(&list, to);
+            })
+        };
+        let tab = |(number, title): (usize, &'static str)| {
+            let is_selected = number == selected;
+            html! {
+                <button key={number} type="button" role="tab" aria-controls={panel.clone()} aria-selected={is_selected.to_string()}
+                    tabindex={if is_selected { "0" } else { "-1" }} onclick={open.reform(move |_| number)}>
+                    { tr(title) }<span class={class!((alarm == Some(number)).then_some("alarm"))} aria-hidden="true"></span>
+                </button>
+            }
+        };
+        html! { <div {class} role="tablist" aria-label={label} ref={list} {onkeydown}>{ for tabs.into_iter().map(tab) }</div> }
+    }
+}
+
+/// Shows the tabs and the contents of the active panel.
 #[component]
 pub fn TabbedPanels(props: &PanelsProps) -> Html {
     let id = use_memo((), |()| own_id());
-    let list = use_node_ref();
+    let lists = [use_node_ref(), use_node_ref()];
     let player = props.player.get();
     let panels = player.world().panels();
     let clients = player.world().commands().iter().any(|command| command.issuer != CommandIssuer::User);
-    let usual = if clients { &TABS[..] } else { &TABS[..3] };
-    let titles: Vec<&'static str> = usual.iter().copied().chain(panels.iter().map(Panel::title)).collect();
-    let violated =
-        player.world().verdicts().iter().any(|verdict| verdict.standing == PropertyStatus::Violated);
-    // If the lab has a terminal or an editor to type in, open that panel by default.
-    let screens = panels.iter().position(|panel| matches!(panel, Panel::Screens(_) | Panel::Sheets(_)));
-    let first = props.own_panel.or(screens).map_or(0, |place| usual.len() + place);
-    let shown = props.tab.unwrap_or(first).min(titles.len() - 1);
-    let onkeydown = {
-        let (dispatch, list, count) = (props.dispatch.clone(), list.clone(), titles.len());
-        Callback::from(move |event: KeyboardEvent| {
-            let Some(to) = moved(shown, count, &event.key()) else { return };
-            event.prevent_default();
-            event.stop_propagation();
-            dispatch.emit(Msg::Tab(to));
-            focus_tab(&list, to);
+    let further = clients.then_some(msg!("Clients")).into_iter().chain(panels.iter().map(Panel::title));
+    let titles: Vec<&'static str> = TABS.into_iter().chain(further).collect();
+    let first_own = titles.len() - panels.len();
+    // A terminal or an editor is what the reader came for, so *Inspect* opens on it.
+    let typing = panels.iter().position(|panel| matches!(panel, Panel::Screens(_) | Panel::Sheets(_)));
+    let inspect = props.own_panel.or(typing).map_or(INSPECT, |place| first_own + place);
+    let inspects = props.is_lesson || props.own_panel.is_some() || props.selection.is_some();
+    let shown = props.tab.unwrap_or(if inspects { inspect } else { BREAK_IT }).min(titles.len() - 1);
+    let selected = if shown < TABS.len() { shown } else { INSPECT };
+    let open_main = {
+        let (dispatch, close, is_open) = (props.dispatch.clone(), props.close.clone(), props.is_open);
+        Callback::from(move |tab: usize| match tab {
+            _ if tab == selected && is_open => close.emit(()),
+            _ if tab == selected => dispatch.emit(Msg::Tab(shown)),
+            INSPECT => dispatch.emit(Msg::Tab(inspect)),
+            _ => dispatch.emit(Msg::Tab(tab)),
         })
     };
-    let tab = |(i, title): (usize, &&'static str)| {
-        let onclick = props.dispatch.reform(move |_: MouseEvent| Msg::Tab(i));
-        let selected = i == shown;
-        let alarm = *title == "Checks" && violated;
-        html! {
-            <button key={i} type="button" role="tab" id={format!("{}-tab{i}", *id)} aria-controls={format!("{}-panel", *id)}
-                aria-selected={selected.to_string()} tabindex={if selected { "0" } else { "-1" }} {onclick}>
-                { tr(title) }<span class={if alarm { "alarm" } else { "" }} aria-hidden="true"></span>
-            </button>
-        }
-    };
-    let (handle, dispatch) = (props.player.clone(), props.dispatch.clone());
-    let shared =
-        PanelProps { player: handle.clone(), selection: props.selection, dispatch: dispatch.clone() };
+    let violated =
+        player.world().verdicts().iter().any(|verdict| verdict.standing == PropertyStatus::Violated);
+    let (alarm, panel, [list, inner]) = (violated.then_some(BREAK_IT), &*id, lists);
+    let main = TabList { tabs: TABS.into_iter().enumerate().collect(), selected, alarm, panel, list };
+    let further = titles.iter().copied().enumerate().skip(TABS.len());
+    let tabs = std::iter::once((INSPECT, msg!("Details"))).chain(further).collect();
+    let further = TabList { tabs, selected: shown, alarm: None, panel, list: inner };
+    let own = shown.checked_sub(first_own).map(|place| panels[place].clone());
     let is_cause_selected =
         matches!(props.selection, Some(Selection::Event(event)) if props.causes.contains(&event));
     html! {
-        <div class={if is_cause_selected { "panels cause-selected" } else { "panels" }}>
-            <div class="tabs" role="tablist" aria-label={t!("Panels")} ref={list} {onkeydown}>
-                { for titles.iter().enumerate().map(tab) }
+        <div class={class!("panels", is_cause_selected.then_some("cause-selected"))}>
+            { main.view("tabs", t!("Panels"), &open_main) }
+            <div class="panel-body">
+                <button type="button" class="btn ghost close-sheet" aria-label={t!("Close panels")} onclick={props.close.reform(drop)}>{ "✕" }</button>
+                if selected == INSPECT && titles.len() > TABS.len() {
+                    { further.view("subtabs", t!("What to inspect"), &props.dispatch.reform(Msg::Tab)) }
+                }
+                <div class="panel-place">
+                    <div key={shown} class="panel" role="tabpanel" id={panel.clone()} tabindex="0" aria-label={tr(titles[shown])}>
+                        { panel_view(props, shown, own) }
+                    </div>
+                </div>
+                { causes(&player, &props.causes, &props.dispatch) }
             </div>
-            <div class="panel" role="tabpanel" id={format!("{}-panel", *id)} tabindex="0" aria-labelledby={format!("{}-tab{shown}", *id)}>
-                { match shown {
-                    0 => keyed_memo_view("inspect", shared, inspector_view),
-                    1 => html! { <StoryPanel key="story" player={handle} selection={props.selection} {dispatch} /> },
-                    CHECKS => lazy_view("checks", ChecksProps { player: handle, dispatch, search: props.search.clone() }, &CHECKS_PANEL),
-                    3 if clients => lazy_view("clients", shared, &CLIENTS_PANEL),
-                    more => {
-                        let panel = panels[more - usual.len()].clone();
-                        lazy_view(titles[more], ProtocolPanelProps { player: handle, panel, dispatch }, &EXTRA_PANEL)
-                    },
-                } }
-            </div>
-            { causes(&player, &props.causes, &props.dispatch) }
         </div>
+    }
+}
+
+/// Renders the contents of tab number `shown`. If that is one of the lab's own panels, `own` holds it.
+fn panel_view(props: &PanelsProps, shown: usize, own: Option<Panel>) -> Html {
+    let (player, dispatch) = (props.player.clone(), props.dispatch.clone());
+    if let Some(panel) = own {
+        return lazy_view(panel.title(), ProtocolPanelProps { player, panel, dispatch }, &EXTRA_PANEL);
+    }
+    let shared = PanelProps { player, selection: props.selection, dispatch };
+    match shown {
+        BREAK_IT => props.break_it.clone(),
+        STORY => html! { <StoryPanel ..shared /> },
+        INSPECT => keyed_memo_view("inspect", shared, inspector_view),
+        SETTINGS => props.settings.clone(),
+        _ => lazy_view("clients", shared, &CLIENTS_PANEL),
     }
 }
 

@@ -64,7 +64,7 @@ pub fn toolbar_view(
             { menu(Menu::Reference, t!("Reference")) }
             <span class="grow"></span>
             <button type="button" class="btn ghost wide-only" aria-label={t!("Settings")} title={t!("Settings")}
-                onclick={dispatch.reform(|_| Msg::ToggleSettings)}>{ icon(icons::CONTROLS) }</button>
+                onclick={dispatch.reform(|_| Msg::ShowSettings)}>{ icon(icons::CONTROLS) }</button>
             { search_button_view("btn primary wide-only", draft, act) }
         </div>
     }

@@ -132,7 +132,7 @@ impl Component for ExercisePage {
             .map(|(i, (part, state))| part_view(i, part, state, i + 1 == recent, &editor));
         html! {
             <div class="catalogue practice" data-exercise={kind.id} data-level={self.task.level.number().to_string()}>
-                { page_header(Html::default()) }
+                { page_header() }
                 <main>
                     { self.heading_view(&ctx.props().sequence) }
                     <div class="exercise">

@@ -47,7 +47,7 @@ pub fn Overview(props: &Props) -> Html {
     };
     html! {
         <div class="catalogue practice" data-practice="">
-            { page_header(Html::default()) }
+            { page_header() }
             <main>
                 <div class="exercise-head">
                     <h1>{ t!("Practice") }</h1>

@@ -6,7 +6,6 @@ use crate::platform::{self, Listener};
 use netsplit_core::controls::presentation_messages::LessonStatus;
 use netsplit_core::controls::{Msg, Notice, Playback};
 use netsplit_core::lazy::LoadError;
-use netsplit_draw::icons::{self, icon};
 use netsplit_sim::NodeId;
 use netsplit_text::t;
 use std::cell::Cell;
@@ -247,7 +246,7 @@ pub fn presenter_buttons_view(notes: Option<&'static str>, dispatch: &Callback<M
             if let Some(notes) = notes {
                 <button class="btn" onclick={ask(Msg::Notes)} title={t!("Speaker notes and controls, in a second window just for you")}>{ notes }</button>
             }
-            <button class="btn ghost square wide-only" onclick={ask(Msg::Present)} aria-pressed={notes.is_some().to_string()} aria-label={t!("Present")} title={t!("Presenter mode (F)")}>{ icon(icons::PRESENT) }</button>
+            <button class="btn present" onclick={ask(Msg::Present)} aria-pressed={notes.is_some().to_string()} title={t!("Presenter mode (F)")}>{ t!("Present") }</button>
         </>
     }
 }

@@ -18,7 +18,8 @@ use yew::prelude::*;
 /// Renders the button that starts a search.
 pub fn search_button(dispatch: &Callback<Msg>) -> Html {
     html! {
-        <button type="button" class="btn" onclick={ask(dispatch, SearchCardAction::OpenAndStart)}>{ t!("Try to break it") }</button>
+        <button type="button" class="btn primary" onclick={ask(dispatch, SearchCardAction::OpenAndStart)}
+            title={t!("Tries thousands of fault schedules to find a violation.")}>{ t!("Try to break it") }</button>
     }
 }
 
@@ -34,8 +35,6 @@ pub fn search_card_view(search: &SearchState, player: &Player, dispatch: &Callba
                 { search_button(dispatch) }
                 if search.open {
                     <button type="button" class="btn ghost" aria-label={t!("Close the search")} onclick={ask(dispatch, SearchCardAction::Close)}>{ "✕" }</button>
-                } else {
-                    <span class="hint">{ t!("Tries thousands of fault schedules to find a violation.") }</span>
                 }
             </div>
             if search.open {

@@ -89,6 +89,10 @@ pub struct Playback {
     pub selection: Option<Selection>,
     /// The active tool.
     pub tool: Tool,
+    /// The tool that becomes active again once the reader has used another tool or pressed Escape.
+    pub default_tool: Tool,
+    /// Whether nodes, messages and events show their vector clocks.
+    pub shows_vector_clocks: bool,
     /// The notice in the banner, if any.
     pub notice: Option<Notice>,
     /// Whether the user has dismissed the caption.
@@ -126,6 +130,8 @@ impl Playback {
             side: Side::Left,
             selection: None,
             tool: Tool::Select,
+            default_tool: Tool::Select,
+            shows_vector_clocks: false,
             notice: Notice::for_stuck_run(&first)
                 .or_else(|| Notice::for_reached_goal(&first))
                 .or_else(|| Notice::for_missed_goal(&first)),
@@ -447,9 +453,11 @@ impl Playback {
                 (self.side, self.selection) = (side, selection);
                 if selection.is_none() {
                     self.highlight = Rc::default();
+                    self.put_tool_away();
                 }
             }
             Msg::Tool(tool) => self.tool = tool,
+            Msg::ToggleVectorClocks => self.shows_vector_clocks = !self.shows_vector_clocks,
             Msg::ReplayCauses(event) => self.start_cause_replay(side, event),
             Msg::CodeChanged => {
                 self.clear_selection();
@@ -466,7 +474,23 @@ impl Playback {
         None
     }
 
+    /// Returns the tool that the reader has picked up, which needs a hint on how to use it.
+    pub fn armed_tool(&self) -> Option<Tool> {
+        Some(self.tool).filter(|tool| ![Tool::Select, self.default_tool].contains(tool))
+    }
+
+    fn put_tool_away(&mut self) {
+        if self.armed_tool().is_some() {
+            self.tool = self.default_tool;
+        }
+    }
+
     fn act(&mut self, side: Side, inputs: &[Input]) {
+        // Links are usually cut several at a time. The other tools act once, and then their hint makes way
+        // for the story.
+        if self.tool != Tool::Links {
+            self.put_tool_away();
+        }
         // The highlighted events might no longer happen.
         self.highlight = Rc::default();
         for input in inputs {

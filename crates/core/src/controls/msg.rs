@@ -123,6 +123,8 @@ pub enum Msg {
     NewRun,
     /// Start a new run with the current settings and this seed.
     RestartWithSeed(u64),
+    /// Start the run that the lab opens with.
+    Opening,
     /// Start one of the lab's scenes.
     Scene(&'static str),
     /// Restart the run with one parameter changed. Holds the parameter's name and stored value. For live
@@ -136,12 +138,14 @@ pub enum Msg {
     Select(Option<Selection>),
     /// Switch to another tool.
     Tool(Tool),
+    /// Show or hide the vector clocks of nodes, messages and events.
+    ToggleVectorClocks,
     /// Open or close a dialog.
     Dialog(Option<Dialog>),
     /// Show this panel.
     Tab(usize),
-    /// Open or close the settings drawer, in layouts that have one.
-    ToggleSettings,
+    /// Show the settings.
+    ShowSettings,
     /// The player's run has been replayed with edited code.
     CodeChanged,
     /// An action on the search card, where the reader searches for a violation.

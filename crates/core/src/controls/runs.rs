@@ -116,6 +116,10 @@ fn requested_run(player: &Player, asked: &Msg) -> Option<(Setup, Vec<TimedInput>
             route::set(&mut settings, key, *value);
             another(settings, setup.seed)
         }
+        Msg::Opening => {
+            let scenario = route::from_opening(lab).ok()?;
+            Some((Setup::from_scenario(lab, &scenario), scenario.inputs))
+        }
         Msg::Scene(id) => {
             let scenario = route::from_scene(lab, id).or_else(|_| route::from_challenge(lab, id)).ok()?;
             Some((Setup::from_scenario(lab, &scenario), scenario.inputs))

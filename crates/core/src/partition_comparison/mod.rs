@@ -13,7 +13,8 @@ use netsplit_checkers::clients::judge_operations;
 use netsplit_kit::model::Model;
 use netsplit_sim::{MS, Micros, Operation, Outcome, PropertyStatus, SharedVec, TimedInput, When};
 use netsplit_text::{msg, shown, t};
-use script::{BEFORE, Clients, HEALED, SPLIT, Script};
+pub use script::BEFORE;
+use script::{Clients, HEALED, SPLIT, Script};
 use serde::Serialize;
 
 /// A way of handling a partition: a lab and the settings to run it with.

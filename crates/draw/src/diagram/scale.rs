@@ -150,6 +150,12 @@ impl Lanes {
         Lanes { rows, count, gap }
     }
 
+    /// Moves the lanes as close together as it takes to fit them all into `height`.
+    #[must_use]
+    pub fn squeezed_into(self, height: f64) -> Self {
+        Lanes { gap: self.gap.min((height - TOP - BOTTOM).max(1.0) / f64::from(self.count.max(1))), ..self }
+    }
+
     /// Returns the y coordinate of a node's lane, or `None` if the lane is hidden.
     pub fn y(&self, node: NodeId) -> Option<f64> {
         let row = (*self.rows.get(node.index())?)?;

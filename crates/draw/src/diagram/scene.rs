@@ -28,6 +28,9 @@ const LETTER: (f64, f64) = (6.7, 5.0);
 /// The vertical offsets of a clock label from its lane, in px. The first places the label above the lane. The
 /// second places it below, and is used if there is no room above.
 const BESIDE: [f64; 2] = [-9.0, 18.0];
+/// The distance between lanes, in px, that each of these two places needs to stay clear of the next lane's
+/// labels.
+const GAP_NEEDED: [f64; 2] = [15.0, 41.0];
 
 /// The level of detail at which events are drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -237,6 +240,9 @@ impl ChunkContext<'_> {
             let x = x.min(edge - half);
             let ends = &mut ends[event.node.index()];
             let Some(side) = ends.iter().position(|end| x - half >= end + LETTER.1) else { continue };
+            if self.lanes.gap < GAP_NEEDED[side] {
+                continue;
+            }
             ends[side] = x + half;
             if (0.0..CHUNK).contains(&(x + half)) {
                 scene.clocks.push((x, y + BESIDE[side], text));

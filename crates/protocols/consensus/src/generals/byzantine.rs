@@ -37,8 +37,8 @@ pub const AS_TOLD: ByzantineFault = ByzantineFault {
     id: "as-told",
     label: msg!("lies on command"),
     about: msg!(
-        "You choose the traitor's victims: drag from the traitor to a general, or use “lie to”. Do it again \
-         to make the traitor stop lying to that general."
+        "You choose the traitor's victims: drag from the traitor to a general, or use “Choose a victim”. Do it \
+         again to make the traitor stop lying to that general."
     ),
     at: GENERALS,
 };

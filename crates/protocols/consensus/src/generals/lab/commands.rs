@@ -8,7 +8,7 @@ use netsplit_text::{msg, t};
 pub const COMMANDS: &[(CommandSpec, CommandParser<General>)] = &[(
     CommandSpec {
         name: "lie-to",
-        label: msg!("lie to"),
+        label: msg!("Choose a victim"),
         about: "Makes this traitor start or stop lying to the general that you choose.",
         at: &["commander", "lieutenant"],
         issuer: CommandIssuer::User,

@@ -14,8 +14,8 @@ pub static CHALLENGES: &[Challenge] = &[
     Challenge {
         id: "two-leaders",
         title: "Two leaders",
-        caption: "n1 is the leader. Get a second leader elected while n1 still believes that it's the \
-            leader. That isn't a bug: only one of the two can commit anything.",
+        caption: "n1 wins the first election. Get a second leader elected while n1 still believes that \
+            it's the leader. That isn't a bug: only one of the two can commit anything.",
         settings: &[],
         seed: 14,
         script: Vec::new,

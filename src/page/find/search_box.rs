@@ -14,14 +14,14 @@ const SHOWN: usize = 9;
 
 /// The search field, with the results below it.
 #[component]
-pub fn CatalogueSearchBox() -> Html {
+pub fn SearchBox() -> Html {
     let (query, chosen, field) = (use_state(String::new), use_state(|| 0_usize), use_node_ref());
     let finder = use_state(|| None::<Result<CatalogueSearchFn, LoadError>>);
     {
         let field = field.clone();
         use_effect_with((), move |()| {
             let keys = platform::listen_keys(None, move |event| {
-                let typing = event.target_dyn_into::<HtmlInputElement>().is_some();
+                let typing = platform::wants_keys(&event, "/");
                 if event.key() == "/"
                     && !typing
                     && let Some(field) = field.cast::<HtmlInputElement>()
@@ -39,6 +39,7 @@ pub fn CatalogueSearchBox() -> Html {
         Callback::from(move |_: FocusEvent| {
             let finder = finder.clone();
             spawn_local(async move {
+                let _ = languages::learn_catalogue().await;
                 let _ = languages::learn_texts(&languages::FIND).await;
                 let make = FINDER.load().await;
                 finder.set(Some(make.clone().map(|make| make())));
@@ -98,7 +99,7 @@ pub fn CatalogueSearchBox() -> Html {
     let asked = !query.trim().is_empty();
     html! {
         <div class="find" role="search">
-            <input ref={field} type="search" class="field" aria-label={t!("Search")} placeholder={t!("Try “leader”, “Kafka” or “stale read”")} autocomplete="off"
+            <input ref={field} type="search" class="field" aria-label={t!("Find")} placeholder={t!("Find a topic")} title={t!("Try “leader”, “Kafka” or “stale read”")} autocomplete="off"
                 aria-controls="found" aria-activedescendant={(!shown.is_empty()).then(|| format!("found-{}", *chosen))}
                 {onfocus} {oninput} {onkeydown} />
             <kbd aria-hidden="true">{ "/" }</kbd>

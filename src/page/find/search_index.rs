@@ -1,7 +1,6 @@
 //! The index behind the search box. The page loads it when the search field first gets focus.
 
-use crate::page::glossary;
-use netsplit_core::labs::find::{SearchEntry, find};
+use netsplit_core::labs::find::{SearchEntry, find, plain};
 use netsplit_core::labs::systems::names::NAMES;
 use netsplit_core::labs::{self, Card, Title};
 use netsplit_core::lazy::{Lazy, lazy};
@@ -26,6 +25,11 @@ pub struct SearchResult {
     pub about: String,
     /// The URL that the result opens.
     pub href: String,
+}
+
+/// Returns a term's anchor id, as used in links such as `#/glossary?word=split-vote`.
+pub fn term_anchor_id(word: &str) -> String {
+    plain(word).split_whitespace().collect::<Vec<_>>().join("-")
 }
 
 fn finder() -> CatalogueSearchFn {
@@ -86,13 +90,7 @@ fn entries() -> Vec<(SearchEntry, SearchResult)> {
         if !words.contains(word) {
             words.push(word);
             let title = head(word);
-            add(
-                title,
-                word,
-                "",
-                tr(about).to_owned(),
-                format!("#/glossary?word={}", glossary::term_anchor_id(title)),
-            );
+            add(title, word, "", tr(about).to_owned(), format!("#/glossary?word={}", term_anchor_id(title)));
         }
     }
     entries

@@ -1,0 +1,77 @@
+//! The labelled buttons that act on a run (*Kill*, *Split*, *Heal* and the lab's main command), and the hint
+//! that explains an armed tool.
+
+use netsplit_core::controls::{
+    Dialog, Msg, Playback, PlayerHandle, Selection, Tool, primary_protocol_command,
+};
+use netsplit_core::player::Side;
+use netsplit_draw::icons::{self, icon};
+use netsplit_sim::{Health, Input};
+use netsplit_text::{t, tr};
+use yew::prelude::*;
+
+#[derive(Clone, PartialEq)]
+pub struct ActionsProps {
+    player: PlayerHandle,
+    tool: Tool,
+    selection: Option<Selection>,
+    dispatch: Callback<Msg>,
+}
+
+impl ActionsProps {
+    pub fn new(playback: &Playback, side: Side, dispatch: &Callback<Msg>) -> Self {
+        ActionsProps {
+            player: playback.player_at_last_panel_refresh(side).clone(),
+            tool: playback.tool,
+            selection: playback.selection,
+            dispatch: dispatch.clone(),
+        }
+    }
+}
+
+pub fn actions_view(props: &ActionsProps) -> Html {
+    let player = props.player.get();
+    let ask = |msg: Msg| props.dispatch.reform(move |_: MouseEvent| msg.clone());
+    let node = match props.selection {
+        Some(Selection::Node(node)) => Some(node),
+        _ => None,
+    };
+    let frame = player.frame();
+    let victim =
+        node.filter(|node| frame.nodes.get(node.index()).is_some_and(|node| node.health != Health::Crashed));
+    let is_killing = props.tool == Tool::Kill;
+    let kill = match victim {
+        _ if is_killing => Msg::Tool(Tool::Select),
+        Some(node) => Msg::Act(Input::Crash(node)),
+        None => Msg::Tool(Tool::Kill),
+    };
+    let repairs = player.inputs_that_heal();
+    let is_whole = repairs.is_empty();
+    html! {
+        <div class="tools" role="group" aria-label={t!("Tools")}>
+            <button class="btn danger" aria-label={t!("Kill nodes")} aria-pressed={is_killing.to_string()} onclick={ask(kill)}
+                title={t!("Kill the selected node, or the next node that you click")}>{ icon(icons::KILL) }{ t!("Kill") }</button>
+            <button class="btn danger" aria-label={t!("Split the network")} onclick={ask(Msg::Dialog(Some(Dialog::Split)))}
+                title={t!("You can also drag a line across the stage.")}>{ icon(icons::CUT) }{ t!("Split") }</button>
+            <button class="btn" aria-label={t!("Heal the network")} disabled={is_whole} onclick={ask(Msg::ActAll(repairs))}>{ t!("Heal") }</button>
+            if let Some(command) = primary_protocol_command(player.world()) {
+                <button class="btn" title={tr(command.about)} onclick={ask(Msg::Dialog(Some(Dialog::Command(command.name, node))))}>{ tr(command.label) }</button>
+            }
+        </div>
+    }
+}
+
+/// If the reader has armed a tool, renders a hint on how to use it and a button that puts it away.
+pub fn tool_hint_view(playback: &Playback, dispatch: &Callback<Msg>) -> Option<Html> {
+    let (hint, leave) = match playback.armed_tool()? {
+        Tool::Select => return None,
+        Tool::Kill => (t!("Click or tap a node to kill it."), t!("Cancel")),
+        Tool::Cut => (t!("Drag a line across the stage to split the network."), t!("Cancel")),
+        Tool::Links => (t!("Click or tap a link to cut or restore it."), t!("Done")),
+    };
+    let default_tool = playback.default_tool;
+    let onclick = dispatch.reform(move |_: MouseEvent| Msg::Tool(default_tool));
+    Some(html! {
+        <div class="banner tool-hint" role="status"><p>{ hint }</p><button class="btn small" {onclick}>{ leave }</button></div>
+    })
+}

@@ -1,0 +1,7 @@
+//! *Find*, the search box in the header of every page.
+
+mod search_box;
+mod search_index;
+
+pub use search_box::SearchBox;
+pub use search_index::term_anchor_id;

@@ -1,0 +1,163 @@
+//! The controls that standalone labs and embeds share: actions, notices, the sentence and the transport. They
+//! load after the first frame.
+
+use super::banner::notice_banner_view;
+use super::host_mode::{EmbedControls, EmbedOptions, HostMode};
+use super::sentence::Sentence;
+use super::status::run_status_view;
+use super::{Event, LabPage, goal};
+use crate::page::actions::{ActionsProps, actions_view, tool_hint_view};
+use crate::page::dialogs::{Props as Asked, active_dialog_view};
+use crate::page::memo::{memo_view, memo_view_by_version};
+use crate::page::playback_bar::playback_controls_view;
+use crate::page::warnings::warnings_view;
+use crate::platform;
+use netsplit_core::controls::{Dialog, Msg, Notice};
+use netsplit_core::lazy::{Lazy, lazy};
+use netsplit_core::player::Side;
+use netsplit_core::scenario::route;
+use netsplit_draw::icons::{self, icon};
+use netsplit_text::t;
+use wasm_bindgen::JsCast;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// The rendered controls, which the page or the embed arranges around the stage.
+#[derive(Default)]
+pub struct ControlSlots {
+    pub actions: Html,
+    pub goal: Html,
+    pub warnings: Html,
+    /// The latest line of the story. In an embed, it comes with the buttons beside it.
+    pub sentence: Html,
+    pub notices: Html,
+    pub status: Html,
+    pub transport: Html,
+    pub dialog: Html,
+}
+
+type Render = fn(&LabPage, &Context<LabPage>) -> ControlSlots;
+
+pub static CONTROLS: Lazy<Render> = lazy!(controls: Render = LabPage::control_slots);
+
+impl LabPage {
+    fn control_slots(&self, ctx: &Context<Self>) -> ControlSlots {
+        let embedding = match &self.place {
+            HostMode::Embedded(embedding) => Some(&**embedding),
+            HostMode::Page | HostMode::Measured => None,
+        };
+        let has_tools = !self.is_lesson_without_tools()
+            && embedding.is_none_or(|embedding| embedding.controls == EmbedControls::Full);
+        let with_tools = |view: &dyn Fn() -> Html| if has_tools { view() } else { Html::default() };
+        let actions =
+            || memo_view(ActionsProps::new(&self.playback, Side::Left, &self.dispatch), actions_view);
+        let player = self.playback.player_at_last_panel_refresh(Side::Left).clone();
+        let close = ctx.link().callback(|()| Event::CloseNotice);
+        // A result covers the goal that it answers. Any other notice covers the sentence.
+        let (result, other) = match self.shown_notice() {
+            Some(notice) if notice.is_result() => (Some(notice), None),
+            notice => (None, notice),
+        };
+        let notices = match tool_hint_view(&self.playback, &self.dispatch) {
+            Some(hint) => html! { <div class="banner-place">{ hint }</div> },
+            None => notice_banner_view(other, &self.dispatch, &close),
+        };
+        ControlSlots {
+            actions: with_tools(&actions),
+            goal: html! { <>{ self.goal_line(ctx) }{ notice_banner_view(result, &self.dispatch, &close) }</> },
+            warnings: with_tools(&|| warnings_view(&self.playback)),
+            sentence: match embedding {
+                Some(embedding) => self.embed_bar(embedding, self.sentence()),
+                None => self.sentence(),
+            },
+            notices,
+            status: memo_view((player, self.dispatch.clone()), run_status_view),
+            transport: playback_controls_view(&self.playback, &self.dispatch),
+            dialog: memo_view(self.asked_dialog(), active_dialog_view),
+        }
+    }
+
+    /// Returns the notice for a banner. A dialog shows its own errors, and a lesson explains its own
+    /// violations.
+    fn shown_notice(&self) -> Option<&Notice> {
+        let is_explained =
+            |notice: &Notice| self.is_lesson_without_tools() && matches!(notice, Notice::Violation { .. });
+        self.playback.notice.as_ref().filter(|notice| self.problem().is_none() && !is_explained(notice))
+    }
+
+    /// Renders the first pending command or, if there is none, the latest line of the story.
+    fn sentence(&self) -> Html {
+        if let Some(first) = self.pending_commands.first() {
+            return html! { <div class="latest"><p class="waits">{ first.waiting_text() }</p></div> };
+        }
+        let player = self.playback.player_at_last_panel_refresh(Side::Left).clone();
+        // An embed has no panel in which to list the causes.
+        let dispatch = (!self.place.is_embedded()).then(|| self.dispatch.clone());
+        html! { <Sentence {player} time={self.playback.time_at_last_panel_refresh()} is_playing={self.playback.is_playing()} {dispatch} /> }
+    }
+
+    fn goal_line(&self, ctx: &Context<Self>) -> Html {
+        let (player, away) =
+            (self.playback.player_at_last_panel_refresh(Side::Left).clone(), self.playback.is_caption_hidden);
+        let close = ctx.link().callback(|()| Event::CloseCaption);
+        memo_view_by_version((player.revision(), away.into()), move || {
+            goal::goal_and_caption_view(&player, away, &close)
+        })
+    }
+
+    /// Returns the properties for rendering the open dialog, if any.
+    fn asked_dialog(&self) -> Asked {
+        let lesson = self.active_lesson.as_ref().filter(|_| self.dialog.is_some());
+        Asked {
+            open: self.dialog.clone(),
+            problem: self.problem(),
+            player: self.playback.current_player(Side::Left).clone(),
+            beside: None,
+            lesson: lesson.map(|active_lesson| active_lesson.current_step_url()),
+            dispatch: self.dispatch.clone(),
+        }
+    }
+
+    /// Returns the error to show inside the open dialog. Errors go there because the dialog covers the
+    /// banner.
+    fn problem(&self) -> Option<String> {
+        match (&self.dialog, &self.playback.notice) {
+            (Some(_), Some(Notice::Error(why))) => Some(why.clone()),
+            _ => None,
+        }
+    }
+
+    /// Renders the embed's bar: the latest line of the story, the most common actions and a link to the full
+    /// page.
+    fn embed_bar(&self, embedding: &EmbedOptions, sentence: Html) -> Html {
+        let ask = |msg: Msg| self.dispatch.reform(move |_: MouseEvent| msg.clone());
+        let undoable = self.player().undo_description().is_some();
+        let player = self.playback.current_player(Side::Left).clone();
+        let lesson = self.active_lesson.as_ref().map(|active_lesson| active_lesson.current_step_url());
+        // Encoding the current moment as a URL is slow, so do it only when the link is pressed.
+        let aim = Callback::from(move |event: MouseEvent| {
+            let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+            let link = target.and_then(|target| target.closest("a").ok()?);
+            let address = lesson.clone().unwrap_or_else(|| route::address(&player.get().to_scenario()));
+            if let Some(link) = link {
+                let _ = link.set_attribute("href", &platform::full_address(&address));
+            }
+        });
+        html! {
+            <div class="embed-bar">
+                // A lesson has its own narration, and the stage needs the space.
+                if self.active_lesson.is_none() { { sentence } }
+                if !self.is_lesson_without_tools() && embedding.controls == EmbedControls::Bar {
+                    <button class="btn small danger" aria-label={t!("Split the network")} title={t!("Split the network")} onclick={ask(Msg::Dialog(Some(Dialog::Split)))}>{ icon(icons::CUT) }{ t!("Split") }</button>
+                }
+                if !self.is_lesson_without_tools() {
+                    <button class="btn small" aria-label={t!("Undo")} disabled={!undoable} onclick={ask(Msg::Undo)}>{ icon(icons::UNDO) }<span class="label">{ t!("Undo") }</span></button>
+                    <button class="btn small" aria-label={t!("Start over")} onclick={ask(Msg::StartOver)}>{ icon(icons::RESTART) }<span class="label">{ t!("Start over") }</span></button>
+                }
+                <a class="btn ghost small" target="_blank" rel="noopener" href={platform::full_address(&embedding.address)}
+                    onpointerdown={aim.reform(|event: PointerEvent| event.into())} onclick={aim}>{ t!("Full \
+                        page") }<span aria-hidden="true">{ " ↗" }</span></a>
+            </div>
+        }
+    }
+}

@@ -1,0 +1,33 @@
+//! Reminders that the run isn't in its usual state: the network is degraded, or the playhead is in the past.
+
+use crate::page::playback_bar::rewound_notice_view;
+use netsplit_core::controls::{Msg, PlayerHandle};
+use netsplit_sim::Input;
+use netsplit_text::{marked, t};
+use yew::prelude::*;
+
+pub fn run_status_view((handle, dispatch): &(PlayerHandle, Callback<Msg>)) -> Html {
+    let player = handle.get();
+    let value = |key: &str| {
+        let param = player.lab().param(key).ok().zip(player.world().setting(key));
+        param.map(|(param, value)| marked(param.format_plain(value))).unwrap_or_default()
+    };
+    let repairs = player.inputs_that_heal();
+    let chip = |setting: &str, name: &'static str, value: String| {
+        let is_injected =
+            repairs.iter().any(|input| matches!(input, Input::Set { key, .. } if key == setting));
+        is_injected.then(|| html! { <span class="chip injected">{ name }{ " " }<b>{ value }</b></span> })
+    };
+    let (least, most) = (value("delay_min"), value("delay_max"));
+    let delay = if least == most { format!("{most} ms") } else { format!("{least}–{most} ms") };
+    html! {
+        <>
+            <div class="chips">
+                { chip("delay_max", t!(noun: "Delay"), delay) }
+                { chip("loss", t!("Loss"), value("loss") + "%") }
+                { chip("duplicate", t!("Duplication"), value("duplicate") + "%") }
+            </div>
+            { rewound_notice_view(handle, dispatch) }
+        </>
+    }
+}

@@ -1,0 +1,77 @@
+//! The parts of the *Break it* tab that don't change with time: rules, challenges and further things to try.
+
+use super::challenges::challenge_list_view;
+use super::settings::param_view;
+use super::title_row::lesson_of;
+use crate::page::panels::fold_view;
+use netsplit_core::controls::{Dialog, Msg};
+use netsplit_core::player::Player;
+use netsplit_kit::lab::Comparison;
+use netsplit_sim::Param;
+use netsplit_text::{t, tn, tr};
+use yew::prelude::*;
+
+/// The number of rows for rules. If there are more rules, the last row unfolds the rest.
+const RULE_ROWS: usize = 3;
+
+pub fn rules_view(player: &Player, dispatch: &Callback<Msg>) -> Html {
+    let rules: Vec<&'static Param> = player.lab().params().filter(|param| param.rule).collect();
+    if rules.is_empty() {
+        return Html::default();
+    }
+    let (shown, folded) = rules.split_at(if rules.len() > RULE_ROWS { RULE_ROWS - 1 } else { rules.len() });
+    let list = |rules: &[&'static Param]| -> Html {
+        rules
+            .iter()
+            .map(|rule| html! { <div title={tr(rule.about)}>{ param_view(rule, player, dispatch) }</div> })
+            .collect()
+    };
+    let is_any_off =
+        folded.iter().any(|rule| player.world().setting(rule.key) == Some(0) && rule.default != 0);
+    html! {
+        <section class="sect rules" aria-label={t!("Rules")}>
+            <h3>{ t!("Switch off a rule and see what it was for") }</h3>
+            { list(shown) }
+            if !folded.is_empty() {
+                { fold_view(tn!(folded.len() as u64, "and {n} more rule", "and {n} more rules"), is_any_off, list(folded)) }
+            }
+        </section>
+    }
+}
+
+/// Renders the challenges, and the links to comparisons, exercises and experiments.
+pub fn next_steps_view(player: &Player, dispatch: &Callback<Msg>) -> Html {
+    let about = player.lab().about;
+    let open = |dialog: Dialog| dispatch.reform(move |_: MouseEvent| Msg::Dialog(Some(dialog.clone())));
+    let comparison = |comparison: &'static Comparison| {
+        let href = format!("#/compare?left={}&comparison={}", about.id, comparison.id);
+        html! { <li><a class="scene" {href} title={tr(comparison.about)}>{ tr(comparison.title) }</a></li> }
+    };
+    let links = html! {
+        <ul>
+            { for about.comparisons.iter().map(comparison) }
+            <li><button class="scene" onclick={open(Dialog::Compare)}>{ t!("Compare…") }</button></li>
+            if let Some(lesson) = lesson_of(about) {
+                <li><a class="scene" href={format!("#/practice?lesson={}", lesson.id)}>{ t!("Practise with exercises") }</a></li>
+            }
+            if !about.experiments.is_empty() {
+                <li><button class="scene" onclick={open(Dialog::Experiments)}
+                    title={t!("Run the lab many times and compare the results with published ones.")}>{ t!("Run experiments") }</button></li>
+            }
+        </ul>
+    };
+    let summary = if about.experiments.is_empty() {
+        t!("Comparisons and exercises")
+    } else {
+        t!("Comparisons, exercises, experiments")
+    };
+    html! {
+        <>
+            { challenge_list_view(player, dispatch) }
+            <section class="sect further" aria-label={t!("Go further")}>
+                <h3>{ t!("Go further") }</h3>
+                { fold_view(summary.to_owned(), false, links) }
+            </section>
+        </>
+    }
+}

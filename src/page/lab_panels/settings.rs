@@ -1,0 +1,86 @@
+//! The *Settings* tab: the seed, the lab's parameters and its sources.
+
+use crate::page::setting_controls::{
+    read_and_reset_input, setting_control_view, setting_slider_view, should_use_slider,
+};
+use netsplit_core::controls::Msg;
+use netsplit_core::labs::Lab;
+use netsplit_core::player::Player;
+use netsplit_sim::{Input, Param};
+use netsplit_text::{t, tr};
+use yew::prelude::*;
+
+/// Returns a hash of the lab, branch and settings. The hash ignores time.
+pub fn memo_key(player: &Player) -> u64 {
+    let settings = player.lab().params().filter_map(|param| player.world().setting(param.key));
+    // In the playground, an edit replaces the lab.
+    let lab = std::ptr::from_ref(player.lab()) as u64;
+    settings.fold(lab ^ player.current_branch_index() as u64, |sum, value| {
+        sum.wrapping_mul(0x9e37_79b9_7f4a_7c15) ^ value as u64
+    })
+}
+
+pub fn settings_view(player: &Player, dispatch: &Callback<Msg>) -> Html {
+    let lab = player.lab();
+    html! {
+        <>
+            <section class="sect" aria-label={t!("Settings")}>
+                { seed_control(player.current_branch().setup.seed, dispatch) }
+                { for lab.params().filter(|param| !param.rule).map(|param| param_view(param, player, dispatch)) }
+            </section>
+            if lab.program().is_none() { { about_view(lab) } }
+        </>
+    }
+}
+
+/// Renders the control for a setting or a rule.
+pub fn param_view(param: &'static Param, player: &Player, dispatch: &Callback<Msg>) -> Html {
+    let value = player.world().setting(param.key).unwrap_or(param.default);
+    let tag = (!param.live).then(|| t!("restarts run"));
+    let change = dispatch.reform(move |text: String| change(param, &text));
+    if should_use_slider(param) {
+        return setting_slider_view(param, value, &change);
+    }
+    setting_control_view("set", param, param.format_plain(value), tag, &change)
+}
+
+/// Renders the lab's sources and the simplifications that the lab makes.
+fn about_view(lab: &Lab) -> Html {
+    html! {
+        <section class="sect about-lab" aria-labelledby="sources-head">
+            <h3 id="sources-head">{ t!("Sources") }</h3>
+            <p class="hint" lang="en">{ lab.about.source }</p>
+            <h3>{ t!("Simplifications") }</h3>
+            <ul class="hint">{ for lab.about.simplifications.iter().map(|text| html! { <li>{ tr(text) }</li> }) }</ul>
+        </section>
+    }
+}
+
+/// Renders the seed field. Changing the seed restarts the run.
+fn seed_control(seed: u64, dispatch: &Callback<Msg>) -> Html {
+    let change = dispatch.reform(move |event: Event| {
+        let text = read_and_reset_input(&event, &seed.to_string());
+        match text.trim().parse() {
+            Ok(seed) => Msg::RestartWithSeed(seed),
+            Err(_) => {
+                Msg::ShowError(t!("`{text}` isn't a valid seed. Enter a whole number, 0 or higher.", text))
+            }
+        }
+    });
+    html! {
+        <div class="control">
+            <label for="set-seed">{ t!("Seed") }<span class="tag">{ t!("restarts run") }</span></label>
+            <input class="field num" id="set-seed" inputmode="numeric" value={seed.to_string()} onchange={change} />
+        </div>
+    }
+}
+
+/// Returns the message for a parameter change. A change to a live parameter becomes an input to the run; any
+/// other change restarts the run.
+fn change(param: &'static Param, text: &str) -> Msg {
+    match param.parse(text) {
+        Ok(value) if param.live => Msg::Act(Input::Set { key: param.key.to_owned(), value }),
+        Ok(value) => Msg::RestartWithSetting(param.key, value),
+        Err(why) => Msg::ShowError(format!("{why}.")),
+    }
+}

@@ -1,0 +1,120 @@
+//! Renders each region around the stage.
+
+use super::{Event, LayoutSlots, LoadedLabPanels, break_it, rule_off, settings, title_row};
+use crate::page::diagram::{DiagramProps, DiagramStrip};
+use crate::page::header::back_to_exercise;
+use crate::page::lesson::ActiveLesson;
+use crate::page::memo::{memo_view, memo_view_by_version};
+use crate::page::panels::{self, TabbedPanels};
+use crate::page::run_header::{RunHeader, RunPage, run_header_view};
+use crate::page::search::search_card_view;
+use netsplit_core::controls::{LessonAction, Msg, Playback};
+use netsplit_core::player::{Player, Side};
+use netsplit_core::scenario::{Evidence, ExerciseVisit};
+use netsplit_draw::icons::{self, icon};
+use netsplit_text::{t, tr};
+use yew::prelude::*;
+
+impl LoadedLabPanels {
+    pub(super) fn slots(&self, playback: &Playback, lesson: Option<&dyn ActiveLesson>) -> LayoutSlots {
+        let player = playback.player_at_last_panel_refresh(Side::Left);
+        let has_tools = lesson.is_none_or(ActiveLesson::has_tools);
+        let diagram = DiagramProps::new(playback, has_tools, &self.dispatch);
+        let title = title_row::TitleRow::new(player, lesson, &self.dispatch);
+        LayoutSlots {
+            header: self.header(playback, lesson),
+            title: memo_view(title, title_row::title_row_view),
+            above: match (&self.visit, lesson) {
+                (Some(visit), _) => {
+                    html! { <div class="goal-place rule-off">{ back_to_exercise(visit) }</div> }
+                }
+                (None, None) => self.by_settings(playback, rule_off::line),
+                (None, Some(_)) => Html::default(),
+            },
+            diagram: html! { <DiagramStrip {diagram} is_open={self.is_diagram_open} set_open={self.happens.reform(Event::Diagram)} /> },
+            panels: self.tabs(playback, lesson.is_some()),
+            featured: panels::featured_panel_view(player, &self.dispatch),
+            blackout: self.shown.blackout_view(),
+        }
+    }
+
+    /// Renders `view` again only when the settings change, so that playback doesn't wipe out what the reader
+    /// is typing.
+    fn by_settings(&self, playback: &Playback, view: fn(&Player, &Callback<Msg>) -> Html) -> Html {
+        let player = playback.player_at_last_panel_refresh(Side::Left).clone();
+        let dispatch = self.dispatch.clone();
+        // A notice also counts, so that a rejected value is reset in its field and a solved challenge gets
+        // its tick.
+        let version = (settings::memo_key(&player.get()), playback.notice.is_some().into());
+        memo_view_by_version(version, move || view(&player.get(), &dispatch))
+    }
+
+    fn header(&self, playback: &Playback, lesson: Option<&dyn ActiveLesson>) -> Html {
+        let player = playback.player_at_last_panel_refresh(Side::Left).clone();
+        let title = lesson.map_or(tr(player.get().lab().about.title), |lesson| lesson.title()).to_owned();
+        let page = match lesson {
+            None => RunPage::Lab,
+            Some(lesson) if lesson.has_tools() => RunPage::Lesson,
+            Some(_) => RunPage::GuidedLesson,
+        };
+        let (notes, dispatch, happens) =
+            (self.shown.notes_button_text(), self.dispatch.clone(), self.happens.clone());
+        let (diagram, panels) = (self.is_diagram_open, self.are_panels_open);
+        let version =
+            (self.shown.memo_key() << 2 | page as u64) << 2 | u64::from(diagram) << 1 | u64::from(panels);
+        memo_view_by_version((playback.revision_at_last_panel_refresh(), version), move || {
+            let toggle = dispatch.reform(|_: MouseEvent| Msg::Lesson(LessonAction::ToggleControls));
+            let buttons = html! {
+                <>
+                    if notes.is_some() && page != RunPage::GuidedLesson {
+                        <button class="btn wide-only" aria-pressed={diagram.to_string()} onclick={happens.reform(move |_| Event::Diagram(!diagram))}>{ t!("Diagram") }</button>
+                        <button class="btn wide-only" aria-pressed={panels.to_string()} onclick={happens.reform(move |_| Event::Panels(!panels))}>{ t!("Panels") }</button>
+                    }
+                    if page != RunPage::Lab {
+                        <button class="btn all-controls" onclick={toggle} aria-pressed={(page == RunPage::Lesson).to_string()} aria-label={t!("All controls")}
+                            title={t!("Show the panels, settings, tools and space-time diagram")}>{ icon(icons::CONTROLS) }<span class="label">{ t!("All controls") }</span></button>
+                    }
+                </>
+            };
+            run_header_view(
+                RunHeader { page, title: title.clone(), notes, buttons },
+                &player.get(),
+                &dispatch,
+            )
+        })
+    }
+
+    fn tabs(&self, playback: &Playback, is_lesson: bool) -> Html {
+        let player = playback.player_at_last_panel_refresh(Side::Left).clone();
+        let own_panel = match self.visit {
+            Some(ExerciseVisit { evidence: Evidence::Panel(index), .. }) => Some(usize::from(index)),
+            _ => None,
+        };
+        let search = memo_view(
+            (self.search.state.clone(), player.clone(), self.dispatch.clone()),
+            |(search, player, dispatch)| {
+                let player = player.get();
+                html! { if search.open || !player.world().verdicts().is_empty() { { search_card_view(search, &player, dispatch) } } }
+            },
+        );
+        let break_it = html! {
+            <>
+                { memo_view((player.clone(), self.dispatch.clone()), panels::guarantees_view) }
+                { self.by_settings(playback, break_it::rules_view) }
+                { search }
+                { self.by_settings(playback, break_it::next_steps_view) }
+            </>
+        };
+        let is_diagram_open = self.is_diagram_open && !self.are_panels_open;
+        html! {
+            <>
+                <h2 class="unseen">{ t!("Panels") }</h2>
+                <TabbedPanels {player} selection={playback.selection} tab={self.tab} {own_panel} {is_lesson} is_open={self.are_panels_open}
+                    causes={playback.highlighted_events().clone()} dispatch={self.dispatch.clone()} close={self.close_panels.clone()}
+                    {break_it} settings={self.by_settings(playback, settings::settings_view)} />
+                <button class="diagram-tab" aria-expanded={is_diagram_open.to_string()}
+                    onclick={self.happens.reform(move |_| Event::Diagram(!is_diagram_open))}>{ t!("Diagram") }</button>
+            </>
+        }
+    }
+}

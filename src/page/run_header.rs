@@ -1,0 +1,86 @@
+//! The header of a page that plays a run: a lab, a lesson or a comparison.
+
+use super::header::{HeaderExtras, header_view};
+use super::playback_bar::speed_control_view;
+use super::presentation::presenter_buttons_view;
+use crate::platform;
+use netsplit_core::controls::{Dialog, Msg};
+use netsplit_core::player::{Player, StepSize};
+use netsplit_draw::icons::{self, icon};
+use netsplit_text::t;
+use yew::prelude::*;
+
+/// The kind of page, which decides the entries of the menu.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum RunPage {
+    Lab,
+    Lesson,
+    /// A lesson that hides the lab's controls.
+    GuidedLesson,
+    Comparison,
+}
+
+pub struct RunHeader {
+    pub page: RunPage,
+    pub title: String,
+    /// In presenter mode, the label of the button that opens the notes window.
+    pub notes: Option<&'static str>,
+    /// Buttons that go before *Present*.
+    pub buttons: Html,
+}
+
+pub fn run_header_view(header: RunHeader, player: &Player, dispatch: &Callback<Msg>) -> Html {
+    let share = dispatch.reform(|_: MouseEvent| Msg::Dialog(Some(Dialog::Share)));
+    let skip = Callback::from(|event: MouseEvent| {
+        // Following the link would change the route.
+        event.prevent_default();
+        platform::focus_first(&[".stage-view [tabindex='0']", "#lab"]);
+    });
+    header_view(HeaderExtras {
+        skip_link: html! { <a class="skip" href="#lab" onclick={skip}>{ t!("Skip to the stage") }</a> },
+        title: Some(header.title),
+        buttons: html! {
+            <>
+                { header.buttons }
+                { presenter_buttons_view(header.notes, dispatch) }
+                <button class="btn primary share" onclick={share} aria-label={t!("Share this moment")}>{ t!("Share") }</button>
+            </>
+        },
+        menu: menu_entries(header.page, player, dispatch),
+    })
+}
+
+fn menu_entries(page: RunPage, player: &Player, dispatch: &Callback<Msg>) -> Html {
+    let ask = |msg: Msg| dispatch.reform(move |_: MouseEvent| msg.clone());
+    let entry = |path: &'static str, label: &'static str, msg: Msg| {
+        html! { <button type="button" onclick={ask(msg)}>{ icon(path) }{ label }</button> }
+    };
+    let open = |dialog: Dialog| Msg::Dialog(Some(dialog));
+    let undoable = player.undo_description().map(|action| t!("Undo: {action}", action));
+    html! {
+        <>
+            <div class="menu-group">
+                if page != RunPage::GuidedLesson {
+                    <button type="button" onclick={ask(Msg::Undo)} disabled={undoable.is_none()} title={undoable.clone()}>{ icon(icons::UNDO) }{ t!("Undo") }</button>
+                }
+                { entry(icons::RESTART, t!("Start over"), Msg::StartOver) }
+                if matches!(page, RunPage::Lab | RunPage::Comparison) { { entry(icons::DICE, t!("New run"), Msg::NewRun) } }
+            </div>
+            if page != RunPage::GuidedLesson {
+                <div class="menu-group">
+                    { entry(icons::PREVIOUS, t!("Previous milestone"), Msg::Back(StepSize::Milestone)) }
+                    { entry(icons::NEXT, t!("Next milestone"), Msg::Forward(StepSize::Milestone)) }
+                    { speed_control_view(player, dispatch) }
+                </div>
+            }
+            <div class="menu-group">
+                if page == RunPage::Comparison {
+                    { entry(icons::COMPARE, t!("Compare…"), open(Dialog::Compare)) }
+                } else {
+                    { entry(icons::EMBED, t!("Embed"), open(Dialog::Embed)) }
+                }
+                { entry(icons::HELP, t!("Keyboard shortcuts"), open(Dialog::Help)) }
+            </div>
+        </>
+    }
+}
