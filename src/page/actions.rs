@@ -63,11 +63,11 @@ pub fn actions_view(props: &ActionsProps) -> Html {
 
 /// If the reader has armed a tool, renders a hint on how to use it and a button that puts it away.
 pub fn tool_hint_view(playback: &Playback, dispatch: &Callback<Msg>) -> Option<Html> {
-    let (hint, leave) = match playback.armed_tool()? {
+    let (hint, leave) = match playback.tool_to_explain()? {
         Tool::Select => return None,
         Tool::Kill => (t!("Click or tap a node to kill it."), t!("Cancel")),
         Tool::Cut => (t!("Drag a line across the stage to split the network."), t!("Cancel")),
-        Tool::Links => (t!("Click or tap a link to cut or restore it."), t!("Done")),
+        Tool::Links => (t!("Click or tap a link to cut or restore it."), t!(finish: "Done")),
     };
     let default_tool = playback.default_tool;
     let onclick = dispatch.reform(move |_: MouseEvent| Msg::Tool(default_tool));

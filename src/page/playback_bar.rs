@@ -58,10 +58,6 @@ fn scale(player: &Player, edge: u64) -> u64 {
     // The margin keeps the span from doubling at the very moment at which the scenario ends.
     let mut scale =
         scene.map_or(SPAN_MIN, |scene| (scene.until + scene.until / 25 + 1).next_multiple_of(1_000));
-    // A scenario can tell its story long before it ends.
-    while scale >= 2 * SPAN_MIN && scale / 4 > edge {
-        scale = (scale / 2).next_multiple_of(1_000);
-    }
     while scale <= edge {
         scale *= 2;
     }

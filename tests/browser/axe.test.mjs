@@ -1,5 +1,5 @@
 import { assert, axe, open, pageTest, ready, sample } from "./support/lib.mjs";
-import { button, dialog, eventually, leaders, node, noDialog, oneLeader, seek, select, split, state, tool, write } from "./support/lab.mjs";
+import { button, dialog, eventually, fromMenu, leaders, node, noDialog, oneLeader, seek, select, split, state, tab, tool, write } from "./support/lab.mjs";
 
 const clean = async (page, where, within) => assert.deepEqual(await axe(page, { within, bothThemes: !within }), [], where);
 // Scan only the tab's panel; the rest of the page is scanned once.
@@ -17,14 +17,14 @@ pageTest("axe finds no violations in any tab of a lab with faults", { route: "#/
   await split(page, { n1: "A", n2: "A", n3: "B", n4: "B", n5: "B", c1: "A", c2: "B" });
   await tool(page, "Kill");
   await node(page, "n4").click();
-  await tool(page, "Select");
+  await button(page, "Kill nodes").click();
   await clean(page, "a split");
   await select(page, leader.name);
-  for (const name of ["Inspector", "Story", "Checks", "Clients", "Logs"]) {
-    await page.getByRole("tab", { name, exact: true }).click();
+  for (const name of ["Inspect", "Story", "Break it", "Clients", "Logs"]) {
+    await tab(page, name);
     await clean(page, name, ["[role=tablist]", ...PANEL]);
   }
-  await page.getByRole("tab", { name: "Inspector", exact: true }).click();
+  await tab(page, "Inspect");
   for (const fold of ["All nodes", "Messages in flight", "Links"]) await page.getByText(fold, { exact: true }).click();
   await clean(page, "the tables", PANEL);
 });
@@ -36,7 +36,7 @@ pageTest("axe finds no violations in five dialogs", { route: "#/raft?seed=42" },
     [button(page, "Split the network"), "Split the network"],
     [button(page, "Write"), "Write"],
     [button(page, "Share this moment"), "Share this moment"],
-    [button(page, "Keyboard shortcuts"), "Shortcuts"],
+    [{ click: () => fromMenu(page, "Keyboard shortcuts") }, "Shortcuts"],
     [bar.getByRole("button", { name: "Set clock…" }), "Set the clock"],
   ]) {
     await open.click();
@@ -50,16 +50,16 @@ pageTest("axe finds no violations in five dialogs", { route: "#/raft?seed=42" },
 // One scenario per lab, at a busy moment, with the lab's own tabs.
 for (const [lab, scenario, ms, tabs] of sample([
   ["clocks", "cart", 215, ["Story", "Total order", "Carts"]],
-  ["gossip", "split", 1_300, ["Checks", "Epidemic"]],
+  ["gossip", "split", 1_300, ["Break it", "Epidemic"]],
   ["split-brain", "split", 1_700, ["Requests", "Leases"]],
   ["two-phase-commit", "coordinator-crash", 1_500, ["Clients", "Logs", "Accounts"]],
   ["quorum", "sloppy-stale", 1_300, ["Clients", "Keys", "Merkle trees"]],
 ], 2)) {
   pageTest(`axe finds no violations in the ${lab} lab`, { route: `#/${lab}?scenario=${scenario}` }, async ({ page }) => {
     await seek(page, ms);
-    await clean(page, "Inspector");
+    await clean(page, "Inspect");
     for (const name of tabs) {
-      await page.getByRole("tab", { name, exact: true }).click();
+      await tab(page, name);
       await clean(page, name, PANEL);
     }
   });
@@ -76,7 +76,7 @@ pageTest("axe finds no violations on the benchmark page, an error page and a bug
 pageTest("the theme button switches the theme, and a reload keeps it", { theme: "light", route: "#/raft?seed=42" }, async ({ page }) => {
   const ground = () => page.evaluate(() => getComputedStyle(document.body).backgroundColor);
   const before = await ground();
-  await button(page, "Switch theme").click();
+  await fromMenu(page, "Switch theme");
   const after = await ground();
   assert.notEqual(after, before);
   await page.reload();

@@ -1,5 +1,5 @@
 import { assert, pageTest } from "./support/lib.mjs";
-import { alert, button, cuts, enter, eventually, go, leaders, oneLeader, seek, seekUntil, select, state } from "./support/lab.mjs";
+import { alert, button, cuts, enter, eventually, go, leaders, oneLeader, seek, seekUntil, select, state, tab } from "./support/lab.mjs";
 
 // A well-formed link with the version byte 99.
 const NEWER = "Y2Zyb20gdGhlIGZ1dHVyZWSh";
@@ -60,7 +60,7 @@ pageTest("an invalid setting is rejected with a reason and leaves the run unchan
     [/^Maximum election timeout/, "20", "the minimum timeout must not be greater than the maximum"],
     [/^Seed/, "-1", "`-1` isn't a valid seed"],
   ]) {
-    const field = page.getByRole("textbox", { name: label });
+    const field = (await tab(page, "Settings")).getByRole("textbox", { name: label });
     const was = await field.inputValue();
     await enter(field, value);
     await alert(page).getByText(why).waitFor();

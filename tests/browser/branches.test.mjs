@@ -1,5 +1,5 @@
 import { assert, pageTest } from "./support/lib.mjs";
-import { button, eventually, lab, node, seek, select, state, status } from "./support/lab.mjs";
+import { breakIt, button, canUndo, eventually, fromMenu, lab, node, seek, select, state, status } from "./support/lab.mjs";
 
 const branches = (page) => page.getByRole("combobox", { name: "Branch" });
 const names = (page) => page.locator("[data-branch]").evaluateAll((all) => all.map((one) => one.dataset.branch));
@@ -65,29 +65,29 @@ pageTest("an action at the end of the recording creates no branch and can be und
   assert.equal((await names(page)).length, 0);
   assert.notEqual((await state(page)).digest, before.digest);
   await seek(page, 900);
-  await button(page, "Undo").click();
+  await fromMenu(page, "Undo");
   await status(page, "n4", "up");
   assert.deepEqual(await state(page), before);
-  assert.ok(await button(page, "Undo").isDisabled());
+  assert.ok(!(await canUndo(page)));
 });
 
 pageTest("a rule that was switched off stays off in the next run", { route: "#/raft?seed=42" }, async ({ page }) => {
   await seek(page, 600);
-  const rule = page.getByRole("switch", { name: "One vote per term", exact: true });
+  const rule = (await breakIt(page)).getByRole("switch", { name: "One vote per term", exact: true });
   await rule.uncheck();
-  await button(page, "New run").click();
+  await fromMenu(page, "New run");
   await eventually("the next seed", async () => (await state(page)).seed === "43");
   assert.equal(await rule.isChecked(), false);
 });
 
 pageTest("New run keeps the old run as a branch, and Start over reproduces it", { route: "#/raft?seed=42" }, async ({ page }) => {
   const first = await seek(page, 900);
-  await button(page, "New run").click();
+  await fromMenu(page, "New run");
   await eventually("the next seed", async () => (await state(page)).seed === "43");
   assert.deepEqual(await names(page), ["Seed 42", "Seed 43"]);
   await choose(page, 0);
   assert.equal((await seek(page, 900)).digest, first.digest);
-  await button(page, "Start over").click();
+  await fromMenu(page, "Start over");
   await eventually("its start", async () => (await state(page)).time < 900);
   assert.equal((await seek(page, 900)).digest, first.digest);
 });

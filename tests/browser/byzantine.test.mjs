@@ -24,7 +24,7 @@ pageTest("a client is offered equivocation but not the wrong-result fault of rep
 });
 
 pageTest("two Byzantine replicas out of four violate Safety", { route: "#/pbft?scenario=two-liars" }, async ({ page }) => {
-  const verdict = async () => (await tab(page, "Checks")).locator('[data-check="Safety"]').getAttribute("data-verdict");
+  const verdict = async () => (await tab(page, "Break it")).locator('[data-check="Safety"]').getAttribute("data-verdict");
   assert.equal(await verdict(), "holds");
   await seekUntil(page, "Safety is violated", async () => (await verdict()) === "violated", { step: 200 });
 });

@@ -1,6 +1,6 @@
 import { assert, axe, pageTest } from "./support/lib.mjs";
 
-const find = (page) => page.getByRole("searchbox", { name: "Search" });
+const find = (page) => page.getByRole("searchbox", { name: "Find" });
 const options = (page) => page.getByRole("option");
 
 pageTest("every topic is a card with its lesson and its lab", {}, async ({ page }) => {
@@ -34,7 +34,7 @@ pageTest("search finds labs and scenarios by related terms, and Enter opens a re
 });
 
 pageTest("search on the German page finds a lab by its German or English name", { locale: "de-DE" }, async ({ page }) => {
-  const field = page.getByRole("searchbox", { name: "Suchen" });
+  const field = page.getByRole("searchbox", { name: "Finden" });
   for (const word of ["Zwei-Phasen", "two-phase"]) {
     await field.fill(word);
     await page.waitForFunction(() => [...document.querySelectorAll('[role="option"]')].some((one) => one.dataset.href === "#/two-phase-commit"));

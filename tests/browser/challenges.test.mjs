@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { assert, axe, newPage, pageTest, ready } from "./support/lib.mjs";
-import { button, dialog, eventually, go, lab, noDialog, node, pause, seek, select, slider, stage, state } from "./support/lab.mjs";
+import { button, dialog, eventually, fromMenu, go, lab, node, noDialog, pause, realTime, seek, select, slider, stage, state, tab } from "./support/lab.mjs";
 
 const goal = (page) => page.locator("[data-goal]");
 const card = (page) => page.getByRole("group", { name: "Goal reached" });
@@ -14,7 +14,7 @@ async function timeOut(page, name) {
 
 // Plays in real time, so that simulated seconds pass quickly even on a busy machine.
 async function play(page) {
-  await slider(page, "Speed").fill("0");
+  await realTime(page);
   await button(page, "Play").click();
 }
 
@@ -39,6 +39,7 @@ pageTest("a challenge opens from its address and is solved by clicks, and the sh
   await card(page).getByText(/Done in 2 actions \(par:? 2\)/).waitFor();
   assert.deepEqual(await about(page), { goal: "Election Safety", par: "2", deeds: "2", reached: "true" });
   await page.getByRole("status").filter({ hasText: /Goal reached\. Done in 2 actions \(par:? 2\)/ }).waitFor({ state: "attached" });
+  await tab(page, "Break it");
   assert.equal(await item(page, "same-term").getAttribute("data-solved"), "true");
 
   await card(page).getByRole("button", { name: "Share", exact: true }).click();
@@ -69,13 +70,14 @@ pageTest("rewinding and undoing lower the action count, and a reload keeps the g
   await page.reload();
   await ready(page);
   assert.deepEqual(await about(page), { goal: "Election Safety", par: "2", deeds: "2", reached: "true" });
+  await tab(page, "Break it");
   assert.equal(await item(page, "same-term").getAttribute("data-solved"), "true");
   await card(page).getByRole("button", { name: "Try again" }).click();
   await pause(page);
   assert.deepEqual(await about(page), { goal: "Election Safety", par: "2", deeds: "0", reached: "false" });
   await timeOut(page, "n2");
   assert.equal((await about(page)).deeds, "1");
-  await button(page, "Undo").click();
+  await fromMenu(page, "Undo");
   assert.equal((await about(page)).deeds, "0");
 });
 

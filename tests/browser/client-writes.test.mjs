@@ -86,7 +86,7 @@ pageTest("after writes on both sides of a partition, healing makes the logs conv
   const together = await logs(page);
   for (const name of SERVERS) assert.equal(together[name], together[next.name]);
   assert.match(together[old.name], /new/);
-  const checks = await tab(page, "Checks");
+  const checks = await tab(page, "Break it");
   assert.equal(await checks.locator('[data-verdict="violated"]').count(), 0);
 });
 

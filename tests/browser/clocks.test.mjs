@@ -25,7 +25,7 @@ async function drag(page, from, to) {
 // Returns the value of a node's field as shown in the inspector.
 async function field(page, name, label) {
   await select(page, name);
-  const panel = await tab(page, "Inspector");
+  const panel = await tab(page, "Inspect");
   const entries = panel.getByRole("region", { name: `Selected node ${name}` }).locator(".kv > div");
   const texts = await entries.evaluateAll((all) => all.map((one) => [one.querySelector("dt").innerText, one.querySelector("dd").innerText]));
   return texts.find(([term]) => term.startsWith(label))?.[1].replaceAll(/\s+/g, " ");
@@ -33,6 +33,8 @@ async function field(page, name, label) {
 
 pageTest("dragging messages from A to B to C gives the vector clocks [1,0,0], [1,1,0], [1,2,0], [1,2,1]", { route: QUIET }, async ({ page }) => {
   await seek(page, 20);
+  await button(page, "Diagram").click();
+  await button(page, "Zoom in").waitFor();
   await drag(page, node(page, "A"), node(page, "B"));
   await eventually("a message to B", async () => (await messages(page).getAttribute("data-to")) === "B");
   await seek(page, 60);
@@ -99,7 +101,7 @@ pageTest("events are compared by Shift+click and from the list, and a button fin
   const events = page.locator("circle[data-event]");
   const at = async (n) => middle(page.locator(`circle[data-event="${n}"]`));
   assert.equal(await events.count(), 6, "three starts, a send, a receipt, an event of C");
-  await tab(page, "Inspector");
+  await tab(page, "Inspect");
   await page.mouse.click(...(await at(4)));
   await page.getByRole("region", { name: "Selected event" }).waitFor();
   await page.keyboard.down("Shift");

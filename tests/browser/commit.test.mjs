@@ -1,8 +1,8 @@
 import { assert, pageTest } from "./support/lib.mjs";
-import { button, dialog, eventually, noDialog, seek, seekUntil, state, tab } from "./support/lab.mjs";
+import { breakIt, button, dialog, eventually, noDialog, seek, seekUntil, state, tab } from "./support/lab.mjs";
 
 const badges = (page, node) => page.locator(`[data-badge="${node}"]`).allTextContents();
-const verdict = async (page, name) => (await tab(page, "Checks")).locator(`[data-check="${name}"]`).getAttribute("data-verdict");
+const verdict = async (page, name) => (await tab(page, "Break it")).locator(`[data-check="${name}"]`).getAttribute("data-verdict");
 
 pageTest("the badge of a blocked lock shows how long the lock has been held", { route: "#/two-phase-commit?scenario=coordinator-crash" }, async ({ page }) => {
   await seek(page, 1_500);
@@ -21,7 +21,7 @@ pageTest("a partition makes three-phase commit commit on one side and abort on t
 });
 
 pageTest("the two-phase commit lab does not offer the PRE-COMMIT rule", { route: "#/two-phase-commit" }, async ({ page }) => {
-  const panel = page.getByRole("region", { name: "Rules" });
+  const panel = (await breakIt(page)).getByRole("region", { name: "Rules" });
   await panel.getByText("Hold the lock until the decision").first().waitFor();
   assert.equal(await page.getByText("PRE-COMMIT before COMMIT").count(), 0);
 });

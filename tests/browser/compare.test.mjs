@@ -1,5 +1,5 @@
 import { assert, axe, pageTest } from "./support/lib.mjs";
-import { alert, button, dialog, eventually, go, noDialog, seek, select, slider, status, tool } from "./support/lab.mjs";
+import { alert, breakIt, button, dialog, eventually, fromMenu, go, noDialog, seek, select, slider, status, tool } from "./support/lab.mjs";
 
 const side = (page, name) => page.locator(`[data-side="${name}"]`);
 const sides = (page) => ["left", "right"].map((name) => side(page, name));
@@ -53,7 +53,7 @@ const killIn = async (page, name, node) => {
 };
 
 pageTest("the pre-vote comparison opens with one click and shows a lower term with pre-vote", { route: "#/raft", quick: true }, async ({ page }) => {
-  await page.getByRole("link", { name: "The difference pre-vote makes" }).click();
+  await (await breakIt(page)).getByRole("link", { name: "The difference pre-vote makes" }).click();
   await page.getByRole("region", { name: "Left: Raft" }).waitFor();
   await page.getByRole("region", { name: "Right: Raft" }).waitFor();
   const now = await seekBoth(page, 2_200);
@@ -75,7 +75,7 @@ pageTest("an action and its undo apply to both sides, and the address restores b
   const before = await seekBoth(page, 900);
   await killIn(page, "right", "n2");
   await eventually("n2 is down on both", async () => (await statusOf(page, "left", "n2")) === "crashed" && (await statusOf(page, "right", "n2")) === "crashed");
-  await button(page, "Undo").click();
+  await fromMenu(page, "Undo");
   await eventually("n2 is up on both", async () => (await statusOf(page, "left", "n2")) === "up" && (await statusOf(page, "right", "n2")) === "up");
   assert.deepEqual(await both(page), before);
 
@@ -138,7 +138,7 @@ pageTest("the Compare dialog compares a run with a copy that has one rule off", 
   const bar = await select(page, "n1");
   await bar.getByRole("button", { name: "Kill", exact: true }).click();
   await status(page, "n1", "crashed");
-  await button(page, "Compare…").click();
+  await button(await breakIt(page), "Compare…").click();
   const form = dialog(page, "Compare");
   const compare = form.getByRole("button", { name: "Compare", exact: true });
   assert.ok(await compare.isDisabled(), "two runs that are the same");
@@ -151,7 +151,8 @@ pageTest("the Compare dialog compares a run with a copy that has one rule off", 
   assert.equal(await statusOf(page, "right", "n1"), "crashed", "what had been done is done on both");
   assert.deepEqual(now.map(({ lab }) => lab), ["raft", "raft"]);
   await side(page, "right").getByRole("button", { name: "Open this run" }).click();
-  await page.getByRole("switch", { name: "One vote per term" }).waitFor();
+  await page.locator("[data-check]").first().waitFor();
+  await breakIt(page);
   assert.ok(!(await page.getByRole("switch", { name: "One vote per term" }).isChecked()));
 });
 

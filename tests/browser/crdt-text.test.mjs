@@ -13,6 +13,7 @@ const route = "#/crdt?rate=0&catch_up=50";
 
 pageTest("offline edits on two devices converge and preserve the selection", { route }, async ({ page }) => {
   await seek(page, 20);
+  await page.getByRole("tab", { name: "Inspect" }).click();
   await field(page, "laptop").pressSequentially("cake");
   await later(page, 100);
   await reads(page, "phone", "cake");
@@ -37,6 +38,7 @@ pageTest("offline edits on two devices converge and preserve the selection", { r
 
 pageTest("undo and redo affect only local edits, and undo restores deleted text", { route }, async ({ page }) => {
   await seek(page, 20);
+  await page.getByRole("tab", { name: "Inspect" }).click();
   await field(page, "laptop").pressSequentially("two ");
   await later(page, 100);
   await field(page, "laptop").pressSequentially("cakes");
@@ -59,6 +61,7 @@ pageTest("undo and redo affect only local edits, and undo restores deleted text"
 
 pageTest("a text of 10,000 characters replicates and can still be edited", { route }, async ({ page }) => {
   await seek(page, 20);
+  await page.getByRole("tab", { name: "Inspect" }).click();
   const text = "All happy notes are alike. ".repeat(371);
   await field(page, "laptop").fill(text);
   await later(page, 100);

@@ -1,5 +1,5 @@
 import { assert, pageTest } from "./support/lib.mjs";
-import { button, eventually, lab, oneLeader, seek, state } from "./support/lab.mjs";
+import { button, eventually, lab, oneLeader, seek, state, tab } from "./support/lab.mjs";
 
 const drawing = (page) => page.getByRole("group", { name: /^Space-time diagram/ }).or(page.getByRole("img", { name: /^Space-time diagram/ })).first();
 
@@ -12,6 +12,7 @@ async function press(page, mark) {
 pageTest("clicking an event seeks to it and shows its clocks, and Escape clears the selection", { route: "#/raft?seed=42" }, async ({ page }) => {
   await oneLeader(page);
   const now = await seek(page, 500);
+  await tab(page, "Inspect");
   const events = page.locator("[data-event]");
   const numbers = await events.evaluateAll((all) => all.map((one) => Number(one.dataset.event)));
   const earlier = Math.max(...numbers.filter((number) => number < now.events - 10));
@@ -29,6 +30,8 @@ pageTest("clicking an event seeks to it and shows its clocks, and Escape clears 
 pageTest("panning and zooming the diagram leave the run unchanged", { route: "#/raft?seed=42" }, async ({ page }) => {
   await oneLeader(page);
   const before = await seek(page, 900);
+  await button(page, "Diagram").click();
+  await button(page, "Zoom in").waitFor();
   const box = await drawing(page).boundingBox();
   const middle = [box.x + box.width / 2, box.y + box.height / 2];
   await page.mouse.move(...middle);

@@ -1,5 +1,5 @@
 import { assert, pageTest } from "./support/lib.mjs";
-import { another, button, eventually, frames, leaders, node, nodes, oneLeader, pause, play, seek, select, servers, state, tab } from "./support/lab.mjs";
+import { another, eventually, frames, fromMenu, leaders, node, nodes, oneLeader, pause, play, seek, select, servers, state, tab } from "./support/lab.mjs";
 
 pageTest("five servers elect a leader within two simulated seconds", { route: "#/raft", quick: true }, async ({ page }) => {
   const began = await state(page);
@@ -26,7 +26,7 @@ pageTest("five servers elect a leader within two simulated seconds", { route: "#
 
   const story = await tab(page, "Story");
   await story.locator("[data-story]").filter({ hasText: leader.name }).first().waitFor();
-  const checks = await tab(page, "Checks");
+  const checks = await tab(page, "Break it");
   const verdicts = await checks.locator("[data-check]").evaluateAll((all) => all.map((one) => one.dataset));
   assert.deepEqual(
     verdicts.map(({ check }) => check),
@@ -43,7 +43,7 @@ pageTest("Pause stops the run, Play resumes it, and New run takes the next seed"
   await play(page);
   await eventually("time passes", async () => (await state(page)).time > first.time);
   assert.equal((await state(page)).digest, undefined);
-  await button(page, "New run").click();
+  await fromMenu(page, "New run");
   await eventually("the next seed", async () => (await state(page)).seed === "8");
 });
 

@@ -1,7 +1,7 @@
 // Tests labs embedded in other sites against docs/embedding.md.
 import { test } from "node:test";
 import { LIMIT, QUICK, THOROUGH, assert, axe, hostTest, launch, newPage, pageTest, serve } from "./support/lib.mjs";
-import { button, dialog, eventually, frames, seek, state } from "./support/lab.mjs";
+import { button, dialog, eventually, frames, fromMenu, seek, state } from "./support/lab.mjs";
 
 const page10 = `<!doctype html><html lang="en"><head><title>Ten</title><meta name="viewport" content="width=device-width">
 <link rel="icon" href="data:,"><script type="module" src="/netsplit.js"></script></head><body><h1>Ten labs</h1>
@@ -107,7 +107,7 @@ hostTest("attributes configure the embed, and changing them updates it", one('la
   assert.deepEqual([now.lab, now.seed, now.running], ["raft", "9", false]);
   assert.equal(await lab.locator("[data-node][data-role=follower]").count(), 3);
   assert.equal(await lab.locator(".frame").getAttribute("data-theme"), "dark");
-  await lab.getByRole("button", { name: "Draw a cut", exact: true }).waitFor();
+  await lab.getByRole("button", { name: "Kill nodes", exact: true }).waitFor();
   await page.evaluate(() => document.getElementById("one").setAttribute("servers", "7"));
   await eventually("another run with seven", async () => (await lab.locator("[data-node^=n]").count()) === 7);
   await page.evaluate(() => document.getElementById("one").setAttribute("height", "600"));
@@ -513,7 +513,7 @@ ${["touched", "told"].map((id) => `<iframe id="${id}" title="${id}" width="100%"
 pageTest("snippets from the Embed dialog show the same moment on another site", { route: "#/raft?seed=7" }, async ({ page }) => {
   await seek(page, 1_000);
   const { digest } = await state(page);
-  await button(page, "Embed").click();
+  await fromMenu(page, "Embed");
   const form = dialog(page, "Embed");
   const snippet = form.getByRole("textbox", { name: "HTML code" });
   const element = await snippet.inputValue();

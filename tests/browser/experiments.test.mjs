@@ -1,10 +1,10 @@
 import { SIZES, THOROUGH, assert, axe, pageTest } from "./support/lib.mjs";
-import { button, dialog, enter, eventually, frames, state } from "./support/lab.mjs";
+import { breakIt, button, dialog, enter, eventually, frames, state } from "./support/lab.mjs";
 import { native } from "./support/native.mjs";
 
 // Opens the experiments dialog, selects an experiment and returns the dialog.
 async function experiment(page, title, settings = {}) {
-  await button(page, "Run experiments").click();
+  await button(await breakIt(page), "Run experiments").click();
   const open = dialog(page, "Run experiments");
   await open.getByLabel("Experiment", { exact: true }).selectOption({ label: title });
   for (const [label, value] of Object.entries(settings)) {

@@ -63,7 +63,7 @@ pageTest("an isolated leader is replaced, and steps down when the partition heal
 
 pageTest("the inspector tables kill and restart nodes, cut and heal links, and drop messages", { route: "#/raft", quick: true }, async ({ page }) => {
   await oneLeader(page);
-  const inspect = await tab(page, "Inspector");
+  const inspect = await tab(page, "Inspect");
   await inspect.getByText("All nodes", { exact: true }).click();
   await inspect.getByRole("button", { name: "Kill n2", exact: true }).click();
   await status(page, "n2", "crashed");
@@ -105,6 +105,6 @@ pageTest("the clock dialog sets an offset and rejects a value that is not a numb
   await form.getByLabel("Offset (ms)").fill("12.5");
   await form.getByRole("button", { name: "Set the clock" }).click();
   await noDialog(page);
-  await (await tab(page, "Inspector")).getByText(/offset 12\.5 ms/).waitFor();
+  await (await tab(page, "Inspect")).getByText(/offset 12\.5 ms/).waitFor();
   assert.equal((await state(page)).running, false);
 });

@@ -1,7 +1,8 @@
 import { assert, axe, pageTest } from "./support/lib.mjs";
+import { menu } from "./support/lab.mjs";
 
 pageTest("the glossary has no duplicate terms, links terms to labs and passes axe", { route: "#/" }, async ({ page }) => {
-  await page.getByRole("link", { name: "Glossary" }).click();
+  await (await menu(page)).getByRole("link", { name: "Glossary" }).click();
   await page.getByRole("heading", { name: "Glossary", level: 1 }).waitFor();
   const words = (await page.locator("[data-word] dt").allInnerTexts()).map((word) => word.toLowerCase());
   assert.ok(words.length > 100, `${words.length} words`);

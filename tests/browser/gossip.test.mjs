@@ -1,5 +1,5 @@
 import { assert, pageTest } from "./support/lib.mjs";
-import { button, dialog, enter, eventually, node, nodes, seek, select, split, tab } from "./support/lab.mjs";
+import { breakIt, button, dialog, enter, eventually, node, nodes, seek, select, split, tab } from "./support/lab.mjs";
 
 // Returns the latest values of the epidemic curves: {susceptible, infective, removed}. Empty before the update starts.
 const curves = (panel) =>
@@ -45,12 +45,12 @@ pageTest("after an update at n7, the inspector of another node mentions n7", { r
   await bar.getByRole("button", { name: "Make an update", exact: true }).click();
   await seek(page, 3_000);
   await node(page, "n3").click();
-  const panel = await tab(page, "Inspector");
+  const panel = await tab(page, "Inspect");
   await panel.getByText("n7", { exact: true }).first().waitFor();
 });
 
 pageTest("the gossip experiment finishes and shows the published figures", { route: "#/gossip?seed=1" }, async ({ page }) => {
-  await button(page, "Run experiments").click();
+  await button(await breakIt(page), "Run experiments").click();
   const open = dialog(page, "Run experiments");
   for (const [label, value] of [["k", "1, 2"], ["Trials", "3"]]) {
     await enter(open.getByRole("textbox", { name: label, exact: true }), value);

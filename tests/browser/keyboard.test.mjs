@@ -1,9 +1,7 @@
 import { assert, pageTest } from "./support/lib.mjs";
-import { button, cuts, dialog, eventually, lab, node, noDialog, oneLeader, seek, state, status } from "./support/lab.mjs";
+import { cuts, dialog, eventually, lab, node, noDialog, oneLeader, seek, state, status } from "./support/lab.mjs";
 
 const focused = (page) => page.evaluate(() => document.activeElement?.dataset?.node);
-const holds = (page, tool) =>
-  eventually(`the tool ${tool}`, async () => (await button(page, tool).getAttribute("aria-pressed")) === "true");
 
 pageTest("the nodes are one tab stop: arrows move, Enter opens, Escape clears", { route: "#/raft" }, async ({ page }) => {
   await seek(page, 400);
@@ -41,10 +39,12 @@ pageTest("keyboard shortcuts kill, restart, pause, split, heal, write and share"
   await status(page, "n3", "paused");
   await press("u");
   await status(page, "n3", "up");
-  for (const [key, name] of [["x", "Kill nodes"], ["c", "Draw a cut"], ["l", "Cut links"], ["v", "Select"]]) {
+  for (const [key, hint] of [["x", "a node to kill it"], ["c", "Drag a line"], ["l", "a link to cut"]]) {
     await press(key);
-    await holds(page, name);
+    await page.getByRole("status").getByText(hint).waitFor();
   }
+  await press("v");
+  await page.getByText("a link to cut").waitFor({ state: "detached" });
 
   await press("p");
   const list = dialog(page, "Split the network");
@@ -66,6 +66,7 @@ pageTest("keyboard shortcuts kill, restart, pause, split, heal, write and share"
   await page.keyboard.type("23");
   await press("Enter");
   await noDialog(page);
+  await page.getByRole("tab", { name: "Inspect" }).press("Enter");
   await page.getByRole("tab", { name: "Clients" }).focus();
   await press("Enter");
   await page.getByRole("row").filter({ hasText: "write(x, 123)" }).waitFor();
@@ -86,7 +87,7 @@ pageTest("keyboard shortcuts kill, restart, pause, split, heal, write and share"
 
 pageTest("shortcuts are ignored in text fields and can be switched off", { route: "#/raft" }, async ({ page }) => {
   const before = await seek(page, 400);
-  const find = page.getByRole("searchbox", { name: "Find in the diagram" });
+  const find = page.getByRole("searchbox", { name: "Find", exact: true });
   await find.focus();
   await page.keyboard.type("k s?3 ");
   await page.keyboard.press("Home");

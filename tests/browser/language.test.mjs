@@ -1,7 +1,7 @@
 // Tests translation: the whole page is translated, runs are unaffected, and the reader chooses the language.
 import { readFileSync } from "node:fs";
 import { assert, axe, hostTest, pageTest, sample } from "./support/lib.mjs";
-import { button, enter, eventually, frames, noDialog, seek, state } from "./support/lab.mjs";
+import { button, enter, eventually, frames, menu, noDialog, seek, state } from "./support/lab.mjs";
 import { native } from "./support/native.mjs";
 
 const GERMAN = { locale: "de-AT" };
@@ -62,14 +62,14 @@ pageTest("the home page is in German if the browser prefers German", { ...GERMAN
 pageTest("switching the language keeps the moment, and the choice survives a reload", { route: "#/raft?seed=42", quick: true }, async ({ page, url }) => {
   await seek(page, 700);
   const before = await state(page);
-  await page.getByRole("combobox", { name: "Language" }).selectOption("de");
+  await (await menu(page)).getByRole("combobox", { name: "Language" }).selectOption("de");
   await page.waitForFunction(() => document.documentElement.lang === "de" && document.querySelector("[data-lab]"));
   await eventually("the same moment", async () => (await state(page)).digest === before.digest);
   await page.getByRole("button", { name: "Abspielen", exact: true }).waitFor();
   await page.goto(url("#/glossary"));
   await page.reload();
   await page.getByRole("heading", { name: "Glossar" }).waitFor();
-  await page.getByRole("combobox", { name: "Sprache" }).selectOption("en");
+  await (await menu(page, "Menü")).getByRole("combobox", { name: "Sprache" }).selectOption("en");
   await page.getByRole("heading", { name: "Glossary" }).waitFor();
 });
 

@@ -1,6 +1,6 @@
 // Tests mouse and keyboard input on large clusters, which are drawn as dots on a canvas. Runs are paused and advanced by seeking.
 import { assert, pageTest } from "./support/lib.mjs";
-import { button, cuts, eventually, node, pause, seek, stage, state } from "./support/lab.mjs";
+import { cuts, eventually, node, pause, seek, stage, state, tool } from "./support/lab.mjs";
 
 const ROUTE = "#/gossip?nodes=1000";
 const census = async (page) => {
@@ -71,7 +71,7 @@ pageTest("the keyboard moves the focus between the nodes of a swarm", { route: R
 
 pageTest("a stroke across the swarm partitions it, and the button on the cut heals it", { route: ROUTE }, async ({ page }) => {
   await pause(page);
-  await button(page, "Draw a cut").click();
+  await tool(page, "Cut");
   const [from, to] = [await point(page, -300, 10), await point(page, 300, 10)];
   await page.mouse.move(from.x, from.y);
   await page.mouse.down();

@@ -1,6 +1,6 @@
 // Tests that modules load only when needed, and that a failed load is reported and can be retried.
 import { assert, pageTest } from "./support/lib.mjs";
-import { button, dialog, eventually, lab, state } from "./support/lab.mjs";
+import { breakIt, button, dialog, eventually, lab, state } from "./support/lab.mjs";
 import { native } from "./support/native.mjs";
 
 // Returns the names of the modules fetched in addition to the main one.
@@ -35,7 +35,7 @@ pageTest("the glossary loads its own module and no lab", { route: "#/glossary", 
 });
 
 pageTest("a comparison loads the second lab only when it is chosen", { route: "#/two-phase-commit", fresh: true }, async ({ page }) => {
-  await button(page, "Compare…").click();
+  await button(await breakIt(page), "Compare…").click();
   const beside = page.getByRole("combobox", { name: "Compare with" });
   await beside.waitFor();
   assert.deepEqual((await loaded(page)).filter((name) => LABS.includes(name)), ["two_phase_commit"]);

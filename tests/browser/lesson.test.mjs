@@ -185,7 +185,7 @@ pageTest("a lesson hides extra controls until All controls is pressed", { route:
   await button(page, "All controls").click();
   await speed.waitFor();
   await button(page, "Kill nodes").waitFor();
-  await page.getByRole("tab", { name: "Checks" }).waitFor();
+  await page.getByRole("tab", { name: "Break it" }).waitFor();
   await button(page, "All controls").click();
   await speed.waitFor({ state: "hidden" });
 });

@@ -1,7 +1,10 @@
 import { assert, axe, pageTest } from "./support/lib.mjs";
-import { button, eventually, go, node, oneLeader, select, stage, state, status, stroke, tool } from "./support/lab.mjs";
+import { button, chooseScenario, eventually, go, node, oneLeader, select, stage, state, status, stroke, tool } from "./support/lab.mjs";
 
 const PHONES = [{ width: 390, height: 844 }, { width: 320, height: 640 }];
+
+const SHEETS = ["Break it", "Story", "Inspect", "Settings", "Diagram"];
+const opener = (page, name) => (name === "Diagram" ? button(page, name) : page.getByRole("tab", { name, exact: true }));
 
 const sideways = (page) =>
   page.evaluate(() => {
@@ -23,22 +26,19 @@ for (const size of PHONES) {
     }
   });
 
-  pageTest(`on a phone of ${name} the stage has most of the height and the rest is in drawers`, { size, touch: true, route: "#/raft?seed=42" }, async ({ page }) => {
+  pageTest(`on a phone of ${name} the stage has most of the height and the rest is in sheets`, { size, touch: true, route: "#/raft?seed=42" }, async ({ page }) => {
     const leader = await oneLeader(page);
     const [head, drawing] = await Promise.all([page.getByRole("banner").first().boundingBox(), stage(page).boundingBox()]);
-    assert.ok(drawing.height >= 0.6 * (size.height - head.height) - 1, `the stage has ${drawing.height} of ${size.height}`);
-    for (const [drawer, close, inside] of [
-      ["Scenarios", "Close scenarios and settings", page.getByRole("heading", { name: "Scenarios" })],
-      ["Diagram", "Close diagram", page.getByRole("searchbox", { name: "Find in the diagram" })],
-      ["Panels", "Close panels", page.getByRole("tab", { name: "Story" })],
-    ]) {
-      const opener = page.getByRole("navigation", { name: "Sections" }).getByRole("button", { name: drawer });
-      await opener.click();
-      await inside.waitFor();
-      assert.equal(await opener.getAttribute("aria-expanded"), "true");
-      assert.deepEqual(await sideways(page), [], drawer);
-      await button(page, close).click();
-      await inside.waitFor({ state: "hidden" });
+    assert.ok(drawing.height >= 0.55 * (size.height - head.height) - 1, `the stage has ${drawing.height} of ${size.height}`);
+    for (const name of SHEETS) {
+      await opener(page, name).click();
+      const sheet = name === "Diagram" ? page.getByRole("group", { name: /^Space-time diagram/ }) : page.getByRole("tabpanel", { name });
+      const [box, play] = [await sheet.boundingBox(), await button(page, "Play").boundingBox()];
+      assert.ok(box.y >= play.y + play.height, `${name} covers the playback controls`);
+      assert.ok((await stage(page).boundingBox()).height >= 0.3 * size.height, `${name} leaves too little of the stage`);
+      assert.deepEqual(await sideways(page), [], name);
+      await opener(page, name).click();
+      await sheet.waitFor({ state: "hidden" });
     }
 
     const bar = await select(page, leader.name);
@@ -55,24 +55,19 @@ for (const size of PHONES) {
   });
 }
 
-pageTest("a tap selects a node, and a scenario is chosen in its drawer", { size: "phone", touch: true, route: "#/raft?seed=42", chromium: "a stock Firefox takes no touches from a test" }, async ({ page }) => {
+pageTest("a tap selects a node, and a scenario is chosen from its menu", { size: "phone", touch: true, route: "#/raft?seed=42", chromium: "a stock Firefox takes no touches from a test" }, async ({ page }) => {
   await oneLeader(page);
   await node(page, "n2").tap();
   await page.getByRole("toolbar", { name: "n2", exact: true }).waitFor();
-  await page.getByRole("navigation", { name: "Sections" }).getByRole("button", { name: "Scenarios" }).tap();
-  await page.getByRole("button", { name: "The leader crashes", exact: true }).tap();
-  await page.getByRole("navigation", { name: "You are here" }).getByText("The leader crashes").waitFor();
-  await page.getByRole("heading", { name: "Scenarios" }).waitFor({ state: "hidden" });
+  await chooseScenario(page, "The leader crashes");
 });
 
-pageTest("axe finds no violations in a lab and its drawers on a phone", { size: "phone", touch: true, route: "#/raft?seed=42" }, async ({ page }) => {
+pageTest("axe finds no violations in a lab and its sheets on a phone", { size: "phone", touch: true, route: "#/raft?seed=42" }, async ({ page }) => {
   await oneLeader(page);
   assert.deepEqual(await axe(page), []);
-  for (const drawer of ["Scenarios", "Diagram", "Panels"]) {
-    const opener = page.getByRole("navigation", { name: "Sections" }).getByRole("button", { name: drawer });
-    await opener.click();
-    assert.deepEqual(await axe(page, { within: [":has(> .drawer-head > button)"] }), [], drawer);
-    await button(page, { Scenarios: "Close scenarios and settings", Diagram: "Close diagram", Panels: "Close panels" }[drawer]).click();
+  for (const name of SHEETS) {
+    await opener(page, name).click();
+    assert.deepEqual(await axe(page, { within: [".right", ".timeline"] }), [], name);
   }
 });
 
@@ -100,6 +95,6 @@ pageTest("a new page opens at its top, and Back restores the scroll position", {
   await page.getByRole("link", { name: "Print Leader election" }).waitFor();
   assert.equal(await page.evaluate(() => scrollY), 0);
   await page.goBack();
-  await page.getByRole("searchbox", { name: "Search" }).waitFor();
+  await page.getByRole("searchbox", { name: "Find" }).waitFor();
   assert.equal(await page.evaluate(() => scrollY), 1500);
 });

@@ -1,5 +1,5 @@
 import { assert, pageTest } from "./support/lib.mjs";
-import { button, eventually, lab, leaders, nodes, oneLeader, pause, play, seek, select, slider, state, tab } from "./support/lab.mjs";
+import { button, eventually, fromMenu, lab, leaders, nodes, oneLeader, pause, play, seek, select, slider, state, tab } from "./support/lab.mjs";
 
 // Returns the time, event count, digest and nodes of the current instant.
 async function picture(page) {
@@ -38,14 +38,14 @@ pageTest("the milestone buttons move forward and back", { route: "#/raft" }, asy
   await seek(page, 0);
   const seen = [await state(page)];
   for (let i = 0; i < 2; i += 1) {
-    await button(page, "Next milestone").click();
+    await fromMenu(page, "Next milestone");
     seen.push(await changed(page, seen.at(-1)));
   }
   assert.ok(seen[1].events < seen[2].events);
-  await button(page, "Previous milestone").click();
+  await fromMenu(page, "Previous milestone");
   assert.equal((await changed(page, seen[2])).digest, seen[1].digest);
   await seek(page, 1_500);
-  await button(page, "Previous milestone").click();
+  await fromMenu(page, "Previous milestone");
   await eventually("a milestone of the past", async () => (await state(page)).time < 1_500);
 });
 
@@ -64,9 +64,9 @@ pageTest("seeking to an earlier moment restores the stage and the panels", { rou
   assert.equal(await slider(page, "Time").getAttribute("aria-valuetext"), "120 ms of 1500 ms");
 
   await select(page, "n1");
-  const inspect = await tab(page, "Inspector");
+  const inspect = await tab(page, "Inspect");
   await inspect.getByRole("heading", { name: /^n1/ }).getByText("follower").waitFor();
-  const checks = await tab(page, "Checks");
+  const checks = await tab(page, "Break it");
   await checks.getByText(`Checked after every event (${early.events} so far)`).waitFor();
   const clients = await tab(page, "Clients");
   const before = await clients.getByRole("row").count();

@@ -279,7 +279,7 @@ pageTest("the causes of a violation include the fault, and the list follows the 
   const last = list.getByRole("listitem").last();
   await last.and(page.locator("[aria-current]")).waitFor();
   assert.ok((await list.evaluate((list) => list.scrollTop)) > 0);
-  const inspector = page.getByRole("tab", { name: "Inspector" });
+  const inspector = page.getByRole("tab", { name: "Inspect" });
   assert.equal(await inspector.isVisible(), false, "the list has the whole panel");
   await select(page, "n2");
   await inspector.waitFor();

@@ -1,13 +1,6 @@
 import { assert, pageTest, sample } from "./support/lib.mjs";
-import { alert, button, eventually, pause, play, record, seek, slider, state, tab } from "./support/lab.mjs";
+import { alert, breakIt, canUndo, chooseScenario, eventually, fromMenu, pause, play, record, seek, slider, state, tab } from "./support/lab.mjs";
 import { native } from "./support/native.mjs";
-
-
-// Clicks the scenario's button in the left panel.
-async function begin(page, scene) {
-  await page.getByRole("region", { name: "Scenarios" }).getByRole("button", { name: scene.title, exact: true }).click();
-  await page.getByRole("navigation", { name: "You are here" }).getByText(scene.title).waitFor();
-}
 
 // Plays at 1× until the simulated time `ms`, resuming after automatic pauses. Returns the number of pauses.
 async function playUntil(page, ms) {
@@ -30,7 +23,7 @@ async function playUntil(page, ms) {
 for (const { id, scenarios: [scene] } of sample(native("list"), 3)) {
   pageTest(`${id}: the scenario "${scene.title}" plays to its end as it does natively`, { route: `#/${id}` }, async ({ page }) => {
     const run = native("run", id, "--scenario", scene.id);
-    await begin(page, scene);
+    await chooseScenario(page, scene.title);
     const paused = await playUntil(page, run.time_ms);
     const violated = run.verdicts.filter(({ verdict }) => verdict === "violated");
     assert.equal(paused > 0, violated.length > 0, `it paused ${paused} times`);
@@ -49,7 +42,7 @@ for (const { id, scenarios: [scene] } of sample(native("list"), 3)) {
     assert.ok(lines.length > 0);
     for (const { text } of run.milestones) assert.ok(lines.some((line) => line.includes(text)), `in the story there is no: ${text}`);
 
-    const checks = await tab(page, "Checks");
+    const checks = await tab(page, "Break it");
     for (const { property, verdict } of run.verdicts) {
       assert.equal(await checks.locator(`[data-check="${property}"]`).getAttribute("data-verdict"), verdict, property);
     }
@@ -73,7 +66,7 @@ pageTest("a violation pauses the run, names the property and can replay its caus
   await notice.waitFor();
   const there = await state(page);
   assert.equal(there.running, false);
-  const checks = await tab(page, "Checks");
+  const checks = await tab(page, "Break it");
   const check = checks.locator('[data-check="Leader Completeness"]');
   assert.equal(await check.getAttribute("data-verdict"), "violated");
   assert.match(await check.innerText(), /event \d+[\s\S]*n\d/);
@@ -95,11 +88,11 @@ pageTest("a violation pauses the run, names the property and can replay its caus
 
 pageTest("a rule can be switched off, and Undo switches it back on", { route: "#/raft?seed=42" }, async ({ page }) => {
   await seek(page, 300);
-  const rule = page.getByRole("switch", { name: /^One vote per term/ });
+  const rule = (await breakIt(page)).getByRole("switch", { name: /^One vote per term/ });
   assert.ok(await rule.isChecked());
   await rule.uncheck();
-  await eventually("Undo is offered", () => button(page, "Undo").isEnabled());
+  await eventually("Undo is offered", () => canUndo(page));
   assert.ok(!(await rule.isChecked()));
-  await button(page, "Undo").click();
+  await fromMenu(page, "Undo");
   await eventually("the rule is back", () => rule.isChecked());
 });

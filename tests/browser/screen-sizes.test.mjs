@@ -22,10 +22,11 @@ for (const [width, height] of sample(SIZES, 2)) {
   pageTest(`at ${width} × ${height} the main controls are not cut off or covered`, { size: { width, height }, touch: width < 900, route: "#/raft?seed=42" }, async ({ page }) => {
     await crowd(page);
     const controls = [
-      ...["Select", "Kill nodes", "Draw a cut", "Cut links", "Split the network", "Heal the network", "Write"].map((name) => button(page, name)),
-      ...["Step back", "Play", "Step forward", "Back to now", "Share this moment", "Undo"].map((name) => button(page, name)),
+      ...["Kill nodes", "Split the network", "Heal the network", "Write"].map((name) => button(page, name)),
+      ...["Play", "Vector clocks", "Back to now", "Share this moment", "Menu"].map((name) => button(page, name)),
       slider(page, "Time"),
-      slider(page, "Speed"),
+      ...(width > 1200 ? [slider(page, "Speed")] : []),
+      ...(width > 600 ? [button(page, "Step back"), button(page, "Step forward")] : []),
       page.getByRole("combobox", { name: "Branch" }),
     ];
     for (const control of controls) {

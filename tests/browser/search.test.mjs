@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { DOWNLOADS, THOROUGH, assert, axe, pageTest, sample } from "./support/lib.mjs";
 import { native } from "./support/native.mjs";
-import { button, eventually, frames, go, lab, pause, seek, slider, state, tab } from "./support/lab.mjs";
+import { breakIt, button, eventually, frames, fromMenu, go, lab, pause, seek, slider, state, tab } from "./support/lab.mjs";
 
 const region = (page) => page.getByRole("region", { name: "Search for a violation", exact: true });
 const field = (page, name) => region(page).getByRole("textbox", { name, exact: true });
@@ -16,9 +16,9 @@ const search = (page) =>
 const phase = (page, ...wanted) =>
   eventually(`the search is ${wanted.join(" or ")}`, async () => wanted.includes((await search(page)).phase));
 
-// Opens the Checks tab and starts the search.
+// Opens the Break it tab and starts the search.
 async function tryIt(page) {
-  await tab(page, "Checks");
+  await tab(page, "Break it");
   await press(page, "Try to break it");
 }
 
@@ -83,10 +83,10 @@ async function playOut(page) {
 }
 
 pageTest("with a rule off the search finds a violation, which plays and can be saved and shared", { route: "#/raft?seed=42", chromium: DOWNLOADS, quick: true }, async ({ page }) => {
-  await page.getByRole("switch", { name: "Keep term and vote on disk", exact: true }).uncheck();
+  await (await breakIt(page)).getByRole("switch", { name: "Keep term and vote on disk", exact: true }).uncheck();
   const before = await state(page);
   await button(page, "Try to break it").click();
-  await page.getByRole("tabpanel", { name: "Checks", exact: true }).waitFor();
+  await page.getByRole("tabpanel", { name: "Break it", exact: true }).waitFor();
   await phase(page, "found");
   // The found run immediately replaces the current one and starts playing.
   await eventually("what was found is played", async () => BROKEN.test(await branch(page).innerText()));
@@ -120,7 +120,7 @@ pageTest("with a rule off the search finds a violation, which plays and can be s
   assert.deepEqual([opened.time, opened.digest], [broken.time, broken.digest]);
   await again.close();
 
-  await button(page, "Undo").click();
+  await fromMenu(page, "Undo");
   assert.equal((await state(page)).seed, before.seed);
   assert.equal((await search(page)).phase, "found", "what was found stays");
 });
@@ -147,7 +147,7 @@ pageTest("Cancel stops the search and its workers", { route: "#/raft?seed=42" },
   // The search goes on while another panel is open.
   await tab(page, "Story");
   assert.ok(page.workers().length >= 1);
-  await tab(page, "Checks");
+  await tab(page, "Break it");
   await press(page, "Cancel");
   await phase(page, "stopped");
   await eventually("no worker is left", () => page.workers().length === 0);
@@ -190,12 +190,12 @@ if (THOROUGH) pageTest("the same seed finds the same schedule with one worker, t
     await prepare(own);
     await go(own, url("#/raft?seed=42&vote_log_check=off"));
     await pause(own);
-    await tab(own, "Checks");
+    await tab(own, "Break it");
     // Search until a violation is found, then again with all rules on, which lasts long enough to read the number of workers.
     await press(own, "Try to break it");
     await phase(own, "found");
     results.push(await result(own));
-    await own.getByRole("switch", { name: "Vote only for up-to-date logs", exact: true }).check();
+    await (await breakIt(own)).getByRole("switch", { name: "Vote only for up-to-date logs", exact: true }).check();
     await searchOn(own);
     await region(own).getByText(hands).waitFor();
     await press(own, "Cancel");
@@ -226,7 +226,7 @@ pageTest("a search from the current moment finds a later violation and plays fro
   await phase(page, "found");
   // The found run is playing, and Undo restores the previous run.
   await eventually("it is played", async () => BROKEN.test(await branch(page).innerText()));
-  await button(page, "Undo").click();
+  await fromMenu(page, "Undo");
   await seek(page, 2_000);
   await choice(page, "From this moment").check();
   await press(page, "Search");
@@ -277,12 +277,12 @@ pageTest("the search works with the keyboard, and an invalid number is rejected"
 pageTest("axe finds no violations in any phase of the search", { route: "#/raft?seed=42&vote_once=off" }, async ({ page }) => {
   const clean = async (where, within = ["[data-search]"]) => assert.deepEqual(await axe(page, { within }), [], where);
   await clean("the button at the rules", ["[data-lab]"]);
-  await tab(page, "Checks");
+  await tab(page, "Break it");
   await clean("the button", ["[role=tabpanel]"]);
   await press(page, "Try to break it");
   await phase(page, "found");
   await clean("found");
-  await page.getByRole("switch", { name: "One vote per term", exact: true }).check();
+  await (await breakIt(page)).getByRole("switch", { name: "One vote per term", exact: true }).check();
   await searchOn(page);
   await clean("searching");
   await press(page, "Cancel");

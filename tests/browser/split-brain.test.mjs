@@ -2,7 +2,7 @@ import { assert, pageTest } from "./support/lib.mjs";
 import { seek, tab } from "./support/lab.mjs";
 
 const badges = (page, node) => page.locator(`[data-badge="${node}"]`).allTextContents();
-const verdict = async (page, name) => (await tab(page, "Checks")).locator(`[data-check="${name}"]`).getAttribute("data-verdict");
+const verdict = async (page, name) => (await tab(page, "Break it")).locator(`[data-check="${name}"]`).getAttribute("data-verdict");
 
 pageTest("with all safeguards off the balance is wrong after the partition heals", { route: "#/split-brain?scenario=split" }, async ({ page }) => {
   await seek(page, 1_500);

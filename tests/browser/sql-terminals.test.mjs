@@ -14,6 +14,7 @@ const answered = (page, name, wanted) =>
 // Reproduces Berenson's P4 manually. The lab opens on its terminals.
 pageTest("transactions typed in two terminals cause a lost update under read committed", { route: "#/acid?rate=0&isolation=read-committed" }, async ({ page }) => {
   await seek(page, 20);
+  await page.getByRole("tab", { name: "Inspect" }).click();
   for (const name of ["c1", "c2"]) {
     await type(page, name, "read alice");
     await answered(page, name, "100");
@@ -28,6 +29,7 @@ pageTest("transactions typed in two terminals cause a lost update under read com
 
 pageTest("a terminal rejects an unknown command and runs a suggested one", { route: "#/acid?rate=0" }, async ({ page }) => {
   await seek(page, 20);
+  await page.getByRole("tab", { name: "Inspect" }).click();
   await type(page, "c2", "dance");
   await page.getByText("`dance` isn't a command here").waitFor();
   assert.deepEqual(await lines(page, "c2"), []);

@@ -10,7 +10,7 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 /// The height of a lane that has vector clocks above it, in px.
-const CLOCK_LANE: f64 = 22.0;
+const CLOCK_LANE: f64 = 26.0;
 
 #[derive(Properties, PartialEq)]
 pub struct StripProps {

@@ -29,8 +29,8 @@ pub(super) const SLIM: f64 = 200.0;
 const RUN_OUT: f64 = 0.25;
 /// How many events are searched for the latest message.
 const RECENT: usize = 50;
-/// The room for the names of the lanes in a lab, in pixels.
-const GUTTER_MIN: f64 = 92.0;
+/// The room for naming the lanes by their kind, in pixels.
+const KIND_GUTTER: f64 = 104.0;
 /// The maximum number of lanes shown for a swarm.
 const PINNED_MAX: usize = 8;
 /// The height of the toolbar's row, in pixels.
@@ -73,10 +73,23 @@ impl DiagramProps {
         self.tools && self.size.1 <= SLIM
     }
 
+    /// Returns the factor by which to spread the events, so that most of them have room for a vector clock.
+    /// A lab that is about clocks has already made that room.
+    fn zoom_for_clocks(&self) -> f64 {
+        if self.shows_vector_clocks && self.player.get().world().clock_display().is_none() {
+            3.0
+        } else {
+            1.0
+        }
+    }
+
     /// Returns how much of the drawing's top and bottom margins a strip leaves out, in pixels. The first
-    /// lane's vector clocks need some of the top margin.
+    /// lane's clocks need some of the top margin.
     fn cropped(&self) -> (f64, f64) {
-        match (self.is_slim(), self.shows_vector_clocks) {
+        match (
+            self.is_slim(),
+            self.shows_vector_clocks || self.player.get().world().clock_display().is_some(),
+        ) {
             (false, _) => (0.0, 0.0),
             (true, false) => (TOP - 2.0, BOTTOM - 2.0),
             (true, true) => (TOP - 12.0, BOTTOM - 2.0),
@@ -125,6 +138,7 @@ pub fn SpaceTimeDiagram(props: &DiagramProps) -> Html {
     let base = use_memo((branch, props.player.ignoring_revision()), |_| {
         first_scale(props.player.get().world().network_config())
     });
+    let base = *base * props.zoom_for_clocks();
     let has_toolbar = props.tools && !props.is_slim();
     let height = props.size.1 + props.cropped().0 + props.cropped().1 - if has_toolbar { ROW } else { 0.0 };
     let swarm = nodes > SWARM_THRESHOLD;
@@ -138,22 +152,23 @@ pub fn SpaceTimeDiagram(props: &DiagramProps) -> Html {
     let labels = props.player.get().node_labels();
     let labels = use_memo(labels, Clone::clone);
     let gutter = use_memo((labels.clone(), props.player.ignoring_revision()), |(labels, player)| {
-        gutter(player.get().node_names(), labels).max(if props.tools { GUTTER_MIN } else { 0.0 })
+        gutter(player.get().node_names(), labels)
     });
-    let width = (props.size.0 - *gutter).max(50.0);
+    let gutter = gutter.max(if lanes.named_every() > 1 { KIND_GUTTER } else { 0.0 });
+    let width = (props.size.0 - gutter).max(50.0);
     let running = props.player.get().is_playing();
-    let scale = *base * *zoom;
+    let scale = base * *zoom;
     let window = Window::new(*view, props.followed_time(width / scale), scale, width, running);
 
     let rescale = {
-        let (zoom, base) = (zoom.clone(), *base);
+        let zoom = zoom.clone();
         Callback::from(move |scale: f64| zoom.set(scale / base))
     };
     let pointer = DiagramPointerHandler {
         player: props.player.clone(),
         window,
         lanes: lanes.clone(),
-        gutter: *gutter,
+        gutter,
         cropped_top: props.cropped().0,
         state: state.clone(),
         svg,

@@ -44,10 +44,11 @@ impl LabPage {
         };
         let is_told = self.is_lesson_without_tools();
         let is_full = embedding.controls == EmbedControls::Full && !is_told;
+        let status = html! { <div class="run-status">{ controls.status }</div> };
         let below = html! {
             <>
                 { controls.warnings }
-                <div class="run-status">{ controls.status }</div>
+                if embedding.controls == EmbedControls::None { { status.clone() } }
                 <div class="stage-foot">{ controls.notices }</div>
             </>
         };
@@ -61,7 +62,7 @@ impl LabPage {
                     <div class={class!("embed-foot", is_told.then_some("told"))}>
                         if is_full { <div class="actions">{ controls.actions }</div> }
                         <div class="transport-place">{ controls.transport }</div>
-                        <div class="embed-bar-place">{ controls.sentence }</div>
+                        <div class="embed-bar-place">{ status }{ controls.sentence }</div>
                     </div>
                 }
                 { self.lesson_card_view() }

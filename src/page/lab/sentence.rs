@@ -75,7 +75,7 @@ pub fn Sentence(props: &SentenceProps) -> Html {
     });
     html! {
         <div class={class!("latest", (letters > LONG).then_some("long"))}>
-            <p><span>{ for record.line.sentence_parts(player.node_names()).into_iter().map(part) }</span>{ why }</p>
+            <p><span>{ for record.line.sentence_parts(player.node_names()).into_iter().map(part) }</span>{ " " }{ why }</p>
         </div>
     }
 }

@@ -30,7 +30,7 @@ pub fn rules_view(player: &Player, dispatch: &Callback<Msg>) -> Html {
         folded.iter().any(|rule| player.world().setting(rule.key) == Some(0) && rule.default != 0);
     html! {
         <section class="sect rules" aria-label={t!("Rules")}>
-            <h3>{ t!("Switch off a rule and see what it was for") }</h3>
+            <h3>{ t!("Switch off a rule and see what breaks") }</h3>
             { list(shown) }
             if !folded.is_empty() {
                 { fold_view(tn!(folded.len() as u64, "and {n} more rule", "and {n} more rules"), is_any_off, list(folded)) }

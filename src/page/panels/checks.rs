@@ -67,10 +67,15 @@ fn check(verdict: &Verdict, detailed: bool, player: &Player, dispatch: &Callback
     let (mark, class) = status_symbol_and_css_class(verdict.standing);
     let property = verdict.property;
     let (statement, source) = statement_and_source(tr(property.about));
+    let (first, rest) = statement.split_at(statement.find(". ").map_or(statement.len(), |end| end + 1));
     html! {
         <li key={property.label.id()} class="law" data-check={property.label.id()} data-verdict={verdict.standing.as_str()}>
             <span class={class!("sign", class)} aria-hidden="true">{ mark }</span>
-            <p>if detailed { { text_with_glossary_tooltips_view(statement, glossary) } } else { { statement } }</p>
+            if detailed {
+                <p>{ text_with_glossary_tooltips_view(statement, glossary) }</p>
+            } else {
+                <p title={(!rest.is_empty()).then_some(statement)}>{ first }<span class="rest">{ rest }</span></p>
+            }
             <p class="hint">
                 <span>{ property.label.text() }</span>
                 if let Some(source) = source { { " · " }{ source } }

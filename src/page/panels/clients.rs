@@ -135,7 +135,7 @@ fn headline(words: Option<(PropertyStatus, String)>, all: usize, promised: bool)
         (PropertyStatus::Unknown, why)
     });
     let more = match (promised, standing) {
-        (true, PropertyStatus::Unknown) => Some(t!("See the Checks tab.")),
+        (true, PropertyStatus::Unknown) => Some(t!("See the “Break it” tab.")),
         (false, PropertyStatus::Violated) => Some(t!("Linearizability isn't promised here.")),
         _ => None,
     };

@@ -11,6 +11,7 @@ use gloo_timers::future::TimeoutFuture;
 use netsplit_core::controls::{Msg, PlayerHandle, Selection};
 use netsplit_core::lazy::{Lazy, lazy};
 use netsplit_draw::class::class;
+use netsplit_draw::icons::{self, icon};
 use netsplit_sim::{CommandIssuer, Panel, PropertyStatus, SortedSet};
 use netsplit_text::{msg, t, tr};
 use std::cell::Cell;
@@ -163,7 +164,7 @@ pub fn TabbedPanels(props: &PanelsProps) -> Html {
         <div class={class!("panels", is_cause_selected.then_some("cause-selected"))}>
             { main.view("tabs", t!("Panels"), &open_main) }
             <div class="panel-body">
-                <button type="button" class="btn ghost close-sheet" aria-label={t!("Close panels")} onclick={props.close.reform(drop)}>{ "✕" }</button>
+                <button type="button" class="close-sheet" aria-label={t!("Close panels")} onclick={props.close.reform(drop)}>{ icon(icons::DOWN) }</button>
                 if selected == INSPECT && titles.len() > TABS.len() {
                     { further.view("subtabs", t!("What to inspect"), &props.dispatch.reform(Msg::Tab)) }
                 }

@@ -19,7 +19,7 @@ export const SIZES = {
 export const THEMES = ["light", "dark"];
 
 // The timeout for any wait, in ms. It only catches hangs, so it is far longer than a slow machine needs.
-export const PATIENCE = 90_000;
+export const PATIENCE = Number(process.env.NETSPLIT_PATIENCE ?? 90_000);
 // The timeout for a whole test, in ms.
 export const LIMIT = 300_000;
 

@@ -136,16 +136,59 @@ export function oneLeader(page, options) {
 export const another = (page, old) =>
   seekUntil(page, `a leader other than ${old}`, async () => (await leaders(page)).find(({ name }) => name !== old));
 
-// The labels of the tool buttons.
-const TOOLS = { Select: "Select", Kill: "Kill nodes", Cut: "Draw a cut", Links: "Cut links" };
-
+// Arms a tool: "Kill", "Cut" or "Links". "Cut" is put away after one use.
 export async function tool(page, name) {
-  const one = button(page.getByRole("group", { name: "Tools", exact: true }), TOOLS[name]);
-  await one.click();
-  await eventually(`the tool ${name}`, async () => (await one.getAttribute("aria-pressed")) === "true");
+  if (name === "Kill") {
+    await button(page, "Kill nodes").click();
+    return eventually("Kill is armed", async () => (await button(page, "Kill nodes").getAttribute("aria-pressed")) === "true");
+  }
+  await button(page, "Split the network").click();
+  await button(dialog(page, "Split the network"), { Cut: "Draw a cut", Links: "Cut links" }[name]).click();
+  return noDialog(page);
 }
 
-// Selects a node with the Select tool and returns the toolbar that opens beside it.
+// Opens the header's menu and returns it.
+export async function menu(page, name = "Menu") {
+  const list = page.getByRole("group", { name, exact: true });
+  if (!(await list.isVisible())) await button(page, name).click();
+  return list;
+}
+
+// Sets the speed to 1×. A narrow window has the slider in its menu.
+export async function realTime(page) {
+  await slider(page, "Time").waitFor();
+  if (await slider(page, "Speed").isVisible()) return slider(page, "Speed").fill("0");
+  await slider(await menu(page), "Speed").fill("0");
+  return page.keyboard.press("Escape");
+}
+
+// Picks an entry of the header's menu, such as "Undo".
+export const fromMenu = async (page, name) => button(await menu(page), name).click();
+
+// Returns whether there is an action to undo.
+export async function canUndo(page) {
+  const isEnabled = await button(await menu(page), "Undo").isEnabled();
+  await page.keyboard.press("Escape");
+  return isEnabled;
+}
+
+export const scenarioMenu = (page) => page.getByRole("button", { name: /^(Scenario|Challenge): / });
+
+export async function chooseScenario(page, title) {
+  await scenarioMenu(page).click();
+  await button(page.getByRole("group", { name: "Scenarios", exact: true }), title).click();
+  await button(page, `Scenario: ${title}`).waitFor();
+}
+
+// Opens the Break it tab with all its lists unfolded, and returns it.
+export async function breakIt(page) {
+  const panel = await tab(page, "Break it");
+  const folded = panel.locator("details:not([open]) > summary");
+  while ((await folded.count()) > 0) await folded.first().click();
+  return panel;
+}
+
+// Selects a node and returns the toolbar that opens beside it.
 export async function select(page, name) {
   await node(page, name).click();
   const bar = page.getByRole("toolbar", { name, exact: true });
@@ -157,9 +200,19 @@ export function status(page, name, wanted) {
   return eventually(`${name} is ${wanted}`, async () => (await node(page, name).getAttribute("data-status")) === wanted);
 }
 
+const MAIN_TABS = ["Break it", "Story", "Inspect", "Settings"];
+
+// Opens a tab and returns its panel. Clients and the lab's own panels are tabs inside Inspect.
 export async function tab(page, name) {
-  await page.getByRole("tab", { name, exact: true }).click();
+  const named = (name) => page.getByRole("tab", { name, exact: true });
   const panel = page.getByRole("tabpanel", { name, exact: true });
+  const main = named(MAIN_TABS.includes(name) ? name : "Inspect");
+  // On a phone, a second tap would close the sheet.
+  const isOpen = (await main.getAttribute("aria-selected")) === "true" && (await page.getByRole("tabpanel").isVisible());
+  if (!isOpen) await main.click();
+  await page.getByRole("tabpanel").waitFor();
+  if (!MAIN_TABS.includes(name)) await named(name).click();
+  else if (name === "Inspect" && (await named("Details").isVisible())) await named("Details").click();
   // The panel's module might still be loading.
   await panel.getByText("Loading…", { exact: true }).waitFor({ state: "detached" });
   return panel;

@@ -33,7 +33,7 @@ const DIALOGS = {
   "Share this moment": ["s"],
   Embed: ["s", "Embed…"],
   Export: ["s", "Export…"],
-  Compare: ["Compare…"],
+  Compare: ["Break it", "Comparisons, exercises, experiments", "Compare…"],
   "Run experiments": ["Run experiments"],
   "Set the clock": ["1", "Set clock…"],
 };
@@ -65,7 +65,7 @@ function prepare(patience) {
     location.hash = route;
     return () => loaded() && !before.isConnected;
   };
-  const button = (name) => [...document.querySelectorAll("button")].find((button) => shown(button) && !button.disabled && [button.getAttribute("aria-label"), button.textContent].includes(name));
+  const button = (name) => [...document.querySelectorAll("button, summary")].find((button) => shown(button) && !button.disabled && [button.getAttribute("aria-label"), button.textContent].includes(name));
   globalThis.tour = { complaints, until, shown, loaded, go, button };
 }
 

@@ -72,6 +72,7 @@ fn goal_status(player: &Player) -> GoalStatus {
 }
 
 /// One run, or two runs in lockstep, along with the user's selection, tool and notices.
+#[expect(clippy::struct_excessive_bools, reason = "the flags are independent of each other")]
 pub struct Playback {
     runs: Box<dyn RunController>,
     /// Handles to the players at their current revisions.
@@ -89,8 +90,10 @@ pub struct Playback {
     pub selection: Option<Selection>,
     /// The active tool.
     pub tool: Tool,
-    /// The tool that becomes active again once the reader has used another tool or pressed Escape.
+    /// The tool that becomes active again once the reader has drawn a cut or pressed Escape.
     pub default_tool: Tool,
+    /// Whether the reader has yet to use the tool that they picked up.
+    is_tool_unused: bool,
     /// Whether nodes, messages and events show their vector clocks.
     pub shows_vector_clocks: bool,
     /// The notice in the banner, if any.
@@ -131,6 +134,7 @@ impl Playback {
             selection: None,
             tool: Tool::Select,
             default_tool: Tool::Select,
+            is_tool_unused: false,
             shows_vector_clocks: false,
             notice: Notice::for_stuck_run(&first)
                 .or_else(|| Notice::for_reached_goal(&first))
@@ -449,14 +453,8 @@ impl Playback {
                 (self.notice, self.highlight) = (None, Rc::default());
                 self.runs.switch_branch(branch);
             }
-            Msg::Select(selection) => {
-                (self.side, self.selection) = (side, selection);
-                if selection.is_none() {
-                    self.highlight = Rc::default();
-                    self.put_tool_away();
-                }
-            }
-            Msg::Tool(tool) => self.tool = tool,
+            Msg::Select(selection) => self.select(side, selection),
+            Msg::Tool(tool) => self.pick_up_tool(tool),
             Msg::ToggleVectorClocks => self.shows_vector_clocks = !self.shows_vector_clocks,
             Msg::ReplayCauses(event) => self.start_cause_replay(side, event),
             Msg::CodeChanged => {
@@ -474,21 +472,37 @@ impl Playback {
         None
     }
 
-    /// Returns the tool that the reader has picked up, which needs a hint on how to use it.
-    pub fn armed_tool(&self) -> Option<Tool> {
-        Some(self.tool).filter(|tool| ![Tool::Select, self.default_tool].contains(tool))
+    fn select(&mut self, side: Side, selection: Option<Selection>) {
+        (self.side, self.selection) = (side, selection);
+        if selection.is_none() {
+            self.highlight = Rc::default();
+            self.put_tool_away();
+        }
+    }
+
+    /// Returns the tool that needs a hint on how to use it. After the first use, the hint makes way for the
+    /// story.
+    pub fn tool_to_explain(&self) -> Option<Tool> {
+        let has_error = self.notice.as_ref().is_some_and(Notice::is_error);
+        Some(self.tool).filter(|tool| self.is_tool_unused && *tool != self.default_tool && !has_error)
+    }
+
+    fn pick_up_tool(&mut self, tool: Tool) {
+        (self.tool, self.is_tool_unused) = (tool, true);
+        self.notice.take_if(|notice| notice.is_error());
     }
 
     fn put_tool_away(&mut self) {
-        if self.armed_tool().is_some() {
+        if self.tool != Tool::Select {
             self.tool = self.default_tool;
         }
     }
 
     fn act(&mut self, side: Side, inputs: &[Input]) {
-        // Links are usually cut several at a time. The other tools act once, and then their hint makes way
-        // for the story.
-        if self.tool != Tool::Links {
+        // Only the hint shows that the tool for links is active, so that hint stays.
+        self.is_tool_unused &= self.tool == Tool::Links;
+        // On a touch screen, the tool for cuts keeps the page from scrolling.
+        if self.tool == Tool::Cut {
             self.put_tool_away();
         }
         // The highlighted events might no longer happen.

@@ -30,7 +30,7 @@ const LETTER: (f64, f64) = (6.7, 5.0);
 const BESIDE: [f64; 2] = [-9.0, 18.0];
 /// The distance between lanes, in px, that each of these two places needs to stay clear of the next lane's
 /// labels.
-const GAP_NEEDED: [f64; 2] = [15.0, 41.0];
+const GAP_NEEDED: [f64; 2] = [19.0, 41.0];
 
 /// The level of detail at which events are drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -239,10 +239,14 @@ impl ChunkContext<'_> {
             let half = clock_width(&text) / 2.0;
             let x = x.min(edge - half);
             let ends = &mut ends[event.node.index()];
-            let Some(side) = ends.iter().position(|end| x - half >= end + LETTER.1) else { continue };
-            if self.lanes.gap < GAP_NEEDED[side] {
-                continue;
+            let is_free = |side: &usize| x - half >= ends[*side] + LETTER.1;
+            let side = (0..2).filter(|side| self.lanes.gap >= GAP_NEEDED[*side]).find(is_free);
+            // The previous chunk made its choices from an earlier start, so it might have put this label in
+            // a place that looks taken from here.
+            if x + half < 0.0 {
+                ends[..side.unwrap_or(2)].fill(x + half);
             }
+            let Some(side) = side else { continue };
             ends[side] = x + half;
             if (0.0..CHUNK).contains(&(x + half)) {
                 scene.clocks.push((x, y + BESIDE[side], text));

@@ -1,0 +1,145 @@
+// Tests the page around the stage: the room that it leaves, its controls and the common header.
+import { SIZES, assert, axe, pageTest } from "./support/lib.mjs";
+import { button, eventually, go, lab, menu, node, pause, scenarioMenu, seek, select, slider, stage, status, tab, tool } from "./support/lab.mjs";
+import { native } from "./support/native.mjs";
+
+// Runs in the page. Returns the stage's share of the window, the visible controls, and the text that is smaller than 12 px.
+function measure() {
+  const isShown = (element) => {
+    const { width, top } = element.getBoundingClientRect();
+    return element.checkVisibility({ visibilityProperty: true }) && width > 1 && top < innerHeight && !element.closest(".stage");
+  };
+  const { width, height } = document.querySelector(".stage").getBoundingClientRect();
+  const controls = [...document.querySelectorAll("a[href], button, input, select, textarea, summary")].filter(isShown);
+  const hasText = (element) => [...element.childNodes].some((child) => child.nodeType === Node.TEXT_NODE && child.data.trim());
+  const small = [...document.querySelectorAll("#app *")].filter((one) => hasText(one) && isShown(one) && Number.parseFloat(getComputedStyle(one).fontSize) < 12);
+  const tabs = [...document.querySelector("[role=tablist]").children].map((tab) => tab.getBoundingClientRect());
+  return {
+    share: (width * height) / (innerWidth * innerHeight),
+    controls: controls.map((control) => control.ariaLabel ?? control.textContent),
+    small: small.map((one) => one.textContent),
+    tabsFit: tabs.every(({ top, right }) => top === tabs[0].top && right <= innerWidth),
+  };
+}
+
+for (const { id } of native("list")) {
+  pageTest(`${id}: the stage has half of the window, among at most 35 controls`, { route: `#/${id}` }, async ({ page }) => {
+    await pause(page);
+    await scenarioMenu(page).waitFor();
+    for (const size of [SIZES.projector, SIZES.laptop]) {
+      await page.setViewportSize(size);
+      const { share, controls, small, tabsFit } = await page.evaluate(measure);
+      assert.ok(share >= 0.5, `the stage has ${share} of ${size.width} × ${size.height}`);
+      assert.ok(controls.length <= 35, `${controls.length} controls: ${controls.join(" | ")}`);
+      assert.deepEqual([small, tabsFit], [[], true]);
+      const search = button(page, "Try to break it");
+      if ((await search.count()) > 0) assert.ok((await search.boundingBox()).y < size.height - 38, "Try to break it is out of view");
+    }
+  });
+}
+
+for (const size of ["projector", "phone"]) {
+  pageTest(`on a ${size} the stage keeps its size and the transport its place, whatever the sentence`, { size, route: "#/raft?scenario=leader-dies" }, async ({ page }) => {
+    const boxes = async () => [await stage(page).boundingBox(), await slider(page, "Time").boundingBox()];
+    await pause(page);
+    const before = await boxes();
+    for (let step = 0; step < 12; step += 1) {
+      await button(page, "Step forward").click();
+      assert.deepEqual(await boxes(), before);
+    }
+    if (size === "phone") assert.ok(before[0].height >= 500);
+  });
+}
+
+pageTest("the skip link leads to the first node", { route: "#/raft", fresh: true, quick: true }, async ({ page }) => {
+  await page.keyboard.press("Tab");
+  await page.keyboard.press("Enter");
+  assert.equal(await page.evaluate(() => document.activeElement.dataset.node), "n1");
+});
+
+pageTest("Kill acts on the selected node, or else shows a hint until Escape is pressed", { route: "#/raft", quick: true }, async ({ page }) => {
+  await seek(page, 400);
+  await tool(page, "Kill");
+  await page.getByText("Click or tap a node to kill it.").waitFor();
+  await page.keyboard.press("Escape");
+  await page.getByText("Click or tap a node to kill it.").waitFor({ state: "detached" });
+  await select(page, "n2");
+  await button(page, "Kill nodes").click();
+  await status(page, "n2", "crashed");
+  assert.equal(await node(page, "n1").getAttribute("data-status"), "up");
+});
+
+pageTest("the Time slider is as long as the scenario", { route: "#/crdt" }, async ({ page, url }) => {
+  const [{ id }] = native("list").find(({ id }) => id === "crdt").scenarios;
+  await go(page, url(`#/crdt?scenario=${id}`));
+  const ratio = Number(await slider(page, "Time").getAttribute("max")) / native("run", "crdt", "--scenario", id).time_ms;
+  assert.ok(ratio >= 1 && ratio < 1.1, `${ratio}`);
+});
+
+const inDiagram = (page, selector) =>
+  page.getByRole("group", { name: /^Space-time diagram/ }).evaluate((diagram, selector) => {
+    const { left, right, top, bottom } = diagram.getBoundingClientRect();
+    const boxes = [...diagram.querySelectorAll(selector)].map((one) => one.getBoundingClientRect().toJSON());
+    return boxes.filter((box) => box.left > left + 40 && box.right < right && box.top >= top && box.bottom <= bottom);
+  }, selector);
+
+for (const id of ["clock-sync", "proof-of-work", "dfs", "gossip"]) {
+  pageTest(`${id}: the diagram shows recent events after 8 s`, { route: `#/${id}` }, async ({ page }) => {
+    await seek(page, 8_000);
+    await eventually("events are in view", async () => (await inDiagram(page, "[data-event], .st-columns[d^=M]")).length > 0);
+  });
+}
+
+pageTest("Vector clocks labels the diagram's events without overlaps", { route: "#/raft?seed=42" }, async ({ page }) => {
+  await seek(page, 400);
+  await button(page, "Vector clocks").click();
+  const labels = await eventually("labels", async () => {
+    const found = await inDiagram(page, ".st-clock");
+    return found.length > 5 && found;
+  });
+  const overlap = (a, b) => a !== b && a.left < b.right - 1 && b.left < a.right - 1 && a.top < b.bottom - 1 && b.top < a.bottom - 1;
+  assert.deepEqual(labels.filter((a) => labels.some((b) => overlap(a, b))), []);
+});
+
+pageTest("the diagram can be pulled up, and its last lane can't be hidden", { route: "#/raft?seed=42" }, async ({ page }) => {
+  await seek(page, 400);
+  const { x, y, width } = await page.locator(".grip").boundingBox();
+  await page.mouse.move(x + width / 2, y + 5);
+  await page.mouse.down();
+  await page.mouse.move(x + width / 2, y - 200, { steps: 4 });
+  await page.mouse.up();
+  await page.getByText("Lanes", { exact: true }).click();
+  const lanes = page.getByRole("group", { name: "Lanes shown" }).getByRole("checkbox");
+  for (let lane = 0; lane < 6; lane += 1) await lanes.nth(lane).uncheck();
+  await eventually("the last lane stays", () => lanes.last().isDisabled());
+  await button(page, "Diagram").click();
+  await button(page, "Zoom in").waitFor({ state: "detached" });
+});
+
+pageTest("presenter mode keeps the diagram, the panels and the scenarios within reach", { size: "projector", route: "#/clocks", fresh: true }, async ({ page }) => {
+  await button(page, "Present").click();
+  await page.getByRole("tab", { name: "Story" }).waitFor({ state: "hidden" });
+  await button(page, "Diagram").click();
+  await page.getByRole("group", { name: /^Space-time diagram/ }).waitFor();
+  await button(page, "Panels").click();
+  await tab(page, "Story");
+  for (const control of [scenarioMenu(page), button(page, "Vector clocks"), lab(page)]) assert.ok(await control.isVisible());
+});
+
+pageTest("every page has the same header, and Find works in a lab", {}, async ({ page, url }) => {
+  const routes = ["", "lessons", "lesson/before", "practice", "exam", "playground", "open", "glossary", "systems", "board", "compare?left=raft&comparison=prevote", "raft"];
+  for (const route of routes) {
+    await go(page, url(`#/${route}`));
+    const links = page.getByRole("navigation", { name: "Sections" }).getByRole("link");
+    await eventually(`the header of ${route}`, async () => (await links.allInnerTexts()).join() === "Labs,Courses,Practice,Playground,Your logs");
+  }
+  await scenarioMenu(page).click();
+  assert.deepEqual(await axe(page, { within: [".title-row"] }), []);
+  await page.keyboard.press("Escape");
+  await menu(page);
+  assert.deepEqual(await axe(page, { within: ["header"] }), []);
+  await page.keyboard.press("Escape");
+  await page.getByRole("searchbox", { name: "Find", exact: true }).fill("kafka");
+  await page.getByRole("option").first().click();
+  await eventually("the lab opens", async () => (await page.locator('[data-lab="raft"]').count()) === 0);
+});
