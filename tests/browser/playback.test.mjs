@@ -67,7 +67,7 @@ pageTest("seeking to an earlier moment restores the stage and the panels", { rou
   const inspect = await tab(page, "Inspect");
   await inspect.getByRole("heading", { name: /^n1/ }).getByText("follower").waitFor();
   const checks = await tab(page, "Break it");
-  await checks.getByText(`Checked after every event (${early.events} so far)`).waitFor();
+  await checks.getByTitle(`Checked after every event (${early.events} so far)`).waitFor();
   const clients = await tab(page, "Clients");
   const before = await clients.getByRole("row").count();
 

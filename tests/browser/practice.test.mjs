@@ -158,7 +158,7 @@ pageTest("the exam page makes 30 variants, and its JSON matches the command line
 });
 
 pageTest("a lesson ends with a link to its exercises and does not download them earlier", { route: "#/lesson/before?step=999", fresh: true }, async ({ page }) => {
-  const practice = link(page, "Practice");
+  const practice = link(page.getByRole("region", { name: "Lesson" }), "Practice");
   await page.getByRole("region", { name: "Lesson" }).waitFor();
   await eventually("the summary", async () => (await practice.isVisible()) || page.keyboard.press("PageDown"));
   const fetched = await page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name));

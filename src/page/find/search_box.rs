@@ -98,7 +98,7 @@ pub fn SearchBox() -> Html {
     };
     let asked = !query.trim().is_empty();
     html! {
-        <div class="find" role="search">
+        <div class="find" role="search" aria-label={t!("Topics")}>
             <input ref={field} type="search" class="field" aria-label={t!("Find")} placeholder={t!("Find a topic")} title={t!("Try “leader”, “Kafka” or “stale read”")} autocomplete="off"
                 aria-controls="found" aria-activedescendant={(!shown.is_empty()).then(|| format!("found-{}", *chosen))}
                 {onfocus} {oninput} {onkeydown} />

@@ -138,7 +138,9 @@ pub fn TabbedPanels(props: &PanelsProps) -> Html {
     // A terminal or an editor is what the reader came for, so *Inspect* opens on it.
     let typing = panels.iter().position(|panel| matches!(panel, Panel::Screens(_) | Panel::Sheets(_)));
     let inspect = props.own_panel.or(typing).map_or(INSPECT, |place| first_own + place);
-    let inspects = props.is_lesson || props.own_panel.is_some() || props.selection.is_some();
+    // Until the reader picks a tab, selecting something shows its details. A replay of causes has its own list.
+    let has_details = props.selection.is_some() && props.causes.is_empty();
+    let inspects = props.is_lesson || props.own_panel.is_some() || has_details;
     let shown = props.tab.unwrap_or(if inspects { inspect } else { BREAK_IT }).min(titles.len() - 1);
     let selected = if shown < TABS.len() { shown } else { INSPECT };
     let open_main = {
