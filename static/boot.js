@@ -52,7 +52,7 @@ function expect() {
   const labs = names.labs.split(" ");
   // Code shared between labs is in the main module if the first lab needs it, and otherwise in these files (xtask/src/modules.rs).
   const common = labs.indexOf(page) > 0 ? ["labs", "shared"] : [];
-  const wanted = (page === "" ? ["catalogue", labs[0]] : [page, ...common]).map((name) => name.replaceAll("-", "_"));
+  const wanted = (page === "" ? ["catalogue", "home", labs[0]] : [page, ...common]).map((name) => name.replaceAll("-", "_"));
   const known = names.parts.split(" ");
   const own = wanted.flatMap((part) => [part, `${language}_${part}`]);
   for (const part of [`${language}_page`, ...own].filter((part) => known.includes(part))) {

@@ -30,7 +30,7 @@ const MAIN_SCRIPT: &str = "netsplit-web.js";
 pub struct Modules {
     /// The common prefix of the file names, including the hash.
     pub name: String,
-    /// The parts that `lazy!` declares, in order, followed by the `LABS` and `SHARED` files.
+    /// The parts that `lazy!` declares, in order, followed by the `HOME`, `LABS` and `SHARED` files.
     pub parts: Vec<String>,
     /// The ids of all labs, in home page order.
     pub labs: Vec<String>,
@@ -87,7 +87,7 @@ pub fn place(linked: &Path, work: &Path, page: &Path) -> Outcome<Modules> {
     let mut parts: Vec<String> =
         files.iter().filter_map(|file| stem(file).strip_prefix("split_")).map(str::to_owned).collect();
     let loads = loads(&parts, &shared);
-    let common = shared.iter().filter(|one| [LABS, SHARED].contains(&one.name.as_str()));
+    let common = shared.iter().filter(|one| [HOME, LABS, SHARED].contains(&one.name.as_str()));
     parts.extend(common.map(|one| one.name.clone()));
     // All file names share one hash of the whole build, so that no cache ever mixes two builds.
     let mut hash = std::hash::DefaultHasher::new();
@@ -130,12 +130,25 @@ fn split(linked: &Path, work: &Path) -> Outcome<Vec<Shared>> {
     for one in &mut shared {
         one.size = std::fs::metadata(file(work, &one.name)).map_or(0, |data| data.len());
     }
-    let Plan { with_main, with_labs, with_playground, with_tools, afterwards, mut alone } =
-        plan(shared, &labs()?);
+    let Plan {
+        with_main,
+        with_home,
+        with_labs,
+        with_playground,
+        with_tools,
+        with_panels,
+        afterwards,
+        mut alone,
+    } = plan(shared, &labs()?);
     merge(work, &[&[(MAIN, IMPORTED)], &names(&with_main)[..]].concat())?;
-    for (name, pieces) in
-        [(LABS, with_labs), (PLAYGROUND_SHARED, with_playground), (TOOLS, with_tools), (SHARED, afterwards)]
-    {
+    for (name, pieces) in [
+        (HOME, with_home),
+        (LABS, with_labs),
+        (PLAYGROUND_SHARED, with_playground),
+        (TOOLS, with_tools),
+        (SHARED, with_panels),
+        (LATER, afterwards),
+    ] {
         alone.extend(join(work, name, pieces)?);
     }
     Ok(alone)
@@ -171,8 +184,14 @@ const PLAYGROUND_SHARED: &str = "playground_shared";
 const OWN_RUNS: &str = "own_runs";
 const TOOLS: &str = "tools";
 
-/// The file for code shared by the parts that load later, once a lab is running.
+/// The file for code that labs other than the first share with the parts that load later.
 const SHARED: &str = "shared";
+
+/// The file for code that the home page shares with other pages but with no lab, such as the header.
+const HOME: &str = "home";
+
+/// The file for code that only the parts that load later share, such as the transport. No lab waits for it.
+const LATER: &str = "later";
 
 /// An adapter module that imports the main module's memory once and re-exports it. Without the adapter, a
 /// merged file would import the memory once per chunk, which is not allowed.
@@ -239,15 +258,19 @@ fn users(script: &str) -> Outcome<Vec<Shared>> {
 /// The destination of each shared chunk.
 #[derive(Debug, Default, PartialEq)]
 struct Plan {
-    /// Chunks that the home page needs, which go into the main module.
+    /// Chunks that the home page and a lab need, which go into the main module.
     with_main: Vec<Shared>,
+    /// Chunks that the home page needs, but no lab.
+    with_home: Vec<Shared>,
     /// Chunks that the other labs need.
     with_labs: Vec<Shared>,
     /// Chunks that only the playground needs.
     with_playground: Vec<Shared>,
     /// Chunks that the log viewer needs.
     with_tools: Vec<Shared>,
-    /// Chunks that are needed once a lab is running.
+    /// Chunks that the other labs share with parts that load later.
+    with_panels: Vec<Shared>,
+    /// Chunks that are needed only once a lab is running.
     afterwards: Vec<Shared>,
     /// Chunks that keep their own files.
     alone: Vec<Shared>,
@@ -264,12 +287,16 @@ fn plan(shared: Vec<Shared>, labs: &[String]) -> Plan {
             &mut plan.with_playground
         } else if one.size >= SHARED_MIN && wanted <= labs.len() / 2 {
             &mut plan.alone
+        } else if wanted == 0 && one.users.iter().any(is_first) {
+            &mut plan.with_home
         } else if one.users.iter().any(is_first) {
             &mut plan.with_main
         } else if wanted == others {
             &mut plan.with_labs
         } else if wanted == 0 && one.users.len() == 2 && one.users.iter().any(|user| user == OWN_RUNS) {
             &mut plan.with_tools
+        } else if wanted > 0 {
+            &mut plan.with_panels
         } else {
             &mut plan.afterwards
         };
@@ -404,14 +431,20 @@ mod tests {
         ];
         let own = shared("chunk_6", &["playground", "playground_editor"], 9);
         let checker = shared("chunk_7", &["board", "own_runs"], 9);
-        let all = [&checker, &first, &labs, &talk, &most, &two, &own].map(Clone::clone).to_vec();
+        let header = shared("chunk_8", &["catalogue", "desk"], 9);
+        let transport = shared("chunk_9", &["compare", "controls"], 9);
+        let all = [&header, &transport, &checker, &first, &labs, &talk, &most, &two, &own]
+            .map(Clone::clone)
+            .to_vec();
         let plan = plan(all, &["a-b", "c", "d", "e"].map(str::to_owned));
         let wanted = Plan {
             with_main: vec![first, most],
             with_labs: vec![labs],
             with_playground: vec![own],
             with_tools: vec![checker],
-            afterwards: vec![talk],
+            with_home: vec![header],
+            with_panels: vec![talk],
+            afterwards: vec![transport],
             alone: vec![two.clone()],
         };
         assert_eq!(plan, wanted);
