@@ -25,6 +25,12 @@ const names = document.querySelector('meta[name="netsplit"]').dataset;
 if (names.parts && (!embedded || matchMedia("(pointer: fine)").matches)) expect();
 const compiled = embedded || compile();
 const keeper = offlineKeeper();
+afterFirstFrame(() => {
+  // This lets the home page load its thumbnails (map.css).
+  document.documentElement.dataset.drawn = "";
+  // Without the font, the page uses the system's.
+  import(new URL("font/load.js", document.baseURI)).catch(() => {});
+});
 
 // If an earlier visit downloaded a new version and no other tab is open, activate it before starting. The browser allows that only once
 // this script has stopped blocking the page.
@@ -85,6 +91,19 @@ async function picture() {
   if (!answer.ok) return;
   const drawing = new DOMParser().parseFromString(await answer.text(), "image/svg+xml").documentElement;
   if (drawing.localName === "svg") still.querySelector(".stage-view").append(drawing);
+}
+
+// Calls `act` once the page shows a live node, or has appeared without a stage. Downloads that would delay the first frame wait for this.
+function afterFirstFrame(act) {
+  const app = document.getElementById("app");
+  const has = (selector) => app.querySelector(selector) !== null;
+  const observer = new MutationObserver(() => {
+    const isComplete = has("main") && !has(".stage, .stage-view, .hero-stage, .loading");
+    if (!isComplete && !has("[data-node], canvas")) return;
+    observer.disconnect();
+    setTimeout(act);
+  });
+  observer.observe(app, { childList: true, subtree: true });
 }
 
 // Compiles the module as it downloads. If that fails, as it does when the server sends the wrong MIME type, returns the URL so that the

@@ -110,7 +110,36 @@ export type Role =
 /** Up to 16 characters beside a node. `false`, `null`, `undefined` and `""` show nothing. */
 export type Badge = string | number | false | null | undefined;
 
-/** How the stage draws a node. */
+/** A part that is absent stays blank and keeps its room, so you can write `condition && value`. */
+export type Blank = false | null | undefined;
+
+/** A few words, optionally in a colour. */
+export type Words = string | number | { text: string | number; tone?: "good" | "warning" | "bad" | Blank };
+
+/** A piece of data. An object without `text` shows its other values. */
+export type Cell = string | number | {
+  text?: string | number;
+  /** Shown above the text in a log. It also selects the colour. */
+  term?: number;
+  /** A whole number that selects one of six colours; 0 is white. */
+  colour?: number;
+  pending?: boolean;
+  lost?: boolean;
+  /** On a message, the position in the logs between which the cell travels, counting from 1. */
+  index?: number;
+  [other: string]: unknown;
+};
+
+/** A number of voters, or the voters themselves. */
+export type Voters = number | readonly unknown[] | ReadonlySet<unknown>;
+
+/** One whole number per node, in the order of `nodes` or by name. */
+export type VectorClock = readonly number[] | Record<string, number>;
+
+export type Icon =
+  | "server" | "database" | "crown" | "hand" | "star" | "tick" | "bank" | "gear" | "pickaxe" | "fork" | "document" | "clock" | "eye" | "flag";
+
+/** How the stage draws a node. The parts of its card appear in the order in which you write them. */
 export interface Appearance {
   /** Any word of up to 16 characters; a `Role` also changes the node's symbol or colour. */
   role?: Role | (string & {}) | false | null;
@@ -118,7 +147,56 @@ export interface Appearance {
   badge?: Badge | readonly Badge[];
   /** The node's term or epoch, a whole number from 0. */
   term?: number | null;
+  /** Replaces the role and term in the card's header. */
+  status?: string | Blank;
+  icon?: Icon | Blank;
+  /** Nodes with the same group share a labelled region. */
+  group?: string | Blank;
+  /** The name of a timer, shown as a bar under the header. */
+  timeout?: string | Blank;
+  /** The `node.now` at which each waiting request arrived. A request is red after `tooLong` ms, or 1,000 by default. */
+  queue?: readonly number[] | { arrivals: readonly number[]; tooLong?: number } | Blank;
+  /** What a client says. The default is its latest `node.invoke`. */
+  bubble?: Words | Blank;
+  /** The whole log, oldest entry first. The card shows its end, and a blank entry is a hole. */
+  log?: readonly (Cell | Blank)[] | Blank;
+  /** How many entries of `log` are committed. */
+  commit?: number | Blank;
+  cells?: readonly Cell[] | ReadonlySet<Cell> | Blank;
+  /** Up to 8 names with their values. A value can be `Words`, or `{ text, locked: true }` for a padlock. */
+  rows?: Record<string, unknown> | ReadonlyMap<string, unknown> | Blank;
+  /** One value in large type. */
+  value?: Words | Blank;
+  note?: Words | Blank;
+  /** One dot per voter, below the card. `needed` defaults to a majority. */
+  tally?: { yes?: Voters; no?: Voters; of: Voters; needed?: number; label?: string } | Blank;
+  /** A bar: a share from 0 to 1, or `value` out of `of`. */
+  gauge?: number | { value: number; of?: number; label?: string } | Blank;
+  /** A clock face with its error, given the clock's reading in ms, such as `node.now + node.offset`. */
+  dial?: number | Blank;
+  /** For each of up to 64 pieces of a whole, whether the node has it. */
+  pieces?: readonly boolean[] | Blank;
+  vectorClock?: VectorClock | Blank;
 }
 
 /** `look`: runs after each of a node's events. Without it, the stage uses `node.role` and either `node.term` or `node.disk.term`. */
 export type Look<State = Fields, Disk = Fields> = (node: NodeView<State, Disk>) => Appearance | undefined;
+
+/** `carries`: what a message shows while it travels. If it returns nothing, the message shows its type. */
+export type Carries = (message: any, type: string) =>
+  | string | number | Blank | void
+  | { text?: string; cells?: readonly Cell[] | Blank; vectorClock?: VectorClock | Blank; dot?: boolean; hidden?: boolean };
+
+/** The parts of the picture that belong to no single node. */
+export interface Figures {
+  note?: Words | Blank;
+  /** Up to 4 named curves of `[x, y]` points, with `y` from 0 upwards. `x` and `y` name the axes. */
+  chart?: { x?: string; y?: string; curves: Record<string, readonly (readonly number[])[]> } | Blank;
+  /** A tree of blocks, parents first. `nodes` are the nodes that build on a block. */
+  blocks?: readonly { id: string | number; parent?: string | number | null; text?: string; nodes?: readonly string[] }[] | Blank;
+  /** The space-time diagram, with the cards at the head of its lanes. */
+  spaceTime?: boolean;
+}
+
+/** `figure`: takes the same arguments as a property, but its changes to `notes` aren't kept. */
+export type Figure<State = Fields, Disk = Fields, Notes = Fields> = (all: NodeView<State, Disk>[], notes: Notes) => Figures | undefined;

@@ -43,6 +43,16 @@ function expect(lab) {
   }
 }
 
+// Loads our font once `app` shows a live node, unless the host page has chosen another. If that fails, the lab uses the system's font.
+function loadFontAfterFirstFrame(app) {
+  const observer = new MutationObserver(() => {
+    if (!app.querySelector("[data-node], canvas")) return;
+    observer.disconnect();
+    if (getComputedStyle(app).fontFamily.includes("Netsplit Inter")) setTimeout(() => import(here("font/load.js")).catch(() => {}));
+  });
+  observer.observe(app, { childList: true, subtree: true });
+}
+
 const sheets = () => Promise.all(FILES.styles.split(" ").map(async (file) => sheet(await text(here(file)))));
 
 export async function text(address) {
@@ -359,6 +369,7 @@ class NetsplitLab extends HTMLElement {
       const app = document.createElement("div");
       app.className = "app";
       this.#frame.append(app);
+      loadFontAfterFirstFrame(app);
       this.#app = app;
       const tell = (name, detail) => turn === this.#turn && this.#tell(name, detail);
       const options = new EmbedAttributes(this.getAttribute("controls") ?? "", this.#autoplay(), this.#loop());

@@ -1,4 +1,5 @@
-//! The demo on the home page: a small live cluster that is already in trouble. The reader can kill its nodes.
+//! The demo on the home page: a small live cluster that is already in trouble. The reader can kill its nodes
+//! and cut its network.
 
 use super::lazy_view::load_error_view;
 use super::memo::memo_view_by_version;
@@ -11,7 +12,8 @@ use netsplit_core::player::{Player, Side, StepSize, StopReason};
 use netsplit_core::scenario::route;
 use netsplit_draw::icons::{self, icon};
 use netsplit_draw::numbers::clock;
-use netsplit_sim::format_decimal;
+use netsplit_draw::stage::look::Highlights;
+use netsplit_sim::{StagePosition, format_decimal};
 use netsplit_text::t;
 use std::rc::Rc;
 use yew::platform::spawn_local;
@@ -41,6 +43,10 @@ pub enum Event {
 
 /// The scene to show and the milestone to start at: a network partition with two leaders.
 const SCENE: (&str, &str) = ("leader-in-minority", "two leaders at once");
+
+/// The width from which the clients fit beside the servers, in px. A narrower stage leaves them out, because
+/// above the servers they would break the cut into two lines.
+const CLIENTS_WIDTH: f64 = 760.0;
 
 /// A small view of a scene from the first lab, with the kill tool selected.
 pub struct HomePageDemo {
@@ -151,13 +157,15 @@ impl Component for HomePageDemo {
         html! {
             <section class="hero" aria-label={t!("Try it")} data-lab={demo_lab().id} data-time={format_decimal(player.current_instant().at as i64, 3)}
                 data-events={player.current_instant().events.to_string()} data-running={player.is_playing().to_string()}>
-                <p class="hero-hint">{ t!("A cable has broken, and now two servers wear the crown. The real leader is the one that can reach a majority: three of the five. Click a server to kill it.") }</p>
+                <p class="hero-hint">
+                    { t!("A cable has broken, and now two servers wear the crown. The real leader is the one that can reach three of the five.") }
+                    <b>{ t!("Click a server to kill it, or drag a line across the stage to split the network.") }</b>
+                </p>
                 <div class="hero-stage" ref={self.stage.clone()}>{ self.drawing(run) }</div>
-                { memo_view_by_version((run.playback.revision_at_last_panel_refresh(), 0), move || line(&slow.get())) }
                 <div class="hero-buttons">
                     { play(run.wanted, ctx) }
                     <button type="button" class="btn" onclick={ctx.link().callback(|_| Event::StartOver)}>{ t!("Start over") }</button>
-                    <span class="grow"></span>
+                    { memo_view_by_version((run.playback.revision_at_last_panel_refresh(), 0), move || line(&slow.get())) }
                     { links }
                 </div>
                 <div class="unseen" role="status" aria-live="polite">{ run.touched.then_some(run.playback.screen_reader_text()) }</div>
@@ -194,6 +202,9 @@ impl HomePageDemo {
     }
 
     fn drawing(&self, run: &Run) -> Html {
+        let frame = run.playback.player().frame();
+        let clients = frame.nodes.iter().filter(|node| node.place == StagePosition::Side).map(|node| node.id);
+        let hidden = if self.size.0 < CLIENTS_WIDTH { clients.collect() } else { Vec::new() };
         stage_view(StageProps {
             player: run.playback.current_player(Side::Left).clone(),
             time: run.playback.playhead_time_us(),
@@ -202,8 +213,8 @@ impl HomePageDemo {
             size: self.size,
             big: false,
             reduced: self.reduced,
-            insets: Some((8.0, 8.0)),
-            light: Rc::default(),
+            insets: Some((16.0, 8.0)),
+            light: Rc::new(Highlights { hidden, ..Highlights::default() }),
             dispatch: self.dispatch.clone(),
         })
     }
@@ -261,7 +272,7 @@ fn line(player: &Player) -> Html {
     html! {
         <p class="hero-line">
             if let Some(line) = player.latest_story_line() {
-                <span class="mono t">{ clock(line.when.at as f64) }</span>{ line.line.plain_text(player.node_names()) }
+                <span><span class="mono t">{ clock(line.when.at as f64) }</span>{ line.line.plain_text(player.node_names()) }</span>
             }
         </p>
     }

@@ -10,7 +10,8 @@ pageTest("every topic is a card with its lesson and its lab", {}, async ({ page 
   for (const topic of await topics.all()) {
     await topic.getByRole("link", { name: "Lesson", exact: true }).waitFor();
     await topic.getByRole("link", { name: "Lab", exact: true }).waitFor();
-    assert.ok((await topic.locator(".sketch circle").count()) > 1, "it has a picture");
+    await topic.scrollIntoViewIfNeeded();
+    await topic.locator("img:visible").evaluate((image) => image.decode());
   }
   await page.locator('[data-topic="raft"]').getByRole("link", { name: "Lab", exact: true }).click();
   await page.waitForSelector('[data-lab="raft"]');

@@ -64,8 +64,8 @@ pageTest("on a phone a touch drag sends a message", { size: "phone", touch: true
   await seek(page, 60);
   await swipe(page, node(page, "B"), node(page, "C"));
   await seek(page, 100);
-  const labels = await page.locator("[data-badge]").allTextContents();
-  assert.deepEqual(labels.sort(), ["[1,0,0]", "[1,2,0]", "[1,2,1]"]);
+  const labels = await page.locator("[data-timestamp]").evaluateAll((all) => all.map((label) => label.dataset.timestamp));
+  assert.deepEqual(labels, ["[1,0,0]", "[1,1,0]", "[1,2,0]", "[1,2,1]"]);
 });
 
 pageTest("the keyboard sends a message, which waits until a key delivers it", { route: "#/clocks?rate=0&by_hand=on" }, async ({ page }) => {

@@ -1,23 +1,25 @@
 import { assert, pageTest } from "./support/lib.mjs";
 import { breakIt, button, dialog, eventually, noDialog, seek, seekUntil, state, tab } from "./support/lab.mjs";
 
-const badges = (page, node) => page.locator(`[data-badge="${node}"]`).allTextContents();
+const words = (page, node) => page.locator(`.seat:has([data-node="${node}"]) .contents text`).allTextContents();
+const money = async (page, node) => (await words(page, node)).filter((text) => text.includes("€"));
+const card = async (page, node) => (await words(page, node)).join(" ");
 const verdict = async (page, name) => (await tab(page, "Break it")).locator(`[data-check="${name}"]`).getAttribute("data-verdict");
 
-pageTest("the badge of a blocked lock shows how long the lock has been held", { route: "#/two-phase-commit?scenario=coordinator-crash" }, async ({ page }) => {
+pageTest("a blocked bank shows how long it has held its lock", { route: "#/two-phase-commit?scenario=coordinator-crash" }, async ({ page }) => {
   await seek(page, 1_500);
-  assert.deepEqual(await badges(page, "p1"), ["€100", "T1 lock 1.3 s", "U1 waiting 580 ms"]);
+  assert.match(await card(page, "p1"), /€100.*Locked for 1\.3 s\..*U1 waits for the lock/);
   assert.equal(await verdict(page, "AC1 Agreement"), "holds");
   assert.equal(await verdict(page, "Termination"), "pending");
-  const before = (await badges(page, "p2"))[1];
+  const before = await card(page, "p2");
   await button(page, "Play").click();
-  await eventually("the stopwatch runs", async () => (await badges(page, "p2"))[1] !== before);
+  await eventually("the stopwatch runs", async () => (await card(page, "p2")) !== before);
 });
 
 pageTest("a partition makes three-phase commit commit on one side and abort on the other", { route: "#/three-phase-commit?scenario=split" }, async ({ page }) => {
   await seekUntil(page, "AC1 is violated", async () => (await verdict(page, "AC1 Agreement")) === "violated", { step: 400 });
   assert.ok((await state(page)).time >= 1_222);
-  assert.deepEqual([await badges(page, "p1"), await badges(page, "p2")], [["€70"], ["€100"]]);
+  assert.deepEqual([await money(page, "p1"), await money(page, "p2")], [["€70"], ["€100"]]);
 });
 
 pageTest("the two-phase commit lab does not offer the PRE-COMMIT rule", { route: "#/two-phase-commit" }, async ({ page }) => {
@@ -38,5 +40,5 @@ pageTest("a transfer requested from the toolbar commits, and the client gets a r
   const row = clients.getByRole("row").nth(1);
   await row.getByText("transfer(T1, p1 → p2, €40)").waitFor();
   await row.getByText("→ committed").waitFor();
-  assert.deepEqual(await badges(page, "p1"), ["€60"]);
+  assert.deepEqual(await money(page, "p1"), ["€60"]);
 });

@@ -21,6 +21,18 @@ pageTest("the home page demo runs with two leaders, and a click kills or restart
   await eventually("it begins again", async () => (await times()).some((now) => now < time + 100));
 });
 
+pageTest("a line dragged across the home page demo splits its network", { route: "#/", reducedMotion: true, fresh: true }, async ({ page }) => {
+  await hero(page).getByRole("button", { name: /^Heal/ }).click();
+  await page.locator("[data-cut]").first().waitFor({ state: "detached" });
+  const [area, top] = [await stage(page).boundingBox(), await node(page, "n1").boundingBox()];
+  const y = top.y + top.height + 8;
+  await page.mouse.move(area.x + 4, y);
+  await page.mouse.down();
+  await page.mouse.move(area.x + area.width - 4, y, { steps: 12 });
+  await page.mouse.up();
+  await page.locator("[data-cut]").first().waitFor();
+});
+
 pageTest("Open the lab continues the home page demo at the same moment", { route: "#/" }, async ({ page }) => {
   await hero(page).waitFor();
   await node(page, "n1").click();

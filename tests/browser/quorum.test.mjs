@@ -19,7 +19,7 @@ pageTest("the quorum lab has client operations within two simulated seconds and 
 });
 
 // The story's line for the stale read.
-const STALE = /c2 reads stale data: x = 2/;
+const STALE = /Ben reads stale data: x = 2/;
 
 pageTest("a stale read is reported and violates linearizability, and is gone with R + W > N", { route: "#/quorum?scenario=stale-read" }, async ({ page }) => {
   await seek(page, 1_400);

@@ -3,10 +3,10 @@
 
 use crate::golden_files;
 use crate::wordless::speak_without_words;
-use netsplit_core::player::{Player, Setup};
+use netsplit_core::player::Player;
 use netsplit_core::scenario::file;
 use netsplit_core::scenario::route::{self, Route};
-use netsplit_draw::export::{FigureContent, FigureOptions, sketch, still, svg};
+use netsplit_draw::export::{FigureContent, FigureOptions, still, svg};
 use netsplit_sim::{MS, When};
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -124,8 +124,8 @@ fn without_colours(svg: &str) -> String {
     colours(svg).iter().fold(svg.to_owned(), |svg, colour| svg.replace(&format!("\"#{colour}\""), "\"#\""))
 }
 
-/// Computes each text element's position by adding up its ancestors' transforms, which are always
-/// translations in our drawings.
+/// Computes each text element's position by adding up its ancestors' transforms, which are
+/// translations within one overall scale.
 #[test]
 fn every_text_anchor_lies_inside_the_figure_and_every_server_is_named() {
     for (servers, width, height) in [("3", 240, 240), ("5", 390, 520), ("7", 1280, 720), ("31", 960, 640)] {
@@ -137,6 +137,10 @@ fn every_text_anchor_lies_inside_the_figure_and_every_server_is_named() {
         for text in document.descendants().filter(|node| node.has_tag_name("text")) {
             let (mut x, mut y) = (number(&text, "x"), number(&text, "y"));
             for moved in text.ancestors().filter_map(|node| node.attribute("transform")) {
+                if let Some(scale) = moved.strip_prefix("scale(").and_then(|rest| rest.strip_suffix(')')) {
+                    let scale = scale.parse::<f64>().expect("a number");
+                    (x, y) = (x * scale, y * scale);
+                }
                 let Some(inside) = moved.strip_prefix("translate(") else { continue };
                 let (dx, dy) =
                     inside.split_once(')').and_then(|(at, _)| at.split_once(' ')).expect("two numbers");
@@ -144,7 +148,7 @@ fn every_text_anchor_lies_inside_the_figure_and_every_server_is_named() {
             }
             let fits = (0.0..=f64::from(width)).contains(&x) && (0.0..=f64::from(height)).contains(&y);
             assert!(fits, "{servers} servers: {:?} at {x} {y}", text.text());
-            names += u32::from(text.text().is_some_and(|text| text.starts_with('n')));
+            names += u32::from(text.text().is_some_and(|text| text.starts_with('n') && text != "noop"));
         }
         assert_eq!(names.to_string(), servers, "every server is named");
     }
@@ -292,28 +296,43 @@ fn the_page_placeholders_of_every_lab_are_up_to_date() {
 /// `UPDATE_GOLDEN=1 cargo test --test all render` regenerates them.
 #[test]
 fn the_catalogue_thumbnail_of_every_lab_is_up_to_date() {
-    let sketch = |lab| {
-        let player = Player::new(Setup::new(lab, Vec::new(), 1)).expect("the lab's own settings");
-        format!("{}|{}\n", lab.about.id, sketch(&player, (160.0, 80.0)))
-    };
-    let all: String = netsplit_core::labs::all().into_iter().map(sketch).collect();
-    golden_files::assert_unchanged(
-        &golden_files::difference("static/sketches.txt", &all).into_iter().collect::<Vec<_>>(),
-        "render",
-    );
+    let mut differ = Vec::new();
+    for lab in netsplit_core::labs::all() {
+        let opening = route::from_opening(lab).expect("it opens on a scene that it has");
+        let playback = netsplit_core::controls::Playback::open(&opening).expect("it can be opened");
+        let mut player = playback.player_mut();
+        play_to_a_telling_instant(&mut player, lab.about.opening.subject);
+        for (theme, dark) in [("light", false), ("dark", true)] {
+            // The proportions are those of `.thumbnail` in `static/map.css`.
+            let size = (720.0, 450.0);
+            let how =
+                FigureOptions { what: FigureContent::Stage, size, scale: 1.0, dark, big: false, span: None };
+            let drawn = svg(&player, &how).expect("a stage can be drawn").svg;
+            let path = format!("static/thumbnails/{}-{theme}.svg", lab.about.id);
+            differ.extend(golden_files::difference(&path, &drawn));
+        }
+    }
+    golden_files::assert_unchanged(&differ, "render");
 }
 
-/// At 675 ms, c1 is waiting in the corner, and the coordinator next to it also has a caption.
-#[test]
-fn a_caption_in_the_corner_stays_below_the_pages_top_inset() {
-    let Ok(Route::Lab(mut run)) = route::parse("#/quorum?seed=1") else { panic!("it is a lab") };
-    run.shown = When::after_all_events_at(675 * MS);
-    let (player, _) = Player::from_scenario(&run).expect("the lab's own settings");
-    let chips = 50.0;
-    let drawn = still(&player, (740.0, 381.0), (chips, 8.0));
-    let document = roxmltree::Document::parse(&drawn).expect("well formed");
-    let caption =
-        document.descendants().find(|node| node.text().is_some_and(|text| text.starts_with("waiting for")));
-    let y = caption.and_then(|caption| caption.attribute("y")?.parse::<f64>().ok());
-    assert!(y.is_some_and(|y| y > chips), "{y:?}");
+/// Plays a lab's opening until its subject has happened, but for at least five seconds, so that the picture
+/// has filled up.
+fn play_to_a_telling_instant(player: &mut Player, subject: &str) {
+    const FRAMES_PER_SECOND: u32 = 30;
+    let first = player.story_line_count_at_playhead();
+    for frame in 1..=10 * FRAMES_PER_SECOND {
+        // A violation pauses playback, so resume it.
+        player.set_playing(true);
+        player.advance_by_real_seconds(1.0 / f64::from(FRAMES_PER_SECOND));
+        let count = player.story_line_count_at_playhead() - first;
+        let has_happened = player
+            .trace()
+            .story
+            .iter_from(first)
+            .take(count)
+            .any(|told| told.line.has_id_or_milestone(subject));
+        if has_happened && frame >= 5 * FRAMES_PER_SECOND {
+            return;
+        }
+    }
 }

@@ -59,7 +59,7 @@ const FAULTS_MAX: usize = 8;
 /// those events are listed too. A pause or a partition isn't an event, but it's usually what a student has to
 /// understand.
 pub fn causes(player: &Player, events: &[u64]) -> Vec<Cause> {
-    let (trace, names) = (player.trace(), player.node_names());
+    let (trace, names) = (player.trace(), player.node_titles());
     let of_event = |&event: &u64| {
         let mut told = told(trace, event, names);
         // The lines that a program adds to the story rarely say which message the node is reacting to.

@@ -12,6 +12,7 @@
 //! | `runtime.js` | the JavaScript support code: `node` and its methods |
 //! | `manifest`, `program` | a protocol's exports, and the lab built from them |
 //! | `node`, `properties`, `history`, `view` | the adapters between the protocol and the simulator |
+//! | `picture` | the cards, figures and message contents that a protocol describes |
 //! | `mistake`, `missing_field` | errors in the user's code, and their messages |
 //! | `meter` | a counter of the steps that programs have executed |
 //! | `samples` | examples and exercises |
@@ -24,6 +25,7 @@ mod meter;
 mod missing_field;
 mod mistake;
 mod node;
+mod picture;
 mod program;
 mod properties;
 pub mod samples;

@@ -139,6 +139,7 @@ impl Mistake {
         let explained = in_exports(&self.code, a, b).or_else(|| in_handler(&self.code, a, b, c));
         explained
             .or_else(|| in_language(&self.code, a))
+            .or_else(|| in_picture(&self.code, a, b, c))
             .or_else(|| over_a_limit(&self.code, a))
             .unwrap_or_else(|| a.to_owned())
     }
@@ -317,6 +318,48 @@ fn in_language(code: &str, name: &str) -> Option<String> {
             "{error}. Constants and values at the top level of the file can't be changed. Keep data \
              that changes in `node`.",
             error = name
+        ),
+        _ => return None,
+    })
+}
+
+/// Explains mistakes in what `look`, `figure` or `carries` has returned. `place` is a path like `look.tally.of`.
+fn in_picture(code: &str, place: &str, second: &str, third: &str) -> Option<String> {
+    let found = second;
+    Some(match code {
+        "picture-field" => {
+            t!(
+                "The stage doesn't know the field `{place}`. Use one of these: {known}.",
+                place,
+                known = second
+            )
+        }
+        "picture-value" => {
+            t!(
+                "The stage can't draw `{found}` as `{place}`. Write something like `{example}`.",
+                found,
+                place,
+                example = third
+            )
+        }
+        "picture-count" => {
+            t!(
+                "`{place}` is `{found}`, but it must be a whole number from 0 to {limit}.",
+                place,
+                found,
+                limit = third
+            )
+        }
+        "picture-choice" => {
+            t!("`{place}` is `{found}`, but it must be one of these: {known}.", place, found, known = third)
+        }
+        "picture-bubble" => {
+            t!("Only a node of the kind `client` has a speech bubble. Use `note` instead of `bubble`.").into()
+        }
+        "picture-function" => t!("`{name}` must be a function.", name = place),
+        "picture-size" => t!(
+            "This function returns more than {limit} KB. Return only what the stage should show.",
+            limit = place
         ),
         _ => return None,
     })

@@ -65,6 +65,9 @@ pub struct Disk {
     pub steps: u64,
     #[serde(skip)]
     pub messages_sent: u64,
+    /// The time of the node's last event on its own clock, for the picture. `None` until the node has booted.
+    #[serde(skip)]
+    pub last_event: Option<Micros>,
 }
 
 /// An entry of `on`, which names a timer or a type of message.
@@ -73,6 +76,14 @@ pub struct HandlerName {
     pub name: &'static str,
     #[serde(skip)]
     index: u16,
+}
+
+impl HandlerName {
+    /// Returns every entry of `on`, with its name.
+    pub fn all(config: &ProgramConfig) -> Vec<(&'static str, HandlerName)> {
+        let handlers = config.program.manifest.handlers.iter().zip(0..);
+        handlers.map(|(handler, index)| (handler.name, HandlerName { name: handler.name, index })).collect()
+    }
 }
 
 #[derive(Clone, Debug, Serialize)]
@@ -132,7 +143,7 @@ impl Protocol for Node {
             kind: *kind,
             role: kind,
             place: if *kind == CLIENT && has_servers { StagePosition::Side } else { StagePosition::Ring },
-            disk: Disk { json: "{}".into(), next_operation: 1, steps: 0, messages_sent: 0 },
+            disk: Disk { json: "{}".into(), next_operation: 1, steps: 0, messages_sent: 0, last_event: None },
         };
         nodes.iter().map(spec).collect()
     }
@@ -222,6 +233,7 @@ impl Node {
         let environment = Environment { now: cx.now, seed: self.seed };
         let reply = sandbox::call(cx.config.program.source, request, environment);
         cx.disk.steps += u64::from(reply.steps);
+        cx.disk.last_event = Some(cx.now);
         if reply.read_seed {
             self.seed = draw_seed(cx);
         }

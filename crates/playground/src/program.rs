@@ -66,6 +66,7 @@ pub struct Program {
     pub(crate) properties: Vec<PropertyDescription>,
     pub(crate) commands: Vec<CommandSpec>,
     pub(crate) missing_field: OnceLock<Mistake>,
+    pub(crate) picture_mistake: OnceLock<Mistake>,
 }
 
 /// Every program opened so far. Programs are never freed, because labs hold `&'static` references into them.
@@ -129,6 +130,7 @@ impl Program {
             properties: properties::descriptions(rules, has_clients),
             commands: commands(&manifest, has_clients),
             missing_field: OnceLock::new(),
+            picture_mistake: OnceLock::new(),
             manifest,
         }
     }

@@ -184,6 +184,11 @@ fn mentions(sentence: &str, name: &str) -> bool {
 }
 
 impl Monitors {
+    /// Returns the properties' notes, as JSON.
+    pub fn notes(&self) -> &str {
+        self.notes.as_deref().unwrap_or("{}")
+    }
+
     /// Returns the total steps used by the properties and all handlers.
     fn steps_with(&self, nodes: &[NodeState<Node>]) -> u64 {
         self.steps + nodes.iter().map(|node| node.disk.steps).sum::<u64>()

@@ -222,10 +222,54 @@
       return `[${encode(conditions.map(judge))},${encode(notes)},${encode(missing)}]`;
     }
 
+    // What follows runs only when the stage is drawn (picture/mod.rs). `undefined` becomes `null`, so that its field keeps its room.
+    const asPlainData = (key, value) => {
+      if (value instanceof Set) return [...value];
+      if (value instanceof Map) return Object.fromEntries(value);
+      const isText = typeof value === "string" || typeof value === "function" || (typeof value === "number" && !isFinite(value));
+      return isText ? String(value).toWellFormed() : value ?? null;
+    };
+    const drawn = (value) => stringify(value, asPlainData);
+    const drawing = (describe) => (currentSettings, ...rest) => {
+      settingValues = currentSettings;
+      return drawn(describe(...rest));
+    };
+    const optional = (name) => {
+      if (typeof variables[name] === "function" && !(name in protocol)) fail("not-exported", name);
+      if (name in protocol && typeof protocol[name] !== "function") fail("picture-function", name);
+      return protocol[name];
+    };
+    const lookAt = (node) => {
+      const result = look?.(node);
+      return result === node ? null : result;
+    };
+    const started = (index) => {
+      const node = {};
+      handle(settingValues, "start", 0, index, 1, node, {}, {}, -1);
+      return node;
+    };
+    const shared = (one, other, merge) => Object.fromEntries(entries(one).map(([key, value]) => [key, merge(value, other?.[key], key)]));
+    const ifEqual = (one, other) => (drawn(one) === drawn(other) ? one : null);
+    // A crashed node has no memory, so it shows only what is the same with and without any.
+    function crashedLook(index, disk) {
+      const [some, none] = [started(index), {}].map((memory) => lookAt(asNode(index, memory, disk)));
+      const merge = (one, other, key) => (key === "rows" && isRecord(one) ? shared(one, other, ifEqual) : ifEqual(one, other));
+      return shared(none ?? {}, some, (one, other, key) => (key === "dial" ? null : merge(one, other, key)));
+    }
+    const pictures = {
+      firstLook: drawing((index) => look && lookAt(started(index))),
+      liveLook: drawing((index, disk, memory) => lookAt(asNode(index, memory, disk))),
+      crashedLook: drawing(crashedLook),
+      firstFigure: drawing(() => optional("figure")?.(names.map((_, index) => started(index)), {})),
+      liveFigure: drawing((states, notes) => optional("figure")?.(states.map(([index, disk, memory]) => asNode(index, memory, disk)), notes)),
+      hasCarries: drawing(() => optional("carries") !== undefined),
+      carried: drawing((message, type) => optional("carries")?.(message, type)),
+    };
+
     // QuickJS creates a built-in method when it's first used. Doing that now puts it in the snapshot.
     for (const name of ["map", "filter", "slice", "join", "push", "indexOf", "includes", "some", "every", "find"]) Array.prototype[name];
     "".slice(0).toWellFormed(Number.isSafeInteger, Math.round, Math.floor, Math.max);
 
-    return { describe: () => manifest, handle, check };
+    return { describe: () => manifest, handle, check, ...pictures };
   };
 };

@@ -3,10 +3,12 @@
 use crate::config::ProgramConfig;
 use crate::interner::{intern, shortened};
 use crate::node::{Command, HandlerName, Message, Node};
+use crate::picture;
 use crate::program::{ARGUMENT_CHARS_MAX, CLIENT};
 use netsplit_sim::{
     CommandCall, CommandError, CommandParser, CommandSpec, Epoch, Glyph, GlyphShape, InspectorField, Label,
-    MessageRole, MessageStyle, NodeContext, NodeView, ProtocolView, Tone, Value,
+    MessageRole, MessageStyle, NodeContext, NodeId, NodeView, Payload, Picture, PictureContext, ProtocolView,
+    Tone, Value,
 };
 use netsplit_text::msg;
 use serde::Deserialize;
@@ -90,6 +92,14 @@ impl ProtocolView for Node {
         Glyph { role: Label::untranslated(role), shape, tone, epoch }
     }
 
+    fn picture(world: &PictureContext<Self>) -> Option<Picture> {
+        picture::picture(world)
+    }
+
+    fn payload(message: &Message, _: (NodeId, NodeId), world: &PictureContext<Self>) -> Option<Payload> {
+        picture::payload(message, world)
+    }
+
     fn fill_node_view(node: &NodeContext<Self>, out: &mut NodeView) {
         if let Some(state) = node.state {
             out.fields = fields(&state.memory, false);
@@ -151,7 +161,7 @@ pub fn message_label(kind: &str, json: &str) -> String {
 }
 
 /// Returns the entries of a JSON object in source order, or an empty list if `json` isn't an object.
-fn entries(json: &str) -> Vec<(String, &RawValue)> {
+pub fn entries(json: &str) -> Vec<(String, &RawValue)> {
     let map: BTreeMap<String, &RawValue> = serde_json::from_str(json).unwrap_or_default();
     let mut entries: Vec<_> = map.into_iter().collect();
     entries.sort_unstable_by_key(|(_, value)| value.get().as_ptr());
@@ -169,7 +179,7 @@ fn fields(json: &str, disk: bool) -> Vec<InspectorField> {
 
 /// Formats JSON for display. Adds spaces so that it can wrap, and removes the tags that
 /// `crates/playground/vendor/state.h` puts on sets, maps and infinite numbers.
-fn readable(json: &str) -> String {
+pub fn readable(json: &str) -> String {
     let mut text = String::new();
     // For each open brace, whether it belongs to a tag.
     let mut braces = Vec::new();

@@ -57,9 +57,6 @@ fn Map() -> Html {
                         <p class="buttons">
                             { begin() }
                             <a class="btn" href="#/lessons">{ tn!(lesson::ids().count() as u64, "See {n} lesson", "See all {n} lessons") }</a>
-                            <a class="btn" href="#/practice">{ t!("Practice") }</a>
-                            <a class="btn" href="#/playground">{ t!("Playground") }</a>
-                            <a class="btn" href="#/open">{ t!("Open your own log") }</a>
                         </p>
                     </div>
                     <div class="hero-place"><HomePageDemo /></div>

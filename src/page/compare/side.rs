@@ -43,7 +43,7 @@ impl ComparePage {
                     { self.drawing(side) }
                 </div>
                 if self.shown.is_presenting() {
-                    <p class="newest">{ for player.latest_story_line().map(|line| line.line.plain_text(player.node_names())) }</p>
+                    <p class="newest">{ for player.latest_story_line().map(|line| line.line.plain_text(player.node_titles())) }</p>
                 }
                 { self.facts(side) }
             </section>
@@ -202,7 +202,7 @@ fn verdicts(own: &Player, other: &Player) -> Html {
 
 /// Renders the latest milestones, newest first.
 fn milestones(player: &Player, dispatch: &Callback<Msg>) -> Html {
-    let (trace, names, glossary) = (player.trace(), player.node_names(), player.lab().words());
+    let (trace, names, glossary) = (player.trace(), player.node_titles(), player.lab().words());
     let end = trace.story_index_after(player.current_instant());
     let told = trace.story_lines(0..end).rev();
     let told = told.filter(|(_, line)| line.line.milestone.is_some()).take(MILESTONES);

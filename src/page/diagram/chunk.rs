@@ -53,7 +53,7 @@ pub fn VisibleDiagramChunks(props: &ChunksProps) -> Html {
         lanes: &props.lanes,
         highlighter: &highlighter,
         query: &props.query,
-        names: player.node_names(),
+        names: player.node_titles(),
         detail: detail(
             ((end - first) as f64 * props.lanes.share()) as u64,
             room(trace, first, end) * props.scale,

@@ -60,7 +60,7 @@ pub fn diagram_toolbar_view(props: &ControlsProps) -> Html {
 
 fn lanes_menu(props: &ControlsProps) -> Html {
     let player = props.player.get();
-    let names = player.node_names();
+    let names = player.node_titles();
     let shown = names.len() - props.hidden.len();
     let lane = |(i, name): (usize, &String)| {
         let toggle = props.toggle.reform(move |_: Event| i as u16);
@@ -105,7 +105,7 @@ fn Find(props: &FindProps) -> Html {
                 let edge = player.recording_end().events;
                 let n = netsplit_draw::diagram::find::next(
                     player.trace(),
-                    player.node_names(),
+                    player.node_titles(),
                     query.trim(),
                     from,
                     edge,

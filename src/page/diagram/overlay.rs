@@ -134,7 +134,7 @@ fn words(
     match pick {
         Pick::Event(n) => {
             let event = trace.event(n).filter(|_| n <= player.recording_end().events)?;
-            let [mut first, second] = describe::event_caption(trace, n, player.node_names())?;
+            let [mut first, second] = describe::event_caption(trace, n, player.node_titles())?;
             if selected {
                 first = format!("{first} · {}", describe::lamport(trace, n));
             }
@@ -146,7 +146,7 @@ fn words(
             let [t0, y0, t1, y1] = message_endpoints(trace, lanes, message)?;
             let middle = f64::midpoint(t0, t1.min(player.recording_end().at as f64).max(t0));
             let y = if t1 > t0 { y0 + (y1 - y0) * (middle - t0) / (t1 - t0) } else { y0 };
-            let text = describe::message_caption(message, player.node_names()).into();
+            let text = describe::message_caption(message, player.node_titles()).into();
             Some((text, window.x(middle), y))
         }
     }

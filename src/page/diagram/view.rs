@@ -152,7 +152,7 @@ pub fn SpaceTimeDiagram(props: &DiagramProps) -> Html {
     let labels = props.player.get().node_labels();
     let labels = use_memo(labels, Clone::clone);
     let gutter = use_memo((labels.clone(), props.player.ignoring_revision()), |(labels, player)| {
-        gutter(player.get().node_names(), labels)
+        gutter(player.get().node_titles(), labels)
     });
     let gutter = gutter.max(if lanes.named_every() > 1 { KIND_GUTTER } else { 0.0 });
     let width = (props.size.0 - gutter).max(50.0);
@@ -508,7 +508,7 @@ struct LaneNames {
 /// Draws each lane's line and name. Clicking a name hides the lane.
 fn lane_names(props: &LaneNames) -> Html {
     let player = props.player.get();
-    let names = player.node_names();
+    let names = player.node_titles();
     let has_room = props.lanes.named_every() == 1;
     let lane = |(node, y): (netsplit_sim::NodeId, f64)| {
         let hide = props.toggle.reform(move |event: MouseEvent| {

@@ -108,7 +108,7 @@ pub fn CommandForm(props: &Props) -> Html {
         })
     };
     let option = |node: &netsplit_sim::NodeFrame| {
-        let name = &player.node_names()[node.id.index()];
+        let name = &player.node_titles()[node.id.index()];
         html! { <option key={node.id.0} value={node.id.0.to_string()} selected={*target == Some(node.id)}>{ format!("{name}, {}", node.glyph.role.text()) }</option> }
     };
     let field = |argument: &'static netsplit_sim::ArgumentSpec| {

@@ -101,7 +101,7 @@ pub fn PartitionForm(props: &Props) -> Html {
         html! { <fieldset key={name.clone()} class="row"><legend>{ name }</legend>{ for GROUPS.iter().enumerate().map(choice) }</fieldset> }
     };
     let sides = sides(&groups);
-    let names = player.node_names();
+    let names = player.node_titles();
     let shown: Vec<_> = sides.iter().map(|side| side.names_or_count(names)).collect();
     let ready = sides.len() > 1;
     let act = {

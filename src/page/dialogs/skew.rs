@@ -58,7 +58,7 @@ pub fn ClockSkewForm(props: &Props) -> Html {
     };
     html! {
         <form class="command-form" onsubmit={submit}>
-            <p class="hint">{ t!("Offset is how far ahead {node}'s clock is. Drift is how much faster it runs than real time. Use negative numbers if the clock is behind or slow.", node = player.node_names()[props.node.index()]) }</p>
+            <p class="hint">{ t!("Offset is how far ahead {node}'s clock is. Drift is how much faster it runs than real time. Use negative numbers if the clock is behind or slow.", node = player.node_titles()[props.node.index()]) }</p>
             <label class="line">{ t!("Offset (ms)") }<input class="field num" inputmode="decimal" value={(*offset).clone()} oninput={bind(&offset)} /></label>
             <label class="line">{ t!("Drift (%)") }<input class="field num" inputmode="decimal" value={(*drift).clone()} oninput={bind(&drift)} /></label>
             <p class="buttons"><button class="btn primary" type="submit">{ t!("Set the clock") }</button></p>

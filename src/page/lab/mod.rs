@@ -392,9 +392,7 @@ impl LabPage {
             .as_ref()
             .map(|active_lesson| active_lesson.stage_highlights())
             .unwrap_or_default();
-        match self.panels.as_ref().and_then(|panels| panels.spotlight_node()) {
-            None => light,
-            spot => Rc::new(Highlights { spot, ..(*light).clone() }),
-        }
+        let spot = self.panels.as_ref().and_then(|panels| panels.spotlight_node());
+        Rc::new(Highlights { spot, vector_clocks: self.playback.shows_vector_clocks, ..(*light).clone() })
     }
 }

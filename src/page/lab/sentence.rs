@@ -58,7 +58,7 @@ pub fn Sentence(props: &SentenceProps) -> Html {
     let Some((index, record)) = player.trace().story_lines(0..end).next_back() else {
         return html! { <div class="latest"><p class="hook">{ tr(player.lab().about.hook) }</p></div> };
     };
-    let letters = record.line.plain_text(player.node_names()).chars().count();
+    let letters = record.line.plain_text(player.node_titles()).chars().count();
     if held.is_none_or(|held| held.index != index) {
         let until_ms = platform::now() + READING_MS.0 + READING_MS.1 * letters as f64;
         *held = Some(Held { branch, index, until_ms });
@@ -75,7 +75,7 @@ pub fn Sentence(props: &SentenceProps) -> Html {
     });
     html! {
         <div class={class!("latest", (letters > LONG).then_some("long"))}>
-            <p><span>{ for record.line.sentence_parts(player.node_names()).into_iter().map(part) }</span>{ " " }{ why }</p>
+            <p><span>{ for record.line.sentence_parts(player.node_titles()).into_iter().map(part) }</span>{ " " }{ why }</p>
         </div>
     }
 }

@@ -72,7 +72,7 @@ fn scenario_menu(player: &Player, dispatch: &Callback<Msg>) -> Html {
     let scene = |scene: &'static Scene| {
         let is_current = *current == Some(scene.id);
         let about = if is_current {
-            RoleBinding::new(lab, scene, settings, *seed).describe(tr(scene.about))
+            player.with_node_titles(&RoleBinding::new(lab, scene, settings, *seed).describe(tr(scene.about)))
         } else {
             tr(scene.about).to_owned()
         };

@@ -55,7 +55,7 @@ fn answers(guide: &Guide, player: &Player) -> Vec<QuizAnswerOption> {
             choices.iter().map(stands).collect()
         }
         Some(Answers::Node { .. }) => {
-            let name = |node: &NodeId| player.node_names()[node.index()].clone();
+            let name = |node: &NodeId| player.node_titles()[node.index()].clone();
             let text = guide.right_nodes().iter().map(name).collect::<Vec<_>>().join(", ");
             vec![QuizAnswerOption { right: true, text, feedback: String::new() }]
         }

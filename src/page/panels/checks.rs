@@ -59,7 +59,7 @@ fn statement_and_source(about: &str) -> (&str, Option<&str>) {
 
 /// Renders a property. The first few are meant to be taken in at a glance, so they aren't `detailed`.
 fn check(verdict: &Verdict, detailed: bool, player: &Player, dispatch: &Callback<Msg>) -> Html {
-    let (names, glossary) = (player.node_names(), player.lab().words());
+    let (names, glossary) = (player.node_titles(), player.lab().words());
     // A running playground program is the only kind of protocol that always reports what it is waiting for,
     // so only then does `None` mean that the property currently holds.
     let is_true_now =

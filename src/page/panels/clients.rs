@@ -36,7 +36,7 @@ const TAIL: f64 = 90.0;
 pub fn ClientOperationsPanel(props: &PanelProps) -> Html {
     let player = props.player.get();
     let (history, names, now) =
-        (player.world().client_operations(), player.node_names(), player.current_instant().at);
+        (player.world().client_operations(), player.node_titles(), player.current_instant().at);
     let scroll = use_node_ref();
     {
         let scroll = scroll.clone();

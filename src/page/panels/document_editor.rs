@@ -96,7 +96,7 @@ pub fn DocumentEditor(props: &Props) -> Html {
         });
     }
     let player = props.player.get();
-    let who = name(player.node_names(), node);
+    let who = name(player.node_titles(), node);
     let entry = |DocumentField { name, value, presses }: &DocumentField| {
         let press = |(label, command): &(String, CommandCall)| {
             let command = command.clone();
@@ -105,7 +105,7 @@ pub fn DocumentEditor(props: &Props) -> Html {
         };
         html! {
             <div key={*name} role="group" aria-label={tr(name)}>
-                <dt>{ tr(name) }</dt><dd>{ value.display_text(player.node_names()) }</dd><span>{ for presses.iter().map(press) }</span>
+                <dt>{ tr(name) }</dt><dd>{ value.display_text(player.node_titles()) }</dd><span>{ for presses.iter().map(press) }</span>
             </div>
         }
     };

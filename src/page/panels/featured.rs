@@ -33,7 +33,7 @@ pub fn FeaturedPanel(props: &FeaturedPanelProps) -> Html {
     let picture = panel.as_ref().zip(*size).map(|(panel, size)| match panel {
         Panel::Series(series) => chart_view(series, size),
         Panel::Waterfall(waterfall) => {
-            waterfall_view(waterfall, player.node_names(), size, &select_node(&props.dispatch))
+            waterfall_view(waterfall, player.node_titles(), size, &select_node(&props.dispatch))
         }
         _ => Html::default(),
     });
@@ -42,7 +42,7 @@ pub fn FeaturedPanel(props: &FeaturedPanelProps) -> Html {
         <div class="featured-panel" role="group" aria-label={label}>
             <div class="featured-picture" ref={place}>{ for picture }</div>
             if let Some(Panel::Series(series)) = &panel {
-                <div class="featured-key">{ legend_view(series) }{ measures_view(series, player.node_names()) }</div>
+                <div class="featured-key">{ legend_view(series) }{ measures_view(series, player.node_titles()) }</div>
             }
         </div>
     }

@@ -10,6 +10,7 @@ use netsplit_draw::class::class;
 use netsplit_draw::describe::name;
 use netsplit_draw::graph::graph;
 use netsplit_draw::numbers::px;
+use netsplit_draw::stage::text::Font;
 use netsplit_sim::{DocumentReplica, LogCell, LogGridRow, NodeId, Panel, SortedMap, TerminalScreen, Value};
 use netsplit_text::{t, tr};
 use web_sys::Element;
@@ -38,7 +39,7 @@ pub struct ProtocolPanelProps {
 /// Renders a lab-specific panel.
 pub fn protocol_panel_view(props: &ProtocolPanelProps) -> Html {
     let player = props.player.get();
-    let names = player.node_names();
+    let names = player.node_titles();
     match &props.panel {
         Panel::Grid { title, first, rows } => {
             let names = names.to_vec();
@@ -159,10 +160,11 @@ fn Grid(props: &GridProps) -> Html {
     }
     let widest = lined.iter().flat_map(|(_, marks)| marks.iter().map(|(_, x, text)| mark_end(*x, text)));
     let width = widest.fold(columns, f64::max) + 4.0;
+    let names_width = props.names.iter().map(|name| Font::Bold.width(name) + 12.0).fold(46.0, f64::max);
     let title = |(row, top): (&LogGridRow, &f64)| grid_name(row.node, *top, &props.names, &props.dispatch);
     html! {
         <div class="logs">
-            <svg class="logs-names" width="46" height={px(top)} aria-hidden="true">{ for rows.iter().zip(&tops).map(title) }</svg>
+            <svg class="logs-names" width={px(names_width)} height={px(top)} aria-hidden="true">{ for rows.iter().zip(&tops).map(title) }</svg>
             <div class="logs-scroll" ref={scroll} tabindex="0" role="group" aria-label={t!("Logs by index. The table below has the same entries.")}>
                 <svg width={px(width)} height={px(top)} aria-hidden="true">
                     <g>{ for (first..=last).map(|index| column_head(index, first)) }</g>

@@ -66,7 +66,7 @@ pub fn story_line_views(
     here: usize,
     dispatch: &Callback<Msg>,
 ) -> Vec<Html> {
-    let (names, glossary) = (player.node_names(), player.lab().words());
+    let (names, glossary) = (player.node_titles(), player.lab().words());
     let branch = player.current_branch_index();
     let line = |(i, StoryRecord { when, event, line, .. }): (usize, &StoryRecord)| {
         let tale = StoryLineProps {

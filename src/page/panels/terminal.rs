@@ -68,7 +68,7 @@ pub fn Terminal(props: &Props) -> Html {
         }
     };
     let player = props.player.get();
-    let who = name(player.node_names(), node);
+    let who = name(player.node_titles(), node);
     html! {
         <section class="terminal" aria-label={t!("Terminal on {who}", who)}>
             <h3>{ who }<span class="hint">{ for status.iter() }</span></h3>

@@ -5,7 +5,7 @@ use netsplit_text::{msg, t, tr};
 use yew::prelude::*;
 
 /// An example and a description of each export.
-const EXPORTS: [(&str, &str); 10] = [
+const EXPORTS: [(&str, &str); 14] = [
     (
         "export const nodes = 3;",
         msg!(
@@ -62,6 +62,38 @@ const EXPORTS: [(&str, &str); 10] = [
                  three are optional. These roles have their own appearance: `leader`, `primary`, \
                  `coordinator`, `candidate`, `waiting`, `holder`, `sender`, `done`, `committed`, `failed`, \
                  `aborted` and `client`."
+        ),
+    ),
+    (
+        "export const look = (node) => ({\n  log: [{ term: 1, text: \"x=5\" }], commit: 1,\n  rows: { balance: 100 },\n  tally: { yes: 2, of: 5 },\n});",
+        msg!(
+            "`look` can also fill the node's card. The parts appear in the order in which you write \
+                 them: `log` (with `commit`), `cells`, `rows`, `value`, `note`, `tally`, `gauge`, `dial`, \
+                 `pieces` and `vectorClock`. A part that is `false` or `undefined` stays blank and keeps \
+                 its room."
+        ),
+    ),
+    (
+        "export const look = (node) => ({\n  icon: \"database\", group: \"Rack 1\", timeout: \"election\",\n});",
+        msg!(
+            "`icon` and `status` change the card's header, and nodes with the same `group` share a \
+                 region. `timeout` names a timer to show as a bar, `queue` lists the times at which \
+                 waiting requests arrived, and `bubble` is what a client says."
+        ),
+    ),
+    (
+        "export const carries = (message, type) => ({ cells: [message.value] });",
+        msg!(
+            "This says what a message shows while it travels. Return a few words, or an object with \
+                 `cells`, `vectorClock`, `dot: true` or `hidden: true`. If you return nothing, the \
+                 message shows its type."
+        ),
+    ),
+    (
+        "export const figure = (all, notes) => ({ spaceTime: true });",
+        msg!(
+            "A figure belongs to no single node. Return any of these: a `note`, `spaceTime: true`, \
+                 `blocks: [{ id, parent }]` or `chart: { x, y, curves: { name: [[0, 1]] } }`."
         ),
     ),
     (

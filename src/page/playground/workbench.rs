@@ -170,7 +170,10 @@ impl Component for Workbench {
             };
             memo_view_by_version((version, event), move || event_view(&player.get(), event))
         });
-        let hint = program(ctx).missing_field().map(|hint| ("code-hint", (hint.line, hint.explanation())));
+        // A mistake in the picture is noticed when the picture is made, and the stage might be rendered later.
+        _ = player.get().picture();
+        let hint = program(ctx).missing_field().or_else(|| program(ctx).picture_mistake());
+        let hint = hint.map(|hint| ("code-hint", (hint.line, hint.explanation())));
         let remark = mistake.map(|mistake| ("code-mistake", mistake)).or(hint);
         html! {
             <section class="workbench" aria-label={t!("Playground")}>

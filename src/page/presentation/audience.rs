@@ -107,7 +107,7 @@ impl Audience {
         let told =
             told.unwrap_or_else(|| RoleBinding::new(lab, scene, settings, *seed).describe(tr(scene.about)));
         self.scene = Some((scene.id, *seed, told.clone()));
-        told
+        player.with_node_titles(&told)
     }
 }
 

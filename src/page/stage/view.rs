@@ -160,6 +160,7 @@ pub fn SvgStage(props: &StageProps) -> Html {
                     { memo_view(HashRingProps::of(&frame, names, &layout), hash_ring) }
                     { memo_view(cuts.clone(), |cuts| cuts.shapes.view()) }
                     { memo_view(drawing.links, Shapes::view) }
+                    <g class="motes">{ drawing.dots.view() }</g>
                     { cards_view(drawing.cards, props, division, *stop, &callbacks) }
                     <g class="timeouts">{ drawing.timeouts.view() }</g>
                     <g class="close-up" aria-hidden="true">{ for close_up }</g>

@@ -69,4 +69,8 @@ export const eventually = {
   },
 };
 
-export const look = (node) => ({ badge: `value ${valueOf(node)}` });
+export const look = (node) => ({
+  vectorClock: node.disk.counts,
+  rows: { value: valueOf(node) },
+});
+export const carries = (counts) => ({ vectorClock: counts });

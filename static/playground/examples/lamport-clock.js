@@ -65,4 +65,6 @@ export const properties = {
       !lastMessage || lastMessage.sent < lastMessage.received),
 };
 
-export const look = (node) => ({ badge: `time ${node.disk.clock}` });
+export const look = ({ disk }) => ({ icon: "clock", value: disk.clock });
+export const carries = ({ timestamp }) => `timestamp ${timestamp}`;
+export const figure = () => ({ spaceTime: true });

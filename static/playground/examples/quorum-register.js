@@ -71,5 +71,13 @@ export const on = {
 export const eventually = {
   "Every operation completes": (all) => all.every((node) => !node.op),
 };
-export const look = ({ op, disk }) =>
-  ({ badge: disk.entry?.time ? `x = ${disk.entry.value}` : op?.type });
+
+export function look({ kind, op, disk: { entry } }) {
+  if (kind === "client") {
+    return { tally: op && { yes: op.replied, of: replicas.length } };
+  }
+  const rows = { x: entry.value ?? "–", timestamp: entry.time };
+  return { icon: "database", group: "Replicas", rows };
+}
+export const carries = ({ entry }) => entry?.time > 0 &&
+  { cells: [{ text: `x=${entry.value}`, colour: entry.time }] };

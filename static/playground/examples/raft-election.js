@@ -76,4 +76,13 @@ export const properties = {
 export const eventually = {
   "A leader is elected": (all) => all.some(({ role }) => role === "leader"),
 };
-export const look = ({ role, disk }) => ({ role, term: disk.term });
+
+export const look = ({ role, disk, votes }) => ({
+  role,
+  term: disk.term,
+  timeout: role !== "leader" && "election",
+  rows: { "voted for": disk.votedFor ?? "–" },
+  tally: role === "candidate" && { yes: votes, of: nodes, label: "votes" },
+});
+export const carries = ({ granted }, type) =>
+  type === "Vote" && (granted ? "vote granted" : "vote refused");

@@ -67,7 +67,10 @@ export const eventually = {
   "Every node decides": (all) => all.every((node) => node.disk.outcome),
 };
 
-export const look = ({ id, disk }) => ({
+export const look = ({ id, disk, prepared }) => ({
   role: disk.outcome ?? (id === "tm" ? "coordinator" : "waiting"),
-  badge: disk.vote && `voted ${disk.vote}`,
+  group: id === "tm" ? "Transaction manager" : "Participants",
+  timeout: !disk.outcome && "timeout",
+  rows: id === "tm" ? { decision: disk.outcome } : { vote: disk.vote },
+  tally: prepared && { yes: prepared, of: 3, needed: 3, label: "voted Yes" },
 });

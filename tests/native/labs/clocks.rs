@@ -333,3 +333,15 @@ mod lamport_clock {
         }
     }
 }
+
+#[test]
+fn each_card_shows_its_vector_and_what_the_latest_event_changed() {
+    let picture = played("worked-example").world.picture().expect("the lab has a picture");
+    assert_eq!(picture.figures, [netsplit_sim::Figure::SpaceTime]);
+    let clock = |entries: [u32; 3], changed: [bool; 3]| netsplit_sim::Part::VectorClock {
+        entries: entries.to_vec(),
+        changed: changed.to_vec(),
+    };
+    assert_eq!(picture.cards[1].parts, [clock([1, 2, 0], [false, true, false])]);
+    assert_eq!(picture.cards[2].parts, [clock([1, 2, 1], [true, true, true])]);
+}

@@ -4,9 +4,11 @@ use crate::labs::leaders::scripted;
 use crate::labs::support::{
     Played, assert_says, lab, plan, play_on, played, schedule, schedules_hold, world,
 };
-use netsplit_kit::script::{delay, kill, restart, run_command};
 use netsplit_core::labs::Lab;
-use netsplit_sim::{CommandCall, Input, MS, Micros, NodeId, Operation, Outcome, PropertyStatus, Sim, Trace, When};
+use netsplit_kit::script::{delay, kill, restart, run_command};
+use netsplit_sim::{
+    CommandCall, Input, MS, Micros, NodeId, Operation, Outcome, Part, PropertyStatus, Sim, Trace, When,
+};
 
 const AC1: &str = "AC1 Agreement";
 const SECOND: Micros = 1_000 * MS;
@@ -91,8 +93,8 @@ fn two_phase_commit_blocks_when_the_coordinator_crashes() {
     assert!(played.violated().is_empty());
 }
 
-/// While the coordinator is down, Termination is pending rather than violated, and a badge shows how long the
-/// lock has been held.
+/// While the coordinator is down, Termination is pending rather than violated, and the picture shows how long
+/// the lock has been held.
 #[test]
 fn while_banks_are_blocked_termination_is_pending_and_the_lock_is_shown() {
     let lab = two();
@@ -104,10 +106,37 @@ fn while_banks_are_blocked_termination_is_pending_and_the_lock_is_shown() {
     }
     world.run(When::after_all_events_at(2_000 * MS), None);
     assert_eq!(standing(&*world, "Termination"), PropertyStatus::Pending);
-    let badges = &world.frame().nodes[2].view.badges;
-    let texts: Vec<String> = badges.iter().map(|badge| badge.text_at(2_000 * MS)).collect();
-    assert!(texts.len() == 2 && texts[0] == "€100" && texts[1].ends_with(" 1.8 s"), "{texts:?}");
-    assert_says(&texts[1], &["T1", "lock"]);
+    let picture = world.picture().expect("the lab has a picture");
+    let bank = &picture.cards[2];
+    let [Part::Row(account), Part::Note(note)] = &bank.parts[..] else { panic!("{bank:?}") };
+    assert_eq!((&*bank.title, &*bank.status), ("Bank A", "in doubt · blocked"));
+    assert_eq!((&*account.value, &*account.suffix, account.is_locked), ("€100", "−€30", true));
+    assert_eq!(note.since, Some(120 * MS));
+    assert_eq!(coordinator_card(&*world), (vec![(0, 0)], "no decision".to_owned()));
+}
+
+/// Returns the first coordinator's tallies, as pairs of Yes and No, and what the picture says is on its disk.
+fn coordinator_card(world: &dyn Sim) -> (Vec<(u64, u64)>, String) {
+    let picture = world.picture().expect("the lab has a picture");
+    let (mut tallies, mut on_disk) = (Vec::new(), String::new());
+    for part in &picture.cards[0].parts {
+        match part {
+            Part::Tally(votes) => tallies.push((votes.yes, votes.no)),
+            Part::Row(row) => on_disk.clone_from(&row.value),
+            _ => {}
+        }
+    }
+    (tallies, on_disk)
+}
+
+#[test]
+fn the_picture_shows_the_replies_that_led_to_the_decision() {
+    let card = |lab, scene| coordinator_card(&*played(lab, scene).world);
+    assert_eq!(card(two(), "transfer"), (vec![(2, 0)], "commit T1".to_owned()));
+    assert_eq!(card(two(), "one-no"), (vec![(1, 1)], "abort T1".to_owned()));
+    assert_eq!(card(two(), "cooperative"), (vec![(2, 0)], "commit T1".to_owned()), "after a crash");
+    assert_eq!(card(three(), "transfer"), (vec![(2, 0), (2, 0)], "commit T1".to_owned()));
+    assert_eq!(card(three(), "split"), (vec![(2, 0), (1, 0)], "commit T1".to_owned()));
 }
 
 /// Returns each transfer's request time (ms), reply time (ms) and outcome.
@@ -379,7 +408,8 @@ fn short_decision_timeouts_are_not_mistaken_for_blocking() {
 /// A bank that misses the decision stays in doubt until its one-minute timeout expires.
 #[test]
 fn termination_is_unknown_during_a_long_timeout() {
-    let settings = [("rate", 0), ("delay_min", 20_000), ("delay_max", 20_000), ("decision_timeout", 60_000_000)];
+    let settings =
+        [("rate", 0), ("delay_min", 20_000), ("delay_max", 20_000), ("decision_timeout", 60_000_000)];
     let mut world = world(two(), &settings, 1);
     let tm = NodeId(0);
     let transfer = run_command(tm, "transfer", &[("from", "p1"), ("to", "p2"), ("amount", "30")]);

@@ -3,7 +3,7 @@
 use crate::labs::leaders::scripted;
 use crate::labs::support::{Played, lab, played, run, told_in_file, world};
 use netsplit_kit::script::{kill, restart, run_command};
-use netsplit_sim::{MS, NodeId, Outcome, PropertyStatus, Trace};
+use netsplit_sim::{CellState, MS, NodeId, Outcome, Part, PropertyStatus, Tone, Trace, Value};
 
 fn scene(id: &str) -> Played {
     played(lab("dfs"), id)
@@ -23,6 +23,25 @@ fn a_record_survives_a_rack_failure_and_a_retry_can_duplicate_it() {
     assert_eq!((twice.milestones("twice"), twice.violated().len()), (1, 0));
 }
 
+#[test]
+fn the_picture_shows_a_failed_rack_and_the_replicas_that_are_missing() {
+    let settings = [("rate", 0), ("delay_min", 10_000), ("delay_max", 10_000)];
+    let append = run_command(NodeId(1), "append", &[]);
+    let inputs = [(60, append), (400, kill(NodeId(5))), (400, kill(NodeId(6)))];
+    let played = crate::labs::support::scripted(lab("dfs"), &settings, 1, &inputs, 1_505);
+    let picture = played.world.picture().expect("the lab has a picture");
+    let tones: Vec<_> = picture.groups.iter().map(|rack| rack.tone).collect();
+    assert_eq!(tones, [None, Some(Tone::Bad), None]);
+    let chunk = |card: usize| match &picture.cards[card].parts[0] {
+        Part::Cells { cells, .. } => cells.first().cloned(),
+        _ => None,
+    };
+    let count = chunk(0).and_then(|cell| cell.note).map(|note| note.text);
+    assert_eq!(count.as_deref(), Some("1 of 3 replicas"));
+    let planned = (3..9).filter_map(chunk).filter(|cell| cell.state == CellState::Pending);
+    assert_eq!(planned.count(), 2);
+}
+
 /// RFC 1813: NFS has no append operation, and clients cache the file.
 #[test]
 fn nfs_overwrites_a_concurrent_append_and_reads_from_a_stale_cache() {
@@ -34,11 +53,13 @@ fn nfs_overwrites_a_concurrent_append_and_reads_from_a_stale_cache() {
 #[test]
 fn replicas_differ_after_a_retry_but_reads_do_not() {
     let played = scene("reader-filters");
-    let replica = |server| {
-        let cells = played.world.inspect_node(NodeId(server)).cells;
-        cells.iter().map(netsplit_sim::LogCell::label).collect::<Vec<_>>().join(" ")
+    let picture = played.world.picture().expect("the lab has a picture");
+    let replica = |server: usize| {
+        let Part::Tags { tags, .. } = &picture.cards[server].parts[1] else { panic!("it shows its lines") };
+        tags.iter().map(|tag| tag.text.as_str()).collect::<Vec<_>>().join(", ")
     };
-    assert_eq!([3, 5, 6].map(replica), ["A1 A2 A2", "A1 A2 A2", "A1 ? A2"]);
+    let twice = "ann 1, ann 2, ann 2";
+    assert_eq!([3, 5, 6].map(replica), [twice, twice, "ann 1, pad, ann 2"]);
     assert_eq!(played.facts("dfs.differ"), [["ann 2", "u1", "v2"]]);
     let counts = ["duplicate dropped", "padding skipped", "copied anew"].map(|name| played.milestones(name));
     assert_eq!(counts, [1, 1, 0]);
@@ -60,7 +81,9 @@ fn a_late_discard_spares_a_fresh_replica() {
     let (_, copied) = told_in_file(case, 4_100, "dfs.has-a-copy");
     assert!(copied.last().is_some_and(|(at, facts)| *at < 4_020 && facts[0] == "v1"), "{copied:?}");
     let (world, deleted) = told_in_file(case, 4_100, "dfs.discards");
-    assert_eq!((deleted.len(), world.inspect_node(NodeId(5)).cells_total), (1, 1));
+    let lines = world.inspect_node(NodeId(5)).fields.into_iter().find(|field| field.name == "lines");
+    assert!(matches!(lines.map(|field| field.value), Some(Value::List(lines)) if lines.len() == 1));
+    assert_eq!(deleted.len(), 1);
 }
 
 /// §3.1. u1's last heartbeat reaches the master at 310 ms, and its lease lasts 60 s.

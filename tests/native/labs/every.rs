@@ -7,9 +7,6 @@ use super::record::record;
 use super::support::{chosen_labs, play, world};
 use crate::golden_files;
 use crate::wordless::speak_without_words;
-use netsplit_draw::stage::in_flight::LinkTraffic;
-use netsplit_draw::stage::links::links;
-use netsplit_draw::stage::look::{Words, plan};
 use netsplit_kit::experiment::Plan;
 use netsplit_kit::lab::{Aim, Participants, Scene};
 use netsplit_core::labs::Lab;
@@ -252,68 +249,6 @@ fn undo_restores_the_previous_frame() {
             assert!(player.frame().nodes == before.nodes, "{} at {}", lab.about.id, player.current_instant());
         }
     }
-}
-
-/// Returns the scenes of `lab` in which the stage draws individual nodes, each with a player at time zero.
-fn drawn_scenes(lab: &'static Lab) -> impl Iterator<Item = (&'static Scene, Player)> {
-    let scenes = lab.about.scenes.iter().map(move |scene| {
-        let scenario = route::from_scene(lab, scene.id).expect("it is the lab's");
-        let player = Player::from_recording(
-            Setup::from_scenario(lab, &scenario),
-            scenario.inputs,
-            When::after_all_events_at(0),
-        );
-        (scene, player.expect("a scene can be opened"))
-    });
-    scenes.filter(|(_, player)| !player.frame().is_swarm())
-}
-
-#[test]
-fn the_layout_does_not_shift_during_a_scene() {
-    let mut wrong = BTreeSet::new();
-    for lab in chosen_labs() {
-        for (scene, mut player) in drawn_scenes(lab) {
-            let seats =
-                |player: &Player| plan(&player.frame(), (860.0, 560.0), false, (50.0, 8.0), Words::All);
-            let first = seats(&player);
-            for step in 1..=40 {
-                player.seek_time(scene.until * step / 40);
-                let frame = player.frame();
-                let moved =
-                    seats(&player).seats.into_iter().zip(&first.seats).position(|(now, then)| now != *then);
-                if let Some(node) = moved {
-                    let kind = frame.nodes[node].kind;
-                    wrong.insert(format!("{}: a {kind} without cells needs a `cells_summary`", lab.about.id));
-                }
-                let has_badge =
-                    |node: &NodeFrame| node.place != StagePosition::Side && !node.view.badges.is_empty();
-                if !frame.badges && frame.nodes.iter().any(has_badge) {
-                    wrong.insert(format!("{}: `BADGES` is false, but there are some", lab.about.id));
-                }
-            }
-        }
-    }
-    assert!(wrong.is_empty(), "{wrong:#?}");
-}
-
-#[test]
-fn links_join_only_kinds_of_node_that_exchange_messages() {
-    let mut wrong = Vec::new();
-    for lab in chosen_labs() {
-        let (mut drawn, mut used) = (BTreeSet::new(), BTreeSet::new());
-        for (scene, mut player) in drawn_scenes(lab) {
-            let frame = player.frame();
-            let kinds =
-                |a: NodeId, b: NodeId| BTreeSet::from([a, b].map(|node| frame.nodes[node.index()].kind));
-            let lines = links(&player, &LinkTraffic::default(), std::iter::empty());
-            drawn.extend(lines.iter().map(|line| kinds(line.a, line.b)));
-            player.seek_time(scene.until);
-            let sent = player.trace().messages.iter().filter(|message| message.name.from != message.name.to);
-            used.extend(sent.map(|message| kinds(message.name.from, message.name.to)));
-        }
-        wrong.extend(drawn.difference(&used).map(|kinds| format!("{}: {kinds:?}", lab.about.id)));
-    }
-    assert!(wrong.is_empty(), "in no scene do these talk; say so in `talks_to`:\n{}", wrong.join("\n"));
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use crate::labs::support::{self, Measured, Played, lab, measured, played, schedule, told_in_file, world};
 use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::script::{kill, run_command, set};
-use netsplit_sim::{Input, MS, Micros, NodeId, Sim, Trace};
+use netsplit_sim::{Bubble, CellState, Input, MS, Micros, NodeId, Part, Sim, Trace};
 
 const SECOND: Micros = 1_000 * MS;
 const LOST: &str = "No Committed Record Lost";
@@ -40,6 +40,32 @@ fn a_record_is_acknowledged_when_all_in_sync_replicas_have_it() {
             "the last follower had it at {stored} ms, and the producer was told at {told} ms"
         );
     }
+}
+
+#[test]
+fn the_picture_shows_a_record_that_waits_for_a_crashed_replica() {
+    let scene = lab("isr").scene("remedy").expect("the scene exists");
+    let mut world = world(lab("isr"), scene.settings, scene.seed);
+    support::play_on(&mut *world, &(scene.script)()[..3]);
+    let mut picture_at = |ms: u64| {
+        support::run(&mut *world, ms * MS, &mut Trace::default());
+        world.picture().expect("the lab has a picture")
+    };
+    let waiting = picture_at(230);
+    let Part::Log(log) = &waiting.cards[0].parts[0] else { panic!("a broker shows its log") };
+    let cells: Vec<_> = log.cells.iter().map(|cell| (&*cell.text, cell.state)).collect();
+    assert_eq!(cells, [("u", CellState::Solid), ("v", CellState::Pending)]);
+    assert_eq!((log.marks[0].after, &*log.marks[0].label), (1, "high watermark"));
+    assert_eq!(waiting.cards[3].bubble, Some(Bubble::new("Is v stored?")));
+    let shrunk = picture_at(330);
+    assert_eq!(shrunk.groups[0].members, Some(vec![NodeId(0), NodeId(1)].into()));
+    assert_eq!(shrunk.cards[3].bubble, Some(Bubble::new("v is stored")));
+}
+
+#[test]
+fn a_producer_whose_acknowledged_record_is_lost_has_a_red_bubble() {
+    let picture = scene("acks-1").world.picture().expect("the lab has a picture");
+    assert_eq!(picture.cards[4].bubble, Some(Bubble::bad("y acked, but lost")));
 }
 
 #[test]
@@ -201,9 +227,11 @@ fn min_insync_replicas_is_capped_at_the_replication_factor() {
     let settings = [("brokers", 2), ("producers", 1), ("rate", 0), ("min_insync_replicas", 3)];
     let mut world = world(lab("isr"), &settings, 1);
     let produce = |value| run_command(NodeId(2), "produce", &[("value", value)]);
-    let inputs = [(100, produce("x")), (600, kill(NodeId(1))), (1_000, produce("y")), (2_000, Input::ClearRules)];
+    let inputs =
+        [(100, produce("x")), (600, kill(NodeId(1))), (1_000, produce("y")), (2_000, Input::ClearRules)];
     assert!(support::play_on(&mut *world, &inputs.map(|(ms, input)| (ms * MS, input))).is_empty());
-    let acknowledged: Vec<_> = world.client_operations().iter().map(|produce| produce.ended.is_some()).collect();
+    let acknowledged: Vec<_> =
+        world.client_operations().iter().map(|produce| produce.ended.is_some()).collect();
     assert_eq!(acknowledged, [true, false]);
 }
 

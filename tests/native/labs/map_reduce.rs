@@ -2,7 +2,7 @@
 
 use crate::labs::support::{lab, measured, played, run, scripted, told_in_file, world};
 use netsplit_kit::script::{kill, set};
-use netsplit_sim::{MS, NodeId, Panel, Trace, Value};
+use netsplit_sim::{CellState, MS, NodeId, Panel, Part, Trace, Value};
 
 #[test]
 fn the_top_word_count_is_right_despite_crashes_and_stragglers() {
@@ -23,6 +23,22 @@ fn without_backup_tasks_a_job_takes_30_to_60_percent_longer() {
     let mean = |place: usize| rows[place].tallies[0].mean().expect("it was measured");
     let longer = mean(0) / mean(1) - 1.0;
     assert!((0.3..=0.6).contains(&longer), "{longer}");
+}
+
+#[test]
+fn the_picture_strikes_out_lost_pairs_and_then_shows_the_totals() {
+    let at = |ms| {
+        let settings = [("delay_min", 20_000), ("delay_max", 20_000), ("ping", 60_000)];
+        let played = scripted(lab("mapreduce"), &settings, 1, &[(360, kill(NodeId(1)))], ms);
+        played.world.picture().expect("the lab has a picture")
+    };
+    let crashed = at(400);
+    let Part::Cells { cells, .. } = &crashed.cards[1].parts[0] else { panic!("a worker shows its pairs") };
+    assert_eq!((cells.len(), cells[0].text.as_str(), cells[0].state), (5, "humpty 1", CellState::Lost));
+    let done = at(1_800);
+    let reduce = done.cards.iter().find(|card| card.title == "Reduce 2").expect("the task has a card");
+    let Part::Row(row) = &reduce.parts[0] else { panic!("a reduce task shows its words") };
+    assert_eq!((row.name.as_str(), row.cells.len(), row.value.as_str()), ("humpty", 3, "3"));
 }
 
 #[test]

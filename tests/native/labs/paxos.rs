@@ -1,7 +1,7 @@
 //! Tests for the scenes of the Paxos lab.
 
 use crate::labs::support::{Played, lab, measured, played, told_in_file};
-use netsplit_sim::PropertyStatus;
+use netsplit_sim::{Part, PropertyStatus};
 
 fn scene(id: &str) -> Played {
     played(lab("paxos"), id)
@@ -69,4 +69,15 @@ fn choosing_a_value_takes_six_messages_per_acceptor() {
     let points = measured(lab("paxos"), "paxos-messages", &[]);
     let counted = points.iter().map(|point| point.tallies[0].mean());
     assert_eq!(counted.collect::<Vec<_>>(), [Some(18.0), Some(30.0), Some(42.0), Some(54.0)]);
+}
+
+#[test]
+fn the_picture_shows_that_a_proposer_has_adopted_another_value() {
+    let picture = scene("debit").world.picture().expect("the lab has a picture");
+    let [Part::Row(wish), Part::Row(proposal), Part::Tally(votes)] = &picture.cards[1].parts[..] else {
+        panic!("a proposer's card has two rows and a tally")
+    };
+    assert_eq!(wish.cells[0].text, "credit 80");
+    assert_eq!((proposal.name.as_str(), proposal.cells[0].text.as_str()), ("adopts", "debit 500"));
+    assert_eq!((votes.yes, votes.needed, votes.voters), (2, 2, 3));
 }

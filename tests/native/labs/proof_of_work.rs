@@ -229,3 +229,20 @@ mod odds {
         }
     }
 }
+
+#[test]
+fn the_picture_shows_that_the_payment_to_the_shop_was_on_the_abandoned_branch() {
+    let picture = scene("double-spend").world.picture().expect("the lab has a picture");
+    let netsplit_sim::Figure::BlockTree { tree, contents, remarks } = &picture.figures[0] else {
+        panic!("the first figure is the block tree");
+    };
+    let text = |notes: &[netsplit_sim::BlockNote], block: usize| {
+        notes.iter().find(|(nth, _)| *nth as usize == block).map(|(_, note)| note.text.clone())
+    };
+    let second_block_of = |miner: u64| {
+        tree.nodes.iter().position(|node| node.level == 2 && node.hue == miner).expect("the miner found one")
+    };
+    assert_eq!(text(contents, second_block_of(1)).as_deref(), Some("pays self"));
+    assert_eq!(text(contents, second_block_of(3)).as_deref(), Some("pays shop"));
+    assert_eq!(text(remarks, second_block_of(3)).as_deref(), Some("abandoned"));
+}

@@ -10,7 +10,7 @@ use netsplit_kit::experiment::PublishedFigure;
 use netsplit_kit::model::Model;
 use netsplit_kit::script::{cut, heal, run_command};
 use netsplit_core::labs::Lab;
-use netsplit_sim::{Input, MS, Micros, NodeId, Outcome, Panel, PropertyStatus, RunOutcome, When};
+use netsplit_sim::{Input, MS, Micros, NodeId, Outcome, Panel, Part, PropertyStatus, RunOutcome, Tone, When};
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicU64, Ordering};
 
@@ -567,4 +567,19 @@ mod experiment_trials {
             assert!((0..300).all(consistent), "R = {r}, W = {w}");
         }
     }
+}
+
+#[test]
+fn the_picture_shows_a_stale_replica_and_the_client_that_has_read_it() {
+    let scene = quorum().scene("stale-read").expect("the scene exists");
+    let inputs: Vec<_> = (scene.script)().into_iter().map(|(at, input)| (at / MS, input)).collect();
+    // The script's last input is a second read.
+    let played = support::scripted(quorum(), scene.settings, scene.seed, &inputs[..4], 800);
+    let picture = played.world.picture().expect("the lab has a picture");
+    assert_eq!(picture.cards[0].parts, [Part::Value("x = 2".to_owned(), None)]);
+    assert_eq!(picture.cards[2].parts, [Part::Value("x = 1".to_owned(), Some(Tone::Bad))]);
+    let reader = &picture.cards[C2.index()];
+    assert!(reader.bubble.as_ref().is_some_and(|bubble| bubble.is_bad), "{:?}", reader.bubble);
+    let Some(Part::Tally(votes)) = &reader.footer else { panic!("the reader has no tally") };
+    assert_eq!((votes.yes, votes.needed, votes.voters), (1, 1, 3));
 }

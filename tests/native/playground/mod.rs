@@ -6,6 +6,7 @@ mod edits;
 mod elections;
 mod embedded;
 mod language;
+mod pictures;
 mod repeated_search;
 mod samples;
 mod slices;

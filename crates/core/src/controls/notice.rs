@@ -117,7 +117,7 @@ impl Notice {
         if let Some(verdict) = player.missed_deadline() {
             let (label, event) = (verdict.property.label, player.current_instant().events);
             let missing =
-                verdict.awaited.map(|line| line.plain_text(player.node_names())).unwrap_or_default();
+                verdict.awaited.map(|line| line.plain_text(player.node_titles())).unwrap_or_default();
             let text =
                 t!("“{property}” didn't become true in time. {missing}", property = label.text(), missing);
             return Some(Notice::Violation { property: label.text(), text, event });
@@ -174,7 +174,7 @@ impl Notice {
 /// Returns a sentence that names the violated property and explains the violation.
 pub fn describe_violation(property: &str, how: &Violation, player: &Player) -> String {
     let property = player.lab().property_in_sentence(property);
-    t!("{property} is violated: {how}", property, how = how.line.plain_text(player.node_names()))
+    t!("{property} is violated: {how}", property, how = how.line.plain_text(player.node_titles()))
 }
 
 /// Returns the challenge that the run started from, provided that the run still has a goal.

@@ -8,7 +8,7 @@ use netsplit_text::{clock, shown, t};
 /// one, or else the latest milestone and the number of other lines. Returns `None` if there was no violation
 /// or milestone.
 pub fn describe_events_since(player: &Player, since: usize) -> Option<String> {
-    let (story, names) = (&player.trace().story, player.node_names());
+    let (story, names) = (&player.trace().story, player.node_titles());
     let end = player.trace().story_index_after(player.current_instant());
     let from =
         since.checked_sub(1).and_then(|last| story.get(last)).map_or(When::default(), |line| line.when);
@@ -29,7 +29,7 @@ pub fn describe_current_moment(player: &Player) -> String {
     let time = clock(player.current_instant().at as f64);
     match player.latest_story_line() {
         Some(newest) => {
-            t!("{time}: {sentence}", time, sentence = newest.line.plain_text(player.node_names()))
+            t!("{time}: {sentence}", time, sentence = newest.line.plain_text(player.node_titles()))
         }
         None => t!("{time}: nothing has happened yet.", time),
     }

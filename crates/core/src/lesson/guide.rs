@@ -196,7 +196,7 @@ impl Guide {
 
     /// Renders a line, replacing each role with the nodes that currently hold it.
     pub fn line(&self, words: &[Inline], player: &Player) -> Vec<Speech> {
-        said::line_of(words, &player.frame(), player.node_names(), &self.current.called)
+        said::line_of(words, &player.frame(), Some(player), &self.current.called)
     }
 
     /// Returns how the reader has left the lesson's script, or `None` if they haven't.

@@ -40,7 +40,7 @@ impl Guide {
         let (now, since) = (player.current_instant().at, self.current.told);
         match what {
             Action::Say(block) => {
-                let said = said::block(block, &player.frame(), player.node_names(), &self.current.called);
+                let said = said::block(block, &player.frame(), Some(player), &self.current.called);
                 self.current.said.push(said);
             }
             Action::Begin(settings) => self.begin_anew(settings, player)?,

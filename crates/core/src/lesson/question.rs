@@ -28,7 +28,7 @@ impl Guide {
     pub fn asked(&self, words: &[Inline], player: &Player) -> Vec<Speech> {
         let frame =
             self.current.outcome.as_ref().map_or_else(|| player.frame(), |outcome| outcome.asked.clone());
-        said::line_of(words, &frame, player.node_names(), &self.current.called)
+        said::line_of(words, &frame, Some(player), &self.current.called)
     }
 
     /// Returns the reader's answer, if they have given one.
@@ -80,7 +80,7 @@ impl Guide {
             }
             (Answers::Node { no, .. }, _) => (true, no),
         };
-        Some((right, said::line_of(words, &outcome.frame, player.node_names(), &outcome.called)))
+        Some((right, said::line_of(words, &outcome.frame, Some(player), &outcome.called)))
     }
 
     /// Returns the feedback for the correct choice if the reader picked a wrong choice.
@@ -89,6 +89,6 @@ impl Guide {
         let outcome = self.current.outcome.as_ref()?;
         let Answers::Choose(choices) = &question.answers else { return None };
         let right = choices.iter().find(|choice| choice.right).filter(|_| !choices[*place].right)?;
-        Some(said::line_of(&right.feedback, &outcome.frame, player.node_names(), &outcome.called))
+        Some(said::line_of(&right.feedback, &outcome.frame, Some(player), &outcome.called))
     }
 }

@@ -1,6 +1,7 @@
 //! The rendered text of a lesson, with roles resolved to node names.
 
 use super::roles::{self, NamedNodes};
+use crate::player::Player;
 use netsplit_lesson_format::{Block, Inline, Section};
 use netsplit_sim::Frame;
 
@@ -42,8 +43,8 @@ impl Said {
 }
 
 /// Renders a block, replacing each role with the nodes that currently hold it.
-pub fn block(block: &Block, frame: &Frame, names: &[String], called: &NamedNodes) -> Said {
-    let line = |line: &Vec<Inline>| line_of(line, frame, names, called);
+pub fn block(block: &Block, frame: &Frame, player: Option<&Player>, called: &NamedNodes) -> Said {
+    let line = |line: &Vec<Inline>| line_of(line, frame, player, called);
     match block {
         Block::Paragraph(words) => Said::Paragraph(line(words)),
         Block::List(items) => Said::List(items.iter().map(line).collect()),
@@ -53,16 +54,18 @@ pub fn block(block: &Block, frame: &Frame, names: &[String], called: &NamedNodes
 
 /// Renders a summary section, which doesn't depend on a run.
 pub fn section_text(section: &Section) -> Vec<Said> {
-    section.blocks.iter().map(|one| block(one, &Frame::default(), &[], &[])).collect()
+    section.blocks.iter().map(|one| block(one, &Frame::default(), None, &[])).collect()
 }
 
 /// Renders a line, replacing each role with the nodes that currently hold it. If no node holds a role, the
-/// role's name is shown instead.
-pub fn line_of(line: &[Inline], frame: &Frame, names: &[String], called: &NamedNodes) -> Vec<Speech> {
+/// role's name is shown instead. Nodes get the readable names that they have in `player`.
+pub fn line_of(line: &[Inline], frame: &Frame, player: Option<&Player>, called: &NamedNodes) -> Vec<Speech> {
+    let names = player.map_or(&[][..], Player::node_titles);
+    let titled = |words: &String| player.map_or_else(|| words.clone(), |player| player.with_node_titles(words));
     let piece = |piece: &Inline| match piece {
-        Inline::Text(words) => Speech::Words(words.clone()),
-        Inline::Emphasis(words) => Speech::Emphasis(words.clone()),
-        Inline::Strong(words) => Speech::Strong(words.clone()),
+        Inline::Text(words) => Speech::Words(titled(words)),
+        Inline::Emphasis(words) => Speech::Emphasis(titled(words)),
+        Inline::Strong(words) => Speech::Strong(titled(words)),
         Inline::Code(words) => Speech::Code(words.clone()),
         Inline::Link(to, words) => Speech::Link(to.clone(), words.clone()),
         Inline::Role(role) => match roles::find(role, frame, called, &[]) {

@@ -132,7 +132,7 @@ pub fn marks(player: &Player, edge: When, area: &Area) -> Html {
         !player.is_branch_read_only() || !matches!(mark.sign, MarkSymbol::Tick | MarkSymbol::Tell(_))
     };
     let mut marks =
-        lanes::marks(player.trace(), edge, &area.lanes, player.node_names(), area.span(), area.scale);
+        lanes::marks(player.trace(), edge, &area.lanes, player.node_titles(), area.span(), area.scale);
     marks.retain(seen);
     let bottom = area.lanes.height() - BOTTOM;
     let draw = |(i, mark): (usize, &Mark)| {

@@ -36,13 +36,13 @@ pub fn about(player: &Player) -> String {
     let end = trace.story_index_after(when);
     let told = trace.story_lines(end.saturating_sub(TOLD_MAX)..end);
     let told = told.map(|(_, line)| {
-        format!(" {}: {}.", milliseconds(line.when.at), line.line.plain_text(player.node_names()))
+        format!(" {}: {}.", milliseconds(line.when.at), line.line.plain_text(player.node_titles()))
     });
     let what = tn!(
         when.events,
         "Space-time diagram of {nodes} up to {time}, with {n} event.",
         "Space-time diagram of {nodes} up to {time}, with {n} events.",
-        nodes = player.node_names().join(", "),
+        nodes = player.node_titles().join(", "),
         time = milliseconds(when.at),
     );
     what + &told.collect::<String>()
@@ -58,7 +58,7 @@ pub fn drawing(
 ) -> (Html, f64) {
     let nodes = player.node_names().len();
     let lanes = Rc::new(Lanes::new(nodes, &SortedSet::default(), height));
-    let gutter = gutter(player.node_names(), &player.node_labels());
+    let gutter = gutter(player.node_titles(), &player.node_labels());
     let window = window(player, (width - gutter).max(50.0), span);
     let flight_max = player.world().network_config().delay_max as f64 * 1.2;
     let (first, last) = window.chunks(flight_max);
@@ -115,7 +115,7 @@ fn pieces(player: &Player, area: &Area) -> Html {
         lanes: &area.lanes,
         highlighter: &Highlighter::new(&Focus::All, trace, end),
         query: "",
-        names: player.node_names(),
+        names: player.node_titles(),
         detail: detail(end - first, room(trace, first, end) * area.scale),
         face: player.world().clock_display().filter(|face| *face != LogicalClockDisplay::Hidden),
     };
@@ -129,7 +129,7 @@ fn pieces(player: &Player, area: &Area) -> Html {
 fn names(player: &Player, lanes: &Lanes, gutter: f64, width: f64) -> Html {
     let every = lanes.named_every();
     let lane = |(row, (node, y)): (usize, (netsplit_sim::NodeId, f64))| {
-        let (name, plain) = lanes.words(&player.node_names()[node.index()], player.node_label(node));
+        let (name, plain) = lanes.words(&player.node_titles()[node.index()], player.node_label(node));
         html! {
             <g>
                 <path class="st-lane" d={format!("M{} {}H{}", px(gutter), px(y), px(width))} />

@@ -6,14 +6,12 @@
 
 mod ask;
 mod own_run;
-mod sketch;
 mod still;
 mod style;
 mod write;
 
 pub use ask::{FigureForm, time};
 pub use own_run::own_run_svg;
-pub use sketch::sketch;
 pub use still::still;
 pub(super) use style::TOKENS;
 pub(super) use write::escaped;

@@ -27,7 +27,7 @@ pub struct DrawnCut {
 /// A point closer than this to the previous point is ignored.
 const STEP: f64 = 4.0;
 /// A stroke shorter than this counts as a click.
-pub const SHORTEST: f64 = 24.0;
+const SHORTEST: f64 = 24.0;
 /// The lower and upper bounds on how far a stroke may end from its start and still count as a closed loop.
 /// Within these bounds, the tolerance is a tenth of the stroke's length.
 const CLOSING: (f64, f64) = (36.0, 90.0);

@@ -3,6 +3,7 @@
 
 use super::card::{CardContext, CardDrawing, CardSize, LogGrid, timeout_bar};
 use super::cuts::{Cuts, CutsRequest};
+use super::figures::space_time::{self, HELD_SHARE, Plan};
 use super::figures::{self, FigureContext};
 use super::geometry::{Point, Rect};
 use super::in_flight::{self, Flight};
@@ -51,9 +52,12 @@ pub struct Drawing {
     /// Groups and figures.
     pub backdrop: Shapes,
     pub links: Shapes,
+    /// The messages that are only dots. They pass beneath the cards, so that they never hide a word.
+    pub dots: Shapes,
     /// Indexed like the picture's cards. `None` for those that aren't on the stage.
     pub cards: Vec<Option<CardDrawing>>,
     pub timeouts: Shapes,
+    /// The messages that show words or cells.
     pub messages: Shapes,
     /// The selected node's full card, if the layout shows less than that.
     pub close_up: Option<CardDrawing>,
@@ -140,7 +144,11 @@ impl Stage<'_> {
         out.solids = cards.flat_map(|card| card.attachments.iter().copied().chain([card.body])).collect();
         let buttons = self.cuts.lines.iter().zip(&self.cuts.buttons).filter(|(line, _)| !line.single);
         out.solids.extend(buttons.map(|(_, button)| *button));
-        self.messages(&mut out, &frame);
+        let diagram = Plan::new(player, picture, layout, light.vector_clocks);
+        if let Some(diagram) = &diagram {
+            out.solids.extend(space_time::draw(&mut out.backdrop, diagram, layout, light));
+        }
+        self.messages(&mut out, &frame, diagram.as_ref());
         out
     }
 
@@ -179,6 +187,9 @@ impl Stage<'_> {
             return None;
         }
         let ends = payload.and_then(|payload| payload.route).unwrap_or((from.into(), to.into()));
+        // If the arrangement leaves a card out, the message uses the node itself.
+        let shown = |card, node: NodeId| self.layout.spot(card).map_or(node.into(), |_| card);
+        let ends: (CardId, CardId) = (shown(ends.0, from), shown(ends.1, to));
         let route = Route::between(self.layout, ends.0, ends.1)?;
         let route = route.aside(KEEP_RIGHT.0 + KEEP_RIGHT.1 * f64::from(message.name.copy));
         let slot = |node, share| self.slot(number, node, cards).map_or(route.at(share), |slot| slot.middle());
@@ -209,22 +220,32 @@ impl Stage<'_> {
         }
     }
 
-    fn messages(&self, out: &mut Drawing, frame: &Frame) {
+    fn messages(&self, out: &mut Drawing, frame: &Frame, diagram: Option<&Plan>) {
         let Stage { player, picture, layout, light, attention, .. } = *self;
-        let route = |number, message: &MessageRecord| self.route(number, message, &out.cards);
+        let route = |number, message: &MessageRecord| match diagram {
+            Some(diagram) => diagram.route(message),
+            None => self.route(number, message, &out.cards),
+        };
         let mut flights = in_flight::flights(player, &self.cuts.lines, attention.steps, &route);
         for flight in &mut flights {
             flight.dim = light.dims_link(flight.link());
             flight.label = player.with_node_titles(&flight.label).into();
         }
-        out.links =
-            links::draw((picture, layout), frame, (&flights, &in_flight::link_traffic(player)), light);
+        if diagram.is_some() {
+            let is_waiting = |number| player.trace().message(number).is_some_and(|sent| sent.due == u64::MAX);
+            for flight in flights.iter_mut().filter(|flight| is_waiting(flight.number)) {
+                (flight.message_dot.share, flight.message_dot.at) = (HELD_SHARE, flight.route.at(HELD_SHARE));
+            }
+        } else {
+            out.links =
+                links::draw((picture, layout), frame, (&flights, &in_flight::link_traffic(player)), light);
+        }
         let wanted: Vec<Wanted> = flights.iter().map(|flight| self.wanted(flight, &out.cards)).collect();
         let tokens: Vec<Token> =
             if wanted.is_empty() { Vec::new() } else { self.placer(out).tokens(&wanted) };
         for (flight, token) in flights.iter().zip(&tokens) {
-            tokens::draw(
-                &mut out.messages,
+            let layer = if token.is_dot() { &mut out.dots } else { &mut out.messages };
+            tokens::draw(layer,
                 flight,
                 token,
                 player.node_names(),

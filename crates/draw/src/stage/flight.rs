@@ -84,14 +84,6 @@ pub fn message_dot(
     MessageDot { at: route.at(shown), share: shown, gone, left: left.clamp(0.0, 1.0) }
 }
 
-/// Returns the number of the message nearest to `at`, if any is within `radius`.
-pub fn nearest(message_dots: impl Iterator<Item = (u64, Point)>, at: Point, radius: f64) -> Option<u64> {
-    let near = message_dots
-        .map(|(number, message_dot)| (number, message_dot.distance(at)))
-        .filter(|(_, far)| *far <= radius);
-    near.min_by(|a, b| a.1.total_cmp(&b.1)).map(|(number, _)| number)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -157,12 +149,5 @@ mod tests {
     fn a_message_counts_as_quick_only_at_high_playback_speed() {
         let flying = message(DeliveryStatus::Arrived(9), 11_000);
         assert!(is_quick(&flying, 0.1) && !is_quick(&flying, 0.01) && !is_quick(&flying, 0.0));
-    }
-
-    #[test]
-    fn the_nearest_message_within_reach_is_found() {
-        let (a, b) = (Point::new(10.0, 10.0), Point::new(90.0, 10.0));
-        assert_eq!(nearest([(4, a), (5, b)].into_iter(), a + Point::new(5.0, 5.0), 12.0), Some(4));
-        assert_eq!(nearest([(4, a)].into_iter(), a + Point::new(15.0, 5.0), 12.0), None);
     }
 }

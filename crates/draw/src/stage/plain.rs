@@ -53,6 +53,7 @@ fn cores(frame: &Frame, tiers: Vec<Vec<CardId>>) -> Vec<Block> {
     if !lines.is_empty() {
         let line = |axis, cards: &Vec<CardId>| match cards[..] {
             [card] => card.into(),
+            [a, b] => Block::Line(axis, Spacing::Open, vec![a.into(), b.into()]),
             _ => Block::Line(axis, Spacing::Tight, cards.iter().map(|card| Block::Card(*card)).collect()),
         };
         let across = |axis| lines.iter().map(move |cards| line(axis, cards));
@@ -81,11 +82,15 @@ fn card(node: &NodeFrame, title: String, frame: &Frame, cells: PlainCells) -> Ca
         return card;
     }
     let alike = || frame.nodes.iter().filter(|other| other.kind == node.kind).map(|other| &other.view);
+    let words = view.caption.iter().map(Note::new).chain(tags.map(tag)).collect();
     if has_hash_ring(frame) {
-        let first = view.badges.first().map(tag).or_else(|| view.caption.clone().map(Note::new));
-        return Card { width: 84, parts: vec![Part::Note(first.unwrap_or_default())], ..card };
+        return Card { width: 84, footer: Some(Part::Tags { tags: words, lines: 1 }), ..card };
     }
-    (card.width, card.timeout) = (184, node.countdown);
+    card.timeout = node.countdown;
+    // Most nodes have nothing to say most of the time, so their words hang below the card instead of leaving a
+    // blank in it.
+    card.footer = Some(Part::Tags { tags: words, lines: if frame.badges { 3 } else { 1 } });
+    card.width = 184;
     let has_log = cells != PlainCells::Hidden
         && alike().any(|view| !view.cells.is_empty() || !view.cells_summary.is_empty());
     if has_log {
@@ -95,10 +100,6 @@ fn card(node: &NodeFrame, title: String, frame: &Frame, cells: PlainCells) -> Ca
     if alike().any(|view| view.badges.iter().any(|badge| badge.dial.is_some())) {
         card.parts.push(Part::Dial(view.badges.iter().find_map(|badge| badge.dial)));
     }
-    if frame.badges {
-        card.parts.push(Part::Tags { tags: tags.map(tag).collect(), lines: 2 });
-    }
-    card.footer = Some(Part::Note(Note::new(view.caption.clone().unwrap_or_default())));
     card
 }
 

@@ -8,7 +8,7 @@ use super::geometry::{Point, Rect};
 use super::icons;
 use super::in_flight::Flight;
 use super::route::Route;
-use super::shape::{Align, Shapes, tone_class};
+use super::shape::{Align, Shape, Shapes, tone_class};
 use super::text::Font;
 use crate::class::class;
 use crate::numbers::{number, within};
@@ -27,6 +27,13 @@ pub struct Token {
     /// What the reader can click.
     pub bounds: Rect,
     pub shapes: Shapes,
+}
+
+impl Token {
+    /// Returns whether the message shows neither words nor cells.
+    pub fn is_dot(&self) -> bool {
+        matches!(self.shapes.0[..], [Shape::Circle(..) | Shape::Icon(..)])
+    }
 }
 
 /// A message to draw.
@@ -56,7 +63,10 @@ impl Placer<'_> {
         for nth in sorted_indices(wanted.iter().map(rank)) {
             let (Wanted { flight, content, is_chosen, .. }, token) = (&wanted[nth], &mut tokens[nth]);
             let is_repeat = |other: &&Flight| {
-                other.label == flight.label && other.message_dot.gone == flight.message_dot.gone
+                // Cells are labelled only with the kind of their message.
+                let has_cells = matches!(content, PayloadContent::Cells(_)) && !flight.message_dot.gone;
+                (other.label == flight.label || has_cells && other.face.kind == flight.face.kind)
+                    && other.message_dot.gone == flight.message_dot.gone
             };
             let is_notable = !flight.face.routine && !flight.dim && *content != PayloadContent::Dot;
             let can_speak =
@@ -70,6 +80,11 @@ impl Placer<'_> {
                     cells += 1;
                     self.cells(token, &wanted[nth], carried);
                     can_speak && self.beside(token, flight.face.kind.text(), ("muted halo", ""))
+                }
+                // These dots are the subject, so they stay large even if they are routine.
+                PayloadContent::Dot if !is_chosen => {
+                    sized_dot(token, flight, 5.5);
+                    false
                 }
                 PayloadContent::VectorClock(entries) => {
                     dot(token, flight);
@@ -195,9 +210,13 @@ fn rank(wanted: &Wanted) -> u64 {
     }
 }
 
-/// Draws a request as a disc, a reply as a diamond and a rejection as a hollow diamond.
 fn dot(token: &mut Token, flight: &Flight) {
-    let (at, radius) = (flight.message_dot.at, if flight.face.routine { 3.2 } else { 6.0 });
+    sized_dot(token, flight, if flight.face.routine { 3.2 } else { 6.0 });
+}
+
+/// Draws a request as a disc, a reply as a diamond and a rejection as a hollow diamond.
+fn sized_dot(token: &mut Token, flight: &Flight, radius: f64) {
+    let at = flight.message_dot.at;
     match flight.face.form {
         MessageRole::Request => token.shapes.circle(at, radius, ("dot", "")),
         form => {
@@ -232,7 +251,7 @@ pub fn draw(out: &mut Shapes, flight: &Flight, token: &Token, names: &[String], 
     let class = class!(
         "mote",
         tone_class(flight.face.tone),
-        (flight.face.routine && token.shapes.0.len() == 1).then_some("routine"),
+        (flight.face.routine && token.is_dot()).then_some("routine"),
         dot.gone.then_some("gone"),
         is_selected.then_some("chosen"),
         flight.dim.then_some("dimmed"),

@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 /// Renders the inspector section for event `n`.
 pub fn event_details_view(player: &Player, n: u64, dispatch: &Callback<Msg>) -> Html {
-    let (trace, names) = (player.trace(), player.node_names());
+    let (trace, names) = (player.trace(), player.node_titles());
     let Some(event) = trace.event(n).filter(|_| n <= player.recording_end().events) else {
         return missing_selection_view(t!("This event hasn't happened on this branch."));
     };
@@ -39,7 +39,7 @@ pub fn event_details_view(player: &Player, n: u64, dispatch: &Callback<Msg>) -> 
 fn cause(player: &Player, event: &EventRecord, dispatch: &Callback<Msg>) -> Html {
     let Some(cause) = event.cause else { return html! { <span>{ t!("no earlier event") }</span> } };
     let Some(when) = player.instant_after_event(cause) else { return html! { <span>{ "–" }</span> } };
-    let text = describe::cause(player.trace(), cause, player.node_names());
+    let text = describe::cause(player.trace(), cause, player.node_titles());
     let dispatch = dispatch.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         dispatch.emit(Msg::Select(Some(Selection::Event(cause))));

@@ -15,7 +15,7 @@ const OFFERED: u64 = 40;
 
 /// Renders the inspector section that compares events `a` and `b`.
 pub fn event_comparison_view(player: &Player, a: u64, b: u64, dispatch: &Callback<Msg>) -> Html {
-    let (trace, names, edge) = (player.trace(), player.node_names(), player.recording_end().events);
+    let (trace, names, edge) = (player.trace(), player.node_titles(), player.recording_end().events);
     let known = |n: u64| trace.event(n).filter(|_| n <= edge);
     let (Some(first), Some(second)) = (known(a), known(b)) else {
         return missing_selection_view(t!("One of these events hasn't happened on this branch."));
@@ -63,7 +63,7 @@ pub fn comparison_event_picker(player: &Player, a: u64, b: Option<u64>, dispatch
     let around = a.saturating_sub(OFFERED).max(1)..=(a + OFFERED).min(edge);
     let offered = around.filter(|n| *n != a && trace.event(*n).is_some_and(counts));
     let option = |n: u64| {
-        html! { <option key={n} value={n.to_string()} selected={b == Some(n)}>{ describe::event_option(trace, n, player.node_names()) }</option> }
+        html! { <option key={n} value={n.to_string()} selected={b == Some(n)}>{ describe::event_option(trace, n, player.node_titles()) }</option> }
     };
     let onchange = dispatch.reform(move |event: Event| {
         let chosen = event.target_unchecked_into::<HtmlSelectElement>().value().parse();

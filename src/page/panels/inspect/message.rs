@@ -18,7 +18,7 @@ const DELAY_MS_MAX: f64 = 60_000.0;
 /// Renders the inspector section for the selected message.
 pub fn message_details_view(handle: &PlayerHandle, number: u64, dispatch: &Callback<Msg>) -> Html {
     let player = handle.get();
-    let names = player.node_names();
+    let names = player.node_titles();
     let now = player.current_instant();
     let Some(message) =
         player.trace().message(number).filter(|message| message.sent_by <= player.recording_end().events)

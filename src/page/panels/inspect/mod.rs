@@ -101,7 +101,7 @@ fn cut(player: &Player, id: CutId, dispatch: &Callback<Msg>) -> Html {
     let Some(cut) = frame.cuts.iter().find(|cut| cut.id == id) else {
         return missing_selection_view(t!("At the time shown, this partition doesn't exist."));
     };
-    let sides: Vec<String> = cut.sides.iter().map(|side| side.names_or_count(player.node_names())).collect();
+    let sides: Vec<String> = cut.sides.iter().map(|side| side.names_or_count(player.node_titles())).collect();
     let heal = dispatch.reform(move |_: MouseEvent| Msg::Act(Input::Heal(id)));
     let join = if cut.one_way { " ⊣ " } else { " | " };
     html! {

@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 /// Renders the inspector section for the selected node.
 pub fn node_details_view(player: &Player, id: NodeId, dispatch: &Callback<Msg>) -> Html {
-    let (frame, names) = (player.frame(), player.node_names());
+    let (frame, names) = (player.frame(), player.node_titles());
     let Some(node) = frame.nodes.get(id.index()) else {
         return missing_selection_view(t!("This run has no such node."));
     };

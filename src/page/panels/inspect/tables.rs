@@ -78,7 +78,7 @@ fn Fold(props: &FoldProps) -> Html {
 /// Renders the table of nodes, filtered to those whose name or role contains `query`. The search box appears
 /// only if there are too many nodes to list.
 fn nodes(player: &Player, query: &str, find: Callback<InputEvent>, dispatch: &Callback<Msg>) -> Html {
-    let (frame, names) = (player.frame(), player.node_names());
+    let (frame, names) = (player.frame(), player.node_titles());
     let is_meant = |node: &&NodeFrame| {
         let word = query.trim();
         word.is_empty() || contains(name(names, node.id), word) || contains(node.glyph.role.text(), word)
@@ -131,7 +131,7 @@ fn node_row(node: &NodeFrame, names: &[String], dispatch: &Callback<Msg>) -> Htm
 }
 
 fn messages(player: &Player, dispatch: &Callback<Msg>) -> Html {
-    let (names, now) = (player.node_names(), player.current_instant().at);
+    let (names, now) = (player.node_titles(), player.current_instant().at);
     let flights: Vec<_> =
         player.messages_in_flight(0).into_iter().filter(|(_, message)| message.ends > now).collect();
     if flights.is_empty() {
@@ -174,7 +174,7 @@ fn messages(player: &Player, dispatch: &Callback<Msg>) -> Html {
 }
 
 fn links(player: &Player, dispatch: &Callback<Msg>) -> Html {
-    let (frame, names) = (player.frame(), player.node_names());
+    let (frame, names) = (player.frame(), player.node_titles());
     let count = frame.nodes.len();
     let pairs = || (0..count).flat_map(|a| (a + 1..count).map(move |b| (NodeId::from(a), NodeId::from(b))));
     html! {

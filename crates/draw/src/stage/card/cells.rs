@@ -38,8 +38,10 @@ pub fn cell(out: &mut Shapes, cell: &Cell, rect: Rect, has_text: bool) {
         out.text(&above, (middle - Point::new(0.0, 7.6), Align::Middle), Font::Small, ("faint", ""));
         middle.y += 7.6;
     }
-    let text = Font::SmallBold.fitted(&cell.text, room);
-    let width = out.text(&text, (middle, Align::Middle), Font::SmallBold, (text_style, ""));
+    let is_roomy = rect.width.min(rect.height) > 32.0 && cell.above.is_empty();
+    let font = if is_roomy && cell.text.chars().count() == 1 { Font::Large } else { Font::SmallBold };
+    let text = font.fitted(&cell.text, room);
+    let width = out.text(&text, (middle, Align::Middle), font, (text_style, ""));
     if cell.state == CellState::Lost {
         let half = Point::new(width / 2.0 + 2.0, 0.0);
         out.line(middle - half, middle + half, ("strike", ""));

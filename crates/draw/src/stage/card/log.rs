@@ -12,12 +12,16 @@ use netsplit_sim::{Cell, CellState, Log, LogMark, Part, Picture};
 const GAP: f64 = 3.0;
 /// The width of the count of earlier cells, in px.
 const COUNT: f64 = 22.0;
+/// A log that is wider than this, in px, gets larger cells instead of more than this many.
+const WIDE: (f64, f64) = (300.0, 8.0);
 
 /// What the logs of a picture have in common.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct LogGrid {
     /// The highest index in any log.
     last: u64,
+    /// The lowest index that the picture has for the longest log. Anything earlier is unknown, not missing.
+    first: u64,
     /// The width that the widest of the newest cells needs.
     cell_width: f64,
 }
@@ -29,15 +33,19 @@ impl LogGrid {
             parts.filter_map(|part| if let Part::Log(log) = part { Some(log) } else { None })
         };
         let newest = logs().flat_map(|log| log.cells.iter().rev().take(5));
+        let last = logs().map(last_index).max().unwrap_or(0);
+        let starts = logs().filter(|log| last_index(log) == last).filter_map(|log| log.cells.first()?.index);
         LogGrid {
-            last: logs().map(last_index).max().unwrap_or(0),
+            last,
+            first: starts.min().unwrap_or(1),
             cell_width: newest.map(cell_width).fold(28.0, f64::max),
         }
     }
 
     /// Chooses the indices that a log shows in `rect`.
     fn window(&self, log: &Log, rect: Rect) -> LogWindow {
-        let step = (self.cell_width + GAP).min((rect.width - COUNT + GAP) / 2.0).max(GAP + 1.0);
+        let least = if rect.width > WIDE.0 { rect.width / WIDE.1 } else { 0.0 };
+        let step = (self.cell_width + GAP).max(least).min((rect.width - COUNT + GAP) / 2.0).max(GAP + 1.0);
         let fitting = |width: f64| (((width + GAP) / step) as u64).clamp(1, Log::TAIL);
         let window = |first: u64, inset: f64, slots: u64| {
             // Spare room goes to the cells, up to a point.
@@ -49,12 +57,12 @@ impl LogGrid {
                 rect: Rect::new(rect.at.x + inset, rect.at.y, rect.width - inset, rect.height),
             }
         };
-        if self.last <= fitting(rect.width) {
+        if self.first <= 1 && self.last <= fitting(rect.width) {
             return window(1, 0.0, fitting(rect.width));
         }
         let slots = fitting(rect.width - COUNT);
         // A long log keeps its last slot free for the next entry to land in.
-        let common = self.last + 1 + u64::from(slots > 5) - slots;
+        let common = (self.last + 1 + u64::from(slots > 5)).saturating_sub(slots).max(self.first);
         // A log that ends before the common range would look empty, so it shows its own last cell.
         window(common.min(last_index(log).max(1)), COUNT, slots)
     }

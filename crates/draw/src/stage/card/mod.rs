@@ -22,7 +22,7 @@ use super::text::Font;
 use crate::numbers::px;
 use netsplit_sim::{ByzantineFault, Card, CardForm, Health, Part, Tone};
 use netsplit_text::tr;
-use size::{FOOTER, HEADER, PADDING};
+use size::{HEADER, PADDING};
 
 /// The radius of a card's corners, in px.
 pub const CORNER: f64 = 8.0;
@@ -166,15 +166,24 @@ impl CardDrawing {
     }
 
     fn footer(&mut self, card: &Card, room: Rect, detail: Detail, cx: CardContext) {
-        let Some(footer) = card.footer.as_ref().filter(|_| detail == Detail::Full) else { return };
+        let height = size::footer_height(card, detail);
+        let Some(footer) = card.footer.as_ref().filter(|_| height > 0.0) else { return };
         let width = if card.queue.is_some() { self.body.width } else { room.width };
-        let rect =
-            Rect::around(Point::new(self.body.width / 2.0, room.bottom() - FOOTER / 2.0), width, FOOTER);
+        let rect = Rect::around(Point::new(self.body.width / 2.0, room.bottom() - height / 2.0), width, height);
         match footer {
-            Part::Note(note) => parts::note(&mut self.contents, note, rect, true, cx.time),
+            Part::Note(note) => {
+                // A second line hangs into the gap below, so that the first doesn't touch the card.
+                let lower = Point::new(0.0, if note.has_two_lines { 6.0 } else { 0.0 });
+                parts::note(&mut self.contents, note, rect.moved(lower), true, cx.time);
+            }
             Part::Tally(votes) => {
                 let used = meters::tally(&mut self.contents, votes, rect, true);
                 self.attachments.push(used.moved(self.body.at));
+            }
+            Part::Tags { tags, .. } => {
+                let below = Rect { height: height - 3.0, ..rect.moved(Point::new(0.0, 3.0)) };
+                let plates = parts::flow_tags(&mut self.contents, tags, below, cx.time);
+                self.attachments.extend(plates.iter().map(|plate| plate.moved(self.body.at)));
             }
             other => parts::draw(self, other, None, rect, cx),
         }

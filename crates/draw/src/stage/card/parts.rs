@@ -36,7 +36,7 @@ pub fn draw(card: &mut CardDrawing, part: &Part, earlier: Option<&Part>, rect: R
             );
         }
         Part::Note(words) => note(out, words, rect.widened(4.0), false, cx.time),
-        Part::Tags { tags, .. } => flow_tags(out, tags, rect, cx.time),
+        Part::Tags { tags, .. } => drop(flow_tags(out, tags, rect, cx.time)),
         Part::Tally(votes) => drop(meters::tally(out, votes, rect, false)),
         Part::Gauge(gauge) => meters::gauge(out, gauge, rect, cx.time),
         Part::Dial(dial) => dial.iter().for_each(|dial| meters::dial(out, dial, rect, cx.time)),
@@ -74,7 +74,9 @@ fn row(out: &mut Shapes, row: &Row, rect: Rect) {
     let kept = name_font.width(&row.name).min((right - left) / 3.0);
     let value = value_font.fitted(&row.value, right - left - kept - 5.0);
     right -= out.text(&value, (Point::new(right, y), Align::End), value_font, ink(row.tone, "")) + 5.0;
-    let name = name_font.fitted(&row.name, right - left);
+    // A large value can stand alone, which looks better than the stump of a name.
+    let is_squeezed = row.is_large && name_font.width(&row.name) > right - left;
+    let name = if is_squeezed { String::new() } else { name_font.fitted(&row.name, right - left) };
     let style = if row.is_large || !row.cells.is_empty() { "" } else { "muted" };
     left += out.text(&name, (Point::new(left, y), Align::Start), name_font, (style, "")).max(26.0) + 6.0;
     if right - left >= 26.0 {
@@ -121,21 +123,36 @@ pub fn note(out: &mut Shapes, note: &Note, rect: Rect, has_halo: bool, time: f64
     out.lines(&lines, rect.middle(), font, (kind, ink(note.tone, "").1));
 }
 
-fn flow_tags(out: &mut Shapes, tags: &[Note], rect: Rect, time: f64) {
+/// Draws tags in centred lines, as many as fit in `rect`. Returns their outlines.
+pub fn flow_tags(out: &mut Shapes, tags: &[Note], rect: Rect, time: f64) -> Vec<Rect> {
     const HEIGHT: f64 = 19.0;
-    let mut at = rect.at;
+    let mut lines: Vec<Vec<(String, f64, &Note)>> = Vec::new();
+    let length = |line: &[(String, f64, &Note)]| line.iter().map(|(_, width, _)| width + 3.0).sum::<f64>() - 3.0;
+    let has_room = |lines: usize| (lines + 1) as f64 * (HEIGHT + 2.0) <= rect.height + 2.5;
     for tag in tags {
-        let text = Font::Small.fitted(&note_text(tag, time), rect.width - 6.0);
-        let width = (Font::Small.width(&text) + 10.0).min(rect.width);
-        if at.x + width > rect.right() + 0.5 {
-            at = Point::new(rect.at.x, at.y + HEIGHT + 2.0);
+        let mut texts = Font::Small.two_lines(&note_text(tag, time), rect.width);
+        if !has_room(lines.len() + 1) {
+            texts = vec![Font::Small.fitted(&note_text(tag, time), rect.width)];
         }
-        if at.y + HEIGHT > rect.bottom() + 0.5 {
-            return;
+        for text in texts {
+            let (width, can_wrap) = ((Font::Small.width(&text) + 10.0).min(rect.width + 4.0), has_room(lines.len()));
+            match lines.last_mut().filter(|line| length(line) + 3.0 + width <= rect.width) {
+                Some(line) => line.push((text, width, tag)),
+                None if can_wrap => lines.push(vec![(text, width, tag)]),
+                None => {}
+            }
         }
-        let plate = Rect::new(at.x, at.y, width, HEIGHT);
-        out.rect(plate, 5.0, ("soft", tone_or_grey(tag.tone)));
-        out.text(&text, (plate.middle(), Align::Middle), Font::Small, ("", ""));
-        at.x += width + 3.0;
     }
+    let mut plates = Vec::new();
+    for (nth, line) in lines.iter().enumerate() {
+        let mut x = rect.middle().x - length(line) / 2.0;
+        for (text, width, tag) in line {
+            let plate = Rect::new(x, rect.at.y + nth as f64 * (HEIGHT + 2.0), *width, HEIGHT);
+            out.rect(plate, 5.0, ("soft", tone_or_grey(tag.tone)));
+            out.text(text, (plate.middle(), Align::Middle), Font::Small, ("", ""));
+            plates.push(plate);
+            x += width + 3.0;
+        }
+    }
+    plates
 }

@@ -10,7 +10,6 @@ pub const HEADER: f64 = 26.0;
 /// The padding of a card's body at the sides, and at the top and bottom.
 pub const PADDING: (f64, f64) = (8.0, 6.0);
 pub const PART_GAP: f64 = 3.0;
-pub const FOOTER: f64 = 22.0;
 /// The height of a person's speech bubble, with its tail.
 pub const BUBBLE: f64 = 45.0;
 /// The size of a person, with the name underneath.
@@ -44,6 +43,16 @@ pub fn shown_parts(card: &Card, detail: Detail) -> usize {
     }
 }
 
+/// Returns the height of a card's footer. Notes and tallies get the same room, so that one can replace the other.
+pub fn footer_height(card: &Card, detail: Detail) -> f64 {
+    match (&card.footer, detail) {
+        (Some(Part::Tags { lines, .. }), Detail::Full) => f64::from(*lines) * 21.0 + 1.0,
+        (Some(Part::Tags { lines, .. }), Detail::Compact) => f64::from(*lines).min(2.0) * 21.0 + 1.0,
+        (Some(_), Detail::Full) => 22.0,
+        _ => 0.0,
+    }
+}
+
 /// The measurements of a card that its layout depends on.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct CardSize {
@@ -54,7 +63,8 @@ pub struct CardSize {
     /// The height of the parts that are shown in full, compactly and with only a header.
     parts: [f64; 3],
     has_queue: bool,
-    has_footer: bool,
+    /// The height of the footer in full and compactly.
+    footer: [f64; 2],
 }
 
 impl CardSize {
@@ -64,7 +74,7 @@ impl CardSize {
             parts.map(|part| part_height(part, card) + PART_GAP).sum::<f64>()
         };
         let is_person = matches!(card.form, CardForm::Person | CardForm::Crowd);
-        let name_width = Font::Bold.width(&card.title) + if is_person { 4.0 } else { 36.0 };
+        let name_width = Font::Bold.width(&card.title) + if is_person { 4.0 } else { 38.0 };
         let width = f64::from(card.width);
         CardSize {
             form: card.form,
@@ -72,7 +82,7 @@ impl CardSize {
             name_width: if card.form == CardForm::Sheet { width } else { name_width.max(PERSON.0) },
             parts: [Detail::Full, Detail::Compact, Detail::Header].map(height),
             has_queue: card.queue.is_some(),
-            has_footer: card.footer.is_some(),
+            footer: [Detail::Full, Detail::Compact].map(|detail| footer_height(card, detail)),
         }
     }
 
@@ -94,8 +104,8 @@ impl CardSize {
                 return Spot { room, body: room, port: room, is_shown: true };
             }
         };
-        let width = libm::round(width.max(self.name_width));
-        let footer = if self.has_footer && detail == Detail::Full { FOOTER } else { 0.0 };
+        let width = libm::round(width).max(libm::ceil(self.name_width));
+        let footer = self.footer.get(detail as usize).copied().unwrap_or_default();
         if matches!(self.form, CardForm::Person | CardForm::Crowd) {
             let bubble = if detail < Detail::Header { BUBBLE } else { 0.0 };
             let room = Rect::around(middle, width, bubble + PERSON.1 + parts + footer);

@@ -16,7 +16,10 @@ pub fn draw(out: &mut Shapes, name: &str, first: u64, rect: Rect, cards: &[Optio
         // The name stands with the first number, because there might be no room to the left of the cards.
         let text = if index == window.first { format!("{name} {number}") } else { number.clone() };
         let right = (x + Font::Small.width(&number) / 2.0).max(Font::Small.width(&text) + 2.0);
-        if right - Font::Small.width(&text) > left + 4.0 {
+        let width = Font::Small.width(&text);
+        let place = Rect::new(right - width, rect.at.y, width, rect.height);
+        let mut pills = cards.iter().flatten().flat_map(|card| &card.attachments);
+        if place.at.x > left + 4.0 && !pills.any(|pill| pill.overlaps(&place)) {
             out.text(&text, (Point::new(right, rect.middle().y), Align::End), Font::Small, ("muted", ""));
             left = right;
         }

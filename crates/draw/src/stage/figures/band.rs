@@ -14,12 +14,14 @@ pub fn draw(out: &mut Shapes, [title, subtitle]: [&String; 2], highlighted: &Nod
         let way = layout.spot(card).map_or(middle, |spot| spot.room.middle()) - middle;
         libm::atan2(way.x / radii.x.max(1.0), -way.y / radii.y.max(1.0))
     };
+    // With no card at its bottom, the ellipse can reach below the stage.
+    let depth = radii.y.min(layout.size.1 - 10.0 - middle.y);
     for (from, to) in layout.ring.iter().zip(layout.ring.iter().cycle().skip(1)) {
         let (start, end) = (angle(*from), angle(*to));
         let span = if end > start { end - start } else { end - start + TAU };
         let point = |step: u32| {
             let (sin, cos) = libm::sincos(start + span * f64::from(step) / 24.0);
-            middle + Point::new(radii.x * sin, -radii.y * cos)
+            middle + Point::new(radii.x * sin, -cos * if cos < 0.0 { depth } else { radii.y })
         };
         let is_on = [from, to].iter().all(|card| highlighted.contains(NodeId(card.0)));
         out.path(

@@ -2,7 +2,9 @@
 
 mod axis;
 mod band;
+mod block_tree;
 mod chart;
+pub mod space_time;
 mod waterfall;
 
 use super::card::{CardDrawing, note};
@@ -12,8 +14,10 @@ use netsplit_core::player::Player;
 use netsplit_sim::{Figure, Picture};
 
 /// Returns the least room that a figure needs, and the most that it can use. It must depend only on the
-/// figure's kind, so that nothing moves while a run plays.
-pub fn extent(figure: &Figure) -> Extent {
+/// figure's kind and the stage's width, so that nothing moves while a run plays.
+pub fn extent(figure: &Figure, stage_width: f64) -> Extent {
+    // A figure that shows a history mustn't be squeezed so that the cards beside it can be enlarged.
+    let history = |least: f64| crate::numbers::within(stage_width * 0.54, least, 500.0);
     match figure {
         Figure::Note(note) => {
             let height = if note.has_two_lines { 32.0 } else { 16.0 };
@@ -21,8 +25,8 @@ pub fn extent(figure: &Figure) -> Extent {
         }
         Figure::LogAxis { .. } => Extent::new((0.0, 10.0), (0.0, 10.0)),
         Figure::Band { .. } => Extent::default(),
-        Figure::BlockTree { .. } => Extent::new((350.0, 150.0), (900.0, 230.0)),
-        Figure::SpaceTime => Extent::new((240.0, 200.0), (1_000.0, 520.0)),
+        Figure::BlockTree { .. } => Extent::new((history(350.0), 170.0), (900.0, 250.0)),
+        Figure::SpaceTime => Extent::new((history(284.0), 230.0), (1_200.0, 620.0)),
         Figure::Chart(_) => Extent::new((240.0, 90.0), (520.0, 150.0)),
         Figure::Waterfall(_) => Extent::new((300.0, 130.0), (620.0, 260.0)),
     }
@@ -47,7 +51,11 @@ pub fn draw(out: &mut Shapes, cx: FigureContext) {
             Figure::Band { title, subtitle, highlighted } => {
                 band::draw(&mut shapes, [title, subtitle], highlighted, cx.layout);
             }
-            Figure::BlockTree { .. } | Figure::SpaceTime => {}
+            Figure::BlockTree { tree, contents, remarks } => {
+                block_tree::draw(&mut shapes, tree, [contents, remarks], rect, cx);
+            }
+            // The stage draws this figure itself, because messages travel inside it.
+            Figure::SpaceTime => {}
             Figure::Chart(chart) => chart::draw(&mut shapes, chart, rect),
             Figure::Waterfall(spans) => waterfall::draw(&mut shapes, spans, rect, cx.player.node_titles()),
         }

@@ -7,7 +7,7 @@ use crate::stage::layout::{Layout, RingScale, on_ellipse};
 /// The number of straight segments that approximate the ellipse.
 const PIECES: usize = 180;
 /// The gap between the ring and the nodes when the nodes surround it, in px.
-const GAP: f64 = 24.0;
+const GAP: f64 = 14.0;
 /// The minimum radius of the ellipse along either axis, in px.
 const RADIUS_MIN: f64 = 12.0;
 

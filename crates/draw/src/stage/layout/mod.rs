@@ -74,7 +74,7 @@ impl LayoutRequest {
             viewport,
             arrangements: picture.arrangements.clone(),
             cards: picture.cards.iter().map(CardSize::of).collect(),
-            figures: picture.figures.iter().map(figures::extent).collect(),
+            figures: picture.figures.iter().map(|figure| figures::extent(figure, viewport.size.0)).collect(),
             groups: picture.groups.len(),
             has_curved_links: picture.has_curved_links,
             hidden: hidden.to_vec(),

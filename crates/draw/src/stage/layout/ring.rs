@@ -103,12 +103,18 @@ impl Ring {
             RingShape::TwoColumns => need.x / need.y / (count.div_ceil(2).max(2) - 1) as f64,
             RingShape::TwoRows => need.x / need.y * (count.div_ceil(2).max(2) - 1) as f64,
         };
+        // A circle has something drawn inside it.
+        let least = match options.detail {
+            _ if !is_circle => 0.0,
+            Detail::Full => 150.0,
+            _ => 100.0,
+        };
         // Two cards are apart as soon as they are apart on either axis.
         let apart =
             |a: Point, b: Point| (need.x / aspect / (a.x - b.x).abs()).min(need.y / (a.y - b.y).abs());
         let pairs =
             points.iter().enumerate().flat_map(|(nth, a)| points[..nth].iter().map(|b| apart(*a, *b)));
-        let radius = pairs.fold(if is_circle { 70.0 } else { 0.0 }, f64::max);
+        let radius = pairs.fold(least, f64::max);
         Ring { places: points, card, radii: Point::new(radius * aspect, radius), is_circle }
     }
 
@@ -127,7 +133,7 @@ impl Ring {
     pub fn extent(&self) -> Extent {
         let span = self.span();
         let size = |radii: Point| Point::new(span.width * radii.x, span.height * radii.y) + self.card;
-        let most = if self.is_circle { Point::new(320.0, 320.0) } else { Point::new(250.0, 190.0) };
+        let most = if self.is_circle { Point::new(320.0, 320.0) } else { Point::new(if self.places.len() > 3 { 380.0 } else { 250.0 }, 190.0) };
         Extent { min: size(self.radii), max: size(most.max(self.radii * 1.5)) }
     }
 

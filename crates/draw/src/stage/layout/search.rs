@@ -7,8 +7,8 @@ use crate::numbers::within;
 use crate::stage::geometry::{Point, Rect};
 use netsplit_sim::{Axis, Block, Spacing};
 
-/// The margin on the left and the right, in CSS pixels.
-const MARGIN: f64 = 8.0;
+/// The margin on the left and the right of a phone's stage and of a wide one, in CSS pixels.
+const MARGIN: (f64, f64) = (8.0, 20.0);
 /// The largest scale on a screen and on a projector.
 const SCALE_MAX: (f64, f64) = (1.4, 2.2);
 /// The scale at which the smallest text is 20 px high, as a projector needs.
@@ -69,7 +69,8 @@ impl LayoutRequest {
     /// Returns the part of the stage that the picture can use, in CSS pixels.
     fn room(&self) -> Rect {
         let ((width, height), (top, bottom)) = (self.viewport.size, self.viewport.insets);
-        Rect::new(MARGIN, top, width - 2.0 * MARGIN, height - top - bottom)
+        let margin = if width < 700.0 { MARGIN.0 } else { MARGIN.1 };
+        Rect::new(margin, top, width - 2.0 * margin, height - top - bottom)
     }
 
     fn fit(&self, block: &Block, options: Options) -> f64 {
@@ -105,7 +106,7 @@ impl LayoutRequest {
                 for (ring, ring_liking) in shapes.iter().copied() {
                     for widen in [1.0, NARROW] {
                         let options = Options { detail, ring, widen };
-                        let order = 1.0 - 0.06 * nth as f64;
+                        let order = 1.0 / (1.0 + 0.16 * nth as f64);
                         let liking = liking * ring_liking * order * widen * widen;
                         all.push(Candidate {
                             fit: self.fit(&block, options),

@@ -39,7 +39,7 @@ pub struct Monitors {
     /// The first proposal that was chosen.
     pub chosen: Option<Proposal>,
     /// Every value that a proposer has wanted to get chosen.
-    wishes: Rc<Vec<Rc<str>>>,
+    pub wishes: Rc<Vec<Rc<str>>>,
 }
 
 impl Properties for Paxos {

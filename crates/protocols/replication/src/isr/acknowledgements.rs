@@ -18,6 +18,11 @@ pub struct Acknowledgements {
 }
 
 impl Acknowledgements {
+    /// Whether every leader since this acknowledgement has had the record.
+    pub fn is_kept(&self, acknowledged: &Acknowledged) -> bool {
+        self.kept.iter().rev().any(|known| known == acknowledged)
+    }
+
     /// Records an acknowledgement. A former leader can still acknowledge a record that its successor will
     /// never receive. In that case, this returns the successor and the record.
     pub fn on_acknowledged(

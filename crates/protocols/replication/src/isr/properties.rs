@@ -94,6 +94,11 @@ impl Properties for Isr {
 }
 
 impl Monitors {
+    /// Whether a record has been lost since it was acknowledged.
+    pub(super) fn is_lost(&self, acknowledged: &Acknowledged) -> bool {
+        !self.acknowledgements.is_kept(acknowledged)
+    }
+
     fn on_broker(&mut self, seen: &MonitorContext<Isr>, report: &mut PropertyReport) {
         self.brokers.resize(seen.config.brokers as usize, Seen::default());
         let (node, slot) = (seen.node, &seen.nodes[seen.node.index()]);

@@ -17,6 +17,7 @@
 //! Practical Partial Quorums*, 2012. That paper's model is in `wars`, and its experiment is in
 //! `lab::experiments`.
 
+mod activity;
 mod anti_entropy;
 mod client;
 mod coordinator;

@@ -1,6 +1,7 @@
 //! The store's guarantees, checked after every event. A stale read is reported in the story even if the
 //! settings allow it.
 
+use super::activity::Activity;
 use super::client::{Client, ClientOutcome};
 use super::disk::Disk;
 use super::message::AcknowledgedVersion;
@@ -8,7 +9,7 @@ use super::partitioning::home;
 use super::replication::replicas;
 use super::tombstones::{TOMBSTONE, is_tombstone, live};
 use super::{Config, Quorum, story};
-use netsplit_kit::dotted_versions::{Siblings, VersionSet};
+use netsplit_kit::dotted_versions::{Dot, Siblings, VersionSet};
 use netsplit_kit::model::Model;
 use netsplit_sim::{
     MonitorContext, NetworkConfig, NodeId, NodeState, Operation, Outcome, Properties, PropertyDescription,
@@ -79,6 +80,7 @@ pub struct Monitors {
     last_write_has_won: bool,
     /// The last observed change count of each node's disk.
     changes: Vec<u32>,
+    pub(super) activity: Activity,
 }
 
 impl Properties for Quorum {
@@ -94,6 +96,9 @@ impl Properties for Quorum {
         }
         monitors.last_write_has_won |= !seen.config.siblings;
         let slot = &seen.nodes[seen.node.index()];
+        if let Some(Quorum::Replica(replica)) = &slot.state {
+            monitors.activity.watch(replica, seen.nodes, seen.config);
+        }
         if let Some(Quorum::Client(client)) = &slot.state
             && !seen.operations.is_empty()
         {
@@ -136,6 +141,11 @@ impl Properties for Quorum {
 }
 
 impl Monitors {
+    /// Returns the acknowledged writes to a key that no other acknowledged write has replaced.
+    pub(super) fn acknowledged_writes(&self, key: &str) -> impl Iterator<Item = Dot> {
+        self.acknowledged.get(key).into_iter().flatten().map(|write| write.version.dot)
+    }
+
     fn has_changed(&mut self, node: NodeId, changes: u32) -> bool {
         if self.changes.len() <= node.index() {
             self.changes.resize(node.index() + 1, 0);
@@ -156,10 +166,13 @@ impl Monitors {
                     let write = Acknowledged { version: version.clone(), regime, began: operation.events.0 };
                     self.acknowledge(&operation.key, write, &told.seen);
                     self.no_lost_write(seen, report);
+                    self.activity.on_success(operation.client, false);
                 }
                 (None, Some(pending)) => {
                     let reflected = reflected_by(told, &operation.key, seen.nodes);
-                    self.fresh_read(seen, operation, (&told.found, &reflected), pending, report);
+                    let is_fresh =
+                        self.fresh_read(seen, operation, (&told.found, &reflected), pending, report);
+                    self.activity.on_success(operation.client, !is_fresh);
                     self.read_your_writes(operation, told, &reflected, report);
                 }
                 (None, None) => {}
@@ -173,6 +186,7 @@ impl Monitors {
         for (number, operation) in (seen.operations.first_new_operation..).zip(begun) {
             let must = self.acknowledged.get(&*operation.key).cloned().unwrap_or_default();
             Rc::make_mut(&mut self.pending).push(Pending { number, regime: self.regimes, must });
+            self.activity.on_begin(operation, seen.config);
         }
     }
 
@@ -188,7 +202,7 @@ impl Monitors {
         acknowledged.push(write);
     }
 
-    /// Checks whether a read is stale. With siblings, a read must reflect every acknowledged write. With last
+    /// Returns whether a read is fresh. With siblings, a read must reflect every acknowledged write. With last
     /// write wins, concurrent writes can take effect in either order, so a read is stale only if it misses a
     /// write that began after the returned write had ended.
     fn fresh_read(
@@ -198,7 +212,7 @@ impl Monitors {
         (found, reflected): (&Siblings, &VersionSet),
         pending: &Pending,
         report: &mut PropertyReport,
-    ) {
+    ) -> bool {
         let ended = if self.last_write_has_won { end_of_write(seen, &operation.key, found) } else { 0 };
         let missed = |must: &&Acknowledged| {
             // After a delete, an empty result is correct even if it comes from a replica that missed the
@@ -206,7 +220,7 @@ impl Monitors {
             let makes_no_difference = *must.version.value == *TOMBSTONE && live(found).is_empty();
             !reflected.contains(must.version.dot) && must.began >= ended && !makes_no_difference
         };
-        let Some(missing) = pending.must.iter().rfind(missed) else { return };
+        let Some(missing) = pending.must.iter().rfind(missed) else { return true };
         let (client, key, value) = (operation.client, operation.key.as_str(), &*missing.version.value);
         let line = if value == TOMBSTONE {
             story::STALE_DELETE.fill_placeholders([client.into(), key.into()])
@@ -218,6 +232,7 @@ impl Monitors {
         if unchanged && Quorum::is_property_enabled(FRESH_READS, seen.config) {
             report.add_violation(FRESH_READS, &[client], line);
         }
+        false
     }
 
     /// Checks that a read reflects the client's own writes; `read.own` is empty unless the client asked for

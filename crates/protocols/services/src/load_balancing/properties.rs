@@ -1,11 +1,14 @@
 //! The balancer's guarantees, checked against its state and the replies that clients receive.
 
-use super::{Algorithm, BALANCER, Balancer, Balancing, Client, Config, FIRST_SERVER, Phase, story};
+use super::{
+    Algorithm, BALANCER, Balancer, Balancing, Client, Config, FIRST_SERVER, Job, Phase, Server, story,
+};
 use netsplit_kit::load::ResponseTimes;
 use netsplit_sim::{
     MS, Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
     PropertyReport, SortedMap, Value,
 };
+use std::collections::VecDeque;
 
 /// The deadline for answering every request, in µs after the last fault.
 const WITHIN: Micros = 8_000 * MS;
@@ -25,6 +28,8 @@ netsplit_sim::properties! {
 #[derive(Clone, Debug, Default)]
 pub struct Monitors {
     pub waits: ResponseTimes,
+    /// The requests in each server's queue, oldest first, with the time at which each arrived (in µs).
+    pub queues: SortedMap<NodeId, VecDeque<(Job, Micros)>>,
     /// For each client, when it sent its oldest open request (in µs) and how many errors it has received.
     clients: SortedMap<NodeId, (Option<Micros>, u32)>,
     /// A bit for each recent request, set if it ended with an error.
@@ -42,9 +47,10 @@ impl Properties for Balancing {
         match &seen.nodes[seen.node.index()].state {
             Some(Balancing::Balancer(balancer)) => check_balancer(balancer, report),
             Some(Balancing::Client(client)) => monitors.watch_client(client, seen, report),
-            Some(Balancing::Server(_)) => {}
+            Some(Balancing::Server(server)) => monitors.watch_queue(server, seen),
             None => {
                 monitors.clients.remove(&seen.node);
+                monitors.queues.remove(&seen.node);
             }
         }
     }
@@ -83,6 +89,18 @@ fn check_balancer(balancer: &Balancer, report: &mut PropertyReport) {
 }
 
 impl Monitors {
+    /// Only the two ends of the queue need comparing: requests leave at the front, and an event adds at most one.
+    fn watch_queue(&mut self, server: &Server, seen: &MonitorContext<Balancing>) {
+        let known = self.queues.get_or_insert_default(seen.node);
+        let (first, last) = (server.waiting().next(), server.waiting().next_back());
+        while known.front().is_some_and(|(job, _)| Some(job) != first) {
+            known.pop_front();
+        }
+        if let Some(job) = last.filter(|last| known.back().is_none_or(|(job, _)| job != *last)) {
+            known.push_back((*job, seen.when.at));
+        }
+    }
+
     fn watch_client(
         &mut self,
         client: &Client,

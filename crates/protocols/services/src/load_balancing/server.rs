@@ -110,7 +110,7 @@ impl Server {
         self.workers.iter().flatten()
     }
 
-    pub fn waiting(&self) -> impl Iterator<Item = &Job> {
+    pub fn waiting(&self) -> impl DoubleEndedIterator<Item = &Job> {
         self.queue.iter().filter_map(|task| match task {
             Task::Work(job) => Some(job),
             Task::Check(_) => None,

@@ -246,11 +246,11 @@ impl Chunk {
         self.up_to_date.insert(server, ());
     }
 
-    fn is_leased_at(&self, now: Micros) -> bool {
+    pub(super) fn is_leased_at(&self, now: Micros) -> bool {
         self.expires.is_some_and(|expires| now <= expires)
     }
 
-    fn missing(&self) -> Vec<NodeId> {
+    pub(super) fn missing(&self) -> Vec<NodeId> {
         self.members.iter().copied().filter(|member| !self.up_to_date.contains(member)).collect()
     }
 

@@ -24,7 +24,7 @@ netsplit_sim::config! {
             "Number of chunkservers that store each chunk. GFS and HDFS: 3.";
         spread: bool = true, restart, "Rack awareness",
             "The master spreads each chunk's replicas over at least two racks. With this off, it fills one \
-             rack first, so a chunk with two replicas can lose both in one fire.";
+             rack first, so a chunk with two replicas can lose both in one outage.";
         size: u64 = 6, 2..=100, Unit::Count, live, "Lines per chunk",
             "How many lines fit into a chunk. GFS: 64 MB; HDFS: 128 MB.";
         rate: u64 = 100, 0..=10_000, Unit::PerSecond, live, "Requests per client",

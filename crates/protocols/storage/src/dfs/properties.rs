@@ -4,7 +4,7 @@ use super::client::{Client, name};
 use super::disk::{Chunk, Record};
 use super::{Command, Config, Files, MASTER, story};
 use netsplit_sim::{
-    Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
+    Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Operation, Properties, PropertyDescription,
     PropertyReport, SortedMap, SortedSet,
 };
 
@@ -37,6 +37,8 @@ pub struct Monitors {
     /// The duplicates and the overwritten line that the story has already mentioned.
     duplicates: SortedSet<Record>,
     overwritten: Option<Record>,
+    /// For the picture: the event in which each client last got a wrong or stale answer to a read.
+    wrong_reads: SortedMap<NodeId, u64>,
 }
 
 impl Properties for Files {
@@ -49,6 +51,7 @@ impl Properties for Files {
             Some(Files::Client(client)) if !seen.config.is_nfs() => {
                 monitors.observe_client(client, seen, report);
             }
+            Some(Files::Client(client)) => monitors.observe_cache(client, seen),
             Some(Files::ChunkServer(_)) => monitors.report_duplicate(seen, report),
             Some(Files::Master(_)) => monitors.count_replicas(seen),
             Some(Files::NfsServer(server)) => {
@@ -57,7 +60,7 @@ impl Properties for Files {
                     report.add_story_line(story::GONE.fill_placeholders([name(record).into()]));
                 }
             }
-            _ => {
+            None => {
                 monitors.reading_since.remove(&seen.node);
             }
         }
@@ -85,6 +88,18 @@ impl Properties for Files {
 }
 
 impl Monitors {
+    pub(super) fn was_read_wrong(&self, read: &Operation) -> bool {
+        self.wrong_reads.get(&read.client) == Some(&read.events.1)
+    }
+
+    /// Notices a stale read from an NFS client's cache. Only a cache hit ends in the event in which it began.
+    fn observe_cache(&mut self, client: &Client, seen: &MonitorContext<Files>) {
+        let is_hit = seen.operations.ended.iter().any(|ended| *ended >= seen.operations.first_new_operation);
+        if is_hit && client.cache.lines != seen.nodes[MASTER.index()].disk.file {
+            self.wrong_reads.insert(seen.node, seen.when.events);
+        }
+    }
+
     fn observe_client(&mut self, client: &Client, seen: &MonitorContext<Files>, report: &mut PropertyReport) {
         let node = seen.node;
         if let Some((chunk, record)) = client.appended {
@@ -102,12 +117,14 @@ impl Monitors {
             if let Some(missing) = due.map(|(line, _)| *line).find(|line| !lines.contains(line)) {
                 let line = story::MISSING.fill_placeholders([node.into(), name(missing).into()]);
                 report.add_violation(KEPT, &[node, missing.by], line);
+                self.wrong_reads.insert(node, seen.when.events);
             }
             if let Some((_, twice)) =
                 lines.iter().enumerate().find(|(nth, line)| lines[..*nth].contains(line))
             {
                 let line = story::READ_TWICE.fill_placeholders([node.into(), name(*twice).into()]);
                 report.add_violation(READ_ONCE, &[node], line);
+                self.wrong_reads.insert(node, seen.when.events);
             }
         }
         let is_reading = client.active.as_ref().is_some_and(|active| active.command == Command::Read);

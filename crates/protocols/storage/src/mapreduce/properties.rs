@@ -2,9 +2,11 @@
 //! produced.
 
 use super::word_count::{Counts, map, reduce};
-use super::{Config, MASTER, MapReduce, Master, story};
+use super::worker::merged;
+use super::{Activity, Config, MASTER, MapReduce, Master, story};
 use netsplit_sim::{
-    Micros, MonitorContext, NetworkConfig, NodeState, Properties, PropertyDescription, PropertyReport, Value,
+    Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Properties, PropertyDescription,
+    PropertyReport, SortedMap, Value,
 };
 
 /// The deadline for a job to finish after the last fault has healed, in µs.
@@ -25,6 +27,25 @@ pub struct Monitors {
     judged: Option<(u32, u64)>,
     /// The ID and start time of the running job.
     running: Option<(u32, Micros)>,
+    /// For the picture: the job, the worker and the pairs of each partition's latest complete shuffle.
+    shuffled: SortedMap<u32, (u32, NodeId, Counts)>,
+}
+
+impl Monitors {
+    /// Returns the last worker that had all pairs of a partition, and those pairs.
+    pub(super) fn shuffled(&self, job: u32, part: u32) -> Option<(NodeId, &Counts)> {
+        self.shuffled.get(&part).filter(|(id, ..)| *id == job).map(|(_, worker, pairs)| (*worker, pairs))
+    }
+
+    fn remember_shuffle(&mut self, seen: &MonitorContext<MapReduce>) {
+        if let Some(MapReduce::Worker(worker)) = &seen.nodes[seen.node.index()].state
+            && let Activity::Reduce { job, task, files, got } = &worker.activity
+            && got.len() == files.len()
+            && self.shuffled.get(task).is_none_or(|(id, node, _)| id < job || id == job && *node != seen.node)
+        {
+            self.shuffled.insert(*task, (*job, seen.node, merged(got)));
+        }
+    }
 }
 
 impl Properties for MapReduce {
@@ -33,6 +54,7 @@ impl Properties for MapReduce {
     const PROPERTIES: &'static [PropertyDescription] = PROPERTIES;
 
     fn check_after_event(monitors: &mut Monitors, seen: &MonitorContext<Self>, report: &mut PropertyReport) {
+        monitors.remember_shuffle(seen);
         let Some(MapReduce::Master(master)) =
             seen.nodes[MASTER.index()].state.as_ref().filter(|_| seen.node == MASTER)
         else {

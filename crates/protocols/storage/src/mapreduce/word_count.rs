@@ -62,7 +62,7 @@ pub fn map(split: &[String]) -> Counts {
 }
 
 /// Groups pairs by key, so that each key has a list of values (§3.1, step 5).
-fn group(pairs: &Counts) -> SortedMap<String, Vec<u32>> {
+pub fn group(pairs: &Counts) -> SortedMap<String, Vec<u32>> {
     let mut groups: SortedMap<String, Vec<u32>> = SortedMap::default();
     for (word, count) in &pairs.0 {
         groups.get_or_insert_default(word.clone()).push(*count);

@@ -15,6 +15,33 @@ pub struct Coordinator {
     /// The unfinished transactions, oldest first.
     pub active: Vec<ActiveTransaction>,
     pub(super) outbox: Outbox,
+    /// Only the picture shows this; no rule reads it.
+    #[serde(skip)]
+    pub(super) replies: Replies,
+}
+
+/// The replies to a coordinator's newest transaction. The rules forget them in the very event that completes
+/// the count, so a monitor could never see the last one.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Replies {
+    pub tx: Option<Tx>,
+    pub yes: Tally,
+    pub no: Tally,
+    pub acks: Tally,
+}
+
+impl Replies {
+    fn add(&mut self, from: NodeId, tx: Tx, body: Body) {
+        if self.tx != Some(tx) {
+            *self = Replies { tx: Some(tx), ..Replies::default() };
+        }
+        match body {
+            Body::Vote(true) => self.yes.add(from),
+            Body::Vote(false) => self.no.add(from),
+            Body::Ack => self.acks.add(from),
+            _ => {}
+        }
+    }
 }
 
 #[derive(Clone, Debug, Serialize)]
@@ -93,6 +120,9 @@ impl Coordinator {
     }
 
     pub fn on_message(&mut self, from: NodeId, Message { tx, body }: Message, cx: &mut Context) {
+        if tx == (Tx { coordinator: cx.me, number: cx.disk.begun }) {
+            self.replies.add(from, tx, body);
+        }
         match body {
             Body::Vote(false) if cx.config.replicated => self.on_no(from, tx, cx),
             Body::Decision(decision) if cx.config.replicated => self.on_outcome(from, tx, decision, cx),

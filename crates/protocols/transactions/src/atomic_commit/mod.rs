@@ -44,7 +44,7 @@ mod two_phase;
 mod two_phase_recovery;
 mod two_phase_termination;
 
-pub use coordinator::{ActiveTransaction, Coordinator, Phase};
+pub use coordinator::{ActiveTransaction, Coordinator, Phase, Replies};
 pub use disk::{Disk, Event, Prepared, Record};
 pub use message::{Body, Message, State};
 pub use outbox::Outbox;

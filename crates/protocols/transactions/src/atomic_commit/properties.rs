@@ -15,7 +15,7 @@
 use super::disk::{Event, Record};
 use super::participant::{Participation, Stage};
 use super::transaction::{Decision, Transfer, Tx};
-use super::{Commit, Config, Phase, story};
+use super::{Commit, Config, Phase, Replies, story};
 use netsplit_kit::quorum::Tally;
 use netsplit_sim::{
     Micros, MonitorContext, NetworkConfig, NodeId, NodeState, Operation, Outcome, Properties,
@@ -71,6 +71,8 @@ pub struct Monitors {
     undecided: Vec<BTreeMap<Tx, Micros>>,
     /// The time until which a slow timer might still be running, even if its setting has since been lowered.
     excused_until: Micros,
+    /// What each coordinator had counted after its last event, so that the picture can show it after a crash.
+    replies: Vec<Replies>,
 }
 
 impl Properties for Commit {
@@ -97,6 +99,10 @@ impl Properties for Commit {
         if u64::from(node.0) >= seen.config.coordinators {
             monitors.balance(node, slot.disk.balance, seen.config.balance as i64, report);
             total(seen, report);
+        }
+        if let Some(Commit::Coordinator(coordinator)) = &slot.state {
+            monitors.replies.resize(seen.config.coordinators as usize, Replies::default());
+            monitors.replies[place] = coordinator.replies;
         }
         monitors.observe_waits(seen);
         if Self::is_property_enabled(NON_BLOCKING, seen.config) {
@@ -159,6 +165,14 @@ fn undecided(slot: &NodeState<Commit>) -> Vec<Tx> {
 }
 
 impl Monitors {
+    pub(super) fn replies(&self, coordinator: NodeId) -> Replies {
+        self.replies.get(coordinator.index()).copied().unwrap_or_default()
+    }
+
+    pub(super) fn transfer(&self, tx: Tx) -> Option<Transfer> {
+        self.known.get(&tx)?.transfer
+    }
+
     /// Termination: times each transaction's wait separately, because a busy process is always waiting for
     /// something.
     fn observe_waits(&mut self, seen: &MonitorContext<Commit>) {

@@ -6,6 +6,7 @@ mod experiments;
 mod fault_model;
 mod glossary;
 mod messages;
+mod picture;
 mod scenes;
 mod view;
 
@@ -47,7 +48,7 @@ pub static ABOUT: About = About {
              share a number."
         ),
     ],
-    opening: Opening::plain("chosen"),
+    opening: Opening::scene("debit", "taken over"),
     scenes: scenes::SCENES,
     family: None,
     comparisons: challenges::COMPARISONS,

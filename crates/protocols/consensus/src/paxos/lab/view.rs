@@ -1,12 +1,13 @@
 //! How nodes are displayed: glyphs, inspector fields and the panel of proposals.
 
 use super::commands::COMMANDS;
-use crate::paxos::{Config, Disk, Kind, Monitors, Paxos, Proposer, Step, Timer};
+use super::picture;
+use crate::paxos::{Config, Disk, Kind, Message, Monitors, Paxos, Proposer, Step, Timer};
 use netsplit_kit::ballot::number;
-use netsplit_kit::quorum::{Tally, vote_dots};
+use netsplit_kit::quorum::Tally;
 use netsplit_sim::{
-    CommandParser, CommandSpec, FormattedMs, Glyph, GlyphShape, NetworkConfig, NodeContext, NodeState,
-    NodeView, Panel, ProtocolView, Tone, Value, label,
+    CommandParser, CommandSpec, FormattedMs, Glyph, GlyphShape, NetworkConfig, NodeContext, NodeId,
+    NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
 use netsplit_text::{msg, t};
 use std::rc::Rc;
@@ -37,22 +38,29 @@ impl ProtocolView for Paxos {
         match node.kind {
             Kind::Proposer => {
                 if let Some(Paxos::Proposer(proposer)) = node.state {
-                    view_proposer(proposer, node.config, out);
+                    view_proposer(proposer, out);
                 }
                 out.add_disk_field(msg!("own value"), &*node.disk.wish);
                 out.add_disk_field(msg!("highest number"), node.disk.highest);
-                out.add_badge(t!("wants {value}", value = node.disk.wish), Tone::Candidate);
             }
             Kind::Acceptor => view_acceptor(node.disk, out),
             Kind::Learner => {
                 let learned = node.disk.learned.as_ref().map(|learned| &*learned.v);
                 out.add_disk_field(msg!("learned"), learned);
-                match learned {
-                    Some(value) => out.add_badge(value, Tone::Good),
-                    None => out.add_badge(t!("nothing learned"), Tone::Client),
-                }
             }
         }
+    }
+
+    fn title(_: &NodeContext<Self>, name: &str) -> Option<String> {
+        Some(name.to_ascii_uppercase())
+    }
+
+    fn picture(world: &PictureContext<Self>) -> Option<Picture> {
+        Some(picture::picture(world))
+    }
+
+    fn payload(message: &Message, _: (NodeId, NodeId), _: &PictureContext<Self>) -> Option<Payload> {
+        picture::payload(message)
     }
 
     fn panels(_: &[NodeState<Self>], monitors: &Monitors, config: &Config) -> Vec<Panel> {
@@ -70,25 +78,18 @@ impl ProtocolView for Paxos {
     }
 }
 
-fn view_proposer(proposer: &Proposer, config: &Config, out: &mut NodeView) {
-    let all = config.acceptors;
-    let of = |tally: Tally| (vote_dots(tally.count(), all), tally.count());
-    let (step, caption) = match &proposer.step {
-        Step::Waits => (msg!("waiting"), None),
-        Step::Prepares { promises, .. } => {
-            let (places, count) = of(*promises);
-            (msg!("phase 1"), Some(t!("{places} {count} of {all} promised", places, count, all)))
-        }
-        Step::Proposes { proposal, accepted } => {
+fn view_proposer(proposer: &Proposer, out: &mut NodeView) {
+    let step = match &proposer.step {
+        Step::Waits => t!("waiting"),
+        Step::Prepares { .. } => t!("phase 1"),
+        Step::Proposes { proposal, .. } => {
             out.add_memory_field(msg!("proposes"), &*proposal.v);
-            let (places, count) = of(*accepted);
-            (msg!("phase 2"), Some(t!("{places} {count} of {all} accepted", places, count, all)))
+            t!("phase 2")
         }
-        Step::Done(proposal) => (msg!("done"), Some(t!("{value} is chosen", value = proposal.v))),
-        Step::GivesWay => (msg!("has given way"), Some(t!("has given way").to_owned())),
+        Step::Done(_) => t!("done"),
+        Step::GivesWay => t!("has given way"),
     };
-    out.add_memory_field(msg!("step"), netsplit_text::tr(step));
-    out.caption = caption;
+    out.add_memory_field(msg!("step"), step);
 }
 
 fn view_acceptor(disk: &Disk, out: &mut NodeView) {
@@ -96,10 +97,6 @@ fn view_acceptor(disk: &Disk, out: &mut NodeView) {
     out.add_disk_field("maxBal", Value::Epoch(number(disk.max_bal)));
     out.add_disk_field("maxVBal", accepted.map(|accepted| Value::Epoch(number(accepted.n))));
     out.add_disk_field("maxVal", accepted.map(|accepted| &*accepted.v));
-    match accepted {
-        Some(accepted) => out.add_badge(format!("#{} {}", accepted.n, accepted.v), Tone::Good),
-        None => out.add_badge(t!("nothing yet"), Tone::Follow),
-    }
 }
 
 /// Warns if a proposer's timeout can expire within a normal round trip.

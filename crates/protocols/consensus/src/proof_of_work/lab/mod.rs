@@ -7,6 +7,7 @@ mod fault_model;
 mod glossary;
 mod messages;
 mod panels;
+mod picture;
 mod scenes;
 mod view;
 
@@ -42,7 +43,7 @@ pub static ABOUT: About = About {
              peer to peer."
         ),
     ],
-    opening: Opening::plain("block found"),
+    opening: Opening::scene("double-spend", "kept secret"),
     scenes: scenes::SCENES,
     family: None,
     comparisons: challenges::COMPARISONS,

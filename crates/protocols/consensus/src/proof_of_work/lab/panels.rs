@@ -3,10 +3,12 @@
 use crate::proof_of_work::odds::{nakamoto, rosenfeld};
 use crate::proof_of_work::properties::Validity;
 use crate::proof_of_work::rewards::{Revenue, percent};
-use crate::proof_of_work::{Config, Monitors, Node};
+use crate::proof_of_work::{Block, Config, Monitors, Node};
 use netsplit_kit::blockchain;
 use netsplit_kit::sha256::Hash;
-use netsplit_sim::{BlockBranchStatus, BlockTreeNode, NodeId, NodeState, Panel, Value, format_decimal};
+use netsplit_sim::{
+    BlockBranchStatus, BlockTree, BlockTreeNode, NodeId, NodeState, Panel, Value, format_decimal,
+};
 use netsplit_text::{marked, msg, t};
 
 /// The highest number of confirmations in the table of odds.
@@ -14,13 +16,23 @@ const DEPTHS: u64 = 10;
 
 /// Builds all of the lab's panels.
 pub fn all(slots: &[NodeState<Node>], monitors: &Monitors, config: &Config) -> Vec<Panel> {
-    let (tree, longest) = tree(slots, monitors);
+    let (tree, longest) = tree(slots, monitors, |block| BlockTreeNode {
+        label: if block.height == 0 { "0".to_owned() } else { format!("m{}", block.miner.0) },
+        text: block.text(),
+        limit: Some(block.target).filter(|_| block.height > 0),
+        ..BlockTreeNode::default()
+    });
     let earned = Revenue::of(&monitors.blocks, longest.unwrap_or_default(), config);
-    vec![tree, revenue(&earned, config), odds(config)]
+    vec![Panel::Tree(tree), revenue(&earned, config), odds(config)]
 }
 
 /// Builds the tree of every block found so far, and also returns the tip of the longest valid public chain.
-fn tree(slots: &[NodeState<Node>], monitors: &Monitors) -> (Panel, Option<Hash>) {
+/// `describe` gives a block its texts.
+pub fn tree(
+    slots: &[NodeState<Node>],
+    monitors: &Monitors,
+    describe: impl Fn(&Block) -> BlockTreeNode,
+) -> (BlockTree, Option<Hash>) {
     let blocks = &monitors.blocks;
     let at = blockchain::nodes_by_head(slots.iter().map(|slot| slot.disk.head));
     let mut secret: Vec<Hash> = Vec::new();
@@ -39,7 +51,6 @@ fn tree(slots: &[NodeState<Node>], monitors: &Monitors) -> (Panel, Option<Hash>)
     let best = (0..blocks.len()).filter(counts).filter(|place| !is_secret(place)).max_by_key(rank);
     let best = best.map(|place| blocks.entry(place as u32).block.hash);
     let tree = blockchain::tree(msg!("Blocks"), blocks, best, |place, block| BlockTreeNode {
-        label: if block.height == 0 { "0".to_owned() } else { format!("m{}", block.miner.0) },
         hue: u64::from(block.miner.0),
         status: match (counts(&place), is_secret(&place)) {
             (false, _) => BlockBranchStatus::Refused,
@@ -47,10 +58,9 @@ fn tree(slots: &[NodeState<Node>], monitors: &Monitors) -> (Panel, Option<Hash>)
             _ => BlockBranchStatus::Side,
         },
         at: at.get(&block.hash).cloned().unwrap_or_default(),
-        text: block.text(),
-        limit: Some(block.target).filter(|_| block.height > 0),
-        ..BlockTreeNode::default()
+        ..describe(block)
     });
+    let Panel::Tree(tree) = tree else { unreachable!("blockchain::tree returns a tree") };
     (tree, best)
 }
 

@@ -1,14 +1,15 @@
 //! How nodes are displayed: their glyphs and inspector fields.
 
 use super::commands::COMMANDS;
-use super::panels;
+use super::{panels, picture};
 use crate::proof_of_work::{
-    Block, Config, Disk, DoubleSpend, Kind, Miner, Monitors, Node, OrderStatus, Peer, Shop, Timer,
+    Block, Config, Disk, DoubleSpend, Kind, Message, Miner, Monitors, Node, OrderStatus, Peer, Shop, Timer,
 };
 use netsplit_kit::blockchain;
 use netsplit_sim::{
     CommandGestures, CommandParser, CommandSpec, Epoch, Glyph, GlyphShape, LogCell, NetworkConfig,
-    NodeContext, NodeState, NodeView, Panel, ProtocolView, Tone, label,
+    NodeContext, NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone,
+    label,
 };
 use netsplit_text::{msg, t};
 
@@ -51,6 +52,21 @@ impl ProtocolView for Node {
         }
     }
 
+    fn title(node: &NodeContext<Self>, _: &str) -> Option<String> {
+        Some(match node.kind {
+            Kind::Shop => t!("Shop").to_owned(),
+            Kind::Miner => t!("Miner {number}", number = node.me.0),
+        })
+    }
+
+    fn picture(world: &PictureContext<Self>) -> Option<Picture> {
+        Some(picture::picture(world))
+    }
+
+    fn payload(message: &Message, _: (NodeId, NodeId), _: &PictureContext<Self>) -> Option<Payload> {
+        picture::payload(message)
+    }
+
     fn panels(slots: &[NodeState<Self>], monitors: &Monitors, config: &Config) -> Vec<Panel> {
         panels::all(slots, monitors, config)
     }
@@ -79,25 +95,25 @@ fn view_miner(peer: &Peer, miner: &Miner, out: &mut NodeView) {
     let kept = miner.secret.len() as u64;
     if kept > 0 {
         out.add_memory_field(msg!("withheld"), kept);
-        out.add_badge(t!("{kept} withheld", kept), Tone::Lie);
     }
     if let DoubleSpend::Races(payment) = miner.heist {
-        out.add_badge(t!("double-spending {coin}", coin = payment.coin.name()), Tone::Lie);
+        out.add_memory_field(msg!("double-spent coin"), payment.coin.name());
     }
 }
 
 fn view_shop(shop: &Shop, config: &Config, out: &mut NodeView) {
     for (coin, order) in shop.orders.iter().rev() {
         let coin = coin.name();
-        match order.stands {
+        let status = match order.stands {
             OrderStatus::Waits => {
                 let (depth, all) = (order.depth, config.confirmations);
-                out.add_badge(t!("{coin}: {depth} of {all}", coin, depth, all), Tone::Client);
+                t!("{coin}: {depth} of {all}", coin, depth, all)
             }
-            OrderStatus::Delivered => out.add_badge(t!("{coin}: paid", coin), Tone::Good),
-            OrderStatus::Unpaid => out.add_badge(t!("{coin}: unpaid", coin), Tone::Bad),
-            OrderStatus::Cheated => out.add_badge(t!("{coin}: spent twice", coin), Tone::Bad),
-        }
+            OrderStatus::Delivered => t!("{coin}: paid", coin),
+            OrderStatus::Unpaid => t!("{coin}: unpaid", coin),
+            OrderStatus::Cheated => t!("{coin}: spent twice", coin),
+        };
+        out.add_memory_field(msg!("payment"), status);
     }
 }
 

@@ -23,7 +23,12 @@ pub fn picture(world: &World) -> Picture {
     let mut picture = Picture::new(world.ids().map(card).collect());
     let (servers, clients): (Vec<NodeId>, Vec<NodeId>) = world.ids().partition(is_server);
     let clients: Vec<CardId> = clients.into_iter().map(CardId::from).collect();
-    picture.arrangements = Block::ring(servers.iter().copied()).with_clients(&clients);
+    let ring = Block::ring(servers.iter().copied());
+    picture.arrangements = ring.clone().with_clients(&clients);
+    // On a phone, two clients stand far apart, so that a cut can pass between each of them and the top server.
+    if clients.len() == 2 {
+        picture.arrangements[1] = Block::column([Block::row(clients), ring]).tight();
+    }
     for node in servers.iter().copied() {
         let leader = server_of(&world.nodes[node.index()]).and_then(|server| server.leader_id);
         if let Some(leader) = leader.filter(|leader| *leader != node) {

@@ -27,6 +27,18 @@ const PATIENT: [(&str, i64); 2] = [("timeout_min", 4_000_000), ("timeout_max", 8
 /// The scenarios, in display order.
 pub static SCENES: &[Scene] = &[
     Scene {
+        id: "replication",
+        title: "A leader copies its log",
+        about: "The servers elect a leader, and two clients write. Each write is committed once a majority of \
+            the servers has stored it.",
+        settings: &[],
+        seed: 42,
+        script: replication,
+        until: 600 * MS,
+        point: Aim::Reach("committed"),
+        opens: 190 * MS,
+    },
+    Scene {
         id: "leader-dies",
         title: "The leader crashes",
         about: "n1, the leader, crashes. Watch the others notice its silence and elect a new leader. Later, \
@@ -192,6 +204,12 @@ fn leader_dies() -> Vec<(Micros, Input)> {
 
 fn split_vote() -> Vec<(Micros, Input)> {
     vec![(900 * MS, set("timeout_max", 400_000))]
+}
+
+fn replication() -> Vec<(Micros, Input)> {
+    [(255, C2, "1"), (325, C1, "2"), (400, C2, "3")]
+        .map(|(ms, client, value)| (ms * MS, client_write_input(client, "n2", value)))
+        .to_vec()
 }
 
 fn leader_in_minority() -> Vec<(Micros, Input)> {

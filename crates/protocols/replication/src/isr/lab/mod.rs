@@ -1,11 +1,13 @@
 //! The in-sync replicas lab: its description, scenarios and views.
 
+mod bubbles;
 mod challenges;
 mod commands;
 mod experiments;
 mod fault_model;
 mod glossary;
 mod messages;
+mod picture;
 mod scenes;
 mod view;
 mod warnings;

@@ -2,14 +2,15 @@
 
 use super::commands::COMMANDS;
 use super::messages::leader_epoch;
+use super::picture;
 use super::warnings::warnings;
 use crate::isr::{
-    Broker, Config, Consumer, Disk, Entry, Isr, Kind, Leader, Monitors, Partition, Producer, Role, Step,
-    Timer,
+    Broker, Config, Disk, Entry, Isr, Kind, Leader, Message, Monitors, Partition, Producer, Role, Timer,
 };
 use netsplit_sim::{
     CommandParser, CommandSpec, Glyph, GlyphShape, LogCell, LogGridRow, LogIndexMarker, NetworkConfig,
-    NodeContext, NodeId, NodeState, NodeView, Panel, ProtocolView, Tone, Value, label,
+    NodeContext, NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone,
+    Value, label,
 };
 use netsplit_text::{msg, t};
 
@@ -66,7 +67,7 @@ impl ProtocolView for Isr {
         match node.kind {
             Kind::Broker => {
                 if let Some(Isr::Broker(broker)) = node.state {
-                    view_broker(node.me, broker, out);
+                    view_broker(broker, out);
                 }
                 view_log(node.disk, node.disk.high_watermark, out);
                 out.add_disk_field("highWatermark", node.disk.high_watermark);
@@ -81,12 +82,24 @@ impl ProtocolView for Isr {
             }
             Kind::Consumer => {
                 if let Some(Isr::Consumer(consumer)) = node.state {
-                    view_consumer(consumer, out);
+                    out.add_memory_field("leader", consumer.metadata.leader);
                 }
                 view_log(node.disk, u64::MAX, out);
             }
             Kind::Controller => view_partition(&node.disk.cluster.partition, out),
         }
+    }
+
+    fn title(node: &NodeContext<Self>, _: &str) -> Option<String> {
+        Some(picture::title(node))
+    }
+
+    fn picture(world: &PictureContext<Self>) -> Option<Picture> {
+        Some(picture::picture(world))
+    }
+
+    fn payload(message: &Message, ends: (NodeId, NodeId), world: &PictureContext<Self>) -> Option<Payload> {
+        Some(picture::payload(message, ends, world).into())
     }
 
     fn panels(slots: &[NodeState<Self>], _: &Monitors, config: &Config) -> Vec<Panel> {
@@ -98,26 +111,14 @@ impl ProtocolView for Isr {
     }
 }
 
-fn view_broker(me: NodeId, broker: &Broker, out: &mut NodeView) {
-    let Partition { leader, leader_epoch: epoch, isr, elr, partition_epoch, .. } = broker.partition;
+fn view_broker(broker: &Broker, out: &mut NodeView) {
+    let Partition { leader, leader_epoch: epoch, isr, partition_epoch, .. } = broker.partition;
     out.add_memory_field("leader", leader);
     out.add_memory_field("leaderEpoch", Value::Epoch(leader_epoch(epoch)));
     out.add_memory_field("isr", isr);
     out.add_memory_field("partitionEpoch", partition_epoch);
-    // Every broker always has a badge, so that the layout doesn't jump.
-    match (&broker.role, leader) {
-        (_, None) => out.add_badge(t!("no leader"), Tone::Candidate),
-        (Role::Leader(_), _) => out.add_badge(t!("{count} in sync", count = isr.count()), Tone::Good),
-        _ if isr.contains(me) => out.add_badge(t!("in sync"), Tone::Good),
-        _ if elr.contains(me) => out.add_badge(t!("eligible"), Tone::Candidate),
-        _ => out.add_badge(t!("out of sync"), Tone::Bad),
-    }
-    match &broker.role {
-        Role::Leader(leader) => view_leader(leader, out),
-        Role::Follower(fetcher) if fetcher.step == Step::Truncating => {
-            out.caption = Some(t!("finding where the logs diverge").to_owned());
-        }
-        Role::Follower(_) | Role::Waits => {}
+    if let Role::Leader(leader) = &broker.role {
+        view_leader(leader, out);
     }
 }
 
@@ -171,14 +172,6 @@ fn view_producer(producer: &Producer, out: &mut NodeView) {
     out.add_memory_field("leader", producer.metadata.leader);
     let last = producer.acknowledged.as_ref();
     out.add_memory_field(msg!("last acknowledged"), last.map(|last| last.record.to_string()));
-    out.caption = request.map(|request| t!("producing {value}", value = request.what));
-}
-
-fn view_consumer(consumer: &Consumer, out: &mut NodeView) {
-    out.add_memory_field("leader", consumer.metadata.leader);
-    if consumer.fetcher.is_none() {
-        out.caption = Some(t!("looking for the leader").to_owned());
-    }
 }
 
 fn view_partition(partition: &Partition, out: &mut NodeView) {
@@ -188,9 +181,6 @@ fn view_partition(partition: &Partition, out: &mut NodeView) {
     out.add_disk_field("elr", partition.elr);
     out.add_disk_field("partitionEpoch", partition.partition_epoch);
     out.add_disk_field(msg!("live brokers"), partition.live);
-    if partition.leader.is_none() {
-        out.caption = Some(t!("partition offline").to_owned());
-    }
 }
 
 /// Builds the logs panel, with one row per broker or consumer and one column per offset.

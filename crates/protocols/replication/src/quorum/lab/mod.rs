@@ -6,6 +6,7 @@ pub mod experiments;
 mod fault_model;
 mod glossary;
 mod messages;
+mod picture;
 mod scenes;
 mod view;
 
@@ -56,7 +57,7 @@ pub static ABOUT: About = About {
              again. Dynamo skips nodes that have recently failed to answer."
         ),
     ],
-    opening: Opening::plain("quorum.enough-answers"),
+    opening: Opening::scene("stale-read", "stale read"),
     scenes: scenes::SCENES,
     challenges: challenges::CHALLENGES,
     story: &[super::story::STORY, client::STORY],

@@ -1,8 +1,8 @@
-//! How the lab is drawn: glyphs, badges, the inspector's fields, and the tables of keys and Merkle trees.
+//! How the lab is drawn: glyphs, the inspector's fields, and the tables of keys and Merkle trees.
 
 use super::super::story::named;
 use super::commands::COMMANDS;
-use super::messages;
+use super::{messages, picture};
 use crate::quorum::client::Client;
 use crate::quorum::coordinator::{ActiveRequest, RequestKind};
 use crate::quorum::disk::Disk;
@@ -11,13 +11,13 @@ use crate::quorum::replica::Replica;
 use crate::quorum::replication::replicas;
 use crate::quorum::tombstones::is_deleted;
 use crate::quorum::versioning::reconciled;
-use crate::quorum::{Config, Kind, Monitors, Quorum, Timer};
+use crate::quorum::{Config, Kind, Message, Monitors, Quorum, Timer};
 use netsplit_kit::dotted_versions::Siblings;
 use netsplit_kit::merkle::{ROOT, TreeIndex, children, is_leaf, level};
 use netsplit_kit::quorum::vote_dots;
 use netsplit_sim::{
     CommandParser, CommandSpec, Glyph, GlyphShape, NetworkConfig, NodeContext, NodeId, NodeState, NodeView,
-    Panel, ProtocolView, SortedSet, Tone, Value, label, sorted_indices,
+    Panel, Payload, Picture, PictureContext, ProtocolView, SortedSet, Tone, Value, label,
 };
 use netsplit_text::{msg, t};
 use std::rc::Rc;
@@ -35,12 +35,11 @@ impl ProtocolView for Quorum {
         }
     }
 
-    /// A node is drawn with a crown while it's coordinating a request.
     fn glyph(node: &NodeContext<Self>) -> Glyph {
         let (role, shape, tone) = match (node.kind, node.state) {
             (Kind::Client, _) => (label!("client"), GlyphShape::Square, Tone::Client),
             (Kind::Replica, Some(Quorum::Replica(replica))) if !replica.open.is_empty() => {
-                (label!("coordinator"), GlyphShape::Crown, Tone::Lead)
+                (label!("coordinator"), GlyphShape::Plain, Tone::Lead)
             }
             (Kind::Replica, _) => (label!("node"), GlyphShape::Plain, Tone::Follow),
         };
@@ -56,6 +55,18 @@ impl ProtocolView for Quorum {
             }
             None => view_disk(node.disk, node.config, out),
         }
+    }
+
+    fn title(node: &NodeContext<Self>, _: &str) -> Option<String> {
+        picture::title(node.me, node.config)
+    }
+
+    fn picture(world: &PictureContext<Self>) -> Option<Picture> {
+        Some(picture::picture(world))
+    }
+
+    fn payload(message: &Message, _: (NodeId, NodeId), _: &PictureContext<Self>) -> Option<Payload> {
+        Some(picture::payload(message))
     }
 
     fn panels(slots: &[NodeState<Self>], _: &Monitors, config: &Config) -> Vec<Panel> {
@@ -83,17 +94,6 @@ impl ProtocolView for Quorum {
 }
 
 fn view_disk(disk: &Disk, config: &Config, out: &mut NodeView) {
-    // Newest first, because only the first few badges are shown.
-    let age = |stored: &Siblings| stored.iter().map(|version| u64::MAX - version.stamp).min();
-    for place in sorted_indices(disk.store.iter().map(|(_, stored)| age(stored).unwrap_or(u64::MAX))) {
-        let Some((key, stored)) = disk.store.iter().nth(place) else { continue };
-        // Siblings are highlighted because a client has to merge them.
-        let tone = if stored.len() > 1 { Tone::Candidate } else { Tone::Follow };
-        out.add_badge(named(key, stored), tone);
-    }
-    for ((target, key), kept) in &disk.hints {
-        out.add_badge(format!("n{}: {}", target.0 + 1, named(key, kept)), Tone::Lead);
-    }
     let stored = disk.store.iter().map(|(key, stored)| ((&**key).into(), stored.text().as_deref().into()));
     let stored: Vec<(Value, Value)> = stored.collect();
     if stored.is_empty() && disk.hints.is_empty() && disk.operations == 0 {
@@ -132,7 +132,6 @@ fn view_replica(replica: &Replica, config: &Config, out: &mut NodeView) {
     };
     let open = replica.open.iter().map(|open| Value::Text(format!("{};", text(open))));
     out.add_memory_field(msg!("coordinating"), Value::List(open.collect()));
-    out.caption = replica.open.iter().find(|open| !open.told).map(text);
 }
 
 fn view_client(client: &Client, out: &mut NodeView) {
@@ -147,7 +146,6 @@ fn view_client(client: &Client, out: &mut NodeView) {
         client.memory.contexts.iter().map(|(key, seen)| Value::List(vec![(&**key).into(), seen.vector()]));
     out.add_memory_field(msg!("contexts"), Value::List(context.collect()));
     out.add_memory_field(msg!("session"), u64::from(client.session));
-    out.caption = request.map(|request| t!("waiting for {request}", request = request.what.op));
 }
 
 /// Builds a table of each node's versions of each key, listing replicas first and then nodes that hold hints.

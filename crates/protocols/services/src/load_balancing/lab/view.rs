@@ -1,16 +1,13 @@
 use super::commands::COMMANDS;
+use super::picture;
 use crate::load_balancing::{
-    Backend, Balancer, Balancing, Client, Config, Job, Kind, Monitors, Phase, Server, Status, Timer,
+    Backend, Balancer, Balancing, Client, Config, Kind, Message, Monitors, Phase, Server, Status, Timer,
 };
-use netsplit_kit::load::describe_queue;
 use netsplit_sim::{
-    CommandParser, CommandSpec, Glyph, GlyphShape, LogCell, NetworkConfig, NodeContext, NodeId, NodeState,
-    NodeView, Panel, ProtocolView, Tone, Value, label,
+    CommandParser, CommandSpec, Glyph, GlyphShape, NetworkConfig, NodeContext, NodeId, NodeState, NodeView,
+    Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
-use netsplit_text::{msg, t, tn, tr};
-
-/// How many queued requests are drawn beside a server.
-const CELLS: usize = 8;
+use netsplit_text::{msg, t, tr};
 
 impl ProtocolView for Balancing {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
@@ -50,9 +47,26 @@ impl ProtocolView for Balancing {
             Some(Balancing::Client(client)) => view_client(client, out),
             Some(Balancing::Balancer(balancer)) => view_balancer(balancer, out),
             Some(Balancing::Server(server)) => view_server(server, out),
-            None if matches!(node.kind, Kind::Server) => out.cells_summary = t!("queue lost").into(),
             None => {}
         }
+    }
+
+    fn title(node: &NodeContext<Self>, _: &str) -> Option<String> {
+        let (number, servers) = (u64::from(node.me.0), node.config.servers + node.config.reserve);
+        match node.kind {
+            Kind::Server => Some(t!("Server {number}", number)),
+            Kind::Client => Some(t!("Client {number}", number = number - servers)),
+            // The story says "the balancer".
+            Kind::Balancer => None,
+        }
+    }
+
+    fn picture(world: &PictureContext<Self>) -> Option<Picture> {
+        Some(picture::picture(world))
+    }
+
+    fn payload(message: &Message, _: (NodeId, NodeId), _: &PictureContext<Self>) -> Option<Payload> {
+        picture::payload(message)
     }
 
     fn panels(slots: &[NodeState<Self>], monitors: &Monitors, _: &Config) -> Vec<Panel> {
@@ -70,44 +84,19 @@ impl ProtocolView for Balancing {
 fn view_client(client: &Client, out: &mut NodeView) {
     out.add_memory_field(msg!("requests sent"), client.made);
     out.add_memory_field(msg!("open"), client.open.len() as u64);
-    let open = client.open.len() as u64;
-    // Always show the badge, so that the layout doesn't shift when a request has to wait.
-    out.add_badge(describe_queue(open), Tone::Client);
     out.add_memory_field(msg!("errors"), client.errors);
 }
 
 fn view_balancer(balancer: &Balancer, out: &mut NodeView) {
-    let (used, all) = balancer.in_use();
+    let (used, _) = balancer.in_use();
     out.add_memory_field(msg!("servers in use"), used as u64);
     out.add_memory_field(msg!("open requests"), balancer.assigned.len() as u64);
-    if used < all {
-        out.add_badge(t!("{used} of {all} in use", used, all), Tone::Bad);
-    }
 }
 
 fn view_server(server: &Server, out: &mut NodeView) {
-    let (executing, waiting) = (server.executing().count() as u64, server.waiting().count() as u64);
-    let cell = |(job, index): (&Job, u64)| LogCell {
-        index,
-        mark: "",
-        epoch: job.serial.into(),
-        value: t!("Request {serial}", serial = job.serial),
-        committed: index <= executing,
-    };
-    out.cells = server.executing().chain(server.waiting()).zip(1..).take(CELLS).map(cell).collect();
-    out.cells_total = executing + waiting;
-    out.cells_summary = tn!(executing + waiting, "{n} request", "{n} requests");
-    out.add_memory_field(msg!("in progress"), executing);
-    out.add_memory_field(msg!("queue"), waiting);
-    if server.errors > 0 {
-        out.add_badge(tn!(u64::from(server.errors), "{n} failed", "{n} failed"), Tone::Bad);
-    }
-    let state = match (executing, waiting) {
-        (0, 0) => t!("idle").to_owned(),
-        (_, 0) => t!("busy").to_owned(),
-        _ => describe_queue(waiting),
-    };
-    out.add_badge(state, Tone::Follow);
+    out.add_memory_field(msg!("in progress"), server.executing().count() as u64);
+    out.add_memory_field(msg!("queue"), server.waiting().count() as u64);
+    out.add_memory_field(msg!("errors"), server.errors);
 }
 
 fn queues(slots: &[NodeState<Balancing>]) -> Panel {

@@ -7,7 +7,7 @@ pub static CHALLENGES: &[Challenge] = &[
     Challenge {
         id: "one-line-twice",
         title: "A duplicate line",
-        caption: "ann is appending her second line. In one action, get that line into the file twice.",
+        caption: "Ann is appending her second line. In one action, get that line into the file twice.",
         settings: &EVEN,
         seed: 1,
         script: || vec![(60 * MS, append(ANN)), (300 * MS, append(ANN))],
@@ -17,7 +17,7 @@ pub static CHALLENGES: &[Challenge] = &[
     Challenge {
         id: "one-line-gone",
         title: "A lost line",
-        caption: "The file is on an NFS server, and ann appends a line. Get her line overwritten without \
+        caption: "The file is on an NFS server, and Ann appends a line. Get her line overwritten without \
             touching the server or the network.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], ("system", 1)],
         seed: 1,
@@ -31,7 +31,7 @@ pub static COMPARISONS: &[Comparison] = &[
     Comparison {
         id: "nfs-or-gfs",
         title: "NFS or GFS?",
-        about: "ann and ben append at nearly the same time. On the left (NFS), both clients pick the same \
+        about: "Ann and Ben append at nearly the same time. On the left (NFS), both clients pick the same \
             offset, and one line is lost. On the right (GFS), the primary picks the offsets, and both lines \
             survive.",
         scene: "one-server",
@@ -41,8 +41,8 @@ pub static COMPARISONS: &[Comparison] = &[
     Comparison {
         id: "one-rack-or-two",
         title: "Rack-aware or not?",
-        about: "The same rack burns in both runs. On the left (rack-aware), one replica survives. On the \
-            right, two do, but they share a rack, so one more fire could destroy both.",
+        about: "The same rack loses power in both runs. On the left (rack-aware), one replica is left. On \
+            the right, two are, but they share a rack, so one more outage could take both down.",
         scene: "rack-burns",
         with: None,
         right: &[("spread", 0)],

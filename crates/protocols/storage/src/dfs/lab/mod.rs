@@ -3,6 +3,8 @@ mod commands;
 mod fault_model;
 mod glossary;
 mod messages;
+mod people;
+mod picture;
 mod scenes;
 mod view;
 
@@ -18,7 +20,7 @@ pub static ABOUT: About = About {
     id: "dfs",
     title: "Google File System",
     group: "Storage and processing",
-    hook: "A rack catches fire. Is your file still there?",
+    hook: "A rack loses power. Is your file still there?",
     also: "gfs hdfs hadoop nfs namenode datanode block chunkserver colossus ceph replication ghemawat",
     about: "A file is split into chunks, each with replicas on several chunkservers. The master keeps only \
         the metadata: which chunks exist and where they are.",

@@ -41,7 +41,7 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "append",
         title: "A record append",
-        about: "ann pushes her line to all replicas of the chunk. Then the primary, u1, picks an offset and \
+        about: "Ann pushes her line to all replicas of the chunk. Then the primary, u1, picks an offset and \
             tells the secondaries to write the line there.",
         settings: &EVEN,
         seed: 1,
@@ -64,16 +64,16 @@ pub static SCENES: &[Scene] = &[
     },
     Scene {
         id: "rack-burns",
-        title: "A rack catches fire",
-        about: "v1 and v2 burn, and with them two of the three replicas. The third is on another rack, so \
-            the master has it copied to other servers, and ben can still read the file.",
+        title: "A rack loses power",
+        about: "Rack 2 loses power, so two of the three replicas are unavailable. The third is on another \
+            rack, so the master has it copied to other servers, and Ben can still read the file.",
         settings: &EVEN,
         seed: 1,
         script: || {
-            let fire = vec![(400 * MS, kill(V1)), (400 * MS, kill(V2))];
+            let outage = vec![(400 * MS, kill(V1)), (400 * MS, kill(V2))];
             // This is the lab's opening scene, so turn on random requests once it ends.
             let afterwards = vec![(2_000 * MS, read(BEN)), (2_200 * MS, set("rate", 100))];
-            [one_line(), fire, afterwards].concat()
+            [one_line(), outage, afterwards].concat()
         },
         until: 2_200 * MS,
         point: Aim::Reach("copied anew"),
@@ -82,7 +82,7 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "twice",
         title: "At least once, maybe twice",
-        about: "The message that tells v2 to write ann's second line is lost, so the append fails and ann \
+        about: "The message that tells v2 to write Ann's second line is lost, so the append fails and Ann \
             retries. Now the replicas differ: u1 and v1 have the line twice, while v2 has padding and then \
             the line.",
         settings: &EVEN,
@@ -96,7 +96,7 @@ pub static SCENES: &[Scene] = &[
         id: "reader-filters",
         title: "Different replicas, same result",
         about: "After a retried append, two replicas contain a duplicate and the third contains padding. \
-            ann's read drops the duplicate and ben's skips the padding, so both return the same lines.",
+            Ann's read drops the duplicate and Ben's skips the padding, so both return the same lines.",
         settings: &EVEN,
         seed: 1,
         script: missed_write_and_reads,
@@ -120,7 +120,7 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "comes-back",
         title: "A stale replica comes back",
-        about: "While v1 was down, ann added a line. When v1 returns, its replica still has the old version \
+        about: "While v1 was down, Ann added a line. When v1 returns, its replica still has the old version \
             number, so the master knows that it is stale and has it deleted.",
         settings: &EVEN,
         seed: 1,
@@ -135,8 +135,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "one-server",
         title: "Two clients append with NFS",
-        about: "ann and ben both ask where the file ends, and both write there. The second write replaces \
-            the first, so ann's line is lost.",
+        about: "Ann and Ben both ask where the file ends, and both write there. The second write replaces \
+            the first, so Ann's line is lost.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], ("system", 1)],
         seed: 1,
         script: || vec![(60 * MS, append(ANN)), (62 * MS, append(BEN))],
@@ -147,7 +147,7 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "remembers",
         title: "A stale cache",
-        about: "ben caches the file and doesn't check for changes for 3 s. Meanwhile, ann adds a line, so \
+        about: "Ben caches the file and doesn't check for changes for 3 s. Meanwhile, Ann adds a line, so \
             his second read returns stale data.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], ("system", 1)],
         seed: 1,
@@ -166,7 +166,7 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "only-primary-bug",
         title: "Acknowledged too early",
-        about: "u1 can't reach the other replicas, but acknowledges ann's second line anyway. After a new \
+        about: "u1 can't reach the other replicas, but acknowledges Ann's second line anyway. After a new \
             primary has taken over, the line is missing.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], ("all", 0)],
         seed: 1,
@@ -187,8 +187,8 @@ pub static SCENES: &[Scene] = &[
     Scene {
         id: "old-copy-bug",
         title: "No version numbers",
-        about: "v1 returns without ann's second line. Without version numbers, the master can't tell that \
-            v1's replica is stale, and ben reads it.",
+        about: "v1 returns without Ann's second line. Without version numbers, the master can't tell that \
+            v1's replica is stale, and Ben reads it.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], ("versions", 0), ("copies", 2)],
         seed: 3,
         script: || {
@@ -216,7 +216,7 @@ pub static SCENES: &[Scene] = &[
         id: "unfiltered-bug",
         title: "A reader keeps the duplicate",
         about: "A retried append has left a duplicate in two of the replicas. Here, readers don't drop \
-            duplicates, so ann gets her second line twice.",
+            duplicates, so Ann gets her second line twice.",
         settings: &[EVEN[0], EVEN[1], EVEN[2], ("filter", 0)],
         seed: 1,
         script: missed_write_and_reads,

@@ -1,17 +1,15 @@
 use super::commands::COMMANDS;
+use super::picture::server_number;
 use crate::dfs::client::name;
 use crate::dfs::{
-    Chunk, Client, Config, FIRST_CLIENT, FIRST_SERVER, Files, Kind, MASTER, Monitors, Record, Replica, Step,
+    Chunk, Config, Disk, FIRST_CLIENT, FIRST_SERVER, Files, Kind, MASTER, Message, Monitors, Record, Replica,
     Timer,
 };
 use netsplit_sim::{
     CommandParser, CommandSpec, Glyph, GlyphShape, LogCell, LogGridRow, NetworkConfig, NodeContext, NodeId,
-    NodeState, NodeView, Panel, ProtocolView, Tone, Value, label,
+    NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone, Value, label,
 };
-use netsplit_text::{msg, t, tn};
-
-/// How many of a replica's lines are shown in its caption.
-const LINES_SHOWN: usize = 3;
+use netsplit_text::{capital, msg, t};
 
 impl ProtocolView for Files {
     const COMMANDS: &'static [(CommandSpec, CommandParser<Self>)] = COMMANDS;
@@ -31,7 +29,7 @@ impl ProtocolView for Files {
         let (role, shape, tone) = match node.kind {
             Kind::Client => (label!("client"), GlyphShape::Square, Tone::Client),
             Kind::Master if node.config.is_nfs() => (label!("server"), GlyphShape::Plain, Tone::Lead),
-            Kind::Master => (label!("master"), GlyphShape::Plain, Tone::Candidate),
+            Kind::Master => (label!("master"), GlyphShape::Plain, Tone::Lead),
             Kind::ChunkServer if leads => (label!("primary"), GlyphShape::Plain, Tone::Lead),
             Kind::ChunkServer => (label!("chunk server" => "chunkserver"), GlyphShape::Plain, Tone::Follow),
         };
@@ -40,7 +38,7 @@ impl ProtocolView for Files {
 
     fn fill_node_view(node: &NodeContext<Self>, out: &mut NodeView) {
         match node.state {
-            Some(Files::Client(client)) => view_client(client, out),
+            Some(Files::Client(client)) => out.add_memory_field(msg!("queued"), client.queued.len() as u64),
             Some(Files::ChunkServer(server)) => {
                 let leads = server.leases.iter().map(|(chunk, _)| (chunk + 1).into()).collect();
                 out.add_memory_field(msg!("chunk leases"), Value::List(leads));
@@ -48,11 +46,31 @@ impl ProtocolView for Files {
             _ => {}
         }
         match node.kind {
-            Kind::ChunkServer => view_replicas(node.disk.replicas.iter(), out),
-            Kind::Master if node.config.is_nfs() => view_lines(&node.disk.file, out),
-            Kind::Master => view_chunks(&node.disk.chunks, out),
+            Kind::ChunkServer => view_replicas(node.disk, out),
+            Kind::Master if node.config.is_nfs() => {
+                let lines = node.disk.file.iter().map(|line| name(*line).into()).collect();
+                out.add_disk_field(msg!("lines"), Value::List(lines));
+            }
+            Kind::Master => out.add_disk_field(msg!("chunks"), node.disk.chunks.len() as u64),
             Kind::Client => out.add_disk_field(msg!("appends started"), node.disk.lines),
         }
+    }
+
+    fn title(node: &NodeContext<Self>, name: &str) -> Option<String> {
+        Some(match node.kind {
+            Kind::Client => capital(name),
+            Kind::Master if node.config.is_nfs() => t!("NFS server").to_owned(),
+            Kind::Master => t!("Master").to_owned(),
+            Kind::ChunkServer => t!("Server {number}", number = server_number(node.me)),
+        })
+    }
+
+    fn picture(world: &PictureContext<Self>) -> Option<Picture> {
+        Some(super::picture::picture(world))
+    }
+
+    fn payload(message: &Message, _: (NodeId, NodeId), _: &PictureContext<Self>) -> Option<Payload> {
+        super::picture::payload(message)
     }
 
     fn panels(slots: &[NodeState<Self>], _: &Monitors, config: &Config) -> Vec<Panel> {
@@ -84,57 +102,15 @@ fn cells(replica: &Replica) -> Vec<LogCell> {
     (1..).zip(&replica.records).map(|(index, record)| cell(index, *record)).collect()
 }
 
-fn view_client(client: &Client, out: &mut NodeView) {
-    out.caption = client.active.as_ref().map(|active| {
-        match active.step {
-            Step::Locating => t!("locating the end"),
-            Step::Pushing => t!("pushing the line"),
-            Step::Appending => t!("appending the line"),
-            Step::Reading => t!("reading"),
-        }
-        .to_owned()
-    });
-    out.add_memory_field(msg!("queued"), client.queued.len() as u64);
-    if !client.cache.lines.is_empty() {
-        let lines = client.cache.lines.len() as u64;
-        out.add_badge(tn!(lines, "{n} line cached", "{n} lines cached"), Tone::Client);
+/// Lists a server's chunks, and the version and lines of the newest.
+fn view_replicas(disk: &Disk, out: &mut NodeView) {
+    let chunks = disk.replicas.iter().map(|(chunk, _)| (chunk + 1).into()).collect();
+    out.add_disk_field(msg!("chunks"), Value::List(chunks));
+    if let Some((_, replica)) = disk.replicas.iter().next_back() {
+        out.add_disk_field(msg!("version"), replica.version);
+        let lines = cells(replica).into_iter().map(|cell| cell.value.into()).collect();
+        out.add_disk_field(msg!("lines"), Value::List(lines));
     }
-}
-
-/// Draws the newest chunk that a server has.
-fn view_replicas<'a>(replicas: impl DoubleEndedIterator<Item = &'a (u32, Replica)>, out: &mut NodeView) {
-    let all: Vec<&(u32, Replica)> = replicas.collect();
-    out.add_disk_field(
-        msg!("chunks"),
-        Value::List(all.iter().map(|(chunk, _)| (chunk + 1).into()).collect()),
-    );
-    let Some((chunk, replica)) = all.last() else {
-        return view_lines(&[], out);
-    };
-    out.add_badge(t!("chunk {chunk}", chunk = chunk + 1), Tone::Good);
-    if replica.version > 1 {
-        out.add_badge(t!("version {version}", version = replica.version), Tone::Follow);
-    }
-    out.cells = cells(replica);
-    out.cells_total = out.cells.len() as u64;
-    out.cells_summary = tn!(replica.records.iter().flatten().count() as u64, "{n} line", "{n} lines");
-    // The stage is usually too crowded for cells, so use the caption to show where replicas differ.
-    let skipped = out.cells.len().saturating_sub(LINES_SHOWN);
-    let last: Vec<&str> = out.cells[skipped..].iter().map(|cell| cell.value.as_str()).collect();
-    let more = if skipped > 0 { "… " } else { "" };
-    out.caption = (!last.is_empty()).then(|| format!("{more}{}", last.join(", ")));
-    out.add_disk_field(msg!("version"), replica.version);
-}
-
-fn view_lines(lines: &[Record], out: &mut NodeView) {
-    out.cells = (1..).zip(lines).map(|(index, line)| cell(index, Some(*line))).collect();
-    out.cells_total = lines.len() as u64;
-    out.cells_summary = tn!(lines.len() as u64, "{n} line", "{n} lines");
-}
-
-fn view_chunks(chunks: &[Chunk], out: &mut NodeView) {
-    out.add_badge(tn!(chunks.len() as u64, "{n} chunk", "{n} chunks"), Tone::Candidate);
-    out.add_disk_field(msg!("chunks"), chunks.len() as u64);
 }
 
 /// Builds a grid of a chunk's replicas, one row per server.

@@ -5,6 +5,8 @@ mod fault_model;
 mod glossary;
 mod messages;
 mod panels;
+mod picture;
+mod reduce_card;
 mod scenes;
 mod view;
 

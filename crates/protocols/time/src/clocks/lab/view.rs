@@ -1,13 +1,14 @@
-use super::super::story::{contents, entries, event_name};
+use super::super::story::{entries, event_name};
 use super::commands::COMMANDS;
+use super::picture;
 use crate::clocks::lamport_clock::total_order;
 use crate::clocks::{
-    Cart, Config, Disk, Event, EventKind, Monitors, Process, ShownClock, Timer, Version, name,
+    Cart, Config, Disk, Event, EventKind, Message, Monitors, Process, ShownClock, Timer, Version, name,
 };
 use netsplit_sim::{
     Causality, CommandGestures, CommandParser, CommandSpec, Glyph, GlyphShape, LogicalClock,
-    LogicalClockDisplay, MS, NodeContext, NodeId, NodeState, NodeView, Panel, ProtocolView, Tone, Value,
-    label,
+    LogicalClockDisplay, MS, NodeContext, NodeId, NodeState, NodeView, Panel, Payload, Picture,
+    PictureContext, ProtocolView, Tone, Value, label,
 };
 use netsplit_text::{msg, t};
 
@@ -36,10 +37,14 @@ impl ProtocolView for Process {
             out.add_disk_field(msg!("cart"), items(version));
             out.add_disk_field(msg!("version vector"), entries(&version.vector, node.config.processes));
         }
-        if node.config.shown != ShownClock::None {
-            out.add_badge(node.config.shown.text(clock, *hybrid), Tone::Lead);
-        }
-        out.caption = Some(contents(cart)).filter(|cart| !cart.is_empty());
+    }
+
+    fn picture(world: &PictureContext<Self>) -> Option<Picture> {
+        Some(picture::picture(world))
+    }
+
+    fn payload(message: &Message, _: (NodeId, NodeId), _: &PictureContext<Self>) -> Option<Payload> {
+        picture::payload(message)
     }
 
     fn panels(slots: &[NodeState<Self>], _: &Monitors, config: &Config) -> Vec<Panel> {

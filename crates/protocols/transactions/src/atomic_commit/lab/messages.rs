@@ -67,7 +67,7 @@ impl netsplit_sim::Message for Message {
     }
 }
 
-fn word(state: State) -> &'static str {
+pub fn word(state: State) -> &'static str {
     match state {
         State::Aborted => msg!("aborted"),
         State::Uncertain => msg!("uncertain"),

@@ -1,12 +1,14 @@
 use super::commands::COMMANDS;
+use super::picture;
 use crate::atomic_commit::{
-    ActiveTransaction, Commit, Config, Coordinator, Decision, Disk, Event, Kind, Monitors, Participant,
-    Participation, Phase, Record, Stage, Timer,
+    ActiveTransaction, Commit, Config, Coordinator, Decision, Disk, Event, Kind, Message, Monitors,
+    Participant, Participation, Phase, Record, Stage, Timer,
 };
 use netsplit_kit::quorum::{Tally, vote_dots};
 use netsplit_sim::{
     CommandParser, CommandSpec, FormattedMs, Glyph, GlyphShape, Label, LogCell, LogGridRow, NetworkConfig,
-    NodeContext, NodeId, NodeState, NodeView, Panel, ProtocolView, Tone, Value, label,
+    NodeContext, NodeId, NodeState, NodeView, Panel, Payload, Picture, PictureContext, ProtocolView, Tone,
+    Value, label,
 };
 use netsplit_text::{msg, t};
 
@@ -56,6 +58,18 @@ impl ProtocolView for Commit {
         view_log(node.disk, out);
     }
 
+    fn title(node: &NodeContext<Self>, _: &str) -> Option<String> {
+        Some(picture::title(node))
+    }
+
+    fn picture(world: &PictureContext<Self>) -> Option<Picture> {
+        Some(picture::picture(world))
+    }
+
+    fn payload(message: &Message, _: (NodeId, NodeId), _: &PictureContext<Self>) -> Option<Payload> {
+        Some(picture::payload(message).into())
+    }
+
     fn panels(slots: &[NodeState<Self>], _: &Monitors, config: &Config) -> Vec<Panel> {
         let banks = slots.iter().enumerate().skip(config.coordinators as usize);
         vec![
@@ -88,7 +102,6 @@ fn view_coordinator(coordinator: &Coordinator, out: &mut NodeView) {
     for run in &coordinator.active {
         out.add_memory_field(msg!("transaction"), Value::Text(phase(run)));
     }
-    out.caption = coordinator.active.first().map(phase);
 }
 
 /// Describes a transaction's phase, such as `T1: asking for the decision`.
@@ -118,7 +131,6 @@ fn phase(run: &ActiveTransaction) -> String {
 
 fn view_balance(disk: &Disk, out: &mut NodeView) {
     out.add_disk_field(msg!("balance"), Value::Text(euros(disk.balance)));
-    out.add_badge(euros(disk.balance), Tone::Follow);
 }
 
 fn euros(amount: i64) -> String {
@@ -128,13 +140,6 @@ fn euros(amount: i64) -> String {
 fn view_participant(participant: &Participant, disk: &Disk, out: &mut NodeView) {
     view_balance(disk, out);
     for part in &participant.parts {
-        match (part.stage, part.locked) {
-            (Stage::Waiting, _) => {
-                out.add_stopwatch_badge(t!("{tx} waiting", tx = part.tx), Tone::Client, part.since);
-            }
-            (_, true) => out.add_stopwatch_badge(t!("{tx} lock", tx = part.tx), Tone::Bad, part.since),
-            _ => out.add_badge(t!("{tx} no lock", tx = part.tx), Tone::Bad),
-        }
         out.add_memory_field(msg!("transaction"), Value::Text(stage(part)));
         if let Some(leading) = part.leading {
             out.add_memory_field(msg!("uncertain"), leading.uncertain);
@@ -150,7 +155,6 @@ fn view_participant(participant: &Participant, disk: &Disk, out: &mut NodeView) 
     if participant.refuses {
         out.add_memory_field(msg!("next vote"), t!(vote: "No"));
     }
-    out.caption = participant.parts.iter().find(|part| part.stage != Stage::Waiting).map(caption);
 }
 
 fn stage(part: &Participation) -> String {
@@ -161,22 +165,6 @@ fn stage(part: &Participation) -> String {
         Stage::Uncertain => t!("{tx}: uncertain, recovering", tx),
         Stage::Committable => t!("{tx}: committable", tx),
         Stage::Abortable => t!("{tx}: abortable", tx),
-    }
-}
-
-fn caption(part: &Participation) -> String {
-    let (tx, asks) = (part.tx, part.rounds > 0);
-    match (part.leading, part.stage) {
-        (Some(leading), _) if leading.blocked => t!("{tx}: blocked, no quorum", tx),
-        (Some(leading), _) if leading.awaited.is_some() => t!("new coordinator, awaiting ACKs").to_owned(),
-        (Some(_), _) => t!("new coordinator, awaiting states").to_owned(),
-        (None, Stage::Waiting | Stage::Abortable) => stage(part),
-        (None, Stage::Uncertain) if part.operational && asks => t!("{tx}: uncertain, asking", tx),
-        (None, Stage::Uncertain) if part.operational => t!("{tx}: uncertain", tx),
-        (None, Stage::Uncertain) if asks => t!("{tx}: uncertain, recovering, asking", tx),
-        (None, Stage::Uncertain) => t!("{tx}: uncertain, recovering", tx),
-        (None, Stage::Committable) if asks => t!("{tx}: committable, asking", tx),
-        (None, Stage::Committable) => t!("{tx}: committable", tx),
     }
 }
 

@@ -21,9 +21,9 @@ pub static TWO_PHASE: &[Scene] = &[
     Scene {
         id: "coordinator-crash",
         title: "One crash blocks both banks",
-        about: "The coordinator, tm, crashes while both Yes votes are on their way. The banks are blocked: \
-            they must keep their accounts locked until tm recovers. Meanwhile, tm2 starts another transfer, \
-            which can't get the locks and is aborted.",
+        about: "tm crashes while both Yes votes are on their way. The banks are blocked: they must keep their \
+            accounts locked until tm recovers. Meanwhile, tm2 starts another transfer, which can't get the \
+            locks and is aborted.",
         settings: &[
             EVEN[0],
             EVEN[1],

@@ -1,0 +1,189 @@
+//! The newest blocks of a tree, with the main chain in the top row and each node on the block that it builds on.
+
+use super::FigureContext;
+use crate::numbers::within;
+use crate::stage::geometry::{Point, Rect};
+use crate::stage::route::Route;
+use crate::stage::shape::{Align, Shapes, hue, ink, tone_class};
+use crate::stage::text::Font;
+use netsplit_sim::{BlockBranchStatus, BlockNote, BlockTree, BlockTreeNode, Health, NodeId, Note};
+use netsplit_text::t;
+
+/// The width of a block, and its greatest height, in px.
+const BLOCK: (f64, f64) = (70.0, 46.0);
+/// The least distance between columns, on a narrow and on a wide figure, in px.
+const COLUMN: (f64, f64) = (86.0, 90.0);
+/// The least and the greatest distance between rows, in px.
+const ROW: (f64, f64) = (42.0, 88.0);
+/// The room that a wide figure keeps for a remark after its last column, in px.
+const REMARK: f64 = 70.0;
+/// The diameter of a node's marker, in px.
+const MARKER: f64 = 18.0;
+/// The most markers on one block. Any others are counted.
+const MARKERS_MAX: usize = 5;
+
+pub fn draw(out: &mut Shapes, tree: &BlockTree, notes: [&[BlockNote]; 2], rect: Rect, cx: FigureContext) {
+    let ([contents, remarks], nodes) = (notes, &tree.nodes[..]);
+    let places = places(nodes, rect);
+    let shown =
+        || nodes.iter().zip(&places).enumerate().filter_map(|(nth, (node, at))| Some((nth, node, (*at)?)));
+    // A side branch is still in the race as long as a node builds on it.
+    let mut is_live: Vec<bool> =
+        nodes.iter().map(|node| !node.at.is_empty() || node.status != BlockBranchStatus::Side).collect();
+    for (nth, node) in nodes.iter().enumerate().rev() {
+        if let Some(parent) = node.parent {
+            is_live[parent as usize] |= is_live[nth];
+        }
+    }
+    for (_, node, place) in shown() {
+        link(out, nodes, node, place, &places);
+    }
+    let mut taken: Vec<Rect> = places.iter().flatten().copied().collect();
+    for (nth, node, place) in shown() {
+        let note = contents.iter().find(|(block, _)| *block as usize == nth).map(|(_, note)| note);
+        block(out, node, note, place, is_live[nth]);
+        taken.extend(markers(out, &node.at, place, cx));
+    }
+    // The newest remarks get the first choice of room.
+    for (block, note) in remarks.iter().rev() {
+        if let Some(place) = places.get(*block as usize).copied().flatten() {
+            remark(out, note, place, rect, &mut taken);
+        }
+    }
+}
+
+/// Returns up to `count` levels, in order: those of the tips that nodes build on, and those just before them.
+fn levels(nodes: &[BlockTreeNode], count: usize) -> Vec<u64> {
+    let all = || nodes.iter().map(|node| node.level);
+    let tips = nodes.iter().rev().filter(|node| !node.at.is_empty()).map(|node| node.level);
+    let tips: Vec<u64> = all().max().into_iter().chain(tips).collect();
+    let (first, mut levels) = (all().min().unwrap_or(0), Vec::new());
+    for level in (0..count as u64).flat_map(|back| tips.iter().filter_map(move |tip| tip.checked_sub(back))) {
+        if level >= first && levels.len() < count && !levels.contains(&level) {
+            levels.insert(levels.partition_point(|other| *other < level), level);
+        }
+    }
+    levels
+}
+
+/// Returns the place of each block, or `None` if there is no room for it.
+fn places(nodes: &[BlockTreeNode], rect: Rect) -> Vec<Option<Rect>> {
+    let (least, kept) = if rect.width > 460.0 { (COLUMN.1, REMARK) } else { (COLUMN.0, 0.0) };
+    let span = rect.width - kept - BLOCK.0 - 2.0 * MARKER;
+    let gaps = ((span / least) as usize).max(1);
+    let (levels, rows) = (levels(nodes, gaps + 1), crate::tree::rows(nodes));
+    let column = |node: &BlockTreeNode| levels.iter().position(|level| *level == node.level);
+    let mut used: Vec<usize> = Vec::new();
+    for (_, row) in nodes.iter().zip(&rows).filter(|(node, _)| column(node).is_some()) {
+        if let Err(place) = used.binary_search(row) {
+            used.insert(place, *row);
+        }
+    }
+    used.truncate((rect.height / ROW.0) as usize);
+    // There is always room for one fork, so that the main chain rarely has to move.
+    let count = used.len().max(2) as f64;
+    let step = Point::new(span / gaps as f64, (rect.height / count).min(ROW.1));
+    let corner = rect.at + Point::new(MARKER, (rect.height - step.y * count) / 2.0 + MARKER + 4.0);
+    let height = within(step.y - MARKER - 8.0, 18.0, BLOCK.1);
+    let place = |(node, row): (&BlockTreeNode, &usize)| {
+        let (x, y) = (column(node)? as f64, used.binary_search(row).ok()? as f64);
+        Some(Rect::new(corner.x + x * step.x, corner.y + y * step.y, BLOCK.0, height))
+    };
+    nodes.iter().zip(&rows).map(place).collect()
+}
+
+/// Joins a block to its nearest ancestor on the stage. The line is dotted if it passes over blocks that aren't
+/// shown.
+fn link(
+    out: &mut Shapes,
+    nodes: &[BlockTreeNode],
+    node: &BlockTreeNode,
+    place: Rect,
+    places: &[Option<Rect>],
+) {
+    let Some(parent) = node.parent else { return };
+    let mut ancestors = std::iter::successors(Some(parent), |block| nodes[*block as usize].parent);
+    let to = Point::new(place.at.x, place.middle().y);
+    let from = ancestors
+        .find_map(|block| places[block as usize])
+        .map_or(to - Point::new(MARKER - 2.0, 0.0), |place| Point::new(place.right(), place.middle().y));
+    let kind = match node.status {
+        _ if places[parent as usize].is_none() => "skips",
+        BlockBranchStatus::Main => "main",
+        BlockBranchStatus::Secret => "secret",
+        _ => "",
+    };
+    let bend = Point::new((to.x - from.x) * 0.7, 0.0);
+    out.path(Route::Curve([from, from + bend, to - bend, to]).path(), ("parent-link", kind));
+}
+
+fn block(out: &mut Shapes, node: &BlockTreeNode, note: Option<&Note>, place: Rect, is_live: bool) {
+    let kind = match node.status {
+        BlockBranchStatus::Secret => "tree-block secret",
+        BlockBranchStatus::Refused => "tree-block refused",
+        _ if !is_live => "tree-block stale",
+        _ => "tree-block",
+    };
+    out.rect(place, 7.0, ("blank", ""));
+    out.rect(place, 7.0, (kind, if node.hue == 0 { "unowned" } else { hue(node.hue) }));
+    let tone = note.and_then(|note| note.tone);
+    if let Some(tone) = tone.filter(|_| kind == "tree-block") {
+        out.rect(place, 7.0, ("tree-block-edge", tone_class(tone)));
+    }
+    let (room, has_two_lines) = (place.width - 2.0, place.height >= 32.0);
+    let half = Point::new(0.0, if has_two_lines { 8.0 } else { 0.0 });
+    let title = t!("Block {height}", height = node.level);
+    let title = if Font::SmallBold.width(&title) <= room { title } else { node.level.to_string() };
+    let style = (if is_live { "" } else { "muted" }, "");
+    out.text(&title, (place.middle() - half, Align::Middle), Font::SmallBold, style);
+    if has_two_lines {
+        let (text, font) = note.map_or((&node.label, Font::Small), |note| (&note.text, Font::SmallBold));
+        let style = if note.is_some() { style } else { ("faint", "") };
+        out.text(&font.fitted(text, room), (place.middle() + half, Align::Middle), font, style);
+    }
+}
+
+/// Puts a marker on a block for each node that builds on it. Returns the area that they cover.
+fn markers(out: &mut Shapes, nodes: &[NodeId], place: Rect, cx: FigureContext) -> Option<Rect> {
+    let nodes: Vec<NodeId> = nodes.iter().copied().filter(|node| cx.layout.spot(*node).is_some()).collect();
+    let count = if nodes.len() > MARKERS_MAX { MARKERS_MAX - 2 } else { nodes.len() };
+    let middle = Point::new(place.middle().x, place.at.y - MARKER / 2.0 - 3.0);
+    let area = Rect::around(middle, (MARKER + 1.0) * nodes.len().min(MARKERS_MAX) as f64, MARKER);
+    let at = |nth: usize| Point::new(area.at.x + (MARKER + 1.0) * (nth as f64 + 0.5), middle.y);
+    let frame = cx.player.frame();
+    for (nth, node) in nodes.iter().take(count).enumerate() {
+        let name = &cx.player.node_names()[node.index()];
+        let number = name.trim_start_matches(|letter: char| !letter.is_ascii_digit());
+        let text: String = if number.is_empty() { name.chars().take(1).collect() } else { number.to_owned() };
+        let kind = if frame.nodes[node.index()].health == Health::Crashed { "cell lost" } else { "cell" };
+        out.circle(at(nth), MARKER / 2.0, (kind, cx.picture.cards[node.index()].hue.map_or("unowned", hue)));
+        out.text(&text, (at(nth), Align::Middle), Font::SmallBold, ("", ""));
+    }
+    if count < nodes.len() {
+        let (rest, start) = (format!("+{}", nodes.len() - count), at(count) - Point::new(6.0, 0.0));
+        out.text(&rest, (start, Align::Start), Font::Small, ("muted", ""));
+    }
+    (count > 0).then_some(area)
+}
+
+/// Writes a remark after a block, or else under it. It is left out if neither place is free.
+fn remark(out: &mut Shapes, note: &Note, block: Rect, room: Rect, taken: &mut Vec<Rect>) {
+    let font = if note.tone.is_some() { Font::SmallBold } else { Font::Small };
+    let after = font.two_lines(&note.text, REMARK + MARKER - 8.0);
+    let widest = after.iter().map(|line| font.width(line)).fold(0.0, f64::max);
+    let height = font.height() * after.len() as f64;
+    let beside = Rect::new(block.right() + 8.0, block.middle().y - height / 2.0, widest, height);
+    let width = font.width(&note.text);
+    let left = within(block.middle().x - width / 2.0, room.at.x, room.right() - width);
+    let under = Rect::new(left, block.bottom() + 2.0, width, font.height());
+    let is_free = |place: &Rect| {
+        place.right() <= room.right() + 0.5 && !taken.iter().any(|other| place.overlaps(other))
+    };
+    let choices = [(beside, after), (under, vec![note.text.clone()])];
+    let Some((place, lines)) = choices.into_iter().find(|(place, _)| is_free(place)) else { return };
+    for (nth, line) in lines.iter().enumerate() {
+        let start = place.at + Point::new(0.0, font.height() * (nth as f64 + 0.5));
+        out.text(line, (start, Align::Start), font, ink(note.tone, "muted"));
+    }
+    taken.push(place);
+}

@@ -1,0 +1,154 @@
+//! The timestamps beside the events, and remarks on what they show about the latest event.
+
+use super::plan::{LABEL_HEIGHT, Placed, Plan};
+use crate::numbers::{number, within};
+use crate::stage::card::clock_cells;
+use crate::stage::geometry::{Point, Rect};
+use crate::stage::layout::Layout;
+use crate::stage::route::Route;
+use crate::stage::shape::{Align, Shapes, Style};
+use crate::stage::text::Font;
+use netsplit_sim::{Causality, EventKind, LogicalClockDisplay};
+use netsplit_text::t;
+
+/// The distance between a lane and its labels, in px.
+const GAP: f64 = 8.0;
+
+/// Returns where an event's label goes: outside the outer lanes, and otherwise away from the event's arrow.
+fn label_area(plan: &Plan, placed: &Placed, layout: &Layout) -> Rect {
+    let (lamport, vector) = plan.label_widths(placed.event.displayed_logical_clock());
+    let (trace, own) = (plan.player.trace(), plan.lane(placed.event.node).unwrap_or_default());
+    let sender = trace.message_received_by(placed.number).map(|message| message.name.from);
+    let peer = sender.or_else(|| trace.messages_sent_by(placed.number).next().map(|(_, sent)| sent.name.to));
+    let lanes = || plan.lanes.iter().flatten();
+    let reach = GAP + if plan.is_tall { lamport + vector } else { LABEL_HEIGHT };
+    let is_after = match lanes().filter(|lane| **lane > own).map(|lane| lane - own).reduce(f64::min) {
+        None => true,
+        // The next lane's labels might need the same gap.
+        Some(gap) if !plan.is_tall && gap < 2.0 * reach => false,
+        Some(_) => peer.and_then(|peer| plan.lane(peer)).is_some_and(|lane| lane < own),
+    };
+    let offset = f64::midpoint(GAP, reach) * if is_after { 1.0 } else { -1.0 };
+    let area = Rect::around(plan.point(placed.along, own + offset), lamport + vector, LABEL_HEIGHT);
+    if area.inside(layout.size) {
+        return area;
+    }
+    let flipped = Rect::around(plan.point(placed.along, own - offset), area.width, area.height);
+    let pushed = area.pushed_inside(layout.size, 0.0);
+    if pushed.at.distance(area.at) < 4.0 { pushed } else { flipped }
+}
+
+/// Draws each event's timestamp, and returns the areas that they cover.
+pub fn clocks(out: &mut Shapes, plan: &Plan, layout: &Layout) -> Vec<Rect> {
+    let mut areas = Vec::new();
+    for placed in &plan.events {
+        // A label fades as it nears the cards.
+        let opacity =
+            within((placed.along - plan.length(placed.event) / 2.0 - plan.span.0 + 8.0) / 14.0, 0.0, 1.0);
+        if opacity <= 0.0
+            || placed.event.kind == EventKind::Start
+            || plan.display == LogicalClockDisplay::Hidden
+        {
+            continue;
+        }
+        let (clock, area) = (placed.event.displayed_logical_clock(), label_area(plan, placed, layout));
+        let ((lamport, vector), mut shapes) = (plan.label_widths(clock), Shapes::default());
+        if lamport > 0.0 {
+            let cell = Rect { width: lamport, ..area }.inflated(-1.0);
+            shapes.rect(cell, 9.5, ("hollow", ""));
+            shapes.text(
+                &clock.lamport.to_string(),
+                (cell.middle(), Align::Middle),
+                Font::SmallBold,
+                ("", ""),
+            );
+        }
+        if vector > 0.0 {
+            let before = placed.previous.map(|event| &event.displayed_logical_clock().vector);
+            let differs = |(nth, now): (usize, &u32)| *now != before.map_or(0, |before| before[nth]);
+            let changed: Vec<bool> = clock.vector.iter().enumerate().map(differs).collect();
+            let cells = Rect::new(area.at.x + lamport, area.at.y, vector, area.height);
+            clock_cells(&mut shapes, &clock.vector, &changed, cells);
+        }
+        let attributes =
+            vec![("data-timestamp", clock.display_text(plan.display)), ("opacity", number(opacity, 2))];
+        out.group(attributes, shapes);
+        areas.push(area);
+    }
+    areas
+}
+
+/// Points out an event whose vector is concurrent with the latest one, and how a receipt got its timestamp.
+pub fn remarks(out: &mut Shapes, plan: &Plan, latest: &Placed, layout: &Layout, taken: &mut Vec<Rect>) {
+    let messages = plan.events.iter().flat_map(|placed| plan.player.trace().messages_sent_by(placed.number));
+    let arrows: Vec<Route> = messages.filter_map(|(_, message)| plan.route(message)).collect();
+    let mut write = |placed: &Placed, lines: &[String], style: Style| {
+        let width = lines.iter().map(|line| Font::Small.width(line)).fold(0.0, f64::max);
+        let (label, height) = (label_area(plan, placed, layout), Font::Small.height() * lines.len() as f64);
+        let (dot, side) = (plan.position(placed), (label.middle() - plan.position(placed)).unit());
+        let middles = if plan.is_tall {
+            let aside = side * (width / 2.0 + GAP);
+            let below = Point::new(0.0, f64::midpoint(LABEL_HEIGHT, height) + 3.0);
+            [dot + aside + below, dot - aside + below]
+        } else {
+            let aside = side * (height / 2.0 + GAP);
+            [
+                dot + aside + Point::new(f64::midpoint(label.width, width) + 8.0, 0.0),
+                dot - aside + Point::new(width / 2.0 + 4.0, 0.0),
+            ]
+        };
+        let is_free =
+            |area: &Rect| area.inside(layout.size) && !taken.iter().any(|other| area.overlaps(other));
+        let areas = middles.map(|middle| Rect::around(middle, width, height));
+        let is_crossed = |area: &Rect| {
+            arrows.iter().any(|arrow| Route::shares().any(|share| area.distance_to(arrow.at(share)) < 4.0))
+        };
+        if let Some(area) = areas.into_iter().filter(is_free).min_by_key(is_crossed) {
+            out.lines(lines, area.middle(), Font::Small, style);
+            taken.push(area);
+        }
+    };
+    if let Some((other, comparison)) = concurrent(plan, latest) {
+        if other.event.clock.compare(&latest.event.clock) == Causality::Before {
+            write(other, &[t!("looks concurrent").to_owned(), comparison], ("toned halo", "tone-bad"));
+        } else {
+            write(other, &[t!("concurrent").to_owned(), comparison], ("muted halo", ""));
+        }
+    }
+    if let Some(rule) = receipt_rule(plan, latest) {
+        write(latest, &[rule], ("muted halo", ""));
+    }
+}
+
+/// Finds the newest event whose vector is neither below nor above the latest event's, and says where they differ.
+fn concurrent<'a, 'b>(plan: &'a Plan<'b>, latest: &Placed) -> Option<(&'a Placed<'b>, String)> {
+    let ours = &latest.event.displayed_logical_clock().vector;
+    let is_visible = |placed: &&Placed| placed.along > plan.span.0 + plan.length(placed.event) / 2.0;
+    let others = plan.events.iter().rev().take_while(is_visible);
+    others.filter(|other| plan.has_vectors() && other.event.kind != EventKind::Start).find_map(|other| {
+        let pairs = || other.event.displayed_logical_clock().vector.iter().zip(ours);
+        let ((more, than), (less, beside)) = (pairs().find(|(a, b)| a > b)?, pairs().find(|(a, b)| a < b)?);
+        Some((other, t!("{more} > {than}, but {less} < {beside}", more, than, less, beside)))
+    })
+}
+
+/// Says how a receipt got its timestamp, provided that the node did take the maximum.
+fn receipt_rule(plan: &Plan, receipt: &Placed) -> Option<String> {
+    let trace = plan.player.trace();
+    let sent = trace.event(trace.message_received_by(receipt.number)?.sent_by)?.displayed_logical_clock();
+    let (before, now) =
+        (receipt.previous?.displayed_logical_clock(), receipt.event.displayed_logical_clock());
+    let follows = now.lamport == before.lamport.max(sent.lamport) + 1;
+    match plan.display {
+        LogicalClockDisplay::Hidden => None,
+        LogicalClockDisplay::Lamport => {
+            follows.then(|| format!("max({}, {}) + 1", before.lamport, sent.lamport))
+        }
+        LogicalClockDisplay::Vector | LogicalClockDisplay::Both => {
+            let merged = before.vector.iter().zip(&sent.vector).map(|(own, theirs)| *own.max(theirs));
+            let ticked =
+                merged.enumerate().map(|(nth, entry)| entry + u32::from(nth == receipt.event.node.index()));
+            (follows && ticked.eq(now.vector.iter().copied())).then(|| t!("max, then +1").to_owned())
+        }
+    }
+}

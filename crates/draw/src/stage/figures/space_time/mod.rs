@@ -1,0 +1,112 @@
+//! The latest events as a space-time diagram, with a lane from each node's card. The causal past of the latest
+//! event is coloured.
+
+mod labels;
+mod plan;
+
+pub use plan::Plan;
+
+use crate::stage::flight::{is_shown, message_dot};
+use crate::stage::geometry::{Point, Rect, path};
+use crate::stage::icons;
+use crate::stage::layout::Layout;
+use crate::stage::look::Highlights;
+use crate::stage::shape::{Align, Shapes};
+use crate::stage::text::Font;
+use netsplit_sim::{EventKind, EventRecord, Health, MessageRecord, NodeId};
+use netsplit_text::t;
+
+/// How far along its arrow a held message waits. Any nearer to its send event, it would hide that event.
+pub const HELD_SHARE: f64 = 0.36;
+
+/// Draws the diagram, and returns the areas that the words of messages must not cover.
+pub fn draw(out: &mut Shapes, plan: &Plan, layout: &Layout, light: &Highlights) -> Vec<Rect> {
+    let latest = plan.events.iter().rfind(|placed| placed.event.kind != EventKind::Start);
+    // The simulator's clocks tell the truth even if the nodes' own clocks are broken.
+    let is_past = |event: &EventRecord| {
+        let count = |event: &EventRecord, node: NodeId| event.clock.vector.get(node.index()).copied();
+        latest.is_some_and(|latest| count(event, event.node) <= count(latest.event, event.node))
+    };
+    let mut shapes = Shapes::default();
+    let mut taken = lanes(&mut shapes, plan, layout, &is_past);
+    let trace = plan.player.trace();
+    for placed in &plan.events {
+        for (_, message) in trace.messages_sent_by(placed.number) {
+            let is_past = plan.receipt(message).is_some_and(|receipt| is_past(receipt.event));
+            arrow(&mut shapes, plan, message, is_past);
+        }
+    }
+    for placed in plan.events.iter().filter(|placed| placed.along >= plan.span.0) {
+        let at = plan.position(placed);
+        if placed.event.kind == EventKind::Start {
+            // A node that boots again has crashed since its previous event.
+            shapes.icon(icons::CROSS, at, 1.0, ("lost-mark", ""));
+        } else {
+            let radius = if latest.is_some_and(|latest| latest.number == placed.number) { 7.0 } else { 4.8 };
+            shapes.circle(at, radius, ("happening", if is_past(placed.event) { "past" } else { "" }));
+        }
+        taken.push(plan.dot(placed));
+    }
+    taken.extend(labels::clocks(&mut shapes, plan, layout));
+    // While a lesson points at a node, a remark would distract from it or give an answer away.
+    if let Some(latest) = latest.filter(|_| light.pointed.is_empty()) {
+        labels::remarks(&mut shapes, plan, latest, layout, &mut taken);
+    }
+    out.group(vec![("class", "space-time".to_owned())], shapes);
+    taken
+}
+
+/// Draws the lanes, and returns the area of the word that says which way time flows.
+fn lanes(
+    out: &mut Shapes,
+    plan: &Plan,
+    layout: &Layout,
+    is_past: &dyn Fn(&EventRecord) -> bool,
+) -> Vec<Rect> {
+    let (frame, mut last_end) = (plan.player.frame(), None);
+    for node in &frame.nodes {
+        let (Some(across), Some(spot)) = (plan.lane(node.id), layout.spot(node.id)) else { continue };
+        let (start, end) = (spot.middle(), plan.point(plan.span.1, across));
+        let own =
+            || plan.events.iter().filter(|placed| placed.event.node == node.id && placed.along > plan.span.0);
+        let now = own().next_back().map_or(start, |placed| plan.position(placed));
+        out.line(start, now, ("lifeline", ""));
+        out.line(now, end, ("lifeline", if node.health == Health::Crashed { "pending" } else { "" }));
+        head(out, start, end, "lifeline-head");
+        let past = own().rfind(|placed| placed.event.kind != EventKind::Start && is_past(placed.event));
+        if let Some(past) = past {
+            out.line(start, plan.position(past), ("lifeline", "past"));
+        }
+        last_end = Some(end);
+    }
+    let Some(end) = last_end else { return Vec::new() };
+    let at = end + if plan.is_tall { Point::new(-9.0, -6.0) } else { Point::new(0.0, -13.0) };
+    let width = out.text(t!("time"), (at, Align::End), Font::Small, ("muted halo", ""));
+    vec![Rect::new(at.x - width, at.y - 7.0, width, 14.0)]
+}
+
+fn arrow(out: &mut Shapes, plan: &Plan, message: &MessageRecord, is_past: bool) {
+    let Some(route) = plan.route(message) else { return };
+    let (from, to) = (route.at(0.0), route.at(1.0));
+    let (time, events) = (plan.player.playhead_time_us(), plan.player.current_instant().events);
+    if plan.is_lost(message) {
+        // Until the message's token has faded, the token marks the loss.
+        let end = message_dot(message, time, &route, None, false).at;
+        out.line(from, end, ("transfer", "pending"));
+        if !is_shown(message, time, events) {
+            out.icon(icons::CROSS, end, 0.8, ("lost-mark", ""));
+        }
+    } else if plan.receipt(message).is_none() {
+        out.line(from, to, ("transfer", "pending"));
+    } else if from.distance(to) > 16.0 {
+        let way = (to - from).unit();
+        out.line(from, to - way * 12.0, ("transfer", if is_past { "past" } else { "" }));
+        head(out, from, to - way * 6.5, if is_past { "transfer-head past" } else { "transfer-head" });
+    }
+}
+
+fn head(out: &mut Shapes, from: Point, tip: Point, class: &'static str) {
+    let way = (tip - from).unit();
+    let (base, side) = (tip - way * 9.0, way.turned() * 3.8);
+    out.path(path(&[tip, base + side, base - side], true), (class, ""));
+}

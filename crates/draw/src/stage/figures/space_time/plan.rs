@@ -1,0 +1,195 @@
+//! Where the lanes, events and messages of a space-time diagram go.
+//!
+//! Events keep their order but not their distances in time. Each goes as early as it can without crowding the
+//! events before it, so labels never collide. Only the past is used, so a diagram depends on its instant alone.
+
+use crate::numbers::within;
+use crate::stage::geometry::{Point, Rect};
+use crate::stage::layout::Layout;
+use crate::stage::route::Route;
+use crate::stage::text::Font;
+use netsplit_core::player::Player;
+use netsplit_sim::{
+    DeliveryStatus, EventKind, EventRecord, Figure, LogicalClock, LogicalClockDisplay, MessageRecord, NodeId,
+    Picture,
+};
+
+/// How many events are placed. It is more than fit, so that dropping the oldest doesn't move the visible ones.
+const EVENTS_PLACED: u64 = 160;
+/// The least distance between consecutive events, and between a send and its receipt, in px.
+const STEPS_ACROSS: (f64, f64) = (26.0, 60.0);
+const STEPS_DOWN: (f64, f64) = (14.0, 36.0);
+pub const LABEL_HEIGHT: f64 = 21.0;
+
+/// An event and its place.
+pub struct Placed<'a> {
+    pub number: u64,
+    pub event: &'a EventRecord,
+    /// The event before it on the same lane.
+    pub previous: Option<&'a EventRecord>,
+    /// Its coordinate in the direction of time.
+    pub along: f64,
+}
+
+pub struct Plan<'a> {
+    pub player: &'a Player,
+    pub display: LogicalClockDisplay,
+    /// Whether time flows downwards, and not to the right.
+    pub is_tall: bool,
+    /// Each node's coordinate across the direction of time, if the node is on the stage.
+    pub lanes: Vec<Option<f64>>,
+    /// Where the lanes start and end, in the direction of time.
+    pub span: (f64, f64),
+    /// Oldest first. The oldest ones can lie before the start of the lanes.
+    pub events: Vec<Placed<'a>>,
+}
+
+impl<'a> Plan<'a> {
+    /// Plans the picture's diagram, if it has one on the stage. `vector_clocks` is the reader's switch.
+    pub fn new(player: &'a Player, picture: &Picture, layout: &Layout, vector_clocks: bool) -> Option<Self> {
+        let figure = picture.figures.iter().position(|figure| matches!(figure, Figure::SpaceTime))?;
+        let rect = layout.figures.get(figure).copied().flatten()?;
+        let spots = || (0..player.node_names().len()).map(|node| layout.spot(NodeId::from(node)));
+        let is_tall = spots().flatten().all(|spot| spot.middle().y < rect.at.y);
+        let chosen = if vector_clocks { LogicalClockDisplay::Vector } else { LogicalClockDisplay::Hidden };
+        let across = |point: Point| if is_tall { point.x } else { point.y };
+        let mut plan = Plan {
+            player,
+            display: player.world().clock_display().unwrap_or(chosen),
+            is_tall,
+            lanes: spots().map(|spot| spot.map(|spot| across(spot.middle()))).collect(),
+            span: if is_tall { (rect.at.y, rect.bottom()) } else { (rect.at.x, rect.right()) },
+            events: Vec::new(),
+        };
+        plan.place_events();
+        plan.scroll();
+        Some(plan)
+    }
+
+    fn place_events(&mut self) {
+        let (trace, last) = (self.player.trace(), self.player.current_instant().events);
+        let mut latest: Vec<Option<&EventRecord>> = vec![None; self.lanes.len()];
+        for number in last.saturating_sub(EVENTS_PLACED) + 1..=last {
+            let Some(event) = trace.event(number).filter(|event| self.lane(event.node).is_some()) else {
+                continue;
+            };
+            let previous = latest[event.node.index()].replace(event);
+            if event.kind != EventKind::Start || previous.is_some() {
+                let sent_by = trace.message_received_by(number).map(|message| message.sent_by);
+                let along = self.next_place(event, event.node, sent_by);
+                self.events.push(Placed { number, event, previous, along });
+            }
+        }
+    }
+
+    pub fn has_vectors(&self) -> bool {
+        matches!(self.display, LogicalClockDisplay::Vector | LogicalClockDisplay::Both)
+    }
+
+    fn steps(&self) -> (f64, f64) {
+        match (self.is_tall, self.has_vectors()) {
+            (false, _) => STEPS_ACROSS,
+            (true, false) => STEPS_DOWN,
+            // Two vectors don't fit side by side between upright lanes.
+            (true, true) => (LABEL_HEIGHT + 1.0, STEPS_DOWN.1),
+        }
+    }
+
+    /// Returns where the next event goes, if it happens on `node` and has a label like that of `like`.
+    fn next_place(&self, like: &EventRecord, node: NodeId, sent_by: Option<u64>) -> f64 {
+        let (step, slant) = self.steps();
+        let own = self.events.iter().rfind(|placed| placed.event.node == node);
+        let limits = [
+            self.events.last().map(|last| last.along + step),
+            own.map(|own| own.along + f64::midpoint(self.length(own.event), self.length(like))),
+            sent_by.and_then(|number| self.find(number)).map(|send| send.along + slant),
+        ];
+        limits.into_iter().flatten().fold(self.span.0 + self.length(like) / 2.0 + 12.0, f64::max)
+    }
+
+    /// Moves the events back until the next one has room. The move that an event causes takes a little time.
+    fn scroll(&mut self) {
+        let Some(last) = self.events.last() else { return };
+        let length = self.length(last.event);
+        let ahead = length.max(self.steps().1);
+        let duration = (self.player.world().network_config().delay_max as f64 / 2.0).max(1.0);
+        let left = |placed: &Placed| {
+            1.0 - within((self.player.playhead_time_us() - placed.event.at as f64) / duration, 0.0, 1.0)
+        };
+        let lag: f64 =
+            self.events.windows(2).map(|pair| (pair[1].along - pair[0].along) * left(&pair[1])).sum();
+        let by = (last.along - lag.min(ahead) + ahead + length / 2.0 + 8.0 - self.span.1).max(0.0);
+        for placed in &mut self.events {
+            placed.along -= by;
+        }
+    }
+
+    /// Returns the room that an event takes along its lane.
+    pub fn length(&self, event: &EventRecord) -> f64 {
+        let (number, vector) = self.label_widths(event.displayed_logical_clock());
+        if self.is_tall { LABEL_HEIGHT + 5.0 } else { number + vector + 10.0 }
+    }
+
+    /// Returns the widths of the two halves of a label: the Lamport timestamp and the vector.
+    pub fn label_widths(&self, clock: &LogicalClock) -> (f64, f64) {
+        let cell = |value: u32| (Font::SmallBold.width(&value.to_string()) + 5.0).max(19.0);
+        let vector = clock.vector.len() as f64 * cell(clock.vector.iter().copied().max().unwrap_or(0));
+        match self.display {
+            LogicalClockDisplay::Lamport => (cell(clock.lamport) + 4.0, 0.0),
+            LogicalClockDisplay::Vector => (0.0, vector),
+            LogicalClockDisplay::Both => (cell(clock.lamport) + 4.0, vector),
+            LogicalClockDisplay::Hidden => (0.0, 0.0),
+        }
+    }
+
+    pub fn lane(&self, node: NodeId) -> Option<f64> {
+        self.lanes.get(node.index()).copied().flatten()
+    }
+
+    pub fn find(&self, number: u64) -> Option<&Placed<'a>> {
+        self.events.iter().rfind(|placed| placed.number == number)
+    }
+
+    pub fn point(&self, along: f64, across: f64) -> Point {
+        if self.is_tall { Point::new(across, along) } else { Point::new(along, across) }
+    }
+
+    pub fn position(&self, placed: &Placed) -> Point {
+        self.point(placed.along, self.lane(placed.event.node).unwrap_or_default())
+    }
+
+    /// Returns the area that an event's dot covers.
+    pub fn dot(&self, placed: &Placed) -> Rect {
+        Rect::around(self.position(placed), 12.0, 12.0)
+    }
+
+    /// Returns the event in which a message arrived, if that has happened.
+    pub fn receipt(&self, message: &MessageRecord) -> Option<&Placed<'a>> {
+        let DeliveryStatus::Arrived(number) = message.fate else { return None };
+        self.find(number)
+    }
+
+    /// Returns the visible part of a message's arrow. A message in flight heads for the place where it would
+    /// land if it arrived next.
+    pub fn route(&self, message: &MessageRecord) -> Option<Route> {
+        let (from, to) = (self.lane(message.name.from)?, self.lane(message.name.to)?);
+        let start = self.find(message.sent_by).map_or(self.span.0 - 300.0, |send| send.along);
+        let end = match self.receipt(message) {
+            Some(receipt) => receipt.along,
+            None if self.is_lost(message) => start + self.steps().1,
+            None => {
+                let next = self.next_place(self.events.last()?.event, message.name.to, Some(message.sent_by));
+                next.min(self.span.1 - 8.0)
+            }
+        };
+        let hidden = within((self.span.0 - start) / (end - start).max(1.0), 0.0, 1.0);
+        let (start, end_point) = (self.point(start, from), self.point(end, to));
+        (end > self.span.0).then(|| Route::Straight(start.towards(end_point, hidden), end_point))
+    }
+
+    /// Returns whether a message has been lost by now.
+    pub fn is_lost(&self, message: &MessageRecord) -> bool {
+        matches!(message.fate, DeliveryStatus::Lost(_))
+            && message.ends as f64 <= self.player.playhead_time_us()
+    }
+}

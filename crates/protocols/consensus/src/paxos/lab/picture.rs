@@ -1,0 +1,132 @@
+//! Paxos's picture: one column for each role. Each value keeps its colour on its way from a proposer, through
+//! the acceptors, to the learners.
+
+use crate::paxos::{Disk, Kind, Message, Paxos, Step, Timer};
+use netsplit_sim::{
+    Axis, Block, Card, CardForm, Cell, CellState, Group, Icon, NodeId, Part, Payload, PayloadContent,
+    Picture, PictureContext, Row, Spacing, Tone, Votes,
+};
+use netsplit_text::t;
+
+type World<'a> = PictureContext<'a, Paxos>;
+
+pub fn picture(world: &World) -> Picture {
+    let config = world.config;
+    let card = |node| match world.node(node).kind {
+        Kind::Proposer => proposer_card(world, node),
+        Kind::Acceptor => acceptor_card(world, node),
+        Kind::Learner => learner_card(world, node),
+    };
+    let mut picture = Picture::new(world.ids().map(card).collect());
+    let roles: [(u16, Vec<NodeId>); 3] = [
+        (picture.add_group(Group::new(t!("Proposers"))), config.proposers().collect()),
+        (picture.add_group(Group::new(t!("Acceptors"))), config.acceptors().collect()),
+        (picture.add_group(Group::new(t!("Learners"))), config.learners().collect()),
+    ];
+    let acceptors = roles[1].0;
+    let arrange = |spacing: Spacing, axis: Axis| {
+        roles.iter().map(move |(group, nodes)| {
+            // The acceptors are the most numerous, so they never spread out.
+            let spacing = if *group == acceptors { Spacing::Tight } else { spacing };
+            Block::Line(axis, spacing, nodes.iter().copied().map(Block::from).collect()).in_group(*group)
+        })
+    };
+    picture.arrangements = vec![
+        Block::row(arrange(Spacing::Open, Axis::Column)),
+        Block::column(arrange(Spacing::Tight, Axis::Row)),
+    ];
+    picture.has_curved_links = true;
+    for acceptor in config.acceptors() {
+        for other in config.proposers().chain(config.learners()) {
+            picture.add_link(acceptor, other);
+        }
+    }
+    picture.voters = Some(config.acceptors().collect());
+    picture
+}
+
+fn cell(world: &World, value: &str) -> Cell {
+    let hue = world.monitors.wishes.iter().position(|wish| **wish == *value).map(|nth| nth as u64 + 1);
+    Cell { text: value.to_owned(), hue, ..Cell::default() }
+}
+
+/// Returns a row with a value's cell, or with `otherwise` if there is no value.
+fn value_row(world: &World, name: &str, value: Option<&str>, otherwise: &str) -> Part {
+    Part::Row(match value {
+        Some(value) => Row { cells: vec![cell(world, value)], ..Row::new(name, "") },
+        None => Row::new(name, otherwise),
+    })
+}
+
+fn proposer_card(world: &World, node: NodeId) -> Card {
+    let (config, wish) = (world.config, &*world.node(node).disk.wish);
+    let step = match world.node(node).state {
+        Some(Paxos::Proposer(proposer)) => &proposer.step,
+        _ => &Step::Waits,
+    };
+    let (status, proposal, yes) = match step {
+        Step::Waits => (t!("waiting").to_owned(), None, 0),
+        Step::GivesWay => (t!("has given way").to_owned(), None, 0),
+        Step::Prepares { n, promises, .. } => (format!("{} · #{n}", t!("phase 1")), None, promises.count()),
+        Step::Proposes { proposal, accepted } => {
+            (format!("{} · #{}", t!("phase 2"), proposal.n), Some(proposal), accepted.count())
+        }
+        // A proposer stops counting as soon as it has a quorum.
+        Step::Done(proposal) => {
+            (format!("{} · #{}", t!("done"), proposal.n), Some(proposal), config.quorum_size())
+        }
+    };
+    let value = proposal.map(|proposal| &*proposal.v);
+    let verb = if value.is_some_and(|value| value != wish) { t!("adopts") } else { t!("proposes") };
+    let label = if proposal.is_some() { t!("accepted") } else { t!("promised") }.to_owned();
+    Card {
+        icon: Icon::Hand,
+        status,
+        width: 156,
+        timeout: world.countdown(node, Timer::Propose),
+        parts: vec![
+            value_row(world, t!("wants"), Some(wish), ""),
+            value_row(world, verb, value, "–"),
+            Part::Tally(Votes { yes, no: 0, voters: config.acceptors, needed: config.quorum_size(), label }),
+        ],
+        ..world.card(node)
+    }
+}
+
+fn acceptor_card(world: &World, node: NodeId) -> Card {
+    let Disk { max_bal, accepted, .. } = world.node(node).disk;
+    let number = |n: u64| if n == 0 { "–".to_owned() } else { format!("#{n}") };
+    let value = match accepted {
+        Some(accepted) => cell(world, &accepted.v),
+        None => Cell { text: t!("no value").to_owned(), state: CellState::Pending, ..Cell::default() },
+    };
+    Card {
+        status: String::new(),
+        width: 113,
+        parts: vec![
+            Part::Row(Row::new(t!("promised"), number(*max_bal))),
+            Part::Row(Row::new(t!("accepted"), number(accepted.as_ref().map_or(0, |accepted| accepted.n)))),
+            Part::Cells { cells: vec![value], lines: 1 },
+        ],
+        ..world.card(node)
+    }
+}
+
+fn learner_card(world: &World, node: NodeId) -> Card {
+    let learned = world.node(node).disk.learned.as_ref().map(|learned| &*learned.v);
+    Card {
+        form: CardForm::Box,
+        icon: Icon::Eye,
+        status: String::new(),
+        tone: Some(Tone::Good),
+        width: 136,
+        parts: vec![value_row(world, t!("learned"), learned, t!("not yet"))],
+        ..world.card(node)
+    }
+}
+
+pub fn payload(message: &Message) -> Option<Payload> {
+    // The acceptor's card shows the value, and these are the most numerous messages.
+    let Message::Accepted(proposal) = message else { return None };
+    Some(PayloadContent::Text(format!("Accepted #{}", proposal.n)).into())
+}

@@ -1,0 +1,134 @@
+//! The picture of proof of work: the block tree, with each block in its miner's colour, above the miners and
+//! their shares of the hash rate.
+
+use super::panels;
+use crate::proof_of_work::rewards::percent;
+use crate::proof_of_work::{self as pow, Message, Node, OrderStatus, SHOP, Shop};
+use netsplit_sim::{
+    Block, BlockBranchStatus, BlockNote, BlockTree, BlockTreeNode, Bubble, Card, Figure, Gauge, Group, Icon,
+    NodeId, Note, Part, Payload, PayloadContent, Picture, PictureContext, Tone,
+};
+use netsplit_text::{t, tn};
+
+type World<'a> = PictureContext<'a, Node>;
+
+pub fn picture(world: &World) -> Picture {
+    let card = |node| if node == SHOP { shop_card(world) } else { miner_card(world, node) };
+    let mut picture = Picture::new(world.ids().map(card).collect());
+    let tree = Block::Figure(picture.add_figure(block_tree(world)));
+    let heading = picture.add_group(Group { is_heading: true, ..Group::new(t!("Share of the hash rate")) });
+    let miners = || Block::row(world.ids().filter(|node| *node != SHOP));
+    let with_shop = |block: Block| Block::row([block, SHOP.into()]).tight();
+    picture.arrangements = vec![
+        Block::column([with_shop(tree.clone()), miners().in_group(heading)]).tight(),
+        Block::column([tree, with_shop(miners().in_group(heading))]).tight(),
+    ];
+    picture
+}
+
+fn miner_card(world: &World, node: NodeId) -> Card {
+    let (share, hue) = (world.config.hash_share(node), Some(u64::from(node.0)));
+    let label = t!("{share}%", share = percent(share));
+    Card {
+        icon: Icon::Pickaxe,
+        status: String::new(),
+        tone: Some(Tone::Follow),
+        hue,
+        width: 100,
+        parts: vec![Part::Gauge(Gauge { filled: (share / 10) as u32, hue, label, running: None })],
+        ..world.card(node)
+    }
+}
+
+fn shop_card(world: &World) -> Card {
+    let bubble = match world.node(SHOP).state {
+        Some(Node::Shop(_, shop)) => shop_bubble(shop, world.config.confirmations),
+        _ => None,
+    };
+    Card { width: 122, bubble, ..world.card(SHOP) }
+}
+
+/// Describes the order that the shop is waiting for, or else its last one.
+fn shop_bubble(shop: &Shop, needed: u64) -> Option<Bubble> {
+    let (_, order) = shop.orders.iter().max_by_key(|(_, order)| order.stands == OrderStatus::Waits)?;
+    let depth = order.depth;
+    Some(match order.stands {
+        OrderStatus::Waits => Bubble::new(tn!(
+            needed,
+            "Waiting: {depth} of {n} confirmation",
+            "Waiting: {depth} of {n} confirmations",
+            depth
+        )),
+        OrderStatus::Delivered => {
+            Bubble::new(tn!(depth, "{n} confirmation: delivered", "{n} confirmations: delivered"))
+        }
+        OrderStatus::Unpaid => Bubble::bad(t!("Delivered, but the payment is gone")),
+        OrderStatus::Cheated => Bubble::bad(t!("Cheated: coin spent twice")),
+    })
+}
+
+fn block_tree(world: &World) -> Figure {
+    let (mut tree, _) = panels::tree(world.nodes, world.monitors, |block| BlockTreeNode {
+        label: if block.height == 0 { t!("genesis").to_owned() } else { block.hash.short() },
+        ..BlockTreeNode::default()
+    });
+    // The shop follows a chain too, but it doesn't build on it.
+    for node in &mut tree.nodes {
+        node.at.retain(|node| *node != SHOP);
+    }
+    let blocks = world.monitors.blocks.since(world.monitors.blocks.len() - tree.nodes.len());
+    let contents =
+        (0..).zip(blocks).filter_map(|(nth, entry)| Some((nth, contents(&entry.block)?))).collect();
+    Figure::BlockTree { remarks: remarks(&tree), contents, tree }
+}
+
+/// Names the most remarkable thing in a block.
+fn contents(block: &pow::Block) -> Option<Note> {
+    let kept = block.payments.iter().find(|payment| payment.by == payment.to);
+    match kept {
+        Some(payment) if payment.coin.of != payment.by => Some(Note::toned(t!("theft"), Tone::Bad)),
+        Some(_) => Some(Note::toned(t!("pays self"), Tone::Bad)),
+        None if block.note.is_some() && block.height > 0 => Some(Note::toned(t!("altered"), Tone::Bad)),
+        None if block.payments.iter().any(|payment| payment.to == SHOP) => {
+            Some(Note::toned(t!("pays shop"), Tone::Good))
+        }
+        None => block.payments.first().map(|_| Note::new(t!("payment"))),
+    }
+}
+
+/// Says at the end of each branch how that branch stands.
+fn remarks(tree: &BlockTree) -> Vec<BlockNote> {
+    let mut is_tip = vec![true; tree.nodes.len()];
+    for node in &tree.nodes {
+        // The main chain ends at its last public block, even if another branch continues from there.
+        let parent = node.parent.map(|parent| parent as usize);
+        let is_main = |node: &BlockTreeNode| node.status == BlockBranchStatus::Main;
+        if let Some(parent) = parent.filter(|parent| is_main(node) || !is_main(&tree.nodes[*parent])) {
+            is_tip[parent] = false;
+        }
+    }
+    let height = |status| tree.nodes.iter().filter(|node| node.status == status).map(|node| node.level).max();
+    let main = height(BlockBranchStatus::Main);
+    let [side, secret, refused] =
+        [BlockBranchStatus::Side, BlockBranchStatus::Secret, BlockBranchStatus::Refused].map(height);
+    let remark = |node: &BlockTreeNode| match node.status {
+        BlockBranchStatus::Secret if secret > main => Note::toned(t!("secret, and longer"), Tone::Lie),
+        BlockBranchStatus::Secret => Note::toned(t!("secret"), Tone::Lie),
+        BlockBranchStatus::Refused => Note::toned(t!("invalid"), Tone::Bad),
+        BlockBranchStatus::Main | BlockBranchStatus::Side if side == main && Some(node.level) == main => {
+            Note::new(t!("tied"))
+        }
+        BlockBranchStatus::Main if secret >= main => Note::new(t!("public chain")),
+        BlockBranchStatus::Main if refused >= main => Note::new(t!("valid chain")),
+        BlockBranchStatus::Main => Note::new(t!("longest chain")),
+        BlockBranchStatus::Side if node.at.is_empty() => Note::new(t!("abandoned")),
+        BlockBranchStatus::Side => Note::new(t!("shorter chain")),
+    };
+    let tips = (0_u32..).zip(&tree.nodes).filter(|(nth, node)| is_tip[*nth as usize] && node.level > 0);
+    tips.map(|(nth, node)| (nth, remark(node))).collect()
+}
+
+/// A payment's own label is the name of its coin, which means nothing without the inspector.
+pub fn payload(message: &Message) -> Option<Payload> {
+    matches!(message, Message::Payment(_)).then(|| PayloadContent::Text(t!("Payment").to_owned()).into())
+}

@@ -1,0 +1,184 @@
+//! The picture of a partition: the brokers' logs, one above the other so that equal offsets line up, inside a
+//! region that covers the in-sync replicas. Records flow from the producers to the consumers.
+
+use super::bubbles::{consumer_bubble, producer_bubble};
+use crate::isr::{Batch, Broker, Config, Entry, Isr, Kind, Message, Partition, Role, Step};
+use netsplit_sim::{
+    Block, Card, Cell, CellState, Figure, Group, Icon, Log, LogMark, Message as _, NodeContext, NodeId, Note,
+    Part, PayloadContent, Picture, PictureContext, Tone,
+};
+use netsplit_text::t;
+
+pub type World<'a> = PictureContext<'a, Isr>;
+
+pub fn title(node: &NodeContext<Isr>) -> String {
+    let Config { brokers, producers, consumers, .. } = *node.config;
+    let number = u64::from(node.me.0) + 1;
+    match node.kind {
+        Kind::Broker => t!("Broker {number}", number),
+        Kind::Producer if producers == 1 => t!("Producer").to_owned(),
+        Kind::Producer => t!("Producer {number}", number = number - brokers),
+        Kind::Consumer if consumers == 1 => t!("Consumer").to_owned(),
+        Kind::Consumer => t!("Consumer {number}", number = number - brokers - producers),
+        Kind::Controller => t!("Controller").to_owned(),
+    }
+}
+
+/// Returns the partition's true state. The brokers' copies of it can be out of date.
+pub fn partition<'a>(world: &World<'a>) -> &'a Partition {
+    &world.node(world.config.controller()).disk.cluster.partition
+}
+
+/// Whether there are too many brokers to leave room for words between their logs.
+fn is_crowded(config: &Config) -> bool {
+    config.brokers > 3
+}
+
+pub fn picture(world: &World) -> Picture {
+    let width = if world.config.producers + world.config.consumers > 2 { 96 } else { 116 };
+    let client = |node, bubble| Card { width, bubble, ..world.card(node) };
+    let card = |node| match world.node(node).kind {
+        Kind::Broker => broker_card(world, node),
+        Kind::Producer => client(node, producer_bubble(world, node)),
+        Kind::Consumer => client(node, consumer_bubble(world, node)),
+        Kind::Controller => controller_card(world, node),
+    };
+    let mut picture = Picture::new(world.ids().map(card).collect());
+    arrange(&mut picture, world);
+    for node in world.ids() {
+        let leader = match world.node(node).state {
+            Some(Isr::Broker(Broker { role: Role::Follower(fetcher), .. })) => Some(fetcher.leader),
+            Some(Isr::Producer(producer)) => producer.metadata.leader,
+            Some(Isr::Consumer(consumer)) => consumer.metadata.leader,
+            _ => None,
+        };
+        if let Some(leader) = leader {
+            picture.add_link(leader, node);
+        }
+    }
+    picture.has_curved_links = true;
+    picture
+}
+
+fn arrange(picture: &mut Picture, world: &World) {
+    let in_sync = picture.add_group(Group {
+        tone: Some(Tone::Good),
+        members: Some(partition(world).isr.iter().collect()),
+        ..Group::new(t!("In-sync replicas"))
+    });
+    let axis = picture.add_figure(Figure::LogAxis { name: t!("offset").to_owned(), first: 0 });
+    // A column of bare cards could be wrapped, and then the offsets would no longer line up.
+    let brokers = Block::column(world.config.broker_ids().map(|broker| Block::row([broker])));
+    let brokers = if is_crowded(world.config) { brokers.tight() } else { brokers };
+    let logs = Block::column([brokers.in_group(in_sync), Block::Figure(axis)]).tight();
+    let all = |kinds: &[Kind]| -> Vec<NodeId> {
+        kinds
+            .iter()
+            .flat_map(|kind| world.ids().filter(move |node| world.node(*node).kind == *kind))
+            .collect()
+    };
+    let (left, right) = (all(&[Kind::Producer]), all(&[Kind::Consumer, Kind::Controller]));
+    let others = all(&[Kind::Producer, Kind::Controller, Kind::Consumer]);
+    picture.arrangements = vec![
+        Block::row([Block::column(left), logs.clone(), Block::column(right)]),
+        Block::column([Block::row(others.clone()).tight(), logs.clone()]).tight(),
+        Block::row([Block::column(others).tight(), logs]).tight(),
+    ];
+}
+
+fn controller_card(world: &World, node: NodeId) -> Card {
+    let note = match partition(world).leader {
+        Some(leader) => Note::new(t!("{broker} leads", broker = world.title(leader))),
+        None => Note::toned(t!("no leader"), Tone::Bad),
+    };
+    let parts = vec![Part::Note(note)];
+    Card { icon: Icon::Eye, status: String::new(), width: 112, parts, ..world.card(node) }
+}
+
+fn broker_card(world: &World, node: NodeId) -> Card {
+    let (disk, card) = (world.node(node).disk, world.card(node));
+    let first = disk.log_end_offset().saturating_sub(Log::TAIL) + 1;
+    let cell = |(entry, index)| cell(entry, index, index <= disk.high_watermark);
+    let cells = disk.log.from(first).zip(first..).map(cell).collect();
+    // Every broker has a high watermark of its own, but the one that counts is the latest leader's.
+    let last_leader = world.node(world.config.controller()).disk.cluster.last_leader;
+    let is_named = last_leader == Some(node) && !is_crowded(world.config);
+    let label = if is_named { t!("high watermark").to_owned() } else { String::new() };
+    Card {
+        icon: if card.icon == Icon::Crown { Icon::Crown } else { Icon::Database },
+        status: status(world, node),
+        width: if is_crowded(world.config) { 280 } else { 340 },
+        parts: vec![Part::Log(Log { cells, marks: vec![LogMark { after: disk.high_watermark, label }] })],
+        ..card
+    }
+}
+
+/// Returns a broker's role, followed by its epoch if it leads, or else by anything unusual.
+fn status(world: &World, node: NodeId) -> String {
+    let (me, truth) = (world.node(node), partition(world));
+    let role = match me.state {
+        Some(Isr::Broker(Broker { role: Role::Leader(_), partition })) => {
+            return t!("leader · epoch {number}", number = partition.leader_epoch);
+        }
+        Some(Isr::Broker(Broker { role: Role::Follower(fetcher), .. })) => {
+            if fetcher.step == Step::Truncating {
+                return t!("follower · comparing logs").to_owned();
+            }
+            t!("follower")
+        }
+        Some(_) => t!("knows no leader"),
+        None => "",
+    };
+    let end = |broker| world.node(broker).disk.log_end_offset();
+    let count = truth.leader.map_or(0, |leader| end(leader).saturating_sub(end(node)));
+    let remark = match count {
+        _ if truth.isr.contains(node) => return role.to_owned(),
+        _ if truth.elr.contains(node) => t!("eligible").to_owned(),
+        0 => t!("out of sync").to_owned(),
+        _ => t!("{count} behind", count),
+    };
+    format!("{role} · {remark}")
+}
+
+fn cell(entry: &Entry, index: u64, is_committed: bool) -> Cell {
+    let (offset, epoch, value) = (index - 1, entry.term, &entry.command);
+    Cell {
+        // The epoch only matters once there has been more than one.
+        above: if epoch > 1 { format!("E{epoch}") } else { String::new() },
+        state: if is_committed { CellState::Solid } else { CellState::Pending },
+        index: Some(index),
+        details: t!("{value} at offset {offset}, from leader epoch {epoch}", value, offset, epoch),
+        ..Cell::new(value.to_string(), epoch)
+    }
+}
+
+pub fn payload(message: &Message, (from, to): (NodeId, NodeId), world: &World) -> PayloadContent {
+    match message {
+        Message::Produce { record, .. } => {
+            PayloadContent::Cells(vec![Cell { text: record.to_string(), ..Cell::default() }])
+        }
+        Message::FetchResponse { result: Ok(batch), .. } if !batch.records.is_empty() => {
+            PayloadContent::Cells(fetched(batch, from, world))
+        }
+        // Only a follower's fetch moves the high watermark.
+        Message::Fetch(_) if !world.config.is_broker(from) => PayloadContent::Hidden,
+        Message::OffsetsForLeaderEpoch { .. } => {
+            PayloadContent::Text(t!("Where do our logs diverge?").to_owned())
+        }
+        Message::LeaderAndIsr { partition, .. } if partition.leader == Some(to) => PayloadContent::Label,
+        _ if message.style().routine => PayloadContent::Hidden,
+        _ => PayloadContent::Label,
+    }
+}
+
+/// Returns the first cells of a batch. A batch doesn't say where it starts, so they are looked up in the
+/// leader's log.
+fn fetched(batch: &Batch, leader: NodeId, world: &World) -> Vec<Cell> {
+    let log = &world.node(leader).disk.log;
+    let carried = |entry: &Entry| {
+        let holds = |index: &u64| log.get(*index).is_some_and(|known| known.command == entry.command);
+        let index = (1..=log.last_index()).rev().find(holds);
+        Cell { index, ..cell(entry, index.unwrap_or(1), true) }
+    };
+    batch.records.iter().take(3).map(carried).collect()
+}

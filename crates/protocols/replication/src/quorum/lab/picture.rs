@@ -1,0 +1,201 @@
+//! The store's picture: what each replica on the ring holds, and what each client was told.
+
+use crate::quorum::activity::Progress;
+use crate::quorum::message::{Answer, Message};
+use crate::quorum::partitioning::home;
+use crate::quorum::replication::{is_replica, replicas};
+use crate::quorum::tombstones::{TOMBSTONE, is_deleted};
+use crate::quorum::versioning::reconciled;
+use crate::quorum::{Config, Kind, Quorum};
+use netsplit_kit::dotted_versions::Siblings;
+use netsplit_sim::{
+    Block, Bubble, Card, CardId, Figure, Icon, Message as _, NodeId, Note, Operation, Outcome, Part, Payload,
+    PayloadContent, Picture, PictureContext, RingPlaces, Tone, Votes,
+};
+use netsplit_text::t;
+
+type World<'a> = PictureContext<'a, Quorum>;
+
+/// The initials match the values that the clients write: a1, b1 and so on.
+const PEOPLE: [&str; 6] = ["Ann", "Ben", "Cleo", "Dan", "Eve", "Finn"];
+
+pub fn title(node: NodeId, config: &Config) -> Option<String> {
+    match node.index().checked_sub(config.nodes as usize) {
+        None => Some(t!("Server {number}", number = node.0 + 1)),
+        Some(client) => PEOPLE.get(client).map(|name| (*name).to_owned()),
+    }
+}
+
+/// Up to three servers don't look like a ring. They are also what beginners see first, so their picture leaves
+/// out the jargon along with the band.
+fn has_band(config: &Config) -> bool {
+    config.nodes > 3
+}
+
+pub fn picture(world: &World) -> Picture {
+    let config = world.config;
+    let is_server = |node: &NodeId| world.node(*node).kind == Kind::Replica;
+    // The random workload alternates between two keys. Scripts and users work on one at a time.
+    let recent = &world.monitors.activity.keys;
+    let mut keys: Vec<&str> =
+        recent.iter().take(if config.rate > 0 { 2 } else { 1 }).map(|key| &**key).collect();
+    if keys.first() > keys.last() {
+        keys.reverse();
+    }
+    let card =
+        |node| if is_server(&node) { server_card(world, node, &keys) } else { client_card(world, node) };
+    let mut picture = Picture::new(world.ids().map(card).collect());
+    let (servers, clients): (Vec<NodeId>, Vec<NodeId>) = world.ids().partition(is_server);
+    for client in clients.iter().copied() {
+        if let Some(Quorum::Client(state)) = world.node(client).state
+            && let Some(coordinator) = state.asked
+        {
+            picture.add_link(client, coordinator);
+        }
+    }
+    let figure = has_band(config).then(|| picture.add_figure(band(&recent[0], config)));
+    let [cards, clients] =
+        [servers, clients].map(|nodes| nodes.into_iter().map(CardId::from).collect::<Vec<_>>());
+    let ring = Block::Ring { cards, places: RingPlaces::Free, figure };
+    picture.arrangements = ring.clone().with_clients(&clients);
+    if !has_band(config) {
+        // A small cluster leaves room to read the messages between a client and the server below it.
+        picture.arrangements[1] = Block::column([Block::row(clients).tight(), ring]);
+    }
+    picture
+}
+
+fn band(key: &str, config: &Config) -> Figure {
+    Figure::Band {
+        title: t!("key “{key}”", key),
+        subtitle: format!("N = {} · W = {} · R = {}", config.n, config.w, config.r),
+        highlighted: replicas(home(key, config), config).collect(),
+    }
+}
+
+/// What a server holds for one key.
+struct Holding {
+    text: String,
+    /// The colour of the text, and a word that explains it.
+    remark: Option<(Tone, String)>,
+}
+
+/// Returns `None` if the server isn't a replica of the key and doesn't stand in for one.
+fn holding(world: &World, node: NodeId, key: &str) -> Option<Holding> {
+    let (disk, none) = (world.node(node).disk, Siblings::default());
+    let text = |versions: &Siblings| format!("{key} = {}", versions.text().unwrap_or_else(|| "–".to_owned()));
+    if !is_replica(node, home(key, world.config), world.config) {
+        let ((target, _), kept) = disk.hints.iter().find(|((_, other), _)| **other == *key)?;
+        let remark = Some((Tone::Lead, t!("for {node}", node = world.title(*target))));
+        return Some(Holding { text: t!("hint {what}", what = text(kept)), remark });
+    }
+    let kept = disk.store.get(key).unwrap_or(&none);
+    let remark = match () {
+        () if is_stale(world, node, key, kept) => Some((Tone::Bad, t!("stale").to_owned())),
+        () if is_deleted(kept) => Some((Tone::Candidate, t!("tombstone").to_owned())),
+        () if kept.len() > 1 => Some((Tone::Candidate, t!("siblings").to_owned())),
+        () => None,
+    };
+    Some(Holding { text: if kept.is_empty() { t!("{key}: empty", key) } else { text(kept) }, remark })
+}
+
+/// Returns whether a replica lacks an acknowledged write that it could still get from another node.
+fn is_stale(world: &World, node: NodeId, key: &str, kept: &Siblings) -> bool {
+    let purged = world.node(node).disk.purged.get(key);
+    let is_known = |dot| kept.cover(dot) || purged.is_some_and(|purged| purged.contains(dot));
+    let newest = || reconciled(world.nodes.iter().flat_map(|slot| slot.disk.copies(key)), world.config);
+    !world.monitors.acknowledged_writes(key).all(is_known) && *kept != newest()
+}
+
+fn server_card(world: &World, node: NodeId, keys: &[&str]) -> Card {
+    let held: Vec<Option<Holding>> = keys.iter().map(|key| holding(world, node, key)).collect();
+    let part = |held: &Option<Holding>| match held {
+        Some(Holding { text, remark }) => Part::Value(text.clone(), remark.as_ref().map(|(tone, _)| *tone)),
+        None => Part::Value(String::new(), None),
+    };
+    let is_coordinating = match world.node(node).state {
+        Some(Quorum::Replica(replica)) => replica.open.iter().any(|open| !open.told),
+        _ => false,
+    };
+    let (tone, status) = match held.iter().flatten().find_map(|held| held.remark.clone()) {
+        Some((tone, status)) => (Some(tone), status),
+        None if is_coordinating && has_band(world.config) => {
+            (Some(Tone::Follow), t!("coordinator").to_owned())
+        }
+        None => (held.iter().any(Option::is_some).then_some(Tone::Follow), String::new()),
+    };
+    Card {
+        icon: Icon::Database,
+        status,
+        tone,
+        width: if has_band(world.config) { 124 } else { 164 },
+        parts: held.iter().map(part).collect(),
+        ..world.card(node)
+    }
+}
+
+fn client_card(world: &World, node: NodeId) -> Card {
+    let progress = world.monitors.activity.requests.get(&node).copied().unwrap_or_default();
+    // A single replica has no quorum to count.
+    let footer =
+        if progress.replicas > 1 { tally(progress, world.config) } else { Part::Note(Note::default()) };
+    Card {
+        bubble: world.latest_operation(node).map(|operation| bubble(operation, progress)),
+        footer: Some(footer),
+        ..world.card(node)
+    }
+}
+
+fn tally(progress: Progress, config: &Config) -> Part {
+    let Progress { replies, needed, replicas, .. } = progress;
+    let label = match (has_band(config), progress.is_write) {
+        (true, true) => format!("W = {needed}"),
+        (true, false) => format!("R = {needed}"),
+        (false, true) => t!("stored").to_owned(),
+        (false, false) => t!("replied").to_owned(),
+    };
+    Part::Tally(Votes { yes: replies, no: 0, voters: replicas, needed, label })
+}
+
+fn bubble(operation: &Operation, progress: Progress) -> Bubble {
+    let key = &operation.key;
+    // Non-breaking spaces keep a key and its value on one line.
+    let pair = |value: &str| format!("{key}\u{a0}=\u{a0}{value}");
+    let outcome = operation.ended.as_ref().map(|(_, outcome)| outcome);
+    if progress.is_write {
+        return match (outcome, operation.value.as_deref()) {
+            (None, Some(value)) => Bubble::new(t!("Writing {what}", what = pair(value))),
+            (None, None) => Bubble::new(t!("Deleting {key}", key)),
+            (Some(Outcome::Ok(_)), Some(value)) => Bubble::new(t!("Saved: {what}", what = pair(value))),
+            (Some(Outcome::Ok(_)), None) => Bubble::new(t!("Deleted {key}", key)),
+            (Some(Outcome::Fail(_)), _) => Bubble::bad(t!("Write failed")),
+            (Some(Outcome::Unknown), _) => Bubble::bad(t!("Saved or not?")),
+        };
+    }
+    let found = |value: &Option<String>| value.as_deref().map_or_else(|| t!("no value").to_owned(), pair);
+    match outcome {
+        None => Bubble::new(t!("Reading {key}", key)),
+        Some(Outcome::Ok(value)) if progress.is_stale => {
+            Bubble::bad(t!("Stale read: {what}", what = found(value)))
+        }
+        Some(Outcome::Ok(value)) => Bubble::new(t!("Read: {what}", what = found(value))),
+        Some(Outcome::Fail(_) | Outcome::Unknown) => Bubble::bad(t!("Read failed")),
+    }
+}
+
+pub fn payload(message: &Message) -> Payload {
+    let text = match message {
+        Message::Hashes { .. } if message.style().routine => return PayloadContent::Hidden.into(),
+        Message::Get { key, .. } | Message::Read { key, .. } => t!("read {key}", key),
+        Message::Put { key, value, .. } if **value == *TOMBSTONE => t!("delete {key}", key),
+        Message::Put { key, value, .. } => t!("write {key} = {value}", key, value),
+        Message::Answer { result: Answer::Stored(_), .. } => t!("saved").to_owned(),
+        Message::Ack { .. } => t!("stored").to_owned(),
+        Message::Response { versions, .. } => versions
+            .text()
+            .map_or_else(|| t!("nothing stored").to_owned(), |value| t!("I have {value}", value)),
+        // The stage would take a label's value c1 for the name of a client.
+        _ => message.label(),
+    };
+    PayloadContent::Text(text).into()
+}

@@ -1,0 +1,150 @@
+//! The balancer's picture: requests flow from crowds of users into the queue in front of each server.
+
+use crate::load_balancing::{
+    Algorithm, BALANCER, Balancer, Balancing, FIRST_SERVER, Kind, Message, Phase, Server, Status, Timer,
+};
+use netsplit_kit::load::describe_queue;
+use netsplit_sim::{
+    Block, Bubble, Card, CardForm, Countdown, Gauge, Icon, Link, NodeId, Note, Part, Payload, PayloadContent,
+    Picture, PictureContext, Queue, Tone,
+};
+use netsplit_text::{t, tn};
+
+type World<'a> = PictureContext<'a, Balancing>;
+
+pub fn picture(world: &World) -> Picture {
+    let balancer = match world.node(BALANCER).state {
+        Some(Balancing::Balancer(balancer)) => Some(balancer),
+        _ => None,
+    };
+    let is_in_use = |node: NodeId| balancer.is_some_and(|balancer| balancer.rotation.used.contains(&node));
+    let card = |node| match world.node(node).kind {
+        Kind::Client => client_card(world, node),
+        Kind::Balancer => balancer_card(world, balancer),
+        Kind::Server => server_card(world, node, balancer.is_some() && !is_in_use(node)),
+    };
+    let mut picture = Picture::new(world.ids().map(card).collect());
+    let (servers, clients): (Vec<NodeId>, Vec<NodeId>) =
+        world.ids().skip(1).partition(|node| world.node(*node).kind == Kind::Server);
+    for client in &clients {
+        picture.add_link(*client, BALANCER);
+    }
+    for server in servers.iter().copied() {
+        let ends = (BALANCER.into(), server.into());
+        picture.links.push(Link { ends, hue: None, is_dashed: !is_in_use(server) });
+    }
+    let crowds = |clients: &[NodeId]| Block::column(clients.iter().copied()).tight();
+    let (above, below) = clients.split_at(clients.len().div_ceil(2));
+    let servers = Block::column(servers).tight();
+    picture.arrangements = vec![
+        Block::row([crowds(&clients), BALANCER.into(), servers.clone()]),
+        // Queues are too wide to stand side by side on a phone, so the clients move into the balancer's column.
+        Block::row([Block::column([crowds(above), BALANCER.into(), crowds(below)]), servers]),
+    ];
+    picture.has_curved_links = true;
+    picture
+}
+
+fn client_card(world: &World, node: NodeId) -> Card {
+    let bubble = match world.node(node).state {
+        Some(Balancing::Client(client)) if client.errors > 0 => {
+            Some(Bubble::bad(tn!(u64::from(client.errors), "{n} failed", "{n} failed")))
+        }
+        Some(Balancing::Client(client)) => Some(Bubble::new(describe_queue(client.open.len() as u64))),
+        _ => None,
+    };
+    Card { form: CardForm::Crowd, width: 108, bubble, ..world.card(node) }
+}
+
+fn balancer_card(world: &World, balancer: Option<&Balancer>) -> Card {
+    let algorithm = match world.config.choice {
+        Algorithm::BestOfSome => t!("power of {d} choices", d = world.config.choices),
+        other => other.label().text().to_owned(),
+    };
+    Card {
+        icon: Icon::Fork,
+        title: t!("Balancer").to_owned(),
+        status: String::new(),
+        width: 110,
+        parts: vec![Part::Note(Note { has_two_lines: true, ..Note::new(algorithm) })],
+        footer: Some(Part::Note(balancer.map(rotation_note).unwrap_or_default())),
+        ..world.card(BALANCER)
+    }
+}
+
+fn rotation_note(balancer: &Balancer) -> Note {
+    let (used, all) = balancer.in_use();
+    let healthy = balancer.rotation.all.iter().filter(|backend| backend.status == Status::Healthy).count();
+    match () {
+        () if used > healthy => Note::toned(t!("panic mode"), Tone::Bad),
+        () if used < all => Note::toned(t!("{used} of {all} in use", used, all), Tone::Bad),
+        () => Note::default(),
+    }
+}
+
+fn server_card(world: &World, node: NodeId, is_removed: bool) -> Card {
+    let config = world.config;
+    let (tone, gauge) = match world.node(node).state {
+        Some(Balancing::Server(server)) => {
+            let (tone, label) = condition(world, node, server, is_removed);
+            (tone, Gauge { label, ..work(world, node, server) })
+        }
+        _ => (None, Gauge::default()),
+    };
+    let arrivals = world.monitors.queues.get(&node).into_iter().flatten().map(|(_, arrival)| *arrival);
+    // This is how long a request waits at the end of a queue that the settings call long.
+    let too_long = config.work * config.long / config.workers;
+    Card {
+        status: String::new(),
+        tone,
+        width: 140,
+        queue: Some(Queue { arrivals: arrivals.collect(), too_long }),
+        parts: vec![Part::Gauge(gauge)],
+        ..world.card(node)
+    }
+}
+
+/// Returns a server's colour and a word for its state. The word goes beside the gauge, because a phone's
+/// header has no room for it.
+fn condition(world: &World, node: NodeId, server: &Server, is_removed: bool) -> (Option<Tone>, String) {
+    let (config, is_first) = (world.config, node == FIRST_SERVER);
+    let (tone, word) = match server.phase {
+        Phase::Standby => (None, t!("on standby")),
+        Phase::Starting => (Some(Tone::Client), t!("starting")),
+        Phase::Running if is_removed => (None, t!(rotation: "removed")),
+        Phase::Running if is_first && config.broken => (Some(Tone::Bad), t!("fails fast")),
+        Phase::Running if is_first && config.slow > 1 => (Some(Tone::Bad), t!("slow")),
+        Phase::Running if server.open() >= config.long => (Some(Tone::Bad), t!("overloaded")),
+        Phase::Running if config.workers > 1 => {
+            let (busy, all) = (server.executing().count(), config.workers);
+            return (Some(Tone::Follow), t!("{busy}/{all} busy", busy, all));
+        }
+        Phase::Running if server.open() == 0 => (Some(Tone::Follow), t!("idle")),
+        Phase::Running => (Some(Tone::Follow), t!("busy")),
+    };
+    (tone, word.to_owned())
+}
+
+/// Returns the progress of a server's startup or of its one request, or else the share of its busy workers.
+fn work(world: &World, node: NodeId, server: &Server) -> Gauge {
+    let workers = world.config.workers;
+    let timer = match server.phase {
+        Phase::Starting => Some(Timer::Started),
+        Phase::Standby | Phase::Running => (workers == 1).then_some(Timer::Served(0)),
+    };
+    let span = |countdown: Countdown| (countdown.due.saturating_sub(countdown.whole), countdown.due);
+    Gauge {
+        filled: (1_000 * server.executing().count() as u64 / workers) as u32,
+        running: timer.and_then(|timer| world.countdown(node, timer)).map(span),
+        ..Gauge::default()
+    }
+}
+
+pub fn payload(message: &Message) -> Option<Payload> {
+    let content = match message {
+        Message::Check(_) | Message::Healthy(_) => PayloadContent::Hidden,
+        Message::Ask(job) | Message::Work(job) if !job.by_hand => PayloadContent::Dot,
+        _ => return None,
+    };
+    Some(content.into())
+}

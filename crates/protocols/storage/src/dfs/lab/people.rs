@@ -1,0 +1,47 @@
+//! The clients in the picture, each with what they are waiting for or were last told.
+
+use super::picture::World;
+use crate::dfs::client::name;
+use crate::dfs::{Files, MASTER};
+use netsplit_sim::{Bubble, Card, NodeId, Note, Operation, Outcome, Part};
+use netsplit_text::{t, tn};
+
+/// The most lines that a speech bubble lists.
+const LINES_LISTED: usize = 3;
+
+pub fn person(world: &World, client: NodeId) -> Card {
+    let cached = match world.node(client).state {
+        Some(Files::Client(state)) => state.cache.lines.len() as u64,
+        _ => 0,
+    };
+    let cache = if cached > 0 { tn!(cached, "{n} line cached", "{n} lines cached") } else { String::new() };
+    Card {
+        width: if world.config.is_nfs() { 124 } else { 102 },
+        bubble: world.latest_operation(client).map(|operation| bubble(world, operation)),
+        footer: world.config.is_nfs().then(|| Part::Note(Note::new(cache))),
+        ..world.card(client)
+    }
+}
+
+fn bubble(world: &World, operation: &Operation) -> Bubble {
+    let file = || world.node(MASTER).disk.file.iter().map(|line| name(*line));
+    match (operation.ended.as_ref().map(|(_, outcome)| outcome), &operation.value) {
+        (None, Some(line)) => Bubble::new(t!("Appending “{line}”", line)),
+        (None, None) => Bubble::new(t!("Reading…")),
+        (Some(Outcome::Ok(_)), Some(line)) if world.config.is_nfs() && !file().any(|kept| kept == *line) => {
+            Bubble::bad(t!("“{line}” was overwritten", line))
+        }
+        (Some(Outcome::Ok(_)), Some(line)) => Bubble::new(t!("Saved: “{line}”", line)),
+        (Some(Outcome::Ok(lines)), None) => {
+            let lines = lines.as_deref().unwrap_or_default();
+            let count = lines.split_terminator(", ").count();
+            let text = if (1..=LINES_LISTED).contains(&count) {
+                t!("Read: {lines}", lines)
+            } else {
+                tn!(count as u64, "Read {n} line", "Read {n} lines")
+            };
+            Bubble { text, is_bad: world.monitors.was_read_wrong(operation) }
+        }
+        (Some(_), _) => Bubble::bad(t!("No reply")),
+    }
+}

@@ -1,0 +1,221 @@
+//! The file system's picture: racks of chunkservers with their replicas, below a master that has only the
+//! metadata. The master's card shows what the master believes, which lags behind a failure.
+
+use super::people::person;
+use crate::dfs::client::name;
+use crate::dfs::{
+    Chunk, FIRST_CLIENT, FIRST_SERVER, Files, MASTER, Master, Message, Record, Replica, SERVERS_PER_RACK,
+    Timer, servers,
+};
+use netsplit_sim::{
+    Block, Card, CardId, Cell, CellState, Group, Health, Icon, Link, NodeId, Note, Part, Payload,
+    PayloadContent, Picture, PictureContext, Tone,
+};
+use netsplit_text::{t, tn};
+
+pub type World<'a> = PictureContext<'a, Files>;
+
+const ANN: NodeId = FIRST_CLIENT;
+const BEN: NodeId = NodeId(FIRST_CLIENT.0 + 1);
+/// How many tags fit into a server's card on a phone.
+const TAGS: usize = 4;
+/// How many of its lines the NFS server shows.
+const NFS_LINES: usize = 12;
+
+/// Returns the number in a chunkserver's title.
+pub fn server_number(server: NodeId) -> u16 {
+    server.0 - FIRST_SERVER.0 + 1
+}
+
+pub fn picture(world: &World) -> Picture {
+    if world.config.is_nfs() {
+        let mut picture = Picture::new(vec![nfs_card(world), person(world, ANN), person(world, BEN)]);
+        let tall = Block::column([Block::row([ANN, BEN]), MASTER.into()]);
+        picture.arrangements = vec![Block::row([ANN, MASTER, BEN]), tall];
+        picture.add_link(ANN, MASTER);
+        picture.add_link(BEN, MASTER);
+        return picture;
+    }
+    let all: Vec<NodeId> = servers(world.config).collect();
+    let mut cards = vec![master_card(world), person(world, ANN), person(world, BEN)];
+    cards.extend(all.iter().map(|server| server_card(world, *server)));
+    let mut picture = Picture::new(cards);
+    let mut racks = Vec::new();
+    for (number, rack) in (1..).zip(all.chunks(SERVERS_PER_RACK.into())) {
+        let group = if rack.iter().all(|server| world.nodes[server.index()].health == Health::Crashed) {
+            Group { tone: Some(Tone::Bad), ..Group::new(t!("Rack {number} is down", number)) }
+        } else {
+            Group::new(t!("Rack {number}", number))
+        };
+        racks.push(Block::column(rack.iter().copied()).tight().in_group(picture.add_group(group)));
+    }
+    let packed = Block::row(racks.clone()).tight();
+    let spaced = if racks.len() <= 4 { Block::row(racks) } else { packed.clone() };
+    let top = Block::row([ANN, MASTER, BEN]);
+    picture.arrangements = vec![Block::column([top.clone(), spaced]), Block::column([top.tight(), packed])];
+    for client in [ANN, BEN] {
+        picture.links.push(Link { ends: (CardId::from(client), MASTER.into()), hue: None, is_dashed: true });
+    }
+    picture
+}
+
+fn chunks<'a>(world: &World<'a>) -> &'a [Chunk] {
+    &world.node(MASTER).disk.chunks
+}
+
+fn chunk_cell(chunk: u32) -> Cell {
+    Cell::new(t!("chunk {chunk}", chunk = chunk + 1), u64::from(chunk) + 1)
+}
+
+/// Returns a chunk's cell for a card, which has room only for the number once there are several chunks.
+fn stored_cell(world: &World, chunk: u32) -> Cell {
+    let cell = chunk_cell(chunk);
+    if chunks(world).len() > 1 { Cell { text: (chunk + 1).to_string(), ..cell } } else { cell }
+}
+
+fn master_card(world: &World) -> Card {
+    let master = match world.node(MASTER).state {
+        Some(Files::Master(master)) => Some(master),
+        _ => None,
+    };
+    let (chunks, all) = (chunks(world), world.config.copies);
+    let replicas = |chunk: &Chunk| {
+        let is_alive = |server: &NodeId| master.is_none_or(|master| master.alive.contains(server));
+        chunk.up_to_date.iter().filter(|(server, ())| is_alive(server)).count() as u64
+    };
+    let cell = |(number, chunk): (usize, &Chunk)| {
+        let count = replicas(chunk);
+        let text = if chunks.len() > 1 {
+            t!("{count} of {all}", count, all)
+        } else {
+            tn!(all, "{count} of {n} replica", "{count} of {n} replicas", count)
+        };
+        let tone = chunk.expires.map(|_| if count < all { Tone::Bad } else { Tone::Good });
+        Cell { note: Some(Note { tone, ..Note::new(text) }), ..stored_cell(world, number as u32) }
+    };
+    // Not all chunks might fit, so those that need repair come first, and then the newest.
+    let mut order: Vec<_> = chunks.iter().enumerate().rev().collect();
+    order.sort_by_key(|(_, chunk)| replicas(chunk) >= all);
+    let note = master.map(|master| master_note(world, master)).unwrap_or_default();
+    Card {
+        icon: Icon::Document,
+        status: t!("metadata").to_owned(),
+        width: 214,
+        parts: vec![
+            Part::Cells { cells: order.into_iter().map(cell).collect(), lines: 1 },
+            Part::Note(Note { has_two_lines: true, ..note }),
+        ],
+        ..world.card(MASTER)
+    }
+}
+
+fn listed(servers: &[NodeId]) -> String {
+    let mut numbers: Vec<u16> = servers.iter().copied().map(server_number).collect();
+    numbers.sort_unstable();
+    let mut numbers: Vec<String> = numbers.iter().map(u16::to_string).collect();
+    let last = numbers.pop().unwrap_or_default();
+    if numbers.is_empty() {
+        t!("Server {number}", number = last)
+    } else {
+        t!("Servers {numbers} and {last}", numbers = numbers.join(", "), last)
+    }
+}
+
+/// Says what the master is repairing or worried about, or else where the last chunk is.
+fn master_note(world: &World, master: &Master) -> Note {
+    let numbered = || chunks(world).iter().enumerate().map(|(nth, chunk)| (nth + 1, chunk)).rev();
+    // The replicas of a new chunk are missing too, but they are still at the first version.
+    for (chunk, known) in numbered().filter(|(_, known)| known.version > 1) {
+        let mut missing = known.missing();
+        missing.retain(|server| master.alive.contains(server));
+        if !missing.is_empty() {
+            let text = t!("Re-replicating chunk {chunk} to {servers}", chunk, servers = listed(&missing));
+            return Note::toned(text, Tone::Lead);
+        }
+    }
+    let checked =
+        world.countdown(MASTER, Timer::Heartbeat).map_or(0, |timer| timer.due.saturating_sub(timer.whole));
+    let is_late = |received| world.true_time(MASTER, received) + world.config.every * 3 / 2 < checked;
+    let late = master.alive.iter().filter(|(_, last)| is_late(last.received));
+    let late: Vec<NodeId> = late.map(|(server, _)| *server).collect();
+    if !late.is_empty() {
+        return Note::toned(t!("No heartbeat from {servers}", servers = listed(&late)), Tone::Bad);
+    }
+    let Some((chunk, known)) = numbered().next() else { return Note::new(t!("The file is empty")) };
+    let servers = listed(&known.members);
+    match known.members.first() {
+        Some(primary) if !master.alive.contains(primary) && known.is_leased_at(checked) => Note::toned(
+            t!("Waiting for the lease of {servers} to expire", servers = listed(&[*primary])),
+            Tone::Lead,
+        ),
+        _ => Note::new(t!("Chunk {chunk} is on {servers}", chunk, servers)),
+    }
+}
+
+fn server_card(world: &World, server: NodeId) -> Card {
+    let (chunks, replicas) = (chunks(world), &world.node(server).disk.replicas);
+    let cell = |(number, chunk): (usize, &Chunk)| {
+        let cell = stored_cell(world, number as u32);
+        let Some(replica) = replicas.get(&(number as u32)) else {
+            return chunk.members.contains(&server).then_some(Cell { state: CellState::Pending, ..cell });
+        };
+        let is_stale = replica.version < chunk.confirmed;
+        let has_version = world.config.versions && chunk.version > 1 && (is_stale || chunks.len() == 1);
+        let version = Note { tone: is_stale.then_some(Tone::Bad), ..Note::new(format!("v{}", replica.version)) };
+        Some(Cell { note: has_version.then_some(version), ..cell })
+    };
+    let last = chunks.len().checked_sub(1).and_then(|last| replicas.get(&(last as u32)));
+    let tags = last.map(contents).unwrap_or_default();
+    let card = world.card(server);
+    Card {
+        icon: Icon::Database,
+        status: if card.tone == Some(Tone::Lead) { card.status.clone() } else { String::new() },
+        width: 121,
+        parts: vec![
+            Part::Cells { cells: chunks.iter().enumerate().rev().filter_map(cell).collect(), lines: 1 },
+            Part::Tags { tags, lines: 2 },
+        ],
+        ..card
+    }
+}
+
+/// Returns the last lines in a replica. A duplicate is red.
+fn contents(Replica { records, .. }: &Replica) -> Vec<Note> {
+    let skipped = if records.len() > TAGS { records.len() + 1 - TAGS } else { 0 };
+    let mut tags: Vec<Note> = (skipped > 0).then(|| Note::new(format!("+{skipped}"))).into_iter().collect();
+    tags.extend(records.iter().enumerate().skip(skipped).map(|(offset, record)| match record {
+        None => Note::toned(t!("pad"), Tone::Candidate),
+        Some(line) if records[..offset].contains(record) => Note::toned(name(*line), Tone::Bad),
+        Some(line) => Note::new(name(*line)),
+    }));
+    tags
+}
+
+fn line_cell(record: Record) -> Cell {
+    Cell { text: name(record), ..Cell::default() }
+}
+
+fn nfs_card(world: &World) -> Card {
+    let file = &world.node(MASTER).disk.file;
+    let cells = file[file.len().saturating_sub(NFS_LINES)..].iter().copied().map(line_cell).collect();
+    Card {
+        icon: Icon::Database,
+        status: tn!(file.len() as u64, "{n} line", "{n} lines"),
+        width: 260,
+        parts: vec![Part::Cells { cells, lines: 3 }],
+        ..world.card(MASTER)
+    }
+}
+
+pub fn payload(message: &Message) -> Option<Payload> {
+    let lines = |lines: Vec<Record>| lines.into_iter().map(line_cell).collect();
+    let cells: Vec<Cell> = match message {
+        Message::HeartbeatAck { .. } => return Some(PayloadContent::Hidden.into()),
+        Message::Push { record, .. } => vec![line_cell(*record)],
+        Message::Copy { chunk, records, .. } if !records.is_empty() => vec![chunk_cell(*chunk)],
+        Message::Contents { records, .. } => lines(records.iter().flatten().copied().collect()),
+        Message::File { lines: file, .. } => lines(file.clone()),
+        _ => return None,
+    };
+    (!cells.is_empty()).then(|| PayloadContent::Cells(cells).into())
+}

@@ -1,0 +1,234 @@
+//! MapReduce's picture, after the paper's Figure 1: words flow from the input splits to the workers that map
+//! them, and from there through the shuffle to the reduce tasks. A pair has the colour of its partition.
+//!
+//! The same workers run both kinds of task. A worker's card shows the map output on its disk, which is what a
+//! crash loses, and each reduce task has a card of its own that names the worker running it.
+
+use super::reduce_card::reduce_card;
+use crate::mapreduce::word_count::{map, reduce};
+use crate::mapreduce::{Activity, Config, Job, MASTER, MapReduce, Message, Task, Timer, Worker, partition};
+use netsplit_sim::{
+    Block, Card, CardForm, CardId, Cell, CellState, Figure, Group, Icon, Link, MS, NodeId, Note, Part,
+    Payload, PayloadContent, Picture, PictureContext, Tone, Value,
+};
+use netsplit_text::t;
+
+pub type World<'a> = PictureContext<'a, MapReduce>;
+
+/// With more splits than this, the input is left out, so that the workers keep their room.
+const SPLITS_SHOWN: u64 = 7;
+/// With more paths through the shuffle than this, a path is drawn only while pairs travel along it.
+const PATHS_SHOWN: u64 = 18;
+
+/// Returns the master's job, unless the master is down.
+pub fn job<'a>(world: &World<'a>) -> Option<&'a Job> {
+    match world.node(MASTER).state {
+        Some(MapReduce::Master(master)) => Some(&master.job),
+        _ => None,
+    }
+}
+
+/// Returns a worker's state, unless the worker is down.
+pub fn worker<'a>(world: &World<'a>, node: NodeId) -> Option<&'a Worker> {
+    match world.node(node).state {
+        Some(MapReduce::Worker(worker)) => Some(worker),
+        _ => None,
+    }
+}
+
+pub fn workers(world: &World) -> impl Iterator<Item = NodeId> + use<> {
+    world.ids().skip(1)
+}
+
+// The nodes' cards are followed by those of the reduce tasks, and then by those of the splits.
+fn reduce_id(part: u32, config: &Config) -> CardId {
+    CardId(1 + config.workers as u16 + part as u16)
+}
+
+fn split_id(split: u32, config: &Config) -> CardId {
+    reduce_id(config.parts as u32 + split, config)
+}
+
+fn splits_shown(config: &Config) -> u32 {
+    if config.splits <= SPLITS_SHOWN { config.splits as u32 } else { 0 }
+}
+
+pub fn picture(world: &World) -> Picture {
+    let config = world.config;
+    let mut cards = vec![master_card(world)];
+    cards.extend(workers(world).map(|node| worker_card(world, node)));
+    cards.extend((0..config.parts as u32).map(|part| reduce_card(world, part)));
+    cards.extend((0..splits_shown(config)).map(|split| split_card(world, split)));
+    let mut picture = Picture { has_curved_links: true, ..Picture::new(cards) };
+    arrange(&mut picture, world);
+    let maps = job(world).map_or(&[][..], |job| &job.maps);
+    for (split, task) in (0..splits_shown(config)).zip(maps) {
+        for node in task.worker.into_iter().chain(task.backup) {
+            let ends = (split_id(split, config), node.into());
+            picture.links.push(Link { ends, hue: None, is_dashed: task.worker != Some(node) });
+        }
+    }
+    for node in workers(world).filter(|_| config.workers * config.parts <= PATHS_SHOWN) {
+        for part in 0..config.parts as u32 {
+            let ends = (node.into(), reduce_id(part, config));
+            picture.links.push(Link { ends, hue: Some(u64::from(part) + 1), is_dashed: false });
+        }
+    }
+    picture
+}
+
+fn arrange(picture: &mut Picture, world: &World) {
+    let config = world.config;
+    let [input, mapping, reducing] =
+        [t!("Input"), t!("Map"), t!("Reduce")].map(|label| picture.add_group(Group::new(label)));
+    let shuffle = picture.add_group(Group { is_heading: true, ..Group::new(t!("Shuffle")) });
+    let phases = |line: fn(Vec<CardId>) -> Block| {
+        let splits = (0..splits_shown(config)).map(|split| split_id(split, config));
+        let reduces = (0..config.parts as u32).map(|part| reduce_id(part, config));
+        [splits.collect(), workers(world).map(CardId::from).collect(), reduces.collect()]
+            .map(|cards| line(cards).tight())
+    };
+    // Lines curve along the outermost block, which is why the master's column is inside a row.
+    let sideways = |phases: Block| Block::row([Block::column([MASTER.into(), phases]).tight()]);
+    let [splits, maps, reduces] = phases(Block::column);
+    let (maps, gap) = (maps.in_group(mapping), picture.add_figure(Figure::Note(Note::default())));
+    let wide = sideways(Block::row([
+        splits.in_group(input),
+        maps.clone(),
+        Block::Figure(gap).in_group(shuffle),
+        reduces.clone().in_group(reducing),
+    ]));
+    let both = picture.add_group(Group::new(t!("Shuffle and reduce")));
+    picture.arrangements = if config.workers.max(config.splits).max(config.parts) <= 2 {
+        let [splits, maps, reduces] = phases(Block::row);
+        let top = Block::column([MASTER.into(), splits.in_group(input), maps.in_group(mapping)]).tight();
+        vec![wide, Block::column([top, reduces.in_group(both)])]
+    } else {
+        // A phone has no room for a card per split, so it shows the input in one piece.
+        let text = Block::from(picture.add_card(text_card(world))).in_group(input);
+        let narrow = Block::row([maps, reduces.in_group(both)]);
+        vec![wide, sideways(Block::column([text, narrow.clone()]).tight()), sideways(narrow)]
+    };
+}
+
+fn text_card(world: &World) -> Card {
+    const LINES: usize = 3;
+    let words = job(world).map(|job| job.splits.concat()).unwrap_or_default();
+    let line = |nth: usize| words[nth * words.len() / LINES..(nth + 1) * words.len() / LINES].join(" ");
+    let parts = (0..LINES).map(|nth| Part::Note(Note::new(line(nth)))).collect();
+    Card { form: CardForm::Sheet, width: 340, parts, ..Card::default() }
+}
+
+fn master_card(world: &World) -> Card {
+    let count = |tasks: &[Task]| (tasks.iter().filter(|task| task.is_completed()).count(), tasks.len());
+    let status = job(world).map(|job| match (job.took, count(&job.maps), count(&job.reduces)) {
+        (Some(took), ..) => t!("job done in {time}", time = Value::Time(took / MS * MS).display_text(&[])),
+        (_, (done, all), _) if done < all => t!("map tasks: {done} of {all} done", done, all),
+        (.., (done, all)) => t!("reduce tasks: {done} of {all} done", done, all),
+    });
+    Card { icon: Icon::Fork, status: status.unwrap_or_default(), width: 310, ..world.card(MASTER) }
+}
+
+fn split_card(world: &World, split: u32) -> Card {
+    let words = job(world).and_then(|job| job.splits.get(split as usize));
+    let text = words.map(|words| words.join(" ")).unwrap_or_default();
+    Card {
+        form: CardForm::Sheet,
+        width: if matches!(world.config.splits, 3 | 4) { 190 } else { 160 },
+        parts: vec![Part::Note(Note { has_two_lines: true, ..Note::new(text) })],
+        ..Card::default()
+    }
+}
+
+fn worker_card(world: &World, node: NodeId) -> Card {
+    let config = world.config;
+    let activity = worker(world, node).map(|worker| &worker.activity);
+    let (status, words) = match activity {
+        Some(Activity::Map { split, .. }) => (t!("mapping"), &split[..]),
+        Some(Activity::Reduce { .. }) => (t!("reducing"), &[][..]),
+        _ => ("", &[][..]),
+    };
+    let unmapped = words.iter().map(|word| Cell { state: CellState::Pending, ..word_cell(word) });
+    let is_slow = config.straggler > 1 && u64::from(node.0) == config.workers && !status.is_empty();
+    let card = world.card(node);
+    Card {
+        icon: Icon::Gear,
+        status: if is_slow { format!("{status} · {}", t!("slow")) } else { status.to_owned() },
+        tone: if is_slow { Some(Tone::Bad) } else { card.tone },
+        width: 190,
+        timeout: world.countdown(node, Timer::Done).filter(|_| !words.is_empty()),
+        parts: vec![Part::Cells {
+            cells: unmapped.chain(map_output(world, node)).collect(),
+            lines: if config.workers <= 3 { 2 } else { 1 },
+        }],
+        ..card
+    }
+}
+
+/// Returns the pairs on a worker's disk, followed by any that the master still expects there although they are
+/// lost.
+fn map_output(world: &World, node: NodeId) -> Vec<Cell> {
+    let (config, job) = (world.config, job(world));
+    let files = worker(world, node).into_iter().flat_map(|worker| &worker.files);
+    let files: Vec<_> = files.filter(|((id, ..), _)| job.is_none_or(|job| job.id == *id)).collect();
+    let mut cells = Vec::new();
+    for of_split in files.chunk_by(|(a, _), (b, _)| a.1 == b.1) {
+        let mut pairs: Vec<_> = of_split.iter().flat_map(|(_, file)| &file.0).collect();
+        // In the order of the text, so that the reader can follow each word from the input.
+        let words = job.and_then(|job| job.splits.get(of_split[0].0.1 as usize));
+        pairs.sort_by_key(|(word, _)| words.and_then(|words| words.iter().position(|other| other == word)));
+        cells.extend(pairs.into_iter().map(|pair| pair_cell(pair, config)));
+    }
+    let Some(job) = job else { return cells };
+    for ((split, holder), words) in (0..).zip(job.files()).zip(&job.splits) {
+        if holder == Some(node) && !files.iter().any(|((_, kept, _), _)| *kept == split) {
+            let pairs = if config.combine { reduce(&map(words)) } else { map(words) };
+            cells.extend(
+                pairs.0.iter().map(|pair| Cell { state: CellState::Lost, ..pair_cell(pair, config) }),
+            );
+        }
+    }
+    cells
+}
+
+fn word_cell(word: &str) -> Cell {
+    Cell { text: word.to_owned(), ..Cell::default() }
+}
+
+fn pair_cell((word, count): &(String, u32), config: &Config) -> Cell {
+    Cell::new(format!("{word} {count}"), u64::from(partition(word, config.parts)) + 1)
+}
+
+pub fn payload(message: &Message, (from, to): (NodeId, NodeId), world: &World) -> Option<Payload> {
+    let config = world.config;
+    // All files travel at the same time. If there are many, one cell stands for each.
+    let most = if config.splits * config.parts <= 4 { 2 } else { 1 };
+    let (content, route) = match message {
+        Message::Map { task, split, .. } => {
+            let words = split.iter().take(most).map(|word| word_cell(word)).collect();
+            let split = (*task < splits_shown(config)).then(|| split_id(*task, config));
+            (PayloadContent::Cells(words), split.map(|split| (split, to.into())))
+        }
+        Message::File { part, counts, .. } if !counts.0.is_empty() => {
+            let pairs = counts.0.iter().take(most).map(|pair| pair_cell(pair, config)).collect();
+            (PayloadContent::Cells(pairs), Some((from.into(), reduce_id(*part, config))))
+        }
+        Message::Fetch { part, .. } => (PayloadContent::Label, Some((reduce_id(*part, config), to.into()))),
+        Message::Reduce { task, .. } => {
+            (PayloadContent::Label, Some((from.into(), reduce_id(*task, config))))
+        }
+        Message::Reduced { task, .. } => {
+            (PayloadContent::Text(t!("result").to_owned()), Some((reduce_id(*task, config), to.into())))
+        }
+        Message::Mapped { .. } => (PayloadContent::Dot, None),
+        // A ping matters only when it goes unanswered.
+        Message::Ping if worker(world, to).is_none() && is_trusted(world, to) => return None,
+        _ => (PayloadContent::Hidden, None),
+    };
+    Some(Payload { content, route })
+}
+
+/// Returns whether the master believes that a worker is alive.
+fn is_trusted(world: &World, node: NodeId) -> bool {
+    matches!(world.node(MASTER).state, Some(MapReduce::Master(master)) if master.workers.contains(&node))
+}

@@ -1,0 +1,84 @@
+//! The card of a reduce task: one row per word, with the counts that have arrived and then their sum.
+
+use super::picture::{World, job, worker, workers};
+use crate::mapreduce::word_count::group;
+use crate::mapreduce::worker::merged;
+use crate::mapreduce::{Activity, Counts, Task, Timer};
+use netsplit_sim::{Card, Cell, NodeId, Note, Part, Row, Tone};
+use netsplit_text::{t, tn};
+use std::cmp::Reverse;
+
+/// A worker that is executing a reduce task.
+struct Reducer {
+    node: NodeId,
+    pairs: Counts,
+    /// How many intermediate files it has fetched, and how many it needs.
+    files: (usize, usize),
+}
+
+pub fn reduce_card(world: &World, part: u32) -> Card {
+    let task = job(world).map(|job| job.reduces[part as usize].clone()).unwrap_or_default();
+    let output = job(world).map(|job| &job.output[part as usize]).filter(|_| task.is_completed());
+    let reducer = reducer(world, part, &task);
+    // A worker forgets its pairs as soon as it has sent the result, but the card goes on showing them.
+    let shuffled = job(world).and_then(|job| world.monitors.shuffled(job.id, part));
+    let shuffled = shuffled.filter(|(node, _)| task.is_completed() || task.running_since(*node).is_some());
+    let pairs = match &reducer {
+        Some(reducer) if !task.is_completed() => Some(&reducer.pairs),
+        _ => shuffled.map(|(_, pairs)| pairs),
+    };
+    let mut rows = pairs.map(|pairs| rows(pairs, output, part)).unwrap_or_default();
+    let room = if world.config.parts <= 2 { 3 } else { 2 };
+    let more = rows.len().saturating_sub(room) as u64;
+    rows.resize(room, Row::default());
+    let has_crashed = !task.is_completed() && task.worker.is_some_and(|node| worker(world, node).is_none());
+    let note = match (&reducer, task.backup) {
+        (_, Some(backup)) => Note::toned(t!("backup: {worker}", worker = world.title(backup)), Tone::Lead),
+        _ if has_crashed => Note::toned(t!("its worker crashed"), Tone::Bad),
+        (Some(Reducer { files: (got, all), .. }), _) if got < all && output.is_none() => {
+            Note::new(t!("fetched {got} of {all}", got, all))
+        }
+        _ if more > 0 => Note::new(tn!(more, "and {n} more word", "and {n} more words")),
+        _ if task.worker.is_none() && job(world).is_some() => Note::new(t!("starts after Map")),
+        _ => Note::default(),
+    };
+    let node = task.worker.or(reducer.as_ref().map(|reducer| reducer.node));
+    let running = reducer.filter(|_| output.is_none());
+    Card {
+        title: t!("Reduce {number}", number = part + 1),
+        status: node.map_or_else(|| t!("waiting").to_owned(), |node| world.title(node)),
+        tone: node.filter(|_| !has_crashed).map(|_| output.map_or(Tone::Candidate, |_| Tone::Good)),
+        width: 176,
+        timeout: running.and_then(|reducer| world.countdown(reducer.node, Timer::Done)),
+        parts: rows.into_iter().map(Part::Row).chain([Part::Note(note)]).collect(),
+        ..Card::default()
+    }
+}
+
+/// Finds the worker that is executing the task. If there are two, prefers the one that the master chose first.
+fn reducer(world: &World, part: u32, task: &Task) -> Option<Reducer> {
+    let is_current = |id: u32| job(world).is_none_or(|job| job.id == id);
+    let reducer = |node| match &worker(world, node)?.activity {
+        Activity::Reduce { job, task, files, got } if *task == part && is_current(*job) => {
+            Some(Reducer { node, pairs: merged(got), files: (got.len(), files.len()) })
+        }
+        _ => None,
+    };
+    task.worker.into_iter().chain(workers(world)).find_map(reducer)
+}
+
+/// Returns one row per word, most frequent first. A total that isn't the sum of its cells is red.
+fn rows(pairs: &Counts, output: Option<&Counts>, part: u32) -> Vec<Row> {
+    let mut groups: Vec<_> = group(pairs).into_iter().collect();
+    groups.sort_by_key(|(_, counts)| Reverse(counts.iter().sum::<u32>()));
+    let row = |(word, counts): (String, Vec<u32>)| {
+        let total = output.and_then(|output| output.0.iter().find(|(other, _)| *other == word));
+        let total = total.map(|(_, total)| *total);
+        Row {
+            cells: counts.iter().map(|count| Cell::new(count.to_string(), u64::from(part) + 1)).collect(),
+            tone: total.filter(|total| *total != counts.iter().sum::<u32>()).map(|_| Tone::Bad),
+            ..Row::new(word, total.map(|total| total.to_string()).unwrap_or_default())
+        }
+    };
+    groups.into_iter().map(row).collect()
+}

@@ -1,0 +1,61 @@
+//! The picture of a transfer: the coordinators with the votes and the decision, and the banks with their
+//! accounts and locks.
+
+mod bank;
+mod coordinator;
+
+use super::messages::word;
+use crate::atomic_commit::{Body, Commit, Kind, Message};
+use netsplit_sim::{Block, Message as _, NodeContext, NodeId, PayloadContent, Picture, PictureContext};
+use netsplit_text::{t, tr};
+
+type World<'a> = PictureContext<'a, Commit>;
+
+/// The width of every card, in px. Once narrowed, two of them fit side by side on a phone.
+const WIDTH: u16 = 204;
+
+pub fn title(node: &NodeContext<Commit>) -> String {
+    let (place, coordinators) = (u64::from(node.me.0), node.config.coordinators);
+    match node.kind {
+        Kind::Coordinator if coordinators == 1 => t!("Coordinator").to_owned(),
+        Kind::Coordinator => t!("Coordinator {number}", number = place + 1),
+        Kind::Participant => t!("Bank {letter}", letter = char::from(b'A' + (place - coordinators) as u8)),
+    }
+}
+
+pub fn picture(world: &World) -> Picture {
+    let is_bank = |node: &NodeId| world.node(*node).kind == Kind::Participant;
+    let card = |node| if is_bank(&node) { bank::card(world, node) } else { coordinator::card(world, node) };
+    let mut picture = Picture::new(world.ids().map(card).collect());
+    let (banks, coordinators): (Vec<NodeId>, Vec<NodeId>) = world.ids().partition(is_bank);
+    // With more lines than this, it is clearer to draw only those that carry a message.
+    for coordinator in coordinators.iter().filter(|_| coordinators.len() * banks.len() <= 9) {
+        for bank in &banks {
+            picture.add_link(*coordinator, *bank);
+        }
+    }
+    let row = |nodes: &[NodeId]| Block::row(nodes.iter().copied());
+    let (above, below) = banks.split_at(banks.len() / 2);
+    picture.arrangements = vec![
+        Block::column([row(&coordinators), row(&banks)]),
+        // With the coordinators in the middle, no bank is in the way of another bank's messages.
+        Block::column([row(above), row(&coordinators), row(below)]),
+        Block::row([Block::column(coordinators.iter().copied()), Block::column(banks.iter().copied())]),
+    ];
+    picture.voters = world.config.replicated.then(|| coordinators.into());
+    picture
+}
+
+pub fn payload(message: &Message) -> PayloadContent {
+    let text = match message.body {
+        Body::VoteReq(_) => t!("Can you commit?"),
+        Body::Vote(true) | Body::Prepared(_) => t!(vote: "Yes"),
+        Body::Vote(false) => t!(vote: "No"),
+        Body::DecisionReq => t!("What was decided?"),
+        Body::UrElected | Body::TakeOver(_) => t!("Take over"),
+        Body::StateReq => t!("Your state?"),
+        Body::State(state) => tr(word(state)),
+        _ => message.style().kind.text(),
+    };
+    PayloadContent::Text(text.to_owned())
+}

@@ -1,0 +1,124 @@
+//! A coordinator's card: the replies that it has counted, and the decision that would survive a crash.
+
+use super::{WIDTH, World};
+use crate::atomic_commit::{
+    ActiveTransaction, Commit, Config, Decision, Disk, Event, Phase, Replies, Timer, Tx,
+};
+use netsplit_kit::quorum::{Tally, majority};
+use netsplit_sim::{Card, Icon, NodeId, Note, Part, Row, Tone, Votes};
+use netsplit_text::t;
+
+/// Returns the card for a coordinator's oldest unfinished transaction, or else for its newest one.
+pub fn card(world: &World, node: NodeId) -> Card {
+    let (me, config) = (world.node(node), world.config);
+    let active = match me.state {
+        Some(Commit::Coordinator(coordinator)) => coordinator.active.first(),
+        _ => None,
+    };
+    let tx = active.map(|run| run.tx).or_else(|| newest(me.disk, node, config));
+    let decision = tx.and_then(|tx| decision(me.disk, tx));
+    let mut parts = tallies(world, node, tx, active);
+    parts.push(Part::Row(on_disk(me.disk, tx, decision, me.state.is_some())));
+    let timers = active.map(|run| [Timer::Votes(run.tx), Timer::Acks(run.tx)]);
+    let card = Card {
+        icon: Icon::Flag,
+        status: phase(active, decision, config),
+        width: WIDTH,
+        timeout: timers.into_iter().flatten().find_map(|timer| world.countdown(node, timer)),
+        parts,
+        ..world.card(node)
+    };
+    if config.replicated { replica(card, active, decision, config) } else { card }
+}
+
+/// Returns the newest transaction that a coordinator has begun or, as a replica, has heard of.
+fn newest(disk: &Disk, node: NodeId, config: &Config) -> Option<Tx> {
+    if config.replicated {
+        return disk.log.iter().next_back().map(|record| record.tx);
+    }
+    (disk.begun > 0).then_some(Tx { coordinator: node, number: disk.begun })
+}
+
+fn decision(disk: &Disk, tx: Tx) -> Option<Decision> {
+    // Only a committed transaction gets an end record.
+    if disk.latest(tx) == Some(Event::End) { Some(Decision::Commit) } else { disk.decision(tx) }
+}
+
+fn phase(active: Option<&ActiveTransaction>, decision: Option<Decision>, config: &Config) -> String {
+    let last: u64 = if config.is_three_phase() && config.precommit { 3 } else { 2 };
+    match (active.map(|run| &run.phase), decision) {
+        (Some(Phase::Voting { .. }), _) => t!("voting · phase 1").to_owned(),
+        (Some(Phase::PreCommitting { .. }), _) => t!("pre-commit · phase 2").to_owned(),
+        (Some(Phase::Asking { .. }), _) => t!("asking").to_owned(),
+        (_, Some(Decision::Commit)) => t!("commit · phase {number}", number = last),
+        (_, Some(Decision::Abort)) => t!("aborted").to_owned(),
+        (_, None) => String::new(),
+    }
+}
+
+/// Returns the votes, followed by the ACKs if the protocol has any.
+fn tallies(world: &World, node: NodeId, tx: Option<Tx>, active: Option<&ActiveTransaction>) -> Vec<Part> {
+    let config = world.config;
+    let banks = tx.and_then(|tx| world.monitors.transfer(tx)).map(|transfer| transfer.participants());
+    let voters = banks.map_or(config.participants, Tally::count);
+    let (all, none) = (banks.unwrap_or_default(), Replies::default());
+    let mut replies = match (world.monitors.replies(node), active.map(|run| &run.phase)) {
+        (replies, _) if replies.tx == tx => replies,
+        (_, Some(&Phase::Voting { yes })) => Replies { yes, ..none },
+        (_, Some(&(Phase::PreCommitting { acks } | Phase::Committed { acks }))) => {
+            Replies { yes: all, acks, ..none }
+        }
+        _ => none,
+    };
+    if let Some(tx) = tx.filter(|_| config.replicated) {
+        replies.yes = world.node(node).disk.acceptor(tx).accepted.yes;
+    }
+    let tally = |yes: Tally, no: Tally, needed, label: &str| {
+        Part::Tally(Votes { yes: yes.count(), no: no.count(), voters, needed, label: label.to_owned() })
+    };
+    let mut parts = vec![tally(replies.yes, replies.no, voters, t!("votes received"))];
+    if config.is_three_phase() || config.presumed_abort {
+        let needed = if config.quorum { majority(voters) } else { voters };
+        let label = if config.is_three_phase() { t!("pre-committed") } else { t!("ACKs received") };
+        parts.push(tally(replies.acks, Tally::default(), needed, label));
+    }
+    parts
+}
+
+fn on_disk(disk: &Disk, tx: Option<Tx>, decision: Option<Decision>, is_up: bool) -> Row {
+    let row = |value: String, tone| Row { tone, ..Row::new(t!("on disk"), value) };
+    let Some(tx) = tx else { return row("–".to_owned(), None) };
+    let mut unforced = disk.log.from(disk.log.forced());
+    let is_forced = !unforced.any(|record| record.tx == tx && matches!(record.event, Event::Decided(_)));
+    match decision.filter(|_| is_forced) {
+        Some(Decision::Commit) => row(t!("commit {tx}", tx), Some(Tone::Good)),
+        Some(Decision::Abort) => row(t!("abort {tx}", tx), Some(Tone::Bad)),
+        None => row(t!("no decision").to_owned(), (!is_up).then_some(Tone::Bad)),
+    }
+}
+
+/// Adapts a card to Paxos Commit, in which a coordinator either leads a ballot or only stores the votes.
+fn replica(
+    card: Card,
+    active: Option<&ActiveTransaction>,
+    decision: Option<Decision>,
+    config: &Config,
+) -> Card {
+    let footer = match active.map(|run| &run.phase) {
+        Some(Phase::Leading(ballot)) => Part::Tally(Votes {
+            yes: ballot.replied.count(),
+            no: 0,
+            voters: config.coordinators,
+            needed: majority(config.coordinators),
+            label: if ballot.is_in_phase_2() { t!("accepted") } else { t!("promised") }.to_owned(),
+        }),
+        _ => Part::Note(Note::default()),
+    };
+    // Only a leader logs a decision.
+    let (icon, tone, role) = if active.is_some() || decision.is_some() {
+        (Icon::Crown, Tone::Lead, t!("leader"))
+    } else {
+        (Icon::Flag, Tone::Follow, t!("replica"))
+    };
+    Card { icon, tone: Some(tone), status: role.to_owned(), footer: Some(footer), ..card }
+}

@@ -1,0 +1,231 @@
+//! Tests of what the stage draws, for every lab and at every size.
+
+use super::support::chosen_labs;
+use crate::effort::effort;
+use netsplit_core::labs::{self, Lab};
+use netsplit_core::player::{Player, Setup};
+use netsplit_core::scenario::route;
+use netsplit_draw::stage::cuts::{Cuts, CutsRequest};
+use netsplit_draw::stage::drawing::{Attention, Drawing, Stage};
+use netsplit_draw::stage::geometry::{Point, Rect};
+use netsplit_draw::stage::layout::{Detail, Layout, LayoutRequest, Viewport};
+use netsplit_draw::stage::look::Highlights;
+use netsplit_draw::stage::picture::staged;
+use netsplit_draw::stage::route::Route;
+use netsplit_draw::stage::shape::Shapes;
+use netsplit_kit::lab::Scene;
+use netsplit_sim::{Input, MS, NodeFrame, NodeId, NodeSet, StagePosition, When};
+use std::collections::BTreeSet;
+
+/// The stage's size in a laptop's window, on a projector and on a phone.
+const SIZES: [(f64, f64); 3] = [(1108.0, 592.0), (980.0, 476.0), (390.0, 500.0)];
+
+fn request(player: &Player, size: (f64, f64), light: &Highlights) -> LayoutRequest {
+    LayoutRequest::new(&staged(player, light), Viewport { size, insets: (8.0, 8.0), big: false }, &light.hidden)
+}
+
+fn layout(player: &Player, size: (f64, f64)) -> Layout {
+    request(player, size, &Highlights::default()).arrange()
+}
+
+fn draw(player: &Player, layout: &Layout, light: &Highlights) -> (Drawing, Cuts) {
+    let picture = staged(player, light);
+    let cuts = Cuts::new(&CutsRequest::new(player, &picture), layout, None);
+    (Stage { player, picture: &picture, layout, cuts: &cuts, light, attention: Attention::default() }.draw(), cuts)
+}
+
+/// Returns all text on the stage, with its bounds.
+fn texts((drawing, cuts): &(Drawing, Cuts)) -> Vec<(String, Rect)> {
+    let of = |shapes: &Shapes, by: Point| -> Vec<_> {
+        shapes.texts().iter().map(|text| (text.text.clone(), text.bounds().moved(by))).collect()
+    };
+    let loose = [&drawing.backdrop, &drawing.messages, &cuts.shapes].map(|shapes| of(shapes, Point::default()));
+    let cards = drawing.cards.iter().flatten().map(|card| of(&card.contents, card.body.at));
+    loose.into_iter().chain(cards).flatten().collect()
+}
+
+/// Returns the scenes of `lab` in which the stage draws individual nodes, each with a player at time zero.
+fn drawn_scenes(lab: &'static Lab) -> impl Iterator<Item = (&'static Scene, Player)> {
+    let scenes = lab.about.scenes.iter().map(move |scene| {
+        let scenario = route::from_scene(lab, scene.id).expect("it is the lab's");
+        let setup = Setup::from_scenario(lab, &scenario);
+        let player = Player::from_recording(setup, scenario.inputs, When::after_all_events_at(0));
+        (scene, player.expect("a scene can be opened"))
+    });
+    scenes.filter(|(_, player)| !player.frame().is_swarm())
+}
+
+fn raft(settings: &[(&str, i64)]) -> Player {
+    let settings = settings.iter().map(|(key, value)| ((*key).to_owned(), *value)).collect();
+    let mut player = Player::new(Setup::new(labs::find("raft").expect("a lab"), settings, 42)).expect("valid");
+    player.seek_time(500 * MS);
+    player
+}
+
+#[test]
+fn the_layout_does_not_shift_during_a_scene() {
+    let (mut wrong, light) = (BTreeSet::new(), Highlights::default());
+    for lab in chosen_labs() {
+        for (scene, mut player) in drawn_scenes(lab) {
+            let first = request(&player, SIZES[0], &light);
+            for step in 1..=40 {
+                player.seek_time(scene.until * step / 40);
+                if request(&player, SIZES[0], &light) != first {
+                    wrong.insert(format!("{} {}: a card changes its size or its place", lab.about.id, scene.id));
+                }
+                let frame = player.frame();
+                let has_badge = |node: &NodeFrame| node.place != StagePosition::Side && !node.view.badges.is_empty();
+                if !frame.badges && frame.nodes.iter().any(has_badge) {
+                    wrong.insert(format!("{}: `BADGES` is false, but there are some", lab.about.id));
+                }
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn no_text_overlaps_other_text_or_leaves_the_stage() {
+    let mut wrong = BTreeSet::new();
+    for lab in chosen_labs() {
+        for (nth, (scene, mut player)) in drawn_scenes(lab).enumerate() {
+            let light = Highlights { vector_clocks: nth % 4 == 3, ..Highlights::default() };
+            let size = SIZES[(nth + 2) % 3];
+            let (layout, steps) = (request(&player, size, &light).arrange(), effort(5, 60));
+            for step in 1..=steps {
+                player.seek_time(scene.opens + scene.until.saturating_sub(scene.opens) * step / (steps + 1));
+                let texts = texts(&draw(&player, &layout, &light));
+                let place = format!("{} {} on {size:?}", lab.about.id, scene.id);
+                for (nth, (text, bounds)) in texts.iter().enumerate() {
+                    let hit = texts[..nth].iter().find(|(_, other)| bounds.inflated(-1.0).overlaps(other));
+                    wrong.extend(hit.map(|(other, _)| format!("{place}: `{text}` overlaps `{other}`")));
+                    if !bounds.inflated(-0.5).inside(layout.size) {
+                        wrong.insert(format!("{place}: `{text}` leaves the stage"));
+                    }
+                }
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn a_lab_with_a_picture_opens_in_full_detail_at_every_size() {
+    for lab in chosen_labs() {
+        let (player, _) = Player::from_scenario(&route::from_opening(lab).expect("it has one")).expect("valid");
+        for size in SIZES.into_iter().filter(|_| player.picture().is_some()) {
+            assert_eq!(layout(&player, size).detail, Detail::Full, "{} on {size:?}", lab.about.id);
+        }
+    }
+}
+
+#[test]
+fn links_join_only_kinds_of_node_that_exchange_messages() {
+    let mut wrong = Vec::new();
+    for lab in chosen_labs() {
+        let (mut drawn, mut used) = (BTreeSet::new(), BTreeSet::new());
+        for (scene, mut player) in drawn_scenes(lab) {
+            let frame = player.frame();
+            let kinds = |a: u16, b: u16| {
+                let kind = |node: u16| frame.nodes.get(usize::from(node)).map(|node| node.kind);
+                Some(BTreeSet::from([kind(a)?, kind(b)?]))
+            };
+            let picture = staged(&player, &Highlights::default());
+            drawn.extend(picture.links.iter().filter_map(|link| kinds(link.ends.0.0, link.ends.1.0)));
+            player.seek_time(scene.until);
+            let sent = player.trace().messages.iter().filter(|message| message.name.from != message.name.to);
+            used.extend(sent.filter_map(|message| kinds(message.name.from.0, message.name.to.0)));
+        }
+        wrong.extend(drawn.difference(&used).map(|kinds| format!("{}: {kinds:?}", lab.about.id)));
+    }
+    assert!(wrong.is_empty(), "in no scene do these talk; say so in `talks_to`:\n{}", wrong.join("\n"));
+}
+
+#[test]
+fn cards_lose_detail_as_they_multiply_but_never_overlap() {
+    for size in [(320.0, 380.0), (640.0, 300.0)].into_iter().chain(SIZES) {
+        let mut detail = Detail::Full;
+        for servers in [1, 2, 3, 5, 7, 9, 15, 31] {
+            let layout = layout(&raft(&[("servers", servers)]), size);
+            assert!(layout.scale >= 1.0 && layout.detail >= detail, "{servers} on {size:?}: {:?}", layout.detail);
+            detail = layout.detail;
+            for (nth, spot) in layout.spots.iter().enumerate() {
+                let room = spot.room.inflated(-0.1);
+                assert!(room.inside(layout.size), "{servers} on {size:?}: {spot:?}");
+                assert!(layout.spots[..nth].iter().all(|other| !room.overlaps(&other.room)), "{servers} on {size:?}");
+            }
+        }
+        assert!(detail >= Detail::Header, "{size:?}");
+    }
+}
+
+#[test]
+fn a_selected_node_shows_its_whole_card_even_among_dots() {
+    let (player, light) = (raft(&[("servers", 31)]), Highlights::default());
+    let (picture, layout) = (staged(&player, &light), layout(&player, SIZES[2]));
+    let attention = Attention { node: Some(NodeId(8)), ..Attention::default() };
+    let stage = Stage { player: &player, picture: &picture, layout: &layout, cuts: &Cuts::default(), light: &light, attention };
+    let card = stage.draw().close_up.expect("a close-up");
+    assert_eq!(layout.detail, Detail::Dot);
+    assert!(card.log.is_some() && card.body.inside(layout.size));
+}
+
+#[test]
+fn hidden_nodes_take_no_room() {
+    let light = Highlights { hidden: [0, 1, 3, 4, 5, 6].map(NodeId).to_vec(), ..Highlights::default() };
+    let layout = request(&raft(&[]), SIZES[0], &light).arrange();
+    assert_eq!(layout.shown().count(), 1);
+    assert!(layout.spots[2].room.middle().distance(layout.bounds().middle()) < 1.0);
+}
+
+fn cut(player: &mut Player, is_inside: impl Fn(u16) -> bool) {
+    let side = |wanted| (0..7).filter(|node| is_inside(*node) == wanted).map(NodeId).collect::<NodeSet>();
+    player.act(&Input::Cut { sides: vec![side(true), side(false)], one_way: false }).expect("a cut");
+}
+
+#[test]
+fn a_cuts_line_crosses_every_link_between_its_sides_however_the_nodes_are_divided() {
+    for (nth, mask) in (1..127_u16).step_by(effort(7, 1)).enumerate() {
+        let mut player = raft(&[]);
+        cut(&mut player, |node| mask >> node & 1 == 1);
+        let layout = layout(&player, SIZES[nth % 3]);
+        let (_, cuts) = draw(&player, &layout, &Highlights::default());
+        let sides = &cuts.lines[0].sides;
+        for (a, b) in sides[0].iter().flat_map(|a| sides[1].iter().map(move |b| (a, b))) {
+            assert!(cuts.lines[0].crossing(&Route::Straight(a.middle(), b.middle())).is_some(), "{mask:07b}");
+        }
+        assert!(layout.shown().all(|(_, spot)| !spot.body.overlaps(&cuts.buttons[0])), "{mask:07b}");
+    }
+}
+
+#[test]
+fn the_line_that_was_drawn_is_shown_and_each_side_says_whether_it_has_a_majority() {
+    let mut player = raft(&[]);
+    let layout = layout(&player, SIZES[0]);
+    let y = f64::midpoint(layout.spots[0].body.bottom(), layout.spots[1].body.at.y);
+    player.remember_cut_stroke(vec![(0.3, y / layout.size.1), (0.7, y / layout.size.1)]);
+    cut(&mut player, |node| node == 0);
+    let drawn = draw(&player, &layout, &Highlights::default());
+    assert!(drawn.1.lines[0].lines.concat().iter().all(|point| (point.y - y).abs() < 1e-6));
+    let words: Vec<String> = texts(&drawn).into_iter().map(|(text, _)| text).collect();
+    assert!(["1 of 5: no majority", "4 of 5: a majority"].iter().all(|side| words.iter().any(|text| text == side)));
+}
+
+#[test]
+fn an_instant_looks_the_same_whether_it_was_played_or_sought() {
+    for lab in chosen_labs() {
+        let Some((scene, mut played)) = drawn_scenes(lab).next().filter(|(_, player)| player.picture().is_some()) else {
+            continue;
+        };
+        let (layout, light) = (layout(&played, SIZES[0]), Highlights::default());
+        let mut look = |step: u64| {
+            played.seek_time(scene.until * step / 24);
+            let (drawing, _) = draw(&played, &layout, &light);
+            (drawing.cards, drawing.backdrop)
+        };
+        let forwards: Vec<_> = (0..24).map(&mut look).collect();
+        for step in (0..24).rev().step_by(3) {
+            assert!(look(step) == forwards[step as usize], "{} at step {step}", lab.about.id);
+        }
+    }
+}

@@ -1,0 +1,87 @@
+//! Checks the cards, figures and message contents that a program describes.
+
+use super::{lab, run};
+use netsplit_playground::{Mistake, Program};
+use netsplit_sim::{CellState, Figure, Icon, Part, PayloadContent, Picture, Row, Votes};
+
+const EVERY_PART: &str = include_str!("every-part.js");
+
+fn picture(source: &str, ms: u64) -> Picture {
+    run(source, ms).picture().expect("the program describes a picture")
+}
+
+fn hint(source: &str) -> Option<&'static Mistake> {
+    lab(source).program().and_then(Program::picture_mistake)
+}
+
+#[test]
+fn a_program_can_use_every_part() {
+    let picture = picture(EVERY_PART, 200);
+    assert_eq!(hint(EVERY_PART), None);
+    let [a, b, d, c] = &picture.cards[..] else { panic!("there are four nodes") };
+    let Part::Log(log) = &a.parts[0] else { panic!("the log comes first") };
+    let cells: Vec<_> = log.cells.iter().map(|cell| (cell.text.as_str(), cell.state)).collect();
+    assert_eq!(cells, [("x=1", CellState::Solid), ("x=2", CellState::Pending)]);
+    assert_eq!(a.parts[1], Part::Row(Row::new("entries", "2")));
+    let votes = Votes { yes: 2, no: 1, voters: 5, needed: 3, label: "votes".to_owned() };
+    assert_eq!(a.footer, Some(Part::Tally(votes)));
+    assert_eq!((b.icon, b.status.as_str(), b.timeout.is_some()), (Icon::Database, "in sync", true));
+    assert_eq!(d.queue.as_ref().map(|queue| queue.arrivals.len()), Some(2));
+    let [Part::Value(..), Part::Note(_), Part::Gauge(gauge), Part::Dial(Some(dial)), Part::Pieces(_), ..] =
+        &d.parts[..]
+    else {
+        panic!("the parts are in the order in which they were written: {:?}", d.parts)
+    };
+    assert_eq!((gauge.filled, dial.reading_at(200_000)), (750, 320_000));
+    assert!(matches!(&d.parts[5], Part::VectorClock { entries, .. } if *entries == [2, 0, 7, 0]));
+    assert!(c.bubble.as_ref().is_some_and(|bubble| bubble.is_bad));
+    assert_eq!(picture.groups.len(), 2);
+    assert!(matches!(&picture.figures[..], [Figure::Note(_), Figure::Chart(_)]));
+    let carried = &picture.payloads[0].1.content;
+    assert!(matches!(carried, PayloadContent::Cells(cells) if cells[0].index == Some(2)), "{carried:?}");
+}
+
+#[test]
+fn cards_have_their_parts_before_the_nodes_have_booted() {
+    let shape = |picture: Picture| {
+        let cards = picture.cards.iter().map(|card| (card.width, card.parts.len(), card.footer.is_some()));
+        (cards.collect::<Vec<_>>(), picture.arrangements.clone())
+    };
+    let unbooted = lab(EVERY_PART).build(&[], 1).expect("the default settings are valid");
+    assert_eq!(unbooted.picture().map(shape), Some(shape(picture(EVERY_PART, 500))));
+}
+
+#[test]
+fn a_look_without_parts_keeps_plain_cards() {
+    for look in ["() => ({ role: 'leader', badge: 1 })", "(node) => node", "(node) => ({ ...node })"] {
+        let source = format!(
+            "export const nodes = 1; export const look = {look};
+             export function start(node) {{ node.log = [1]; node.count = 0; }}"
+        );
+        assert_eq!(run(&source, 10).picture(), None, "{look}");
+    }
+}
+
+#[test]
+fn a_mistake_in_the_picture_is_a_hint_and_the_run_goes_on() {
+    for (code, words) in [
+        ("look = () => ({ logs: [] })", "doesn't know the field `look.logs`"),
+        ("look = () => ({ log: 5 })", "can't draw `5` as `look.log`"),
+        ("look = () => ({ tally: { yes: 9, of: 5 } })", "`look.tally.yes` is `9`"),
+        ("look = () => ({ tally: { of: 1e300 } })", "a whole number from 0 to 1000"),
+        ("look = () => ({ icon: 'cat' })", "one of these: server"),
+        ("look = () => ({ dial: NaN })", "as `look.dial`"),
+        ("look = () => ({ bubble: 'hello' })", "Use `note` instead"),
+        ("look = () => ({ note: 'x'.repeat(200000) })", "more than 100 KB"),
+        ("figure = () => ({ blocks: [{}] })", "as `figure.blocks[0]`"),
+        ("figure = () => { for (;;); }", "ran for too long"),
+        ("carries = {}", "`carries` must be a function"),
+    ] {
+        let source = format!("export const nodes = 1;\nexport const {code};");
+        let world = run(&source, 10);
+        _ = world.picture();
+        assert_eq!(Mistake::halting(&*world), None, "{code}");
+        let hint = hint(&source).expect(code);
+        assert!(hint.line == 2 && hint.explanation().contains(words), "{code}: {hint}");
+    }
+}
