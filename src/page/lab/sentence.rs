@@ -5,7 +5,7 @@ use netsplit_core::controls::{Msg, PlayerHandle};
 use netsplit_core::player::Player;
 use netsplit_draw::class::class;
 use netsplit_sim::{Micros, SentencePart, StoryRecord};
-use netsplit_text::{t, tr};
+use netsplit_text::t;
 use yew::prelude::*;
 
 /// How long a sentence stays while the run plays, in ms: a fixed time, plus some for each letter.
@@ -56,7 +56,7 @@ pub fn Sentence(props: &SentenceProps) -> Html {
     *held = held.filter(|held| props.is_playing && held.branch == branch && held.index < count);
     let end = held.map_or(count, |held| next_line(&player, held, count) + 1);
     let Some((index, record)) = player.trace().story_lines(0..end).next_back() else {
-        return html! { <div class="latest"><p class="hook">{ tr(player.lab().about.hook) }</p></div> };
+        return html! { <div class="latest"><p class="quiet">{ t!("Nothing notable has happened yet. Let the run continue, or kill a node.") }</p></div> };
     };
     let letters = record.line.plain_text(player.node_names()).chars().count();
     if held.is_none_or(|held| held.index != index) {

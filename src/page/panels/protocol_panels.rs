@@ -105,11 +105,13 @@ fn mark_lines(row: &LogGridRow, first: u64) -> (usize, Vec<(usize, f64, String)>
     }
     let mut starts: Vec<f64> = Vec::new();
     let mut out = Vec::new();
-    for (index, names) in at.into_iter().rev() {
+    let marks =
+        at.into_iter().rev().flat_map(|(index, names)| names.into_iter().map(move |name| (index, name)));
+    for (index, name) in marks {
         // When there are no entries yet, a mark falls just before the first column. Clamp it to the left
         // edge.
         let x = ((index as f64 - first as f64 + 0.5) * COLUMN).max(2.0);
-        let text = names.join(" ");
+        let text = name.to_owned();
         let end = mark_end(x, &text);
         let free = |line: &usize| starts[*line..].iter().all(|start| end <= *start);
         let line = (0..starts.len()).find(free).unwrap_or(starts.len());
