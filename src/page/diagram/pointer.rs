@@ -16,6 +16,9 @@ const SLOP: f64 = 4.0;
 /// The hit radii for a mouse and for touch, in pixels.
 const RADIUS: (f64, f64) = (12.0, 22.0);
 
+/// The share of the width at which the playhead stops.
+const PLAYHEAD_MAX: f64 = 0.85;
+
 /// Tracks the pointers that are currently pressed.
 #[derive(Default)]
 pub struct PointerState {
@@ -72,6 +75,13 @@ pub struct DiagramPointerHandler {
 }
 
 impl DiagramPointerHandler {
+    /// Returns where the playhead is drawn. While the view waits at the latest messages, the playhead waits
+    /// near the right edge.
+    pub fn playhead_x(&self, time: f64) -> f64 {
+        let x = self.window.x(time);
+        if *self.view == View::Follow { x.min(PLAYHEAD_MAX * self.window.width) } else { x }
+    }
+
     /// Returns the pointer's position in plot coordinates.
     fn place(&self, event: &PointerEvent) -> Option<(f64, f64)> {
         let svg = self.svg.cast::<Element>()?.get_bounding_client_rect();
@@ -191,7 +201,7 @@ impl DiagramPointerHandler {
     fn handle_at(&self, (x, y): (f64, f64)) -> Option<NodeId> {
         let player = self.player.get();
         let drag = player.world().command_gestures().drag;
-        let near = drag.is_some() && (self.window.x(player.playhead_time_us()) - x).abs() <= RADIUS.0;
+        let near = drag.is_some() && (self.playhead_x(player.playhead_time_us()) - x).abs() <= RADIUS.0;
         let lane = self.lane_at(y).filter(|(_, far)| near && *far <= RADIUS.0);
         lane.map(|(node, _)| node)
     }

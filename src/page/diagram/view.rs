@@ -104,8 +104,6 @@ impl DiagramProps {
         let mut recent = recent.filter_map(|n| player.trace().event(n)).peekable();
         let newest = recent.peek().copied();
         let latest = recent.find(|event| matches!(event.kind, EventKind::Deliver(_))).or(newest);
-        // Messages are dragged from the playhead, so it must stay in view in labs with that gesture.
-        let latest = latest.filter(|_| player.world().command_gestures().drag.is_none());
         latest.map_or(self.time, |event| self.time.min(event.at as f64 + RUN_OUT * span))
     }
 }
@@ -372,11 +370,10 @@ fn picture(picture: &Picture) -> Html {
     let (first, last) = window.chunks(flight_max(&props.player));
     let shift = format!("translate({} 0)", px(window.offset(first)));
     let player = props.player.get();
-    // While the view waits at the latest messages, the playhead waits at the edge.
-    let is_following = *pointer.view == View::Follow;
-    let now = window.x(props.time).min(if is_following { window.width - 2.0 } else { f64::INFINITY });
+    let now = pointer.playhead_x(props.time);
     let (top, bottom) = props.cropped();
-    let edge = window.x((player.recording_end().at as f64).max(props.time));
+    let is_waiting = now < window.x(props.time);
+    let edge = if is_waiting { now } else { window.x((player.recording_end().at as f64).max(props.time)) };
     let (clip_id, plot_id) = (format!("{id}-clip"), format!("{id}-plot"));
     let total = (window.width + pointer.gutter, lanes.height());
     let on = |act: fn(&DiagramPointerHandler, &PointerEvent)| {
